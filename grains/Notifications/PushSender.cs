@@ -61,6 +61,7 @@ internal sealed class PushSender : IPushSender, IDisposable
     /// <summary>A body has 4,096 bytes at most (RFC 8291, section 4), of which 103 are not the message's.</summary>
     private const int MaxPayload = 3_993;
 
+    private static readonly TimeSpan s_patience = TimeSpan.FromSeconds(10);
     private static readonly TimeSpan LongestWait = TimeSpan.FromHours(24);
 
     private static readonly PushAnswer s_accepted = new(PushAnswerKind.Accepted, (int)HttpStatusCode.Created);
@@ -87,7 +88,7 @@ internal sealed class PushSender : IPushSender, IDisposable
             UseProxy = false,
             UseCookies = false,
             AutomaticDecompression = DecompressionMethods.None,
-            ConnectTimeout = TimeSpan.FromSeconds(5),
+            ConnectTimeout = s_patience,
             EnableMultipleHttp2Connections = true,
             MaxConnectionsPerServer = 64,
             MaxResponseHeadersLength = 16,
@@ -129,7 +130,7 @@ internal sealed class PushSender : IPushSender, IDisposable
         var subscription = new Lib.Net.Http.WebPush.PushSubscription { Endpoint = endpoint.AbsoluteUri };
         subscription.SetKey(PushEncryptionKeyName.P256DH, Base64Url.EncodeToString(message.P256dh));
         subscription.SetKey(PushEncryptionKeyName.Auth, Base64Url.EncodeToString(message.Auth));
-        using var late = new CancellationTokenSource(TimeSpan.FromSeconds(10), _time);
+        using var late = new CancellationTokenSource(s_patience, _time);
         using var limit = CancellationTokenSource.CreateLinkedTokenSource(late.Token, cancellationToken);
         try
         {

@@ -362,6 +362,8 @@ public sealed class PushSenderTests
     public async Task Send_OverTls_IsHttp2OnSharedConnections()
     {
         await using var plant = await PushPlant.StartAsync(PushTransport.Tls);
+        await plant.SendAsync(plant.Message());
+        await plant.Service.NextAsync(Cancel);
 
         var answers = await Task.WhenAll(Enumerable.Range(0, 50).Select(_ => plant.SendAsync(plant.Message())));
 
