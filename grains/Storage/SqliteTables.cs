@@ -11,7 +11,7 @@ internal sealed class SqliteTables : Tables, IDisposable
     private const int CacheKiB = 64 * 1024;
 
     /// <summary>How many pages the write-ahead log holds before they are copied into the file.</summary>
-    private const int CheckpointPages = 8_000;
+    private const int CheckpointPages = 16_000;
 
     private readonly string _connectionString;
     private readonly SemaphoreSlim _turn = new(1);

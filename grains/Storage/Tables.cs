@@ -176,7 +176,6 @@ internal static class ColumnTypes
 /// <summary>Runs calls in groups: what arrives while one group is under way goes into the next one.</summary>
 internal sealed class Groups<TItem, TResult> : IDisposable
 {
-    private const int MaxSize = 500;
     private const int MaxWaiting = 10_000;
 
     private readonly Channel<Waiting> _queue = Channel.CreateBounded<Waiting>(new BoundedChannelOptions(MaxWaiting) { SingleReader = true });
@@ -184,10 +183,10 @@ internal sealed class Groups<TItem, TResult> : IDisposable
     private readonly Task _running;
 
     /// <param name="run">Answers a group, one result per item. It may get an item again after it threw.</param>
-    public Groups(Func<List<TItem>, Task<TResult[]>> run)
+    public Groups(Func<List<TItem>, Task<TResult[]>> run, int maxSize = 500)
     {
         _run = run;
-        _running = Task.Run(RunAllAsync);
+        _running = Task.Run(() => RunAllAsync(maxSize));
     }
 
     /// <summary>Waits for room in the queue, then for the result.</summary>
@@ -206,12 +205,12 @@ internal sealed class Groups<TItem, TResult> : IDisposable
 #pragma warning restore VSTHRD002
     }
 
-    private async Task RunAllAsync()
+    private async Task RunAllAsync(int maxSize)
     {
         while (await _queue.Reader.WaitToReadAsync())
         {
             var group = new List<Waiting>();
-            while (group.Count < MaxSize && _queue.Reader.TryRead(out var next))
+            while (group.Count < maxSize && _queue.Reader.TryRead(out var next))
             {
                 group.Add(next);
             }

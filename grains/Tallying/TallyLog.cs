@@ -7,6 +7,7 @@ namespace Actors.Tallying;
 internal sealed class TallyLog : ITallyLog, IDisposable
 {
     private const int MaxLimit = 1_000;
+    private const int RowsPerCommit = 1_000;
     private const int ForgottenAtOnce = 1_000;
 
     /// <summary>Not for lists: a revocation is a row, so that no activation of the certificate can miss it.</summary>
@@ -22,17 +23,18 @@ internal sealed class TallyLog : ITallyLog, IDisposable
     private readonly Tables _tables;
     private readonly TimeProvider _time;
     private readonly LogTail _tail = new();
-    private readonly Groups<TallyRow, long?> _appends;
+    private readonly Groups<(TallyRow Row, object?[] Values), long?> _appends;
     private long _lookedUpAt;
     private volatile bool _isCurrent;
 
     public TallyLog(Tables tables, TimeProvider time)
     {
         (_tables, _time) = (tables, time);
-        _appends = new Groups<TallyRow, long?>(WriteAsync);
+        _appends = new(WriteAsync, RowsPerCommit);
     }
 
-    public Task<long?> AppendAsync(TallyRow row) => _appends.AddAsync(row);
+    /// <summary>The caller serializes its row: under load all scans wait for the one writer.</summary>
+    public Task<long?> AppendAsync(TallyRow row) => _appends.AddAsync((row, Values(row)));
 
     public async Task<TallyRow?> FindAsync(Guid eventId) =>
         await _tables.FindAsync($"SELECT {s_columns}, id FROM tally_event WHERE event_id = @eventId", new { eventId }, Read, CancellationToken.None);
@@ -115,11 +117,11 @@ internal sealed class TallyLog : ITallyLog, IDisposable
     /// <summary>Stores what still waits.</summary>
     public void Dispose() => _appends.Dispose();
 
-    private async Task<long?[]> WriteAsync(List<TallyRow> rows)
+    private async Task<long?[]> WriteAsync(List<(TallyRow Row, object?[] Values)> rows)
     {
         var known = _tail.End;
         var written = await _tables.ForGroups.InsertAsync(
-            new PlacedRows(LogHead.Log, LogHead.At(_time.GetUtcNow()), "tally_event", "id", Types, "ON CONFLICT DO NOTHING", [.. rows.Select(Values)]));
+            new PlacedRows(LogHead.Log, LogHead.At(_time.GetUtcNow()), "tally_event", "id", Types, "ON CONFLICT DO NOTHING", rows.ConvertAll(row => row.Values)));
         if (written.Previous < known)
         {
             _tables.GiveUp("its log ends before a place that was written");
@@ -128,7 +130,7 @@ internal sealed class TallyLog : ITallyLog, IDisposable
         long?[] places = [.. written.Places];
         _tail.Add(
             written.Previous, written.End,
-            rows.Zip(places).Where(pair => pair.Second is not null && pair.First.Scan.Type != TallyEventType.Revoked).Select(pair => pair.First with { Place = pair.Second!.Value }));
+            rows.Zip(places, (row, place) => row.Row with { Place = place ?? 0 }).Where(row => row.Place > 0 && row.Scan.Type != TallyEventType.Revoked));
         NoteCurrent(isCurrent: true, _time.GetTimestamp());
         return places;
     }
@@ -140,8 +142,10 @@ internal sealed class TallyLog : ITallyLog, IDisposable
         [
             row.Certificate, row.Number, scan.EventId, scan.Campaign, (int)scan.Type, scan.RelatedEventId, scan.ReaderId, scan.ReaderName, scan.Gate, scan.Offline,
             ColumnTypes.Number(scan.ReaderTime), scan.Offset.Ticks, ColumnTypes.Number(scan.NotBefore), ColumnTypes.Number(scan.ReceivedAt), ColumnTypes.Number(scan.Time),
-            (int)row.Answer.Outcome, row.Answer.First, row.Answer.Displaced, row.Visit,
+            (int)row.Answer.Outcome, Json(row.Answer.First), Json(row.Answer.Displaced), Json(row.Visit),
         ];
+
+        static string? Json<T>(T? value) => value is null ? null : ColumnTypes.Json(value);
     }
 
     private static TallyRow Read(DbDataReader row) => new(
@@ -174,7 +178,8 @@ internal sealed class TallyLog : ITallyLog, IDisposable
 /// </summary>
 internal sealed class LogTail
 {
-    private const int MaxRows = 8_192;
+    /// <summary>Half of it is what a busy server takes between two reads of counters and gossip, 3 s apart.</summary>
+    private const int MaxRows = 131_072;
 
     private readonly Lock _lock = new();
     private readonly Dictionary<string, List<Entry>> _campaigns = new(StringComparer.Ordinal);
