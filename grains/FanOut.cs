@@ -1,3 +1,4 @@
+using System.Collections.Concurrent;
 using System.Runtime.ExceptionServices;
 
 namespace Actors;
@@ -8,7 +9,6 @@ internal sealed class FanOut(int limit)
     /// <summary>From so many failures on nothing more is begun.</summary>
     public const int MaxFailures = 100;
 
-    private readonly Lock _gate = new();
     private Exception? _first;
     private int _failures;
     private long _count;
@@ -24,7 +24,7 @@ internal sealed class FanOut(int limit)
     /// <summary>Calls for each item; what fails is told by <see cref="End"/>, or at once when it is an outage.</summary>
     public async Task RunAsync<T>(IReadOnlyCollection<T> items, Func<T, Task<bool>> call, CancellationToken cancellationToken)
     {
-        var queue = new Queue<T>(items);
+        var queue = new ConcurrentQueue<T>(items);
         await Task.WhenAll(Enumerable.Range(0, Math.Min(limit, items.Count)).Select(_ => WorkAsync()));
         if (_failures >= MaxFailures)
         {
@@ -33,34 +33,21 @@ internal sealed class FanOut(int limit)
 
         async Task WorkAsync()
         {
-            while (TryNext(out var item))
+            while (Volatile.Read(ref _failures) < MaxFailures && queue.TryDequeue(out var item))
             {
                 cancellationToken.ThrowIfCancellationRequested();
                 try
                 {
-                    if (await call(item!))
+                    if (await call(item))
                     {
                         Interlocked.Increment(ref _count);
                     }
                 }
                 catch (Exception failure) when (failure is not OutOfMemoryException && !cancellationToken.IsCancellationRequested)
                 {
-                    lock (_gate)
-                    {
-                        _first ??= failure;
-                        _failures++;
-                    }
+                    Interlocked.CompareExchange(ref _first, failure, comparand: null);
+                    Interlocked.Increment(ref _failures);
                 }
-            }
-        }
-
-        // the queue is shared by turns of a grain as well as by threads
-        bool TryNext(out T? item)
-        {
-            lock (_gate)
-            {
-                item = default;
-                return _failures < MaxFailures && queue.TryDequeue(out item);
             }
         }
     }

@@ -42,14 +42,14 @@ internal static class AuditExtensions
 }
 
 /// <summary>Writes the security log, and forgets what is old. Where the database does not answer, the log of the process has the event.</summary>
-internal sealed partial class AuditTrail(AuditLog audited, AuditOptions options, TimeProvider time, ILogger<AuditTrail> log) : BackgroundService
+internal sealed partial class AuditTrail(AuditLog audited, AuditOptions options, TimeProvider time, ILogger<AuditTrail> log)
+    : PeriodicService(TimeSpan.FromHours(1), time, log)
 {
     /// <summary>Problems of one address in a minute that are written; who goes on adds nothing that one would want to know.</summary>
     private const int Problems = 100;
     private const int MaxWaiting = 1_000;
     private const int MaxLength = 300;
     private static readonly TimeSpan s_patience = TimeSpan.FromSeconds(2);
-    private static readonly TimeSpan s_interval = TimeSpan.FromHours(12);
 
     private readonly PartitionedRateLimiter<string> _problems = PartitionedRateLimiter.Create<string, string>(
         address => RateLimitPartition.GetFixedWindowLimiter(
@@ -99,7 +99,17 @@ internal sealed partial class AuditTrail(AuditLog audited, AuditOptions options,
         return audited.ReadAsync(after, limit, cancellationToken);
     }
 
-    public Task AddAsync(AuditEvent happened) => TryAsync(() => WriteAsync(happened with { What = Cut(happened.What), About = Cut(happened.About) }), happened);
+    public async Task AddAsync(AuditEvent happened)
+    {
+        try
+        {
+            await WriteAsync(happened with { What = Cut(happened.What), About = Cut(happened.About) });
+        }
+        catch (Exception failure) when (Outages.Include(failure))
+        {
+            LogNotWritten(Log, failure, happened);
+        }
+    }
 
     /// <summary>Adds that somebody was refused, unless that is all that he does.</summary>
     public async Task AddProblemAsync(AuditEvent happened)
@@ -117,14 +127,8 @@ internal sealed partial class AuditTrail(AuditLog audited, AuditOptions options,
         base.Dispose();
     }
 
-    protected override async Task ExecuteAsync(CancellationToken stoppingToken)
-    {
-        using var timer = new PeriodicTimer(s_interval, time);
-        while (await timer.WaitForNextTickAsync(stoppingToken))
-        {
-            await TryAsync(() => audited.ForgetAsync(time.GetUtcNow() - options.Retention, stoppingToken).AsTask(), happened: null);
-        }
-    }
+    protected override async Task RunOnceAsync(CancellationToken cancellationToken) =>
+        await audited.ForgetAsync(Time.GetUtcNow() - options.Retention, cancellationToken);
 
     private static string Cut(string text) => text.Length <= MaxLength ? text : text[..MaxLength] + "…";
 
@@ -138,23 +142,11 @@ internal sealed partial class AuditTrail(AuditLog audited, AuditOptions options,
 
         var writing = audited.AddAsync(happened);
         _ = writing.ContinueWith(_ => Interlocked.Decrement(ref _waiting), TaskScheduler.Default);
-        await writing.WaitAsync(s_patience, time);
-    }
-
-    private async Task TryAsync(Func<Task> write, AuditEvent? happened)
-    {
-        try
-        {
-            await write();
-        }
-        catch (Exception failure) when (Outages.Include(failure))
-        {
-            LogNotWritten(failure, happened);
-        }
+        await writing.WaitAsync(s_patience, Time);
     }
 
     [LoggerMessage(Level = LogLevel.Warning, Message = "The security log could not be written: {Event}")]
-    private partial void LogNotWritten(Exception failure, AuditEvent? @event);
+    private static partial void LogNotWritten(ILogger logger, Exception failure, AuditEvent @event);
 }
 
 /// <summary>A part of the security log, the oldest first.</summary>

@@ -104,7 +104,7 @@ internal sealed partial class MailSender(IMailStore store, MailOptions options, 
         if (now >= _tidyAt)
         {
             _tidyAt = now + TimeSpan.FromHours(1);
-            await store.DeleteDoneAsync(now - KeepDone, limit: 1000, cancellationToken);
+            await Tables.DeleteInStepsAsync(limit => store.DeleteDoneAsync(now - KeepDone, limit, cancellationToken));
         }
 
         var wait = await store.NextDueAsync(cancellationToken) - now ?? LongestWait;

@@ -161,27 +161,9 @@ internal sealed partial class BbbServerGrain(IBbbApi bbb, IOptions<MeetingOption
 }
 
 /// <summary>Keeps the grains of the servers in memory, so that each is asked whether or not somebody looks.</summary>
-internal sealed partial class ServerWatch(IGrainFactory grains, IOptions<MeetingOptions> options, TimeProvider time, ILogger<ServerWatch> log) : BackgroundService
+internal sealed class ServerWatch(IGrainFactory grains, IOptions<MeetingOptions> options, TimeProvider time, ILogger<ServerWatch> log)
+    : PeriodicService(TimeSpan.FromSeconds(30), time, log)
 {
-    protected override async Task ExecuteAsync(CancellationToken stoppingToken)
-    {
-        using var timer = new PeriodicTimer(TimeSpan.FromSeconds(30), time);
-        while (options.Value.Servers.Count > 0 && await timer.WaitForNextTickAsync(stoppingToken))
-        {
-            foreach (var name in options.Value.Servers.Keys)
-            {
-                try
-                {
-                    await grains.GetBbbServerGrain(name).GetStatusAsync();
-                }
-                catch (Exception failure) when (failure is TimeoutException or OrleansException)
-                {
-                    LogFailed(failure, name);
-                }
-            }
-        }
-    }
-
-    [LoggerMessage(Level = LogLevel.Warning, Message = "Server {Server} is not watched at the moment.")]
-    private partial void LogFailed(Exception failure, string server);
+    protected override Task RunOnceAsync(CancellationToken cancellationToken) =>
+        Task.WhenAll(options.Value.Servers.Keys.Select(name => grains.GetBbbServerGrain(name).GetStatusAsync()));
 }

@@ -1,7 +1,7 @@
 namespace Actors.Notifications;
 
 /// <summary>Finds what a process that ended left behind, or what is due later than its grain lives; counts what waits; deletes what is old.</summary>
-internal sealed partial class NotificationCleanUp(
+internal sealed class NotificationCleanUp(
     IGrainFactory grains,
     NotificationStore notifications,
     MessageStore messages,
@@ -9,48 +9,32 @@ internal sealed partial class NotificationCleanUp(
     PushInstruments instruments,
     IOptions<PushOptions> options,
     TimeProvider time,
-    ILogger<NotificationCleanUp> log) : BackgroundService
+    ILogger<NotificationCleanUp> log) : PeriodicService(options.Value.SweepInterval, time, log)
 {
     private const int MaxFound = 100;
-    private const int DeleteBatch = 1_000;
 
     private readonly PushOptions _options = options.Value;
     private DateTimeOffset _nextDeletion;
 
-    public async Task RunOnceAsync(CancellationToken cancellationToken)
+    protected override async Task RunOnceAsync(CancellationToken cancellationToken)
     {
-        try
+        var now = Time.GetUtcNow();
+        foreach (var message in await messages.UnfinishedAsync(now, MaxFound, cancellationToken))
         {
-            var now = time.GetUtcNow();
-            // what fails here is told: nobody else hears of a queue that cannot even be woken
-            foreach (var message in await messages.UnfinishedAsync(now, MaxFound, cancellationToken))
-            {
-                await grains.GetMessageGrain(message).WakeAsync().WaitAsync(cancellationToken);
-            }
-
-            var queues = await deliveries.QueuesAsync(now, MaxFound, cancellationToken);
-            await Task.WhenAll(queues.Select(queue => grains.GetPushQueueGrain(queue).WakeAsync())).WaitAsync(cancellationToken);
-            instruments.Queued(await deliveries.LengthsAsync(MaxFound, cancellationToken));
-            await TellStatisticsAsync(cancellationToken);
-            if (now >= _nextDeletion)
-            {
-                _nextDeletion = now + TimeSpan.FromHours(1);
-                await DeleteAsync(now, cancellationToken);
-            }
+            await grains.GetMessageGrain(message).WakeAsync().WaitAsync(cancellationToken);
         }
-        catch (Exception e) when (e is not OutOfMemoryException && !(e is OperationCanceledException && cancellationToken.IsCancellationRequested))
-        {
-            // a call that was given up is no reason to end: nobody else looks for what was left
-            LogFailed(e);
-        }
-    }
 
-    protected override async Task ExecuteAsync(CancellationToken stoppingToken)
-    {
-        using var timer = new PeriodicTimer(_options.SweepInterval, time);
-        while (await timer.WaitForNextTickAsync(stoppingToken))
+        var queues = await deliveries.QueuesAsync(now, MaxFound, cancellationToken);
+        await Task.WhenAll(queues.Select(queue => grains.GetPushQueueGrain(queue).WakeAsync())).WaitAsync(cancellationToken);
+        instruments.Queued(await deliveries.LengthsAsync(MaxFound, cancellationToken));
+        await TellStatisticsAsync(cancellationToken);
+        if (now >= _nextDeletion)
         {
-            await RunOnceAsync(stoppingToken);
+            // deliveries before their notifications, and those before their messages, which hold what they say
+            _nextDeletion = now + TimeSpan.FromHours(1);
+            await Tables.DeleteInStepsAsync(limit => deliveries.DeleteAsync(now - _options.KeepDeliveries, limit, cancellationToken));
+            await Tables.DeleteInStepsAsync(limit => notifications.DeleteAsync(now - _options.KeepNotifications, limit, cancellationToken));
+            await Tables.DeleteInStepsAsync(limit => messages.DeleteAsync(now - _options.KeepNotifications, limit, cancellationToken));
         }
     }
 
@@ -73,25 +57,6 @@ internal sealed partial class NotificationCleanUp(
             throw;
         }
     }
-
-    /// <summary>Deliveries before their notifications, and those before their messages, which hold what they say.</summary>
-    private async Task DeleteAsync(DateTimeOffset now, CancellationToken cancellationToken)
-    {
-        while (await deliveries.DeleteAsync(now - _options.KeepDeliveries, DeleteBatch, cancellationToken) == DeleteBatch)
-        {
-        }
-
-        while (await notifications.DeleteAsync(now - _options.KeepNotifications, DeleteBatch, cancellationToken) == DeleteBatch)
-        {
-        }
-
-        while (await messages.DeleteAsync(now - _options.KeepNotifications, DeleteBatch, cancellationToken) == DeleteBatch)
-        {
-        }
-    }
-
-    [LoggerMessage(Level = LogLevel.Warning, Message = "Notifications that are due could not be looked for; the next round will.")]
-    private partial void LogFailed(Exception error);
 }
 
 internal static class NotificationServiceCollectionExtensions

@@ -10,7 +10,6 @@ internal sealed partial class DossierGrain(
     private const int Retries = 3;
     private static readonly TimeSpan CertificateRetry = TimeSpan.FromMinutes(1);
 
-    private readonly ILogger<DossierGrain> _log = log;
     private StoredDossier? _dossier;
 
     private string Key => this.GetId();

@@ -33,7 +33,6 @@ internal sealed partial class KintoSource(
     private static readonly TimeSpan LongestPause = TimeSpan.FromMinutes(1);
     private static readonly TimeSpan AnswerTime = TimeSpan.FromMinutes(1);
 
-    private readonly ILogger<KintoSource> _log = log;
     private readonly HttpClient _http = new(new SocketsHttpHandler
     {
         AllowAutoRedirect = false,

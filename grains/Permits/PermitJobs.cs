@@ -28,7 +28,6 @@ internal sealed class PermitJobs(
     /// <summary>The cron expression of what does not run by itself.</summary>
     public const string Never = "-";
 
-    private const int Batch = 1_000;
     private const int MostMonths = 12;
     private static readonly TimeSpan KeepRuns = TimeSpan.FromDays(365);
 
@@ -66,21 +65,10 @@ internal sealed class PermitJobs(
     private async Task<long> CleanAsync(DateTimeOffset now, CancellationToken cancellationToken)
     {
         var today = calendar.DayOf(now);
-        var count = await AllAsync(() => permits.DeleteAsync(today, Batch, cancellationToken));
-        await AllAsync(() => permits.DeleteLookupsAsync(now - _options.KeepLookups, Batch, cancellationToken));
-        await AllAsync(() => runs.DeleteAsync(now - KeepRuns, Batch, cancellationToken));
+        var count = await Tables.DeleteInStepsAsync(limit => permits.DeleteAsync(today, limit, cancellationToken));
+        await Tables.DeleteInStepsAsync(limit => permits.DeleteLookupsAsync(now - _options.KeepLookups, limit, cancellationToken));
+        await Tables.DeleteInStepsAsync(limit => runs.DeleteAsync(now - KeepRuns, limit, cancellationToken));
         return count;
-
-        static async Task<long> AllAsync(Func<ValueTask<int>> delete)
-        {
-            var (count, deleted) = (0L, Batch);
-            while (deleted == Batch)
-            {
-                count += deleted = await delete();
-            }
-
-            return count;
-        }
     }
 
     private async Task<long> LookAsync(DateTimeOffset? since, CancellationToken cancellationToken)

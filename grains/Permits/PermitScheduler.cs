@@ -1,29 +1,13 @@
 namespace Actors.Permits;
 
 /// <summary>Has dossiers looked at whose delay is over, and wakes the schedules. Every silo does; what is done already changes nothing.</summary>
-internal sealed partial class PermitScheduler(
-    IGrainFactory grains, DossierStore dossiers, IOptions<PermitOptions> options, TimeProvider time, ILogger<PermitScheduler> log) : BackgroundService
+internal sealed class PermitScheduler(
+    IGrainFactory grains, DossierStore dossiers, IOptions<PermitOptions> options, TimeProvider time, ILogger<PermitScheduler> log)
+    : PeriodicService(options.Value.SweepInterval, time, log)
 {
     private const int Batch = 2_000;
-    private readonly ILogger<PermitScheduler> _log = log;
 
-    protected override async Task ExecuteAsync(CancellationToken stoppingToken)
-    {
-        using var timer = new PeriodicTimer(options.Value.SweepInterval, time);
-        while (await timer.WaitForNextTickAsync(stoppingToken))
-        {
-            try
-            {
-                await RunOnceAsync(stoppingToken);
-            }
-            catch (Exception failure) when (failure is not OutOfMemoryException && !stoppingToken.IsCancellationRequested)
-            {
-                LogFailed(failure);
-            }
-        }
-    }
-
-    private async Task RunOnceAsync(CancellationToken cancellationToken)
+    protected override async Task RunOnceAsync(CancellationToken cancellationToken)
     {
         foreach (var job in PermitJobs.All)
         {
@@ -34,13 +18,27 @@ internal sealed partial class PermitScheduler(
         long done;
         do
         {
-            var due = await dossiers.DueAsync(time.GetUtcNow(), Batch, cancellationToken);
+            var due = await dossiers.DueAsync(Time.GetUtcNow(), Batch, cancellationToken);
             done = await FanOut.CountAsync(
                 due, options.Value.FanOut, key => grains.GetDossierGrain(key).WakeAsync().WaitAsync(cancellationToken), cancellationToken);
         }
         while (done == Batch);
     }
+}
 
-    [LoggerMessage(Level = LogLevel.Warning, Message = "Dossiers and schedules that are due could not be looked at; the next round will.")]
-    private partial void LogFailed(Exception error);
+/// <summary>Registers what permits need; options, storage and the mail queue come from the host.</summary>
+internal static class PermitServiceCollectionExtensions
+{
+    /// <summary>What the grains need, and the scheduler of a silo.</summary>
+    public static IServiceCollection AddPermits(this IServiceCollection services) => services
+        .AddPermitRules()
+        .AddSingleton<AlertRules>()
+        .AddSingleton<IDossierSource, KintoSource>()
+        .AddSingleton<IPermitMails, PermitMails>()
+        .AddSingleton<PermitJobs>()
+        .AddHostedService<PermitScheduler>();
+
+    /// <summary>What a front needs as well.</summary>
+    public static IServiceCollection AddPermitRules(this IServiceCollection services) =>
+        services.AddSingleton<WorkCalendar>().AddSingleton<Dashboards>().AddSingleton<DossierReader>();
 }

@@ -18,7 +18,6 @@ internal sealed partial class ScheduleGrain(
     private const int MostDoublings = 6;
     private static readonly TimeSpan FirstRetry = TimeSpan.FromMinutes(1);
 
-    private readonly ILogger<ScheduleGrain> _log = log;
     private bool _isRunning;
 
     private string Name => this.GetId();

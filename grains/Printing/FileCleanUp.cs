@@ -7,51 +7,28 @@ namespace Actors.Printing;
 /// </summary>
 internal sealed partial class FileCleanUp(
     ExpiredFiles expired, IFileStore files, IGrainFactory grains, IOptions<PrintingOptions> options, TimeProvider time,
-    ILogger<FileCleanUp> log) : BackgroundService
+    ILogger<FileCleanUp> log) : PeriodicService(TimeSpan.FromHours(1), time, log, first: TimeSpan.FromMinutes(1))
 {
     private const int AtOnce = 16;
-    private static readonly TimeSpan AfterStart = TimeSpan.FromMinutes(1);
-    private static readonly TimeSpan Interval = TimeSpan.FromHours(1);
-    private readonly ILogger<FileCleanUp> _log = log;
 
-    protected override async Task ExecuteAsync(CancellationToken stoppingToken)
+    protected override async Task RunOnceAsync(CancellationToken cancellationToken)
     {
-        using var timer = new PeriodicTimer(AfterStart, time);
-        while (await timer.WaitForNextTickAsync(stoppingToken))
+        // a pin may be taken for as long, and its content given at the very end of it
+        var age = 2 * TimeSpan.FromHours(options.Value.StorageTime);
+        var counts = await Task.WhenAll(ExpireAsync(), DeleteAsync());
+        if (counts.Sum() > 0)
         {
-            timer.Period = Interval;
-            var ended = await TryAsync(() => ExpireAsync(stoppingToken), stoppingToken);
-            // a pin may be taken for as long, and its content given at the very end of it
-            var age = 2 * TimeSpan.FromHours(options.Value.StorageTime);
-            var deleted = await TryAsync(async () => await files.DeleteOldAsync(time.GetUtcNow() - age, stoppingToken), stoppingToken);
-            if (ended + deleted > 0)
-            {
-                LogDeleted(ended, deleted);
-            }
+            LogDeleted(Log, counts[0], counts[1]);
         }
-    }
 
-    private async Task<long> ExpireAsync(CancellationToken cancellationToken) => await FanOut.CountAsync(
-        await expired.ListAsync(cancellationToken), AtOnce, pin => grains.GetPrintFileGrain(pin).ExpireAsync().WaitAsync(cancellationToken), cancellationToken);
+        async Task<long> DeleteAsync() => await files.DeleteOldAsync(Time.GetUtcNow() - age, cancellationToken);
 
-    private async Task<long> TryAsync(Func<Task<long>> delete, CancellationToken cancellationToken)
-    {
-        try
-        {
-            return await delete();
-        }
-        catch (Exception failure) when (failure is not OutOfMemoryException && !cancellationToken.IsCancellationRequested)
-        {
-            LogFailed(failure);
-            return 0;
-        }
+        async Task<long> ExpireAsync() => await FanOut.CountAsync(
+            await expired.ListAsync(cancellationToken), AtOnce, pin => grains.GetPrintFileGrain(pin).ExpireAsync().WaitAsync(cancellationToken), cancellationToken);
     }
 
     [LoggerMessage(Level = LogLevel.Information, Message = "{Files} files whose time is over were deleted, and {Contents} contents that no pin led to.")]
-    private partial void LogDeleted(long files, long contents);
-
-    [LoggerMessage(Level = LogLevel.Warning, Message = "Some old files could not be deleted; tried again in an hour.")]
-    private partial void LogFailed(Exception failure);
+    private static partial void LogDeleted(ILogger logger, long files, long contents);
 }
 
 internal static class PrintingServiceCollectionExtensions

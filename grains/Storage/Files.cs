@@ -210,18 +210,8 @@ internal sealed class TableFileStore(Tables tables, string dataPath, TimeProvide
         FolderFileStore.DeleteOld(Spool, before, cancellationToken);
         return contents;
 
-        async Task<int> DeleteAllAsync(string sql)
-        {
-            for (var all = 0; ;)
-            {
-                var count = await tables.WriteAsync(sql, new { before, limit = DeleteAtOnce }, cancellationToken);
-                all += count;
-                if (count < DeleteAtOnce)
-                {
-                    return all;
-                }
-            }
-        }
+        Task<int> DeleteAllAsync(string sql) =>
+            Tables.DeleteInStepsAsync(limit => tables.WriteAsync(sql, new { before, limit }, cancellationToken), DeleteAtOnce);
     }
 
     private async ValueTask<byte[]> ReadAsync(string name, int ordinal, CancellationToken cancellationToken) =>

@@ -34,6 +34,18 @@ internal abstract class Tables(StorageHealth health)
     public static string NamesOf(string columns) =>
         string.Join(", ", columns.Split(", ").Select(column => column[..column.IndexOf(' ', StringComparison.Ordinal)]));
 
+    /// <summary>Repeats a deletion of at most <paramref name="limit"/> rows until none is left, so that no other write waits long; how many went.</summary>
+    public static async Task<int> DeleteInStepsAsync(Func<int, ValueTask<int>> delete, int limit = 1_000)
+    {
+        var (count, deleted) = (0, limit);
+        while (deleted == limit)
+        {
+            count += deleted = await delete(limit);
+        }
+
+        return count;
+    }
+
     /// <summary>The texts of a parameter that is a JSON array, as a table with the column <c>value</c>.</summary>
     /// <param name="parameter">Its name with the sign, such as <c>@ids</c>.</param>
     public abstract string Each(string parameter);

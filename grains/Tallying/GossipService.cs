@@ -6,10 +6,9 @@ namespace Actors.Tallying;
 /// <summary>What the readers of this process know, by campaign.</summary>
 internal sealed class GossipService(
     IGrainFactory grains, ITallyLog tallyLog, TimeProvider time, IOptions<TallyingOptions> options, TallyingInstruments instruments, ILogger<GossipService> log)
-    : BackgroundService
+    : PeriodicService(TimeSpan.FromSeconds(3), time, log)
 {
     private const int AtOnce = 8;
-    private static readonly TimeSpan Interval = TimeSpan.FromSeconds(3);
 
     private readonly ConcurrentDictionary<string, CampaignGossip> _campaigns = new(StringComparer.Ordinal);
     private readonly GossipServices _services = new(Guid.NewGuid(), grains, tallyLog, time, options.Value, instruments, log);
@@ -26,22 +25,16 @@ internal sealed class GossipService(
         return _campaigns.GetOrAdd(campaign, static (name, services) => new CampaignGossip(name, services), _services);
     }
 
-    protected override async Task ExecuteAsync(CancellationToken stoppingToken)
+    protected override async Task RunOnceAsync(CancellationToken cancellationToken)
     {
-        using var timer = new PeriodicTimer(Interval, time);
-        while (await timer.WaitForNextTickAsync(stoppingToken))
+        var idle = _campaigns.Values.ToLookup(campaign => campaign.IsIdle);
+        foreach (var campaign in idle[true])
         {
-            var idle = _campaigns.Values.ToLookup(campaign => campaign.IsIdle);
-            foreach (var campaign in idle[true])
-            {
-                campaign.Rest();
-            }
-
-            await Parallel.ForEachAsync(
-                idle[false],
-                new ParallelOptions { MaxDegreeOfParallelism = AtOnce, CancellationToken = stoppingToken },
-                async (campaign, _) => await campaign.TendAsync());
+            campaign.Rest();
         }
+
+        var parallel = new ParallelOptions { MaxDegreeOfParallelism = AtOnce, CancellationToken = cancellationToken };
+        await Parallel.ForEachAsync(idle[false], parallel, async (campaign, _) => await campaign.TendAsync());
     }
 }
 

@@ -44,35 +44,19 @@ internal sealed class TallyingInstruments
 
 /// <summary>Forgets the log's old rows, hour by hour; certificates keep their first scans and campaigns their counts.</summary>
 internal sealed partial class LogRetention(
-    ITallyLog tallyLog, TimeProvider time, IOptions<TallyingOptions> options, ILogger<LogRetention> log) : BackgroundService
+    ITallyLog tallyLog, TimeProvider time, IOptions<TallyingOptions> options, ILogger<LogRetention> log)
+    : PeriodicService(TimeSpan.FromHours(1), time, log)
 {
-    private static readonly TimeSpan Interval = TimeSpan.FromHours(1);
-
-    protected override async Task ExecuteAsync(CancellationToken stoppingToken)
+    protected override async Task RunOnceAsync(CancellationToken cancellationToken)
     {
-        using var timer = new PeriodicTimer(Interval, time);
-        while (await timer.WaitForNextTickAsync(stoppingToken))
+        if (await tallyLog.ForgetAsync(Time.GetUtcNow() - options.Value.LogRetention, cancellationToken) is > 0 and var forgotten)
         {
-            try
-            {
-                var forgotten = await tallyLog.ForgetAsync(time.GetUtcNow() - options.Value.LogRetention, stoppingToken);
-                if (forgotten > 0)
-                {
-                    LogForgotten(forgotten, options.Value.LogRetention);
-                }
-            }
-            catch (Exception e) when (e is not OutOfMemoryException && !stoppingToken.IsCancellationRequested)
-            {
-                LogFailed(e);
-            }
+            LogForgotten(Log, forgotten, options.Value.LogRetention);
         }
     }
 
     [LoggerMessage(Level = LogLevel.Information, Message = "Forgot {Count} events that were received more than {Retention} ago (Tally:LogRetention).")]
-    private partial void LogForgotten(long count, TimeSpan retention);
-
-    [LoggerMessage(Level = LogLevel.Warning, Message = "Old events could not be forgotten; the next round will.")]
-    private partial void LogFailed(Exception error);
+    private static partial void LogForgotten(ILogger logger, long count, TimeSpan retention);
 }
 
 /// <summary>A uuid as logs show it: its first 8 digits, enough to find it; whoever has all of it may use it.</summary>
