@@ -1,5 +1,4 @@
 using System.Buffers.Text;
-using Actors.Limits;
 using Actors.Meetings;
 using Actors.Notifications;
 using Actors.Permits;
@@ -117,4 +116,31 @@ public readonly record struct ReportKey(string Group, DateOnly Month)
         new(id[(MonthForm.Length + 1)..], DateOnly.ParseExact(id.AsSpan(0, MonthForm.Length), MonthForm, CultureInfo.InvariantCulture));
 
     public override string ToString() => $"permit-report:{Month.ToString(MonthForm, CultureInfo.InvariantCulture)}:{Group}";
+}
+
+/// <summary>References to grains that are called hundreds of times a second.</summary>
+internal static class GrainReferences
+{
+    /// <summary>As <c>GetGrain</c>, which looks for the grain's type by reflection at each call, a fifteenth of a scan's time.</summary>
+    public static TGrain GetGrainQuickly<TGrain>(this IGrainFactory grains, string key)
+        where TGrain : IGrainWithStringKey
+    {
+        if (Known<TGrain>.Type is var (type, interfaceType))
+        {
+            return (TGrain)grains.GetGrain(GrainId.Create(type, key), interfaceType);
+        }
+
+        var grain = grains.GetGrain<TGrain>(key);
+        if (grain is GrainReference reference)
+        {
+            Known<TGrain>.Type = Tuple.Create(reference.GrainId.Type, reference.InterfaceType);
+        }
+
+        return grain;
+    }
+
+    private static class Known<TGrain>
+    {
+        public static volatile Tuple<GrainType, GrainInterfaceType>? Type;
+    }
 }

@@ -2,7 +2,6 @@ using System.Net;
 using System.Net.Sockets;
 using System.Runtime.InteropServices;
 using System.Threading.RateLimiting;
-using Actors.Limits;
 using Actors.Silo.Telemetry;
 using Microsoft.AspNetCore.Http.HttpResults;
 

@@ -215,7 +215,7 @@ internal sealed record TerminalHello(bool Ack = false, bool Progress = false);
 /// A websocket's transport that tells when the other end was heard, and can ask it. The library answers and swallows
 /// pings by itself; whether a terminal lives is known from the bytes that come after one was sent (RFC 6455, 5.5.2).
 /// </summary>
-internal sealed class HeardStream(Stream inner, TimeProvider time) : Stream
+internal sealed class HeardStream(Stream inner, TimeProvider time) : ReadStream
 {
     // an unmasked ping without content, as servers send it
     private static readonly byte[] s_ping = [0x89, 0x00];
@@ -226,19 +226,7 @@ internal sealed class HeardStream(Stream inner, TimeProvider time) : Stream
 
     public TimeSpan Silence => time.GetElapsedTime(Volatile.Read(ref _heardAt));
 
-    public override bool CanRead => true;
-
-    public override bool CanSeek => false;
-
     public override bool CanWrite => true;
-
-    public override long Length => throw new NotSupportedException();
-
-    public override long Position
-    {
-        get => throw new NotSupportedException();
-        set => throw new NotSupportedException();
-    }
 
     public async Task PingAsync(CancellationToken cancellationToken)
     {
@@ -281,16 +269,6 @@ internal sealed class HeardStream(Stream inner, TimeProvider time) : Stream
     }
 
     public override Task FlushAsync(CancellationToken cancellationToken) => inner.FlushAsync(cancellationToken);
-
-    public override void Flush() => throw new NotSupportedException();
-
-    public override int Read(byte[] buffer, int offset, int count) => throw new NotSupportedException();
-
-    public override void Write(byte[] buffer, int offset, int count) => throw new NotSupportedException();
-
-    public override long Seek(long offset, SeekOrigin origin) => throw new NotSupportedException();
-
-    public override void SetLength(long value) => throw new NotSupportedException();
 
     protected override void Dispose(bool disposing)
     {

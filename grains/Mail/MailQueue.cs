@@ -4,7 +4,7 @@ using System.Threading.Channels;
 namespace Actors.Mail;
 
 /// <summary>The queue: a row per recipient, so that each has its own tries and its own end.</summary>
-internal sealed class MailQueue(IMailStore store, MailSignal signal, TimeProvider time)
+internal sealed class MailQueue(MailStore store, MailSignal signal, TimeProvider time)
 {
     /// <summary>Queues a mail; durable when it returns. An id that was queued before is not queued again, so that a command can be repeated.</summary>
     /// <exception cref="ArgumentException">An address that no mail server would take.</exception>
@@ -43,17 +43,19 @@ internal sealed class MailQueue(IMailStore store, MailSignal signal, TimeProvide
 /// <param name="QueuedAt">When it was queued: its date, and the beginning of its tries.</param>
 internal sealed record MailJob(OutgoingMail Mail, string Recipient, DateTimeOffset QueuedAt);
 
-/// <inheritdoc cref="IMailStore"/>
-internal sealed class MailStore(Tables tables) : IMailStore
+/// <summary>The durable queue of outgoing mail. The id makes enqueueing idempotent, and goes into the Message-ID.</summary>
+internal class MailStore(Tables tables)
 {
     private const string Columns = "id, payload, tries, next_attempt_at, state, last_error";
 
-    public async ValueTask<bool> EnqueueAsync(string id, byte[] payload, DateTimeOffset dueAt, CancellationToken cancellationToken) =>
+    /// <summary>Queues a mail; false when the id is known already, whatever became of it.</summary>
+    public virtual async ValueTask<bool> EnqueueAsync(string id, byte[] payload, DateTimeOffset dueAt, CancellationToken cancellationToken) =>
         await tables.WriteAsync(
             "INSERT INTO mail (id, state, tries, next_attempt_at, payload) VALUES (@id, 1, 0, @dueAt, @payload) ON CONFLICT (id) DO NOTHING",
             new { id, payload, dueAt }, cancellationToken) == 1;
 
-    /// <summary>Of several processes that find the same mails due, each claims others: whoever comes second finds them due no more.</summary>
+    /// <summary>Takes mails that are due, the earliest first: each counts one try more and is due again at <paramref name="until"/> unless marked before.</summary>
+    /// <remarks>Of several processes that find the same mails due, each claims others: whoever comes second finds them due no more.</remarks>
     public async ValueTask<ImmutableArray<QueuedMail>> ClaimDueAsync(
         DateTimeOffset now, DateTimeOffset until, int limit, CancellationToken cancellationToken)
     {
@@ -74,6 +76,7 @@ internal sealed class MailStore(Tables tables) : IMailStore
     public async ValueTask MarkSentAsync(string id, CancellationToken cancellationToken) =>
         await tables.WriteAsync("UPDATE mail SET state = 2, last_error = NULL WHERE id = @id AND state <> 2", new { id }, cancellationToken);
 
+    /// <summary>Records a failed try, to be repeated at <paramref name="retryAt"/>, or given up when that is null.</summary>
     public async ValueTask MarkFailedAsync(string id, string reason, DateTimeOffset? retryAt, CancellationToken cancellationToken) =>
         await tables.WriteAsync(
             "UPDATE mail SET state = @state, last_error = @reason, next_attempt_at = coalesce(CAST(@retryAt AS bigint), next_attempt_at) WHERE id = @id AND state <> 2",
@@ -82,9 +85,11 @@ internal sealed class MailStore(Tables tables) : IMailStore
     public ValueTask<QueuedMail?> ReadAsync(string id, CancellationToken cancellationToken) =>
         tables.FindAsync($"SELECT {Columns} FROM mail WHERE id = @id", new { id }, Read, cancellationToken);
 
+    /// <summary>When the next mail is due, or null when none is queued.</summary>
     public ValueTask<DateTimeOffset?> NextDueAsync(CancellationToken cancellationToken) =>
         tables.FindAsync("SELECT min(next_attempt_at) FROM mail WHERE state = 1", parameters: null, row => row.TimeOrNull(0), cancellationToken);
 
+    /// <summary>Forgets mails that were sent or given up and were last due before a time; how many.</summary>
     public ValueTask<int> DeleteDoneAsync(DateTimeOffset before, int limit, CancellationToken cancellationToken) =>
         tables.WriteAsync(
             "DELETE FROM mail WHERE id IN (SELECT id FROM mail WHERE state <> 1 AND next_attempt_at < @before LIMIT @limit)", new { before, limit }, cancellationToken);
@@ -148,3 +153,27 @@ internal sealed record MailAttachment(string FileName, string ContentType, ReadO
 /// <param name="Method">Its method in capital letters, as in its text: <c>PUBLISH</c> or <c>CANCEL</c> (RFC 5546).</param>
 /// <param name="Text">The appointment as iCalendar (RFC 5545).</param>
 internal sealed record MailCalendar(string Method, string Text);
+
+/// <summary>A mail in the queue.</summary>
+/// <param name="NextAttemptAt">When it is due (again).</param>
+internal sealed record QueuedMail(string Id, byte[] Payload, int Tries, DateTimeOffset NextAttemptAt, MailState State, string? LastError);
+
+/// <summary>What became of a mail. Numbers are stored: never renumber.</summary>
+public enum MailState
+{
+    Queued = 1,
+    Sent = 2,
+    Failed = 3,
+}
+
+/// <summary>The mail queue, its sender, and the templates of mails.</summary>
+internal static class MailServiceCollectionExtensions
+{
+    /// <summary>Needs storage and <see cref="MailOptions"/>.</summary>
+    /// <param name="sends">Whether this process sends what is queued; in a cluster the silos do.</param>
+    public static IServiceCollection AddMail(this IServiceCollection services, bool sends = true)
+    {
+        services.AddSingleton<MailSignal>().AddSingleton<MailQueue>().AddSingleton<MailTemplates>();
+        return sends ? services.AddHostedService<MailSender>() : services;
+    }
+}

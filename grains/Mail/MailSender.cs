@@ -3,7 +3,7 @@ using System.Diagnostics.Metrics;
 namespace Actors.Mail;
 
 /// <summary>Takes due mails from the queue and hands them to the mail server.</summary>
-internal sealed partial class MailSender(IMailStore store, MailOptions options, MailSignal signal, TimeProvider time, ILogger<MailSender> logger) : BackgroundService
+internal sealed partial class MailSender(MailStore store, MailOptions options, MailSignal signal, TimeProvider time, ILogger<MailSender> logger) : BackgroundService
 {
     private const int Batch = 10;
     // longer than a batch can take, so that no mail is claimed twice

@@ -5,7 +5,7 @@ internal sealed partial class CampaignGrain(
     [PersistentState("campaign")] IPersistentState<CampaignState> state,
     [PersistentState("campaign-counts")] IPersistentState<CampaignCounts> counts,
     ITallyLog tallyLog,
-    ICertificateStore certificates,
+    CertificateStore certificates,
     TimeProvider time,
     IOptions<TallyingOptions> options,
     TallyingInstruments instruments,

@@ -7,7 +7,7 @@ namespace Actors.Tallying;
 /// sent twice, a second activation, an answer lost at the commit), it goes on from its newest row and decides again.
 /// </summary>
 internal sealed partial class CertificateGrain(
-    ICertificateStore store, ITallyLog tallyLog, CertificateSecrets secrets, TimeProvider time, ILogger<CertificateGrain> log) : Grain, ICertificateGrain
+    CertificateStore store, ITallyLog tallyLog, CertificateSecrets secrets, TimeProvider time, ILogger<CertificateGrain> log) : Grain, ICertificateGrain
 {
     private const int MaxAttempts = 5;
 

@@ -2,30 +2,13 @@ using System.Data.Common;
 
 namespace Actors.Tallying;
 
-/// <summary>What certificates say, written by their grains alone.</summary>
-internal interface ICertificateStore
-{
-    Task<StoredCertificate> FindAsync(Guid certificate);
-
-    /// <summary>Stores what a certificate says from now on.</summary>
-    /// <returns>False when it is revoked, or says something newer: another activation wrote.</returns>
-    /// <exception cref="IOException">Nobody knows whether it is stored.</exception>
-    Task<bool> SaveAsync(CertificateInfo certificate, string code);
-
-    /// <summary>Certificates of a campaign that changed after a cursor, by change; 0 starts from the beginning.</summary>
-    Task<CertificateChanges> ReadChangesAsync(string campaign, long after, int limit, CancellationToken cancellationToken);
-
-    /// <summary>Certificates of a campaign with this short code; more than one only by an accident of 40 bits.</summary>
-    Task<ImmutableArray<Guid>> FindByCodeAsync(string campaign, string code, CancellationToken cancellationToken);
-}
-
 /// <summary>A certificate as it stands.</summary>
 /// <param name="State">What it says; null when it was never created.</param>
 /// <param name="Number">The number of its newest row in the log; 0 for none.</param>
 internal sealed record StoredCertificate(CertificateInfo? State, int Number, VisitState Visit);
 
-/// <inheritdoc cref="ICertificateStore"/>
-internal sealed class CertificateStore : ICertificateStore, IDisposable
+/// <summary>What certificates say, written by their grains alone.</summary>
+internal class CertificateStore : IDisposable
 {
     private const string Types =
         "certificate uuid, campaign text, code text, version bigint, revoked boolean, validity_start bigint, validity_end bigint, data text, metadata text, qr_text text";
@@ -47,10 +30,14 @@ internal sealed class CertificateStore : ICertificateStore, IDisposable
         _saves = new Groups<(CertificateInfo Certificate, string Code), bool>(WriteAsync);
     }
 
-    public Task<StoredCertificate> FindAsync(Guid certificate) => _finds.AddAsync(certificate);
+    public virtual Task<StoredCertificate> FindAsync(Guid certificate) => _finds.AddAsync(certificate);
 
+    /// <summary>Stores what a certificate says from now on.</summary>
+    /// <returns>False when it is revoked, or says something newer: another activation wrote.</returns>
+    /// <exception cref="IOException">Nobody knows whether it is stored.</exception>
     public Task<bool> SaveAsync(CertificateInfo certificate, string code) => _saves.AddAsync((certificate, code));
 
+    /// <summary>Certificates of a campaign that changed after a cursor, by change; 0 starts from the beginning.</summary>
     public async Task<CertificateChanges> ReadChangesAsync(string campaign, long after, int limit, CancellationToken cancellationToken)
     {
         var rows = await _tables.ListAsync(
@@ -67,6 +54,7 @@ internal sealed class CertificateStore : ICertificateStore, IDisposable
         return new CertificateChanges(rows is [.., var last] ? last.Change : after, more, [.. rows.Select(row => row.Certificate)]);
     }
 
+    /// <summary>Certificates of a campaign with this short code; more than one only by an accident of 40 bits.</summary>
     public async Task<ImmutableArray<Guid>> FindByCodeAsync(string campaign, string code, CancellationToken cancellationToken) => await _tables.ListAsync(
         "SELECT certificate FROM tally_certificate WHERE campaign = @campaign AND code = @code ORDER BY certificate LIMIT 10",
         new { campaign, code }, row => row.Uuid(0), cancellationToken);

@@ -9,9 +9,6 @@ internal static class CertificateText
 {
     public const string Prefix = "AC1:";
 
-    /// <summary>Characters that the largest QR code holds in alphanumeric mode with error correction Q.</summary>
-    public const int QrCapacity = 2420;
-
     public static string Sign(ReadOnlySpan<byte> claims, ECDsa key)
     {
         var header = new CoseHeaderMap();

@@ -1,5 +1,3 @@
-using Actors.Limits;
-
 namespace Actors.Grains.Tests.Limits;
 
 public sealed class AttemptCounterTests

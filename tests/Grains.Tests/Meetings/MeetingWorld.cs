@@ -98,7 +98,7 @@ internal sealed class MeetingWorld : IAsyncDisposable
     /// <summary>What is in the mail and was not taken from there yet: methods and sequences of its appointments.</summary>
     public async Task<ImmutableArray<string>> TakeMailsAsync()
     {
-        var store = Cluster.Services.GetRequiredService<IMailStore>();
+        var store = Cluster.Services.GetRequiredService<MailStore>();
         var mails = await store.ClaimDueAsync(Now, Now.AddYears(1), 100, TestContext.Current.CancellationToken);
         foreach (var mail in mails)
         {
@@ -110,11 +110,11 @@ internal sealed class MeetingWorld : IAsyncDisposable
 
     /// <summary>Waits until there is mail.</summary>
     public Task UntilMailAsync() =>
-        UntilAsync(async () => await Cluster.Services.GetRequiredService<IMailStore>().NextDueAsync(TestContext.Current.CancellationToken) is not null);
+        UntilAsync(async () => await Cluster.Services.GetRequiredService<MailStore>().NextDueAsync(TestContext.Current.CancellationToken) is not null);
 
     /// <summary>The queue forgets what it has sent.</summary>
     public async Task ForgetMailsAsync() =>
-        await Cluster.Services.GetRequiredService<IMailStore>().DeleteDoneAsync(DateTimeOffset.MaxValue, 100, TestContext.Current.CancellationToken);
+        await Cluster.Services.GetRequiredService<MailStore>().DeleteDoneAsync(DateTimeOffset.MaxValue, 100, TestContext.Current.CancellationToken);
 
     public static async Task UntilAsync(Func<Task<bool>> condition)
     {

@@ -28,7 +28,7 @@ internal sealed class Faults : WatchedStorage
     public new void Install(IServiceCollection services)
     {
         services.AddSingleton<ITallyLog>(new FaultyLog(Last<ITallyLog>(services), this));
-        services.AddSingleton<ICertificateStore>(new FaultyCertificates(Last<ICertificateStore>(services), this));
+        services.AddSingleton<CertificateStore>(provider => ActivatorUtilities.CreateInstance<FaultyCertificates>(provider, this));
         base.Install(services);
     }
 
@@ -79,20 +79,12 @@ internal sealed class Faults : WatchedStorage
         public Task<long> ForgetAsync(DateTimeOffset before, CancellationToken cancellationToken) => log.ForgetAsync(before, cancellationToken);
     }
 
-    private sealed class FaultyCertificates(ICertificateStore store, Faults faults) : ICertificateStore
+    private sealed class FaultyCertificates(Tables tables, TimeProvider time, Faults faults) : CertificateStore(tables, time)
     {
-        public Task<StoredCertificate> FindAsync(Guid certificate)
+        public override Task<StoredCertificate> FindAsync(Guid certificate)
         {
             ThrowIf(certificate == faults.Certificate);
-            return store.FindAsync(certificate);
+            return base.FindAsync(certificate);
         }
-
-        public Task<bool> SaveAsync(CertificateInfo certificate, string code) => store.SaveAsync(certificate, code);
-
-        public Task<CertificateChanges> ReadChangesAsync(string campaign, long after, int limit, CancellationToken cancellationToken) =>
-            store.ReadChangesAsync(campaign, after, limit, cancellationToken);
-
-        public Task<ImmutableArray<Guid>> FindByCodeAsync(string campaign, string code, CancellationToken cancellationToken) =>
-            store.FindByCodeAsync(campaign, code, cancellationToken);
     }
 }

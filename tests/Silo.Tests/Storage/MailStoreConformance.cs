@@ -3,7 +3,7 @@ namespace Actors.Silo.Tests.Storage;
 public abstract class MailStoreConformance<THarness> : StorageConformance<THarness>
     where THarness : IStorageHarness, new()
 {
-    private IMailStore Store => Storage.Service<IMailStore>();
+    private MailStore Store => Storage.Service<MailStore>();
 
     private DateTimeOffset Now => Storage.Clock.GetUtcNow();
 

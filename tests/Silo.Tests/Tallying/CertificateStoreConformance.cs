@@ -9,7 +9,7 @@ public abstract class CertificateStoreConformance<THarness> : StorageConformance
 
     private readonly Guid _certificate = Guid.NewGuid();
 
-    private ICertificateStore Store => Storage.Service<ICertificateStore>();
+    private CertificateStore Store => Storage.Service<CertificateStore>();
 
     [Fact]
     public async Task Find_OfNothing_IsNothing()

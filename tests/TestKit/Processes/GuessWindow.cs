@@ -1,5 +1,3 @@
-using Actors.Limits;
-
 namespace Actors.TestKit;
 
 /// <summary>Wrong guesses fade when a window of the clock ends: whoever was just refused may then guess once more.</summary>

@@ -8,7 +8,7 @@ public sealed class MailSenderTests : IDisposable
     private readonly string _authority = Path.GetTempFileName();
     private readonly FakeTimeProvider _time = new();
     private readonly MailSignal _signal = new();
-    private readonly IMailStore _store = TestStorage.Open<IMailStore>();
+    private readonly MailStore _store = TestStorage.Open<MailStore>();
 
     private static CancellationToken Stop => TestContext.Current.CancellationToken;
 

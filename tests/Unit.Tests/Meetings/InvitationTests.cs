@@ -16,7 +16,7 @@ public sealed class InvitationTests : IDisposable
     private readonly string _authority = Path.GetTempFileName();
     private readonly FakeTimeProvider _time = new();
     private readonly MailSignal _signal = new();
-    private readonly IMailStore _store = TestStorage.Open<IMailStore>();
+    private readonly MailStore _store = TestStorage.Open<MailStore>();
 
     [Fact]
     public async Task Invitation_IsAnAppointmentInAnybodysCalendar()

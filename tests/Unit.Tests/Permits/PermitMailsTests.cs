@@ -11,7 +11,7 @@ public sealed class PermitMailsTests : IDisposable
     private readonly string _authority = Path.GetTempFileName();
     private readonly TestClock _time = new();
     private readonly MailSignal _signal = new();
-    private readonly IMailStore _store = TestStorage.Open<IMailStore>();
+    private readonly MailStore _store = TestStorage.Open<MailStore>();
     private readonly PermitOptions _options = new();
 
     private static CancellationToken Stop => TestContext.Current.CancellationToken;

@@ -38,14 +38,14 @@ public sealed class PostgresMigrationTests : IDisposable
         Assert.Equal(Rows.Text(row with { Place = stored.Place }), Rows.Text(stored));
         Assert.True(await log.AppendAsync(Rows.Next(certificate, number: 2)) > stored.Place);
         Assert.Null(await log.AppendAsync(Rows.Next(certificate, number: 1)));
-        var known = await moved.GetRequiredService<ICertificateStore>().FindAsync(certificate);
+        var known = await moved.GetRequiredService<CertificateStore>().FindAsync(certificate);
         Assert.Equal((2, "Zoé"), (known.Number, known.State!.Data[0].Value));
         Assert.Equal("a", Assert.Single(await moved.GetRequiredService<TokenStore>().ListAsync(Cancel)).Id);
         Assert.Equal([4, 2], await moved.GetRequiredService<SettingStore>().ReadAsync("keys", Cancel));
         await using var orleans = moved.GetRequiredService<PostgresDatabase>().Grains.CreateCommand(
             "SELECT r.ReminderName || ' ' || to_char(r.StartTime AT TIME ZONE 'UTC', 'HH24:MI:SS.US') || ' ' || s.payload FROM reminder r JOIN grain_state s ON s.service = r.ServiceId");
         Assert.Equal("""n 12:00:00.123456 {"Name":"Zoé"}""", await orleans.ExecuteScalarAsync(Cancel));
-        Assert.Equal(1, (await moved.GetRequiredService<IMailStore>().ReadAsync("mail", Cancel))!.Tries);
+        Assert.Equal(1, (await moved.GetRequiredService<MailStore>().ReadAsync("mail", Cancel))!.Tries);
         await CheckPermitsAsync(moved);
     }
 
@@ -181,7 +181,7 @@ public sealed class PostgresMigrationTests : IDisposable
     private static async Task FillAsync(ServiceProvider source, TallyRow row)
     {
         await source.GetRequiredService<ITallyLog>().AppendAsync(row);
-        await source.GetRequiredService<ICertificateStore>().SaveAsync(
+        await source.GetRequiredService<CertificateStore>().SaveAsync(
             new CertificateInfo(row.Certificate, "expo", [new TextPair("nom", "Zoé")], [], ValidityStart: null, ValidityEnd: null, Version: 0, Revoked: false, ""), "ABCD1234");
         await source.GetRequiredService<TokenStore>().InsertAsync(new ApiToken("a", "n", ["admin"], [1, 2], s_now, RevokedAt: null), Cancel);
         await source.GetRequiredService<SettingStore>().GetOrCreateAsync("keys", () => [4, 2], Cancel);
@@ -196,7 +196,7 @@ public sealed class PostgresMigrationTests : IDisposable
             await fill.ExecuteNonQueryAsync(Cancel);
         }
 
-        var mails = source.GetRequiredService<IMailStore>();
+        var mails = source.GetRequiredService<MailStore>();
         await mails.EnqueueAsync("mail", [9], s_now, Cancel);
         await mails.ClaimDueAsync(s_now, s_now.AddHours(1), 1, Cancel);
         await FillPermitsAsync(source);

@@ -1,4 +1,4 @@
-namespace Actors.Limits;
+namespace Actors;
 
 /// <summary>Counts the wrong guesses of some guessers for all servers of a cluster. In memory alone: what a silo's death forgets, a guesser gains once.</summary>
 [Alias("actors.limits.attempt-counter")]

@@ -1,6 +1,6 @@
 using System.Runtime.InteropServices;
 
-namespace Actors.Limits;
+namespace Actors;
 
 /// <inheritdoc cref="IAttemptCounterGrain"/>
 // For as long as a guess counts: two windows, and a little.

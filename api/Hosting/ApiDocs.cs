@@ -4,7 +4,7 @@ using Actors.Api.Printing;
 using Microsoft.AspNetCore.OpenApi;
 using Microsoft.OpenApi;
 
-namespace Actors.Api.Docs;
+namespace Actors.Api.Hosting;
 
 /// <summary>The OpenAPI document at /openapi/v1.json and Swagger UI at /docs.</summary>
 internal static class ApiDocs
