@@ -82,7 +82,7 @@ return await Runner.RunAsync(arguments, builder, app =>
     app.UseKnownEncodings();
     app.UseBodyTimes();
 
-    app.MapStartPage();
+    app.MapPage("/", "index.html");
     app.MapTrust();
     app.MapHealth();
     app.MapTokens();

@@ -1,12 +1,13 @@
 import { defineConfig } from 'vite';
 import { icons } from './build/icons.ts';
+import { layout } from './build/layout.ts';
 import { pdfjs } from './build/pdfjs.ts';
 import { printManifests } from './build/print-manifests.ts';
 
 export default defineConfig({
   base: '/',
   publicDir: false,
-  plugins: [icons(), pdfjs(), printManifests()],
+  plugins: [layout(), icons(), pdfjs(), printManifests()],
   build: {
     outDir: '../api/wwwroot',
     emptyOutDir: true,

@@ -12,11 +12,6 @@ internal sealed class DemoDevices(TimeProvider time)
     private const int MaxDevices = 20;
     private const int MaxShown = 30;
 
-    private const string Style =
-        "body{margin:0;font:1.1rem/1.5 system-ui,sans-serif;background:#12292c;color:#fff}main{max-width:26rem;margin:0 auto;padding:1.5rem 1.25rem}" +
-        "h1{font-size:1.3rem}ul{list-style:none;margin:1rem 0;padding:0}li{padding:.75rem 1rem;margin:.75rem 0;border-radius:1rem;background:#fff;color:#12262b;overflow-wrap:anywhere;white-space:pre-line}" +
-        "a{color:#0b4f57}small{opacity:.8}:focus-visible{outline:3px solid #ffbf47;outline-offset:3px}";
-
     private readonly ConcurrentDictionary<string, List<DemoNotice>> _devices = new(StringComparer.Ordinal);
 
     /// <summary>A push arrives: it shows what its service worker would.</summary>
@@ -55,7 +50,7 @@ internal sealed class DemoDevices(TimeProvider time)
 
         var empty = isFrench ? "Rien ne s’affiche. Ce qui est notifié apparaît ici ; ce qui est lu ailleurs disparaît." : "Nothing is shown. What is notified appears here; what is read elsewhere disappears.";
         return SmallPage.Of(
-            http, Style, isFrench ? "Appareil de démonstration" : "Demo device",
+            http, isFrench ? "Appareil de démonstration" : "Demo device",
             items.Length == 0 ? $"<p>{empty}</p>" : $"<ul id=\"shown\">{items}</ul>", refreshSeconds: 3);
     }
 

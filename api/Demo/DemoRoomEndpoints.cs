@@ -9,12 +9,6 @@ internal static class DemoRoomEndpoints
     private const string Prefix = "/demo/bbb/room/";
     private const string Meeting = "meeting";
 
-    private const string Style =
-        "body{margin:0;font:1.1rem/1.5 system-ui,sans-serif;background:#12292c;color:#fff}main{max-width:32rem;margin:0 auto;padding:1.5rem 1.25rem}" +
-        "h1{font-size:1.5rem;line-height:1.25;overflow-wrap:anywhere}ul{list-style:none;margin:1rem 0;padding:0}li{padding:.75rem 1rem;margin:.5rem 0;border-radius:.75rem;background:#24474c;overflow-wrap:anywhere}" +
-        ".self{outline:3px solid #ffbf47}a{color:#ffd98f}small{opacity:.8}form{display:inline-block;margin:.5rem .5rem 0 0}button{padding:.75rem 1.25rem;border:0;border-radius:.75rem;font:inherit;font-weight:700;cursor:pointer}" +
-        ":focus-visible{outline:3px solid #ffbf47;outline-offset:3px}";
-
     public static void MapDemoRooms(this IEndpointRouteBuilder app)
     {
         app.MapGet(DemoBbb.Path, Join).ExcludeFromDescription();
@@ -54,7 +48,7 @@ internal static class DemoRoomEndpoints
 
         var end = view.Self.IsModerator ? $"<form method=\"post\" action=\"{Prefix}{person}/end{back}\"><button>{(isFrench ? "Terminer pour tous" : "End for all")}</button></form>" : "";
         return SmallPage.Of(
-            http, Style, WebUtility.HtmlEncode(view.Name),
+            http, WebUtility.HtmlEncode(view.Name),
             $"""
             <p>{(isFrench ? "Salle de démonstration : sans image ni son. Y sont :" : "A demonstration room, without picture or sound. In it are:")}</p>
             <ul id="people">{people}</ul>
@@ -88,7 +82,7 @@ internal static class DemoRoomEndpoints
             ? $"<p><a href=\"/meeting/{meeting:D}\">{(isFrench ? "Revenir à la page du rendez-vous" : "Back to the meeting's page")}</a></p>"
             : "";
         return SmallPage.Of(
-            http, Style, isFrench ? "Vous n'êtes plus dans la salle" : "You are not in the room any more",
+            http, isFrench ? "Vous n'êtes plus dans la salle" : "You are not in the room any more",
             $"<p>{(isFrench ? "Pour y revenir, ouvrez de nouveau votre lien." : "To come back, open your link again.")}</p>{lobby}");
     }
 

@@ -15,20 +15,11 @@ internal static class TrustEndpoints
             _ = certificate.Current;
             return Results.File(certificate.AuthorityPath, "application/x-x509-ca-cert", "actors-ca.crt");
         }).ExcludeFromDescription();
-        app.MapGet("/ca", (HttpContext http, LocalCertificate certificate) =>
-        {
-            http.Response.Headers.Vary = "Accept-Language";
-            return Results.Content(TrustPage.Of(http.Request.Headers.AcceptLanguage, certificate.AuthorityFingerprint), "text/html; charset=utf-8");
-        }).ExcludeFromDescription();
+        app.MapGet("/ca", (HttpContext http, LocalCertificate certificate) => Page(http, certificate.AuthorityFingerprint)).ExcludeFromDescription();
     }
-}
 
-/// <summary>How to trust the local authority, in the reader's language.</summary>
-internal static class TrustPage
-{
-    public static string Of(string? acceptLanguage, string fingerprint) => Languages.Choose(acceptLanguage) switch
-    {
-        "fr" => Page("fr", "Faire confiance à ce serveur",
+    private static IResult Page(HttpContext http, string fingerprint) => SmallPage.IsFrench(http)
+        ? Page(http, "Faire confiance à ce serveur",
             "Le navigateur n'ouvre la caméra que sur un site de confiance. Une seule fois, sur ce téléphone :",
             "Télécharger le certificat",
             [
@@ -38,8 +29,8 @@ internal static class TrustPage
             ],
             "Cette page est venue sans chiffrement : avant de faire confiance au certificat, comparez son empreinte SHA-256, que le téléphone montre dans les détails, avec celle qu'affiche le terminal du serveur. Si elles diffèrent, arrêtez-vous là.",
             fingerprint,
-            "Ce certificat ne vaut que pour cette machine et pour les réseaux privés. Retirez-le quand vous n'en avez plus besoin."),
-        _ => Page("en", "Trust this server",
+            "Ce certificat ne vaut que pour cette machine et pour les réseaux privés. Retirez-le quand vous n'en avez plus besoin.")
+        : Page(http, "Trust this server",
             "A browser opens the camera on trusted sites only. Once, on this phone:",
             "Download the certificate",
             [
@@ -49,26 +40,15 @@ internal static class TrustPage
             ],
             "This page came unencrypted: before you trust the certificate, compare its SHA-256 fingerprint, which the phone shows among the details, with the one on the server's terminal. If they differ, stop here.",
             fingerprint,
-            "This certificate is good for this machine and for private networks only. Remove it when you need it no more."),
-    };
+            "This certificate is good for this machine and for private networks only. Remove it when you need it no more.");
 
-    private static string Page(string language, string title, string why, string link, string[] steps, string compare, string fingerprint, string end) => $"""
-        <!doctype html>
-        <html lang="{language}">
-        <head><meta charset="utf-8"><meta name="viewport" content="width=device-width, initial-scale=1"><title>{title}</title></head>
-        <body>
-        <main>
-        <h1>{title}</h1>
-        <p>{why}</p>
-        <p><a href="/ca.crt" download>{link}</a></p>
-        <ul>
-        {string.Join('\n', steps.Select(step => $"<li>{step}</li>"))}
-        </ul>
-        <p>{compare}</p>
-        <p><code>{fingerprint.Replace(":", ":<wbr>", StringComparison.Ordinal)}</code></p>
-        <p>{end}</p>
-        </main>
-        </body>
-        </html>
-        """;
+    private static IResult Page(HttpContext http, string title, string why, string link, string[] steps, string compare, string fingerprint, string end) =>
+        SmallPage.Of(http, title, $"""
+            <p>{why}</p>
+            <p><a class="go" href="/ca.crt" download>{link}</a></p>
+            <ul>{string.Concat(steps.Select(step => $"<li>{step}</li>"))}</ul>
+            <p>{compare}</p>
+            <p><code>{fingerprint.Replace(":", ":<wbr>", StringComparison.Ordinal)}</code></p>
+            <p>{end}</p>
+            """);
 }

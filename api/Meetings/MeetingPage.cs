@@ -7,12 +7,6 @@ internal sealed class MeetingPage
 {
     private const int RetrySeconds = 5;
 
-    private const string Style =
-        "body{margin:0;font:1.1rem/1.5 system-ui,sans-serif;background:#eef4f4;color:#12292c}" +
-        "main{max-width:32rem;margin:0 auto;padding:2rem 1.25rem;text-align:center}h1{font-size:1.5rem;line-height:1.25}" +
-        "button,a.go{display:block;width:100%;box-sizing:border-box;margin-top:1.5rem;padding:1rem;border:0;border-radius:.75rem;font:inherit;font-weight:700;" +
-        "background:#0b3f46;color:#fff;text-decoration:none;overflow-wrap:anywhere;cursor:pointer}:focus-visible{outline:3px solid #e08a00;outline-offset:3px}";
-
     private readonly HttpContext _http;
     private readonly bool _isFrench;
 
@@ -86,6 +80,6 @@ internal sealed class MeetingPage
         (string Title, string Text) french, (string Title, string Text) english, int status = 200, int? retrySeconds = null, string more = "")
     {
         var (title, text) = _isFrench ? french : english;
-        return SmallPage.Of(_http, Style, title, $"<p>{text}</p>{more}", retrySeconds, status);
+        return SmallPage.Of(_http, title, $"<p>{text}</p>{more}", retrySeconds, status);
     }
 }

@@ -3,22 +3,34 @@ namespace Actors.Api.Pages;
 /// <summary>A page of a title and a few words that is written here, for whoever follows a link.</summary>
 internal static class SmallPage
 {
+    /// <summary>With the colours of web/src/ui/base.css.</summary>
+    private const string Style = """
+        :root{color-scheme:light dark;--ink:#12262b;--paper:#fff;--ground:#eef2f2;--brand:#0b4f57}
+        @media(prefers-color-scheme:dark){:root{--ink:#e6eeee;--paper:#19282c;--ground:#0e191c;--brand:#7fd0d4}}
+        body{margin:0;border-top:.75rem solid #0b3f46;font:1.1rem/1.5 system-ui,sans-serif;background:var(--ground);color:var(--ink)}
+        main{max-width:32rem;margin:0 auto;padding:1rem 1.25rem 2rem;overflow-wrap:anywhere}h1{font-size:1.5rem;line-height:1.25}
+        ul{list-style:none;padding:0}li{padding:.75rem 1rem;margin:.5rem 0;border-radius:.75rem;background:var(--paper);white-space:pre-line}
+        button,a.go{display:block;width:100%;box-sizing:border-box;margin-top:1rem;padding:.8rem 1.4rem;border:0;border-radius:2rem;
+        font:inherit;font-weight:650;text-align:center;text-decoration:none;background:var(--brand);color:var(--ground);cursor:pointer}
+        a{color:var(--brand)}.self,:focus-visible{outline:3px solid #e08a00;outline-offset:2px}
+        """;
+
     public static bool IsFrench(HttpContext http) => Languages.Choose(http.Request.Headers.AcceptLanguage) == "fr";
 
     /// <param name="title">As HTML.</param>
     /// <param name="content">What follows the title, as HTML.</param>
     /// <param name="refreshSeconds">After how long the page asks again by itself; null for never.</param>
-    public static IResult Of(HttpContext http, string style, string title, string content, int? refreshSeconds = null, int status = StatusCodes.Status200OK)
+    public static IResult Of(HttpContext http, string title, string content, int? refreshSeconds = null, int status = StatusCodes.Status200OK)
     {
         http.Response.Headers.CacheControl = "no-store";
-        http.Response.Headers.ContentSecurityPolicy = SecurityHeaders.WithStyle(style);
+        http.Response.Headers.ContentSecurityPolicy = SecurityHeaders.WithStyle(Style);
         var refresh = refreshSeconds is null ? "" : string.Create(CultureInfo.InvariantCulture, $"<meta http-equiv=\"refresh\" content=\"{refreshSeconds}\">");
         return Results.Content(
             $"""
             <!doctype html>
             <html lang="{(IsFrench(http) ? "fr" : "en")}">
             <head><meta charset="utf-8"><meta name="viewport" content="width=device-width, initial-scale=1">{refresh}
-            <title>{title}</title><style>{style}</style></head>
+            <title>{title}</title><style>{Style}</style></head>
             <body><main><h1>{title}</h1>{content}</main></body>
             </html>
             """,

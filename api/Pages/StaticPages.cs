@@ -35,24 +35,14 @@ internal static partial class StaticPages
         });
     }
 
-    /// <summary>The start page, in the visitor's language where it exists in several.</summary>
-    public static void MapStartPage(this WebApplication app) => app.MapGet("/", (HttpContext http, IWebHostEnvironment environment) =>
-    {
-        http.Response.Headers.Vary = HeaderNames.AcceptLanguage;
-        return Answer(http, environment, $"index.{Languages.Choose(http.Request.Headers.AcceptLanguage)}.html", "index.html");
-    }).ExcludeFromDescription();
-
     /// <summary>A page that speaks the visitor's language by itself, under an address of its own.</summary>
-    public static void MapPage(this IEndpointRouteBuilder app, string route, string page) =>
-        app.MapGet(route, (HttpContext http, IWebHostEnvironment environment) => Answer(http, environment, page)).ExcludeFromDescription();
-
-    private static IResult Answer(HttpContext http, IWebHostEnvironment environment, params string[] pages)
+    public static void MapPage(this IEndpointRouteBuilder app, string route, string page) => app.MapGet(route, (HttpContext http, IWebHostEnvironment environment) =>
     {
         http.Response.Headers.CacheControl = "no-cache";
-        return Array.ConvertAll(pages, environment.WebRootFileProvider.GetFileInfo).FirstOrDefault(file => file.Exists) is { PhysicalPath: { } path }
+        return environment.WebRootFileProvider.GetFileInfo(page) is { Exists: true, PhysicalPath: { } path }
             ? Results.File(path, "text/html; charset=utf-8")
             : Problem.NotFound.ToResult();
-    }
+    }).ExcludeFromDescription();
 
     /// <summary>A name with a hash never changes its content; everything else is asked for again, the service worker above all.</summary>
     internal static string CacheControl(string path) =>
