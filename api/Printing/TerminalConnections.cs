@@ -17,7 +17,6 @@ internal sealed partial class TerminalConnections(
     private static readonly TimeSpan BeforeAsking = TimeSpan.FromSeconds(20);
 
     private readonly ConcurrentDictionary<Guid, TerminalLine> _lines = new();
-    private readonly ILogger<TerminalConnections> _log = log;
 
     /// <summary>Whether a connection ended as connections do: by the other end, by us, or by an outage.</summary>
     public static bool IsEnd(Exception end) => end is WebSocketException or OperationCanceledException or ObjectDisposedException || Outages.Include(end);

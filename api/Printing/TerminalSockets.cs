@@ -16,7 +16,6 @@ internal sealed partial class TerminalSockets(
 
     private readonly string _tokenPrefix = options.Value.QrTokenPrefix;
     private readonly string[] _routes = ["/qr", options.Value.Prefix + "/qr"];
-    private readonly ILogger<TerminalSockets> _log = log;
 
     public Task InvokeAsync(HttpContext http) =>
         HttpMethods.IsGet(http.Request.Method) && _routes.Contains(http.Request.Path.Value?.TrimEnd('/'), StringComparer.OrdinalIgnoreCase)

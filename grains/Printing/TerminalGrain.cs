@@ -6,7 +6,6 @@ internal sealed partial class TerminalGrain(
     IOptions<PrintingOptions> options, TimeProvider time, ILogger<TerminalGrain> log) : Grain, ITerminalGrain
 {
     private readonly PrintingOptions _options = options.Value;
-    private readonly ILogger<TerminalGrain> _log = log;
 
     /// <summary>What is known to be stored: interleaved readers never see a write that is under way.</summary>
     private TerminalState _state = TerminalState.None;

@@ -3,7 +3,7 @@ import {
   preferredPrintLanguage,
   printLanguages,
   type PrintLanguage,
-} from '../printing/language';
+} from '../i18n/preference';
 import { barChart } from '../ui/chart';
 import { byId, create, setText } from '../ui/dom';
 import { saveFile } from '../ui/save-file';

@@ -1,4 +1,4 @@
-import type { PrintLanguage } from '../printing/language';
+import type { PrintLanguage } from '../i18n/preference';
 import { PageTexts } from '../ui/page-texts';
 
 const en = {

@@ -1,2 +1,0 @@
-// for the page of terminals
-export * from '../i18n/preference';
