@@ -60,7 +60,7 @@ return await Runner.RunAsync(arguments, builder, app =>
 {
     app.UseProxies();
     app.UseTerminalSockets();
-    app.UseLingering();
+    app.UseLingeringClose();
     app.UseRequestLog();
     app.UseSecurityHeaders();
     app.UseProblems();

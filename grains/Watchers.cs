@@ -26,5 +26,5 @@ internal sealed class Watchers(TimeProvider time, ILogger log)
 
     public void Remove(IPushObserver observer) => _observers.Unsubscribe(observer);
 
-    public Task TellAsync(Push push) => _observers.Notify(observer => observer.OnPushAsync(push));
+    public Task NotifyAsync(Push push) => _observers.Notify(observer => observer.OnPushAsync(push));
 }

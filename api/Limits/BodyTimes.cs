@@ -99,12 +99,12 @@ internal sealed class TimedBody(PipeReader reader, HttpResponse response, Cancel
 /// Most clients read no answer before they have sent their whole body. A refusal that comes earlier is lost to them when the
 /// connection is closed behind it (RFC 9112, section 9.6), so what they still send is taken for a while, and thrown away.
 /// </summary>
-internal static class Lingering
+internal static class LingeringClose
 {
     private const int ShortBytes = 64 << 10;
     private static readonly TimeSpan Time = TimeSpan.FromSeconds(30);
 
-    public static void UseLingering(this IApplicationBuilder app) => app.Use((context, next) =>
+    public static void UseLingeringClose(this IApplicationBuilder app) => app.Use((context, next) =>
         IsLong(context) ? AnswerAsync(context, next, context.Request.BodyReader) : next(context));
 
     private static bool IsLong(HttpContext context) =>

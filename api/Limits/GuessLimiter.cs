@@ -252,11 +252,11 @@ internal static class LimitExtensions
 
     public static IResult TooManyAttempts(this HttpContext context, TimeSpan wait, Problem? problem = null)
     {
-        context.TellWait(wait);
+        context.SetRetryAfter(wait);
         return (problem ?? Problem.TooManyAttempts).ToResult();
     }
 
-    public static void TellWait(this HttpContext context, TimeSpan? wait)
+    public static void SetRetryAfter(this HttpContext context, TimeSpan? wait)
     {
         if (wait is { } known)
         {

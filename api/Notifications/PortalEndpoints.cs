@@ -82,7 +82,7 @@ internal sealed record MessageBody(
 {
     public static MessageBody Of(string id, MessageInfo message, IEnumerable<DeliveryInfo> deliveries) => new(
         id, message.Content.Origin, message.Content.Summary, message.Content.Body, message.Content.Url, message.Created, message.User, message.Group, message.Total,
-        message.Told, message.IsDone, message.Counts.ToDictionary(count => DeliveryBody.NameOf(count.State), count => count.Count, StringComparer.Ordinal),
+        message.Notified, message.IsDone, message.Counts.ToDictionary(count => DeliveryBody.NameOf(count.State), count => count.Count, StringComparer.Ordinal),
         [.. deliveries.Select(DeliveryBody.Of)]);
 }
 

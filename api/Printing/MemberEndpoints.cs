@@ -52,7 +52,7 @@ internal static class MemberEndpoints
         if (v == "1")
         {
             // a bot takes any object for a yes, whatever the status
-            http.TellWait(guess.Wait);
+            http.SetRetryAfter(guess.Wait);
             return SnakeJson.Of(found is not null, guess.Wait is null ? StatusCodes.Status202Accepted : StatusCodes.Status429TooManyRequests);
         }
 

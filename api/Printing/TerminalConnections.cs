@@ -280,7 +280,7 @@ internal abstract class TerminalLine(string terminal, ITerminalGrain grain, Term
         try
         {
             await AskAsync();
-            await grain.HeardAsync(Id);
+            await grain.MarkSeenAsync(Id);
         }
         catch (Exception failure) when (failure is HubException || TerminalConnections.IsEnd(failure))
         {

@@ -10,13 +10,13 @@ internal sealed class TerminalSocket : TerminalLine, IDisposable
     private static readonly TimeSpan GoodbyeTime = TimeSpan.FromSeconds(2);
 
     private readonly WebSocket _socket;
-    private readonly HeardStream _stream;
+    private readonly LastSeenStream _stream;
     private readonly string _prefix;
     private readonly CancellationTokenSource _end = new();
     private readonly TimeProvider _time;
     private QrToken? _shown;
 
-    public TerminalSocket(string terminal, ITerminalGrain grain, HeardStream stream, string prefix, TimeProvider time)
+    public TerminalSocket(string terminal, ITerminalGrain grain, LastSeenStream stream, string prefix, TimeProvider time)
         : base(terminal, grain, TerminalAbilities.None)
     {
         (_stream, _prefix, _time) = (stream, prefix, time);
@@ -215,16 +215,16 @@ internal sealed record TerminalHello(bool Ack = false, bool Progress = false);
 /// A websocket's transport that tells when the other end was heard, and can ask it. The library answers and swallows
 /// pings by itself; whether a terminal lives is known from the bytes that come after one was sent (RFC 6455, 5.5.2).
 /// </summary>
-internal sealed class HeardStream(Stream inner, TimeProvider time) : ReadStream
+internal sealed class LastSeenStream(Stream inner, TimeProvider time) : ReadStream
 {
     // an unmasked ping without content, as servers send it
     private static readonly byte[] s_ping = [0x89, 0x00];
 
     private readonly SemaphoreSlim _writing = new(1);
-    private TaskCompletionSource _heard = New();
-    private long _heardAt = time.GetTimestamp();
+    private TaskCompletionSource _received = New();
+    private long _lastSeen = time.GetTimestamp();
 
-    public TimeSpan Silence => time.GetElapsedTime(Volatile.Read(ref _heardAt));
+    public TimeSpan Silence => time.GetElapsedTime(Volatile.Read(ref _lastSeen));
 
     public override bool CanWrite => true;
 
@@ -237,9 +237,9 @@ internal sealed class HeardStream(Stream inner, TimeProvider time) : ReadStream
     /// <summary>Asks, and ends when the other end has answered. What was sent before has reached it then.</summary>
     public async Task AnswersAsync(CancellationToken cancellationToken)
     {
-        var heard = Volatile.Read(ref _heard).Task;
+        var received = Volatile.Read(ref _received).Task;
         await PingAsync(cancellationToken);
-        await heard.WaitAsync(cancellationToken);
+        await received.WaitAsync(cancellationToken);
     }
 
     public override async ValueTask<int> ReadAsync(Memory<byte> buffer, CancellationToken cancellationToken = default)
@@ -247,8 +247,8 @@ internal sealed class HeardStream(Stream inner, TimeProvider time) : ReadStream
         var count = await inner.ReadAsync(buffer, cancellationToken);
         if (count > 0)
         {
-            Volatile.Write(ref _heardAt, time.GetTimestamp());
-            Interlocked.Exchange(ref _heard, New()).TrySetResult();
+            Volatile.Write(ref _lastSeen, time.GetTimestamp());
+            Interlocked.Exchange(ref _received, New()).TrySetResult();
         }
 
         return count;

@@ -54,7 +54,7 @@ internal sealed partial class TerminalSockets(
         http.Response.Headers.Upgrade = "websocket";
         http.Response.Headers.Connection = "Upgrade";
         http.Response.Headers.SecWebSocketAccept = accept;
-        await using var stream = new HeardStream(await upgrade.UpgradeAsync(), time);
+        await using var stream = new LastSeenStream(await upgrade.UpgradeAsync(), time);
         // read, and of no more use
         http.Request.Headers.Clear();
         var terminal = caller?.Id ?? "";

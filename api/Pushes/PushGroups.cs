@@ -21,12 +21,12 @@ internal sealed partial class PushGroups(IGrainFactory grains, Renewals renewals
 {
     private readonly Lock _lock = new();
     private readonly Dictionary<GrainId, PushGroup> _groups = [];
-    private readonly ConcurrentDictionary<string, PushGroup> _byPage = new(StringComparer.Ordinal);
+    private readonly ConcurrentDictionary<string, PushGroup> _byConnection = new(StringComparer.Ordinal);
 
     /// <summary>Lets a page watch a grain, which tells it at once how things stand. All pages of a grain share the first one's writer.</summary>
     public async Task EnterAsync(HubConnectionContext page, IWatchedGrain grain, IPushWriter writer)
     {
-        var entering = new PushPage(page.ConnectionId, page.WriteAsync, writer.Missed);
+        var entering = new PushConnection(page.ConnectionId, page.WriteAsync, writer.Missed);
         PushGroup group;
         lock (_lock)
         {
@@ -39,14 +39,14 @@ internal sealed partial class PushGroups(IGrainFactory grains, Renewals renewals
             group.Pages[entering.Id] = entering;
         }
 
-        _byPage[entering.Id] = group;
+        _byConnection[entering.Id] = group;
         _ = PumpAsync(entering, page.ConnectionAborted);
         await RenewAsync(group, known: Guid.Empty);
     }
 
     public async Task LeaveAsync(string page)
     {
-        if (!_byPage.TryRemove(page, out var group))
+        if (!_byConnection.TryRemove(page, out var group))
         {
             return;
         }
@@ -92,7 +92,7 @@ internal sealed partial class PushGroups(IGrainFactory grains, Renewals renewals
     {
         try
         {
-            group.IsToldBy(await group.Grain.WatchAsync(group.Reference!, known));
+            group.SetActivation(await group.Grain.WatchAsync(group.Reference!, known));
         }
         catch (Exception failure) when (failure is not OutOfMemoryException)
         {
@@ -101,7 +101,7 @@ internal sealed partial class PushGroups(IGrainFactory grains, Renewals renewals
         }
     }
 
-    private async Task PumpAsync(PushPage page, CancellationToken gone)
+    private async Task PumpAsync(PushConnection page, CancellationToken gone)
     {
         try
         {
@@ -129,18 +129,18 @@ internal sealed class PushGroup(IWatchedGrain grain, IPushWriter writer) : IPush
 {
     public IWatchedGrain Grain => grain;
 
-    public ConcurrentDictionary<string, PushPage> Pages { get; } = new(StringComparer.Ordinal);
+    public ConcurrentDictionary<string, PushConnection> Pages { get; } = new(StringComparer.Ordinal);
 
     public IPushObserver? Reference { get; set; }
 
     public Guid Activation { get; private set; }
 
     /// <summary>Notes which activation tells this group; after another one the pages ask for what nobody told.</summary>
-    public void IsToldBy(Guid activation)
+    public void SetActivation(Guid activation)
     {
         if (Activation != Guid.Empty && Activation != activation)
         {
-            Tell(writer.Missed);
+            Notify(writer.Missed);
         }
 
         Activation = activation;
@@ -149,36 +149,36 @@ internal sealed class PushGroup(IWatchedGrain grain, IPushWriter writer) : IPush
     public Task OnPushAsync(Push push)
     {
         // not waited for: what has to be looked up first does not hold up the rest
-        _ = TellAsync(push);
+        _ = NotifyAsync(push);
         return Task.CompletedTask;
     }
 
-    private async Task TellAsync(Push push)
+    private async Task NotifyAsync(Push push)
     {
         try
         {
-            Tell(await writer.WriteAsync(push));
+            Notify(await writer.WriteAsync(push));
         }
         catch (Exception failure) when (failure is not OutOfMemoryException)
         {
-            Tell(writer.Missed);
+            Notify(writer.Missed);
         }
     }
 
-    private void Tell(SerializedHubMessage? message)
+    private void Notify(SerializedHubMessage? message)
     {
         if (message is not null)
         {
             foreach (var page in Pages.Values)
             {
-                page.Tell(message);
+                page.Notify(message);
             }
         }
     }
 }
 
 /// <summary>One live page. Of what waits for a slow one the rest is dropped, and it is told to ask.</summary>
-internal sealed class PushPage(string id, Func<SerializedHubMessage, CancellationToken, ValueTask> send, SerializedHubMessage? missed)
+internal sealed class PushConnection(string id, Func<SerializedHubMessage, CancellationToken, ValueTask> send, SerializedHubMessage? missed)
 {
     private const int MaxWaiting = 100;
 
@@ -190,7 +190,7 @@ internal sealed class PushPage(string id, Func<SerializedHubMessage, Cancellatio
     public string Id => id;
 
     /// <summary>Sends it when the page has taken what came before.</summary>
-    public void Tell(SerializedHubMessage message)
+    public void Notify(SerializedHubMessage message)
     {
         if (!_waiting.Writer.TryWrite(message))
         {

@@ -4,7 +4,7 @@ using Microsoft.AspNetCore.Http.Features;
 namespace Actors.Api.Tallying;
 
 /// <summary>Readers' pages that are online: scans are answered and other readers' scans pushed. It never holds truth.</summary>
-internal sealed class ReadersHub(TallySync sync, PushGroups rooms, IGrainFactory grains, TimeProvider time) : Microsoft.AspNetCore.SignalR.Hub
+internal sealed class ReadersHub(TallySync sync, PushGroups groups, IGrainFactory grains, TimeProvider time) : Microsoft.AspNetCore.SignalR.Hub
 {
     private Guid Reader => (Guid)Context.Items[typeof(ReadersHub)]!;
 
@@ -16,10 +16,10 @@ internal sealed class ReadersHub(TallySync sync, PushGroups rooms, IGrainFactory
         // there is such a reader, or the connection would not have been made
         var id = Guid.Parse(Context.GetHttpContext()!.Request.Query["reader"]!);
         Context.Items[typeof(ReadersHub)] = id;
-        await rooms.EnterAsync(Context.Features.GetRequiredFeature<HubConnectionContext>(), grains.GetReaderGrain(id), new ReaderPushes(id, grains, time));
+        await groups.EnterAsync(Context.Features.GetRequiredFeature<HubConnectionContext>(), grains.GetReaderGrain(id), new ReaderPushes(id, grains, time));
     }
 
-    public override Task OnDisconnectedAsync(Exception? exception) => rooms.LeaveAsync(Context.ConnectionId);
+    public override Task OnDisconnectedAsync(Exception? exception) => groups.LeaveAsync(Context.ConnectionId);
 
     /// <summary>One scan: <c>{certificate,event,timestamp,now?,more?}</c>; the decision.</summary>
     public async Task<JsonElement> Scan(JsonElement scan)

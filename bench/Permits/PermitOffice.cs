@@ -19,10 +19,10 @@ internal static class PermitOffice
         try
         {
             var month = Write(file, count);
-            await TellAsync($"import of {count:N0} dossiers, {new FileInfo(file).Length >> 20} MB", count, () => ImportAsync(staff, file));
-            await TellAsync("the same again", count, () => ImportAsync(staff, file));
-            await TellAsync("every dossier looked at for alerts", count, () => RunAsync(staff, "alerts"));
-            await TellAsync($"a month's report with {count / 2:N0} of them, counted and written", count / 2, async () =>
+            await NotifyAsync($"import of {count:N0} dossiers, {new FileInfo(file).Length >> 20} MB", count, () => ImportAsync(staff, file));
+            await NotifyAsync("the same again", count, () => ImportAsync(staff, file));
+            await NotifyAsync("every dossier looked at for alerts", count, () => RunAsync(staff, "alerts"));
+            await NotifyAsync($"a month's report with {count / 2:N0} of them, counted and written", count / 2, async () =>
             {
                 using var workbook = await staff.GetAsync(new Uri($"/api/20190501/monthly-reports/{month.Year}/{month.Month}/75/download", UriKind.Relative));
                 await workbook.EnsureSuccessStatusCode().Content.ReadAsByteArrayAsync();
@@ -84,7 +84,7 @@ internal static class PermitOffice
         }
     }
 
-    private static async Task TellAsync(string what, int count, Func<Task> work)
+    private static async Task NotifyAsync(string what, int count, Func<Task> work)
     {
         var began = TimeProvider.System.GetTimestamp();
         await work();

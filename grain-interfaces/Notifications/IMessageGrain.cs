@@ -79,7 +79,7 @@ public enum SendStatus
 /// <param name="Total">For how many users it is; 0 for a group.</param>
 [GenerateSerializer, Immutable, Alias("actors.notifications.message")]
 public sealed record MessageInfo(
-    string Id, NotificationContent Content, DateTimeOffset Created, string? User, string? Group, int Total, int Told, bool IsDone,
+    string Id, NotificationContent Content, DateTimeOffset Created, string? User, string? Group, int Total, int Notified, bool IsDone,
     ImmutableArray<DeliveryCount> Counts);
 
 /// <summary>Something to tell a user.</summary>

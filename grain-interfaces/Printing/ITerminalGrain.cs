@@ -20,7 +20,7 @@ public interface ITerminalGrain : IGrainWithStringKey
 
     /// <summary>The terminal at the other end of the connection was heard after it was asked.</summary>
     [Alias("heard")]
-    Task HeardAsync(Guid connection);
+    Task MarkSeenAsync(Guid connection);
 
     [Alias("disconnect")]
     Task DisconnectAsync(Guid connection);

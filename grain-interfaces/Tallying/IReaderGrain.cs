@@ -19,15 +19,15 @@ public interface IReaderGrain : IWatchedGrain
     Task<SyncOutcome> SyncAsync(SyncScans command);
 
     [Alias("hear"), OneWay, AlwaysInterleave]
-    Task HearAsync(ImmutableArray<TallyEvent> events);
+    Task OnGossipAsync(ImmutableArray<TallyEvent> events);
 
     /// <summary>Takes scans of this reader that another reader's scan met.</summary>
     [Alias("hear-conflicts"), OneWay, AlwaysInterleave]
-    Task HearConflictsAsync(ImmutableArray<ScanConflict> conflicts);
+    Task OnConflictsAsync(ImmutableArray<ScanConflict> conflicts);
 
     /// <summary>Keys or revocations of the campaign changed: all pages of this process are told.</summary>
     [Alias("hear-configuration"), OneWay, AlwaysInterleave]
-    Task HearConfigurationChangedAsync();
+    Task OnConfigurationChangedAsync();
 
     /// <summary>What the readers of this process know of the log, for one that came up without it.</summary>
     /// <param name="limit">Events at most.</param>
@@ -153,7 +153,7 @@ public interface IReaderDirectoryGrain : IGrainWithStringKey
 
     /// <summary>Has all processes tell their readers' pages that keys or revocations of the campaign changed.</summary>
     [Alias("tell-configuration"), OneWay, AlwaysInterleave]
-    Task TellConfigurationAsync();
+    Task NotifyConfigurationAsync();
 
     /// <summary>When each reader was last seen, as far as the processes have told since this grain is in memory.</summary>
     [Alias("contacts"), AlwaysInterleave]

@@ -11,13 +11,13 @@ internal sealed partial class BbbServerGrain(IBbbApi bbb, IOptions<MeetingOption
     private static readonly TimeSpan OnTheirWay = TimeSpan.FromMinutes(15);
 
     private static readonly TimeSpan BetweenDoubts = TimeSpan.FromMilliseconds(300);
-    private static readonly TimeSpan TellingPatience = TimeSpan.FromSeconds(2);
+    private static readonly TimeSpan NotifyTimeout = TimeSpan.FromSeconds(2);
 
     private readonly MeetingOptions _options = options.Value;
     private readonly List<DateTimeOffset> _placed = [];
 
     /// <summary>What each meeting was told; those that could not be told are told again.</summary>
-    private readonly Dictionary<Guid, MeetingPresence> _told = [];
+    private readonly Dictionary<Guid, MeetingPresence> _notified = [];
 
     private Dictionary<Guid, MeetingPresence> _present = [];
     private BbbServerStatus _status = new(Answers: true, 0, SilentSince: null, Problem: null, 0, 0, 0, AskedAt: null);
@@ -116,26 +116,26 @@ internal sealed partial class BbbServerGrain(IBbbApi bbb, IOptions<MeetingOption
             .ToDictionary(same => same.Key, same => new MeetingPresence(
                 same.Any(meeting => meeting.Running), same.Sum(meeting => meeting.Participants), same.Sum(meeting => meeting.Moderators), asked));
         _status = new(Answers: true, 0, SilentSince: null, Problem: null, meetings.Length, meetings.Sum(meeting => meeting.Participants), 0, asked);
-        await TellAsync(asked);
+        await NotifyAsync(asked);
     }
 
     /// <summary>Tells the meetings of which something changed.</summary>
-    private async Task TellAsync(DateTimeOffset asked)
+    private async Task NotifyAsync(DateTimeOffset asked)
     {
-        var changes = _present.Where(now => !_told.TryGetValue(now.Key, out var before) || before with { At = now.Value.At } != now.Value)
-            .Concat(_told.Keys.Where(meeting => !_present.ContainsKey(meeting)).Select(gone => KeyValuePair.Create(gone, MeetingPresence.Nobody(asked))))
+        var changes = _present.Where(now => !_notified.TryGetValue(now.Key, out var before) || before with { At = now.Value.At } != now.Value)
+            .Concat(_notified.Keys.Where(meeting => !_present.ContainsKey(meeting)).Select(gone => KeyValuePair.Create(gone, MeetingPresence.Nobody(asked))))
             .ToList();
         foreach (var some in changes.Chunk(16))
         {
-            await Task.WhenAll(some.Select(change => TellAsync(change.Key, change.Value)));
+            await Task.WhenAll(some.Select(change => NotifyAsync(change.Key, change.Value)));
         }
     }
 
-    private async Task TellAsync(Guid meeting, MeetingPresence presence)
+    private async Task NotifyAsync(Guid meeting, MeetingPresence presence)
     {
         try
         {
-            await GrainFactory.GetMeetingGrain(meeting).SeenAsync(Name, presence).WaitAsync(TellingPatience, time);
+            await GrainFactory.GetMeetingGrain(meeting).SeenAsync(Name, presence).WaitAsync(NotifyTimeout, time);
         }
         catch (Exception failure) when (failure is TimeoutException or OrleansException or IOException)
         {
@@ -145,11 +145,11 @@ internal sealed partial class BbbServerGrain(IBbbApi bbb, IOptions<MeetingOption
 
         if (_present.ContainsKey(meeting))
         {
-            _told[meeting] = presence;
+            _notified[meeting] = presence;
         }
         else
         {
-            _told.Remove(meeting);
+            _notified.Remove(meeting);
         }
     }
 

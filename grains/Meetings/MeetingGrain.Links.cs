@@ -25,7 +25,7 @@ internal sealed partial class MeetingGrain
         {
             return present.Content != command.Content ? new(LinkStatus.NotUnique)
                 : command.Invites && present.Invited is null ? await InviteAsync(meeting, present, command.Address)
-                : await TellAsync(meeting, present);
+                : await NotifyAsync(meeting, present);
         }
 
         if (_links.Count(link => link.Revoked is null) >= _options.MaxLinks)
@@ -41,7 +41,7 @@ internal sealed partial class MeetingGrain
         // revoked ones are kept to say so, while there is room
         var kept = _links.Length < _options.MaxLinks ? _links : _links.Remove(_links.First(old => old.Revoked is not null));
         await StoreAsync(state.State with { Links = [.. kept, link], LastLink = link.Number });
-        return await TellAsync(meeting, link);
+        return await NotifyAsync(meeting, link);
     }
 
     public async Task<ImmutableArray<LinkInfo>?> GetLinksAsync() =>
@@ -57,12 +57,12 @@ internal sealed partial class MeetingGrain
         if (Find(id) is not { } link)
         {
             // revoked before
-            return _links.LastOrDefault(old => old.Content.Id == id) is { } gone ? await TellAsync(meeting, gone) : new(LinkStatus.UnknownLink);
+            return _links.LastOrDefault(old => old.Content.Id == id) is { } gone ? await NotifyAsync(meeting, gone) : new(LinkStatus.UnknownLink);
         }
 
         var revoked = link with { Revoked = time.GetUtcNow(), Sequence = link.Invited is null ? link.Sequence : link.Sequence + 1 };
         await ReplaceAsync(revoked);
-        return await TellAsync(meeting, revoked);
+        return await NotifyAsync(meeting, revoked);
     }
 
     public async Task<LinkOutcome> InviteAsync(string id, string address)
@@ -74,7 +74,7 @@ internal sealed partial class MeetingGrain
 
         return Find(id) is not { } link ? new(LinkStatus.UnknownLink)
             : link.Content.Email is null ? new(LinkStatus.NotInvitable)
-            : time.GetUtcNow() - link.Invited < BetweenInvitations ? await TellAsync(meeting, link)
+            : time.GetUtcNow() - link.Invited < BetweenInvitations ? await NotifyAsync(meeting, link)
             : await InviteAsync(meeting, link, address);
     }
 
@@ -126,13 +126,13 @@ internal sealed partial class MeetingGrain
     {
         var next = link with { Invited = time.GetUtcNow(), Sequence = link.Invited is null ? 0 : link.Sequence + 1, Address = address };
         await ReplaceAsync(next);
-        return await TellAsync(meeting, next);
+        return await NotifyAsync(meeting, next);
     }
 
     /// <summary>Puts into the mail what is not known to be there.</summary>
-    private async Task<LinkOutcome> TellAsync(StoredMeeting meeting, StoredLink link)
+    private async Task<LinkOutcome> NotifyAsync(StoredMeeting meeting, StoredLink link)
     {
-        if (link.HasToTell)
+        if (link.HasToNotify)
         {
             var url = $"{meeting.Content.UrlAt(link.Address!, Id)}join/link/{await KeyOfAsync(link)}/";
             await invitations.SendAsync(

@@ -32,7 +32,7 @@ internal sealed partial class MeetingGrain
         if (_meeting is { } meeting && meeting.Server == server)
         {
             Take(presence);
-            await _watchers.TellAsync(new PresencePush(presence));
+            await _watchers.NotifyAsync(new PresencePush(presence));
         }
     }
 

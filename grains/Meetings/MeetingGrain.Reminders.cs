@@ -22,9 +22,9 @@ internal sealed partial class MeetingGrain
 
         if (_meeting is { } meeting && new[] { meeting.Updated, meeting.Content.NotAfter, LastTimeRunning }.Max() + _options.KeepFor > time.GetUtcNow())
         {
-            foreach (var link in _links.Where(link => link.HasToTell))
+            foreach (var link in _links.Where(link => link.HasToNotify))
             {
-                await TellAsync(meeting, link);
+                await NotifyAsync(meeting, link);
             }
 
             return;

@@ -179,7 +179,7 @@ internal sealed record StoredLink(
     DateTimeOffset? Invited, int Sequence, string? Address, int Mailed, int Joined, bool IsReminded)
 {
     /// <summary>Whether its person has to be told something that may not be in the mail yet.</summary>
-    public bool HasToTell => Invited is not null && Mailed <= Sequence;
+    public bool HasToNotify => Invited is not null && Mailed <= Sequence;
 }
 
 /// <summary>A meeting, as stored.</summary>

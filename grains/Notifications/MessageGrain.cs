@@ -29,7 +29,7 @@ internal sealed partial class MessageGrain(
         var total = command.User is null ? command.Users.Length : 1;
         var due = command.Content.ValidFrom is { } from && from > now ? from : now;
         var message = new StoredMessage(
-            Id, command.Fingerprint, ContentCodec.Encode(command.Content), now, due, command.Group, command.User, total, new(Told: 0, Last: null, IsDone: false));
+            Id, command.Fingerprint, ContentCodec.Encode(command.Content), now, due, command.Group, command.User, total, new(Notified: 0, Last: null, IsDone: false));
         var stored = await messages.AddAsync(message, command.Users, CancellationToken.None);
         if (!stored.Fingerprint.AsSpan().SequenceEqual(command.Fingerprint.AsSpan()))
         {
@@ -42,7 +42,7 @@ internal sealed partial class MessageGrain(
 
     public async Task<MessageInfo?> GetAsync() => await messages.ReadAsync(Id, CancellationToken.None) is { } message
         ? new(
-            message.Id, ContentCodec.Decode(message.Content), message.Created, message.User, message.Group, message.Total, message.Progress.Told,
+            message.Id, ContentCodec.Decode(message.Content), message.Created, message.User, message.Group, message.Total, message.Progress.Notified,
             message.Progress.IsDone, await deliveries.CountAsync(Id, CancellationToken.None))
         : null;
 
@@ -68,10 +68,10 @@ internal sealed partial class MessageGrain(
         _isTelling = true;
         _timer?.Dispose();
         _timer = this.RegisterGrainTimer(
-            token => TellAsync(message, token), new GrainTimerCreationOptions(TimeSpan.Zero, Timeout.InfiniteTimeSpan) { Interleave = true, KeepAlive = true });
+            token => NotifyAsync(message, token), new GrainTimerCreationOptions(TimeSpan.Zero, Timeout.InfiniteTimeSpan) { Interleave = true, KeepAlive = true });
     }
 
-    private async Task TellAsync(StoredMessage message, CancellationToken cancellationToken)
+    private async Task NotifyAsync(StoredMessage message, CancellationToken cancellationToken)
     {
         try
         {
@@ -79,7 +79,7 @@ internal sealed partial class MessageGrain(
             var progress = message.Progress;
             while (!progress.IsDone && !cancellationToken.IsCancellationRequested)
             {
-                progress = await TellBatchAsync(message, content, progress);
+                progress = await NotifyBatchAsync(message, content, progress);
             }
         }
         catch (Exception failure) when (failure is not OutOfMemoryException)
@@ -93,11 +93,11 @@ internal sealed partial class MessageGrain(
         }
     }
 
-    private async Task<MessageProgress> TellBatchAsync(StoredMessage message, NotificationContent content, MessageProgress progress)
+    private async Task<MessageProgress> NotifyBatchAsync(StoredMessage message, NotificationContent content, MessageProgress progress)
     {
         ImmutableArray<string> users = message.User is { } only ? [only]
             : message.Group is { } group ? await groups.ListAsync(group, progress.Last, message.Created, BatchSize, CancellationToken.None)
-            : await messages.UsersAsync(Id, progress.Told, BatchSize, CancellationToken.None);
+            : await messages.UsersAsync(Id, progress.Notified, BatchSize, CancellationToken.None);
         var isOver = content.ValidTo <= time.GetUtcNow();
         if (!isOver)
         {
@@ -117,7 +117,7 @@ internal sealed partial class MessageGrain(
         }
 
         var isLast = isOver || message.User is not null || users.Length < BatchSize;
-        var next = new MessageProgress(progress.Told + (isOver ? 0 : users.Length), users.IsEmpty ? progress.Last : users[^1], isLast);
+        var next = new MessageProgress(progress.Notified + (isOver ? 0 : users.Length), users.IsEmpty ? progress.Last : users[^1], isLast);
         await messages.AdvanceAsync(Id, next, CancellationToken.None);
         return next;
     }

@@ -18,7 +18,7 @@ internal sealed class MessageStore(Tables tables)
         var chunks = users.Chunk(ChunkSize).Select((chunk, number) => new { chunk = number, users = JsonSerializer.Serialize(chunk) });
         var stored = await tables.WriteAsync(
             $"""
-            INSERT INTO push_message ({Columns}) VALUES (@Id, @fingerprint, @content, @Created, @Due, @Group, @User, @Total, @Told, @Last, @IsDone) ON CONFLICT DO NOTHING;
+            INSERT INTO push_message ({Columns}) VALUES (@Id, @fingerprint, @content, @Created, @Due, @Group, @User, @Total, @Notified, @Last, @IsDone) ON CONFLICT DO NOTHING;
             INSERT INTO push_message_users (message, chunk, users) SELECT @Id, chunk, users FROM {tables.Rows("@chunks", "chunk integer, users text")}
               WHERE EXISTS (SELECT 1 FROM push_message WHERE id = @Id AND fingerprint = @fingerprint AND created = @Created) ON CONFLICT DO NOTHING;
             SELECT {Columns} FROM push_message WHERE id = @Id
@@ -33,7 +33,7 @@ internal sealed class MessageStore(Tables tables)
                 message.Group,
                 message.User,
                 message.Total,
-                message.Progress.Told,
+                message.Progress.Notified,
                 message.Progress.Last,
                 message.Progress.IsDone,
                 chunks = JsonSerializer.Serialize(chunks),
@@ -58,8 +58,8 @@ internal sealed class MessageStore(Tables tables)
     /// <summary>Writes how far it is done; what is done stays done.</summary>
     public async ValueTask AdvanceAsync(string id, MessageProgress progress, CancellationToken cancellationToken) =>
         await tables.WriteAsync(
-            "UPDATE push_message SET told = @Told, last = @Last, done = @IsDone WHERE id = @id AND NOT done",
-            new { id, progress.Told, progress.Last, progress.IsDone }, cancellationToken);
+            "UPDATE push_message SET told = @Notified, last = @Last, done = @IsDone WHERE id = @id AND NOT done",
+            new { id, progress.Notified, progress.Last, progress.IsDone }, cancellationToken);
 
     /// <summary>Ids of messages that are due and not done, the earliest first.</summary>
     public ValueTask<ImmutableArray<string>> UnfinishedAsync(DateTimeOffset now, int limit, CancellationToken cancellationToken) =>
@@ -187,7 +187,7 @@ internal sealed record StoredMessage(
     string Id, ImmutableArray<byte> Fingerprint, ReadOnlyMemory<byte> Content, DateTimeOffset Created, DateTimeOffset Due,
     string? Group, string? User, int Total, MessageProgress Progress);
 
-internal sealed record MessageProgress(int Told, string? Last, bool IsDone);
+internal sealed record MessageProgress(int Notified, string? Last, bool IsDone);
 
 /// <summary>A notification on a user's list.</summary>
 /// <param name="Id">Its id: the message's, or that and a part of its own after a point.</param>

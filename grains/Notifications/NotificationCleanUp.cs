@@ -27,7 +27,7 @@ internal sealed class NotificationCleanUp(
         var queues = await deliveries.QueuesAsync(now, MaxFound, cancellationToken);
         await Task.WhenAll(queues.Select(queue => grains.GetPushQueueGrain(queue).WakeAsync())).WaitAsync(cancellationToken);
         instruments.Queued(await deliveries.LengthsAsync(MaxFound, cancellationToken));
-        await TellStatisticsAsync(cancellationToken);
+        await PublishStatisticsAsync(cancellationToken);
         if (now >= _nextDeletion)
         {
             // deliveries before their notifications, and those before their messages, which hold what they say
@@ -38,7 +38,7 @@ internal sealed class NotificationCleanUp(
         }
     }
 
-    private async Task TellStatisticsAsync(CancellationToken cancellationToken)
+    private async Task PublishStatisticsAsync(CancellationToken cancellationToken)
     {
         var answers = instruments.Answers.Take();
         if (answers.IsEmpty)

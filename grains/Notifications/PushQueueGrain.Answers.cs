@@ -52,19 +52,19 @@ internal sealed partial class PushQueueGrain
         var now = time.GetUtcNow();
         _results.Add((due, DeliveryRules.After(due, answer, _options, now, Random.Shared.NextDouble()), answer));
         var (pausedBefore, wasDown) = (_health.PausedUntil, _health.IsDown);
-        if (_health.Heard(answer, now))
+        if (_health.Record(answer, now))
         {
             LogDown(Key.Origin, answer.Detail);
         }
 
         if (answer.RetryAfter is not null && _health.PausedUntil > pausedBefore)
         {
-            TellOtherParts(queue => queue.PauseAsync(_health.PausedUntil));
+            NotifyOtherParts(queue => queue.PauseAsync(_health.PausedUntil));
         }
         else if (wasDown && !_health.IsDown)
         {
             LogUp(Key.Origin);
-            TellOtherParts(static queue => queue.RecoverAsync());
+            NotifyOtherParts(static queue => queue.RecoverAsync());
         }
 
         switch (answer.Kind)
@@ -107,12 +107,12 @@ internal sealed partial class PushQueueGrain
         foreach (var (due, _, answer) in results)
         {
             _known.Remove(IdOf(due));
-            TellUser(due.Delivery, answer);
+            NotifyUserGrain(due.Delivery, answer);
         }
     }
 
     /// <summary>Not waited for: a service that refuses a device will do so again.</summary>
-    private void TellUser(NewDelivery delivery, PushAnswer answer)
+    private void NotifyUserGrain(NewDelivery delivery, PushAnswer answer)
     {
         var user = GrainFactory.GetUserGrain(delivery.User);
         switch (answer.Kind)
@@ -127,11 +127,11 @@ internal sealed partial class PushQueueGrain
         }
     }
 
-    private void TellOtherParts(Func<IPushQueueGrain, Task> tell)
+    private void NotifyOtherParts(Func<IPushQueueGrain, Task> notify)
     {
         foreach (var part in Enumerable.Range(0, DeliveryRules.Parts).Where(part => part != Key.Part))
         {
-            tell(GrainFactory.GetPushQueueGrain(Key with { Part = part })).Ignore();
+            notify(GrainFactory.GetPushQueueGrain(Key with { Part = part })).Ignore();
         }
     }
 

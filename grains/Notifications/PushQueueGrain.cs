@@ -168,7 +168,7 @@ internal sealed partial class PushQueueGrain(
 
     private void SendReady()
     {
-        while (_ready is [var due, ..] && _underWay < Room(due.Delivery.Priority))
+        while (_ready is [var due, ..] && _underWay < Capacity(due.Delivery.Priority))
         {
             _ready.RemoveAt(0);
             _underWay++;
@@ -176,7 +176,7 @@ internal sealed partial class PushQueueGrain(
         }
     }
 
-    private int Room(DeliveryPriority priority) => _health.IsDown ? 1 : priority is DeliveryPriority.Direct ? _options.Window + Reserve : _options.Window;
+    private int Capacity(DeliveryPriority priority) => _health.IsDown ? 1 : priority is DeliveryPriority.Direct ? _options.Window + Reserve : _options.Window;
 
     private void Forget()
     {
@@ -222,7 +222,7 @@ internal sealed class ServiceHealth
     public void Recover() => (_failures, _downUntil) = (0, default);
 
     /// <summary>Takes an answer into account; true when it is down from now on and was not before.</summary>
-    public bool Heard(PushAnswer answer, DateTimeOffset now)
+    public bool Record(PushAnswer answer, DateTimeOffset now)
     {
         if (answer.Kind is not PushAnswerKind.Retry)
         {

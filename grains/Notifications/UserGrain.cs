@@ -25,7 +25,7 @@ internal sealed partial class UserGrain(
         var notification = new StoredNotification(User, command.Id, command.Message, command.Created, command.Content.ValidTo);
         if (await notifications.AddAsync(notification, plan, CancellationToken.None))
         {
-            await TellPagesAsync(new NotificationPush(new NotificationInfo(command.Id, command.Content, command.Created, NotificationMark.None, MarkedAt: null)));
+            await NotifyConnectionsAsync(new NotificationPush(new NotificationInfo(command.Id, command.Content, command.Created, NotificationMark.None, MarkedAt: null)));
         }
 
         // also when it was said before: whether its queues heard of it is not known
@@ -55,7 +55,7 @@ internal sealed partial class UserGrain(
         if (mark > before)
         {
             GrainFactory.WakeQueues(QueuesOf(removals));
-            await TellPagesAsync(new RemovedPush(notification));
+            await NotifyConnectionsAsync(new RemovedPush(notification));
         }
 
         return NotificationStatus.Done;
@@ -90,12 +90,12 @@ internal sealed partial class UserGrain(
     private ValueTask<int> CountNewAsync() => notifications.CountNewAsync(User, time.GetUtcNow(), 1_000, CancellationToken.None);
 
     /// <summary>What is new, and how many are; most users have no page open, and nothing is counted for them.</summary>
-    private async Task TellPagesAsync(Push push)
+    private async Task NotifyConnectionsAsync(Push push)
     {
         if (_watchers.Any)
         {
-            await _watchers.TellAsync(push);
-            await _watchers.TellAsync(new UnreadPush(await CountNewAsync()));
+            await _watchers.NotifyAsync(push);
+            await _watchers.NotifyAsync(new UnreadPush(await CountNewAsync()));
         }
     }
 }

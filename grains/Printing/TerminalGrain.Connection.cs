@@ -33,12 +33,12 @@ internal sealed partial class TerminalGrain
         {
             if (!command.IsRepeated || _connection.Challenger != command.Connection)
             {
-                (_connection.Challenger, _connection.IsHeard) = (command.Connection, false);
+                (_connection.Challenger, _connection.IsSeen) = (command.Connection, false);
                 await _connection.Observer.OnPushAsync(new ChallengePush());
                 return new(ConnectStatus.Asked, Token: null);
             }
 
-            if (_connection.IsHeard)
+            if (_connection.IsSeen)
             {
                 return new(ConnectStatus.Taken, Token: null);
             }
@@ -83,11 +83,11 @@ internal sealed partial class TerminalGrain
         return true;
     }
 
-    public Task HeardAsync(Guid connection)
+    public Task MarkSeenAsync(Guid connection)
     {
         if (_connection?.Id == connection)
         {
-            _connection.IsHeard = true;
+            _connection.IsSeen = true;
         }
 
         return Task.CompletedTask;
@@ -250,7 +250,7 @@ internal sealed record TerminalConnection(Guid Id, IPushObserver Observer)
     public Guid? Challenger { get; set; }
 
     /// <summary>Whether the terminal answered on this one since then.</summary>
-    public bool IsHeard { get; set; }
+    public bool IsSeen { get; set; }
 }
 
 /// <inheritdoc cref="IQrTokenGrain"/>

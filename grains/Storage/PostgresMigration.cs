@@ -30,7 +30,7 @@ internal static class PostgresMigration
     /// <param name="dataPath">The folder of the embedded database; no server may run on it.</param>
     /// <exception cref="InvalidDataException">It holds other data, or what was copied is not what was there.</exception>
     /// <exception cref="IOException">One of the two cannot be reached.</exception>
-    public static async Task RunAsync(string dataPath, string connectionString, Action<string> tell, CancellationToken cancellationToken)
+    public static async Task RunAsync(string dataPath, string connectionString, Action<string> report, CancellationToken cancellationToken)
     {
         if (!File.Exists(Path.Combine(dataPath, "actors.db")))
         {
@@ -58,7 +58,7 @@ internal static class PostgresMigration
             foreach (var table in tables)
             {
                 cancellationToken.ThrowIfCancellationRequested();
-                tell(done.TryGetValue(table.Name, out var rows)
+                report(done.TryGetValue(table.Name, out var rows)
                     ? $"{table.Name}: {rows:N0} rows, copied before"
                     : $"{table.Name}: {Copy(source, target, table, id):N0} rows, verified");
             }
@@ -66,7 +66,7 @@ internal static class PostgresMigration
             using var there = new PostgresTables(database);
             var store = new TableFileStore(there, dataPath, TimeProvider.System);
             var (contents, before) = await CopyFilesAsync(Path.Combine(dataPath, FilesFolder), store, cancellationToken);
-            tell(contents == 0 ? $"files: {before:N0}, copied before" : $"files: {contents:N0}, verified");
+            report(contents == 0 ? $"files: {before:N0}, copied before" : $"files: {contents:N0}, verified");
         }
         catch (NpgsqlException failure)
         {

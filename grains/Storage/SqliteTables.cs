@@ -103,13 +103,13 @@ internal sealed class SqliteTables : Tables, IDisposable
         }
         catch (SqliteException failure)
         {
-            var told = ToIOException(failure);
-            if (told is not RowRefusedException)
+            var translated = ToIOException(failure);
+            if (translated is not RowRefusedException)
             {
-                Health.Report(told.Message);
+                Health.Report(translated.Message);
             }
 
-            throw told;
+            throw translated;
         }
         finally
         {

@@ -53,7 +53,7 @@ internal sealed partial class CampaignGossip
         (_campaign, _services, _log) = (campaign, services, services.Log);
         _start = _cursor = LogHead.At(services.Time.GetUtcNow() - services.Options.RecentWindow);
         _counters = new CounterCache(campaign, services, Push);
-        Task.Run(TellAsync).Ignore();
+        Task.Run(NotifyAsync).Ignore();
     }
 
     /// <summary>Who is inside, as this process last heard; null when it did not yet.</summary>
@@ -74,7 +74,7 @@ internal sealed partial class CampaignGossip
         }
 
         // the caller is in a turn
-        Task.Run(TendAsync).Ignore();
+        Task.Run(RefreshAsync).Ignore();
     }
 
     /// <summary>A reader is in memory no more.</summary>
@@ -120,7 +120,7 @@ internal sealed partial class CampaignGossip
     public void Unwatch(IPushObserver observer) => _observers.TryRemove(observer, out _);
 
     /// <summary>Tells pages and other processes what is new of these events.</summary>
-    public void Tell(ImmutableArray<TallyEvent> events) => Take(events, isFromLog: false);
+    public void Notify(ImmutableArray<TallyEvent> events) => Take(events, isFromLog: false);
 
     public void Push(Push push)
     {
@@ -177,7 +177,7 @@ internal sealed partial class CampaignGossip
     }
 
     /// <summary>Says who is here, hears who is elsewhere, and looks in the log for what nobody told; every few seconds.</summary>
-    public async Task TendAsync()
+    public async Task RefreshAsync()
     {
         try
         {
@@ -197,7 +197,7 @@ internal sealed partial class CampaignGossip
         }
         catch (Exception failure) when (failure is not OutOfMemoryException)
         {
-            LogNotTended(failure, _campaign);
+            LogNotRefreshed(failure, _campaign);
         }
     }
 
@@ -293,7 +293,7 @@ internal sealed partial class CampaignGossip
     }
 
     /// <summary>The first event leaves at once; what comes within a moment after it leaves together.</summary>
-    private async Task TellAsync()
+    private async Task NotifyAsync()
     {
         while (await _news.Reader.WaitToReadAsync())
         {
@@ -310,7 +310,7 @@ internal sealed partial class CampaignGossip
             {
                 foreach (var peer in ChoosePeers())
                 {
-                    Reader(peer).HearAsync([.. toPassOn]).Ignore();
+                    Reader(peer).OnGossipAsync([.. toPassOn]).Ignore();
                 }
             }
 
@@ -334,5 +334,5 @@ internal sealed partial class CampaignGossip
     private IReaderGrain Reader(ReaderNode node) => _services.Grains.GetReaderGrain(node.Readers[Random.Shared.Next(node.Readers.Length)]);
 
     [LoggerMessage(Level = LogLevel.Warning, Message = "The readers of campaign {Campaign} could not look for what they missed; they will in a moment.")]
-    private partial void LogNotTended(Exception failure, string campaign);
+    private partial void LogNotRefreshed(Exception failure, string campaign);
 }

@@ -155,7 +155,7 @@ internal sealed partial class CampaignGrain(
     {
         await this.StoreAsync(state, next);
         Use(next);
-        GrainFactory.GetReaderDirectoryGrain(Slug).TellConfigurationAsync().Ignore();
+        GrainFactory.GetReaderDirectoryGrain(Slug).NotifyConfigurationAsync().Ignore();
     }
 
     private void Use(CampaignState? stored)

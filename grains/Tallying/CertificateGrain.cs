@@ -70,7 +70,7 @@ internal sealed partial class CertificateGrain(
             }
         }
 
-        GrainFactory.GetReaderDirectoryGrain(campaign).TellConfigurationAsync().Ignore();
+        GrainFactory.GetReaderDirectoryGrain(campaign).NotifyConfigurationAsync().Ignore();
         return _known.State;
     }
 

@@ -34,7 +34,7 @@ internal sealed class GossipService(
         }
 
         var parallel = new ParallelOptions { MaxDegreeOfParallelism = AtOnce, CancellationToken = cancellationToken };
-        await Parallel.ForEachAsync(idle[false], parallel, async (campaign, _) => await campaign.TendAsync());
+        await Parallel.ForEachAsync(idle[false], parallel, async (campaign, _) => await campaign.RefreshAsync());
     }
 }
 
@@ -139,8 +139,8 @@ internal sealed class ReaderDirectoryGrain(TimeProvider time) : Grain, IReaderDi
         return Task.FromResult(Live(now));
     }
 
-    public Task TellConfigurationAsync() =>
-        Task.WhenAll(Live(time.GetUtcNow()).Select(node => GrainFactory.GetReaderGrain(node.Readers[0]).HearConfigurationChangedAsync()));
+    public Task NotifyConfigurationAsync() =>
+        Task.WhenAll(Live(time.GetUtcNow()).Select(node => GrainFactory.GetReaderGrain(node.Readers[0]).OnConfigurationChangedAsync()));
 
     public Task<ImmutableArray<ReaderContact>> ReadContactsAsync() => Task.FromResult<ImmutableArray<ReaderContact>>([.. _contacts.Values]);
 

@@ -63,7 +63,7 @@ internal sealed partial class ReaderGrain(
 
         await this.StoreAsync(state, reader);
         Use(reader);
-        await _watchers.TellAsync(new ConfigurationPush());
+        await _watchers.NotifyAsync(new ConfigurationPush());
         return SaveReaderStatus.Saved;
     }
 
@@ -114,25 +114,25 @@ internal sealed partial class ReaderGrain(
         return Task.CompletedTask;
     }
 
-    public Task HearAsync(ImmutableArray<TallyEvent> events)
+    public Task OnGossipAsync(ImmutableArray<TallyEvent> events)
     {
-        _gossip?.Tell(events);
+        _gossip?.Notify(events);
         return Task.CompletedTask;
     }
 
     public Task<EventPage> RecallAsync(long after, int limit) => Task.FromResult(_gossip?.Read(after, limit) ?? new EventPage(after, More: false, []));
 
-    public Task HearConfigurationChangedAsync()
+    public Task OnConfigurationChangedAsync()
     {
         _gossip?.Push(new ConfigurationPush());
         return Task.CompletedTask;
     }
 
-    public async Task HearConflictsAsync(ImmutableArray<ScanConflict> conflicts)
+    public async Task OnConflictsAsync(ImmutableArray<ScanConflict> conflicts)
     {
         foreach (var conflict in conflicts)
         {
-            await _watchers.TellAsync(new ConflictPush(conflict));
+            await _watchers.NotifyAsync(new ConflictPush(conflict));
         }
     }
 
@@ -183,8 +183,8 @@ internal sealed partial class ReaderGrain(
             .Select(scan => new TallyRow(scan.Certificate, Number: null, scan.Scan, answers[scan.Key].Decision, Visit: null, answers[scan.Key].Place!.Value))
             .OrderBy(row => row.Place)
             .ToList();
-        _gossip!.Tell([.. decided.SelectMany(row => row.Events())]);
-        TellConflicts(decided);
+        _gossip!.Notify([.. decided.SelectMany(row => row.Events())]);
+        NotifyConflicts(decided);
         return answers;
     }
 
@@ -197,13 +197,13 @@ internal sealed partial class ReaderGrain(
     }
 
     /// <summary>The other readers' grains are told by one call each and not waited for; the log says it, too.</summary>
-    private void TellConflicts(IEnumerable<TallyRow> decided)
+    private void NotifyConflicts(IEnumerable<TallyRow> decided)
     {
-        foreach (var told in decided.SelectMany(row => Conflicts.Of(row, options.Value.LateAfter)).GroupBy(told => told.Reader, told => told.Conflict))
+        foreach (var notice in decided.SelectMany(row => Conflicts.Of(row, options.Value.LateAfter)).GroupBy(notice => notice.Reader, notice => notice.Conflict))
         {
-            ImmutableArray<ScanConflict> conflicts = [.. told.Take(MaxConflicts)];
+            ImmutableArray<ScanConflict> conflicts = [.. notice.Take(MaxConflicts)];
             instruments.Conflicts.Add(conflicts.Length);
-            (told.Key == Id ? HearConflictsAsync(conflicts) : GrainFactory.GetReaderGrain(told.Key).HearConflictsAsync(conflicts)).Ignore();
+            (notice.Key == Id ? OnConflictsAsync(conflicts) : GrainFactory.GetReaderGrain(notice.Key).OnConflictsAsync(conflicts)).Ignore();
         }
     }
 

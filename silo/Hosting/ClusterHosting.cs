@@ -171,13 +171,13 @@ internal static partial class ClusterHosting
 /// <summary>Waits for the first silo, however long it takes; Orleans would give up.</summary>
 internal sealed partial class ConnectionPatience(ILogger<ConnectionPatience> logger) : IClientConnectionRetryFilter
 {
-    private bool _isTold;
+    private bool _isLogged;
 
     public async Task<bool> ShouldRetryConnectionAttempt(Exception exception, CancellationToken cancellationToken)
     {
-        if (!_isTold)
+        if (!_isLogged)
         {
-            _isTold = true;
+            _isLogged = true;
             Waiting(logger, exception.Message);
         }
 

@@ -68,13 +68,13 @@ internal sealed class SiloLosses : IOutgoingGrainCallFilter, IClusterConnectionS
             return;
         }
 
-        _ = TellAsync(isLoss: !before.IsSubsetOf(now));
+        _ = NotifyAsync(isLoss: !before.IsSubsetOf(now));
     }
 
     public void Dispose() => _underWay.Dispose();
 
     /// <summary>Twice: what fails while grains still move would otherwise wait for its own round.</summary>
-    private async Task TellAsync(bool isLoss)
+    private async Task NotifyAsync(bool isLoss)
     {
         if (isLoss)
         {

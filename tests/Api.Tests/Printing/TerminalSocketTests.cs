@@ -50,7 +50,7 @@ public sealed class TerminalSocketTests
 
     private static async Task<(int Taken, Exception? End)> ReceiveAsync(byte[] bytes)
     {
-        using var socket = new TerminalSocket("hall", grain: null!, new HeardStream(new Wire(bytes), TimeProvider.System), prefix: "", TimeProvider.System);
+        using var socket = new TerminalSocket("hall", grain: null!, new LastSeenStream(new Wire(bytes), TimeProvider.System), prefix: "", TimeProvider.System);
         var taken = 0;
         try
         {

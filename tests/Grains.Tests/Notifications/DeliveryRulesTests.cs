@@ -55,14 +55,14 @@ public sealed class DeliveryRulesTests
         var (health, now, rests) = (new ServiceHealth(), s_now, new List<double>());
         for (var i = 0; i < 11; i++)
         {
-            Assert.Equal(i == 4, health.Heard(Busy(retryAfter: null), now));
+            Assert.Equal(i == 4, health.Record(Busy(retryAfter: null), now));
             rests.Add(Math.Max(0, (health.PausedUntil - now).TotalSeconds));
             now = health.PausedUntil > now ? health.PausedUntil : now;
         }
 
         Assert.Equal([0, 0, 0, 0, 1, 2, 4, 8, 15, 15, 15], rests);
         Assert.True(health.IsDown);
-        health.Heard(new PushAnswer(PushAnswerKind.Gone, 410, RetryAfter: null, Detail: null), now);
+        health.Record(new PushAnswer(PushAnswerKind.Gone, 410, RetryAfter: null, Detail: null), now);
         Assert.False(health.IsDown);
     }
 

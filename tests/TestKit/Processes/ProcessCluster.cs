@@ -78,7 +78,7 @@ public sealed class ProcessCluster : IAsyncDisposable
     {
         var names = Silos.Select(silo => silo.Name).Order(StringComparer.Ordinal).ToList();
         await UntilMembersAsync(
-            members => members.All(member => member is { Status: SiloStatus.Active, IsHeard: true })
+            members => members.All(member => member is { Status: SiloStatus.Active, IsSeen: true })
                 && members.Select(member => member.Id).Order(StringComparer.Ordinal).SequenceEqual(names, StringComparer.Ordinal),
             "all silos are active members",
             cancellationToken);
@@ -144,5 +144,5 @@ public sealed class ProcessCluster : IAsyncDisposable
 /// <param name="Id">Its address and port.</param>
 /// <param name="Generation">Which life of it.</param>
 /// <param name="Status">Joining, active or leaving.</param>
-/// <param name="IsHeard">Whether it said lately that it lives.</param>
-public sealed record ClusterMemberRow(string Id, int Generation, SiloStatus Status, bool IsHeard);
+/// <param name="IsSeen">Whether it said lately that it lives.</param>
+public sealed record ClusterMemberRow(string Id, int Generation, SiloStatus Status, bool IsSeen);

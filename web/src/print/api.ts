@@ -1,6 +1,6 @@
 import type { Job } from '../printing/jobs';
 import type { PrintOptions } from '../printing/pages';
-import { ask, refusal, type Answer, type Refused } from '../ui/ask';
+import { ask, readProblem, type Answer, type Refused } from '../ui/ask';
 import type { TextKey } from './texts';
 
 /** What the server says of a file. */
@@ -33,14 +33,14 @@ export class PrintApi {
   ) {}
 
   register(owner: Owner, filename: string, options: PrintOptions): Promise<Answer<{ readonly pin: string }>> {
-    const body = { ...owner, filename, source: 'actors-print', options: wire(options) };
+    const body = { ...owner, filename, source: 'actors-print', options: toContract(options) };
     return ask(`${this.prefix}/file`, { body });
   }
 
   change(pin: string, options: PrintOptions): Promise<Answer<unknown>> {
     return ask(this.address(`${this.prefix}/file`, pin), {
       method: 'PATCH',
-      body: { options: wire(options) },
+      body: { options: toContract(options) },
     });
   }
 
@@ -90,7 +90,7 @@ export class PrintApi {
         const { status, responseText } = request;
         if (status === 0) resolve({ kind: 'offline' });
         else if (status < 400) resolve({ kind: 'ok', value: null });
-        else resolve(refusal(status, responseText, request.getResponseHeader('retry-after')));
+        else resolve(readProblem(status, responseText, request.getResponseHeader('retry-after')));
       });
       signal.addEventListener('abort', () => request.abort());
       request.open('POST', this.address(`${this.prefix}/file`, pin));
@@ -105,7 +105,11 @@ export class PrintApi {
   }
 }
 
-const wire = ({ pages, copies, twoSided }: PrintOptions): object => ({ pages, copies, two_sided: twoSided });
+const toContract = ({ pages, copies, twoSided }: PrintOptions): object => ({
+  pages,
+  copies,
+  two_sided: twoSided,
+});
 
 /** What the person was about to do. */
 export type Deed = 'register' | 'upload' | 'change' | 'print' | 'cancel' | 'remove';

@@ -23,7 +23,7 @@ export class PrintDialog {
       const { value } = this.code;
       // what came by a link goes as it is
       const code = value === this.given ? value : typedCode(value, this.prefix);
-      if (code === '') this.tell(this.texts.text('code-missing'));
+      if (code === '') this.showProblem(this.texts.text('code-missing'));
       else void this.send(code);
     });
     byId('print-close').addEventListener('click', () => this.dialog.close());
@@ -37,7 +37,7 @@ export class PrintDialog {
 
   /** @param code known already, by a link; empty when it has to be scanned. */
   open(code: string): void {
-    this.tell('');
+    this.showProblem('');
     this.code.value = this.given = code;
     this.dialog.showModal();
     if (code === '') void this.startCamera();
@@ -75,14 +75,14 @@ export class PrintDialog {
   private async send(code: string): Promise<void> {
     if (this.isBusy || !this.dialog.open) return;
     this.isBusy = true;
-    this.tell('');
+    this.showProblem('');
     const refused = await this.print(code);
     this.isBusy = false;
-    if (refused) this.tell(this.texts.text(refused.key, refused.values));
+    if (refused) this.showProblem(this.texts.text(refused.key, refused.values));
     else this.dialog.close();
   }
 
-  private tell(words: string): void {
+  private showProblem(words: string): void {
     setText(byId('print-problem'), words);
   }
 }

@@ -147,18 +147,18 @@ export class SentFile {
 
   choose(options: PrintOptions): void {
     this.options = options;
-    this.tell(this.fault);
+    this.showProblem(this.fault);
   }
 
   /** Tells the server what is wished; false when it does not know it. */
   async save(): Promise<boolean> {
-    this.tell(this.fault);
+    this.showProblem(this.fault);
     if (this.problem) return false;
     if (this.pin === null || this.options === this.saved) return true;
     const wished = this.options;
     const answer = await this.service.api.change(this.pin, wished);
     if (answer.kind === 'ok') this.saved = wished;
-    this.tell(this.problemOf('change', answer));
+    this.showProblem(this.problemOf('change', answer));
     return answer.kind === 'ok';
   }
 
@@ -187,10 +187,10 @@ export class SentFile {
   async remove(): Promise<void> {
     const owner = this.service.owner();
     if (this.pin === null) return this.end();
-    if (!owner) return this.tell(problem('owner-missing'));
+    if (!owner) return this.showProblem(problem('owner-missing'));
     const answer = await this.service.api.remove(this.pin, owner);
     if (answer.kind === 'ok' || (answer.kind === 'refused' && answer.status === 404)) this.end();
-    else this.tell(this.problemOf('remove', answer));
+    else this.showProblem(this.problemOf('remove', answer));
   }
 
   private async register(signal: AbortSignal): Promise<void> {
@@ -254,11 +254,11 @@ export class SentFile {
   private become(phase: Phase, why: Problem | null = null): void {
     if (this.isRemoved()) return;
     this.phase = phase;
-    this.tell(why);
+    this.showProblem(why);
   }
 
-  private tell(told: Problem | null): void {
-    this.problem = told;
+  private showProblem(shown: Problem | null): void {
+    this.problem = shown;
     this.onChange();
   }
 }

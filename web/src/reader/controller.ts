@@ -16,7 +16,7 @@ import { listenToWedge } from './wedge';
 const tickMs = 1_000;
 const undoneMs = 4_000;
 /** What a person showed; whatever else the camera met is not worth a row of the log. */
-const recordedRefusals: readonly string[] = ['forged', 'foreign', 'expired', 'early', 'revoked'];
+const recordedProblems: readonly string[] = ['forged', 'foreign', 'expired', 'early', 'revoked'];
 
 /** Wires one session to the widgets. */
 export class Controller {
@@ -137,7 +137,7 @@ export class Controller {
     this.lastScan.remember(answer);
     const certificate = answer.certificate?.certificate ?? '';
     if (answer.tone !== 'refused') void this.showMetadata(certificate);
-    else if (recordedRefusals.includes(answer.reason)) void this.session.refused(certificate, answer.reason);
+    else if (recordedProblems.includes(answer.reason)) void this.session.refused(certificate, answer.reason);
     void this.refresh();
     if (answer.tone !== 'unconfirmed' && !(isEvent(answer) && answer.local)) return;
     this.session.loop.request();

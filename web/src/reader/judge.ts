@@ -8,12 +8,12 @@ import {
   type StoredReader,
   type TallyRecord,
 } from '../shared/database';
-import type { EventOutcome, Refusal } from '../shared/server';
+import type { EventOutcome, ScanProblem } from '../shared/server';
 import { recordScan, rememberCertificate, updateRecord } from '../shared/tally';
 import type { AnswerView } from './answer-view';
 import type { Session } from './session';
 
-type RefusalReason = Refusal | 'malformed' | 'too-large' | 'not-saved';
+type ProblemReason = ScanProblem | 'malformed' | 'too-large' | 'not-saved';
 
 interface About {
   /** The newest that is known of the certificate. */
@@ -45,7 +45,7 @@ export type Answer =
   | (About & { readonly tone: 'seen'; readonly first: SeenBefore | null })
   | (Partial<About> & {
       readonly tone: 'refused';
-      readonly reason: RefusalReason;
+      readonly reason: ProblemReason;
       readonly time: number | null;
       readonly detail?: string;
     });
@@ -175,15 +175,15 @@ function answerLocally(event: Scan, asked: 'offline' | 'unknown', direction: Dir
 
 type Refused = Extract<Answer, { tone: 'refused' }>;
 
-const refused = (reason: RefusalReason, about?: About): Refused => ({
+const refused = (reason: ProblemReason, about?: About): Refused => ({
   tone: 'refused',
   reason,
-  time: timeOfRefusal(reason, about?.certificate),
+  time: timeOfProblem(reason, about?.certificate),
   ...about,
 });
 
 /** Since when, or until when, a certificate is refused. */
-export function timeOfRefusal(reason: RefusalReason, certificate?: StoredCertificate | null): number | null {
+export function timeOfProblem(reason: ProblemReason, certificate?: StoredCertificate | null): number | null {
   if (reason === 'expired') return certificate?.validityEnd ?? null;
   return reason === 'early' ? (certificate?.validityStart ?? null) : null;
 }

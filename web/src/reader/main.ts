@@ -65,7 +65,7 @@ async function open(uuid: string): Promise<void> {
     const stored = await (await openDatabase()).get('readers', uuid);
     const reply = stored ? ({ kind: 'ok', value: stored } as const) : await openReader(uuid);
     if (reply.kind === 'ok') await run(reply.value);
-    else if (reply.kind === 'refused') await showRefusal(uuid, reply);
+    else if (reply.kind === 'refused') await showProblem(uuid, reply);
     else waitForNetwork(uuid);
   } catch (error) {
     console.error(error);
@@ -85,25 +85,25 @@ async function run(reader: StoredReader): Promise<void> {
 /** Closes the reader while it cannot be used. */
 async function changed(): Promise<void> {
   if (!session || !controller) return;
-  const { reader, refusal } = session;
+  const { reader, problem } = session;
   // by the server's clock as last known
   const validity = validityAt(reader, Date.now() / 1000 + reader.clockOffset);
   if (validity !== 'valid') {
     controller.suspend();
     const time = validity === 'expired' ? reader.validityEnd : reader.validityStart;
     opening.show(validity, { time: translator.moment(time!) }, await pendingOf(reader.uuid));
-  } else if (refusal) {
+  } else if (problem) {
     controller.suspend();
-    await showRefusal(reader.uuid, refusal);
+    await showProblem(reader.uuid, problem);
   } else {
     opening.hide();
   }
   await controller.refresh();
 }
 
-async function showRefusal(uuid: string, refusal: NonNullable<Session['refusal']>): Promise<void> {
-  const kind = refusal.status === 404 ? 'unknown' : 'refused';
-  opening.show(kind, { reason: translator.reason(refusal) }, await pendingOf(uuid));
+async function showProblem(uuid: string, problem: NonNullable<Session['problem']>): Promise<void> {
+  const kind = problem.status === 404 ? 'unknown' : 'refused';
+  opening.show(kind, { reason: translator.reason(problem) }, await pendingOf(uuid));
 }
 
 const pendingOf = async (uuid: string): Promise<number> => countPending(await openDatabase(), uuid);

@@ -1,10 +1,10 @@
 import { isOwn, openDatabase, type StoredCertificate, type TallyRecord } from '../shared/database';
 import type { ReviewItem } from '../shared/review';
-import { isRefusal } from '../shared/server';
+import { isScanProblem } from '../shared/server';
 import { byId, create, setText } from '../ui/dom';
 import { splitData } from './answer-view';
 import { signal } from './feedback';
-import { timeOfRefusal } from './judge';
+import { timeOfProblem } from './judge';
 import { notices, translator } from './messages';
 import type { Session } from './session';
 
@@ -96,10 +96,10 @@ export class ReviewList {
         laterReader: this.nameOf(record),
       });
     }
-    const time = isRefusal(record.outcome) ? timeOfRefusal(record.outcome, certificate) : null;
+    const time = isScanProblem(record.outcome) ? timeOfProblem(record.outcome, certificate) : null;
     const values = { time: time === null ? '' : translator.moment(time) };
-    const refusal = isRefusal(record.outcome) ? translator.text(`refused.${record.outcome}`, values) : '';
-    return `${translator.moment(record.time)} · ${record.refusal ?? refusal}`;
+    const problem = isScanProblem(record.outcome) ? translator.text(`refused.${record.outcome}`, values) : '';
+    return `${translator.moment(record.time)} · ${record.refusal ?? problem}`;
   }
 
   private nameOf({ reader, reader_name }: TallyRecord): string {

@@ -55,7 +55,7 @@ export class Session {
   /** What the operator of a reader for both directions chose. */
   chosen: Direction = 'entry';
   /** Why the server does not let this reader work, since it last said so. */
-  refusal: Extract<Failure, { kind: 'refused' }> | null = null;
+  problem: Extract<Failure, { kind: 'refused' }> | null = null;
   private readonly hub: Live;
   private isLive = false;
   private certificatesAt = Number.NEGATIVE_INFINITY;
@@ -174,9 +174,9 @@ export class Session {
     const reply = await openReader(this.reader.uuid);
     if (reply.kind === 'ok') {
       this.reader = reply.value;
-      this.refusal = null;
+      this.problem = null;
     }
-    if (reply.kind === 'refused') this.refusal = reply;
+    if (reply.kind === 'refused') this.problem = reply;
     this.onChange();
   }
 

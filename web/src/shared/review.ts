@@ -1,6 +1,6 @@
 import type { TallyRecord } from './database';
-import { isRefusal, type ReaderContact } from './server';
-import { currentStay } from './tally';
+import { isScanProblem, type ReaderContact } from './server';
+import { currentVisit } from './tally';
 
 /**
  * What a person should look at, for nothing is lost silently: a certificate seen first by one and let in again by another, a
@@ -22,7 +22,7 @@ export function review(records: readonly TallyRecord[]): ReviewItem[] {
     else byCertificate.set(record.certificate_uuid, [record]);
   }
   const conflicts = [...byCertificate].flatMap(([certificate, scans]) => {
-    const [first, ...others] = currentStay(scans).filter((record) => !wasAnsweredSeen(record));
+    const [first, ...others] = currentVisit(scans).filter((record) => !wasAnsweredSeen(record));
     return first ? others.map((record) => ({ kind: 'conflict' as const, certificate, first, record })) : [];
   });
   return [...conflicts, ...records.flatMap(ownTrouble)].sort((a, b) => b.record.time - a.record.time);
@@ -38,7 +38,7 @@ function wasAnsweredSeen({ own, answer, offline, received, time, outcome }: Tall
 function ownTrouble(record: TallyRecord): ReviewItem[] {
   const { own, certificate_uuid: certificate, type, refusal, outcome, answer } = record;
   if (own && refusal) return [{ kind: 'not-taken', certificate, record }];
-  const isRefusedLater = own && type === 'seen' && answer === 'local' && isRefusal(outcome);
+  const isRefusedLater = own && type === 'seen' && answer === 'local' && isScanProblem(outcome);
   return isRefusedLater ? [{ kind: 'refused-later', certificate, record }] : [];
 }
 

@@ -10,14 +10,23 @@ export type Failure =
   /** It may have arrived, but no usable answer came back. */
   | { readonly kind: 'unknown'; readonly retryAfterSeconds: number | null };
 
-const refusals = ['forged', 'foreign', 'expired', 'early', 'revoked', 'unknown', 'absent'] as const;
-const decisions = [...refusals, 'first', 'duplicate', 'left', 'undone', 'reinstated', 'unchanged'] as const;
+const scanProblems = ['forged', 'foreign', 'expired', 'early', 'revoked', 'unknown', 'absent'] as const;
+const decisions = [
+  ...scanProblems,
+  'first',
+  'duplicate',
+  'left',
+  'undone',
+  'reinstated',
+  'unchanged',
+] as const;
 
 /** Why somebody is not let in or out. */
-export type Refusal = (typeof refusals)[number];
+export type ScanProblem = (typeof scanProblems)[number];
 export type Outcome = (typeof decisions)[number] | 'unconfirmed';
 
-export const isRefusal = (outcome: unknown): outcome is Refusal => refusals.includes(outcome as Refusal);
+export const isScanProblem = (outcome: unknown): outcome is ScanProblem =>
+  scanProblems.includes(outcome as ScanProblem);
 
 export interface FirstScan {
   readonly event: string | null;

@@ -8,7 +8,7 @@ import {
 } from './database';
 import {
   isJson,
-  isRefusal,
+  isScanProblem,
   parseEvents,
   type CertificatePage,
   type Counters,
@@ -24,13 +24,15 @@ type Verdict =
   | { readonly kind: 'mine' | 'seen'; readonly record: TallyRecord };
 
 /** The scans since the last exit of one certificate, in order; refused ones and those taken back do not count. */
-export function currentStay(records: readonly TallyRecord[]): TallyRecord[] {
+export function currentVisit(records: readonly TallyRecord[]): TallyRecord[] {
   const undos = records.filter(
     ({ type, refusal, outcome }) => type === 'undo' && !refusal && outcome !== 'unknown',
   );
   const undone = new Set(undos.map(({ related }) => related));
   const ordered = records
-    .filter(({ refusal, outcome, event_uuid }) => !refusal && !isRefusal(outcome) && !undone.has(event_uuid))
+    .filter(
+      ({ refusal, outcome, event_uuid }) => !refusal && !isScanProblem(outcome) && !undone.has(event_uuid),
+    )
     // ties by event uuid: every device orders scans alike
     .sort((a, b) => a.time - b.time || (a.event_uuid < b.event_uuid ? -1 : 1));
   const lastEnd = ordered.findLastIndex(({ type }) => type === 'exit');
@@ -41,7 +43,7 @@ const isUnanswered = ({ own, answer }: TallyRecord): boolean =>
   own && (answer === undefined || answer === 'unconfirmed');
 
 export function judgeLocally(records: readonly TallyRecord[], reader: string): Verdict {
-  const [first] = currentStay(records);
+  const [first] = currentVisit(records);
   if (!first) return { kind: 'new' };
   return { kind: first.reader === reader && isUnanswered(first) ? 'mine' : 'seen', record: first };
 }

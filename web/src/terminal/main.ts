@@ -69,7 +69,7 @@ function serve({ token, simulate, duplex }: Identity, configuration: PrintConfig
   let isToReboot = false;
   // a page can neither restart its machine nor ask the printer, the launcher beside it can
   window.actorsMachine = (alerts, waiting = 0, newest = 0) => {
-    if (alerts !== undefined) printer.told(alerts, waiting, newest);
+    if (alerts !== undefined) printer.update(alerts, waiting, newest);
     return isToReboot ? 'reboot' : '';
   };
   const queue = new JobQueue(

@@ -49,7 +49,7 @@ export class PrinterWatch {
    * @param waiting how many jobs it has not finished.
    * @param newest the number of the newest one.
    */
-  told(alerts: string, waiting: number, newest: number): void {
+  update(alerts: string, waiting: number, newest: number): void {
     this.newest = newest;
     this.silentFrom = performance.now() + launcherPatienceMs;
     // CUPS hears of its printer while it prints: what it says of an idle one is old

@@ -51,7 +51,7 @@ type Item = KioskJob | KioskCommand;
 export class JobQueue {
   private waiting: readonly Item[] = [];
   private current: string | null = null;
-  private tell: ((state: Report['state'], reason?: string) => void) | null = null;
+  private notify: ((state: Report['state'], reason?: string) => void) | null = null;
   private trouble: string | null = null;
 
   constructor(
@@ -77,7 +77,7 @@ export class JobQueue {
   /** The printer stands, or goes on when the reason is null. */
   printerSays(reason: string | null): void {
     this.trouble = reason;
-    this.tell?.('printing');
+    this.notify?.('printing');
   }
 
   private async run(): Promise<void> {
@@ -103,7 +103,7 @@ export class JobQueue {
   private async print(job: KioskJob): Promise<void> {
     const of = job.files.reduce((sum, file) => sum + file.sheets, 0);
     let sheet = 0;
-    const tell = (said: Report['state'], why?: string) => {
+    const notify = (said: Report['state'], why?: string) => {
       const isStopped = said === 'printing' && this.trouble !== null;
       const state = isStopped ? 'stopped' : said;
       const reason = isStopped ? this.trouble : why;
@@ -112,19 +112,19 @@ export class JobQueue {
     };
     try {
       this.printed.remember(job.id);
-      this.tell = tell;
-      tell('printing');
+      this.notify = notify;
+      notify('printing');
       await this.door.print(job, (done) => {
         sheet = done;
-        tell('printing');
+        notify('printing');
       });
-      this.tell = null;
-      tell('done');
+      this.notify = null;
+      notify('done');
     } catch (error) {
-      this.tell = null;
+      this.notify = null;
       console.error(error);
       const reason = error instanceof PrintFailure ? error.reason : 'file-unreadable';
-      tell('failed', reason);
+      notify('failed', reason);
       // the end of this one would be taken for the end of the next
       if (reason === 'no-answer') await this.door.startAgain();
     }

@@ -43,7 +43,7 @@ export async function ask<T>(url: string, question: Question<T> = {}): Promise<A
     });
     return response.ok
       ? { kind: 'ok', value: await read(response) }
-      : refusal(response.status, await response.text(), response.headers.get('retry-after'));
+      : readProblem(response.status, await response.text(), response.headers.get('retry-after'));
   } catch {
     return { kind: 'offline' };
   }
@@ -55,7 +55,7 @@ async function json<T>(response: Response): Promise<T> {
   return (text === '' ? null : JSON.parse(text)) as T;
 }
 
-export function refusal(status: number, text: string, retryAfter: string | null): Refused {
+export function readProblem(status: number, text: string, retryAfter: string | null): Refused {
   const wait = Number(retryAfter ?? Number.NaN);
   const { code, message, detail, title } = problemIn(text);
   const said = [message, detail, title].find((words) => typeof words === 'string');

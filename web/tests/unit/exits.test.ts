@@ -14,7 +14,7 @@ import { otherReaders } from '../../src/shared/review';
 import { parseCounters } from '../../src/shared/server';
 import { syncReader } from '../../src/shared/sync';
 import {
-  currentStay,
+  currentVisit,
   judgeLocally,
   loadCounters,
   pendingOf,
@@ -31,19 +31,19 @@ describe('a stay', () => {
   it('knows nothing of a scan that was taken back', () => {
     const scan = record({ time: 1 });
     const undo = record({ type: 'undo', related: scan.event_uuid, time: 2 });
-    expect(currentStay([scan, undo])).toEqual([]);
+    expect(currentVisit([scan, undo])).toEqual([]);
     expect(judgeLocally([scan, undo], north)).toEqual({ kind: 'new' });
     // the server knew of no such scan
-    expect(currentStay([scan, { ...undo, outcome: 'unknown' }])).toEqual([scan]);
+    expect(currentVisit([scan, { ...undo, outcome: 'unknown' }])).toEqual([scan]);
   });
 
   it('goes on when the exit was taken back, or nobody was inside', () => {
     const scan = record({ time: 1 });
     const exit = record({ type: 'exit', time: 2 });
-    expect(currentStay([scan, exit, record({ type: 'undo', related: exit.event_uuid, time: 3 })])).toEqual([
+    expect(currentVisit([scan, exit, record({ type: 'undo', related: exit.event_uuid, time: 3 })])).toEqual([
       scan,
     ]);
-    expect(currentStay([scan, { ...exit, outcome: 'absent' }])).toEqual([scan]);
+    expect(currentVisit([scan, { ...exit, outcome: 'absent' }])).toEqual([scan]);
   });
 });
 

@@ -1,16 +1,16 @@
 import { describe, expect, it } from 'vitest';
 import { review } from '../../src/shared/review';
-import { currentStay, judgeLocally } from '../../src/shared/tally';
+import { currentVisit, judgeLocally } from '../../src/shared/tally';
 import { north, record, south } from '../kit/readers';
 
 const other = { reader: south, reader_name: 'Sud', own: false, sent: 1 } as const;
 
-describe('currentStay', () => {
+describe('currentVisit', () => {
   it('orders by true time, then by event uuid', () => {
     const b = record({ event_uuid: 'b', time: 5 });
     const a = record({ event_uuid: 'a', time: 5 });
     const early = record({ event_uuid: 'z', time: 4 });
-    expect(currentStay([b, a, early]).map(({ event_uuid }) => event_uuid)).toEqual(['z', 'a', 'b']);
+    expect(currentVisit([b, a, early]).map(({ event_uuid }) => event_uuid)).toEqual(['z', 'a', 'b']);
   });
 
   it('begins anew after an exit', () => {
@@ -19,12 +19,12 @@ describe('currentStay', () => {
       record({ type: 'exit', time: 2 }),
       record({ time: 3, event_uuid: 'again' }),
     ];
-    expect(currentStay(scans).map(({ event_uuid }) => event_uuid)).toEqual(['again']);
+    expect(currentVisit(scans).map(({ event_uuid }) => event_uuid)).toEqual(['again']);
     expect(judgeLocally(scans.slice(0, 2), north)).toEqual({ kind: 'new' });
   });
 
   it('leaves out what the server refused', () => {
-    expect(currentStay([record({ outcome: 'revoked' }), record({ refusal: 'no' })])).toEqual([]);
+    expect(currentVisit([record({ outcome: 'revoked' }), record({ refusal: 'no' })])).toEqual([]);
   });
 });
 

@@ -235,7 +235,7 @@ describe('the printer behind the browser', () => {
 
     const news = async (printer: PrinterWatch, ...told: readonly [string, number, number][]) => {
       for (const [alerts, waiting, newest] of told) {
-        printer.told(alerts, waiting, newest);
+        printer.update(alerts, waiting, newest);
         await vi.advanceTimersByTimeAsync(2_000);
       }
     };

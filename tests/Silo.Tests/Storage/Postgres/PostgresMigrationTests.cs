@@ -14,7 +14,7 @@ public sealed class PostgresMigrationTests : IDisposable
     private static readonly ScheduleRun s_run = new(Guid.NewGuid(), "alerts", s_now, Ended: null, Done: 3, Error: null);
 
     private readonly TemporaryFolder _folder = new();
-    private readonly List<string> _told = [];
+    private readonly List<string> _notified = [];
 
     private static CancellationToken Cancel => TestContext.Current.CancellationToken;
 
@@ -59,10 +59,10 @@ public sealed class PostgresMigrationTests : IDisposable
         }
 
         await RunAsync(target);
-        _told.Clear();
+        _notified.Clear();
         await RunAsync(target);
 
-        Assert.All(_told, line => Assert.Contains("copied before", line, StringComparison.Ordinal));
+        Assert.All(_notified, line => Assert.Contains("copied before", line, StringComparison.Ordinal));
     }
 
     [Fact]
@@ -79,8 +79,8 @@ public sealed class PostgresMigrationTests : IDisposable
 
         await RunAsync(target);
 
-        Assert.Contains(_told, line => line.Contains("copied before", StringComparison.Ordinal));
-        Assert.Contains("tally_event: 1 rows, verified", _told);
+        Assert.Contains(_notified, line => line.Contains("copied before", StringComparison.Ordinal));
+        Assert.Contains("tally_event: 1 rows, verified", _notified);
     }
 
     [Fact]
@@ -117,7 +117,7 @@ public sealed class PostgresMigrationTests : IDisposable
             await other.GetRequiredService<SettingStore>().GetOrCreateAsync("keys", () => [1], Cancel);
         }
 
-        var problem = await Assert.ThrowsAsync<InvalidDataException>(() => PostgresMigration.RunAsync(folder.Path, target, _told.Add, Cancel));
+        var problem = await Assert.ThrowsAsync<InvalidDataException>(() => PostgresMigration.RunAsync(folder.Path, target, _notified.Add, Cancel));
         Assert.Contains("another embedded database", problem.Message, StringComparison.Ordinal);
     }
 
@@ -155,7 +155,7 @@ public sealed class PostgresMigrationTests : IDisposable
         File.SetLastWriteTimeUtc(Path.Combine(_folder.Path, "files", "old.pdf"), s_now.UtcDateTime);
 
         await RunAsync(target);
-        Assert.Contains("files: 2, verified", _told);
+        Assert.Contains("files: 2, verified", _notified);
         await RunAsync(target);
 
         await using var moved = new ServiceCollection().AddPostgresStorage(target, _folder.Path).BuildServiceProvider();
@@ -229,5 +229,5 @@ public sealed class PostgresMigrationTests : IDisposable
 
     private ServiceProvider Sqlite() => new ServiceCollection().AddSqliteStorage(_folder.Path).BuildServiceProvider();
 
-    private Task RunAsync(string target) => PostgresMigration.RunAsync(_folder.Path, target, _told.Add, Cancel);
+    private Task RunAsync(string target) => PostgresMigration.RunAsync(_folder.Path, target, _notified.Add, Cancel);
 }

@@ -61,14 +61,14 @@ public sealed class SqliteKillTests
             {
                 var row = Rows.Next();
                 await log.AppendAsync(row);
-                Tell($"scan {row.Scan.EventId:N}");
+                Notify($"scan {row.Scan.EventId:N}");
                 var name = Guid.NewGuid().ToString("N");
                 await settings.GetOrCreateAsync(name, () => new byte[300], Cancel);
-                Tell($"setting {name}");
+                Notify($"setting {name}");
             }
         }
 
-        void Tell(string line)
+        void Notify(string line)
         {
             lock (gate)
             {

@@ -6,7 +6,7 @@ using Microsoft.AspNetCore.SignalR;
 namespace Actors.Api.Tests.Pushes;
 
 /// <summary>What waits for a live page is bounded.</summary>
-public sealed class PushPageTests
+public sealed class PushConnectionTests
 {
     private static readonly SerializedHubMessage s_missed = Message(-1);
 
@@ -20,9 +20,9 @@ public sealed class PushPageTests
     {
         var messages = Enumerable.Range(0, 1_000).Select(Message).ToList();
         var page = Open(s_missed);
-        page.Tell(messages[0]);
+        page.Notify(messages[0]);
         Assert.Same(messages[0], await NextAsync());
-        messages.Skip(1).ToList().ForEach(page.Tell);
+        messages.Skip(1).ToList().ForEach(page.Notify);
 
         _slow.SetResult();
 
@@ -34,7 +34,7 @@ public sealed class PushPageTests
 
         Assert.InRange(sent.Count, 2, 200);
         Assert.Equal(messages.Skip(1).Take(sent.Count - 1), sent.SkipLast(1));
-        page.Tell(messages[0]);
+        page.Notify(messages[0]);
         Assert.Same(messages[0], await NextAsync());
     }
 
@@ -43,7 +43,7 @@ public sealed class PushPageTests
     {
         var states = Enumerable.Range(0, 1_000).Select(Message).ToList();
         var page = Open(missed: null);
-        states.ForEach(page.Tell);
+        states.ForEach(page.Notify);
 
         _slow.SetResult();
 
@@ -57,9 +57,9 @@ public sealed class PushPageTests
 
     private async Task<SerializedHubMessage> NextAsync() => await _sent.Reader.ReadAsync(Cancel);
 
-    private PushPage Open(SerializedHubMessage? missed)
+    private PushConnection Open(SerializedHubMessage? missed)
     {
-        var page = new PushPage("page", async (message, _) =>
+        var page = new PushConnection("page", async (message, _) =>
         {
             await _sent.Writer.WriteAsync(message, Cancel);
             await _slow.Task;
