@@ -1,6 +1,6 @@
 import { readdirSync, readFileSync } from 'node:fs';
-import { basename, join, relative } from 'node:path';
-import { brotliCompressSync, gzipSync } from 'node:zlib';
+import { basename, join } from 'node:path';
+import { gzipSync } from 'node:zlib';
 
 const outDir = '../api/wwwroot';
 
@@ -26,14 +26,6 @@ const otherPage = 25_000;
 
 const kilobytes = (/** @type {number} */ bytes) => `${(bytes / 1000).toFixed(1)} kB`;
 const read = (/** @type {string} */ file) => readFileSync(join(outDir, file));
-
-for (const entry of readdirSync(outDir, { recursive: true, withFileTypes: true })) {
-  if (!entry.isFile()) continue;
-  const file = relative(outDir, join(entry.parentPath, entry.name));
-  const content = read(file);
-  const brotli = kilobytes(brotliCompressSync(content).length);
-  console.log(`${file.padEnd(44)} ${kilobytes(content.length).padStart(10)}  brotli ${brotli.padStart(10)}`);
-}
 
 const pages = readdirSync(outDir).filter((file) => file.endsWith('.html'));
 // a page that is gone takes its budget with it
