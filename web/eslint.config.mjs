@@ -24,5 +24,7 @@ export default defineConfig(
       '@typescript-eslint/no-explicit-any': 'error',
     },
   },
+  // both throw where site data is blocked: see src/ui/site-data.ts
+  { files: ['src/**'], rules: { 'no-restricted-globals': ['error', 'localStorage', 'sessionStorage'] } },
   { files: ['**/*.mjs'], ...tseslint.configs.disableTypeChecked },
 );

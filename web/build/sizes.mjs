@@ -9,11 +9,11 @@ const outDir = '../api/wwwroot';
  * scripts import at once. What a script fetches later, when it is needed, is not in it.
  */
 const budgets = new Map([
-  ['campaign.html', 8_700],
+  ['campaign.html', 10_100],
   ['index.html', 9_100],
   ['meeting.html', 9_800],
-  ['notifications.html', 15_700],
-  ['permit.html', 9_700],
+  ['notifications.html', 17_700],
+  ['permit.html', 10_900],
   ['permits.html', 18_200],
   ['print.html', 24_500],
   ['reader.html', 46_500],

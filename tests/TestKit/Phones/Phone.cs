@@ -39,6 +39,11 @@ public sealed class Phone : IAsyncDisposable
         return new(await Playwright.CreateAsync(), film);
     }
 
+    /// <summary>Chooses "Don't allow sites to save data on your device" in the browser's settings, before it is opened.</summary>
+    public Task BlockSiteDataAsync() => File.WriteAllTextAsync(
+        Path.Combine(Directory.CreateDirectory(Path.Combine(_profile, "chromium", "Default")).FullName, "Preferences"),
+        """{"profile":{"default_content_setting_values":{"cookies":2}}}""");
+
     /// <summary>Opens the browser, with what was stored on the phone before.</summary>
     /// <param name="locale">The language of its owner.</param>
     /// <param name="cameras">How many cameras it has; one plays the film, several a picture of the browser's own.</param>

@@ -1,3 +1,5 @@
+import { localData } from '../ui/site-data';
+
 export type Language = 'fr' | 'en';
 /** The pages of printing speak Russian too. */
 export type PrintLanguage = 'ru' | Language;
@@ -12,17 +14,14 @@ export const preferredLanguage = (): Language => preferred(storageKey, ['fr', 'e
 
 export const preferredPrintLanguage = (): PrintLanguage => preferred(printStorageKey, printLanguages, 'en');
 
-export const chooseLanguage = (language: Language): void => localStorage.setItem(storageKey, language);
+export const chooseLanguage = (language: Language): void => void localData.setItem(storageKey, language);
 
 export const choosePrintLanguage = (language: PrintLanguage): void =>
-  localStorage.setItem(printStorageKey, language);
+  void localData.setItem(printStorageKey, language);
 
 /** What the person chose here before, else the first of the browser's languages that we speak. */
 function preferred<Spoken extends string>(key: string, spoken: readonly Spoken[], otherwise: Spoken): Spoken {
-  const wanted = [
-    localStorage.getItem(key),
-    ...navigator.languages.map((language) => language.split('-')[0]),
-  ];
+  const wanted = [localData.getItem(key), ...navigator.languages.map((language) => language.split('-')[0])];
   const known = wanted.map((name) => spoken.find((language) => language === name?.toLowerCase()));
   return known.find((language) => language !== undefined) ?? otherwise;
 }

@@ -3,6 +3,7 @@ import { chooseLanguage, preferredLanguage } from '../i18n/preference';
 import { ask, pause } from '../ui/ask';
 import { byId, create, setText } from '../ui/dom';
 import { showPage } from '../ui/page-texts';
+import { localData } from '../ui/site-data';
 import { changed, countdown, isOpen, keyOf, linkOf, stateOf, type Lobby, type LobbyChange } from './lobby';
 import { MeetingTexts, type TextKey } from './texts';
 
@@ -78,13 +79,13 @@ byId('enter').addEventListener('submit', (event) => {
   event.preventDefault();
   if (!lobby) return;
   const name = byId<HTMLInputElement>('full-name').value;
-  if (lobby.asksName) localStorage.setItem(nameKey, name);
+  if (lobby.asksName) localData.setItem(nameKey, name);
   location.assign(linkOf(lobby.joinUrl, lobby.asksName ? name : ''));
 });
 
 async function run(): Promise<void> {
   showPage(texts, chooseLanguage, show);
-  byId<HTMLInputElement>('full-name').value = localStorage.getItem(nameKey) ?? '';
+  byId<HTMLInputElement>('full-name').value = localData.getItem(nameKey) ?? '';
   await refresh();
   while (!lobby && !dead) {
     await pause(retryMs);

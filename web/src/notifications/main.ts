@@ -6,6 +6,7 @@ import { state, subscribe, unsubscribe, update, type PushState } from '../push/c
 import { AskError, need } from '../ui/ask';
 import { byId, setText } from '../ui/dom';
 import { PageTexts, showPage } from '../ui/page-texts';
+import { sessionData } from '../ui/site-data';
 import type { UserService } from './api';
 import { DevicesView } from './devices-view';
 import { ListView } from './list-view';
@@ -35,10 +36,10 @@ const wishes = new WishesView(service, texts, () => setText(byId('connection'), 
 function takeToken(): string {
   const given = new URLSearchParams(location.hash.replace(/^#/, '')).get('token');
   if (given) {
-    sessionStorage.setItem(tokenKey, given);
+    sessionData.setItem(tokenKey, given);
     history.replaceState(null, '', location.pathname + location.search);
   }
-  return sessionStorage.getItem(tokenKey) ?? '';
+  return sessionData.getItem(tokenKey) ?? '';
 }
 
 function show(): void {
@@ -56,7 +57,7 @@ async function attempt(act: () => Promise<void>): Promise<void> {
     if (!(error instanceof AskError)) throw error;
     isOffline = error.code === 'offline';
     if (error.code === 'user_token_expired' || error.code === 'user_token_needed') {
-      sessionStorage.removeItem(tokenKey);
+      sessionData.removeItem(tokenKey);
       leave('token-expired');
     } else if (!isOffline) {
       problem = { key: 'failed', reason: error.message };

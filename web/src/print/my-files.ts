@@ -1,4 +1,5 @@
 import type { Owner } from './api';
+import { localData } from '../ui/site-data';
 
 /** A file that was sent from this device. */
 export interface MyFile {
@@ -41,22 +42,18 @@ export function rememberOwner(owner: Owner): void {
 
 /** Forgets who printed here and what. */
 export function forgetAll(): void {
-  localStorage.removeItem(ownerKey);
-  localStorage.removeItem(filesKey);
+  localData.removeItem(ownerKey);
+  localData.removeItem(filesKey);
 }
 
 function read(key: string): unknown {
   try {
-    return JSON.parse(localStorage.getItem(key) ?? 'null');
+    return JSON.parse(localData.getItem(key) ?? 'null');
   } catch {
     return null;
   }
 }
 
 function write(key: string, value: unknown): void {
-  try {
-    localStorage.setItem(key, JSON.stringify(value));
-  } catch {
-    // no room, or a browser that keeps nothing: then it is known until the page is closed
-  }
+  localData.setItem(key, JSON.stringify(value));
 }

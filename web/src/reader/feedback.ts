@@ -1,4 +1,5 @@
 import type { Answer } from './judge';
+import { localData } from '../ui/site-data';
 
 const storageKey = 'actors.sound';
 let audio: AudioContext | null = null;
@@ -42,10 +43,10 @@ const signals = {
   },
 } satisfies Record<Answer['tone'], unknown>;
 
-export const isSoundOn = (): boolean => localStorage.getItem(storageKey) !== 'off';
+export const isSoundOn = (): boolean => localData.getItem(storageKey) !== 'off';
 
 export function toggleSound(): void {
-  localStorage.setItem(storageKey, isSoundOn() ? 'off' : 'on');
+  localData.setItem(storageKey, isSoundOn() ? 'off' : 'on');
   unlockSound();
 }
 

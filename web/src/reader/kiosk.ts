@@ -1,4 +1,5 @@
 import { byId, setText } from '../ui/dom';
+import { localData } from '../ui/site-data';
 import { translator } from './messages';
 
 const storageKey = 'actors.kiosk';
@@ -20,7 +21,7 @@ type Unlocking = 'unlocked' | 'wrong' | { readonly waitSeconds: number };
 /** The code of a reader that stands alone: kept as a slow hash, guesses wait, and a reload changes neither. */
 export class KioskLock {
   get isLocked(): boolean {
-    return localStorage.getItem(storageKey) !== null;
+    return localData.getItem(storageKey) !== null;
   }
 
   /** False when the code is too short. */
@@ -32,13 +33,13 @@ export class KioskLock {
   }
 
   async unlock(code: string): Promise<Unlocking> {
-    const stored = localStorage.getItem(storageKey);
+    const stored = localData.getItem(storageKey);
     if (stored === null) return 'unlocked';
     const lock = JSON.parse(stored) as StoredLock;
     const leftMs = lock.waitUntil - Date.now();
     if (leftMs > 0) return { waitSeconds: Math.ceil(leftMs / 1000) };
     if ((await hashOf(code, lock.salt)) === lock.hash) {
-      localStorage.removeItem(storageKey);
+      localData.removeItem(storageKey);
       return 'unlocked';
     }
     const tries = lock.tries + 1;
@@ -49,7 +50,7 @@ export class KioskLock {
   }
 
   private store(lock: StoredLock): void {
-    localStorage.setItem(storageKey, JSON.stringify(lock));
+    localData.setItem(storageKey, JSON.stringify(lock));
   }
 }
 

@@ -1,4 +1,5 @@
 import { openDatabase } from '../shared/database';
+import { localData } from '../ui/site-data';
 import { notices } from './messages';
 
 const markerKey = 'marker';
@@ -9,10 +10,10 @@ let isRefused = false;
 export async function checkEviction(): Promise<void> {
   const db = await openDatabase();
   const marker = await db.get('meta', markerKey);
-  const expected = localStorage.getItem(localKey);
+  const expected = localData.getItem(localKey);
   const current = typeof marker === 'string' ? marker : crypto.randomUUID();
   if (marker !== current) await db.put('meta', current, markerKey);
-  localStorage.setItem(localKey, current);
+  localData.setItem(localKey, current);
   if (marker === current || expected === null) return;
   notices.show('evicted', { actions: [['notice.understood', () => notices.hide('evicted')]] });
 }

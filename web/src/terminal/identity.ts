@@ -1,4 +1,5 @@
 import { ask, pause, type Answer } from '../ui/ask';
+import { localData } from '../ui/site-data';
 
 const storageKey = 'actors.terminal';
 const pollMs = 2_000;
@@ -15,16 +16,16 @@ export interface Identity {
 }
 
 export function saveIdentity(identity: Identity): void {
-  localStorage.setItem(storageKey, JSON.stringify(identity));
+  localData.setItem(storageKey, JSON.stringify(identity));
 }
 
 export function forgetIdentity(): void {
-  localStorage.removeItem(storageKey);
+  localData.removeItem(storageKey);
 }
 
 function storedIdentity(): Identity | null {
   try {
-    const stored = JSON.parse(localStorage.getItem(storageKey) ?? 'null') as Identity | null;
+    const stored = JSON.parse(localData.getItem(storageKey) ?? 'null') as Identity | null;
     return typeof stored?.token === 'string' ? stored : null;
   } catch {
     return null;

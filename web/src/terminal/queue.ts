@@ -1,5 +1,6 @@
 import type { KioskCommand, KioskJob, Report } from './hub';
 import { PrintFailure } from './printer';
+import { localData } from '../ui/site-data';
 
 const storageKey = 'actors.terminal.printed';
 const kept = 200;
@@ -8,7 +9,7 @@ const kept = 200;
 export class PrintedJobs {
   private ids: readonly string[] = [];
 
-  constructor(private readonly storage: Pick<Storage, 'getItem' | 'setItem'> = localStorage) {
+  constructor(private readonly storage: Pick<Storage, 'getItem' | 'setItem'> = localData) {
     try {
       const ids: unknown = JSON.parse(storage.getItem(storageKey) ?? '[]');
       if (Array.isArray(ids)) this.ids = ids.map(String);

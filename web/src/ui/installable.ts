@@ -1,3 +1,5 @@
+import { localData } from './site-data';
+
 interface InstallPrompt extends Event {
   prompt(): Promise<{ readonly outcome: 'accepted' | 'dismissed' }>;
 }
@@ -14,10 +16,10 @@ const laterMs = 7 * 86_400_000;
 export function whenInstallable(storageKey: string, offer: InstallOffer): void {
   self.addEventListener('beforeinstallprompt', (event) => {
     event.preventDefault();
-    if (Date.now() - Number(localStorage.getItem(storageKey) ?? 0) < laterMs) return;
+    if (Date.now() - Number(localData.getItem(storageKey) ?? 0) < laterMs) return;
     const later = () => {
       offer.hide();
-      localStorage.setItem(storageKey, String(Date.now()));
+      localData.setItem(storageKey, String(Date.now()));
     };
     const install = async () => {
       offer.hide();

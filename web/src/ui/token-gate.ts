@@ -1,4 +1,5 @@
 import { byId, setText } from './dom';
+import { sessionData } from './site-data';
 
 const tokenKey = 'actors.token';
 
@@ -7,7 +8,7 @@ const tokenKey = 'actors.token';
  * The staff's pages share the token: one that it does not open forgets it for itself alone.
  */
 export class TokenGate {
-  private current = sessionStorage.getItem(tokenKey) ?? '';
+  private current = sessionData.getItem(tokenKey) ?? '';
   private timer: number | undefined;
 
   /**
@@ -27,7 +28,7 @@ export class TokenGate {
       this.enter(missing());
     });
     byId('leave').addEventListener('click', () => {
-      sessionStorage.removeItem(tokenKey);
+      sessionData.removeItem(tokenKey);
       this.refuse('');
     });
     document.addEventListener('visibilitychange', () => {
@@ -54,7 +55,7 @@ export class TokenGate {
     if (asked === '') return;
     await this.ask(asked);
     if (asked !== this.current) return;
-    sessionStorage.setItem(tokenKey, asked);
+    sessionData.setItem(tokenKey, asked);
     this.timer = window.setTimeout(() => void this.refresh(), this.periodMs);
   }
 
