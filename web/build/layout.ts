@@ -11,7 +11,7 @@ const head = `
 const header = `
       <img class="top-logo" src="./icons/icon.svg" alt="" width="44" height="44" />
       <h1 data-text="title"></h1>
-      <button id="language" class="top-button" type="button" data-text="language"></button>`;
+      <div id="language" class="top-languages"></div>`;
 
 /** What all pages share: the beginning of the head, and the content of an empty `<header class="top">`. */
 export const layout = (): Plugin => ({

@@ -1,7 +1,6 @@
 import { dictionaries } from '../ui/page-texts';
 
 export const words = dictionaries(['fr', 'en'], {
-  language: ['English', 'Français'],
   title: ['Actors', 'Actors'],
   lead: [
     'Le guichet public : contrôler des certificats, imprimer, rencontrer, être prévenu.',

@@ -35,7 +35,7 @@ export class Translator extends Texts<MessageKey> {
     const hour: Intl.DateTimeFormatOptions = { hour: '2-digit', minute: '2-digit' };
     const day: Intl.DateTimeFormatOptions = { day: 'numeric', month: 'long', year: 'numeric' };
     return new Intl.DateTimeFormat(
-      this.language,
+      this.locale,
       isToday ? { ...hour, second: '2-digit' } : { ...day, ...hour },
     ).format(date);
   }

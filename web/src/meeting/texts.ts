@@ -3,7 +3,6 @@ import { dictionaries, PageTexts } from '../ui/page-texts';
 
 export const words = dictionaries(['fr', 'en'], {
   title: ['Rendez-vous', 'Meeting'],
-  language: ['English', 'Français'],
   loading: ['Un instant…', 'One moment…'],
   unknown: ['Ce lien ne mène à aucun rendez-vous.', 'This link leads to no meeting.'],
   'unknown-help': [

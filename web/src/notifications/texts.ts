@@ -2,7 +2,6 @@ import { dictionaries, type PageTexts } from '../ui/page-texts';
 
 export const words = dictionaries(['fr', 'en'], {
   title: ['Notifications', 'Notifications'],
-  language: ['English', 'Français'],
   'title-unread': ['({count}) Notifications', '({count}) Notifications'],
   push: ['Être prévenu sur cet appareil', 'Be told on this device'],
   'push-loading': ['Un instant…', 'One moment…'],

@@ -3,7 +3,6 @@ import { dictionaries, PageTexts } from '../ui/page-texts';
 
 export const words = dictionaries(['fr', 'en'], {
   title: ['Vérifier une autorisation de travail', 'Check a work permit'],
-  language: ['English', 'Français'],
   lead: [
     'Employeur, agent de contrôle ou titulaire : sachez si une autorisation provisoire de travail est valable aujourd’hui.',
     'Employer, inspector or holder: learn whether a French temporary work permit (APT) is valid today.',

@@ -3,7 +3,6 @@ import { dictionaries, type PageTexts } from '../ui/page-texts';
 
 export const words = dictionaries(['ru', 'fr', 'en'], {
   title: ['Печать', 'Imprimer', 'Print'],
-  language: ['Français', 'English', 'Русский'],
   who: ['Кто печатает', 'Qui imprime', 'Who prints'],
   surname: ['Фамилия', 'Nom de famille', 'Surname'],
   number: ['Номер профсоюзного билета', 'Numéro de carte syndicale', 'Union card number'],

@@ -1,5 +1,5 @@
 import type { Language } from '../i18n/preference';
-import { byId } from './dom';
+import { byId, create } from './dom';
 
 type Values = Readonly<Record<string, string | number>>;
 
@@ -31,6 +31,22 @@ export class Texts<Key extends string, Spoken extends string = Language> {
     private readonly words: Dictionaries<Spoken, Key>,
   ) {}
 
+  get languages(): Spoken[] {
+    return Object.keys(this.words) as Spoken[];
+  }
+
+  /**
+   * The language with the visitor's region, for dates and hours. Plain `en` is American to `Intl`, and browsers
+   * in other languages list `en-US` as a fallback: English is American only for those who put it first.
+   */
+  get locale(): string {
+    const own = (globalThis.navigator?.languages ?? []).filter(
+      (tag, place) => place === 0 || tag !== 'en-US',
+    );
+    const regional = own.find((tag) => /^[a-z]{2}-[A-Za-z]{2}$/.test(tag) && tag.startsWith(this.language));
+    return regional ?? (this.language === 'en' ? 'en-GB' : this.language);
+  }
+
   text(key: Key, values: Values = {}): string {
     return this.words[this.language][key].replace(/\{(\w+)\}/g, (whole, name: string) =>
       String(values[name] ?? whole),
@@ -53,25 +69,13 @@ export class Texts<Key extends string, Spoken extends string = Language> {
       maximumFractionDigits: digits,
     }).format(value);
   }
-
-  /** Speaks the language after this one. */
-  next(): Spoken {
-    const spoken = Object.keys(this.words) as Spoken[];
-    return (this.language = spoken[(spoken.indexOf(this.language) + 1) % spoken.length]!);
-  }
 }
 
 /** The same with days and hours, for all pages but the readers'. */
 export class PageTexts<Key extends string, Spoken extends string = Language> extends Texts<Key, Spoken> {
-  /** The language with the person's own region, which writes dates in its own way. */
-  get locale(): string {
-    const own = globalThis.navigator?.languages ?? [];
-    return own.find((locale) => locale.slice(0, 2).toLowerCase() === this.language) ?? this.language;
-  }
-
   /** A day, and no word of an hour. */
   date(iso: string): string {
-    return unbroken(new Intl.DateTimeFormat(this.language, { dateStyle: 'medium' }).format(new Date(iso)));
+    return unbroken(new Intl.DateTimeFormat(this.locale, { dateStyle: 'medium' }).format(new Date(iso)));
   }
 
   moment(time: string | Date): string {
@@ -82,7 +86,7 @@ export class PageTexts<Key extends string, Spoken extends string = Language> ext
 
   /** A day of the calendar, from `yyyy-mm-dd`. */
   day(iso: string): string {
-    const format = new Intl.DateTimeFormat(this.language, { dateStyle: 'long', timeZone: 'UTC' });
+    const format = new Intl.DateTimeFormat(this.locale, { dateStyle: 'long', timeZone: 'UTC' });
     return unbroken(format.format(new Date(iso)));
   }
 }
@@ -111,19 +115,30 @@ export function translatePage(texts: Speaker): void {
   translate(texts, document);
 }
 
-/** Shows a page in the person's language, and in the next one whenever the language button is pressed. */
+const languageNames: Readonly<Record<string, string>> = { fr: 'Français', en: 'English', ru: 'Русский' };
+
+/** Shows a page in the person's language, with a button for each other one. */
 export function showPage<Key extends string, Spoken extends string>(
   texts: Texts<Key, Spoken>,
   choose: (language: Spoken) => void,
   show: () => void,
 ): void {
+  const others = () => texts.languages.filter((language) => language !== texts.language);
+  const buttons = others().map((_, place) => {
+    const button = create('button', 'top-button');
+    button.addEventListener('click', () => {
+      choose((texts.language = others()[place]!));
+      speak();
+    });
+    return button;
+  });
   const speak = () => {
+    others().forEach((lang, place) =>
+      Object.assign(buttons[place]!, { lang, textContent: languageNames[lang] }),
+    );
     translatePage(texts);
     show();
   };
-  byId('language').addEventListener('click', () => {
-    choose(texts.next());
-    speak();
-  });
+  byId('language').replaceChildren(...buttons);
   speak();
 }

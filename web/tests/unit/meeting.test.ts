@@ -109,6 +109,6 @@ describe('the words', () => {
     expect(new MeetingTexts('fr').when(lobby.start!, 30)).toMatch(
       /^lundi 23 novembre 2026 à 10:00 .+, 30 minutes$/,
     );
-    expect(new MeetingTexts('en').when(lobby.start!, null)).toMatch(/^Monday,? November 23, 2026 at 10:00/);
+    expect(new MeetingTexts('en').when(lobby.start!, null)).toMatch(/^Monday,? 23 November 2026 at 10:00/);
   });
 });
