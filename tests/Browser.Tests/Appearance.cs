@@ -1,0 +1,37 @@
+using Deque.AxeCore.Playwright;
+
+namespace Actors.Browser.Tests;
+
+/// <summary>What every page owes its visitors, whatever it shows.</summary>
+internal static class Appearance
+{
+    private static readonly (int Width, int Height)[] Screens = [(1280, 800), (740, 360), (360, 740)];
+
+    /// <summary>
+    /// Light and dark, the page passes axe and is no wider than a desk's screen, a turned phone and an upright one.
+    /// Screenshots of the six go to the folder ACTORS_PICTURES, when there is one.
+    /// </summary>
+    public static async Task CheckAppearanceAsync(this IPage page, string name)
+    {
+        var before = page.ViewportSize!;
+        foreach (var scheme in (ColorScheme[])[ColorScheme.Dark, ColorScheme.Light])
+        {
+            await page.EmulateMediaAsync(new() { ColorScheme = scheme, ReducedMotion = ReducedMotion.Reduce });
+            foreach (var (width, height) in Screens)
+            {
+                await page.SetViewportSizeAsync(width, height);
+                if (Environment.GetEnvironmentVariable("ACTORS_PICTURES") is { } folder)
+                {
+                    await page.ScreenshotAsync(new() { Path = Path.Combine(folder, $"{name}-{width}x{height}-{scheme}.png") });
+                }
+
+                Assert.True(await page.EvaluateAsync<int>("document.documentElement.scrollWidth") <= width, $"{name} is wider than {width} pixels.");
+            }
+
+            var violations = (await page.RunAxe()).Violations.SelectMany(rule => rule.Nodes.Select(node => $"{rule.Id}: {node.Html}")).ToList();
+            Assert.True(violations.Count == 0, $"{name}, {scheme}:\n{string.Join('\n', violations)}");
+        }
+
+        await page.SetViewportSizeAsync(before.Width, before.Height);
+    }
+}
