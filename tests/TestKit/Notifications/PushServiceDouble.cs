@@ -59,7 +59,12 @@ public sealed class PushServiceDouble : IAsyncDisposable
     public async Task StartAgainAsync()
     {
         var builder = WebApplication.CreateSlimBuilder(["--Logging:LogLevel:Default=None"]);
-        builder.WebHost.UseKestrelHttpsConfiguration().ConfigureKestrel(kestrel => kestrel.Listen(IPAddress.Loopback, Port, Listen));
+        builder.WebHost.UseKestrelHttpsConfiguration().ConfigureKestrel(kestrel =>
+        {
+            // on a busy machine these limits would end a connection with all its requests
+            kestrel.Limits.MinRequestBodyDataRate = kestrel.Limits.MinResponseDataRate = null;
+            kestrel.Listen(IPAddress.Loopback, Port, Listen);
+        });
         _app = builder.Build();
         _app.MapPost("/push/{id}", TakeAsync);
         await _app.StartAsync();
