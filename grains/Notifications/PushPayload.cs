@@ -94,12 +94,12 @@ internal static class Topics
     /// <summary>The caller's topic, or the notification's own. What only takes away must not take the place of another notification.</summary>
     public static string Of(NewDelivery delivery, NotificationContent content) => (delivery.Kind, content.Topic) switch
     {
-        (DeliveryKind.Show, { } topic) => topic,
+        (DeliveryKind.Show, { } topic) => Hash("topic:" + topic),
         (DeliveryKind.Remove, { }) => Hash("remove:" + delivery.Notification),
         _ => Hash(delivery.Notification),
     };
 
-    /// <summary>24 bytes are the 32 characters that a topic may have.</summary>
+    /// <summary>24 bytes are the 32 characters that a topic may have. Apple refuses what is not valid base64url, such as 4n+1 letters.</summary>
     private static string Hash(string text) => Base64Url.EncodeToString(SHA256.HashData(Encoding.UTF8.GetBytes(text)).AsSpan(0, 24));
 }
 

@@ -39,6 +39,25 @@ public sealed class DeliveryTests(PushApi api)
         Assert.Empty(service.Wrong);
     }
 
+    [Fact]
+    public async Task Topic_OfAnyLength_IsSentAsBase64Url()
+    {
+        await using var service = await PushServiceDouble.StartAsync();
+        var user = PushApi.NewUser();
+        using var page = await api.PageOfAsync(user);
+        await api.SubscribeAsync(page, service);
+        var sent = new List<string>();
+
+        foreach (var topic in (string[])["dossier-12345", "dossier-12345", "a", "ab"])
+        {
+            await api.SendAsync(new { user, origin = "permits", summary = "Ready", topic });
+            sent.Add((await api.NextAsync(service)).Headers["topic"]);
+        }
+
+        Assert.All(sent, topic => Assert.Matches("^[A-Za-z0-9_-]{32}$", topic));
+        Assert.Equal([0, 0, 2, 3], sent.Select(topic => sent.IndexOf(topic)));
+    }
+
     [Theory]
     [InlineData(429)]
     [InlineData(500)]
