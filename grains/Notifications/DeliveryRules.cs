@@ -38,10 +38,8 @@ internal static class DeliveryRules
         {
             PushAnswerKind.Accepted => Result(DeliveryState.Sent, now),
             PushAnswerKind.Gone => Result(DeliveryState.Gone, now),
-            PushAnswerKind.Retry => Again(new[] { Backoff(due.Attempts + 1, options, random), answer.RetryAfter ?? TimeSpan.Zero }.Max()),
-
-            // keys can be mended, and then it is to arrive
-            PushAnswerKind.Refused => Again(options.MaxRetryDelay),
+            PushAnswerKind.Retry or PushAnswerKind.Refused =>
+                Again(new[] { Backoff(due.Attempts + 1, options, random), answer.RetryAfter ?? TimeSpan.Zero }.Max()),
             _ => Result(DeliveryState.Failed, now),
         };
 

@@ -17,7 +17,7 @@ internal sealed class PushOptions : ISettings
     [Range(typeof(TimeSpan), "00:00:00.0100000", "01:00:00", ErrorMessage = "{0} must be {1} to {2}")]
     public TimeSpan RetryDelay { get; set; } = TimeSpan.FromSeconds(15);
 
-    /// <summary>The longest wait before something is sent again, and that for a service that refuses our keys. Default: 1 hour.</summary>
+    /// <summary>The longest wait before something is sent again. Default: 1 hour.</summary>
     [Range(typeof(TimeSpan), "00:00:01", "1.00:00:00", ErrorMessage = "{0} must be {1} to {2}")]
     public TimeSpan MaxRetryDelay { get; set; } = TimeSpan.FromHours(1);
 

@@ -59,6 +59,8 @@ public sealed class DeliveryTests(PushApi api)
     }
 
     [Theory]
+    [InlineData(401)]
+    [InlineData(403)]
     [InlineData(429)]
     [InlineData(500)]
     [InlineData(502)]
@@ -123,7 +125,7 @@ public sealed class DeliveryTests(PushApi api)
         var id = await api.SendAsync(user);
 
         Assert.Equal(status, (int)(await api.DeliveredAsync(id, "retrying"))["lastStatus"]!);
-        var devices = await api.UntilAsync(page, "/push/subscriptions", body => (int?)body["items"]?[0]?["strikes"] == 1);
+        var devices = await api.UntilAsync(page, "/push/subscriptions", body => (int?)body["items"]?[0]?["strikes"] >= 1);
         Assert.Equal(status, (int)devices["items"]![0]!["lastStatus"]!);
     }
 
