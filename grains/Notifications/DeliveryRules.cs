@@ -5,9 +5,6 @@ internal static class DeliveryRules
     /// <summary>Into how many queues the deliveries to one push service are divided.</summary>
     public const int Parts = 8;
 
-    /// <summary>It ends a subscription after three pushes that show nothing (facts.md, section 3.3).</summary>
-    private const string Apple = ".apple.com";
-
     /// <summary>The part of its queues that a user's deliveries are in: the same for ever.</summary>
     public static int PartOf(string user)
     {
@@ -21,7 +18,10 @@ internal static class DeliveryRules
         return (int)((hash ^ hash >> 16) % Parts);
     }
 
-    public static bool MayBeSilent(string endpoint) => !new Uri(endpoint).Host.EndsWith(Apple, StringComparison.OrdinalIgnoreCase);
+    /// <summary>Whether a device takes pushes that show nothing. Safari ends a subscription after three, Firefox after some sixteen.</summary>
+    /// <param name="label">Browser and system, such as <c>Firefox, Linux</c>.</param>
+    public static bool MayBeSilent(string endpoint, string label) =>
+        label.Split(',')[0] is not ("Firefox" or "Safari") && new Uri(endpoint).Host.Split('.') is not [.., "apple" or "mozilla", "com"];
 
     /// <summary>The wait before something is sent again: doubled each time, and between half and all of it, so that what failed together does not come together.</summary>
     /// <param name="attempts">How often it was sent, from 1.</param>

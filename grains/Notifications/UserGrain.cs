@@ -157,7 +157,7 @@ internal static class DeliveryPlan
         .. from delivery in sent
            where delivery.State is DeliveryState.Sent && delivery.Device != actingDevice
            let device = state.Devices.FirstOrDefault(device => device.Id == delivery.Device)
-           where device is { IsOff: false } && DeliveryRules.MayBeSilent(device.Subscription.Endpoint)
+           where device is { IsOff: false } && DeliveryRules.MayBeSilent(device.Subscription.Endpoint, device.Label)
            select new NewDelivery(
                notification, user, device.Id, DeliveryKind.Remove, NotificationIds.MessageOf(notification), DeliveryPriority.Direct,
                TargetOf(user, device), now, now, now + giveUpAfter),

@@ -46,9 +46,15 @@ internal sealed class Portal : IAsyncDisposable
     public async Task<PushDevice> SubscribeAsync(string user)
     {
         var device = Service.Subscribe();
-        using var answer = await AskAsync(HttpMethod.Post, "/push/subscriptions", user, JsonContent.Create(device.ToJson()));
-        answer.EnsureSuccessStatusCode();
+        await SubscribeAsync(user, device.ToJson());
         return device;
+    }
+
+    /// <summary>Passes a browser's subscription on, without its user agent.</summary>
+    public async Task SubscribeAsync(string user, object subscription)
+    {
+        using var answer = await AskAsync(HttpMethod.Post, "/push/subscriptions", user, JsonContent.Create(subscription));
+        answer.EnsureSuccessStatusCode();
     }
 
     /// <summary>A user acknowledges or forgets on a page.</summary>

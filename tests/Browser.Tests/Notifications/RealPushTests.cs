@@ -36,11 +36,23 @@ public sealed class RealPushTests
         await UntilAsync(async () => (await firefox.TabsAsync()).Contains(page));
         await portal.UntilAsync("ada", "/push/notifications", body => (bool)body["items"]!.AsArray().Single(item => (string?)item!["id"] == open)!["acked"]!);
 
-        // read elsewhere: it disappears here
+        // read elsewhere: the open page takes it away, without a push
         var elsewhere = await portal.SendAsync(new { user = "ada", origin = "permits", summary = "Elsewhere" });
         await UntilShownAsync(firefox, "Elsewhere|");
         await portal.MarkAsync("ada", elsewhere, "ack");
         await UntilShownAsync(firefox);
+        var last = await portal.SendAsync(new { user = "ada", origin = "permits", summary = "Last", topic = "dossier-12345" });
+        await UntilShownAsync(firefox, "Last|");
+        await portal.UntilAsync($"/api/notifications/{last}", body => (int?)body["counts"]!["sent"] == 2);
+        Assert.Equal(4, service.Taken);
+
+        // a Firefox that the server does not recognise gets the removal, and shows something for it
+        var subscription = await firefox.RunAsync(
+            "navigator.serviceWorker.ready.then((worker) => worker.pushManager.getSubscription()).then(JSON.stringify)");
+        await firefox.GoToAsync("about:blank");
+        await portal.SubscribeAsync("ada", JsonNode.Parse(subscription!)!);
+        await portal.MarkAsync("ada", last, "ack");
+        await UntilShownAsync(firefox, "Notification read|");
         Assert.Empty(service.Wrong);
     }
 

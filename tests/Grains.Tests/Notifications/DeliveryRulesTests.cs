@@ -29,6 +29,15 @@ public sealed class DeliveryRulesTests
     public void After_ATemporaryFailure_WaitsTwiceAsLongEachTime_AnHourAtMost(int attempts, double random, string wait) =>
         Assert.Equal(s_now + TimeSpan.Parse(wait, CultureInfo.InvariantCulture), After(Busy(retryAfter: null), attempts, random).Due);
 
+    [Theory]
+    [InlineData("updates.push.services.mozilla.com", "?", false)]
+    [InlineData("web.push.apple.com", "Chrome, iPhone", false)]
+    [InlineData("push.example.org", "Firefox, Android", false)]
+    [InlineData("push.example.org", "Safari, Mac", false)]
+    [InlineData("fcm.googleapis.com", "Chrome, Android", true)]
+    public void MayBeSilent_DependsOnServiceAndBrowser(string host, string label, bool expected) =>
+        Assert.Equal(expected, DeliveryRules.MayBeSilent($"https://{host}/1", label));
+
     [Fact]
     public void After_RetryAfter_IsNeverBefore_AndExpiredWhereThatIsTooLate()
     {

@@ -33,7 +33,7 @@ internal sealed class NotificationWorld : IAsyncDisposable
     public async Task<string> SubscribeAsync(string user, string service = Service)
     {
         var endpoint = string.Create(CultureInfo.InvariantCulture, $"{service}/{++_devices}");
-        return (await User(user).SubscribeDeviceAsync(new SubscribeDevice(new PushSubscription(endpoint, [4], [1], Expires: null), "Firefox", Replaces: null))).Id;
+        return (await User(user).SubscribeDeviceAsync(new SubscribeDevice(new PushSubscription(endpoint, [4], [1], Expires: null), "Chrome", Replaces: null))).Id;
     }
 
     /// <summary>Says something to a user; the message's id.</summary>

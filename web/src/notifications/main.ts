@@ -1,5 +1,5 @@
 import { Live } from '../shared/hub';
-import { ownDevice } from '../shared/push';
+import { closeNotifications, ownDevice } from '../shared/push';
 import { registerWorker } from '../ui/worker';
 import { chooseLanguage, preferredLanguage } from '../i18n/preference';
 import { state, subscribe, unsubscribe, update, type PushState } from '../push/client';
@@ -98,6 +98,12 @@ async function ask(): Promise<void> {
   show();
 }
 
+/** Firefox and Safari get no push that removes what was read. */
+async function onRead(id: string): Promise<void> {
+  await ask();
+  if (push === 'on') await closeNotifications(await navigator.serviceWorker.ready, id);
+}
+
 async function run(): Promise<void> {
   showPage(texts, chooseLanguage, () => {
     for (const view of [list, devices, wishes]) view.show();
@@ -112,7 +118,7 @@ async function run(): Promise<void> {
   show();
   await Promise.all([ask(), wishes.refresh(), change(() => update({ token }))]);
   // whatever is told, the page asks for its list
-  const methods = { Notification: ask, Unread: ask, Removed: ask, Missed: ask };
+  const methods = { Notification: ask, Unread: ask, Removed: onRead, Missed: ask };
   const onConnection = (connected: boolean) => {
     if (connected && !isLive) void ask();
     isLive = connected;

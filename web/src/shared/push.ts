@@ -115,6 +115,14 @@ async function send({ base, token }: OwnDevice, { path, body }: Report): Promise
   }
 }
 
+/** Takes a notification off the screen; without an id, all that were pushed. */
+export async function closeNotifications(worker: ServiceWorkerRegistration, id?: string): Promise<void> {
+  for (const shown of await worker.getNotifications()) {
+    const data: unknown = shown.data;
+    if (isFields(data) && data.id && (id === undefined || data.id === id)) shown.close();
+  }
+}
+
 /** Bytes of a base64url text. */
 export const bytesOf = (text: string): Uint8Array<ArrayBuffer> =>
   Uint8Array.from(atob(text.replace(/-/g, '+').replace(/_/g, '/')), (character) => character.charCodeAt(0));

@@ -1,5 +1,6 @@
 import {
   bytesOf,
+  closeNotifications,
   flush,
   openable,
   ownDevice,
@@ -44,12 +45,17 @@ export function listenToPushes(): void {
 
 async function onPush(text: string): Promise<void> {
   const payload = readPayload(text);
-  if (payload?.remove) {
-    for (const shown of await self.registration.getNotifications({ tag: payload.tag })) shown.close();
-    return;
-  }
+  if (payload?.remove) return remove(payload.id);
   await show(payload);
   if (payload) await sent(reportNotification(payload.id, 'shown'));
+}
+
+/** Only Chromium tolerates a push that shows nothing. Others get one only if the server did not recognise them. */
+async function remove(id: string): Promise<void> {
+  await closeNotifications(self.registration, id);
+  if (navigator.userAgent.includes('Chrome/')) return;
+  const title = navigator.language.startsWith('fr') ? 'Notification lue' : 'Notification read';
+  await self.registration.showNotification(title, { tag: 'actors', silent: true });
 }
 
 /** Always something: a browser that is pushed to and shows nothing takes the subscription away. */
