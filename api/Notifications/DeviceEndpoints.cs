@@ -52,12 +52,21 @@ internal static class DeviceEndpoints
 
     private static async Task<IResult> KeyAsync(VapidKeys keys, HttpContext http) => Results.Ok(new KeyBody((await keys.GetAsync(http.RequestAborted)).PublicKey));
 
-    private static async Task<IResult> SubscribeAsync(NewSubscription body, HttpContext http, IGrainFactory grains, UserTokens tokens)
+    private static async Task<IResult> SubscribeAsync(
+        NewSubscription body, HttpContext http, IGrainFactory grains, UserTokens tokens, DeliveryStore deliveries)
     {
         // a device may only take its own place
         var caller = http.CallerOf();
+        var subscription = body.ToSubscription();
         var device = await grains.GrainOf(http).SubscribeDeviceAsync(
-            new SubscribeDevice(body.ToSubscription(), LabelOf(http.Request.Headers.UserAgent.ToString()), caller.Device ?? body.Replaces));
+            new SubscribeDevice(subscription, LabelOf(http.Request.Headers.UserAgent.ToString()), caller.Device ?? body.Replaces));
+
+        // not in the grain: two users' grains that call each other would deadlock
+        foreach (var (user, former) in await deliveries.FormerOwnersAsync(subscription.Endpoint, CancellationToken.None))
+        {
+            await grains.GetUserGrain(user).DeviceGoneAsync(former, subscription.Endpoint);
+        }
+
         var token = await tokens.ForDeviceAsync(caller.User, device.Id, http.RequestAborted);
         return Results.Created($"/push/subscriptions/{device.Id}", new SubscribedBody(DeviceBody.Of(device), token));
     }

@@ -22,7 +22,7 @@ public interface IUserGrain : IWatchedGrain
     [Alias("remove-device")]
     Task<int> RemoveDevicesAsync(string? device);
 
-    /// <summary>A push service says that a device is subscribed no more; one that has another endpoint by now stays.</summary>
+    /// <summary>An endpoint has ended or belongs to another user now; a device that has another endpoint by now stays.</summary>
     [Alias("device-gone")]
     Task DeviceGoneAsync(string device, string endpoint);
 

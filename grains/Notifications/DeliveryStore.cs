@@ -9,6 +9,8 @@ internal sealed class DeliveryStore(Tables tables)
 
     private const string InQueue = "d.state < 2 AND d.origin = @origin AND d.part = @part AND d.priority = ";
 
+    private const string DeleteSubscriber = "DELETE FROM push_subscriber WHERE user_id = @user AND device = @device";
+
     /// <param name="limit">1 to 1,000.</param>
     public async ValueTask<ImmutableArray<DueDelivery>> ReadDueAsync(
         PushQueueKey queue, DeliveryPriority maxPriority, DateTimeOffset now, int limit, CancellationToken cancellationToken)
@@ -99,6 +101,21 @@ internal sealed class DeliveryStore(Tables tables)
         await tables.WriteAsync(
             $"UPDATE push_delivery SET origin = @Origin, part = @Part, endpoint = @Endpoint, p256dh = @p256dh, auth = @auth WHERE user_id = @user AND device = @device AND {Waiting}",
             new { user, device, target.Queue.Origin, target.Queue.Part, target.Endpoint, p256dh = target.P256dh.ToArray(), auth = target.Auth.ToArray() }, cancellationToken);
+
+    /// <summary>Makes a device the owner of an endpoint.</summary>
+    public async ValueTask ClaimEndpointAsync(string user, string device, string endpoint, CancellationToken cancellationToken) =>
+        await tables.WriteAsync(
+            $"{DeleteSubscriber}; INSERT INTO push_subscriber (endpoint, user_id, device) VALUES (@endpoint, @user, @device)",
+            new { user, device, endpoint }, cancellationToken);
+
+    public async ValueTask ReleaseEndpointAsync(string user, string device, CancellationToken cancellationToken) =>
+        await tables.WriteAsync(DeleteSubscriber, new { user, device }, cancellationToken);
+
+    /// <summary>The devices that claimed an endpoint before its owner and have not released it.</summary>
+    public ValueTask<ImmutableArray<(string User, string Device)>> FormerOwnersAsync(string endpoint, CancellationToken cancellationToken) =>
+        tables.ListAsync(
+            "SELECT user_id, device FROM push_subscriber WHERE endpoint = @endpoint ORDER BY place DESC LIMIT 100 OFFSET 1",
+            new { endpoint }, row => (row.GetString(0), row.GetString(1)), cancellationToken);
 
     /// <summary>A device is subscribed no more: what was not sent yet is gone.</summary>
     public async ValueTask CancelAsync(string user, string device, CancellationToken cancellationToken) =>

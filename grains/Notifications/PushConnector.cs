@@ -99,6 +99,7 @@ internal sealed class PushEndpointRules(IOptions<PushOptions> settings)
     {
         reason = endpoint.Length > 2_048 ? "The endpoint is longer than 2,048 characters."
             : !Uri.TryCreate(endpoint, UriKind.Absolute, out uri) || !IsWeb(uri) ? "The endpoint is no https: address."
+            : uri.AbsoluteUri.Length > 2_048 ? "The endpoint is longer than 2,048 characters when it is escaped."
             : uri.UserInfo.Length > 0 || uri.Fragment.Length > 0 ? "The endpoint has a user or a fragment, which no push service gives."
             : !_settings.AllowPrivateEndpoints && IPAddress.TryParse(uri.IdnHost, out var address) && !PublicAddresses.Include(address) ? "The endpoint is not on the public internet."
             : !_settings.AllowPrivateEndpoints && IsLocal(uri) ? "The endpoint is not on the public internet."

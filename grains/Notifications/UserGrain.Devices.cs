@@ -15,10 +15,11 @@ internal sealed partial class UserGrain
 
         // first what waits, then the device: a crash between the two loses nothing
         await deliveries.RedirectAsync(User, subscribed.Id, DeliveryPlan.TargetOf(User, subscribed), CancellationToken.None);
+        await deliveries.ClaimEndpointAsync(User, subscribed.Id, command.Subscription.Endpoint, CancellationToken.None);
         await StoreDevicesAsync(devices);
         foreach (var device in gone)
         {
-            await deliveries.CancelAsync(User, device.Id, CancellationToken.None);
+            await CleanUpAsync(device.Id);
         }
 
         return Devices.Describe(subscribed, lastSuccess: null);
@@ -63,7 +64,7 @@ internal sealed partial class UserGrain
 
         foreach (var known in gone)
         {
-            await deliveries.CancelAsync(User, known.Id, CancellationToken.None);
+            await CleanUpAsync(known.Id);
         }
 
         return gone.Count;
@@ -71,7 +72,12 @@ internal sealed partial class UserGrain
 
     public async Task DeviceGoneAsync(string device, string endpoint)
     {
-        if (Find(device) is { } known && known.Subscription.Endpoint == endpoint)
+        if (Find(device) is not { } known)
+        {
+            // an earlier removal may have been interrupted
+            await CleanUpAsync(device);
+        }
+        else if (known.Subscription.Endpoint == endpoint)
         {
             await RemoveDevicesAsync(device);
         }
@@ -103,6 +109,12 @@ internal sealed partial class UserGrain
         await NotifyConnectionsAsync(new NotificationPush(new NotificationInfo(id, content, now, NotificationMark.None, MarkedAt: null)));
         GrainFactory.WakeQueues(QueuesOf([delivery]));
         return new(NotificationStatus.Done, id);
+    }
+
+    private async Task CleanUpAsync(string removedDevice)
+    {
+        await deliveries.CancelAsync(User, removedDevice, CancellationToken.None);
+        await deliveries.ReleaseEndpointAsync(User, removedDevice, CancellationToken.None);
     }
 
     private StoredDevice? Find(string device) => state.State.Devices.Find(known => known.Id == device);

@@ -24,6 +24,29 @@ public sealed class DeviceTests(PushApi api)
     }
 
     [Fact]
+    public async Task Subscribe_WithTheEndpointOfAnother_TakesItOver()
+    {
+        using var ann = await api.PageOfAsync(PushApi.NewUser());
+        using var bob = await api.PageOfAsync(PushApi.NewUser());
+        var browser = await api.SubscribeAsync(ann);
+        using var worker = api.ClientWith(browser.Token);
+
+        Assert.Equal(HttpStatusCode.Created, await SubscribeAsync(bob));
+        Assert.Equal(HttpStatusCode.Unauthorized, await SubscribeAsync(worker));
+        Assert.Equal((0, 1), (await CountAsync(ann), await CountAsync(bob)));
+        await SubscribeAsync(ann);
+        Assert.Equal((1, 0), (await CountAsync(ann), await CountAsync(bob)));
+
+        async Task<int> CountAsync(HttpClient page) => (await api.GetAsync(page, "/push/subscriptions"))["items"]!.AsArray().Count;
+
+        async Task<HttpStatusCode> SubscribeAsync(HttpClient page)
+        {
+            using var answer = await page.PostAsJsonAsync("/push/subscriptions".ToUri(), browser.Device.ToJson(), Cancel);
+            return answer.StatusCode;
+        }
+    }
+
+    [Fact]
     public async Task Subscribe_BeyondTheLimit_RemovesTheOldest()
     {
         using var page = await api.PageOfAsync(PushApi.NewUser());

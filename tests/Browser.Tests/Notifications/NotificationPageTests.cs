@@ -54,6 +54,44 @@ public sealed class NotificationPageTests
     }
 
     [Fact]
+    public async Task Subscription_InASharedBrowser_ChangesHandsOnlyByAsking()
+    {
+        await using var portal = await Portal.StartAsync();
+        await using var phone = await Phone.CreateAsync();
+        await phone.OpenAsync("en-GB");
+        using var device = portal.Service.Subscribe();
+        await BrowserPush.OnAsync(phone, portal.Api.BaseAddress, device);
+        var page = phone.Page;
+        await page.GotoAsync(await portal.PageOfAsync("ann"));
+        await page.Locator("#push-on").ClickAsync();
+        await ExpectAsync("#push-off", ann: 1, bob: 0);
+
+        await page.EvaluateAsync("(url) => location.assign(url)", await portal.PageOfAsync("bob"));
+        await ExpectAsync("#push-on", ann: 1, bob: 0);
+        await page.Locator("#push-on").ClickAsync();
+        await ExpectAsync("#push-off", ann: 0, bob: 1);
+
+        // it expired in the browser and on the server: renewed without asking
+        await page.EvaluateAsync("async () => (await (await navigator.serviceWorker.ready).pushManager.getSubscription()).unsubscribe()");
+        await portal.RemoveDevicesAsync("bob");
+        await page.ReloadAsync();
+        await ExpectAsync("#push-off", ann: 0, bob: 1);
+
+        // removed from elsewhere: not renewed
+        await portal.RemoveDevicesAsync("bob");
+        await page.ReloadAsync();
+        await ExpectAsync("#push-on", ann: 0, bob: 0);
+
+        async Task ExpectAsync(string button, int ann, int bob)
+        {
+            await Expect(page.Locator(button)).ToBeVisibleAsync();
+            Assert.Equal((ann, bob), (await CountAsync("ann"), await CountAsync("bob")));
+        }
+
+        async Task<int> CountAsync(string user) => (await portal.GetAsync(user, "/push/subscriptions"))["items"]!.AsArray().Count;
+    }
+
+    [Fact]
     public async Task Pushed_WithoutANetwork_TellsTheServerLater()
     {
         await using var portal = await Portal.StartAsync();

@@ -64,6 +64,13 @@ internal sealed class Portal : IAsyncDisposable
         answer.EnsureSuccessStatusCode();
     }
 
+    /// <summary>A user removes all his devices, from elsewhere.</summary>
+    public async Task RemoveDevicesAsync(string user)
+    {
+        using var answer = await AskAsync(HttpMethod.Delete, "/push/subscriptions", user, content: null);
+        answer.EnsureSuccessStatusCode();
+    }
+
     /// <summary>What a user is answered.</summary>
     public async Task<JsonNode> GetAsync(string user, string path)
     {

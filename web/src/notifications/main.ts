@@ -114,7 +114,6 @@ async function run(): Promise<void> {
   await registerWorker({ onOfflineReady: () => undefined, onUpdate: (apply) => apply() }).catch(
     () => undefined,
   );
-  push = await state();
   show();
   await Promise.all([ask(), wishes.refresh(), change(() => update({ token }))]);
   // whatever is told, the page asks for its list
@@ -131,4 +130,6 @@ async function run(): Promise<void> {
 
 byId('push-on').addEventListener('click', () => void change(() => subscribe({ token })));
 byId('push-off').addEventListener('click', () => void change(() => unsubscribe()));
+// another user's link, opened in this tab, differs only behind the #
+window.addEventListener('hashchange', () => location.reload());
 void run();

@@ -1,4 +1,4 @@
-import { bytesOf, flush, forgetDevice, isMadeWith, keepDevice, ownDevice } from '../shared/push';
+import { bytesOf, closeNotifications, flush, forgetDevice, isMadeWith, keepDevice, ownDevice } from '../shared/push';
 import { ask, AskError, need } from '../ui/ask';
 
 export { AskError as PushError } from '../ui/ask';
@@ -21,13 +21,17 @@ export interface Subscribed {
   readonly id: string;
 }
 
-/** How this browser stands. On iPhones a site has to be on the home screen first. */
+/** The device of this browser, if `update` found that it is another user's. */
+let foreignDevice: string | null = null;
+
+/** How this browser stands for the user of the last `update`. On iPhones a site has to be on the home screen first. */
 export async function state(): Promise<PushState> {
   if (!('serviceWorker' in navigator) || !('Notification' in window) || !('PushManager' in window)) {
     return /iPhone|iPad/.test(navigator.userAgent) ? 'install' : 'unsupported';
   }
   if (Notification.permission === 'denied') return 'denied';
-  return Notification.permission === 'granted' && (await ownDevice()) !== undefined ? 'on' : 'off';
+  const own = await ownDevice();
+  return Notification.permission === 'granted' && own && own.id !== foreignDevice ? 'on' : 'off';
 }
 
 /** Subscribes this browser; to be called from a click, for the browser asks the person. */
@@ -35,35 +39,54 @@ export async function subscribe(options: PushOptions): Promise<Subscribed> {
   if ((await Notification.requestPermission()) !== 'granted') {
     throw new AskError('denied', 'The person, or the browser for him, said no.');
   }
+  const own = await ownDevice();
+  if (own && !(await isListed(own.id, options))) {
+    // a new endpoint, so that nothing that is on its way to the former owner arrives
+    await endSubscription(options);
+  }
   return renew(options);
 }
 
-/** To be called at each opening of a page: what the browser or the server forgot is mended. Undefined where nobody subscribed. */
+/** To be called at each opening of a page: renews the subscription that this user asked for here. Undefined without one. */
 export async function update(options: PushOptions): Promise<Subscribed | undefined> {
-  if ((await state()) !== 'on') return undefined;
+  foreignDevice = null;
+  const own = await ownDevice();
+  if (!own || (await state()) !== 'on') return undefined;
   await flush();
-  return renew(options);
+  if (await isListed(own.id, options)) return renew(options);
+  if (userOf(own.token) !== userOf(options.token)) {
+    foreignDevice = own.id;
+    return undefined;
+  }
+  // a subscription that expired is renewed; one that its user removed from elsewhere is not
+  if (!(await (await workerOf(options)).pushManager.getSubscription())) return renew(options);
+  await endSubscription(options);
+  return undefined;
 }
 
-/** Ends the subscription of this browser. */
+/** Ends the subscription of this browser, unless it is another user's. */
 export async function unsubscribe(options: Partial<PushOptions> = {}): Promise<void> {
-  const worker = options.worker ?? (await navigator.serviceWorker.ready);
-  await (await worker.pushManager.getSubscription())?.unsubscribe();
-  await removeOwn();
+  if ((await ownDevice())?.id !== foreignDevice) await endSubscription(options);
 }
+
+const baseOf = (options: PushOptions): string => (options.base ?? location.origin).replace(/\/$/, '');
+
+const workerOf = async (options: Partial<PushOptions>) => options.worker ?? navigator.serviceWorker.ready;
+
+/** The third line of a token's claims; see UserTokens in api/Notifications. */
+const userOf = (token: string): string | undefined =>
+  new TextDecoder().decode(bytesOf(token.slice('usr_'.length, token.indexOf('.')))).split('\n')[2];
 
 async function renew(options: PushOptions): Promise<Subscribed> {
-  const base = (options.base ?? location.origin).replace(/\/$/, '');
-  const worker = options.worker ?? (await navigator.serviceWorker.ready);
+  const base = baseOf(options);
+  const worker = await workerOf(options);
   const { publicKey } = await need<{ publicKey: string }>(`${base}/push/public-key`, {
     token: options.token,
   });
   let subscription = await worker.pushManager.getSubscription();
-  if (subscription && (!isMadeWith(subscription, publicKey) || !(await isOurs(base, options.token)))) {
-    // of another key, or of somebody else who used this browser: his notifications must not come here
+  if (subscription && !isMadeWith(subscription, publicKey)) {
     await subscription.unsubscribe();
     subscription = null;
-    if (!(await isOurs(base, options.token))) await removeOwn();
   }
   subscription ??= await worker.pushManager.subscribe({
     userVisibleOnly: true,
@@ -78,15 +101,17 @@ async function renew(options: PushOptions): Promise<Subscribed> {
   return device;
 }
 
-/** Whether the device that this browser was is one of this user's. */
-async function isOurs(base: string, token: string): Promise<boolean> {
-  const own = await ownDevice();
-  if (!own) return true;
-  const { items } = await need<{ items: readonly Subscribed[] }>(`${base}/push/subscriptions`, { token });
-  return items.some((device) => device.id === own.id);
+/** Whether a device is one of this user's. */
+async function isListed(id: string, options: PushOptions): Promise<boolean> {
+  const url = `${baseOf(options)}/push/subscriptions`;
+  const { items } = await need<{ items: readonly Subscribed[] }>(url, { token: options.token });
+  return items.some((device) => device.id === id);
 }
 
-async function removeOwn(): Promise<void> {
+async function endSubscription(options: Partial<PushOptions>): Promise<void> {
+  const worker = await workerOf(options);
+  await (await worker.pushManager.getSubscription())?.unsubscribe();
+  await closeNotifications(worker);
   const own = await ownDevice();
   // where it does not arrive, the browser is subscribed no more: the push service tells the server
   if (own)

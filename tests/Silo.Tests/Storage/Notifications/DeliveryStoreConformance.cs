@@ -113,6 +113,24 @@ public abstract class DeliveryStoreConformance<THarness> : StorageConformance<TH
         Assert.Equal(["d3", "d4"], (await Deliveries.ListAsync("n1", 10, Cancel)).Select(delivery => delivery.Device));
     }
 
+    [Fact]
+    public async Task FormerOwners_AreAllButTheLast_AlsoFromBeforeTheUpgrade()
+    {
+        var endpoint = Sample.Target("phone", Sample.Queue).Endpoint;
+        await AddAsync(Sample.Delivery("n1", "phone"), Sample.Delivery("n1", "desk"));
+        await AddAsync(Sample.Delivery("n2", "phone"));
+        await Storage.Service<Tables>().WriteAsync(
+            "DROP TABLE push_subscriber; DELETE FROM schemaversions WHERE scriptname LIKE '%006-push-subscribers.sql'", parameters: null, Cancel);
+        Storage.Restart();
+
+        await Deliveries.ClaimEndpointAsync("bob", "borrowed", endpoint, Cancel);
+        Assert.Equal(("ada", "phone"), Assert.Single(await Deliveries.FormerOwnersAsync(endpoint, Cancel)));
+        await Deliveries.ClaimEndpointAsync("ada", "phone", endpoint, Cancel);
+        Assert.Equal(("bob", "borrowed"), Assert.Single(await Deliveries.FormerOwnersAsync(endpoint, Cancel)));
+        await Deliveries.ReleaseEndpointAsync("bob", "borrowed", Cancel);
+        Assert.Empty(await Deliveries.FormerOwnersAsync(endpoint, Cancel));
+    }
+
     private async Task AddAsync(params NewDelivery[] deliveries)
     {
         var id = deliveries[0].Notification;
