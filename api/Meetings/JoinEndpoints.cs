@@ -76,7 +76,7 @@ internal static class JoinEndpoints
             case MeetingStatus.Revoked:
                 return page?.Revoked() ?? MeetingProblems.Revoked.ToResult();
             case MeetingStatus.Unavailable:
-                return page?.Unavailable() ?? MeetingProblems.Unavailable.ToResult();
+                return page?.Unavailable() ?? MeetingProblems.Unavailable.ToResult(outcome.Problem?.Message);
             case MeetingStatus.TooEarly when page is not null && found.Link is not null:
                 // there the button appears when the time has come; what stands behind # reaches no server and no log
                 return Results.Redirect($"/meeting/{guid}#link={key}");

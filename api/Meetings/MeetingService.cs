@@ -21,7 +21,7 @@ internal sealed class MeetingService(
                 MeetingStatus.NotUnique => throw new ProblemException(MeetingProblems.NotUnique),
                 MeetingStatus.Refused => throw new ProblemException(MeetingProblems.Of(outcome.Problem!)),
                 MeetingStatus.NoServer => throw new ProblemException(MeetingProblems.UnknownServer),
-                _ => throw new ProblemException(MeetingProblems.Unavailable),
+                _ => throw new ProblemException(MeetingProblems.Unavailable, outcome.Problem?.Message),
             };
         });
 

@@ -14,6 +14,10 @@ public interface IBbbServerGrain : IGrainWithStringKey
     [Alias("look"), AlwaysInterleave]
     Task<MeetingPresence?> LookAsync(Guid meeting);
 
+    /// <summary>Asks the server now whether it has no conference of this meeting; false when it does not answer.</summary>
+    [Alias("has-ended"), AlwaysInterleave]
+    Task<bool> HasEndedAsync(Guid meeting);
+
     /// <summary>A conference was put there: until its people are counted it counts by itself.</summary>
     [Alias("placed"), AlwaysInterleave]
     Task PlacedAsync();

@@ -50,6 +50,17 @@ internal sealed partial class BbbServerGrain(IBbbApi bbb, IOptions<MeetingOption
             : null);
     }
 
+    public async Task<bool> HasEndedAsync(Guid meeting)
+    {
+        // a list that is under way may be older than the conference: then the next one counts
+        for (var polls = _polling.IsCompleted ? 1 : 2; polls > 0 && _status.Answers; polls--)
+        {
+            await PollAsync();
+        }
+
+        return _status.Answers && !_present.ContainsKey(meeting);
+    }
+
     public Task PlacedAsync()
     {
         _interestUntil = time.GetUtcNow() + Interest;

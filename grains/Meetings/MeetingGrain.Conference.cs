@@ -27,9 +27,9 @@ internal sealed partial class MeetingGrain
             return new(MeetingStatus.Unavailable);
         }
 
-        _conference = null;
         var began = time.GetTimestamp();
-        var server = meeting.Server;
+        var server = await NeedsNewServerAsync(meeting) ? "" : meeting.Server;
+        _conference = null;
         while (await ChooseAsync(meeting.Content.Slug, server) is { } next)
         {
             if (server.Length > 0 && next != server)
@@ -53,7 +53,22 @@ internal sealed partial class MeetingGrain
             await Task.Delay(Pause, time);
         }
 
-        return new(MeetingStatus.NoServer);
+        return _options.ServersOf(meeting.Content.Slug).Count == 0
+            ? new(MeetingStatus.NoServer)
+            : new(MeetingStatus.Unavailable, Problem: new("drained", "No BigBlueButton server takes new conferences now: all have the weight 0."));
+    }
+
+    /// <summary>A meeting whose conference has ended is placed like a new one.</summary>
+    private async Task<bool> NeedsNewServerAsync(StoredMeeting meeting)
+    {
+        if (!_options.Servers.TryGetValue(meeting.Server, out var server))
+        {
+            return true;
+        }
+
+        var isRunning = _conference is not null && _presence is { Running: true };
+        var hasChoice = _options.ServersOf(meeting.Content.Slug).Any(name => name != meeting.Server);
+        return (server.Weight == 0 || (hasChoice && !isRunning)) && await GrainFactory.GetBbbServerGrain(meeting.Server).HasEndedAsync(Id);
     }
 
     /// <summary>The conference, or the server's refusal; null when it did not answer.</summary>

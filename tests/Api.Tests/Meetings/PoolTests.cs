@@ -29,6 +29,16 @@ public sealed class PoolTests
         Assert.Equal(2, one.Conferences[(string)old["guid"]!].People.Count);
         Assert.Single(one.Conferences);
         Assert.Equal(5, other.Conferences.Count);
+
+        await one.EndAsync((string)old["guid"]!);
+        await EnterAsync(visitor, old);
+        Assert.Empty(one.Conferences);
+        Assert.Single(other.Conferences[(string)old["guid"]!].People);
+
+        using var admin = api.CreateClient(isPatient: false);
+        using var drained = await admin.PostAsJsonAsync("/bbb/one/meeting/".ToUri(), new { name = "RDV", idempotent_id = "1" }, Cancel);
+        Assert.Equal(HttpStatusCode.ServiceUnavailable, drained.StatusCode);
+        Assert.Contains("weight 0", await drained.Content.ReadAsStringAsync(Cancel), StringComparison.Ordinal);
     }
 
     [Fact]
@@ -44,6 +54,14 @@ public sealed class PoolTests
         }
 
         Assert.Equal((3, 9), (one.Conferences.Count, other.Conferences.Count));
+
+        // the next one tips the balance, so it re-opens on the other server
+        using var visitor = new HttpClient();
+        var meeting = await CreateAsync(api, "again");
+        Assert.Contains((string)meeting["guid"]!, one.Conferences.Keys);
+        await one.EndAsync((string)meeting["guid"]!);
+        await EnterAsync(visitor, meeting);
+        Assert.Equal((3, 10), (one.Conferences.Count, other.Conferences.Count));
     }
 
     private static IEnumerable<string> Settings(BbbDouble one, BbbDouble other, double weightOfOne, double weightOfOther) =>
