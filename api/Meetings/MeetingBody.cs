@@ -24,9 +24,11 @@ internal sealed record MeetingBody(
 
     private const int MaxText = 250;
     private const int MaxParameters = 100;
-    private const int MaxParameterBytes = 6_000;
     private const int MaxMetadataBytes = 16 << 10;
     private const string TextWords = "{0} must be a text of {2} to {1} characters.";
+
+    /// <summary>Web servers take addresses of 8 KiB; the rest is for our own parameters.</summary>
+    private const int MaxQueryLength = 7_000;
 
     /// <summary>What only we may say, in a call or in a join.</summary>
     private static readonly ImmutableHashSet<string> s_reserved = ImmutableHashSet.Create(
@@ -47,20 +49,16 @@ internal sealed record MeetingBody(
 
     public IEnumerable<ValidationResult> Validate(ValidationContext validationContext)
     {
-        if (TextOf(IdempotentId) is not { Length: > 0 and <= MaxText })
+        if (TextOf(IdempotentId) is not { Length: > 0 and <= MaxText } id || id.Any(char.IsControl))
         {
-            yield return new($"idempotent_id must be a text of 1 to {MaxText} characters.");
+            yield return new($"idempotent_id must be a text of 1 to {MaxText} characters in one line.");
         }
 
         foreach (var (name, parameters) in new[] { ("create_parameters", CreateParameters), ("join_user_parameters", JoinUserParameters), ("join_agent_parameters", JoinAgentParameters) })
         {
-            if (parameters?.FirstOrDefault(IsWrong) is { Key: { } wrong })
+            foreach (var problem in ProblemsOf(name, parameters ?? []))
             {
-                yield return new($"{name} has a member, '{wrong}', that is no text in one line, number or boolean.");
-            }
-            else if (parameters?.Count > MaxParameters || Parameters(parameters).Sum(static parameter => Encoding.UTF8.GetByteCount(parameter.Name) + Encoding.UTF8.GetByteCount(parameter.Value)) > MaxParameterBytes)
-            {
-                yield return new($"{name} must have {MaxParameters} members and {MaxParameterBytes} bytes at most.");
+                yield return new(problem);
             }
         }
 
@@ -113,16 +111,40 @@ internal sealed record MeetingBody(
     }
 
     private static ImmutableArray<MeetingParameter> Parameters(Dictionary<string, JsonElement>? given) =>
-        [.. (given ?? []).Where(static member => !s_reserved.Contains(member.Key) && member.Value.ValueKind is not JsonValueKind.Null)
+        [.. (given ?? []).Where(IsPassedOn)
             .Select(static member => new MeetingParameter(member.Key, TextOf(member.Value) ?? "")).OrderBy(static parameter => parameter.Name, StringComparer.Ordinal)];
 
-    private static bool IsWrong(KeyValuePair<string, JsonElement> member) => !s_reserved.Contains(member.Key) && member.Value.ValueKind is not JsonValueKind.Null
-        && (member.Key.Length == 0 || member.Key.Any(char.IsControl) || TextOf(member.Value) is null);
+    private static bool IsPassedOn(KeyValuePair<string, JsonElement> member) =>
+        !s_reserved.Contains(member.Key) && member.Value.ValueKind is not JsonValueKind.Null;
 
-    /// <summary>A text in one line, a number or a boolean as text; null for anything else.</summary>
+    private static IEnumerable<string> ProblemsOf(string name, Dictionary<string, JsonElement> given)
+    {
+        if (given.Count > MaxParameters)
+        {
+            return [$"{name} must have {MaxParameters} members at most."];
+        }
+
+        var parameters = Parameters(given);
+        if (BbbQuery.Write(parameters).Length is > MaxQueryLength and var length)
+        {
+            var longest = parameters.MaxBy(static parameter => BbbQuery.Write([parameter]).Length)!.Name;
+            return [$"{name}.{longest} is too long for an address: URL-encoded, {name} has {length} characters of {MaxQueryLength} at most."];
+        }
+
+        return given.Where(IsPassedOn).Select(member => TextOf(member.Value) switch
+        {
+            _ when member.Key.Length == 0 || member.Key.Any(char.IsControl) => $"{name} has a name that is empty or has a control character.",
+            null => $"{name}.{member.Key} must be a text, a number or a boolean.",
+            var text when text.Any(static character => char.IsControl(character) && !char.IsWhiteSpace(character)) =>
+                $"{name}.{member.Key} has a control character other than a line break or a tab.",
+            _ => null,
+        }).OfType<string>();
+    }
+
+    /// <summary>A text, a number or a boolean as text; null for anything else.</summary>
     private static string? TextOf(JsonElement value) => value.ValueKind switch
     {
-        JsonValueKind.String when value.GetString() is { } text && !text.Any(char.IsControl) => text,
+        JsonValueKind.String => value.GetString(),
         JsonValueKind.Number or JsonValueKind.True or JsonValueKind.False => value.GetRawText(),
         _ => null,
     };

@@ -152,6 +152,36 @@ public sealed partial class MeetingTests(MeetingApi api)
         await MeetingApi.IsErrorAsync(answer, HttpStatusCode.OK, "Invalid");
     }
 
+    [Theory]
+    [InlineData("Bonjour,\r\n\tbienvenue.\n", 1)]
+    [InlineData("é", 1_165)]
+    public async Task Create_WithAWelcomeThatFitsAnAddress_PassesItOn(string text, int times)
+    {
+        var welcome = string.Concat(Enumerable.Repeat(text, times));
+
+        var meeting = await api.CreateAsync(
+            new { name = new string('会', 64), idempotent_id = MeetingApi.NewId(), create_parameters = new { welcome }, join_user_parameters = new { welcome } },
+            "sha512");
+
+        Assert.Equal(welcome, api.Alone.Conferences[(string)meeting["guid"]!].Parameters["welcome"]);
+        await api.EnterAsync(meeting["join_user_url"]!);
+    }
+
+    [Theory]
+    [InlineData("create_parameters/welcome", 'é', 1_166, "create_parameters.welcome is too long")]
+    [InlineData("join_agent_parameters/style", ' ', 3_000, "join_agent_parameters.style is too long")]
+    [InlineData("create_parameters/welcome", '\a', 1, "create_parameters.welcome has a control character")]
+    [InlineData("create_parameters/meta/a", 'a', 1, "create_parameters.meta must be a text")]
+    [InlineData("create_parameters/", 'a', 1, "a name that is empty")]
+    [InlineData("idempotent_id", '\n', 1, "in one line")]
+    public async Task Create_WithAWrongMember_NamesItAndTheReason(string member, char character, int times, string reason)
+    {
+        using var answer = await api.PostAsync(new JsonObject { ["name"] = "RDV", ["idempotent_id"] = "1", [member] = new string(character, times) });
+
+        Assert.Contains(reason, await answer.Content.ReadAsStringAsync(Cancel), StringComparison.Ordinal);
+        await MeetingApi.IsErrorAsync(answer, HttpStatusCode.OK, "Invalid");
+    }
+
     [Fact]
     public async Task Create_WithTheDeepestMetadataThatIsTaken_IsAnswered()
     {
