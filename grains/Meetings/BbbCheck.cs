@@ -54,6 +54,11 @@ internal sealed class BbbCheck(BbbHttp http, IOptions<MeetingOptions> options, T
             return Counted(check, answer) with { Secret = "current" };
         }
 
+        if (answer.MessageKey == BbbAnswer.Redirected)
+        {
+            return check with { Problem = answer.Message, Remedy = $"Set Bbb:Servers:{check.Name}:Url to that address, up to /api." };
+        }
+
         if (answer.MessageKey != BbbAnswer.ChecksumError)
         {
             return check with { Problem = $"It refuses to be asked: {answer.MessageKey}.", Remedy = "Look into the server's log." };

@@ -39,7 +39,7 @@ internal sealed class BbbClient(BbbHttp http, IOptions<MeetingOptions> options) 
     public async Task<ImmutableArray<BbbMeeting>> GetMeetingsAsync(string server, CancellationToken cancellationToken)
     {
         var answer = await CallAsync(server, "getMeetings", [], cancellationToken);
-        return answer.IsSuccess ? answer.Meetings : throw new IOException($"The server refuses to be asked: {answer.MessageKey}.");
+        return answer.IsSuccess ? answer.Meetings : throw new IOException($"The server refuses to be asked: {answer.MessageKey}. {answer.Message}");
     }
 
     public Uri JoinUrl(string server, ImmutableArray<MeetingParameter> parameters) =>
@@ -136,12 +136,14 @@ internal sealed class BbbHttp(IOptions<MeetingOptions> options, TimeProvider tim
         try
         {
             using var response = await _http.GetAsync(address, limit.Token);
-            if (response.StatusCode >= HttpStatusCode.InternalServerError)
+            var answer = (int)response.StatusCode switch
             {
-                throw new IOException($"The server answered with the status {(int)response.StatusCode}.");
-            }
-
-            return (BbbAnswer.Read(await response.Content.ReadAsStreamAsync(limit.Token)), response.Headers.Date);
+                >= 300 and < 400 when Uri.TryCreate(address, response.Headers.Location, out var target) => Redirect(response.StatusCode, address, target),
+                413 or 414 or 431 => BbbAnswer.Failed("requestTooLong", "The parameters are too long for the server: shorten them, such as welcome."),
+                >= 500 and var status => throw new IOException($"The server answered with the status {status}."),
+                _ => BbbAnswer.Read(await response.Content.ReadAsStreamAsync(limit.Token)),
+            };
+            return (answer, response.Headers.Date);
         }
         catch (OperationCanceledException failure) when (!cancellationToken.IsCancellationRequested)
         {
@@ -153,6 +155,15 @@ internal sealed class BbbHttp(IOptions<MeetingOptions> options, TimeProvider tim
             throw new IOException(isEndless ? "The server's answer does not end." : $"The server cannot be reached ({failure.HttpRequestError}).", failure);
         }
     }
+
+    /// <summary>A permanent redirect, or one to https, needs another setting. Any other may pass, like one to a maintenance page.</summary>
+    private static BbbAnswer Redirect(HttpStatusCode status, Uri address, Uri target)
+    {
+        var message = $"The server redirects to {target.Scheme}://{target.Authority}{target.AbsolutePath}, and redirects are not followed.";
+        return status is HttpStatusCode.MovedPermanently or HttpStatusCode.PermanentRedirect || target.Scheme != address.Scheme
+            ? BbbAnswer.Failed(BbbAnswer.Redirected, message)
+            : throw new IOException(message);
+    }
 }
 
 /// <summary>An answer of a server: XML of which nothing is believed, neither its size nor that it is XML.</summary>
@@ -163,12 +174,15 @@ internal sealed record BbbAnswer(
     bool IsSuccess, string MessageKey, string Message, ImmutableArray<MeetingParameter> Values, ImmutableArray<BbbMeeting> Meetings)
 {
     public const string ChecksumError = "checksumError";
+    public const string Redirected = "redirected";
 
     private const int MaxValues = 200;
     private const int MaxText = 8_192;
     private const string Nonsense = "The server's answer is none of BigBlueButton's.";
 
     private static readonly XmlReaderSettings s_settings = new() { DtdProcessing = DtdProcessing.Prohibit, XmlResolver = null, MaxCharactersInDocument = 32 << 20 };
+
+    public static BbbAnswer Failed(string key, string message) => new(IsSuccess: false, key, message, [], []);
 
     /// <exception cref="IOException">It is no answer of BigBlueButton.</exception>
     public static BbbAnswer Read(Stream body)

@@ -51,6 +51,12 @@ public sealed class CheckStatusTests
         Says("h-gone", "cannot be reached", "Bbb:Servers:h-gone:Url");
         Assert.DoesNotContain(good.Secret, await answer.Content.ReadAsStringAsync(Cancel), StringComparison.Ordinal);
 
+        (slow.Fault, page.Fault) = (BbbFault.RedirectToHttps, BbbFault.Maintenance);
+        using var again = await admin.GetAsync("/api/meetings/servers".ToUri(), Cancel);
+        servers = (await again.ReadJsonAsync()).AsArray().ToDictionary(server => (string)server!["name"]!, server => server!, StringComparer.Ordinal);
+        Says("e-slow", $"redirects to https://{slow.Address.Authority}/bigbluebutton/", "Set Bbb:Servers:e-slow:Url");
+        Says("g-page", $"redirects to http://{page.Address.Authority}/maintenance", "bbb-conf --status");
+
         void Says(string server, string problem, string remedy)
         {
             Assert.Contains(problem, (string)servers[server]["problem"]!, StringComparison.Ordinal);

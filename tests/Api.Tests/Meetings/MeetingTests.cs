@@ -120,6 +120,25 @@ public sealed partial class MeetingTests(MeetingApi api)
         await MeetingApi.IsErrorAsync(answer, HttpStatusCode.OK, "ChecksumError");
     }
 
+    [Theory]
+    [InlineData(BbbFault.RedirectToHttps, "Redirected")]
+    [InlineData(BbbFault.Status414, "RequestTooLong")]
+    public async Task Create_ThatAProxyWillAlwaysRefuse_SaysSoAtOnce(BbbFault fault, string kind)
+    {
+        api.Alone.Fault = fault;
+        try
+        {
+            using var answer = await api.PostAsync(new { name = "RDV", idempotent_id = MeetingApi.NewId() });
+
+            Assert.DoesNotContain("checksum", await answer.Content.ReadAsStringAsync(Cancel), StringComparison.Ordinal);
+            await MeetingApi.IsErrorAsync(answer, HttpStatusCode.OK, kind);
+        }
+        finally
+        {
+            api.Alone.Fault = BbbFault.None;
+        }
+    }
+
     [Fact]
     public async Task Create_WhileTheSecretIsBeingChanged_IsTaken()
     {

@@ -151,6 +151,15 @@ public sealed class BbbDouble : IAsyncDisposable
             case BbbFault.Status500:
                 http.Response.StatusCode = (int)HttpStatusCode.InternalServerError;
                 return true;
+            case BbbFault.Status414:
+                http.Response.StatusCode = (int)HttpStatusCode.RequestUriTooLong;
+                return true;
+            case BbbFault.RedirectToHttps:
+                http.Response.Redirect($"https://{http.Request.Host}{http.Request.Path}{http.Request.QueryString}");
+                return true;
+            case BbbFault.Maintenance:
+                http.Response.Redirect("/maintenance");
+                return true;
             case BbbFault.Abort:
                 http.Abort();
                 return true;

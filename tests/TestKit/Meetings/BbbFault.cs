@@ -26,4 +26,13 @@ public enum BbbFault
 
     /// <summary>An answer that does not end.</summary>
     Endless,
+
+    /// <summary>It redirects to the same address on https.</summary>
+    RedirectToHttps,
+
+    /// <summary>It redirects to a maintenance page for now.</summary>
+    Maintenance,
+
+    /// <summary>A proxy before it finds the address too long.</summary>
+    Status414,
 }
