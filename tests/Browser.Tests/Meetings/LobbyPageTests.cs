@@ -15,6 +15,7 @@ public sealed class LobbyPageTests
             Token, $"--Bbb:Servers:visio:Url={bbb.Address}", $"--Bbb:Servers:visio:Secret={bbb.Secret}", "--Bbb:PollInterval=00:00:00.3");
         var meeting = await CreateAsync(api, hours: 48);
         await using var user = await Phone.CreateAsync();
+        await user.BlockSiteDataAsync();
         await user.OpenAsync("fr-FR");
         await user.Page.GotoAsync(new Uri(api.BaseAddress, $"/meeting/{meeting.GetProperty("guid").GetString()}").ToString());
 
@@ -30,7 +31,7 @@ public sealed class LobbyPageTests
         await Expect(agent.Page.Locator("#person")).ToHaveTextAsync("Agent");
 
         await Expect(user.Page.Locator("#words")).ToHaveTextAsync("On vous attend");
-        await user.PictureAsync("lobby-running");
+        await user.Page.CheckAppearanceAsync("lobby-running");
         await user.Page.Locator("#language").ClickAsync();
         await Expect(user.Page.Locator("#words")).ToHaveTextAsync("You are expected");
         await user.Page.Locator("#full-name").FillAsync("Zoé & <i>");
@@ -54,6 +55,7 @@ public sealed class LobbyPageTests
         await Expect(user.Page.Locator("#words")).ToHaveTextAsync("This link leads to no meeting.");
         await user.Page.GotoAsync(new Uri(api.BaseAddress, $"/meeting/{over.GetProperty("guid").GetString()}").ToString());
         await Expect(user.Page.Locator("#words")).ToHaveTextAsync("The meeting is over");
+        Assert.Matches(@"^\w+,? \d+ \w+ \d{4} at \d+:\d\d (?![AaPp][Mm])", await user.Page.Locator("#when").InnerTextAsync());
         await user.PictureAsync("lobby-over");
         await Expect(user.Page.Locator("#enter")).ToBeHiddenAsync();
     }

@@ -38,7 +38,7 @@ public sealed class NotificationPageTests
         await page.Locator("#device-items").GetByRole(AriaRole.Button, new() { Name = "Essayer" }).ClickAsync();
         await DeliverAsync(phone, push, await portal.Service.NextAsync(Token), shown => shown.Length == 2);
         await Expect(page.Locator("#device-items .help")).ToHaveTextAsync(["L’appareil l’affiche."]);
-        await phone.PictureAsync("notifications-list");
+        await page.CheckAppearanceAsync("notifications-list");
 
         await page.GetByRole(AriaRole.Button, new() { Name = "J’ai lu: Votre permis est prêt" }).ClickAsync();
         await DeliverAsync(phone, push, await portal.Service.NextAsync(Token), shown => !shown.Any(text => text.EndsWith(id, StringComparison.Ordinal)));
@@ -119,11 +119,20 @@ public sealed class NotificationPageTests
     }
 
     [Fact]
-    public async Task Page_WithoutAToken_OrWithOneThatIsOver_SaysWhereToGo()
+    public async Task Page_WithoutSiteData_OrAGoodToken_SaysWhatCannotWork()
     {
         await using var portal = await Portal.StartAsync();
         await using var phone = await Phone.CreateAsync();
+        await phone.BlockSiteDataAsync();
         await phone.OpenAsync("en-GB");
+
+        await phone.Page.GotoAsync(await portal.PageOfAsync("ada"));
+        await Expect(phone.Page.Locator("#push-words")).ToContainTextAsync("blocks the site data");
+        await Expect(phone.Page.Locator("#no-devices")).ToBeVisibleAsync();
+        await portal.SendAsync(new { user = "ada", origin = "permits", summary = "Ready" });
+        Assert.Matches(@"^permits · \d+ \w+ \d{4}, \d\d:\d\d$", await phone.Page.Locator("#items .meta").InnerTextAsync());
+        await phone.Page.Locator("#quiet-on").CheckAsync();
+        await phone.Page.CheckAppearanceAsync("notifications-blocked");
 
         await phone.Page.GotoAsync(new Uri(portal.Api.BaseAddress, "/notifications").AbsoluteUri);
         await Expect(phone.Page.Locator("#problem")).ToContainTextAsync("Open this page from your portal");

@@ -19,8 +19,8 @@ export const words = dictionaries(['fr', 'en'], {
     'On an iPhone or iPad, first add this page to the home screen (the Share button, then “Add to Home Screen”), and open it from there.',
   ],
   'push-unsupported-words': [
-    'Ce navigateur ne sait pas recevoir de notifications. Vous les trouvez ici à chaque visite.',
-    'This browser cannot receive notifications. You find them here whenever you come.',
+    'Ce navigateur ne sait pas recevoir de notifications, ou bloque les données de site dont elles ont besoin. Vous les trouvez ici à chaque visite.',
+    'This browser cannot receive notifications, or blocks the site data that they need. You find them here whenever you come.',
   ],
   'push-failed': [
     'L’abonnement n’a pas abouti ({reason}). Réessayez dans un moment.',

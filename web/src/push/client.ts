@@ -1,4 +1,13 @@
-import { bytesOf, closeNotifications, flush, forgetDevice, isMadeWith, keepDevice, ownDevice } from '../shared/push';
+import {
+  bytesOf,
+  closeNotifications,
+  flush,
+  forgetDevice,
+  hasStorage,
+  isMadeWith,
+  keepDevice,
+  ownDevice,
+} from '../shared/push';
 import { ask, AskError, need } from '../ui/ask';
 
 export { AskError as PushError } from '../ui/ask';
@@ -29,6 +38,7 @@ export async function state(): Promise<PushState> {
   if (!('serviceWorker' in navigator) || !('Notification' in window) || !('PushManager' in window)) {
     return /iPhone|iPad/.test(navigator.userAgent) ? 'install' : 'unsupported';
   }
+  if (!(await hasStorage())) return 'unsupported';
   if (Notification.permission === 'denied') return 'denied';
   const own = await ownDevice();
   return Notification.permission === 'granted' && own && own.id !== foreignDevice ? 'on' : 'off';
@@ -39,6 +49,7 @@ export async function subscribe(options: PushOptions): Promise<Subscribed> {
   if ((await Notification.requestPermission()) !== 'granted') {
     throw new AskError('denied', 'The person, or the browser for him, said no.');
   }
+  if (!(await hasStorage())) throw new AskError('unsupported', 'The browser blocks site data.');
   const own = await ownDevice();
   if (own && !(await isListed(own.id, options))) {
     // a new endpoint, so that nothing that is on its way to the former owner arrives
@@ -66,7 +77,7 @@ export async function update(options: PushOptions): Promise<Subscribed | undefin
 
 /** Ends the subscription of this browser, unless it is another user's. */
 export async function unsubscribe(options: Partial<PushOptions> = {}): Promise<void> {
-  if ((await ownDevice())?.id !== foreignDevice) await endSubscription(options);
+  if ((await hasStorage()) && (await ownDevice())?.id !== foreignDevice) await endSubscription(options);
 }
 
 const baseOf = (options: PushOptions): string => (options.base ?? location.origin).replace(/\/$/, '');

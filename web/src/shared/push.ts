@@ -30,7 +30,7 @@ const timeoutMs = 10_000;
 let opened: Promise<IDBPDatabase<PushSchema>> | null = null;
 
 /** What pages and the worker of this origin know in common. */
-export function memory(): Promise<IDBPDatabase<PushSchema>> {
+export async function memory(): Promise<IDBPDatabase<PushSchema>> {
   opened ??= openDB<PushSchema>('actors-push', 1, {
     upgrade(database) {
       database.createObjectStore('device');
@@ -39,11 +39,18 @@ export function memory(): Promise<IDBPDatabase<PushSchema>> {
     terminated() {
       opened = null;
     },
+  }).catch((error: unknown) => {
+    opened = null;
+    throw error;
   });
   return opened;
 }
 
-export const ownDevice = async (): Promise<OwnDevice | undefined> => (await memory()).get('device', 'own');
+/** False where the browser blocks site data. */
+export const hasStorage = (): Promise<boolean> => memory().then(Boolean, () => false);
+
+export const ownDevice = async (): Promise<OwnDevice | undefined> =>
+  (await hasStorage()) ? (await memory()).get('device', 'own') : undefined;
 
 export async function keepDevice(device: OwnDevice): Promise<void> {
   await (await memory()).put('device', device, 'own');
