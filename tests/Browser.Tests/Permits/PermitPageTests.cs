@@ -46,7 +46,7 @@ public sealed class PermitPageTests
         await Expect(page.Locator("#verdict")).ToHaveTextAsync("Not valid");
         await phone.PictureAsync("permit-invalid");
         await CheckAsync(page, $"{Number}", "11/12/1990");
-        await Expect(page.Locator("#meaning")).ToContainTextAsync("somebody born on December 11, 1990");
+        await Expect(page.Locator("#meaning")).ToContainTextAsync("somebody born on 11 December 1990");
         await Expect(page.Locator("#verdict")).ToHaveTextAsync("Not valid");
 
         var asked = new List<string>();
