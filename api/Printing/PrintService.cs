@@ -137,7 +137,7 @@ internal sealed class PrintService(
         numbers.OfType<string>().CountBy(static number => number).Any(static count => count.Value > 1);
 
     /// <summary>Whether a file's owner has this surname, in upper case; null is everybody's.</summary>
-    public static bool IsOf(PrintFileInfo file, string? surname) => surname is null || file.Owner?.Surname == surname;
+    public static bool IsOf(PrintFileInfo file, string? surname) => surname is null || (file.Owner is { } owner && NameKey.AreSame(owner.Surname, surname));
 
     /// <summary>Holds back the sheets of each owner; the problem when one has too few, and then nothing is held back.</summary>
     private async Task<PrintAnswer?> ReserveAsync(ImmutableArray<QueuedFile> files)
@@ -317,7 +317,8 @@ internal sealed class MemberLookup(MemberDirectory members, GuessLimiter limiter
     /// <summary>The member, or how long the caller has to wait.</summary>
     public Task<Guess<PrintOwner?>> FindAsync(HttpContext http, string surname, string number)
     {
-        (surname, number) = (MemberEndpoints.Normalize(surname), MemberEndpoints.Normalize(number));
+        // guesses are counted for all spellings of a surname together
+        (surname, number) = (NameKey.Of(MemberEndpoints.Normalize(surname)), MemberEndpoints.Normalize(number));
         return limiter.JudgeAsync(
             GuessKind.Members, limiter.AskerOf(http, GuessKind.Members), about: surname.Length > MaxSurname ? surname[..MaxSurname] : surname,
             () => members.FindAsync(surname, number, options.Value.AllowStudentNumber, http.RequestAborted).AsTask(),

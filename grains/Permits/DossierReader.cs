@@ -16,11 +16,11 @@ internal sealed class DossierReader(IOptions<PermitOptions> options)
 
     private static readonly Dictionary<string, DossierState> s_states = new()
     {
-        ["initiated"] = DossierState.Initiated,
-        ["received"] = DossierState.Received,
-        ["closed"] = DossierState.Closed,
-        ["refused"] = DossierState.Refused,
-        ["without_continuation"] = DossierState.WithoutContinuation,
+        [NameKey.Of("initiated")] = DossierState.Initiated,
+        [NameKey.Of("received")] = DossierState.Received,
+        [NameKey.Of("closed")] = DossierState.Closed,
+        [NameKey.Of("refused")] = DossierState.Refused,
+        [NameKey.Of("without_continuation")] = DossierState.WithoutContinuation,
     };
 
     public static bool IsKey(string text) =>
@@ -43,7 +43,7 @@ internal sealed class DossierReader(IOptions<PermitOptions> options)
 
         var (metadata, data) = (source["metadata"], source["ds_data"]);
         var group = metadata["group"];
-        var isIntroduction = group["type"].Text(MaxPart) == "introduction";
+        var isIntroduction = NameKey.AreSame(group["type"].Text(MaxPart) ?? "", "introduction");
         var (form, decision) = (new DossierForm(data["champs"], faults), new DossierForm(data["champs_private"], faults));
         var read = new Dossier
         {
@@ -89,7 +89,7 @@ internal sealed class DossierReader(IOptions<PermitOptions> options)
 
     private static DossierState StateOf(string? text, DossierFaults faults)
     {
-        if (!s_states.TryGetValue(text ?? "", out var state))
+        if (!s_states.TryGetValue(NameKey.Of(text ?? ""), out var state))
         {
             faults.Add(text is null ? "metadata.state manque" : $"metadata.state est « {text} », un état inconnu");
         }
@@ -114,7 +114,7 @@ internal sealed class DossierReader(IOptions<PermitOptions> options)
         var messages = new List<(DateTimeOffset At, bool IsOurs)>();
         foreach (var comment in comments.Items())
         {
-            var sender = comment["email"].Text() ?? "";
+            var sender = comment["email"].Text()?.Trim() ?? "";
             if (!options.Value.SystemSenders.Contains(sender, StringComparer.OrdinalIgnoreCase) && comment["created_at"].Time() is { } at)
             {
                 messages.Add((at, options.Value.StaffDomains.Any(domain => sender.EndsWith(domain, StringComparison.OrdinalIgnoreCase))));
@@ -235,7 +235,7 @@ internal readonly record struct SourceValue(JsonElement Json, string Name, Dossi
     }
 }
 
-/// <summary>The fields of a form by their labels. Of two with the same label the first counts.</summary>
+/// <summary>The fields of a form by their labels (<see cref="NameKey"/>). Of two with the same label the first counts.</summary>
 internal sealed class DossierForm
 {
     private static readonly string[] s_days = ["yyyy-MM-dd", "dd/MM/yyyy"];
@@ -248,7 +248,7 @@ internal sealed class DossierForm
         _faults = faults;
         foreach (var field in fields.Items())
         {
-            if (field["type_de_champ"]["libelle"].Text() is { } label && !_values.TryAdd(label, field["value"].Text()))
+            if (field["type_de_champ"]["libelle"].Text() is { } label && !_values.TryAdd(NameKey.Of(label), field["value"].Text()))
             {
                 faults.Add($"« {label} » est là deux fois : la première compte");
             }
@@ -256,7 +256,7 @@ internal sealed class DossierForm
     }
 
     /// <summary>A text that is not empty, or null.</summary>
-    public string? Text(string label) => _values.GetValueOrDefault(label)?.Trim() is { Length: > 0 } text ? text : null;
+    public string? Text(string label) => _values.GetValueOrDefault(NameKey.Of(label))?.Trim() is { Length: > 0 } text ? text : null;
 
     public DateOnly? Day(string label)
     {

@@ -53,8 +53,10 @@ internal sealed class ReportGrain(DossierStore dossiers, ReportStore reports, IP
     private static ReportCount Count(IEnumerable<ProcessedDossier> dossiers) => new(
         [.. dossiers.Select(found => found.Key)],
         [
-            .. dossiers.CountBy(found => found.Nationality ?? "").OrderByDescending(pair => pair.Value).ThenBy(pair => pair.Key, StringComparer.Ordinal)
-                .Select(pair => new NationalityCount(pair.Key, pair.Value)),
+            // spellings of one nationality count together, under the most frequent
+            .. dossiers.Select(found => found.Nationality ?? "").Order(StringComparer.Ordinal).GroupBy(NameKey.Of)
+                .Select(same => new NationalityCount(same.CountBy(name => name).MaxBy(pair => pair.Value).Key, same.Count()))
+                .OrderByDescending(item => item.Count),
         ]);
 
     private static ReportInfo InfoOf(StoredReport report) => new(report.Revision, report.ComputedAt, report.MailedAt);

@@ -39,7 +39,7 @@ internal sealed class PrintFacts(Tables tables)
     }
 }
 
-/// <summary>Who may print. Texts are trimmed and in upper case.</summary>
+/// <summary>Who may print. Texts are stored trimmed and in upper case; surnames are compared by <see cref="NameKey"/>.</summary>
 internal sealed class MemberDirectory(Tables tables)
 {
     private const string Columns = "SELECT id, surname, union_number, student_number FROM print_member";
@@ -50,36 +50,37 @@ internal sealed class MemberDirectory(Tables tables)
     /// <summary>Each has the id of the first member whose number it has: prints refer to ids.</summary>
     public async ValueTask ReplaceAsync(ImmutableArray<NewMember> members, CancellationToken cancellationToken)
     {
-        var numbers = JsonSerializer.Serialize(members.SelectMany(member => (string?[])[member.UnionNumber, member.StudentNumber]).OfType<string>());
-        var known = (await tables.ListAsync($"{Columns} WHERE {AnyNumber} ORDER BY id", new { numbers }, Read, cancellationToken)).ToList();
+        string[] numbers = [.. members.SelectMany(member => (string?[])[member.UnionNumber, member.StudentNumber]).OfType<string>()];
+        var known = await SimilarAsync(numbers, cancellationToken);
+        var (byUnion, byStudent) = (known.ToLookup(old => KeyOf(old.UnionNumber)), known.ToLookup(old => KeyOf(old.StudentNumber)));
+        var replaced = new HashSet<long>();
         var rows = members.Select(member =>
         {
-            var same = known.FindAll(old => Has(old.UnionNumber, member.UnionNumber) || Has(old.StudentNumber, member.StudentNumber));
-            known.RemoveAll(same.Contains);
-            return new { same.FirstOrDefault()?.Id, member.Surname, member.UnionNumber, member.StudentNumber };
-        });
+            // a spreadsheet drops leading zeros: 7 replaces 007 of the same surname, and stands beside 007 of another
+            var ids = Same(byUnion, member.UnionNumber, old => old.UnionNumber).Concat(Same(byStudent, member.StudentNumber, old => old.StudentNumber));
+            return new { Id = ids.Where(replaced.Add).Min(id => (long?)id), member.Surname, member.UnionNumber, member.StudentNumber };
+
+            IEnumerable<long> Same(ILookup<string?, PrintOwner> by, string? number, Func<PrintOwner, string?> numberOf) => number is null ? []
+                : by[KeyOf(number)].Where(old => numberOf(old) == number || NameKey.AreSame(old.Surname, member.Surname)).Select(old => old.Id);
+        }).ToList();
         var items = tables.Rows("@rows", "id bigint, surname text, union_number text, student_number text");
         await tables.WriteAsync(
             $"""
-            {tables.OneAtATime(Replacing)} DELETE FROM print_member WHERE {AnyNumber};
+            {tables.OneAtATime(Replacing)} DELETE FROM print_member WHERE {AnyNumber} OR id IN (SELECT id FROM {items});
             INSERT INTO print_member (id, surname, union_number, student_number)
             SELECT id, surname, union_number, student_number FROM {items} WHERE id IS NOT NULL;
             INSERT INTO print_member (surname, union_number, student_number) SELECT surname, union_number, student_number FROM {items} WHERE id IS NULL
             """,
-            new { numbers, rows = ColumnTypes.Json(rows) }, cancellationToken);
+            new { numbers = JsonSerializer.Serialize(numbers), rows = ColumnTypes.Json(rows) }, cancellationToken);
     }
 
     /// <summary>The member with this surname and one of whose numbers is this one, or null.</summary>
-    /// <param name="surname">In upper case.</param>
     /// <param name="number">A union or student number in upper case; a union number comes first.</param>
     /// <param name="students">Whether members without a union number exist.</param>
-    public ValueTask<PrintOwner?> FindAsync(string surname, string number, bool students, CancellationToken cancellationToken) =>
-        tables.FindAsync(
-            $"""
-            {Columns} WHERE (union_number = @number OR student_number = @number) AND surname = @surname {(students ? "" : "AND union_number IS NOT NULL")}
-            ORDER BY CASE WHEN union_number = @number THEN 0 ELSE 1 END LIMIT 1
-            """,
-            new { surname, number }, Read, cancellationToken);
+    public async ValueTask<PrintOwner?> FindAsync(string surname, string number, bool students, CancellationToken cancellationToken) =>
+        (await SimilarAsync(number, cancellationToken))
+            .Where(member => NameKey.AreSame(member.Surname, surname) && (students || member.UnionNumber is not null))
+            .MinBy(member => member.UnionNumber == number ? 0 : member.StudentNumber == number ? 1 : 2);
 
     /// <summary>Members by their ids.</summary>
     /// <param name="after">An id; that one and those before it are left out.</param>
@@ -96,7 +97,20 @@ internal sealed class MemberDirectory(Tables tables)
     public async ValueTask<bool> DeleteAsync(string number, CancellationToken cancellationToken) =>
         await tables.WriteAsync("DELETE FROM print_member WHERE union_number = @number OR student_number = @number", new { number }, cancellationToken) > 0;
 
-    private static bool Has(string? old, string? number) => old is not null && old == number;
+    private ValueTask<ImmutableArray<PrintOwner>> SimilarAsync(string number, CancellationToken cancellationToken) => tables.ListAsync(
+        $"{Columns} WHERE {Key("union_number")} = @key OR {Key("student_number")} = @key OR union_number = @number OR student_number = @number",
+        new { number, key = KeyOf(number) }, Read, cancellationToken);
+
+    private ValueTask<ImmutableArray<PrintOwner>> SimilarAsync(string[] numbers, CancellationToken cancellationToken) => tables.ListAsync(
+        $"{Columns} WHERE {Key("union_number")} IN {tables.Each("@keys")} OR {Key("student_number")} IN {tables.Each("@keys")} OR {AnyNumber}",
+        new { numbers = JsonSerializer.Serialize(numbers), keys = JsonSerializer.Serialize(numbers.Select(KeyOf)) }, Read, cancellationToken);
+
+    /// <summary>A number without blanks, dashes and leading zeros.</summary>
+    private static string? KeyOf(string? number) => number is null ? null : string.Concat(number.Where(character =>
+        !char.IsWhiteSpace(character) && char.GetUnicodeCategory(character) is not (UnicodeCategory.DashPunctuation or UnicodeCategory.Format))).TrimStart('0');
+
+    /// <summary>The same in SQL, as the indexes have it.</summary>
+    private static string Key(string column) => $"ltrim(replace(replace({column}, ' ', ''), '-', ''), '0')";
 
     private static PrintOwner Read(DbDataReader row) => new(row.GetInt64(0), row.GetString(1), row.TextOrNull(2), row.TextOrNull(3));
 }

@@ -32,6 +32,29 @@ public sealed class MemberRouteTests(PrintApi api)
     }
 
     [Theory]
+    [InlineData("Королёв", "5101", "Королев", "005101")]
+    [InlineData("Толстой", "005102", "Толстои\u0306", "5102")]
+    [InlineData("Д'Арк-Ли", "A-5103", "д’арк – ли", "a–5103")]
+    [InlineData("Ван Дейк", "51 04", "Ван  Дейк", "5104")]
+    public async Task Find_AsPeopleWriteIt_IsFound(string username, string number, string typedName, string typedNumber)
+    {
+        using var put = await PutAsync(new { users = new[] { new { username, union_number = number } } });
+
+        Assert.Equal("true", await api.Anyone.GetStringAsync($"/print/is_union_member?surname={typedName}&number={typedNumber}&v=1".ToUri(), Cancel));
+    }
+
+    [Fact]
+    public async Task Put_AgainWithoutLeadingZeros_ReplacesTheNamesakeAlone()
+    {
+        using var first = await PutTextAsync("""{"users":[{"username":"Ёлкин","union_number":"05201"},{"username":"Other","union_number":"005201"}]}""");
+        using var again = await PutTextAsync("""{"users":[{"username":"Елкин","union_number":"5201"}]}""");
+
+        var found = await api.Anyone.GetFromJsonAsync<JsonNode>("/print/is_union_member?surname=Ёлкин&number=05201".ToUri(), Cancel);
+        Assert.Equal("5201", (string?)found!["union_number"]);
+        Assert.Equal("true", await api.Anyone.GetStringAsync("/print/is_union_member?surname=Other&number=005201&v=1".ToUri(), Cancel));
+    }
+
+    [Theory]
     [InlineData("""{"users":[{"username":"A","union_number":"77","student_number":null},{"username":"B","union_number":" 77 ","student_number":null}]}""")]
     [InlineData("""{"users":[{"username":"A","union_number":"77","student_number":"x"},{"username":"B","union_number":"78","student_number":"X"}]}""")]
     public async Task Put_ANumberTwice_ChangesNothing(string body)

@@ -11,7 +11,7 @@ public sealed class SearchTests
     {
         var api = await SharedApi.GetAsync();
         using var door = await Door.OpenAsync(api, SharedApi.NewCampaign(), Token);
-        var (_, code) = await door.AddCertificateAsync("Ada Lovelace", Token);
+        var (_, code) = await door.AddCertificateAsync("Ada Lovelace, Jean-Pierre O’Brien", Token);
         await using var phone = await Phone.CreateAsync();
         await phone.OpenAsync(cameras: 0);
         var page = new ReaderPage(phone);
@@ -25,6 +25,13 @@ public sealed class SearchTests
         await phone.Page.Keyboard.PressAsync("Enter");
         await Expect(page.Answer).Not.ToBeVisibleAsync();
         await page.ExpectTextAsync("#search-results", "Ada Lovelace");
+        foreach (var typed in (string[])["Jean-Pierre", "O'Brien", "Lovelace, Ada"])
+        {
+            await phone.Page.Locator("#search").FillAsync("nobody");
+            await Expect(phone.Page.Locator("#search-results button")).ToHaveCountAsync(0);
+            await phone.Page.Locator("#search").FillAsync(typed);
+            await page.ExpectTextAsync("#search-results", "Ada Lovelace");
+        }
 
         await phone.Page.Locator("#search").FocusAsync();
         await phone.Page.Keyboard.PressAsync("Tab");

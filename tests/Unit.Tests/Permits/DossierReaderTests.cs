@@ -33,6 +33,13 @@ public sealed class DossierReaderTests
     }
 
     [Theory]
+    [InlineData("Date de début APT ")]
+    [InlineData("Date de  début\u00a0APT")]
+    [InlineData("date de de\u0301but apt :")]
+    public void Read_ALabelAsPeopleWriteIt_IsTheField(string label) =>
+        Assert.Equal(new DateOnly(2026, 1, 15), Read(dossier => dossier["ds_data"]!["champs_private"]![0]!["type_de_champ"]!["libelle"] = label).Starts);
+
+    [Theory]
     [InlineData("/ds_data/champs_private/0/value", "\"2026-02-30\"", "qui n'est pas une date")]
     [InlineData("/ds_data/champs_private/1/value", "\"0001-01-01\"", "qui n'est pas une date")]
     [InlineData("/ds_data/champs", "\"x\"", "champs n'est pas une liste")]

@@ -1,5 +1,6 @@
 import { parseShortCode } from '../shared/certificate';
 import type { StoredCertificate } from '../shared/database';
+import { matchesName, nameWords } from '../shared/names';
 import { byId, create, setText } from '../ui/dom';
 import { shortId, splitData } from './answer-view';
 import { translator } from './messages';
@@ -133,16 +134,7 @@ export class SearchPanel {
   }
 }
 
-/** As people type names: no case, no accents. */
-const fold = (text: string): string =>
-  text.normalize('NFD').replace(/\p{M}/gu, '').toLowerCase().replace(/\s+/g, ' ').trim();
-
-/** Every typed word must begin some word of the certificate's data. */
 function findByName(certificates: readonly StoredCertificate[], typed: string): StoredCertificate[] {
-  const words = fold(typed).split(' ').filter(Boolean);
-  if (words.length === 0) return [];
-  return certificates.filter(({ data }) => {
-    const text = ` ${fold(Object.values(data ?? {}).join(' ')).replace(/[-'’,.]/g, ' ')}`;
-    return words.every((word) => text.includes(` ${word}`));
-  });
+  const words = nameWords(typed);
+  return certificates.filter(({ data }) => matchesName(Object.values(data ?? {}).join(' '), words));
 }

@@ -1,0 +1,23 @@
+import { readFileSync } from 'node:fs';
+import { expect, test } from 'vitest';
+import { matchesName, nameWords } from '../../src/shared/names';
+
+const names = JSON.parse(readFileSync('../tests/names.json', 'utf8')) as string[][];
+
+test('the spellings of a name are equal, and no others', () => {
+  const keys = names.map((spellings) => [...new Set(spellings.map((name) => nameWords(name).join('')))]);
+  expect(keys.filter((key) => key.length > 1)).toEqual([]);
+  expect(new Set(keys.flat()).size).toBe(names.length);
+});
+
+test.each([
+  ['Jean-Pierre Martin', 'pierre mar', true],
+  ['Sean O’Brien', 'obri', true],
+  ['Ann McDonald', 'Mc Donald', true],
+  ['Anna Smith', 'Smith,Anna', true],
+  ['Anna Smith', 'mith', false],
+  ['Anna Smith', 'Smith, Bob', false],
+  ['Anna Smith', ' - ', false],
+])('%s is found by "%s": %s', (name, typed, isFound) => {
+  expect(matchesName(name, nameWords(typed))).toBe(isFound);
+});
