@@ -1,5 +1,6 @@
 using System.Diagnostics;
 using System.Text.Json.Serialization;
+using System.Text.Json.Serialization.Metadata;
 using Actors.Api.Cli;
 using Actors.Api.Https;
 using Actors.Silo.Telemetry;
@@ -27,6 +28,8 @@ internal static partial class Front
             json.SerializerOptions.RespectRequiredConstructorParameters = true;
             json.SerializerOptions.Converters.Add(new JsonStringEnumConverter(JsonNamingPolicy.CamelCase, allowIntegerValues: false));
         });
+        services.AddOptions<Microsoft.AspNetCore.Http.Json.JsonOptions>().PostConfigure<PublicOptions>((json, organisation) =>
+            json.SerializerOptions.TypeInfoResolver = TimeConverter.In(organisation.Zone, JsonTypeInfoResolver.Combine([.. json.SerializerOptions.TypeInfoResolverChain])));
         // compressing over https tells secrets only to those who can make a victim's browser send its own; no cookie does that here
         services.AddResponseCompression(compression =>
         {

@@ -1,4 +1,5 @@
 using System.Buffers;
+using System.Collections.Concurrent;
 using System.IO.Pipelines;
 using System.Runtime.CompilerServices;
 using System.Text.Json.Serialization.Metadata;
@@ -24,6 +25,12 @@ internal static class Bodies
         RespectRequiredConstructorParameters = true,
         TypeInfoResolver = new DefaultJsonTypeInfoResolver { Modifiers = { AddOtherNames } },
     };
+
+    private static readonly ConcurrentDictionary<(JsonSerializerOptions Options, TimeZoneInfo Zone), JsonSerializerOptions> s_zoned = new();
+
+    /// <summary>The same options, by which a time without an offset is of this zone.</summary>
+    public static JsonSerializerOptions In(this JsonSerializerOptions options, TimeZoneInfo zone) =>
+        s_zoned.GetOrAdd((options, zone), static key => new(key.Options) { TypeInfoResolver = TimeConverter.In(key.Zone, key.Options.TypeInfoResolver!) });
 
     /// <summary>Reads a body and hands it over; the bytes are gone once <paramref name="use"/> returns.</summary>
     /// <exception cref="ProblemException">It is too large, or does not end.</exception>
@@ -56,7 +63,7 @@ internal static class Bodies
             try
             {
                 var reader = new Utf8JsonReader(body);
-                var value = JsonSerializer.Deserialize<T>(ref reader, Snake) ?? throw new ProblemException(Problem.Invalid, "The body is no object.");
+                var value = JsonSerializer.Deserialize<T>(ref reader, Snake.In(http.Zone())) ?? throw new ProblemException(Problem.Invalid, "The body is no object.");
                 if (reader.Read())
                 {
                     throw new JsonException("Something comes after it.");

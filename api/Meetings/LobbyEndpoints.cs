@@ -32,7 +32,7 @@ internal static class LobbyEndpoints
         // in a header: addresses are written into logs
         if (http.Request.Headers[LinkHeader].ToString() is not { Length: > 0 } key)
         {
-            return Results.Ok(LobbyBody.Of(meeting, presence, address.Of(http.Request), time.GetUtcNow()));
+            return Results.Ok(LobbyBody.Of(meeting, presence, address.Of(http.Request), time.GetUtcNow(), http.Zone()));
         }
 
         if (key.Length > MaxKey || await grains.GetMeetingGrain(id).FindLinkAsync(key) is not { } link)
@@ -42,7 +42,7 @@ internal static class LobbyEndpoints
 
         return link.Revoked is not null ? RevokedLink.ToResult()
             : link.Content.IsSingle && link.FirstUsed is not null ? UsedLink.ToResult()
-            : Results.Ok(LobbyBody.Of(meeting, presence, address.Of(http.Request), time.GetUtcNow(), link));
+            : Results.Ok(LobbyBody.Of(meeting, presence, address.Of(http.Request), time.GetUtcNow(), http.Zone(), link));
     }
 }
 
@@ -70,10 +70,10 @@ public sealed record LobbyBody(
 
     /// <param name="address">The beginning of our addresses, without a slash at the end.</param>
     /// <param name="link">The visitor's own link, or null.</param>
-    internal static LobbyBody Of(MeetingInfo meeting, MeetingPresence presence, string address, DateTimeOffset now, LinkInfo? link = null)
+    internal static LobbyBody Of(MeetingInfo meeting, MeetingPresence presence, string address, DateTimeOffset now, TimeZoneInfo zone, LinkInfo? link = null)
     {
         var content = meeting.Content;
-        var plan = MeetingPlan.Of(content.Metadata);
+        var plan = MeetingPlan.Of(content.Metadata, zone);
         var url = meeting.UrlAt(address);
         return new LobbyBody(
             meeting.Id, content.Name, plan.Start, plan.Minutes, plan.Place, plan.Prepare, OpensOf(content, plan.Start, link?.Content),
@@ -94,7 +94,7 @@ public sealed record LobbyBody(
 }
 
 /// <summary>Pages of people who wait: <c>State({running,participants,opens,closes,over})</c> at once and whenever it changes (protocols/hubs.md).</summary>
-internal sealed class MeetingsHub(PushGroups groups, IGrainFactory grains, TimeProvider time) : Hub
+internal sealed class MeetingsHub(PushGroups groups, IGrainFactory grains, TimeProvider time, PublicOptions organisation) : Hub
 {
     public override async Task OnConnectedAsync()
     {
@@ -104,14 +104,14 @@ internal sealed class MeetingsHub(PushGroups groups, IGrainFactory grains, TimeP
             throw HubProblems.Refuse(LobbyEndpoints.UnknownMeeting);
         }
 
-        await groups.EnterAsync(Context.Features.GetRequiredFeature<HubConnectionContext>(), meeting, new LobbyPushes(meeting, time));
+        await groups.EnterAsync(Context.Features.GetRequiredFeature<HubConnectionContext>(), meeting, new LobbyPushes(meeting, time, organisation.Zone));
     }
 
     public override Task OnDisconnectedAsync(Exception? exception) => groups.LeaveAsync(Context.ConnectionId);
 }
 
 /// <summary>Always how things stand, so that nothing can be missed.</summary>
-internal sealed class LobbyPushes(IMeetingGrain meeting, TimeProvider time) : IPushWriter
+internal sealed class LobbyPushes(IMeetingGrain meeting, TimeProvider time, TimeZoneInfo zone) : IPushWriter
 {
     public SerializedHubMessage? Missed => null;
 
@@ -122,7 +122,7 @@ internal sealed class LobbyPushes(IMeetingGrain meeting, TimeProvider time) : IP
             return null;
         }
 
-        var body = LobbyBody.Of(info, presence, address: "", time.GetUtcNow());
+        var body = LobbyBody.Of(info, presence, address: "", time.GetUtcNow(), zone);
         return HubRecords.Call("State", new { body.Running, body.Participants, body.Opens, body.Closes, body.Over });
     }
 }

@@ -39,9 +39,9 @@ internal sealed record MeetingBody(
 
     /// <exception cref="ProblemException">It has values that are not allowed.</exception>
     /// <exception cref="JsonException">A member is of another type.</exception>
-    public static MeetingContent Read(string slug, JsonObject body)
+    public static MeetingContent Read(string slug, JsonObject body, TimeZoneInfo zone)
     {
-        var read = Unflatten(body).Deserialize<MeetingBody>(s_options)!;
+        var read = Unflatten(body).Deserialize<MeetingBody>(s_options.In(zone))!;
         return Bodies.WrongOf(read) is { } wrong ? throw new ProblemException(MeetingProblems.Invalid, wrong) : new MeetingContent(
             slug, TextOf(read.IdempotentId)!, read.Name!, Parameters(read.CreateParameters), Parameters(read.JoinUserParameters), Parameters(read.JoinAgentParameters),
             NullIfBlank(read.UserFullName), NullIfBlank(read.AgentFullName), TextOf(read.Metadata), read.NotBefore, read.NotAfter);

@@ -31,7 +31,7 @@ internal static class MeetingEndpoints
             try
             {
                 return JsonNode.Parse(JsonDocument.Parse(body, s_options).RootElement.GetRawText(), documentOptions: s_options) is JsonObject whole
-                    ? MeetingBody.Read(slug, whole)
+                    ? MeetingBody.Read(slug, whole, http.Zone())
                     : throw new ProblemException(MeetingProblems.Invalid, "The body is no object.");
             }
             catch (Exception failure) when (failure is JsonException or InvalidOperationException or ArgumentException)

@@ -27,10 +27,10 @@ internal sealed class MeetingPage
 
     public IResult TooEarly(DateTimeOffset opens)
     {
-        var time = Times.Format(opens)!.Replace('T', ' ').TrimEnd('Z');
+        var time = InvitationTexts.For(_isFrench ? "fr" : "en", _http.Zone()).When(opens);
         return Write(
-            ("Le rendez-vous n'a pas encore commencé", $"Il ouvre le {time} (UTC). Laissez cette page ouverte : elle vous y conduira."),
-            ("The meeting has not begun yet", $"It opens at {time} (UTC). Leave this page open: it will lead you in."),
+            ("Le rendez-vous n'a pas encore commencé", $"Il ouvre le {time}. Laissez cette page ouverte : elle vous y conduira."),
+            ("The meeting has not begun yet", $"It opens on {time}. Leave this page open: it will lead you in."),
             StatusCodes.Status403Forbidden, RetrySeconds * 6);
     }
 

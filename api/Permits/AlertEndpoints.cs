@@ -1,3 +1,5 @@
+using System.Text.Json.Serialization;
+
 namespace Actors.Api.Permits;
 
 /// <summary>Alerts, and what the staff does with them.</summary>
@@ -86,4 +88,5 @@ internal sealed record AlertBody(
 /// <summary>What the staff does with an alert; what is left out stays.</summary>
 /// <param name="Comment">A note of 2,000 characters at most; an empty one removes it.</param>
 /// <param name="SnoozedUntil">Until when nobody wants to see it; a time that is over ends that.</param>
-internal sealed record ChangeAlertBody(bool? Handled = null, string? Comment = null, DateTimeOffset? SnoozedUntil = null);
+internal sealed record ChangeAlertBody(
+    bool? Handled = null, string? Comment = null, [property: JsonConverter(typeof(TimeConverter))] DateTimeOffset? SnoozedUntil = null);

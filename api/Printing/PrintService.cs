@@ -119,10 +119,10 @@ internal sealed class PrintService(
 
     /// <summary>Prints and sheets by day, member or terminal.</summary>
     public ValueTask<ImmutableArray<PrintSum>> SumAsync(
-        Caller caller, PrintSumBy by, DateTimeOffset from, DateTimeOffset to, int limit, CancellationToken cancellationToken)
+        Caller caller, PrintSumBy by, DateOnly from, DateOnly to, TimeZoneInfo zone, int limit, CancellationToken cancellationToken)
     {
         caller.Needs(Scopes.PrintTerminalService);
-        return facts.SumAsync(by, from, to, limit, cancellationToken);
+        return facts.SumAsync(by, zone.InstantOf(from.ToDateTime(default)), zone.InstantOf(to.ToDateTime(default)), zone, limit, cancellationToken);
     }
 
     private static void CheckName(string name)

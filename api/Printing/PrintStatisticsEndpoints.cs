@@ -8,14 +8,14 @@ internal static class PrintStatisticsEndpoints
 
     public static void MapPrintStatistics(this IEndpointRouteBuilder api) =>
         api.MapGet("/statistics", ReadAsync).WithName("printStatistics")
-            .WithSummary("Prints and sheets by day (UTC), member or terminal; with format=csv as CSV: key,label,prints,sheets.")
+            .WithSummary("Prints and sheets by day (Public:TimeZone), member or terminal; with format=csv as CSV: key,label,prints,sheets.")
             .RequireScope(Scopes.PrintTerminalService).Produces<PrintStatistics>().ProducesValidationProblem();
 
     private static async Task<IResult> ReadAsync(
-        Caller caller, PrintService print, MemberDirectory members, TerminalNames names, TimeProvider time, CancellationToken cancellationToken,
-        string? by = null, string? from = null, string? to = null, string? format = null)
+        Caller caller, PrintService print, MemberDirectory members, TerminalNames names, TimeProvider time, PublicOptions organisation,
+        CancellationToken cancellationToken, string? by = null, string? from = null, string? to = null, string? format = null)
     {
-        var today = DateOnly.FromDateTime(time.GetUtcNow().UtcDateTime);
+        var today = DateOnly.FromDateTime(organisation.Zone.LocalOf(time.GetUtcNow()));
         var errors = new Dictionary<string, string[]>(StringComparer.Ordinal);
         var first = Day(from, new DateOnly(today.Year, today.Month, 1), "from", errors);
         var end = Day(to, today.AddDays(1), "to", errors);
@@ -41,7 +41,7 @@ internal static class PrintStatisticsEndpoints
         }
 
         var division = known!.Value;
-        var sums = await print.SumAsync(caller, division, Moment(first), Moment(end), MaxRows, cancellationToken);
+        var sums = await print.SumAsync(caller, division, first, end, organisation.Zone, MaxRows, cancellationToken);
         IReadOnlyDictionary<string, string> labels = division switch
         {
             PrintSumBy.Member => (await members.ListAsync(sums.Select(sum => sum.Key).OfType<string>().Select(long.Parse), cancellationToken))
@@ -51,7 +51,7 @@ internal static class PrintStatisticsEndpoints
         };
         ImmutableArray<PrintStatisticsRow> rows = [.. sums.Select(sum =>
         {
-            var key = division is PrintSumBy.Day ? Text(DateOnly.FromDateTime(DateTime.UnixEpoch.AddDays(long.Parse(sum.Key!)))) : sum.Key ?? "";
+            var key = sum.Key ?? "";
             return new PrintStatisticsRow(key, division is PrintSumBy.Day ? key : labels.GetValueOrDefault(key, ""), sum.Prints, sum.Sheets);
         })];
         return format is "csv"
@@ -69,8 +69,6 @@ internal static class PrintStatisticsEndpoints
 
         return otherwise;
     }
-
-    private static DateTimeOffset Moment(DateOnly day) => new(day, TimeOnly.MinValue, TimeSpan.Zero);
 
     private static string Text(DateOnly day) => day.ToString("yyyy-MM-dd", CultureInfo.InvariantCulture);
 
@@ -94,7 +92,7 @@ internal static class PrintStatisticsEndpoints
 }
 
 /// <summary>What was printed in a time.</summary>
-/// <param name="From">The first day (UTC).</param>
+/// <param name="From">The first day (Public:TimeZone).</param>
 /// <param name="To">The first day after it.</param>
 /// <param name="Rows">The parts, by their keys; those that are nobody's first.</param>
 /// <param name="IsCut">Whether there are more parts than are told.</param>

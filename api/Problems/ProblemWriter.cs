@@ -190,7 +190,7 @@ internal static partial class JsonFaults
     public static string? Of(JsonException? failure) =>
         failure is null ? null
         : Missing().Match(failure.Message) is { Success: true } missing ? $"The body lacks {missing.Groups["names"].Value}."
-        : failure.Path is { Length: > 0 and < 200 } path ? $"The body is wrong at {path}."
+        : failure.Path is { Length: > 0 and < 200 } path ? $"The body is wrong at {path}.{(failure.Message == TimeConverter.Hint ? " " + TimeConverter.Hint : "")}"
         : null;
 
     /// <summary>"… was missing required properties including: 'origin', 'summary'."</summary>

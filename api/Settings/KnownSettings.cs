@@ -9,7 +9,6 @@ internal static class KnownSettings
     public static SettingsCatalog Catalog { get; } = SiloSettings.Create()
         .Add<AdminOptions>()
         .Add<AuditOptions>()
-        .Add<PublicOptions>()
         .Add<ProxyOptions>()
         .Add<CorsOptions>()
         .Add<HttpsOptions>()
@@ -18,6 +17,9 @@ internal static class KnownSettings
             "HostBuilder", "Kestrel", "AllowedHosts", "Urls", "Http_Ports", "Https_Ports", "WebRoot", "PreferHostingUrls", "DetailedErrors",
             "CaptureStartupErrors", "HostingStartupAssemblies", "PreventHostingStartup", "HostingStartupExcludeAssemblies", "SuppressStatusMessages",
             "StaticWebAssets", "ForwardedHeaders_Enabled");
+
+    /// <summary>The organisation's time zone.</summary>
+    public static TimeZoneInfo Zone(this HttpContext http) => http.RequestServices.GetRequiredService<PublicOptions>().Zone;
 
     /// <summary>Reads all settings before anything else is built; the answer says what is wrong, and then nothing may start.</summary>
     public static IReadOnlyList<string> AddSettings(this WebApplicationBuilder builder)

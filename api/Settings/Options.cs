@@ -114,17 +114,3 @@ internal sealed class ProxyOptions : ISettings
         : IPNetwork.TryParse(text, out var network) ? network
         : null;
 }
-
-/// <summary>How the world reaches this server.</summary>
-internal sealed class PublicOptions : ISettings
-{
-    public static string Section => "Public";
-
-    /// <summary>The address in every link, mail and QR code. Default: the request's own.</summary>
-    public Uri? Url { get; set; }
-
-    public IEnumerable<string> Problems() =>
-        Url is not null && (Url.Query.Length > 0 || Url.Fragment.Length > 0 || Url.UserInfo.Length > 0 || Url.AbsolutePath != "/")
-            ? ["Public:Url must be a scheme and a host only, such as https://actors.example.org."]
-            : [];
-}

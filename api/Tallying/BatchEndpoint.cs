@@ -28,9 +28,9 @@ internal static class BatchEndpoint
         using var either = CancellationTokenSource.CreateLinkedTokenSource(timeout.Token, http.RequestAborted);
         var rows = http.Request.ContentType?.Split(';')[0].Trim().ToLowerInvariant() switch
         {
-            "application/json" => JsonRows.ReadAsync(http.Request.Body, slug, either.Token),
-            "application/x-ndjson" or "application/jsonl" or "application/json-lines" => JsonRows.ReadLinesAsync(http.Request.Body, slug, either.Token),
-            "text/csv" => CsvRows.ReadAsync(http.Request.Body, slug, either.Token),
+            "application/json" => new JsonRows(slug, http.Zone()).ReadAsync(http.Request.Body, either.Token),
+            "application/x-ndjson" or "application/jsonl" or "application/json-lines" => new JsonRows(slug, http.Zone()).ReadLinesAsync(http.Request.Body, either.Token),
+            "text/csv" => new CsvRows(slug, http.Zone()).ReadAsync(http.Request.Body, either.Token),
             _ => throw new ProblemException(Problem.UnsupportedType, "A batch is application/json, application/x-ndjson or text/csv."),
         };
         try

@@ -21,14 +21,14 @@ internal sealed record BatchRow(int Line, Guid Id, SaveCertificate? Command, str
 }
 
 /// <summary>Reads a batch as a JSON array, without holding all of it, or as JSON objects, one per line.</summary>
-internal static class JsonRows
+internal sealed class JsonRows(string campaign, TimeZoneInfo zone)
 {
     private const int MaxLineBytes = 64 << 10;
 
     private static readonly JsonSerializerOptions s_array = new() { MaxDepth = 8, AllowDuplicateProperties = false };
     private static readonly JsonDocumentOptions s_line = new() { MaxDepth = 8, AllowDuplicateProperties = false };
 
-    public static async IAsyncEnumerable<BatchRow> ReadAsync(Stream body, string campaign, [EnumeratorCancellation] CancellationToken cancellationToken)
+    public async IAsyncEnumerable<BatchRow> ReadAsync(Stream body, [EnumeratorCancellation] CancellationToken cancellationToken)
     {
         await using var items = JsonSerializer.DeserializeAsyncEnumerable<JsonElement>(body, s_array, cancellationToken).GetAsyncEnumerator(cancellationToken);
         for (var line = 1; ; line++)
@@ -41,7 +41,7 @@ internal static class JsonRows
                     yield break;
                 }
 
-                row = Read(items.Current, line, campaign);
+                row = Read(items.Current, line);
             }
             catch (JsonException)
             {
@@ -57,20 +57,20 @@ internal static class JsonRows
     }
 
     /// <summary>A line that is no object does not spoil the others.</summary>
-    public static async IAsyncEnumerable<BatchRow> ReadLinesAsync(Stream body, string campaign, [EnumeratorCancellation] CancellationToken cancellationToken)
+    public async IAsyncEnumerable<BatchRow> ReadLinesAsync(Stream body, [EnumeratorCancellation] CancellationToken cancellationToken)
     {
         await foreach (var line in Lines.ReadAsync(body, MaxLineBytes, cancellationToken))
         {
-            yield return line.IsTooLong ? BatchRow.Bad(line.Number, $"The line is longer than {MaxLineBytes} bytes.") : ReadLine(line, campaign);
+            yield return line.IsTooLong ? BatchRow.Bad(line.Number, $"The line is longer than {MaxLineBytes} bytes.") : ReadLine(line);
         }
     }
 
-    private static BatchRow ReadLine(BodyLine line, string campaign)
+    private BatchRow ReadLine(BodyLine line)
     {
         try
         {
             using var document = JsonDocument.Parse(line.Text, s_line);
-            return Read(document.RootElement, line.Number, campaign);
+            return Read(document.RootElement, line.Number);
         }
         catch (Exception e) when (e is JsonException or InvalidOperationException)
         {
@@ -78,7 +78,7 @@ internal static class JsonRows
         }
     }
 
-    private static BatchRow Read(JsonElement item, int line, string campaign)
+    private BatchRow Read(JsonElement item, int line)
     {
         if (item.ValueKind != JsonValueKind.Object)
         {
@@ -91,7 +91,7 @@ internal static class JsonRows
             return item.TryGetProperty("uuid", out var uuid) && uuid.ValueKind != JsonValueKind.Null
                 && (uuid.ValueKind != JsonValueKind.String || !Uuids.TryParse(uuid.GetString(), out id))
                     ? BatchRow.Bad(line, "'uuid' is no uuid.")
-                    : BatchRow.Of(line, id, item.Deserialize<CertificateBody>(Bodies.Snake)!, campaign);
+                    : BatchRow.Of(line, id, item.Deserialize<CertificateBody>(Bodies.Snake.In(zone))!, campaign);
         }
         catch (JsonException wrong)
         {
@@ -109,7 +109,7 @@ internal static class JsonRows
 /// Reads a batch as CSV in UTF-8. The first line names the columns: <c>uuid</c>, <c>validity_start</c>,
 /// <c>validity_end</c>, <c>data.x</c> and <c>metadata.x</c>; empty fields are left out.
 /// </summary>
-internal static class CsvRows
+internal sealed class CsvRows(string campaign, TimeZoneInfo zone)
 {
     private const string DataPrefix = "data.";
     private const string MetadataPrefix = "metadata.";
@@ -122,7 +122,7 @@ internal static class CsvRows
         MaxFieldSize = MaxFieldLength,
     };
 
-    public static async IAsyncEnumerable<BatchRow> ReadAsync(Stream body, string campaign, [EnumeratorCancellation] CancellationToken cancellationToken)
+    public async IAsyncEnumerable<BatchRow> ReadAsync(Stream body, [EnumeratorCancellation] CancellationToken cancellationToken)
     {
         using var text = new StreamReader(body, new UTF8Encoding(encoderShouldEmitUTF8Identifier: false, throwOnInvalidBytes: true), leaveOpen: true);
         using var csv = new CsvParser(text, s_format, leaveOpen: true);
@@ -149,7 +149,7 @@ internal static class CsvRows
                 continue;
             }
 
-            yield return Read(header, fields, LineOf(csv), campaign);
+            yield return Read(header, fields, LineOf(csv));
         }
     }
 
@@ -184,7 +184,7 @@ internal static class CsvRows
 
     private static bool IsEntry(string column, string prefix) => column.Length > prefix.Length && column.StartsWith(prefix, StringComparison.Ordinal);
 
-    private static BatchRow Read(string[] header, string[] fields, int line, string campaign)
+    private BatchRow Read(string[] header, string[] fields, int line)
     {
         if (fields.Length != header.Length)
         {
@@ -194,8 +194,8 @@ internal static class CsvRows
         var given = header.Zip(fields, (name, value) => new TextPair(name, value)).Where(field => field.Value.Length > 0).ToList();
         var (id, start, end) = (Guid.NewGuid(), (DateTimeOffset?)null, (DateTimeOffset?)null);
         var wrong = Value("uuid") is { } uuid && !Uuids.TryParse(uuid, out id) ? "'uuid' is no uuid."
-            : !Times.TryParse(Value("validity_start"), out start) ? "'validity_start' is no ISO 8601 time."
-            : !Times.TryParse(Value("validity_end"), out end) ? "'validity_end' is no ISO 8601 time."
+            : !Times.TryParse(Value("validity_start"), zone, out start) ? "'validity_start' is no ISO 8601 time."
+            : !Times.TryParse(Value("validity_end"), zone, out end) ? "'validity_end' is no ISO 8601 time."
             : null;
         var body = new CertificateBody { Data = Entries(DataPrefix), Metadata = Entries(MetadataPrefix), ValidityStart = start, ValidityEnd = end };
         return wrong is null ? BatchRow.Of(line, id, body, campaign) : BatchRow.Bad(line, wrong);

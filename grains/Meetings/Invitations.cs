@@ -7,13 +7,13 @@ using Calendar = Ical.Net.Calendar;
 
 namespace Actors.Meetings;
 
-internal sealed class Invitations(MailQueue mails, MailOptions mail, IOptions<MeetingOptions> options)
+internal sealed class Invitations(MailQueue mails, MailOptions mail, IOptions<PublicOptions> organisation)
 {
     /// <summary>Puts an invitation, or its end, into the mail; durable when it returns. The same sequence of the same link goes once.</summary>
     /// <exception cref="ArgumentException">An address that no mail server would take.</exception>
     public ValueTask SendAsync(Invitation invitation, CancellationToken cancellationToken)
     {
-        var texts = InvitationTexts.For(invitation.Person.Locale, TimeZoneInfo.FindSystemTimeZoneById(options.Value.TimeZone));
+        var texts = InvitationTexts.For(invitation.Person.Locale, organisation.Value.Zone);
         var organizer = mail.From is null ? null : MailAddresses.Parse(mail.From);
         // what it says has a number, so that the same is never sent twice and a later one is not taken for it
         var id = $"meeting-{invitation.Meeting:N}-{invitation.Link}-{invitation.Created.ToUnixTimeSeconds()}-{invitation.Sequence}";
@@ -42,7 +42,7 @@ internal static class Appointment
     /// <summary>The appointment, or null where nobody said when the meeting is.</summary>
     public static MailCalendar? Of(Invitation invitation, InvitationTexts texts, MailParty? organizer)
     {
-        if (TimeOf(invitation) is not { } time)
+        if (TimeOf(invitation, texts.Zone) is not { } time)
         {
             return null;
         }
@@ -55,7 +55,7 @@ internal static class Appointment
             Start = Utc(time.Start),
             End = Utc(time.End),
             Summary = invitation.Content.Name,
-            Location = MeetingPlan.Of(invitation.Content.Metadata).Place ?? texts.Video,
+            Location = MeetingPlan.Of(invitation.Content.Metadata, texts.Zone).Place ?? texts.Video,
             Status = invitation.IsCancelled ? EventStatus.Cancelled : EventStatus.Confirmed,
             Transparency = TransparencyType.Opaque,
         };
@@ -77,9 +77,9 @@ internal static class Appointment
     }
 
     /// <summary>The meeting's beginning and length, or else the window of the link.</summary>
-    public static (DateTimeOffset Start, DateTimeOffset End)? TimeOf(Invitation invitation)
+    public static (DateTimeOffset Start, DateTimeOffset End)? TimeOf(Invitation invitation, TimeZoneInfo zone)
     {
-        var plan = MeetingPlan.Of(invitation.Content.Metadata);
+        var plan = MeetingPlan.Of(invitation.Content.Metadata, zone);
         if ((plan.Start ?? invitation.Person.NotBefore ?? invitation.Content.NotBefore) is not { } start)
         {
             return null;
@@ -98,9 +98,10 @@ internal static class Appointment
 internal sealed class InvitationTexts
 {
     private readonly bool _isFrench;
-    private readonly TimeZoneInfo _zone;
 
-    private InvitationTexts(bool isFrench, TimeZoneInfo zone) => (_isFrench, _zone) = (isFrench, zone);
+    private InvitationTexts(bool isFrench, TimeZoneInfo zone) => (_isFrench, Zone) = (isFrench, zone);
+
+    public TimeZoneInfo Zone { get; }
 
     /// <summary>Where a meeting takes place that names no place.</summary>
     public string Video => _isFrench ? "Visioconférence" : "Video conference";
@@ -130,9 +131,8 @@ internal sealed class InvitationTexts
 
     /// <summary>What a notification says shortly before the meeting: its title and its text.</summary>
     /// <param name="locale"><c>en</c>, or else French.</param>
-    public static (string Summary, string Body) Reminder(string name, DateTimeOffset start, string locale, string timeZone)
+    public static (string Summary, string Body) Reminder(string name, DateTimeOffset start, string locale, TimeZoneInfo zone)
     {
-        var zone = TimeZoneInfo.TryFindSystemTimeZoneById(timeZone, out var known) ? known : TimeZoneInfo.Utc;
         var clock = TimeZoneInfo.ConvertTime(start, zone).ToString("HH:mm", CultureInfo.InvariantCulture);
         var line = new string([.. name.Where(character => !char.IsControl(character)).Take(150)]);
         return locale == "en"
@@ -144,7 +144,7 @@ internal sealed class InvitationTexts
 
     private IEnumerable<string> Lines(Invitation invitation)
     {
-        var plan = MeetingPlan.Of(invitation.Content.Metadata);
+        var plan = MeetingPlan.Of(invitation.Content.Metadata, Zone);
         yield return _isFrench ? $"Bonjour {invitation.Person.Name}," : $"Hello {invitation.Person.Name},";
         if (invitation.IsCancelled)
         {
@@ -155,7 +155,7 @@ internal sealed class InvitationTexts
         }
 
         yield return _isFrench ? $"vous êtes invité(e) au rendez-vous « {invitation.Content.Name} »." : $"you are invited to the meeting “{invitation.Content.Name}”.";
-        if (Appointment.TimeOf(invitation) is { } time)
+        if (Appointment.TimeOf(invitation, Zone) is { } time)
         {
             yield return When(time.Start);
         }
@@ -175,12 +175,12 @@ internal sealed class InvitationTexts
         ? _isFrench ? "Ce lien est à vous seul(e) et ne sert qu'une fois : ne le transmettez pas." : "This link is yours alone and works once: do not pass it on."
         : _isFrench ? "Ce lien est à vous seul(e) : ne le transmettez pas." : "This link is yours alone: do not pass it on.";
 
-    private string When(DateTimeOffset time)
+    public string When(DateTimeOffset time)
     {
-        var local = TimeZoneInfo.ConvertTime(time, _zone);
+        var local = TimeZoneInfo.ConvertTime(time, Zone);
         var clock = local.ToString("HH:mm", CultureInfo.InvariantCulture);
         return _isFrench
-            ? $"{FrenchDates.Day(local.DayOfWeek)} {local.Day.ToString(CultureInfo.InvariantCulture)} {FrenchDates.Month(local.Month)} {local.Year.ToString(CultureInfo.InvariantCulture)} à {clock} ({_zone.Id})"
-            : local.ToString("dddd d MMMM yyyy 'at' HH:mm", CultureInfo.InvariantCulture) + $" ({_zone.Id})";
+            ? $"{FrenchDates.Day(local.DayOfWeek)} {local.Day.ToString(CultureInfo.InvariantCulture)} {FrenchDates.Month(local.Month)} {local.Year.ToString(CultureInfo.InvariantCulture)} à {clock} ({Zone.Id})"
+            : local.ToString("dddd d MMMM yyyy 'at' HH:mm", CultureInfo.InvariantCulture) + $" ({Zone.Id})";
     }
 }

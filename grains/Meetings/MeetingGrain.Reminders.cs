@@ -91,14 +91,14 @@ internal sealed partial class MeetingGrain
             ? start - _options.RemindBefore
             : null;
 
-    private static DateTimeOffset? StartOf(StoredMeeting meeting, StoredLink link) =>
-        new[] { MeetingPlan.Of(meeting.Content.Metadata).Start ?? meeting.Content.NotBefore, link.Content.NotBefore }.Max();
+    private DateTimeOffset? StartOf(StoredMeeting meeting, StoredLink link) =>
+        new[] { MeetingPlan.Of(meeting.Content.Metadata, organisation.Value.Zone).Start ?? meeting.Content.NotBefore, link.Content.NotBefore }.Max();
 
     private async Task<NotificationContent> ContentAsync(StoredMeeting meeting, StoredLink link, DateTimeOffset now)
     {
         var start = StartOf(meeting, link)!.Value;
-        var end = start + TimeSpan.FromMinutes(MeetingPlan.Of(meeting.Content.Metadata).Minutes ?? 60);
-        var (summary, body) = InvitationTexts.Reminder(meeting.Content.Name, start, link.Content.Locale, _options.TimeZone);
+        var end = start + TimeSpan.FromMinutes(MeetingPlan.Of(meeting.Content.Metadata, organisation.Value.Zone).Minutes ?? 60);
+        var (summary, body) = InvitationTexts.Reminder(meeting.Content.Name, start, link.Content.Locale, organisation.Value.Zone);
         var url = $"{link.Address ?? meeting.Address}/meeting/{Id:D}#link={await KeyOfAsync(link)}";
         return new NotificationContent(
             "meetings", summary, body, url, Icon: null, Image: null, link.Content.Locale, Actions: [], (int)Math.Min(int.MaxValue, (end - now).TotalSeconds), Urgency.High, Topic: null, ValidFrom: null, end);

@@ -7,6 +7,7 @@ internal sealed partial class MeetingGrain(
     MeetingSecrets secrets,
     Invitations invitations,
     IOptions<MeetingOptions> options,
+    IOptions<PublicOptions> organisation,
     TimeProvider time,
     ILogger<MeetingGrain> log) : Grain, IMeetingGrain, IRemindable
 {

@@ -45,9 +45,6 @@ internal sealed partial class MeetingOptions : ISettings
     [Range(typeof(TimeSpan), "00:00:00", "7.00:00:00", ErrorMessage = "{0} must be {1} to {2}")]
     public TimeSpan RemindBefore { get; set; } = TimeSpan.FromMinutes(15);
 
-    /// <summary>In whose time invitations by mail say when a meeting is: an IANA name. Default: Europe/Paris.</summary>
-    public string TimeZone { get; set; } = "Europe/Paris";
-
     /// <summary>Whether there is a simulated server of the name demo for those who try. Default: while this process is alone and no server is named.</summary>
     public bool? Demo { get; set; }
 
@@ -60,11 +57,6 @@ internal sealed partial class MeetingOptions : ISettings
         foreach (var name in Servers.Keys.Concat(Pools.Keys).Where(name => !Slug().IsMatch(name)))
         {
             yield return $"'{name}' in Bbb:Servers or Bbb:Pools is no part of an address: letters, digits, - and _, 50 at most.";
-        }
-
-        if (!TimeZoneInfo.TryFindSystemTimeZoneById(TimeZone, out _))
-        {
-            yield return $"Bbb:TimeZone is '{TimeZone}', but this machine knows no such time zone; a name is Europe/Paris.";
         }
 
         foreach (var (name, server) in Servers)

@@ -4,7 +4,7 @@ namespace Actors.Permits;
 /// Reads a dossier as ds-aggregator and its Kinto bucket have it. Whatever is missing, of another type or cannot be is a
 /// fault that the dossier keeps; only one without a key is refused.
 /// </summary>
-internal sealed class DossierReader(IOptions<PermitOptions> options)
+internal sealed class DossierReader(IOptions<PermitOptions> options, IOptions<PublicOptions> organisation)
 {
     private const int MaxKey = 64;
     private const int MaxPeople = 50;
@@ -22,6 +22,8 @@ internal sealed class DossierReader(IOptions<PermitOptions> options)
         [NameKey.Of("refused")] = DossierState.Refused,
         [NameKey.Of("without_continuation")] = DossierState.WithoutContinuation,
     };
+
+    private readonly TimeZoneInfo _zone = organisation.Value.Zone;
 
     public static bool IsKey(string text) =>
         text.Length is > 2 and <= MaxKey && text.IndexOf('-', StringComparison.Ordinal) is > 0 and var dash && dash < text.Length - 1 && text.All(IsOfId);
@@ -53,11 +55,11 @@ internal sealed class DossierReader(IOptions<PermitOptions> options)
             State = StateOf(metadata["state"].Text(MaxPart), faults),
             Group = new DossierGroup(group["id"].Text(MaxPart) is { } id && id.All(IsOfId) ? id : "", group["label"].Text() ?? ""),
             IsIntroduction = isIntroduction,
-            CreatedAt = metadata["created_at"].Time(),
-            InitiatedAt = metadata["initiated_at"].Time(),
-            ReceivedAt = metadata["received_at"].Time(),
-            ProcessedAt = metadata["processed_at"].Time(),
-            UpdatedAt = metadata["updated_at"].Time(),
+            CreatedAt = metadata["created_at"].Time(_zone),
+            InitiatedAt = metadata["initiated_at"].Time(_zone),
+            ReceivedAt = metadata["received_at"].Time(_zone),
+            ProcessedAt = metadata["processed_at"].Time(_zone),
+            UpdatedAt = metadata["updated_at"].Time(_zone),
             Siret = data["etablissement"]["siret"].Text(MaxPart),
             FirstName = form.Text("Prénom"),
             LastName = form.Text("Nom"),
@@ -115,7 +117,7 @@ internal sealed class DossierReader(IOptions<PermitOptions> options)
         foreach (var comment in comments.Items())
         {
             var sender = comment["email"].Text()?.Trim() ?? "";
-            if (!options.Value.SystemSenders.Contains(sender, StringComparer.OrdinalIgnoreCase) && comment["created_at"].Time() is { } at)
+            if (!options.Value.SystemSenders.Contains(sender, StringComparer.OrdinalIgnoreCase) && comment["created_at"].Time(_zone) is { } at)
             {
                 messages.Add((at, options.Value.StaffDomains.Any(domain => sender.EndsWith(domain, StringComparison.OrdinalIgnoreCase))));
             }
@@ -209,8 +211,8 @@ internal readonly record struct SourceValue(JsonElement Json, string Name, Dossi
     public long? Number() =>
         long.TryParse(Text(), NumberStyles.None, CultureInfo.InvariantCulture, out var number) ? number : Fault<long?>("n'est pas un nombre entier");
 
-    /// <summary>A time: milliseconds since 1970, or a text such as 2026-01-31T12:00:00Z.</summary>
-    public DateTimeOffset? Time()
+    /// <summary>A time: milliseconds since 1970, ISO 8601, or with the day first.</summary>
+    public DateTimeOffset? Time(TimeZoneInfo zone)
     {
         var text = Text();
         if (long.TryParse(text, NumberStyles.None, CultureInfo.InvariantCulture, out var milliseconds) && milliseconds is > 0 and < LastMillisecond)
@@ -219,8 +221,8 @@ internal readonly record struct SourceValue(JsonElement Json, string Name, Dossi
         }
 
         return Json.ValueKind is JsonValueKind.String
-            && DateTimeOffset.TryParse(text, CultureInfo.InvariantCulture, DateTimeStyles.AssumeUniversal | DateTimeStyles.AdjustToUniversal, out var time)
-            && time.Year is > 1970 and < 2200 ? time : Fault<DateTimeOffset?>($"est « {text} », qui n'est pas une date");
+            && Times.TryParse(text, zone, out var time, "d/M/yyyy", "d/M/yyyy H:mm", "d/M/yyyy H:mm:ss", "yyyy-MM-dd HH:mm:ss K")
+            && time?.Year is > 1970 and < 2200 ? time : Fault<DateTimeOffset?>($"est « {text} », qui n'est pas une date");
     }
 
     /// <summary>Notes what is wrong, unless the value is missing.</summary>
@@ -238,7 +240,7 @@ internal readonly record struct SourceValue(JsonElement Json, string Name, Dossi
 /// <summary>The fields of a form by their labels (<see cref="NameKey"/>). Of two with the same label the first counts.</summary>
 internal sealed class DossierForm
 {
-    private static readonly string[] s_days = ["yyyy-MM-dd", "dd/MM/yyyy"];
+    private static readonly string[] s_days = ["yyyy-MM-dd", "d/M/yyyy"];
 
     private readonly Dictionary<string, string?> _values = [];
     private readonly DossierFaults _faults;
@@ -262,7 +264,7 @@ internal sealed class DossierForm
     {
         // some have a time behind them
         var text = Text(label);
-        if (DateOnly.TryParseExact(text?.Split('T')[0], s_days, out var day) && day.Year is >= 1900 and < 2200)
+        if (DateOnly.TryParseExact(text?.Split('T', ' ')[0], s_days, out var day) && day.Year is >= 1900 and < 2200)
         {
             return day;
         }

@@ -76,9 +76,6 @@ internal sealed class PermitOptions : ISettings
     /// <summary>More days on which nobody works, besides weekends and France's public holidays, such as <c>2026-12-24</c>. Default: none.</summary>
     public IReadOnlyList<string> Holidays { get; set; } = [];
 
-    /// <summary>The zone of days and months. Default: Europe/Paris.</summary>
-    public string TimeZone { get; set; } = "Europe/Paris";
-
     /// <summary>
     /// Ends of the instructors' mail addresses: what others write are the applicant's messages.
     /// Default: direccte.gouv.fr, and dreets.gouv.fr, as these offices are called since 2021.
@@ -111,11 +108,6 @@ internal sealed class PermitOptions : ISettings
                 var name = property.GetCustomAttributes(inherit: false).OfType<ConfigurationKeyNameAttribute>().First().Name;
                 yield return $"Permits:{name} is '{cron}', which is no schedule: seconds, minutes, hours, days, months and days of the week, such as 0 30 6 * * *; or - for never.";
             }
-        }
-
-        if (!TimeZoneInfo.TryFindSystemTimeZoneById(TimeZone, out _))
-        {
-            yield return $"Permits:TimeZone is '{TimeZone}', but this machine knows no such time zone; a name is Europe/Paris.";
         }
 
         if (Holidays.FirstOrDefault(day => !DateOnly.TryParseExact(day, "yyyy-MM-dd", CultureInfo.InvariantCulture, DateTimeStyles.None, out _)) is { } holiday)

@@ -6,20 +6,20 @@ internal sealed class WorkCalendar
     private readonly HashSet<DateOnly> _more;
     private readonly bool _isWorkingDays;
 
-    public WorkCalendar(IOptions<PermitOptions> options)
+    public WorkCalendar(IOptions<PermitOptions> options, IOptions<PublicOptions> organisation)
     {
-        Zone = TimeZoneInfo.FindSystemTimeZoneById(options.Value.TimeZone);
+        Zone = organisation.Value.Zone;
         _isWorkingDays = options.Value.WorkingDays;
         _more = [.. options.Value.Holidays.Select(day => DateOnly.ParseExact(day, "yyyy-MM-dd"))];
     }
 
     public TimeZoneInfo Zone { get; }
 
-    public DateOnly DayOf(DateTimeOffset time) => DateOnly.FromDateTime(Local(time));
+    public DateOnly DayOf(DateTimeOffset time) => DateOnly.FromDateTime(Zone.LocalOf(time));
 
     public DateOnly MonthOf(DateTimeOffset time) => DayOf(time).AddDays(1 - DayOf(time).Day);
 
-    public DateTimeOffset StartOf(DateOnly day) => Instant(day.ToDateTime(TimeOnly.MinValue));
+    public DateTimeOffset StartOf(DateOnly day) => Zone.InstantOf(day.ToDateTime(TimeOnly.MinValue));
 
     /// <summary>
     /// When so many days are over: a day is from one time of the clock to the same on the next day, however many hours that
@@ -29,10 +29,10 @@ internal sealed class WorkCalendar
     /// <returns>The time, or null while it is stopped before.</returns>
     public DateTimeOffset? After(DateTimeOffset start, int days, IEnumerable<Pause> pauses)
     {
-        var (at, left) = (Local(start), TimeSpan.FromDays(days));
+        var (at, left) = (Zone.LocalOf(start), TimeSpan.FromDays(days));
         foreach (var pause in pauses.Append(new Pause(DateTimeOffset.MaxValue, Until: null)))
         {
-            for (var stop = Local(pause.From); at < stop;)
+            for (var stop = Zone.LocalOf(pause.From); at < stop;)
             {
                 var midnight = at.Date.AddDays(1);
                 var end = _isWorkingDays && midnight < stop ? midnight : stop;
@@ -40,7 +40,7 @@ internal sealed class WorkCalendar
                 {
                     if (left <= end - at)
                     {
-                        return Instant(at + left);
+                        return Zone.InstantOf(at + left);
                     }
 
                     left -= end - at;
@@ -54,7 +54,7 @@ internal sealed class WorkCalendar
                 break;
             }
 
-            at = Local(until) is var resumed && resumed > at ? resumed : at;
+            at = Zone.LocalOf(until) is var resumed && resumed > at ? resumed : at;
         }
 
         return null;
@@ -76,15 +76,6 @@ internal sealed class WorkCalendar
         var l = (32 + (2 * (b % 4)) + (2 * (c / 4)) - h - (c % 4)) % 7;
         var days = h + l - (7 * ((a + (11 * h) + (22 * l)) / 451)) + 114;
         return new DateOnly(year, days / 31, (days % 31) + 1);
-    }
-
-    private DateTime Local(DateTimeOffset time) => TimeZoneInfo.ConvertTime(time, Zone).DateTime;
-
-    /// <summary>A time that the clock leaps over in spring is the one after the leap.</summary>
-    private DateTimeOffset Instant(DateTime local)
-    {
-        var real = Zone.IsInvalidTime(local) ? local.AddHours(1) : local;
-        return new DateTimeOffset(real, Zone.GetUtcOffset(real)).ToUniversalTime();
     }
 }
 

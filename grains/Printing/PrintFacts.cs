@@ -26,16 +26,22 @@ internal sealed class PrintFacts(Tables tables)
     /// <summary>What was printed in a time, divided; the parts in the order of their keys, those without a key first.</summary>
     /// <param name="until">The first moment after it.</param>
     /// <param name="limit">How many parts at most, 1 to 100,000.</param>
-    public ValueTask<ImmutableArray<PrintSum>> SumAsync(
-        PrintSumBy by, DateTimeOffset since, DateTimeOffset until, int limit, CancellationToken cancellationToken)
+    public async ValueTask<ImmutableArray<PrintSum>> SumAsync(
+        PrintSumBy by, DateTimeOffset since, DateTimeOffset until, TimeZoneInfo zone, int limit, CancellationToken cancellationToken)
     {
-        var key = by switch { PrintSumBy.Day => "at / 864000000000", PrintSumBy.Member => "member", _ => "terminal" };
-        return tables.ListAsync(
+        // SQLite knows no zones; the days of each are whole quarters of an hour
+        const long quarter = 15 * TimeSpan.TicksPerMinute;
+        var key = by switch { PrintSumBy.Day => $"at / {quarter}", PrintSumBy.Member => "member", _ => "terminal" };
+        var sums = await tables.ListAsync(
             $"""
             SELECT CAST({key} AS text) AS name, count(*), CAST(sum(sheets) AS bigint) FROM print_fact
             WHERE {During} GROUP BY {key} ORDER BY {key} NULLS FIRST LIMIT @limit
             """,
-            new { since, until, limit }, row => new PrintSum(row.TextOrNull(0), row.GetInt64(1), row.GetInt64(2)), cancellationToken);
+            new { since, until, limit = by is PrintSumBy.Day ? limit * 100 : limit },
+            row => new PrintSum(row.TextOrNull(0), row.GetInt64(1), row.GetInt64(2)), cancellationToken);
+        return by is not PrintSumBy.Day ? sums : [.. sums
+            .GroupBy(sum => $"{zone.LocalOf(DateTimeOffset.UnixEpoch.AddTicks(long.Parse(sum.Key!) * quarter)):yyyy-MM-dd}")
+            .Select(day => new PrintSum(day.Key, day.Sum(sum => sum.Prints), day.Sum(sum => sum.Sheets))).Take(limit)];
     }
 }
 
@@ -183,7 +189,7 @@ internal sealed class ExpiredFiles(OrleansDatabase database, TimeProvider time)
 /// <summary>How prints are divided.</summary>
 public enum PrintSumBy
 {
-    /// <summary>By day (UTC); the key is its number of days since 1970-01-01.</summary>
+    /// <summary>By day in the organisation's zone; the key is such as 2026-11-23.</summary>
     Day = 0,
 
     /// <summary>By member; the key is the member's id, or null where a file is nobody's.</summary>

@@ -3,7 +3,7 @@ namespace Actors.Printing;
 /// <inheritdoc cref="IPrintQuotaGrain"/>
 internal sealed class PrintQuotaGrain(
     [PersistentState("print-quota")] IPersistentState<PrintQuotaState> state, PrintFacts facts,
-    IOptions<PrintingOptions> options, TimeProvider time) : Grain, IPrintQuotaGrain
+    IOptions<PrintingOptions> options, IOptions<PublicOptions> organisation, TimeProvider time) : Grain, IPrintQuotaGrain
 {
     private const int MaxPrints = 1_000;
 
@@ -21,8 +21,9 @@ internal sealed class PrintQuotaGrain(
         var now = time.GetUtcNow();
         var held = Live(now);
         var added = prints.RemoveAll(print => held.Any(known => known.Print == print.Print));
-        var month = new DateTimeOffset(now.Year, now.Month, 1, 0, 0, 0, TimeSpan.Zero);
-        var printed = await facts.SheetsAsync(Member, month, month.AddMonths(1), CancellationToken.None);
+        var zone = organisation.Value.Zone;
+        var month = zone.LocalOf(now).Date.AddDays(1 - zone.LocalOf(now).Day);
+        var printed = await facts.SheetsAsync(Member, zone.InstantOf(month), zone.InstantOf(month.AddMonths(1)), CancellationToken.None);
         var left = quota - printed - held.Sum(known => (long)known.Sheets);
         var asked = added.Sum(print => (long)print.Sheets);
         if (asked > left || held.Length + added.Length > MaxPrints)

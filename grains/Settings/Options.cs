@@ -106,3 +106,31 @@ public enum OtlpProtocol
     Grpc,
     HttpProtobuf,
 }
+
+/// <summary>Where the organisation is, on the web and on the globe.</summary>
+internal sealed class PublicOptions : ISettings
+{
+    public static string Section => "Public";
+
+    /// <summary>The address in every link, mail and QR code. Default: the request's own.</summary>
+    public Uri? Url { get; set; }
+
+    /// <summary>The zone of times without an offset, of days, months, schedules and mails: an IANA name. Default: Europe/Paris.</summary>
+    [AlsoNamed("Permits:TimeZone", "Bbb:TimeZone")]
+    public string TimeZone { get; set; } = "Europe/Paris";
+
+    internal TimeZoneInfo Zone => TimeZoneInfo.FindSystemTimeZoneById(TimeZone);
+
+    public IEnumerable<string> Problems()
+    {
+        if (Url is not null && (Url.Query.Length > 0 || Url.Fragment.Length > 0 || Url.UserInfo.Length > 0 || Url.AbsolutePath != "/"))
+        {
+            yield return "Public:Url must be a scheme and a host only, such as https://actors.example.org.";
+        }
+
+        if (!TimeZoneInfo.TryFindSystemTimeZoneById(TimeZone, out _))
+        {
+            yield return $"Public:TimeZone is '{TimeZone}', but this machine knows no such time zone; a name is Europe/Paris.";
+        }
+    }
+}

@@ -114,6 +114,7 @@ internal static class SiloSettings
         .Add<OtlpOptions>()
         .Add<TallyingOptions>()
         .Add<PrintingOptions>()
+        .Add<PublicOptions>()
         .Add<MeetingOptions>()
         .Add<PushOptions>()
         .Add<PermitOptions>()

@@ -113,7 +113,7 @@ public sealed class FrontTests(ApiFactory api) : IClassFixture<ApiFactory>
     {
         var request = new DefaultHttpContext { Request = { Scheme = scheme, Host = new HostString("a.example", 8443) } }.Request;
 
-        Assert.Equal(expected, new Api.Hosting.PublicAddress(new Api.Settings.PublicOptions()).Of(request));
+        Assert.Equal(expected, new Api.Hosting.PublicAddress(new PublicOptions()).Of(request));
     }
 
     [Fact]

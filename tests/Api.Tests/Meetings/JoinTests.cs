@@ -61,6 +61,20 @@ public sealed class JoinTests(MeetingApi api)
         Assert.Contains("mismatchCreateTimeParam", await old.Content.ReadAsStringAsync(Cancel), StringComparison.Ordinal);
     }
 
+    [Fact]
+    public async Task Join_TooEarly_ShowsTheOrganisationsTime()
+    {
+        using var guessed = await api.PostAsync(new { name = "RDV", idempotent_id = MeetingApi.NewId(), not_before = "01/07/2127 10:00" });
+        var meeting = await api.CreateAsync(new { name = "RDV", idempotent_id = MeetingApi.NewId(), not_before = "2127-07-01T10:00" });
+
+        using var program = await api.OpenAsync(meeting["join_user_url"]!, "*/*");
+        using var browser = await api.OpenAsync(meeting["join_user_url"]!);
+
+        Assert.Contains("not_before. A time is ISO 8601", await guessed.Content.ReadAsStringAsync(Cancel), StringComparison.Ordinal);
+        Assert.Contains("2127-07-01T08:00:00Z", await program.Content.ReadAsStringAsync(Cancel), StringComparison.Ordinal);
+        Assert.Contains("1 juillet 2127 à 10:00 (Europe/Paris)", await browser.Content.ReadAsStringAsync(Cancel), StringComparison.Ordinal);
+    }
+
     [Theory]
     [InlineData("-2", "-1", HttpStatusCode.Forbidden, "TooLate")]
     [InlineData("1", "2", HttpStatusCode.Forbidden, "TooEarly")]

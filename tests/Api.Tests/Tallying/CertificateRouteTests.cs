@@ -19,7 +19,7 @@ public sealed class CertificateRouteTests(TallyApi api) : IClassFixture<TallyApi
 
         await SaveAsync(campaign, uuid.Replace("-", "", StringComparison.Ordinal), """{"data":{"name":"Grace"},"validity_start":"","validity_end":"2200-01-01"}""");
         read = await GetAsync(campaign, uuid);
-        Assert.Equal(("""{"name":"Grace"}""", null, "2200-01-01T00:00:00Z"), (read["data"]!.ToJsonString(), (string?)read["validity_start"], (string?)read["validity_end"]));
+        Assert.Equal(("""{"name":"Grace"}""", null, "2199-12-31T23:00:00Z"), (read["data"]!.ToJsonString(), (string?)read["validity_start"], (string?)read["validity_end"]));
         Assert.True((long)read["version"]! > version);
     }
 

@@ -88,15 +88,22 @@ public sealed class SyncBodyTests
     }
 
     [Theory]
-    [InlineData("2024-01-25", "2024-01-25T00:00:00Z")]
-    [InlineData("2024-01-25T10:00", "2024-01-25T10:00:00Z")]
+    [InlineData("2024-01-25", "2024-01-24T23:00:00Z")]
+    [InlineData("2024-01-25T10:00", "2024-01-25T09:00:00Z")]
+    [InlineData("2024-07-25T10:00:00.123456789", "2024-07-25T08:00:00Z")]
+    [InlineData("2024-03-31T02:30", "2024-03-31T01:30:00Z")]
+    [InlineData("2024-10-27T02:30", "2024-10-27T01:30:00Z")]
+    [InlineData("2024-01-25 10:00:00+03", "2024-01-25T07:00:00Z")]
+    [InlineData("2024-01-25t10:00:00,5+0530", "2024-01-25T04:30:00Z")]
+    [InlineData("20240125T100000Z", "2024-01-25T10:00:00Z")]
+    [InlineData("0001-01-01T00:00:00", null)]
     [InlineData("2024-01-25T10:00:00+01:00", "2024-01-25T09:00:00Z")]
     [InlineData("2024-01-25 10:00:00.123456Z", "2024-01-25T10:00:00Z")]
     [InlineData("", null)]
     [InlineData(null, null)]
     public void TryParse_Iso8601_IsRead(string? text, string? expected)
     {
-        Assert.True(Times.TryParse(text, out var time));
+        Assert.True(Times.TryParse(text, new PublicOptions().Zone, out var time));
         Assert.Equal(expected, Times.Format(time));
     }
 
@@ -106,7 +113,7 @@ public sealed class SyncBodyTests
     [InlineData("2024-01-25T25:00:00Z")]
     [InlineData("1969-12-31")]
     [InlineData("now")]
-    public void TryParse_OtherTimes_AreRefused(string text) => Assert.False(Times.TryParse(text, out _));
+    public void TryParse_OtherTimes_AreRefused(string text) => Assert.False(Times.TryParse(text, TimeZoneInfo.Utc, out _));
 
     private static byte[] Damage(Random random, byte[] good)
     {

@@ -16,7 +16,7 @@ public abstract class PrintFactsConformance<THarness> : StorageConformance<THarn
         Storage.Restart();
         await Facts.AddAsync(print with { Sheets = 30 }, Cancel);
 
-        Assert.Equal([new("hall", 1, 3)], await Facts.SumAsync(PrintSumBy.Terminal, s_noon, s_noon.AddSeconds(1), 10, Cancel));
+        Assert.Equal([new("hall", 1, 3)], await Facts.SumAsync(PrintSumBy.Terminal, s_noon, s_noon.AddSeconds(1), TimeZoneInfo.Utc, 10, Cancel));
         Assert.Equal(3, await Facts.SheetsAsync(7, s_noon, s_noon.AddSeconds(1), Cancel));
     }
 
@@ -41,11 +41,13 @@ public abstract class PrintFactsConformance<THarness> : StorageConformance<THarn
         }
 
         var (since, until) = (s_noon.AddHours(-12), s_noon.AddHours(13));
-        var day = (s_noon - DateTimeOffset.UnixEpoch).Days;
-        Assert.Equal([new($"{day}", 3, 14), new($"{day + 1}", 1, 16)], await Facts.SumAsync(PrintSumBy.Day, since, until, 10, Cancel));
-        Assert.Equal([new(null, 1, 8), new("7", 2, 18), new("12", 1, 4)], await Facts.SumAsync(PrintSumBy.Member, since, until, 10, Cancel));
-        Assert.Equal([new("B", 1, 4), new("a", 2, 24)], await Facts.SumAsync(PrintSumBy.Terminal, since, until, 2, Cancel));
-        Assert.Empty(await Facts.SumAsync(PrintSumBy.Day, until.AddDays(1), until.AddDays(2), 10, Cancel));
+        var (day, next) = ($"{s_noon:yyyy-MM-dd}", $"{s_noon.AddDays(1):yyyy-MM-dd}");
+        var chatham = TimeZoneInfo.FindSystemTimeZoneById("Pacific/Chatham");
+        Assert.Equal([new(day, 1, 2), new(next, 3, 28)], await Facts.SumAsync(PrintSumBy.Day, since, until, chatham, 10, Cancel));
+        Assert.Equal([new(day, 3, 14), new(next, 1, 16)], await Facts.SumAsync(PrintSumBy.Day, since, until, TimeZoneInfo.Utc, 10, Cancel));
+        Assert.Equal([new(null, 1, 8), new("7", 2, 18), new("12", 1, 4)], await Facts.SumAsync(PrintSumBy.Member, since, until, TimeZoneInfo.Utc, 10, Cancel));
+        Assert.Equal([new("B", 1, 4), new("a", 2, 24)], await Facts.SumAsync(PrintSumBy.Terminal, since, until, TimeZoneInfo.Utc, 2, Cancel));
+        Assert.Empty(await Facts.SumAsync(PrintSumBy.Day, until.AddDays(1), until.AddDays(2), TimeZoneInfo.Utc, 10, Cancel));
     }
 }
 

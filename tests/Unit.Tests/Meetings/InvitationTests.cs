@@ -95,7 +95,7 @@ public sealed class InvitationTests : IDisposable
         new LinkContent("marie", MeetingRole.User, "Marie <b>", "marie@example.org", User: null, IsSingle: false, NotBefore: null, NotAfter: null, "fr"),
         Made, Made, Url);
 
-    private Invitations Make() => new(new MailQueue(_store, _signal, _time), new MailOptions { From = "Le guichet <counter@example.org>" }, Options.Create(new MeetingOptions()));
+    private Invitations Make() => new(new MailQueue(_store, _signal, _time), new MailOptions { From = "Le guichet <counter@example.org>" }, Options.Create(new PublicOptions()));
 
     private async Task<JsonNode> SendAsync(Invitation invitation)
     {

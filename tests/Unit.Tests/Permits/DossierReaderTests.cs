@@ -3,7 +3,7 @@ namespace Actors.Unit.Tests.Permits;
 /// <summary>Dossiers of which nothing is sure.</summary>
 public sealed class DossierReaderTests
 {
-    private static readonly DossierReader s_reader = new(Options.Create(new PermitOptions()));
+    private static readonly DossierReader s_reader = new(Options.Create(new PermitOptions()), Options.Create(new PublicOptions()));
 
     [Fact]
     public void Read_ARecordOfTheSource_KeepsWhatIsNeeded()
@@ -31,6 +31,13 @@ public sealed class DossierReaderTests
         Assert.Equal(
             [new DossierMessages(false, At("2026-01-02T10:00Z"), At("2026-01-04T10:00Z")), new DossierMessages(true, At("2026-01-05T10:00Z"), At("2026-01-05T10:00Z"))], record.Messages);
     }
+
+    [Theory]
+    [InlineData("01/07/2027 10:00")]
+    [InlineData("2027-07-01T10:00")]
+    [InlineData("2027-07-01 09:00:00 +0100")]
+    public void Read_ATime_HasTheDayFirst_AndTheOrganisationsZone(string time) =>
+        Assert.Equal(At("2027-07-01T08:00Z"), Read(dossier => dossier["metadata"]!["processed_at"] = time).ProcessedAt);
 
     [Theory]
     [InlineData("Date de début APT ")]

@@ -3,7 +3,7 @@ namespace Actors.Unit.Tests.Permits;
 /// <summary>The rules by some settings, and dossiers to judge.</summary>
 internal static class Rules
 {
-    public static WorkCalendar Calendar(Action<PermitOptions>? configure = null) => new(Options(configure));
+    public static WorkCalendar Calendar(Action<PermitOptions>? configure = null) => new(Options(configure), new OptionsWrapper<PublicOptions>(new()));
 
     public static AlertRules Of(Action<PermitOptions>? configure = null) => new(Calendar(configure), Options(configure));
 

@@ -127,6 +127,6 @@ export class PermitTexts extends PageTexts<TextKey> {
   }
 
   hour(time: Date): string {
-    return new Intl.DateTimeFormat(this.language, { hour: '2-digit', minute: '2-digit' }).format(time);
+    return new Intl.DateTimeFormat(this.locale, { hour: '2-digit', minute: '2-digit' }).format(time);
   }
 }

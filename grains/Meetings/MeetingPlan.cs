@@ -2,22 +2,22 @@ namespace Actors.Meetings;
 
 /// <summary>What a meeting's metadata say to its people: <c>start</c>, <c>duration</c>, <c>place</c>, <c>prepare</c> (protocols/meetings.md).</summary>
 /// <param name="Prepare">What to have at hand, at most 50 texts.</param>
-public sealed record MeetingPlan(DateTimeOffset? Start, double? Minutes, string? Place, ImmutableArray<string> Prepare)
+internal sealed record MeetingPlan(DateTimeOffset? Start, double? Minutes, string? Place, ImmutableArray<string> Prepare)
 {
     private const int MaxTexts = 50;
 
     /// <summary>Reads it; what is not written as it should be is not there.</summary>
-    public static MeetingPlan Of(string metadata)
+    public static MeetingPlan Of(string metadata, TimeZoneInfo zone)
     {
         using var document = JsonDocument.Parse(metadata);
         var root = document.RootElement;
         var place = Texts(root, "place");
-        return new MeetingPlan(Time(root), Number(root, "duration"), place.IsEmpty ? null : place[0], Texts(root, "prepare"));
+        return new MeetingPlan(Time(root, zone), Number(root, "duration"), place.IsEmpty ? null : place[0], Texts(root, "prepare"));
     }
 
-    private static DateTimeOffset? Time(JsonElement metadata) =>
+    private static DateTimeOffset? Time(JsonElement metadata, TimeZoneInfo zone) =>
         metadata.TryGetProperty("start", out var value) && value.ValueKind is JsonValueKind.String
-        && DateTimeOffset.TryParse(value.GetString(), CultureInfo.InvariantCulture, DateTimeStyles.AssumeUniversal | DateTimeStyles.AdjustToUniversal, out var time)
+        && Times.TryParse(value.GetString(), zone, out var time)
             ? time
             : null;
 

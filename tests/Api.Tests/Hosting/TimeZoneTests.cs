@@ -1,0 +1,42 @@
+namespace Actors.Api.Tests.Hosting;
+
+public sealed class TimeZoneTests
+{
+    private static CancellationToken Cancel => TestContext.Current.CancellationToken;
+
+    [Fact]
+    public async Task Time_WithoutAZone_IsTheOrganisations_AndNoOtherFormatIsGuessed()
+    {
+        await using var api = new ApiFactory { Settings = { ["Permits:TimeZone"] = "Asia/Tokyo" } };
+        using var staff = api.CreateClientWith();
+        var dossier = new SampleDossier().Lasting(starts: null, ends: null);
+        var certificate = Guid.NewGuid();
+        await SendAsync("PUT /api/campaigns/fair", """{"name":"Fair"}""");
+        await SendAsync($"PUT /api/dossiers/{dossier.Key}", dossier.ToString());
+        var alert = JsonNode.Parse(await SendAsync($"GET /api/dossiers/{dossier.Key}"))!["alerts"]![0]!["code"];
+        var saved = $"GET /api/campaigns/fair/certificates/{certificate}";
+        (string Route, string Member, string More, string? ShownBy)[] cases =
+        [
+            ($"POST /qrcode/fair/save-certificate/{certificate}", "validity_end", "\"data\":{}", saved),
+            ($"POST /qrcode/fair/save-reader/{certificate}", "validityEnd", "\"name\":\"A\"", $"GET /qrcode/fair/get-reader/{certificate}"),
+            ($"PATCH /api/alerts/{dossier.Key}/{alert}", "snoozedUntil", "\"comment\":\"a\"", null),
+        ];
+        foreach (var (route, member, more, shownBy) in cases)
+        {
+            Assert.Contains($"{member}. A time is ISO 8601", await SendAsync(route, $$"""{"{{member}}":"01/07/2127 10:00",{{more}}}"""), StringComparison.Ordinal);
+            var answer = await SendAsync(route, $$"""{"{{member}}":"2127-07-01 10:00",{{more}}}""");
+            Assert.Contains("2127-07-01T01:00:00", shownBy is null ? answer : await SendAsync(shownBy), StringComparison.Ordinal);
+        }
+
+        await SendAsync("POST /api/campaigns/fair/certificates", $"uuid,validity_end\n{certificate},2128-07-01 10:00", "text/csv");
+        Assert.Contains("2128-07-01T01:00:00", await SendAsync(saved), StringComparison.Ordinal);
+
+        async Task<string> SendAsync(string route, string? body = null, string type = "application/json")
+        {
+            using var request = new HttpRequestMessage(HttpMethod.Parse(route.Split(' ')[0]), route.Split(' ')[1]);
+            request.Content = body is null ? null : new StringContent(body, Encoding.UTF8, type);
+            using var answer = await staff.SendAsync(request, Cancel);
+            return await answer.Content.ReadAsStringAsync(Cancel);
+        }
+    }
+}
