@@ -55,6 +55,11 @@ internal static class Bodies
         }
     }
 
+    /// <summary>The charset that a request declares, or that is to be recognised.</summary>
+    /// <exception cref="ProblemException">Its name is unknown.</exception>
+    public static Charset CharsetOf(HttpContext http) => Charset.Named(http.Request.GetTypedHeaders().ContentType?.Charset.Value)
+        ?? throw new ProblemException(Problem.UnsupportedType, "The charset is unknown; known are utf-8, utf-16, windows-1252 and their like.");
+
     /// <summary>Reads a JSON object, whose members are in snake case, and has it check itself.</summary>
     /// <exception cref="ProblemException">It cannot be read, or has values that are not allowed.</exception>
     public static Task<T> BindAsync<T>(HttpContext http, int maxBytes)

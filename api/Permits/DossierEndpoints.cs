@@ -54,7 +54,8 @@ internal static class DossierEndpoints
         {
             try
             {
-                using var document = JsonDocument.Parse(body);
+                var text = Bodies.CharsetOf(http).TryRead(body, out var utf8) ? utf8 : throw new ProblemException(Problem.Malformed, Charset.Unreadable);
+                using var document = JsonDocument.Parse(text);
                 var (read, wrong) = reader.Read(document.RootElement);
                 wrong ??= read!.Key == key ? null : $"ds_key is {read.Key}, but the address says {key}.";
                 return wrong is null ? read! : throw new ProblemException(Problem.Invalid, wrong);
@@ -113,9 +114,13 @@ internal static class DossierEndpoints
 
         async IAsyncEnumerable<Dossier> ReadAsync()
         {
-            await foreach (var line in Lines.ReadAsync(http.Request.Body, MaxBytes, http.RequestAborted))
+            var charset = Bodies.CharsetOf(http);
+            await using var body = await charset.OpenAsync(http.Request.Body, http.RequestAborted);
+            await foreach (var line in Lines.ReadAsync(body, MaxBytes, http.RequestAborted))
             {
-                var (record, problem) = line.IsTooLong ? (null, $"The line is longer than {MaxBytes >> 20} MiB.") : Read(line.Text, reader);
+                var (record, problem) = line.IsTooLong ? (null, $"The line is longer than {MaxBytes >> 20} MiB.")
+                    : charset.TryToUtf8(line.Text, out var text) ? Read(text, reader)
+                    : (null, Charset.Unreadable);
                 if (record is not null)
                 {
                     yield return record;

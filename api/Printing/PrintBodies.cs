@@ -30,7 +30,8 @@ internal static class PrintBodies
         {
             try
             {
-                var reader = new Utf8JsonReader(body, new JsonReaderOptions { MaxDepth = s_options.MaxDepth });
+                var text = Bodies.CharsetOf(http).TryRead(body, out var utf8) ? utf8 : throw Wrong(new BodyFault(["body"], Charset.Unreadable, "json_invalid"));
+                var reader = new Utf8JsonReader(text.Span, new JsonReaderOptions { MaxDepth = s_options.MaxDepth });
                 var value = JsonSerializer.Deserialize<T>(ref reader, s_options)
                     ?? throw new JsonException("It is null.", "$", lineNumber: null, bytePositionInLine: null);
                 if (reader.Read())

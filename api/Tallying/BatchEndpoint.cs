@@ -26,15 +26,17 @@ internal static class BatchEndpoint
     {
         using var timeout = new CancellationTokenSource(Timeout, time);
         using var either = CancellationTokenSource.CreateLinkedTokenSource(timeout.Token, http.RequestAborted);
-        var rows = http.Request.ContentType?.Split(';')[0].Trim().ToLowerInvariant() switch
-        {
-            "application/json" => new JsonRows(slug, http.Zone()).ReadAsync(http.Request.Body, either.Token),
-            "application/x-ndjson" or "application/jsonl" or "application/json-lines" => new JsonRows(slug, http.Zone()).ReadLinesAsync(http.Request.Body, either.Token),
-            "text/csv" => new CsvRows(slug, http.Zone()).ReadAsync(http.Request.Body, either.Token),
-            _ => throw new ProblemException(Problem.UnsupportedType, "A batch is application/json, application/x-ndjson or text/csv."),
-        };
         try
         {
+            var charset = Bodies.CharsetOf(http);
+            await using var body = await charset.OpenAsync(http.Request.Body, either.Token);
+            var rows = http.Request.ContentType?.Split(';')[0].Trim().ToLowerInvariant() switch
+            {
+                "application/json" => new JsonRows(slug, http.Zone(), charset).ReadAsync(body, either.Token),
+                "application/x-ndjson" or "application/jsonl" or "application/json-lines" => new JsonRows(slug, http.Zone(), charset).ReadLinesAsync(body, either.Token),
+                "text/csv" => new CsvRows(slug, http.Zone(), charset).ReadAsync(body, either.Token),
+                _ => throw new ProblemException(Problem.UnsupportedType, "A batch is application/json, application/x-ndjson or text/csv."),
+            };
             var report = await tally.ImportAsync(caller, slug, rows, either.Token);
             return report is { Saved: 0, Refused: [{ Code: BatchRow.Malformed } broken] }
                 ? throw new ProblemException(Problem.Malformed, $"Line {broken.Line}: {broken.Reason}")

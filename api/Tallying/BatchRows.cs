@@ -1,4 +1,5 @@
 using System.Runtime.CompilerServices;
+using System.Runtime.InteropServices;
 using CsvHelper;
 using CsvHelper.Configuration;
 
@@ -21,7 +22,7 @@ internal sealed record BatchRow(int Line, Guid Id, SaveCertificate? Command, str
 }
 
 /// <summary>Reads a batch as a JSON array, without holding all of it, or as JSON objects, one per line.</summary>
-internal sealed class JsonRows(string campaign, TimeZoneInfo zone)
+internal sealed class JsonRows(string campaign, TimeZoneInfo zone, Charset charset)
 {
     private const int MaxLineBytes = 64 << 10;
 
@@ -41,7 +42,7 @@ internal sealed class JsonRows(string campaign, TimeZoneInfo zone)
                     yield break;
                 }
 
-                row = Read(items.Current, line);
+                row = ReadLine(new BodyLine(line, JsonMarshal.GetRawUtf8Value(items.Current).ToArray(), IsTooLong: false));
             }
             catch (JsonException)
             {
@@ -67,9 +68,14 @@ internal sealed class JsonRows(string campaign, TimeZoneInfo zone)
 
     private BatchRow ReadLine(BodyLine line)
     {
+        if (!charset.TryToUtf8(line.Text, out var text))
+        {
+            return BatchRow.Bad(line.Number, Charset.Unreadable);
+        }
+
         try
         {
-            using var document = JsonDocument.Parse(line.Text, s_line);
+            using var document = JsonDocument.Parse(text, s_line);
             return Read(document.RootElement, line.Number);
         }
         catch (Exception e) when (e is JsonException or InvalidOperationException)
@@ -106,32 +112,40 @@ internal sealed class JsonRows(string campaign, TimeZoneInfo zone)
 }
 
 /// <summary>
-/// Reads a batch as CSV in UTF-8. The first line names the columns: <c>uuid</c>, <c>validity_start</c>,
+/// Reads a batch as CSV. The first line names the columns: <c>uuid</c>, <c>validity_start</c>,
 /// <c>validity_end</c>, <c>data.x</c> and <c>metadata.x</c>; empty fields are left out.
 /// </summary>
-internal sealed class CsvRows(string campaign, TimeZoneInfo zone)
+internal sealed class CsvRows(string campaign, TimeZoneInfo zone, Charset charset)
 {
     private const string DataPrefix = "data.";
     private const string MetadataPrefix = "metadata.";
     private const int MaxFieldLength = 16_384;
 
+    private static readonly string[] s_columns = ["uuid", "validity_start", "validity_end"];
     private static readonly CsvConfiguration s_format = new(CultureInfo.InvariantCulture)
     {
         DetectDelimiter = true,
-        DetectDelimiterValues = [",", ";"],
+        DetectDelimiterValues = [",", ";", "\t"],
         MaxFieldSize = MaxFieldLength,
     };
 
     public async IAsyncEnumerable<BatchRow> ReadAsync(Stream body, [EnumeratorCancellation] CancellationToken cancellationToken)
     {
-        using var text = new StreamReader(body, new UTF8Encoding(encoderShouldEmitUTF8Identifier: false, throwOnInvalidBytes: true), leaveOpen: true);
+        // Latin-1 keeps the bytes as they are; fields are decoded one by one, so that a wrong one spoils its line alone
+        using var text = new StreamReader(body, Encoding.Latin1, detectEncodingFromByteOrderMarks: false, leaveOpen: true);
         using var csv = new CsvParser(text, s_format, leaveOpen: true);
         string[]? header = null;
         while (true)
         {
             cancellationToken.ThrowIfCancellationRequested();
             var (fields, broken) = await NextAsync(csv);
-            broken ??= header is null ? WrongOf(fields) : null;
+            var isReadable = fields is null || TryDecode(fields);
+            if (header is null)
+            {
+                fields = fields?.Select(ColumnOf).ToArray();
+                broken ??= isReadable ? WrongOf(fields) : Charset.Unreadable;
+            }
+
             if (broken is not null)
             {
                 yield return BatchRow.Bad(LineOf(csv), broken, BatchRow.Malformed);
@@ -149,7 +163,7 @@ internal sealed class CsvRows(string campaign, TimeZoneInfo zone)
                 continue;
             }
 
-            yield return Read(header, fields, LineOf(csv));
+            yield return isReadable ? Read(header, fields, LineOf(csv)) : BatchRow.Bad(LineOf(csv), Charset.Unreadable);
         }
     }
 
@@ -167,18 +181,34 @@ internal sealed class CsvRows(string campaign, TimeZoneInfo zone)
         {
             return (null, "From here on the body is no CSV: a quote stands where none may.");
         }
-        catch (DecoderFallbackException)
-        {
-            return (null, "From here on the body is no UTF-8.");
-        }
     }
+
+    private bool TryDecode(string[] fields)
+    {
+        for (var i = 0; i < fields.Length; i++)
+        {
+            if (!charset.TryToUtf8(Encoding.Latin1.GetBytes(fields[i]), out var text))
+            {
+                return false;
+            }
+
+            fields[i] = Encoding.UTF8.GetString(text.Span);
+        }
+
+        return true;
+    }
+
+    /// <summary>A column's name as we write it: <c>UUID</c>, <c>Validity end</c> and <c>Data.name</c> are ours.</summary>
+    private static string ColumnOf(string name) => name.Trim().Split('.', 2) is [var kind, var key]
+        ? $"{kind.ToLowerInvariant()}.{key}"
+        : Array.Find(s_columns, column => NameKey.AreSame(column, name)) ?? name;
 
     private static int LineOf(CsvParser csv) => Math.Max(1, csv.RawRow - csv.RawRecord.TrimEnd('\n').Count(c => c == '\n'));
 
     private static string? WrongOf(string[]? header) =>
         header is null ? "There is no line of column names."
         : header.Distinct(StringComparer.Ordinal).Count() != header.Length ? "A column comes twice."
-        : !header.All(name => name is "uuid" or "validity_start" or "validity_end" || IsEntry(name, DataPrefix) || IsEntry(name, MetadataPrefix))
+        : !header.All(name => s_columns.Contains(name) || IsEntry(name, DataPrefix) || IsEntry(name, MetadataPrefix))
             ? "A column is none of uuid, validity_start, validity_end, data.x and metadata.x."
             : null;
 
@@ -193,7 +223,7 @@ internal sealed class CsvRows(string campaign, TimeZoneInfo zone)
 
         var given = header.Zip(fields, (name, value) => new TextPair(name, value)).Where(field => field.Value.Length > 0).ToList();
         var (id, start, end) = (Guid.NewGuid(), (DateTimeOffset?)null, (DateTimeOffset?)null);
-        var wrong = Value("uuid") is { } uuid && !Uuids.TryParse(uuid, out id) ? "'uuid' is no uuid."
+        var wrong = Value("uuid") is { } uuid && !Uuids.TryParse(uuid.Trim(), out id) ? "'uuid' is no uuid."
             : !Times.TryParse(Value("validity_start"), zone, out start) ? "'validity_start' is no ISO 8601 time."
             : !Times.TryParse(Value("validity_end"), zone, out end) ? "'validity_end' is no ISO 8601 time."
             : null;

@@ -89,10 +89,15 @@ internal sealed partial class KintoSource(
         var changes = new List<Func<Task<bool>>>(PageSize);
         try
         {
-            await using var body = await page.Content.ReadAsStreamAsync(cancellationToken);
+            var charset = Charset.Named(page.Content.Headers.ContentType?.CharSet) ?? new(declared: null);
+            await using var body = await charset.OpenAsync(await page.Content.ReadAsStreamAsync(cancellationToken), cancellationToken);
             await foreach (var element in ListElements.ReadAsync(body, MaxRecordBytes, cancellationToken))
             {
-                if (Read(element, cancellationToken) is { } change)
+                if (!charset.TryToUtf8(element, out var text))
+                {
+                    LogRefused(Charset.Unreadable);
+                }
+                else if (Read(text, cancellationToken) is { } change)
                 {
                     changes.Add(change);
                 }

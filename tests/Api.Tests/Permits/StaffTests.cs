@@ -55,6 +55,20 @@ public sealed class StaffTests(PermitApi api) : IClassFixture<PermitApi>
         Assert.Equal([3, 4], report["refused"]!.AsArray().Select(line => (int)line!["line"]!).Order());
     }
 
+    [Theory]
+    [InlineData(400_211, "POST", "import", "windows-1252")]
+    [InlineData(400_212, "POST", "import", "utf-16")]
+    [InlineData(400_213, "PUT", "123-400213", "windows-1252")]
+    public async Task Dossier_InAnotherCharset_KeepsItsAccentedFields(int number, string method, string path, string charset)
+    {
+        using var request = new HttpRequestMessage(HttpMethod.Parse(method), $"/api/dossiers/{path}");
+        request.Content = Answers.Encode(System.Text.RegularExpressions.Regex.Unescape(new SampleDossier().Numbered(number).ToString()), "application/json", charset);
+
+        using var answer = await api.Staff.SendAsync(request, TestContext.Current.CancellationToken);
+
+        Assert.Equal("Ada", (string?)(await api.GetAsync($"/api/dossiers/123-{number}"))["record"]!["firstName"]);
+    }
+
     [Fact]
     public async Task Downloads_TakeTheTokenAsAPassword_AndNobodyWithoutOne()
     {

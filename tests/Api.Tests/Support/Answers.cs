@@ -20,4 +20,11 @@ internal static class Answers
         Assert.NotNull((string?)problem["title"]);
         return problem;
     }
+
+    /// <summary>A file as a program of Windows saves it: with a byte order mark, where the charset has one.</summary>
+    public static ByteArrayContent Encode(string text, string type, string charset)
+    {
+        var encoding = CodePagesEncodingProvider.Instance.GetEncoding(charset) ?? Encoding.GetEncoding(charset);
+        return new([.. encoding.GetPreamble(), .. encoding.GetBytes(text)]) { Headers = { ContentType = MediaTypeHeaderValue.Parse(type) } };
+    }
 }

@@ -70,6 +70,43 @@ public sealed class BatchTests(TallyApi api) : IClassFixture<TallyApi>
     }
 
     [Theory]
+    [InlineData("text/csv", "windows-1252", "Zoé d’Œuf à 5 €")]
+    [InlineData("text/csv; charset=ISO-8859-1", "windows-1252", "d’Été")]
+    [InlineData("text/csv; charset=ISO-8859-1", "utf-8", "Zoé")]
+    [InlineData("text/csv; charset=\"cp1251\"", "windows-1251", "Королёв")]
+    [InlineData("text/csv; charset=shift_jis", "shift_jis", "山田")]
+    [InlineData("text/csv", "utf-16", "Королёв")]
+    [InlineData("application/x-ndjson", "utf-8", "Zoé")]
+    [InlineData("application/x-ndjson", "utf-16BE", "Zoé")]
+    [InlineData("application/x-ndjson", "windows-1252", "Conceição")]
+    [InlineData("application/json", "windows-1252", "Größe")]
+    public async Task Text_InAnotherCharset_KeepsItsLetters(string type, string charset, string name)
+    {
+        using var campaign = await api.NewCampaignAsync();
+        var id = Guid.NewGuid();
+        var row = $$$"""{"uuid":"{{{id}}}","data":{"name":"{{{name}}}"}}""";
+
+        await PostAsync(campaign, type, type switch { "application/json" => $"[{row}]", "application/x-ndjson" => row, _ => $"UUID \tData.name\r\n{id}\t{name}" }, charset);
+
+        Assert.Equal(name, await NameOfAsync(campaign, id));
+    }
+
+    [Theory]
+    [InlineData("text/csv", "windows-1251", "Королёв")]
+    [InlineData("text/csv", "windows-1250", "Wałęsa")]
+    [InlineData("text/csv", "macintosh", "René")]
+    [InlineData("text/csv", "ibm850", "René")]
+    [InlineData("text/csv; charset=utf-8", "windows-1252", "René")]
+    public async Task Csv_ALineWhoseCharsetNobodyKnows_IsRefusedAlone(string type, string charset, string name)
+    {
+        using var campaign = await api.NewCampaignAsync();
+
+        var report = await PostAsync(campaign, type, $"data.name\nAda\n{name}\nGrace", charset);
+
+        Assert.Equal((2, 3, Charset.Unreadable), ((int)report["saved"]!, (int)report["refused"]![0]!["line"]!, (string?)report["refused"]![0]!["reason"]));
+    }
+
+    [Theory]
     [InlineData("application/json", "{", HttpStatusCode.BadRequest, "malformed")]
     [InlineData("application/json", "", HttpStatusCode.BadRequest, "malformed")]
     [InlineData("text/csv", "", HttpStatusCode.BadRequest, "malformed")]
@@ -101,4 +138,17 @@ public sealed class BatchTests(TallyApi api) : IClassFixture<TallyApi>
 
     private static Task<HttpResponseMessage> SendAsync(TallyCampaign campaign, string type, string body) =>
         campaign.Staff.PostAsync($"/api/campaigns/{campaign.Slug}/certificates".ToUri(), TallyCampaign.Json(body, type), TestContext.Current.CancellationToken);
+
+    private static async Task<JsonNode> PostAsync(TallyCampaign campaign, string type, string body, string charset)
+    {
+        using var content = Answers.Encode(body, type, charset);
+        using var answer = await campaign.Staff.PostAsync($"/api/campaigns/{campaign.Slug}/certificates".ToUri(), content, TestContext.Current.CancellationToken);
+        return await answer.EnsureSuccessStatusCode().ReadJsonAsync();
+    }
+
+    private static async Task<string?> NameOfAsync(TallyCampaign campaign, Guid id)
+    {
+        using var saved = await campaign.Staff.GetAsync($"/api/campaigns/{campaign.Slug}/certificates/{id}".ToUri(), TestContext.Current.CancellationToken);
+        return (string?)(await saved.ReadJsonAsync())["data"]?["name"];
+    }
 }
