@@ -21,6 +21,25 @@ internal sealed class FanOut(int limit)
         return calls.End();
     }
 
+    /// <summary>Calls for items as they come, those of one key in their order; the first failure ends all.</summary>
+    public static Task InOrderAsync<T, TKey>(IAsyncEnumerable<T> items, Func<T, TKey> keyOf, int limit, Func<T, Task> call, CancellationToken cancellationToken)
+        where TKey : notnull
+    {
+        var latest = new ConcurrentDictionary<TKey, Task>();
+        var started = items.Select(item => KeyValuePair.Create(keyOf(item), latest[keyOf(item)] = AfterAsync(latest.GetValueOrDefault(keyOf(item)), item)));
+        return Parallel.ForEachAsync(started, new ParallelOptions { MaxDegreeOfParallelism = limit, CancellationToken = cancellationToken }, async (one, stop) =>
+        {
+            await one.Value.WaitAsync(stop);
+            latest.TryRemove(one);
+        });
+
+        async Task AfterAsync(Task? before, T item)
+        {
+            await (before ?? Task.CompletedTask).WaitAsync(cancellationToken);
+            await call(item);
+        }
+    }
+
     /// <summary>Calls for each item; what fails is told by <see cref="End"/>, or at once when it is an outage.</summary>
     public async Task RunAsync<T>(IReadOnlyCollection<T> items, Func<T, Task<bool>> call, CancellationToken cancellationToken)
     {

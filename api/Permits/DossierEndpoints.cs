@@ -9,6 +9,7 @@ internal static class DossierEndpoints
     private const int MaxBytes = 64 << 20;
     private const long MaxImportBytes = 8L << 30;
     private const int MaxRefused = 1_000;
+    private const int MaxCompared = 1_000_000;
     private const int PageSize = 100;
     private const int MaxPageSize = 1_000;
 
@@ -104,11 +105,12 @@ internal static class DossierEndpoints
     {
         var counts = new ConcurrentDictionary<SaveDossierStatus, long>();
         var (refused, refusedCount) = (new List<RefusedDossier>(), 0L);
-        var parallel = new ParallelOptions { MaxDegreeOfParallelism = options.Value.FanOut, CancellationToken = http.RequestAborted };
-        await Parallel.ForEachAsync(ReadAsync(), parallel, async (dossier, _) =>
-            counts.AddOrUpdate(await permits.SaveDossierAsync(caller, dossier, isBulk: true), 1, (_, count) => count + 1));
+        var (lines, repeated) = (new Dictionary<string, int>(), new List<RepeatedDossier>());
+        await FanOut.InOrderAsync(
+            ReadAsync(), dossier => dossier.Key, options.Value.FanOut,
+            async dossier => counts.AddOrUpdate(await permits.SaveDossierAsync(caller, dossier, isBulk: true), 1, (_, count) => count + 1), http.RequestAborted);
         return new ImportReport(
-            Count(SaveDossierStatus.Saved), Count(SaveDossierStatus.Unchanged), Count(SaveDossierStatus.Outdated), refusedCount, refused);
+            Count(SaveDossierStatus.Saved), Count(SaveDossierStatus.Unchanged), Count(SaveDossierStatus.Outdated), refusedCount, refused, repeated);
 
         long Count(SaveDossierStatus status) => counts.GetValueOrDefault(status);
 
@@ -123,6 +125,11 @@ internal static class DossierEndpoints
                     : (null, Charset.Unreadable);
                 if (record is not null)
                 {
+                    if (lines.Count < MaxCompared && repeated.Count < MaxRefused && !lines.TryAdd(record.Key, line.Number))
+                    {
+                        repeated.Add(new RepeatedDossier(line.Number, record.Key, lines[record.Key]));
+                    }
+
                     yield return record;
                 }
                 else if (++refusedCount <= MaxRefused)
@@ -186,7 +193,12 @@ internal sealed record IssuedPermitBody(Guid Uuid, string QrcodeUrl);
 /// <param name="Outdated">Dossiers of which a later version is known.</param>
 /// <param name="RefusedCount">Lines that are no dossier.</param>
 /// <param name="Refused">The first 1,000 of these.</param>
-internal sealed record ImportReport(long Saved, long Unchanged, long Outdated, long RefusedCount, IReadOnlyList<RefusedDossier> Refused);
+/// <param name="Repeated">Lines whose key came before, 1,000 at most, among the first million dossiers. The later counts unless it is outdated.</param>
+internal sealed record ImportReport(
+    long Saved, long Unchanged, long Outdated, long RefusedCount, IReadOnlyList<RefusedDossier> Refused, IReadOnlyList<RepeatedDossier> Repeated);
+
+/// <summary>A line with the key that <paramref name="FirstLine"/> had.</summary>
+internal sealed record RepeatedDossier(int Line, string Key, int FirstLine);
 
 /// <summary>A line that is no dossier.</summary>
 /// <param name="Line">Its number, from 1.</param>

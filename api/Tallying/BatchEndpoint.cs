@@ -65,11 +65,12 @@ internal sealed class BatchImport(IGrainFactory grains, CertificateLinks links, 
     /// <summary>Saves all rows; a storage that fails ends it with that failure, and rows with uuids can then be repeated.</summary>
     public async Task<BatchReport> RunAsync(IAsyncEnumerable<BatchRow> rows, CancellationToken cancellationToken)
     {
-        await Parallel.ForEachAsync(
-            TakeGoodAsync(rows, cancellationToken),
-            new ParallelOptions { MaxDegreeOfParallelism = AtOnce, CancellationToken = cancellationToken },
-            async (row, _) => await SaveAsync(row));
-        return new BatchReport(_saved.Count, _refusedCount, _complete, [.. _saved.OrderBy(line => line.Line)], [.. _refused.OrderBy(line => line.Line)]);
+        await FanOut.InOrderAsync(TakeGoodAsync(rows, cancellationToken), row => row.Id, AtOnce, SaveAsync, cancellationToken);
+        var last = _saved.GroupBy(line => line.Uuid).ToDictionary(same => same.Key, same => same.Max(line => line.Line));
+        var byIsLast = _saved.OrderBy(line => line.Line).ToLookup(line => line.Line == last[line.Uuid]);
+        return new BatchReport(
+            last.Count, _refusedCount, _complete, [.. byIsLast[true]], [.. _refused.OrderBy(line => line.Line)],
+            [.. byIsLast[false].Select(line => new ReplacedLine(line.Line, line.Uuid, last[line.Uuid]))]);
     }
 
     private async IAsyncEnumerable<BatchRow> TakeGoodAsync(IAsyncEnumerable<BatchRow> rows, [EnumeratorCancellation] CancellationToken cancellationToken)
@@ -129,7 +130,12 @@ internal sealed class BatchImport(IGrainFactory grains, CertificateLinks links, 
 /// <param name="Complete">Whether the whole body was read; false when it broke off or was too long.</param>
 /// <param name="Certificates">The saved ones by line.</param>
 /// <param name="Refused">The refused ones by line, the first 1,000.</param>
-public sealed record BatchReport(int Saved, int RefusedCount, bool Complete, IReadOnlyList<SavedLine> Certificates, IReadOnlyList<RefusedLine> Refused);
+/// <param name="Replaced">Lines whose uuid a later line has too; the last one counts.</param>
+public sealed record BatchReport(
+    int Saved, int RefusedCount, bool Complete, IReadOnlyList<SavedLine> Certificates, IReadOnlyList<RefusedLine> Refused, IReadOnlyList<ReplacedLine> Replaced);
+
+/// <summary>A line that the later line <paramref name="ByLine"/> replaced.</summary>
+public sealed record ReplacedLine(int Line, Guid Uuid, int ByLine);
 
 /// <summary>A line that was saved.</summary>
 /// <param name="Line">The line, or the place in an array, from 1.</param>

@@ -1,3 +1,4 @@
+using System.Collections.Concurrent;
 using System.Net;
 using System.Net.Http.Headers;
 
@@ -59,6 +60,7 @@ internal sealed partial class KintoSource(
         var from = since is { } last ? $"&_since={(last - Overlap).ToUnixTimeMilliseconds()}" : "";
         var address = new Uri($"{source.AbsoluteUri.TrimEnd('/')}/dossiers/records?_sort=last_modified&_limit={PageSize}{from}");
         var (changed, version) = (0L, (string?)null);
+        var run = new Run([], []);
         while (true)
         {
             using var page = await GetAsync(address, since is null || version is not null ? null : _version, cancellationToken);
@@ -68,7 +70,7 @@ internal sealed partial class KintoSource(
             }
 
             version ??= page.Headers.ETag?.ToString();
-            changed += await TakeAsync(page, cancellationToken);
+            changed += await TakeAsync(page, run, cancellationToken);
             if (PauseOf(page, "Backoff") is { } pause)
             {
                 await Task.Delay(pause < LongestPause ? pause : LongestPause, time, cancellationToken);
@@ -76,6 +78,7 @@ internal sealed partial class KintoSource(
 
             if (Next(address, page) is not { } next)
             {
+                changed += await DeleteAsync(run, cancellationToken);
                 _version = version;
                 return changed;
             }
@@ -84,9 +87,9 @@ internal sealed partial class KintoSource(
         }
     }
 
-    private async Task<long> TakeAsync(HttpResponseMessage page, CancellationToken cancellationToken)
+    private async Task<long> TakeAsync(HttpResponseMessage page, Run run, CancellationToken cancellationToken)
     {
-        var changes = new List<Func<Task<bool>>>(PageSize);
+        var records = new List<Dossier>(PageSize);
         try
         {
             var charset = Charset.Named(page.Content.Headers.ContentType?.CharSet) ?? new(declared: null);
@@ -97,9 +100,9 @@ internal sealed partial class KintoSource(
                 {
                     LogRefused(Charset.Unreadable);
                 }
-                else if (Read(text, cancellationToken) is { } change)
+                else if (Read(text, run) is { } record)
                 {
-                    changes.Add(change);
+                    records.Add(record);
                 }
             }
         }
@@ -108,11 +111,35 @@ internal sealed partial class KintoSource(
             throw new IOException("La réponse de Kinto s'interrompt ; la tâche réessaiera.", failure);
         }
 
-        return await FanOut.CountAsync(changes, options.Value.FanOut, change => change(), cancellationToken);
+        // of two records of one dossier the later counts
+        Dossier[] latest = [.. records.GroupBy(record => record.Key).Select(same => same.OrderBy(record => record.UpdatedAt).Last())];
+        return await FanOut.CountAsync(latest, options.Value.FanOut, record => SaveAsync(record, run), cancellationToken);
     }
 
-    /// <summary>What a record changes. One without a key cannot be kept; it is told in the log, and the others go on.</summary>
-    private Func<Task<bool>>? Read(ReadOnlyMemory<byte> element, CancellationToken cancellationToken)
+    private async Task<bool> SaveAsync(Dossier record, Run run)
+    {
+        var status = await grains.GetDossierGrain(record.Key).SaveAsync(record, isBulk: true);
+        if (status is SaveDossierStatus.Outdated)
+        {
+            run.Outdated[record.Key] = record;
+        }
+
+        return status is SaveDossierStatus.Saved;
+    }
+
+    /// <summary>After all pages: a dossier that came again under a new id is no longer found by its old one, and keeps its alerts.</summary>
+    private Task<long> DeleteAsync(Run run, CancellationToken cancellationToken) => FanOut.CountAsync(run.Deleted, options.Value.FanOut, async id =>
+    {
+        if (await dossiers.FindAsync(id, cancellationToken) is not { } key || !await grains.GetDossierGrain(key).DeleteAsync())
+        {
+            return false;
+        }
+
+        return !run.Outdated.TryGetValue(key, out var older) || run.Deleted.Contains(older.SourceId ?? "") || await SaveAsync(older, run);
+    }, cancellationToken);
+
+    /// <summary>The dossier of a record; a deletion is noted for the end. One without a key cannot be kept; it is told in the log, and the others go on.</summary>
+    private Dossier? Read(ReadOnlyMemory<byte> element, Run run)
     {
         try
         {
@@ -120,16 +147,19 @@ internal sealed partial class KintoSource(
             var root = json.RootElement;
             if (root.TryGetProperty("deleted", out var deleted) && deleted.ValueKind is JsonValueKind.True)
             {
-                var id = root.TryGetProperty("id", out var text) && text.ValueKind is JsonValueKind.String ? text.GetString() : null;
-                return id is null
-                    ? null
-                    : async () => await dossiers.FindAsync(id, cancellationToken) is { } key && await grains.GetDossierGrain(key).DeleteAsync();
+                if (root.TryGetProperty("id", out var id) && id.ValueKind is JsonValueKind.String)
+                {
+                    run.Deleted.Add(id.GetString()!);
+                }
+
+                return null;
             }
 
             var (record, problem) = reader.Read(root);
             if (record is not null)
             {
-                return async () => await grains.GetDossierGrain(record.Key).SaveAsync(record, isBulk: true) is SaveDossierStatus.Saved;
+                run.Deleted.Remove(record.SourceId ?? "");
+                return record;
             }
 
             LogRefused(problem!);
@@ -227,4 +257,7 @@ internal sealed partial class KintoSource(
 
     [LoggerMessage(Level = LogLevel.Warning, Message = "A record of the source is no dossier and was left out: {Reason}")]
     private partial void LogRefused(string reason);
+
+    /// <summary>What is left for the end of a run: the ids that the source deleted, and by key the older records that may take their place.</summary>
+    private sealed record Run(HashSet<string> Deleted, ConcurrentDictionary<string, Dossier> Outdated);
 }

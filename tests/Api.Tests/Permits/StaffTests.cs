@@ -52,6 +52,7 @@ public sealed class StaffTests(PermitApi api) : IClassFixture<PermitApi>
 
         var report = await answer.ReadJsonAsync();
         Assert.Equal((2, 1, 2), ((int)report["saved"]!, (int)report["unchanged"]!, (int)report["refusedCount"]!));
+        Assert.Equal("""[{"line":6,"key":"123-400201","firstLine":1}]""", report["repeated"]!.ToJsonString());
         Assert.Equal([3, 4], report["refused"]!.AsArray().Select(line => (int)line!["line"]!).Order());
     }
 

@@ -69,6 +69,18 @@ public sealed class BatchTests(TallyApi api) : IClassFixture<TallyApi>
         Assert.Equal(first["certificates"]!.ToJsonString(), again["certificates"]!.ToJsonString());
     }
 
+    [Fact]
+    public async Task Csv_RepeatsAUuid_TheLastWins_AndTheReportSaysSo()
+    {
+        using var campaign = await api.NewCampaignAsync();
+        var id = Guid.NewGuid();
+
+        var report = await PostAsync(campaign, "text/csv", "uuid,data.name\n" + string.Join('\n', Enumerable.Range(2, 99).Select(line => $"{id},Line {line}")));
+
+        Assert.Equal((1, "Line 100"), ((int)report["saved"]!, await NameOfAsync(campaign, id)));
+        Assert.Equal(Enumerable.Range(2, 98).Select(line => (line, 100)), report["replaced"]!.AsArray().Select(line => ((int)line!["line"]!, (int)line["byLine"]!)));
+    }
+
     [Theory]
     [InlineData("text/csv", "windows-1252", "Zoé d’Œuf à 5 €")]
     [InlineData("text/csv; charset=ISO-8859-1", "windows-1252", "d’Été")]

@@ -38,6 +38,25 @@ public sealed class KintoTests : IAsyncLifetime
     }
 
     [Fact]
+    public async Task Sync_DossiersReplacedUnderNewIds_Stay()
+    {
+        PutMany(20);
+        await _world.RunAsync(PermitJobs.Checks);
+        var dossiers = Enumerable.Range(100_000, 20).Select(number => new SampleDossier().Numbered(number)).ToList();
+        dossiers[0].Json["metadata"]!["updated_at"] = 1;
+        foreach (var dossier in dossiers)
+        {
+            _kinto.Delete(dossier, _world.Now);
+            dossier.Json["id"] = $"new-{dossier.Key}";
+            _kinto.Put(dossier, _world.Now);
+        }
+
+        await _world.RunAsync(PermitJobs.Checks);
+
+        await Assert.AllAsync(dossiers, async dossier => Assert.Equal($"new-{dossier.Key}", (await _world.Case(dossier).GetAsync())?.Record.SourceId));
+    }
+
+    [Fact]
     public async Task Sync_APageFailsInTheMiddle_AllIsAskedForAgain()
     {
         PutMany(600);
