@@ -1,3 +1,5 @@
+using System.Net;
+
 namespace Actors.Api.Pages;
 
 /// <summary>A page of a title and a few words that is written here, for whoever follows a link.</summary>
@@ -14,6 +16,32 @@ internal static class SmallPage
         font:inherit;font-weight:650;text-align:center;text-decoration:none;background:var(--brand);color:var(--ground);cursor:pointer}
         a{color:var(--brand)}.self,:focus-visible{outline:3px solid #e08a00;outline-offset:2px}
         """;
+
+    /// <summary>Whether a person opened the address. Java's client asks for HTML too, but only browsers for XHTML.</summary>
+    public static bool IsNavigation(HttpContext http) => HttpMethods.IsGet(http.Request.Method)
+        && http.Request.Headers.Accept.ToString() is var accept && (accept == "text/html" || accept.Contains("application/xhtml+xml", StringComparison.Ordinal));
+
+    /// <summary>What a person reads in place of problem details.</summary>
+    public static IResult OfError(HttpContext http, int status, string detail)
+    {
+        var (french, english) = status switch
+        {
+            404 or 405 or 410 => (
+                ("Cette page n'existe pas", "Vérifiez que l'adresse est complète, ou demandez un nouveau lien."),
+                ("There is no such page", "Check that the address is complete, or ask for a new link.")),
+            401 or 403 => (
+                ("Cette page est réservée", "Demandez un accès à la personne qui vous a donné l'adresse."),
+                ("This page is restricted", "Ask whoever gave you the address for access.")),
+            429 or >= 500 => (
+                ("Cela ne fonctionne pas pour le moment", "Réessayez dans quelques minutes."),
+                ("This does not work at the moment", "Try again in a few minutes.")),
+            _ => (
+                ("Cette adresse n'est pas valable", "Vérifiez qu'elle a été copiée en entier."),
+                ("This address is not valid", "Check that all of it was copied.")),
+        };
+        var ((title, text), home) = IsFrench(http) ? (french, "Page d'accueil") : (english, "Start page");
+        return Of(http, title, $"<p>{text}</p><a class=\"go\" href=\"/\">{home}</a><p lang=\"en\"><small>{WebUtility.HtmlEncode(detail)}</small></p>", status: status);
+    }
 
     public static bool IsFrench(HttpContext http) => Languages.Choose(http.Request.Headers.AcceptLanguage) == "fr";
 

@@ -70,7 +70,7 @@ internal static class ProblemServices
 
 /// <summary>
 /// Writes every error of the pipeline. The framework's own writer leaves the body empty for <c>Accept: text/html</c>;
-/// this one always answers, in the route's own shape where it has one.
+/// this one always answers: a person with a page, a program in the route's own shape where it has one.
 /// </summary>
 internal sealed class ProblemWriter(IOptions<Microsoft.AspNetCore.Http.Json.JsonOptions> json, IEnumerable<ErrorShapePath> shapes) : IProblemDetailsWriter
 {
@@ -83,6 +83,12 @@ internal sealed class ProblemWriter(IOptions<Microsoft.AspNetCore.Http.Json.Json
         Complete(http, problem);
         if (HttpMethods.IsHead(http.Request.Method))
         {
+            return;
+        }
+
+        if (SmallPage.IsNavigation(http))
+        {
+            await SmallPage.OfError(http, http.Response.StatusCode, problem.Detail ?? problem.Title ?? "").ExecuteAsync(http);
             return;
         }
 

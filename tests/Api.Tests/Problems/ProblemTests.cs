@@ -8,12 +8,12 @@ public sealed class ProblemTests(ApiFactory api) : IClassFixture<ApiFactory>
 
     [Theory]
     [InlineData("application/json")]
-    [InlineData("text/html")]
+    [InlineData("text/html, image/gif, image/jpeg, */*; q=0.2")]
     [InlineData("image/png")]
     public async Task Get_UnknownRoute_IsNotFoundWhateverIsAccepted(string accept)
     {
         using var client = api.CreateClient();
-        client.DefaultRequestHeaders.Accept.Add(new MediaTypeWithQualityHeaderValue(accept));
+        client.DefaultRequestHeaders.Accept.ParseAdd(accept);
         using var answer = await client.GetAsync("/no/such/route".ToUri(), Stop);
 
         await answer.ShouldBeProblemAsync(HttpStatusCode.NotFound, "not_found");

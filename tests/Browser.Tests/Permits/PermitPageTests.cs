@@ -31,7 +31,7 @@ public sealed class PermitPageTests
         await Expect(page.Locator("#verdict")).ToBeFocusedAsync();
         await Expect(page.Locator("#facts dd").First).ToHaveTextAsync("*d* *o******");
         await Expect(page.Locator("#facts")).ToContainTextAsync("Mathématicienne");
-        await phone.PictureAsync("permit-valid");
+        await page.CheckAppearanceAsync("permit-valid");
 
         await page.Locator("#language").ClickAsync();
         await Expect(page.Locator("#verdict")).ToHaveTextAsync("Valid");

@@ -15,6 +15,12 @@ export const words = dictionaries(['fr', 'en'], {
   'door.paste': ['Lien de lecteur', 'Reader link'],
   'door.open': ['Ouvrir le lecteur', 'Open the reader'],
   'door.invalid': ['Ce n’est pas un lien de lecteur de ce site.', 'This is not a reader link of this site.'],
+  'print.title': ['J’imprime', 'I print'],
+  'print.text': [
+    'Envoyez un fichier, recevez un code, imprimez à une borne.',
+    'Send a file, get a PIN, print it at a terminal.',
+  ],
+  'print.link': ['Envoyer un fichier', 'Send a file'],
   'permit.title': ['Je vérifie une autorisation de travail', 'I check a work permit'],
   'permit.text': [
     'Employeur, agent de contrôle ou titulaire : avec le numéro et la date de naissance, sachez si elle est valable aujourd’hui.',
