@@ -37,7 +37,7 @@ if (builder.AddSettings() is { Count: > 0 } problems)
     return Exit.With(Exit.Refused, problems);
 }
 
-builder.AddLogs();
+builder.AddLogs(arguments.Command == Commands.Demo ? LogLevel.Warning : LogLevel.Information);
 builder.AddKestrel();
 builder.AddTelemetry(builder.Services.Find<OtlpOptions>());
 builder.Services.ConfigureOpenTelemetryTracerProvider(static traces => traces.AddAspNetCoreInstrumentation());

@@ -11,7 +11,6 @@ internal static class Logs
     // below everything else, so that any file, variable or argument may say otherwise
     private static readonly Dictionary<string, string?> Defaults = new(StringComparer.Ordinal)
     {
-        ["Logging:LogLevel:Default"] = "Information",
         ["Logging:LogLevel:Microsoft"] = "Warning",
         ["Logging:LogLevel:Orleans"] = "Warning",
         // who called hears of these; in an outage of the database each call would be told several times over
@@ -30,9 +29,9 @@ internal static class Logs
     };
 
     /// <summary>Adds the console with our formats; any file, variable or argument may say otherwise.</summary>
-    public static void AddLogs(this IHostApplicationBuilder builder)
+    public static void AddLogs(this IHostApplicationBuilder builder, LogLevel level = LogLevel.Information)
     {
-        builder.Configuration.Sources.Insert(0, new MemoryConfigurationSource { InitialData = Defaults });
+        builder.Configuration.Sources.Insert(0, new MemoryConfigurationSource { InitialData = Defaults.Append(new("Logging:LogLevel:Default", $"{level}")) });
         // the framework's slim host fixes the formatter before it reads the settings
         builder.Logging.AddConsole(console => console.FormatterName = builder.Configuration["Logging:Console:FormatterName"])
             .AddConsoleFormatter<LineFormatter, ConsoleFormatterOptions>();

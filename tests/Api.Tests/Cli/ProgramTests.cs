@@ -193,6 +193,19 @@ public sealed class ProgramTests : IDisposable
     }
 
     [Fact]
+    public async Task Demo_ByItself_PrintsItsLinksWithoutALog()
+    {
+        await using var running = await ApiProcess.StartAsync(Stop, "demo");
+        using var patience = new CancellationTokenSource(TimeSpan.FromMinutes(2), TimeProvider.System);
+        while (!running.Output.Contains("Work permits:", StringComparison.Ordinal))
+        {
+            await Task.Delay(TimeSpan.FromMilliseconds(50), TimeProvider.System, patience.Token);
+        }
+
+        Assert.DoesNotContain("Z info", running.Output, StringComparison.OrdinalIgnoreCase);
+    }
+
+    [Fact]
     public async Task Demo_ThatNobodyAskedFor_HasNoParts()
     {
         var running = await SharedApi.GetAsync();
