@@ -207,12 +207,14 @@ internal abstract class TerminalLine(string terminal, ITerminalGrain grain, Term
     {
         lock (_lock)
         {
+            // pushes may overtake each other
+            if (((push as TokenPush)?.Token ?? (push as ItemsPush)?.Token) is { } token && token.ShownUntil >= _shownUntil)
+            {
+                (_token, _shownUntil) = (token, token.ShownUntil);
+            }
+
             switch (push)
             {
-                // pushes may overtake each other
-                case TokenPush { Token: var token } when token.ShownUntil >= _shownUntil:
-                    (_token, _shownUntil) = (token, token.ShownUntil);
-                    break;
                 case ItemsPush { Items: var items }:
                     // what came before comes again until the terminal has taken it
                     var added = items.ExceptBy(_known.Select(known => known.Id), item => item.Id).ToList();

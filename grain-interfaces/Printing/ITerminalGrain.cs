@@ -201,8 +201,9 @@ public sealed record TokenPush(QrToken Token) : Push;
 
 /// <summary>All that the terminal has not taken; what it was sent before comes again.</summary>
 /// <param name="Items">In order.</param>
+/// <param name="Token">A new QR token, to be sent in one frame with the new item; or null.</param>
 [GenerateSerializer, Immutable, Alias("actors.printing.items-push")]
-public sealed record ItemsPush(ImmutableArray<TerminalItem> Items) : Push;
+public sealed record ItemsPush(ImmutableArray<TerminalItem> Items, QrToken? Token = null) : Push;
 
 /// <summary>A job that the terminal was sent is not to be printed any more.</summary>
 [GenerateSerializer, Immutable, Alias("actors.printing.cancelled-push")]

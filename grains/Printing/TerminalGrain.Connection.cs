@@ -224,12 +224,12 @@ internal sealed partial class TerminalGrain
         }
     }
 
-    private async Task PushItemsAsync()
+    private async Task PushItemsAsync(QrToken? token = null)
     {
         if (IsConnected && _state.Items.Any(item => !item.IsTaken))
         {
             _connection!.OfferedAt = time.GetUtcNow();
-            await _connection.Observer.OnPushAsync(new ItemsPush([.. _state.Items.Where(item => !item.IsTaken).Select(item => item.Rest)]));
+            await _connection.Observer.OnPushAsync(new ItemsPush([.. _state.Items.Where(item => !item.IsTaken).Select(item => item.Rest)], token));
         }
     }
 

@@ -159,8 +159,7 @@ internal sealed partial class TerminalGrain(
             LogQueued(Id, item.Files.Length);
         }
 
-        await PushTokenAsync();
-        await PushItemsAsync();
+        await PushItemsAsync(OnScreen());
         return QueueStatus.Queued;
     }
 

@@ -42,6 +42,36 @@ public sealed class TerminalTests(PrintApi api)
     }
 
     [Fact]
+    public async Task JobOrCommand_AndItsNewCode_AreOneFrame()
+    {
+        var (_, token) = await api.NewTerminalAsync();
+        var pin = await api.NewFileAsync();
+        await using var terminal = await ConnectAsync(token);
+        List<string> codes = [await ShownAsync(terminal)];
+        for (var i = 0; i < 10; i++)
+        {
+            using var printed = await api.PrintAsync(codes[^1], pin);
+            await ReadCodesUntilAsync("files");
+            await CommandAsync("update", token);
+            await ReadCodesUntilAsync("manual_update");
+        }
+
+        // codes also change by time, so frames are not counted: a second frame would repeat a code
+        Assert.Distinct(codes);
+
+        async Task ReadCodesUntilAsync(string member)
+        {
+            JsonNode frame;
+            do
+            {
+                frame = (await terminal.ReadAsync(Cancel))!;
+                codes.Add((string)frame["qr_token"]!);
+            }
+            while (frame[member] is null);
+        }
+    }
+
+    [Fact]
     public async Task Job_NotFetchedBeforeTheConnectionBroke_ComesAgainAndWhatWasFetchedDoesNot()
     {
         var (_, token) = await api.NewTerminalAsync();

@@ -12,7 +12,7 @@ internal sealed class TerminalScreen : IPushObserver
 
     public Task OnPushAsync(Push push)
     {
-        if (push is TokenPush { Token: var token })
+        if (((push as TokenPush)?.Token ?? (push as ItemsPush)?.Token) is { } token)
         {
             _tokens.Writer.TryWrite(token);
         }
