@@ -5,7 +5,7 @@ namespace Actors.Printing;
 /// <summary>How printing behaves; the settings have the names of print-api (seed 001).</summary>
 internal sealed class PrintingOptions : ISettings
 {
-    private const string LettersAndDigits = "ABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789";
+    private const string UnambiguousSymbols = "ABCDEFGHJKLMNPQRSTUVWXYZ23456789";
 
     public static string Section => "Print";
 
@@ -29,9 +29,9 @@ internal sealed class PrintingOptions : ISettings
     [ConfigurationKeyName("ALLOW_STUDENT_NUMBER")]
     public bool AllowStudentNumber { get; set; }
 
-    /// <summary>What pins are made of; case does not count. Default: A to Z and 0 to 9.</summary>
+    /// <summary>What pins are made of; case does not count. Default: letters and digits without 0, O, 1 and I.</summary>
     [RegularExpression("^[A-Z0-9]{2,36}$", ErrorMessage = "{0} must be capital letters A to Z and digits, at least two"), ConfigurationKeyName("PIN_SYMBOLS")]
-    public string PinSymbols { get; set; } = LettersAndDigits;
+    public string PinSymbols { get; set; } = UnambiguousSymbols;
 
     /// <summary>Symbols of a pin. Default: 6.</summary>
     [Range(4, 64), ConfigurationKeyName("PIN_LENGTH")]
@@ -41,9 +41,9 @@ internal sealed class PrintingOptions : ISettings
     [StringLength(1_000), ConfigurationKeyName("QR_TOKEN_PREFIX")]
     public string QrTokenPrefix { get; set; } = "";
 
-    /// <summary>What QR tokens are made of. Default: A to Z and 0 to 9.</summary>
+    /// <summary>What QR tokens are made of. Default: letters and digits without 0, O, 1 and I.</summary>
     [RegularExpression("^[A-Za-z0-9]{2,62}$", ErrorMessage = "{0} must be letters and digits, at least two"), ConfigurationKeyName("QR_TOKEN_SYMBOLS")]
-    public string QrTokenSymbols { get; set; } = LettersAndDigits;
+    public string QrTokenSymbols { get; set; } = UnambiguousSymbols;
 
     /// <summary>Symbols of a QR token. Default: 6.</summary>
     [Range(4, 64), ConfigurationKeyName("QR_TOKEN_LENGTH")]
@@ -93,21 +93,21 @@ internal sealed class PrintingOptions : ISettings
     [Range(1L, 1L << 50)]
     public long AddressBytes { get; set; } = 10L << 30;
 
-    /// <summary>Wrong pins in ten minutes after which an address is refused. Default: 10.</summary>
+    /// <summary>Wrong pins in ten minutes after which an address is refused. Default: 5.</summary>
     [Range(1, 1_000_000)]
-    public int PinMisses { get; set; } = 10;
+    public int PinMisses { get; set; } = 5;
 
     /// <summary>Wrong pins in ten minutes after which a terminal is refused. Default: 10.</summary>
     [Range(1, 1_000_000)]
     public int TerminalPinMisses { get; set; } = 10;
 
-    /// <summary>Wrong pins of all strangers in ten minutes after which a pin needs its owner's surname. Default: 15.</summary>
+    /// <summary>Wrong pins of all strangers in ten minutes after which a pin needs its owner's surname. Default: 8.</summary>
     [Range(1, 1_000_000)]
-    public int TotalPinMisses { get; set; } = 15;
+    public int TotalPinMisses { get; set; } = 8;
 
-    /// <summary>Wrong pins of all terminals in ten minutes after which only those without any are answered. Default: 25.</summary>
+    /// <summary>Wrong pins of all terminals in ten minutes after which only those without any are answered. Default: 12.</summary>
     [Range(1, 1_000_000)]
-    public int TotalTerminalPinMisses { get; set; } = 25;
+    public int TotalTerminalPinMisses { get; set; } = 12;
 
     /// <summary>How long a kiosk's pairing code is good. Default: 10 minutes.</summary>
     [Range(typeof(TimeSpan), "00:01:00", "1.00:00:00")]
