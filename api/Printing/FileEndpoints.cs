@@ -170,44 +170,21 @@ internal static class FileEndpoints
     }
 
     /// <summary>Prints at the terminal whose QR code was scanned.</summary>
-    private static async Task<IResult> PrintAsync(
-        HttpContext http, IGrainFactory grains, PrintService service, PinLimiter pins, GuessLimiter limiter, IOptions<PrintingOptions> options)
+    private static async Task<IResult> PrintAsync(HttpContext http, TerminalCodes codes, PrintService service, PinLimiter pins)
     {
         var body = await PrintBodies.ReadAsync<QrBody>(http, MaxBodyBytes);
-        var token = TokenOf(body.QrToken!, options.Value);
-        // a code that has left the screen is the commonest failed attempt of those who mean well: it does not count as a guess of a pin
-        var asker = limiter.AskerOf(http, GuessKind.QrTokens);
-        // asked together: a terminal waits for both
-        var blocked = limiter.WaitAsync(GuessKind.QrTokens, asker, http.RequestAborted).AsTask();
-        var found = token is null ? Task.FromResult<string?>(null) : grains.GetQrTokenGrain(token).FindAsync();
-        await Task.WhenAll(blocked, found);
-        if (await blocked is { } tokenWait)
+        return await codes.WithTerminalAsync(http, body.QrToken!, async (terminal, token) =>
         {
-            return http.TooManyAttempts(tokenWait);
-        }
-
-        if (await found is not { } terminal)
-        {
-            await limiter.CountAsync(GuessKind.QrTokens, asker, http.RequestAborted);
-            return PrintProblems.UnknownQr.ToResult();
-        }
-
-        var answer = await pins.JudgeAsync(
-            pins.AskerOf(http), body.Surname, surname => service.PrintAsync(terminal, token, [.. body.Pins], surname, http.RequestAborted),
-            static answer => answer.IsFailedAttempt, http.RequestAborted);
-        return answer switch
-        {
-            { Wait: { } wait } => http.TooManyAttempts(wait, answer.Problem),
-            { Value: { Job: not null } } => Done(),
-            _ => answer.Value!.ToResult(),
-        };
-    }
-
-    /// <summary>The symbols, with the prefix of the settings or without it; null for what is none.</summary>
-    private static string? TokenOf(string text, PrintingOptions options)
-    {
-        var token = text.StartsWith(options.QrTokenPrefix, StringComparison.Ordinal) ? text[options.QrTokenPrefix.Length..] : text;
-        return token.Length == options.QrTokenLength && token.All(char.IsAsciiLetterOrDigit) ? token : null;
+            var answer = await pins.JudgeAsync(
+                pins.AskerOf(http), body.Surname, surname => service.PrintAsync(terminal, token, [.. body.Pins], surname, http.RequestAborted),
+                static answer => answer.IsFailedAttempt, http.RequestAborted);
+            return answer switch
+            {
+                { Wait: { } wait } => http.TooManyAttempts(wait, answer.Problem),
+                { Value: { Job: not null } } => Done(),
+                _ => answer.Value!.ToResult(),
+            };
+        });
     }
 
     private sealed record QrBody(

@@ -7,6 +7,9 @@ internal static class JobEndpoints
     {
         api.MapGet("/configuration", Configuration).WithName("printConfiguration").WithSummary("Where printing is, and its limits.")
             .Produces<PrintConfiguration>();
+        api.MapPost("/claims", (NewTerminalClaim body, HttpContext http, TerminalCodes codes) => codes.ClaimAsync(http, body.QrToken))
+            .WithName("claimTerminal").WithSummary("Exchanges the code on a terminal's screen for one that is good for ten minutes.")
+            .Produces<TerminalClaim>().ProducesValidationProblem().ProducesProblem(StatusCodes.Status429TooManyRequests);
         var files = api.MapGroup("/files/{pin}").AddEndpointFilter<PinGuessFilter>()
             .ProducesProblem(StatusCodes.Status404NotFound).ProducesProblem(StatusCodes.Status429TooManyRequests);
         files.MapGet("", GetAsync).WithName("getPrintFile").WithSummary("A file by its pin, and where its newest job is.").Produces<PrintFileBody>();
@@ -15,11 +18,12 @@ internal static class JobEndpoints
             .Produces(StatusCodes.Status204NoContent).ProducesProblem(StatusCodes.Status409Conflict);
     }
 
-    private static IResult Configuration(IOptions<PrintingOptions> options)
+    private static IResult Configuration(HttpRequest request, TerminalCodes codes, IOptions<PrintingOptions> options)
     {
         var print = options.Value;
         return Results.Ok(new PrintConfiguration(
-            print.Prefix, print.MaxSize, print.MaxPageCount, print.StorageTime, print.PinLength, print.PinSymbols, print.QrTokenPrefix, print.QrTokenLength));
+            print.Prefix, print.MaxSize, print.MaxPageCount, print.StorageTime, print.PinLength, print.PinSymbols,
+            codes.PrefixOf(request), print.QrTokenLength));
     }
 
     private static async Task<IResult> GetAsync(HttpContext http, IGrainFactory grains, TerminalNames names, string pin)

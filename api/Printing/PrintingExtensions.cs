@@ -17,6 +17,7 @@ internal static class PrintingExtensions
         services.AddSingleton<MemberLookup>();
         services.AddSingleton<RecentPins>();
         services.AddSingleton<TerminalNames>();
+        services.AddSingleton<TerminalCodes>();
         services.AddSingleton<PrintService>();
         services.AddSingleton<UploadQuota>();
         services.AddSingleton<TerminalConnections>();

@@ -8,13 +8,12 @@ namespace Actors.Api.Printing;
 /// </summary>
 internal sealed partial class TerminalSockets(
     RequestDelegate next, TokenService tokens, IGrainFactory grains, TerminalConnections connections, OpenConnections open,
-    IOptions<PrintingOptions> options, TimeProvider time, ILogger<TerminalSockets> log)
+    TerminalCodes codes, IOptions<PrintingOptions> options, TimeProvider time, ILogger<TerminalSockets> log)
 {
     private const string Version = "13";
     private const string Magic = "258EAFA5-E914-47DA-95CA-C5AB0DC85B11";
     private const int KeyBytes = 16;
 
-    private readonly string _tokenPrefix = options.Value.QrTokenPrefix;
     private readonly string[] _routes = ["/qr", options.Value.Prefix + "/qr"];
 
     public Task InvokeAsync(HttpContext http) =>
@@ -55,10 +54,11 @@ internal sealed partial class TerminalSockets(
         http.Response.Headers.Connection = "Upgrade";
         http.Response.Headers.SecWebSocketAccept = accept;
         await using var stream = new LastSeenStream(await upgrade.UpgradeAsync(), time);
+        var prefix = codes.PrefixOf(http.Request);
         // read, and of no more use
         http.Request.Headers.Clear();
         var terminal = caller?.Id ?? "";
-        using var socket = new TerminalSocket(terminal, grains.GetTerminalGrain(terminal), stream, _tokenPrefix, time);
+        using var socket = new TerminalSocket(terminal, grains.GetTerminalGrain(terminal), stream, prefix, time);
         await (caller is null ? socket.RefuseAsync("Not authenticated")
             : !caller.HasScope(Scopes.PrintQrTaskGet) ? socket.RefuseAsync("Unauthorized")
             : RunAsync(socket, http.RequestAborted));

@@ -5,7 +5,7 @@ namespace Actors.Api.Printing;
 /// <summary>Kiosks' pages. It never holds truth: what was not acknowledged comes again with the next connection.</summary>
 internal sealed class TerminalsHub(
     TerminalConnections connections, IGrainFactory grains, IHubContext<TerminalsHub> hub, PrintService service, PinLimiter limiter,
-    IOptions<PrintingOptions> options, TimeProvider time) : Hub
+    TerminalCodes codes, IOptions<PrintingOptions> options, TimeProvider time) : Hub
 {
     private TerminalPage Page => (TerminalPage)Context.Items[typeof(TerminalPage)]!;
 
@@ -14,7 +14,7 @@ internal sealed class TerminalsHub(
         var terminal = Caller.IdOf(Context.User!)!;
         var page = new TerminalPage(
             terminal, grains.GetTerminalGrain(terminal), Context.Features.GetRequiredFeature<HubConnectionContext>(),
-            hub.Clients.Client(Context.ConnectionId), options.Value, time);
+            hub.Clients.Client(Context.ConnectionId), codes.PrefixOf(Context.GetHttpContext()!.Request), options.Value, time);
         Context.Items[typeof(TerminalPage)] = page;
         var isOpen = false;
         try
@@ -64,7 +64,7 @@ internal sealed class TerminalsHub(
 
 /// <summary>A kiosk's page. It acknowledges, and the hub itself ends connections that are silent.</summary>
 internal sealed class TerminalPage(
-    string terminal, ITerminalGrain grain, HubConnectionContext page, ISingleClientProxy client, PrintingOptions options, TimeProvider time)
+    string terminal, ITerminalGrain grain, HubConnectionContext page, ISingleClientProxy client, string prefix, PrintingOptions options, TimeProvider time)
     : TerminalLine(terminal, grain, new TerminalAbilities(Acknowledges: true, Reports: true))
 {
     public override CancellationToken Ended => page.ConnectionAborted;
@@ -76,7 +76,7 @@ internal sealed class TerminalPage(
     {
         if (token is not null)
         {
-            await CallAsync("Token", new { QrToken = options.QrTokenPrefix + token.Text, Expires = token.ShownUntil });
+            await CallAsync("Token", new { QrToken = prefix + token.Text, Expires = token.ShownUntil });
         }
 
         if (item is { Command: { } command })

@@ -33,6 +33,11 @@ public interface ITerminalGrain : IGrainWithStringKey
     [Alias("print")]
     Task<QueueStatus> PrintAsync(QueuePrint command);
 
+    /// <summary>Uses up a QR token for a claim: a token on no screen that is good for longer. False when the QR token is not good.</summary>
+    /// <param name="claim">The claim's text; the caller's own, so that it can ask again.</param>
+    [Alias("claim")]
+    Task<bool> ClaimAsync(string token, string claim, TimeSpan lifetime);
+
     /// <summary>A job of late, or null.</summary>
     [Alias("get-job"), ReadOnly]
     Task<PrintJobInfo?> GetJobAsync(Guid job);

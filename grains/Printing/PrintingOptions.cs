@@ -37,9 +37,9 @@ internal sealed class PrintingOptions : ISettings
     [Range(4, 64), ConfigurationKeyName("PIN_LENGTH")]
     public int PinLength { get; set; } = 6;
 
-    /// <summary>What stands before a QR token on the screen. Default: nothing.</summary>
+    /// <summary>What stands before a QR token on the screen. Default: the address of the upload page, up to the code.</summary>
     [StringLength(1_000), ConfigurationKeyName("QR_TOKEN_PREFIX")]
-    public string QrTokenPrefix { get; set; } = "";
+    public string? QrTokenPrefix { get; set; }
 
     /// <summary>What QR tokens are made of. Default: letters and digits without 0, O, 1 and I.</summary>
     [RegularExpression("^[A-Za-z0-9]{2,62}$", ErrorMessage = "{0} must be letters and digits, at least two"), ConfigurationKeyName("QR_TOKEN_SYMBOLS")]

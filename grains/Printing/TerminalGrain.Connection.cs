@@ -8,6 +8,9 @@ internal sealed partial class TerminalGrain
     /// <summary>So many codes at most wait to be freed.</summary>
     private const int MaxTokens = 50;
 
+    /// <summary>With more open claims than this the oldest ends.</summary>
+    private const int MaxClaims = 30;
+
     /// <summary>A connection that was not renewed for so long is gone with its process.</summary>
     private static readonly TimeSpan Lease = TimeSpan.FromSeconds(90);
 
@@ -113,6 +116,24 @@ internal sealed partial class TerminalGrain
         }
     }
 
+    public async Task<bool> ClaimAsync(string token, string claim, TimeSpan lifetime)
+    {
+        var now = time.GetUtcNow();
+        var good = _state.Tokens.RemoveAll(known => known.GoodUntil <= now);
+        if (!good.Any(known => known.Text == token && !known.IsClaim))
+        {
+            return good.Any(known => known.Text == claim);
+        }
+
+        await GrainFactory.GetQrTokenGrain(claim).BindAsync(Id, now + lifetime);
+        var oldest = good.Where(known => known.IsClaim).ElementAtOrDefault(MaxClaims - 1);
+        var others = _state.Tokens.Select(known => known.Text == token || known == oldest ? known.Used() : known);
+        var next = _state with { Tokens = [new StoredQrToken(claim, now, now + lifetime, IsClaim: true), .. others] };
+        await StoreAsync(IsConnected ? await ShowNextAsync(next) : next);
+        await PushTokenAsync();
+        return true;
+    }
+
     private QrToken? OnScreen() => _state.Tokens is [.., var last] ? new QrToken(last.Text, last.ShownUntil) : null;
 
     private void Adopt(Guid connection, IPushObserver observer, TerminalAbilities abilities)
@@ -163,7 +184,7 @@ internal sealed partial class TerminalGrain
         }
 
         var good = now + GoodAfter;
-        var kept = before.Tokens.Select(token => token.GoodUntil > good ? token with { ShownUntil = now, GoodUntil = good } : token);
+        var kept = before.Tokens.Select(token => !token.IsClaim && token.GoodUntil > good ? token with { ShownUntil = now, GoodUntil = good } : token);
         if (before.Spare is { } old && old != spare)
         {
             kept = kept.Prepend(old.Used());

@@ -265,9 +265,9 @@ internal sealed record TerminalState
     }
 }
 
-/// <summary>A QR code that a terminal shows or showed.</summary>
+/// <summary>A QR code that a terminal shows or showed, or a claim for which one was exchanged.</summary>
 [GenerateSerializer, Immutable, Alias("actors.printing.stored-qr-token")]
-internal sealed record StoredQrToken(string Text, DateTimeOffset ShownUntil, DateTimeOffset GoodUntil)
+internal sealed record StoredQrToken(string Text, DateTimeOffset ShownUntil, DateTimeOffset GoodUntil, bool IsClaim = false)
 {
     /// <summary>The code when it is good for nothing any more: it is only to be freed.</summary>
     public StoredQrToken Used() => this with { ShownUntil = DateTimeOffset.MinValue, GoodUntil = DateTimeOffset.MinValue };

@@ -58,6 +58,7 @@ public sealed class AccessTests : IAsyncLifetime
         permits.admin             GET    /api/permits/checks
         permits.read              GET    /api/permits/overview
         permits.read              GET    /api/permits/reports
+        anyone                    POST   /api/print/claims
         anyone                    GET    /api/print/configuration
         anyone                    GET    /api/print/files/{pin}/
         anyone                    DELETE /api/print/files/{pin}/job

@@ -152,6 +152,29 @@ public sealed class TerminalTests(PrintApi api)
     }
 
     [Fact]
+    public async Task Code_IsTheAddressOfTheUploadPage_AndIsTakenBareOrWithAnyHostOrAsAClaim()
+    {
+        var (_, token) = await api.NewTerminalAsync();
+        var pin = await api.NewFileAsync();
+        await using var terminal = await ConnectAsync(token);
+        var shown = await ShownAsync(terminal);
+        Assert.Equal($"{api.Process.BaseAddress}print#qr=", shown[..^6]);
+        foreach (var prefix in (string[])["", "https://print.example/print#qr="])
+        {
+            using var printed = await api.PrintAsync(prefix + shown[^6..], pin);
+            Assert.Equal(HttpStatusCode.OK, printed.StatusCode);
+            shown = (string)(await terminal.ReadUntilAsync("files", Cancel))["qr_token"]!;
+        }
+
+        using var claimed = await api.Anyone.PostAsJsonAsync("/api/print/claims".ToUri(), new { qrToken = shown }, Cancel);
+        var claim = await claimed.ReadJsonAsync();
+        Assert.Equal(("Corridor", 600), ((string)claim["terminal"]!, (int)claim["expiresIn"]!));
+        using var byCode = await api.PrintAsync(shown, pin);
+        using var byClaim = await api.PrintAsync((string)claim["claim"]!, pin);
+        Assert.Equal((HttpStatusCode.BadRequest, HttpStatusCode.OK), (byCode.StatusCode, byClaim.StatusCode));
+    }
+
+    [Fact]
     public async Task Print_WhatCannotBe_IsRefusedAndLeavesTheTokenGood()
     {
         var (_, token) = await api.NewTerminalAsync();

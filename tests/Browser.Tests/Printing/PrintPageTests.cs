@@ -38,7 +38,7 @@ public sealed class PrintPageTests
         await page.PrintAsync("NOCODE");
         await page.ExpectAsync("#print-problem", "changes every half minute");
         await page.PictureAsync("print-dialog");
-        await page.RetypeAsync($" {code[..3].ToLowerInvariant()}-{code[3..]}");
+        await page.RetypeAsync($" {code[^6..^3].ToLowerInvariant()}-{code[^3..]}");
         var job = await terminal.ReadUntilAsync("files", Token);
         Assert.Equal("""{"pages":"1-4,2,12","copies":1,"two_sided":true}""", job["files"]![0]!["options"]!.ToJsonString());
         await page.ExpectAsync(".job", "Sent to Hall");
@@ -145,20 +145,25 @@ public sealed class PrintPageTests
         await using var terminal = await WindowsTerminal.ConnectAsync(api.BaseAddress, token, Token);
         var code = (string)(await terminal.ReadUntilAsync("qr_token", Token))["qr_token"]!;
         await using var phone = await Phone.CreateAsync();
-        var page = await PrintPage.OpenAsync(phone, api, "fr-FR", path: $"/print#qr={code}");
-        await page.ExpectAsync("#linked", "Le code du terminal est là");
+        var page = await PrintPage.OpenAsync(phone, api, "fr-FR", path: code);
+        await page.ExpectAsync("#linked", "Lieu d’impression : Hall");
+        Assert.NotEqual(code, (string)(await terminal.ReadUntilAsync("qr_token", Token))["qr_token"]!);
+        await phone.Page.ReloadAsync();
+        await Expect(phone.Page.Locator("#picker")).ToBeEnabledAsync();
+        await page.ExpectAsync("#linked", "Hall");
         await page.FillOwnerAsync("Ivanov", "1015000");
         await page.DropAsync("mémoire.pdf", PdfBuilder.Pages(2));
         await page.ExpectAsync("#selection-words", "Feuilles : 2");
         await page.PictureAsync("print-french");
 
         await phone.Page.Locator("#print-now").ClickAsync();
-        await phone.Page.Keyboard.PressAsync("Tab");
-        await phone.Page.Keyboard.PressAsync("Enter");
         var job = await terminal.ReadUntilAsync("files", Token);
         Assert.Single(await terminal.FetchAsync(job, Token));
         await Expect(phone.Page.Locator("#linked")).ToBeHiddenAsync();
         await page.ExpectAsync(".job", "Hall");
+
+        await phone.Page.GotoAsync(code);
+        await page.ExpectAsync("#page-problem", "Scannez-le de nouveau");
     }
 
     private static string Message(object message) => JsonSerializer.Serialize(message);

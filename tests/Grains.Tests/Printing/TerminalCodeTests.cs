@@ -53,6 +53,32 @@ public sealed class TerminalCodeTests
     }
 
     [Fact]
+    public async Task Claim_OutlivesCodesAndOtherJobs_AndIsGoodOnceWithinItsTime()
+    {
+        await using var cluster = await GrainCluster.StartAsync();
+        var (terminal, screen, lifetime) = (Terminal(cluster), new TerminalScreen(), TimeSpan.FromMinutes(10));
+        var code = await ConnectAsync(cluster, screen);
+        for (var i = 0; i <= 30; i++)
+        {
+            Assert.True(await terminal.ClaimAsync(code, $"claim{i}", lifetime));
+            Assert.True(await terminal.ClaimAsync(code, $"claim{i}", lifetime));
+            Assert.False(await terminal.ClaimAsync(code, "another", lifetime));
+            code = (await screen.NextAsync()).Text;
+        }
+
+        Assert.False(await terminal.ClaimAsync("claim1", "prolonged", lifetime));
+        Assert.Equal(QueueStatus.UnknownToken, await PrintAsync(cluster, "claim0"));
+        Assert.Equal(QueueStatus.Queued, await PrintAsync(cluster, code));
+
+        cluster.Clock.Advance(lifetime - TimeSpan.FromSeconds(1));
+        Assert.Equal("hall", await cluster.Grains.GetQrTokenGrain("claim1").FindAsync());
+        Assert.Equal(QueueStatus.Queued, await PrintAsync(cluster, "claim1"));
+        Assert.Equal(QueueStatus.UnknownToken, await PrintAsync(cluster, "claim1"));
+        cluster.Clock.Advance(TimeSpan.FromSeconds(1));
+        Assert.Equal(QueueStatus.UnknownToken, await PrintAsync(cluster, "claim2"));
+    }
+
+    [Fact]
     public async Task Job_SentWithoutAnId_IsTakenByFetchingIt_WhateverTheTerminalSaysLater()
     {
         await using var cluster = await GrainCluster.StartAsync();

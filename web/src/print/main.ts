@@ -6,6 +6,7 @@ import { byId, create, setText } from '../ui/dom';
 import { whenInstallable } from '../ui/installable';
 import { PageTexts, showPage } from '../ui/page-texts';
 import { megabytes, PrintApi, problem, problemOf, type Owner, type Problem } from './api';
+import { claimTerminal, currentClaim, setClaim } from './claim';
 import { FileCard } from './file-card';
 import { forgetAll, myFiles, rememberedOwner, rememberOwner } from './my-files';
 import { linkedCode, PrintDialog } from './print-dialog';
@@ -21,7 +22,7 @@ let limits: PrintConfiguration | null = null;
 let cards: readonly FileCard[] = [];
 /** Files go one after the other, so that the first is there soon. */
 let sending: Promise<void> = Promise.resolve();
-let linked = linkedCode(location.hash);
+let claimTimer = 0;
 
 const field = (id: string) => byId<HTMLInputElement>(id);
 
@@ -33,10 +34,31 @@ function show(): void {
     const values = { size: megabytes(limits.maxSize), sheets: limits.maxSheets };
     setText(byId('limits'), texts.text('limits', values));
   }
-  setText(byId('linked'), linked === '' ? '' : texts.text('link-ready'));
-  byId('linked').hidden = linked === '';
+  showClaim();
   for (const card of cards) card.show();
   showSelection();
+}
+
+function showClaim(): void {
+  const claim = currentClaim();
+  byId('linked').hidden = claim === null;
+  window.clearTimeout(claimTimer);
+  if (!claim) return;
+  const terminal = claim.terminal ?? texts.text('a-terminal');
+  const time = new Date(claim.expiresAt).toLocaleTimeString(texts.locale, { timeStyle: 'short' });
+  setText(byId('linked'), texts.text('link-ready', { terminal, time }));
+  claimTimer = window.setTimeout(showClaim, claim.expiresAt - Date.now());
+}
+
+function showProblem(id: string, shown: Problem | null): void {
+  setText(byId(id), shown ? texts.text(shown.key, shown.values) : '');
+}
+
+async function followLink(service: PrintService): Promise<void> {
+  const code = linkedCode(location.hash);
+  if (code === '') return;
+  showProblem('page-problem', problemOf('print', await claimTerminal(code), service.limits));
+  showClaim();
 }
 
 function selected(): readonly SentFile[] {
@@ -130,12 +152,24 @@ async function print(service: PrintService, code: string): Promise<Problem | nul
   }
   const pins = files.map((file) => file.pin ?? '');
   const refused = problemOf('print', await service.api.print(code, pins), service.limits);
-  linked = '';
+  if (!refused || refused.key === 'qr-unknown') setClaim(null);
+  showProblem('page-problem', null);
   if (refused?.key === 'offline') return refused;
   if (!refused) for (const file of files) file.isSelected = false;
   await Promise.all(files.map((file) => file.refresh()));
   show();
   return refused;
+}
+
+/** At the claimed terminal; without one it asks for a code. */
+async function printNow(service: PrintService, dialog: PrintDialog): Promise<void> {
+  showProblem('selection-problem', null);
+  const claim = currentClaim();
+  if (!claim) return dialog.open();
+  const button = byId<HTMLButtonElement>('print-now');
+  button.disabled = true;
+  showProblem('selection-problem', await print(service, claim.claim));
+  button.disabled = false;
 }
 
 function listen(service: PrintService): void {
@@ -165,11 +199,8 @@ function listen(service: PrintService): void {
     page.classList.remove('is-dragging');
     accept(service, [...(event.dataTransfer?.files ?? [])]);
   });
-  byId('print-now').addEventListener('click', () => dialog.open(linked));
-  window.addEventListener('hashchange', () => {
-    linked = linkedCode(location.hash);
-    show();
-  });
+  byId('print-now').addEventListener('click', () => void printNow(service, dialog));
+  window.addEventListener('hashchange', () => void followLink(service));
   window.addEventListener('online', () => sendAgain('offline'));
   window.addEventListener('beforeunload', (event) => {
     const isSending = cards.some(({ file }) => ['waiting', 'sending', 'checking'].includes(file.phase));
@@ -190,6 +221,7 @@ async function begin(): Promise<void> {
   );
   const service = serviceOf(limits);
   listen(service);
+  void followLink(service);
   for (const file of myFiles(Date.now())) addCard(SentFile.remembered(service, file), false);
   show();
   accept(service, await takeShared());

@@ -8,7 +8,6 @@ export class PrintDialog {
   private readonly dialog = byId<HTMLDialogElement>('print-dialog');
   private readonly code = byId<HTMLInputElement>('code');
   private isBusy = false;
-  private given = '';
   private scanner: Scanner | null = null;
   private opened = 0;
 
@@ -20,9 +19,7 @@ export class PrintDialog {
   ) {
     byId('print-form').addEventListener('submit', (event) => {
       event.preventDefault();
-      const { value } = this.code;
-      // what came by a link goes as it is
-      const code = value === this.given ? value : typedCode(value, this.prefix);
+      const code = typedCode(this.code.value, this.prefix);
       if (code === '') this.showProblem(this.texts.text('code-missing'));
       else void this.send(code);
     });
@@ -35,12 +32,11 @@ export class PrintDialog {
     });
   }
 
-  /** @param code known already, by a link; empty when it has to be scanned. */
-  open(code: string): void {
+  open(): void {
     this.showProblem('');
-    this.code.value = this.given = code;
+    this.code.value = '';
     this.dialog.showModal();
-    if (code === '') void this.startCamera();
+    void this.startCamera();
   }
 
   private async startCamera(): Promise<void> {
@@ -48,7 +44,7 @@ export class PrintDialog {
     const { opened } = this;
     this.showCamera(true, '');
     const { scan } = await import('./scanner');
-    const onCode = (text: string) => void this.send(scannedCode(text));
+    const onCode = (text: string) => void this.send(text);
     const result = await scan(byId<HTMLVideoElement>('video'), onCode, () => this.stopCamera('failed'));
     const isWanted = opened === this.opened;
     if (typeof result !== 'string') {
@@ -91,12 +87,9 @@ export class PrintDialog {
 export function typedCode(text: string, prefix: string): string {
   const trimmed = text.trim();
   if (prefix !== '' && trimmed.startsWith(prefix)) return trimmed;
-  return trimmed.replace(/[\s-]/g, '').toUpperCase();
-}
-
-/** A terminal may show an address of this page, with the code behind it. */
-export function scannedCode(text: string): string {
-  return /^https?:/i.test(text) ? linkedCode(text.slice(text.indexOf('#') + 1)) || text : text;
+  const symbols = [...trimmed.replace(/[\s-]/g, '').toUpperCase()];
+  // Cyrillic letters that look like the Latin ones on the screen
+  return symbols.map((symbol) => 'ABEKMHOPCTYX'['АВЕКМНОРСТУХ'.indexOf(symbol)] ?? symbol).join('');
 }
 
 /** The code of `/print#qr=…`; empty when there is none. */

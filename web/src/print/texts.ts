@@ -112,9 +112,9 @@ export const words = dictionaries(['ru', 'fr', 'en'], {
     'Scan the code or type it.',
   ],
   'link-ready': [
-    'Код терминала получен: выберите файл и нажмите «Напечатать».',
-    'Le code du terminal est là : choisissez un fichier, puis « Imprimer ».',
-    'The terminal’s code is here: choose a file, then “Print now”.',
+    'Место печати: {terminal}. Выберите файлы и нажмите «Напечатать» до {time}.',
+    'Lieu d’impression : {terminal}. Choisissez vos fichiers, puis « Imprimer » avant {time}.',
+    'You print at {terminal}. Choose your files and press “Print now” by {time}.',
   ],
   'camera-denied': [
     'Доступ к камере запрещён. Разрешите его в настройках браузера или введите код.',

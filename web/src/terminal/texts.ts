@@ -6,9 +6,9 @@ export const words = dictionaries(['ru', 'fr', 'en'], {
   title: ['Терминал печати', 'Borne d’impression', 'Print terminal'],
   scan: ['Отсканируйте, чтобы напечатать здесь', 'Scannez pour imprimer ici', 'Scan to print here'],
   'scan-help': [
-    'Откройте {address} на телефоне, выберите файлы и наведите камеру на этот код.',
-    'Ouvrez {address} sur votre téléphone, choisissez vos fichiers et visez ce code.',
-    'Open {address} on your phone, choose your files and point the camera at this code.',
+    'Наведите на код камеру телефона или откройте {address}',
+    'Visez ce code avec votre téléphone, ou ouvrez {address}',
+    'Point your phone’s camera at this code, or open {address}',
   ],
   pin: [
     'или введите ПИН-код файла',

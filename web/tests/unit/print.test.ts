@@ -3,7 +3,7 @@ import type { Job } from '../../src/printing/jobs';
 import { isUploadedAlready, problemOf, type Deed } from '../../src/print/api';
 import { jobWords, untilWords } from '../../src/print/file-card';
 import { pagesText, togglePage } from '../../src/print/preview';
-import { linkedCode, scannedCode, typedCode } from '../../src/print/print-dialog';
+import { linkedCode, typedCode } from '../../src/print/print-dialog';
 import { askAgainIn } from '../../src/print/sent-file';
 import { words, type PrintTexts } from '../../src/print/texts';
 import { PageTexts } from '../../src/ui/page-texts';
@@ -49,13 +49,8 @@ describe('the choice of pages', () => {
 describe('the code of a terminal', () => {
   it('is typed as people type', () => {
     expect(typedCode(' ab1-2cd ', '')).toBe('AB12CD');
+    expect(typedCode('ав2 3сх', '')).toBe('AB23CX');
     expect(typedCode('Https://p/qr/aB12cd', 'Https://p/qr/')).toBe('Https://p/qr/aB12cd');
-  });
-
-  it('is taken from an address of this page, and else as it was scanned', () => {
-    expect(scannedCode('https://print.example/print#qr=AB12CD')).toBe('AB12CD');
-    expect(scannedCode('https://elsewhere.example/AB12CD')).toBe('https://elsewhere.example/AB12CD');
-    expect(scannedCode('AB12CD')).toBe('AB12CD');
   });
 
   it('may stand in a link', () => {
