@@ -71,8 +71,8 @@ public sealed class PrintPageTests
         await page.ExpectAsync("#owner-problem", "Fill in your surname");
         await page.FillOwnerAsync("Petrov", "1");
         await page.ExpectAsync(".file .problem", "No union member with this surname");
-        await page.FillOwnerAsync("Ivanov", "1015000");
         await page.TryAgainAsync();
+        await page.FillOwnerAsync("Ivanov", "1015000");
         await Expect(page.Pins).ToHaveCountAsync(1);
         await Expect(page.Pins.First).Not.ToBeEmptyAsync();
 
@@ -87,7 +87,6 @@ public sealed class PrintPageTests
         await page.ExpectFirstAsync(".problem", "more than 5 sheets");
         await page.OpenOptionsAsync();
         await page.SetPagesAsync("1-3");
-        await page.TryAgainAsync();
         await page.ExpectFirstAsync("summary", "Sheets of paper: 3");
     }
 

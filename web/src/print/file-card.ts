@@ -66,7 +66,7 @@ export class FileCard {
         twoSided: this.twoSided.checked,
       }),
     );
-    options.addEventListener('change', () => void file.save());
+    options.addEventListener('change', () => (file.canTryAgain ? onRetry() : void file.save()));
     options.addEventListener('toggle', () => {
       file.isOpen = options.open;
       if (file.isOpen) this.preview.open();

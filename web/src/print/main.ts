@@ -89,7 +89,7 @@ function serviceOf(configuration: PrintConfiguration): PrintService {
       rememberOwner(known);
       setText(byId('owner-problem'), '');
       show();
-      sendAgain('not-a-member');
+      sendAgain('not-a-member', 'owner-missing');
     },
     isHidden: () => document.hidden,
   };
@@ -123,11 +123,16 @@ function send(file: SentFile): void {
   sending = sending.then(() => file.send());
 }
 
-/** What was refused for a reason that is gone. */
-function sendAgain(reason: TextKey): void {
-  for (const { file } of cards) {
-    if (file.phase === 'refused' && file.problem?.key === reason) send(file);
-  }
+/** What was refused for a reason that is gone; that includes the file whose answer is still to come. */
+function sendAgain(...reasons: readonly TextKey[]): void {
+  sending = sending.then(async () => {
+    for (const { file } of cards) {
+      if (file.phase !== 'refused' || !reasons.some((reason) => reason === file.problem?.key)) continue;
+      await file.send();
+      // each further file would count as another wrong guess
+      if (file.problem?.key === 'not-a-member') return;
+    }
+  });
 }
 
 function accept(service: PrintService, files: readonly File[]): void {
@@ -184,7 +189,7 @@ function listen(service: PrintService): void {
   byId('owner').addEventListener('change', () => {
     if (!typedOwner()) return;
     setText(byId('owner-problem'), '');
-    sendAgain('owner-missing');
+    sendAgain('not-a-member', 'owner-missing');
   });
   const page = document.body;
   page.addEventListener('dragover', (event) => {
