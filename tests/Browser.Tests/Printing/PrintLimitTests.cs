@@ -11,7 +11,7 @@ public sealed partial class PrintLimitTests
     [Fact]
     public async Task File_BeyondTheSheetsOfTheMonth_SaysHowManyAreLeft()
     {
-        await using var api = await PrintHall.StartAsync("--Print:MonthlySheets", "5");
+        await using var api = await PrintHall.StartAsync("--Print:MonthlySheets", "5", "--Print:MemberFiles", "1");
         var token = await PrintHall.PrepareAsync(api);
         await using var terminal = await WindowsTerminal.ConnectAsync(api.BaseAddress, token, Token);
         await using var phone = await Phone.CreateAsync();
@@ -28,6 +28,10 @@ public sealed partial class PrintLimitTests
         await page.PrintAsync((string)job["qr_token"]!);
         await page.ExpectAsync("#print-problem", "more sheets than you have left this month: 1");
         await page.PictureAsync("print-quota");
+
+        await phone.Page.Locator("#print-close").ClickAsync();
+        await page.ChooseAsync(("second.pdf", PdfBuilder.Pages(1)));
+        await page.ExpectFirstAsync(".problem", "too many files here already");
     }
 
     [Fact]

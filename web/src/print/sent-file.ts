@@ -33,6 +33,7 @@ const worthAnotherTry: readonly string[] = [
   'failed',
   'not-a-member',
   'owner-missing',
+  'too-much-kept',
   'too-many-sheets',
   'beyond',
   'pages-form',

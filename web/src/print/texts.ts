@@ -221,6 +221,11 @@ export const words = dictionaries(['ru', 'fr', 'en'], {
     'Le fichier dépasse {size} Mo. Réduisez-le, ou envoyez-le en plusieurs parties.',
     'The file has more than {size} MB. Make it smaller, or send it in parts.',
   ],
+  'too-much-kept': [
+    'У вас здесь уже слишком много файлов. Удалите ненужные и повторите.',
+    'Vous avez déjà trop de fichiers ici. Supprimez-en, puis réessayez.',
+    'You have too many files here already. Delete some and try again.',
+  ],
   'too-many-sheets': [
     'Получается больше {sheets} листов. Выберите меньше страниц или копий либо печать с двух сторон.',
     'Cela fait plus de {sheets} feuilles. Choisissez moins de pages ou de copies, ou le recto verso.',
