@@ -35,7 +35,15 @@ internal static class JobEndpoints
 
         http.Response.Headers.CacheControl = "no-store";
         var job = file.Job is { } place ? await grains.GetTerminalGrain(place.Terminal).GetJobAsync(place.Job) : null;
-        var name = job is null ? null : await names.FindAsync(file.Job!.Terminal, http.RequestAborted);
+        var terminal = file.Job?.Terminal;
+        if (file.TakenAt is { } takenAt && (job is null || job.QueuedAt < takenAt))
+        {
+            // print-api's terminal fetches a file by its pin without a job, and reports nothing
+            var progress = new PrintProgress(PrintState.Taken, Sheet: null, Of: null, Reason: null);
+            (terminal, job) = (file.TakenBy, new PrintJobInfo(file.Id, Files: 1, file.Sheets, progress, takenAt));
+        }
+
+        var name = job is null ? null : await names.FindAsync(terminal!, http.RequestAborted);
         return Results.Ok(new PrintFileBody(
             file.Pin, file.Name, file.StoredName, file.Options, file.Pages, file.Sheets, file.ExpiresAt, job is null ? null : new PrintJobBody(
                 job.Id, name, job.Progress.State, job.Progress.Sheet, job.Progress.Of, job.Progress.Reason, job.QueuedAt)));

@@ -57,10 +57,11 @@ public sealed record AcceptPrintContent(string StoredName, int Pages, long Bytes
 /// <param name="Sheets">How many sheets the options need; 0 before the upload.</param>
 /// <param name="ExpiresAt">When it is forgotten.</param>
 /// <param name="Job">The newest job by which it is printed, or null.</param>
+/// <param name="TakenBy">The terminal that last fetched it by its pin, without a job; or null.</param>
 [GenerateSerializer, Immutable, Alias("actors.printing.file-info")]
 public sealed record PrintFileInfo(
     Guid Id, string Pin, string Name, PrintOwner? Owner, PrintOptions Options,
-    string? StoredName, int Pages, int Sheets, DateTimeOffset ExpiresAt, PrintJobPlace? Job)
+    string? StoredName, int Pages, int Sheets, DateTimeOffset ExpiresAt, PrintJobPlace? Job, string? TakenBy, DateTimeOffset? TakenAt)
 {
     public bool IsUploaded => StoredName is not null;
 }

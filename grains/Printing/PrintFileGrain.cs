@@ -178,5 +178,6 @@ internal sealed record StoredPrintFile(
     string? StoredName, int Pages, long Bytes, string? Terminal, DateTimeOffset? TakenAt, PrintJobPlace? Job)
 {
     public PrintFileInfo Describe(string pin) => new(
-        Id, pin, Name, Owner, Options, StoredName, Pages, StoredName is null ? 0 : (int)PageRanges.Sheets(Pages, Options), ExpiresAt, Job);
+        Id, pin, Name, Owner, Options, StoredName, Pages, StoredName is null ? 0 : (int)PageRanges.Sheets(Pages, Options), ExpiresAt, Job,
+        Terminal, TakenAt);
 }

@@ -163,6 +163,11 @@ public sealed class PrintPageTests
 
         await phone.Page.GotoAsync(code);
         await page.ExpectAsync("#page-problem", "Scannez-le de nouveau");
+
+        await page.DropAsync("lettre.pdf", PdfBuilder.Pages(1));
+        await page.ExpectAsync("#selection-words", "Feuilles : 1");
+        using var typed = await terminal.AskAsync(await page.Pins.First.InnerTextAsync(), Token);
+        await page.ExpectFirstAsync(".job", "Hall l’a reçu");
     }
 
     private static string Message(object message) => JsonSerializer.Serialize(message);

@@ -68,10 +68,8 @@ export class FileCard {
     );
     options.addEventListener('change', () => (file.canTryAgain ? onRetry() : void file.save()));
     options.addEventListener('toggle', () => {
-      file.isOpen = options.open;
-      if (file.isOpen) this.preview.open();
+      if (options.open) this.preview.open();
       else this.preview.close();
-      void file.refresh();
     });
     this.show();
   }

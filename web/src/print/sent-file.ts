@@ -41,10 +41,12 @@ const worthAnotherTry: readonly string[] = [
 ];
 
 /** When to ask for a file again, in milliseconds; null for never: nobody looks. */
-export function askAgainIn(job: Job | null, isHidden: boolean, isOpen: boolean): number | null {
+export function askAgainIn(job: Job | null, isHidden: boolean): number | null {
   if (isHidden) return null;
-  if (isUnderWay(job)) return 1_000;
-  return isOpen ? 15_000 : null;
+  // terminals that report nothing never get beyond 'taken'
+  if (isUnderWay(job) && job?.state !== 'taken') return 1_000;
+  // its pin may be typed at a terminal at any time
+  return job?.state === 'done' ? 15_000 : 3_000;
 }
 
 /** One file, from the choice on the device until the server has forgotten it. */
@@ -58,7 +60,6 @@ export class SentFile {
   job: Job | null = null;
   expiresAt: number | null = null;
   isSelected = false;
-  isOpen = false;
   onChange: () => void = () => undefined;
   private pages = 0;
   private storedName: string | null = null;
@@ -167,12 +168,13 @@ export class SentFile {
   async refresh(): Promise<void> {
     clearTimeout(this.timer);
     if (this.pin === null || this.phase !== 'ready') return;
+    const { saved } = this;
     const answer = await this.service.api.find(this.pin);
     if (this.isRemoved()) return;
-    if (answer.kind === 'ok') this.accept(answer.value);
+    if (answer.kind === 'ok') this.accept(answer.value, saved);
     else if (answer.kind === 'refused' && answer.status === 404) return this.gone(this.pin);
     this.onChange();
-    const pause = askAgainIn(this.job, this.service.isHidden(), this.isOpen);
+    const pause = askAgainIn(this.job, this.service.isHidden());
     if (pause === null) return;
     const isLimited = answer.kind === 'refused' && answer.status === 429;
     this.timer = setTimeout(() => void this.refresh(), isLimited ? (answer.wait ?? 60) * 1_000 : pause);
@@ -206,13 +208,14 @@ export class SentFile {
     if (signal.aborted) void this.service.api.remove(this.pin, owner);
   }
 
-  private accept(info: PrintFile): void {
+  private accept(info: PrintFile, savedBefore: PrintOptions): void {
     this.pages = info.pages;
     this.storedName = info.storedName;
+    if (info.job && info.job.id !== this.job?.id) this.isSelected = false;
     this.job = info.job;
     this.expiresAt = Date.parse(info.expiresAt);
-    // what the person has not sent yet stays
-    if (this.options === this.saved) this.options = this.saved = info.options;
+    // options that are unsaved, or were changed during the request, are kept
+    if (this.options === savedBefore) this.options = this.saved = info.options;
     // only once: who has forgotten his files since, perhaps in another tab, does not want them back
     if (!this.isRemembered)
       rememberFile({ pin: info.pin, name: this.name, expiresAt: this.expiresAt }, Date.now());

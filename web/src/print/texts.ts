@@ -143,9 +143,9 @@ export const words = dictionaries(['ru', 'fr', 'en'], {
     'Sent to {terminal}; it will print in a moment',
   ],
   'state-taken': [
-    'Задание принято, печать начинается: {terminal}',
-    '{terminal} l’a reçu et commence à imprimer',
-    '{terminal} has it and begins to print',
+    'Задание передано на печать: {terminal}',
+    '{terminal} l’a reçu pour l’imprimer',
+    'Handed to {terminal} for printing',
   ],
   'state-printing': ['Идёт печать: {terminal}', '{terminal} imprime', '{terminal} is printing'],
   'state-sheet': [

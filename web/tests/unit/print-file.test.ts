@@ -265,14 +265,13 @@ describe('my files', () => {
     await vi.advanceTimersByTimeAsync(3_000);
     expect(find).toHaveBeenCalledTimes(4);
     if (answer.kind === 'ok') server.found = answer;
-    await vi.advanceTimersByTimeAsync(60_000);
+    await vi.advanceTimersByTimeAsync(3_000);
     expect(find).toHaveBeenCalledTimes(5);
   });
 
   it('are asked for again when the server has said how long to wait', async () => {
     const file = chosen();
     await file.send();
-    file.isOpen = true;
     server.found = { ...refused(429), wait: 300 };
     await file.refresh();
     server.found = null;

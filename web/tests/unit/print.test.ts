@@ -148,11 +148,11 @@ describe('the words for a job', () => {
 });
 
 describe('asking again', () => {
-  it('is each second while it is printed, seldom while somebody looks, and else never', () => {
-    expect(askAgainIn(job({ state: 'printing' }), false, false)).toBe(1_000);
-    expect(askAgainIn(job({ state: 'done' }), false, true)).toBe(15_000);
-    expect(askAgainIn(null, false, false)).toBeNull();
-    expect(askAgainIn(job({ state: 'printing' }), true, true)).toBeNull();
+  it('is each second while it is printed, less often before and after, and never while nobody looks', () => {
+    expect(askAgainIn(job({ state: 'printing' }), false)).toBe(1_000);
+    expect(askAgainIn(job({ state: 'done' }), false)).toBe(15_000);
+    expect(askAgainIn(null, false)).toBe(3_000);
+    expect(askAgainIn(job({ state: 'printing' }), true)).toBeNull();
   });
 });
 
