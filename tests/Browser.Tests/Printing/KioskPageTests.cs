@@ -11,14 +11,14 @@ public sealed partial class KioskPageTests
     private static CancellationToken Token => TestContext.Current.CancellationToken;
 
     [Fact]
-    public async Task Kiosk_PairedByTheStaff_ShowsWhatIsPrintedByPin()
+    public async Task Kiosk_PairedByTheStaff_PrintsByPinOrSaysWhyNot()
     {
-        await using var api = await PrintHall.StartAsync();
+        await using var api = await PrintHall.StartAsync("--Print:MonthlySheets", "3", "--Print:TerminalPinMisses", "3");
         using var admin = api.CreateClient();
-        var pin = await NewFileAsync(admin, pages: 3, options: new { pages = "3,1,1" });
+        var tooLong = await NewFileAsync(admin, pages: 2, options: new { pages = "2,1,1,2" });
         await using var kiosk = await Phone.CreateAsync();
         await kiosk.OpenAsync("en-GB");
-        await kiosk.Page.SetViewportSizeAsync(1080, 1920);
+        await kiosk.Page.SetViewportSizeAsync(1280, 800);
         await kiosk.Page.GotoAsync(new Uri(api.BaseAddress, "/terminal#simulate").ToString());
         await Expect(kiosk.Page.Locator("#pairing-code")).ToHaveTextAsync(Code());
         using var confirmed = await admin.PostAsJsonAsync("/api/print/terminals/pair", new { code = await kiosk.Page.Locator("#pairing-code").InnerTextAsync(), name = "Hall" }, Token);
@@ -26,11 +26,45 @@ public sealed partial class KioskPageTests
 
         await Expect(kiosk.Page.Locator("#name")).ToHaveTextAsync("Hall");
         await Expect(kiosk.Page.Locator("#connection")).ToHaveAttributeAsync("data-state", "connected");
-        await kiosk.Page.Keyboard.TypeAsync(pin.ToLowerInvariant());
-        await kiosk.Page.Keyboard.PressAsync("Enter");
+        await Expect(kiosk.Page.Locator("#qr")).ToHaveAttributeAsync("data-token", Link());
+        await Expect(kiosk.Page.Locator("#keys")).ToHaveTextAsync("23456789ABCDEFGHJKLMNPQRSTUVWXYZ");
 
+        // Russian, Greek, AZERTY, QWERTZ, and a symbol of older pins
+        (string, string)[] keys = [("ф", "KeyA"), ("Ψ", "KeyC"), ("é", "Digit2"), ("a", "KeyQ"), ("z", "KeyY"), ("0", "Digit0")];
+        foreach (var (key, code) in keys)
+        {
+            await kiosk.Page.Locator("body").DispatchEventAsync("keydown", new { key, code });
+        }
+
+        await Expect(kiosk.Page.Locator("#pin")).ToHaveTextAsync("AC2AZ0");
+        await kiosk.Page.Locator("#print").ClickAsync();
+        var answer = kiosk.Page.Locator("#pin-answer");
+        await Expect(answer).ToContainTextAsync("There is no file with this PIN");
+        await EnterAsync(kiosk.Page, tooLong);
+        await Expect(answer).ToContainTextAsync("Your sheets of this month are used up");
+        await EnterAsync(kiosk.Page, await RegisterAsync(admin, options: new { }));
+        await Expect(answer).ToContainTextAsync("has not been uploaded yet");
+
+        await using var phone = await Phone.CreateAsync();
+        var page = await PrintPage.OpenAsync(phone, api);
+        await page.FillOwnerAsync("Ada", "1815");
+        await page.ChooseAsync(("essay.pdf", PdfBuilder.Pages(3)));
+        await page.ExpectAsync("#selection-words", "Sheets: 3");
+        await EnterAsync(kiosk.Page, await page.Pins.InnerTextAsync());
         await Expect(kiosk.Page.Locator("#tray-sheets > li")).ToHaveCountAsync(3);
-        await UntilStateAsync(admin, pin, "done");
+        await page.ExpectAsync(".job", "Printed at Hall");
+        await Expect(phone.Page.Locator("#selection")).ToBeHiddenAsync();
+
+        for (var i = 0; i < 5; i++)
+        {
+            await EnterAsync(kiosk.Page, "NOSUCH");
+            await Expect(answer).ToContainTextAsync("PIN");
+        }
+
+        await Expect(answer).ToContainTextAsync("Too many wrong PINs");
+        await api.KillAsync();
+        await EnterAsync(kiosk.Page, "NOSUCH");
+        await Expect(answer).ToContainTextAsync("No connection");
     }
 
     [Fact]
@@ -87,12 +121,24 @@ public sealed partial class KioskPageTests
         printed.EnsureSuccessStatusCode();
     }
 
+    private static async Task EnterAsync(IPage kiosk, string pin)
+    {
+        await kiosk.Locator("#clear").ClickAsync();
+        await kiosk.Keyboard.TypeAsync(pin.ToLowerInvariant());
+        await kiosk.Keyboard.PressAsync("Enter");
+    }
+
+    private static async Task<string> RegisterAsync(HttpClient admin, object options)
+    {
+        using var registered = await admin.PostAsJsonAsync("/print/file", new { surname = "Ada", number = "1815", filename = "a.pdf", options }, Token);
+        return (await registered.Content.ReadFromJsonAsync<JsonElement>(Token)).GetProperty("pin").GetString()!;
+    }
+
     private static async Task<string> NewFileAsync(HttpClient admin, int pages, object options)
     {
         using var put = await admin.PostAsJsonAsync("/print/is_union_member", new { users = new[] { new { username = "ADA", union_number = "1815", student_number = (string?)null } } }, Token);
         put.EnsureSuccessStatusCode();
-        using var registered = await admin.PostAsJsonAsync("/print/file", new { surname = "Ada", number = "1815", filename = "a.pdf", options }, Token);
-        var pin = (await registered.Content.ReadFromJsonAsync<JsonElement>(Token)).GetProperty("pin").GetString()!;
+        var pin = await RegisterAsync(admin, options);
         using var part = new ByteArrayContent(PdfBuilder.Pages(pages)) { Headers = { ContentType = MediaTypeHeaderValue.Parse("application/pdf") } };
         using var body = new MultipartFormDataContent { { part, "file", "a.pdf" } };
         using var uploaded = await admin.PostAsync($"/print/file/{pin}", body, Token);
@@ -127,6 +173,9 @@ public sealed partial class KioskPageTests
     // as the browser understands it
     [GeneratedRegex("^[0-9A-Z]{4}-[0-9A-Z]{4}$", RegexOptions.None, 1_000)]
     private static partial Regex Code();
+
+    [GeneratedRegex("^http://[^/]+/print#qr=[A-Z2-9]{6}$", RegexOptions.None, 1_000)]
+    private static partial Regex Link();
 
     [GeneratedRegex(@"/Type\s*/Page[^s]", RegexOptions.NonBacktracking)]
     private static partial Regex Pages();

@@ -39,13 +39,14 @@ export type Connection = 'connecting' | 'connected' | 'lost' | 'elsewhere';
 
 /** Why a pin is not printed; 'offline' when nobody said. */
 export function codeOf(error: unknown): string {
-  return /HubException: (\w+)/.exec(error instanceof Error ? error.message : '')?.[1] ?? 'offline';
+  return /^([a-z_]+): /.exec(error instanceof Error ? error.message : '')?.[1] ?? 'offline';
 }
 
 /** The live connection to the server. */
 export class TerminalHub {
   private readonly live: Live;
   private readonly unsent = new Map<string, Report>();
+  private timer = 0;
 
   /** @param onRefused when the server does not know the token any more */
   constructor(
@@ -87,6 +88,11 @@ export class TerminalHub {
     while (this.unsent.size > 0) await pause(200);
   }
 
+  private sendLater(): void {
+    window.clearTimeout(this.timer);
+    this.timer = window.setTimeout(() => void this.send(), 5_000);
+  }
+
   private async send(): Promise<void> {
     for (const [id, report] of [...this.unsent]) {
       try {
@@ -94,6 +100,7 @@ export class TerminalHub {
       } catch (error) {
         // a refusal is an answer; anything else is the connection, and the next one has it
         if (codeOf(error) === 'offline') return;
+        if (codeOf(error) === 'unavailable') return this.sendLater();
       }
       if (this.unsent.get(id) === report) this.unsent.delete(id);
     }

@@ -88,7 +88,7 @@ function serve({ token, simulate, duplex }: Identity, configuration: PrintConfig
       },
       report: (report, job, waiting) => {
         hub.report(report);
-        pin?.say(null);
+        pin?.clearAccepted();
         status.show(report, job, waiting);
       },
       startAgain: async () => {

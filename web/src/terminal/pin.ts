@@ -3,6 +3,8 @@ import { button, byId, create, setText } from '../ui/dom';
 import type { TerminalTexts, TextKey } from './texts';
 
 const forgetMs = 30_000;
+/** Not only PIN_SYMBOLS: a pin may have been issued before that setting changed. */
+const symbol = /^[a-z0-9]$/i;
 
 /** Does something when nobody has touched the page for a while. */
 export class Idle {
@@ -24,7 +26,6 @@ export class PinEntry {
   pin = '';
 
   constructor(
-    private readonly symbols: string,
     readonly length: number,
     private readonly onChange: () => void,
     private readonly onComplete: (pin: string) => void,
@@ -32,13 +33,11 @@ export class PinEntry {
 
   /** Whether the key meant something here. */
   press(key: string): boolean {
-    // pins are of one case; a keyboard may be of the other
-    const symbol = [key, key.toUpperCase(), key.toLowerCase()].find((same) => this.symbols.includes(same));
     if (key === 'Enter') this.submit();
     else if (key === 'Backspace') this.become(this.pin.slice(0, -1));
     else if (key === 'Escape') this.become('');
-    else if (key.length !== 1 || symbol === undefined) return false;
-    else if (this.pin.length < this.length) this.become(this.pin + symbol);
+    else if (!symbol.test(key)) return false;
+    else if (this.pin.length < this.length) this.become(this.pin + key.toUpperCase());
     return true;
   }
 
@@ -52,11 +51,9 @@ export class PinEntry {
   }
 }
 
-/** Digits apart from letters, each in order. */
-export function keysOf(symbols: string): readonly (readonly string[])[] {
-  const all = [...new Set(symbols)].sort();
-  return [/\d/, /\D/].map((kind) => all.filter((key) => kind.test(key))).filter((keys) => keys.length > 0);
-}
+/** The physical key where the layout gives no Latin letter or digit: Russian letters, the top row of AZERTY. */
+const keyOf = ({ key, code }: KeyboardEvent): string =>
+  symbol.test(key) ? key : (/^(?:Key|Digit|Numpad)(.)$/.exec(code)?.[1] ?? key);
 
 /** The keys on the screen, those of a keyboard, and what is said of a pin, which is forgotten when nobody goes on. */
 export class PinView {
@@ -69,12 +66,12 @@ export class PinView {
     private readonly texts: TerminalTexts,
     submit: (pin: string) => void,
   ) {
-    this.entry = new PinEntry(pinSymbols, pinLength, () => this.showPin(), submit);
-    byId('keys').replaceChildren(
-      ...keysOf(pinSymbols).map((keys) =>
-        create('div', '', ...keys.map((key) => button('key', key, () => this.press(key)))),
-      ),
-    );
+    const submitOnce = (pin: string) => {
+      if (this.answer !== 'asking') submit(pin);
+    };
+    this.entry = new PinEntry(pinLength, () => this.showPin(), submitOnce);
+    const keys = [...pinSymbols].sort().map((key) => button('key', key, () => this.press(key)));
+    byId('keys').replaceChildren(...keys);
     byId('erase').addEventListener('click', () => this.press('Backspace'));
     byId('clear').addEventListener('click', () => this.press('Escape'));
     byId('print').addEventListener('click', () => this.entry.submit());
@@ -82,7 +79,10 @@ export class PinView {
       if (event.ctrlKey || event.altKey || event.metaKey) return;
       // a focused button is pressed by its own Enter
       if (event.key === 'Enter' && event.target instanceof HTMLButtonElement) return;
-      if (this.press(event.key)) event.preventDefault();
+      if (!this.press(keyOf(event))) return;
+      event.preventDefault();
+      // the Enter that follows is for the pin, not for the button that was touched last
+      if (event.target instanceof HTMLButtonElement) event.target.blur();
     });
     this.showPin();
   }
@@ -97,6 +97,11 @@ export class PinView {
   accept(): void {
     this.reset();
     this.say('accepted');
+  }
+
+  /** A job's progress replaces that message, but not the answer to the next person's pin. */
+  clearAccepted(): void {
+    if (this.answer === 'accepted') this.say(null);
   }
 
   render(): void {

@@ -1,7 +1,7 @@
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
-import { codeOf, type KioskJob, type Report } from '../../src/terminal/hub';
+import type { KioskJob, Report } from '../../src/terminal/hub';
 import { identityOf, pair } from '../../src/terminal/identity';
-import { keysOf, PinEntry } from '../../src/terminal/pin';
+import { PinEntry } from '../../src/terminal/pin';
 import { batchesOf, PrintFailure, sheetsOf, sidesOf } from '../../src/terminal/printer';
 import { PrinterWatch, reasonOf } from '../../src/terminal/printer-watch';
 import { JobQueue, PrintedJobs, type QueueDoor } from '../../src/terminal/queue';
@@ -285,23 +285,15 @@ describe('the pin pad', () => {
   it('takes the symbols of pins in any case, and no more than a pin has', () => {
     const complete: string[] = [];
     const entry = new PinEntry(
-      'ABC123',
       4,
       () => {},
       (pin) => complete.push(pin),
     );
-    for (const key of ['a', 'Z', '1', 'Shift', 'b', 'Enter', '2', '3', 'Backspace', 'c', 'Enter'])
+    for (const key of ['a', '-', '1', 'Shift', 'b', 'Enter', '2', '3', 'Backspace', 'c', 'Enter'])
       entry.press(key);
     expect(complete).toEqual(['A1BC']);
     entry.press('Escape');
     expect(entry.pin).toBe('');
-  });
-
-  it('shows digits apart from letters', () => {
-    expect(keysOf('B2A1')).toEqual([
-      ['1', '2'],
-      ['A', 'B'],
-    ]);
   });
 });
 
@@ -341,15 +333,6 @@ describe('what a kiosk is', () => {
     expect(identityOf('#token=two&duplex', first)).toMatchObject({ simulate: false, duplex: true });
     expect(identityOf('', null)).toBeNull();
   });
-});
-
-it('reads the code of a refusal', () => {
-  const said =
-    "An unexpected error occurred invoking 'Print' on the server. HubException: file_absent: words";
-  expect(codeOf(new Error(said))).toBe('file_absent');
-  expect(codeOf(new Error('Invocation canceled due to the underlying connection being closed.'))).toBe(
-    'offline',
-  );
 });
 
 it('draws runs of dark modules as one', () => {
