@@ -17,6 +17,7 @@ public sealed partial class KioskPageTests
         using var admin = api.CreateClient();
         var tooLong = await NewFileAsync(admin, pages: 2, options: new { pages = "2,1,1,2" });
         await using var kiosk = await Phone.CreateAsync();
+        await kiosk.BlockSiteDataAsync();
         await kiosk.OpenAsync("en-GB");
         await kiosk.Page.SetViewportSizeAsync(1280, 800);
         await kiosk.Page.GotoAsync(new Uri(api.BaseAddress, "/terminal#simulate").ToString());
@@ -25,6 +26,7 @@ public sealed partial class KioskPageTests
         confirmed.EnsureSuccessStatusCode();
 
         await Expect(kiosk.Page.Locator("#name")).ToHaveTextAsync("Hall");
+        await kiosk.Page.ReloadAsync();
         await Expect(kiosk.Page.Locator("#connection")).ToHaveAttributeAsync("data-state", "connected");
         await Expect(kiosk.Page.Locator("#qr")).ToHaveAttributeAsync("data-token", Link());
         await Expect(kiosk.Page.Locator("#keys")).ToHaveTextAsync("23456789ABCDEFGHJKLMNPQRSTUVWXYZ");
@@ -62,6 +64,7 @@ public sealed partial class KioskPageTests
         }
 
         await Expect(answer).ToContainTextAsync("Too many wrong PINs");
+        Assert.DoesNotContain(kiosk.Diary, line => line.StartsWith("error:", StringComparison.Ordinal));
         await api.KillAsync();
         await EnterAsync(kiosk.Page, "NOSUCH");
         await Expect(answer).ToContainTextAsync("No connection");

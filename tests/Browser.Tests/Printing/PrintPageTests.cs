@@ -144,6 +144,7 @@ public sealed class PrintPageTests
         await using var terminal = await WindowsTerminal.ConnectAsync(api.BaseAddress, token, Token);
         var code = (string)(await terminal.ReadUntilAsync("qr_token", Token))["qr_token"]!;
         await using var phone = await Phone.CreateAsync();
+        await phone.BlockSiteDataAsync();
         var page = await PrintPage.OpenAsync(phone, api, "fr-FR", path: code);
         await page.ExpectAsync("#linked", "Lieu d’impression : Hall");
         Assert.NotEqual(code, (string)(await terminal.ReadUntilAsync("qr_token", Token))["qr_token"]!);
@@ -153,6 +154,8 @@ public sealed class PrintPageTests
         await page.FillOwnerAsync("Ivanov", "1015000");
         await page.DropAsync("mémoire.pdf", PdfBuilder.Pages(2));
         await page.ExpectAsync("#selection-words", "Feuilles : 2");
+        await Expect(phone.Page.Locator("#no-storage")).ToBeVisibleAsync();
+        Assert.DoesNotContain(phone.Diary, line => line.StartsWith("error:", StringComparison.Ordinal));
         await page.PictureAsync("print-french");
 
         await phone.Page.Locator("#print-now").ClickAsync();

@@ -86,7 +86,7 @@ function serviceOf(configuration: PrintConfiguration): PrintService {
     owner: () => owner ?? typedOwner(),
     welcome: (known) => {
       owner = known;
-      rememberOwner(known);
+      byId('no-storage').hidden = rememberOwner(known);
       setText(byId('owner-problem'), '');
       show();
       sendAgain('not-a-member', 'owner-missing');
@@ -229,13 +229,14 @@ async function begin(): Promise<void> {
   void followLink(service);
   for (const file of myFiles(Date.now())) addCard(SentFile.remembered(service, file), false);
   show();
-  accept(service, await takeShared());
+  // where site data is blocked caches fail, and nothing can have been shared
+  accept(service, await takeShared().catch(() => []));
   if (location.hash === '#share-lost') setText(byId('page-problem'), texts.text('share-lost'));
   await refreshAll();
 }
 
 /** The page as an app of its own, to which a phone's other apps share files. */
-function beApp(): void {
+async function beApp(): Promise<void> {
   whenInstallable('actors.print.install-later', {
     show(install, later) {
       byId('install-now').onclick = install;
@@ -245,10 +246,7 @@ function beApp(): void {
     hide: () => (byId('install').hidden = true),
   });
   // the site's own worker holds the pages of readers, which nobody needs here
-  navigator.serviceWorker?.register('/print-worker.js', { scope: '/print' }).catch((error: unknown) => {
-    // sharing does not work then, everything else does
-    console.warn(error);
-  });
+  await navigator.serviceWorker?.register('/print-worker.js', { scope: '/print' });
 }
 
 /** In another language it is installed under another name. */
@@ -272,5 +270,6 @@ showPage(texts, choosePrintLanguage, () => {
   nameApp();
   show();
 });
-beApp();
+// without a worker sharing does not work, everything else does
+beApp().catch(console.warn);
 void begin();

@@ -36,8 +36,9 @@ export function rememberedOwner(): Owner | null {
   return typeof owner?.surname === 'string' && typeof owner.number === 'string' ? (owner as Owner) : null;
 }
 
-export function rememberOwner(owner: Owner): void {
-  write(ownerKey, owner);
+/** False where the browser stores nothing. */
+export function rememberOwner(owner: Owner): boolean {
+  return write(ownerKey, owner);
 }
 
 /** Forgets who printed here and what. */
@@ -54,6 +55,6 @@ function read(key: string): unknown {
   }
 }
 
-function write(key: string, value: unknown): void {
-  localData.setItem(key, JSON.stringify(value));
+function write(key: string, value: unknown): boolean {
+  return localData.setItem(key, JSON.stringify(value));
 }

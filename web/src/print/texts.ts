@@ -35,6 +35,11 @@ export const words = dictionaries(['ru', 'fr', 'en'], {
     'Les fichiers envoyés apparaissent ici avec leur code PIN.',
     'Files you send appear here with the PIN to print them.',
   ],
+  'no-storage': [
+    'Этот браузер ничего не сохраняет: запишите ПИН-коды, прежде чем закрыть страницу.',
+    'Ce navigateur n’enregistre rien : notez vos codes PIN avant de quitter la page.',
+    'This browser saves nothing: note your PINs before you leave the page.',
+  ],
   waiting: ['Ждёт своей очереди', 'Attend son tour', 'Waiting for its turn'],
   sending: ['Отправка: {part}', 'Envoi : {part}', 'Sending: {part}'],
   checking: [

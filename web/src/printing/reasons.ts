@@ -10,11 +10,6 @@ const reasons = dictionaries(['ru', 'fr', 'en'], {
   offline: ['принтер выключен', 'imprimante éteinte', 'the printer is off'],
   'no-answer': ['принтер не отвечает', 'l’imprimante ne répond pas', 'the printer does not answer'],
   'not-taken': ['принтер не принял задание', 'l’imprimante l’a refusé', 'the printer did not take it'],
-  'no-storage': [
-    'на терминале закончилась память',
-    'la borne n’a plus de mémoire',
-    'the terminal has no storage left',
-  ],
   'file-missing': [
     'файл не удалось получить',
     'le fichier n’a pas pu être récupéré',

@@ -15,12 +15,14 @@ export interface Identity {
   readonly duplex: boolean;
 }
 
+/** Where site data is blocked the history entry has it: that survives a reload, though not a restart. */
 export function saveIdentity(identity: Identity): void {
-  localData.setItem(storageKey, JSON.stringify(identity));
+  if (!localData.setItem(storageKey, JSON.stringify(identity))) history.replaceState(identity, '');
 }
 
 export function forgetIdentity(): void {
   localData.removeItem(storageKey);
+  history.replaceState(null, '');
 }
 
 function storedIdentity(): Identity | null {
@@ -53,7 +55,7 @@ export function identityOf(hash: string, before: Identity | null): Identity | nu
 
 /** Takes the identity out of the address, so that nobody photographs the token. */
 export function takeIdentity(): Identity | null {
-  const identity = identityOf(location.hash, storedIdentity());
+  const identity = identityOf(location.hash, (history.state as Identity | null) ?? storedIdentity());
   if (location.hash !== '') history.replaceState(null, '', location.pathname);
   if (identity) saveIdentity(identity);
   return identity;

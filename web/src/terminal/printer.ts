@@ -9,8 +9,7 @@ const printPatienceMs = 180_000;
 const [sheetMs, shownSheets] = [1_000, 12];
 
 /** Why a terminal stands or failed, as far as a browser can know it. */
-export type Failure =
-  'file-missing' | 'file-unreadable' | 'pages-missing' | 'no-answer' | 'not-taken' | 'no-storage';
+export type Failure = 'file-missing' | 'file-unreadable' | 'pages-missing' | 'no-answer' | 'not-taken';
 
 export class PrintFailure extends Error {
   constructor(readonly reason: Failure) {

@@ -22,15 +22,10 @@ export class PrintedJobs {
     return this.ids.includes(id);
   }
 
-  /** Fails where nothing can be stored: then nothing may be printed either. */
+  /** Without storage it lasts as long as the page; the server does not send an acknowledged job to the next. */
   remember(id: string): void {
-    const ids = [...this.ids, id].slice(-kept);
-    try {
-      this.storage.setItem(storageKey, JSON.stringify(ids));
-    } catch {
-      throw new PrintFailure('no-storage');
-    }
-    this.ids = ids;
+    this.ids = [...this.ids, id].slice(-kept);
+    this.storage.setItem(storageKey, JSON.stringify(this.ids));
   }
 }
 

@@ -160,21 +160,6 @@ describe('the queue', () => {
     expect(new PrintedJobs(storage).has('a')).toBe(true);
   });
 
-  it('prints nothing that it cannot remember', async () => {
-    vi.spyOn(console, 'error').mockImplementation(() => {});
-    const full = {
-      getItem: () => null,
-      setItem: () => {
-        throw new Error('full');
-      },
-    };
-    const { queue, printed, reports } = kiosk(full);
-    queue.add(job('a'));
-    await settle();
-    expect(printed).toEqual([]);
-    expect(reports.at(-1)).toMatchObject({ state: 'failed', reason: 'no-storage' });
-  });
-
   it('prints nothing that the server has taken back, or that it could not acknowledge', async () => {
     const refused = kiosk(memoryStorage(), { acknowledge: () => Promise.resolve(false) });
     refused.queue.add(job('a'));
