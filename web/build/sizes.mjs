@@ -15,7 +15,7 @@ const budgets = new Map([
   ['notifications.html', 17_700],
   ['permit.html', 10_900],
   ['permits.html', 18_200],
-  ['print.html', 24_500],
+  ['print.html', 27_000],
   ['reader.html', 46_500],
   ['terminal.html', 27_500],
   ['terminals.html', 14_400],

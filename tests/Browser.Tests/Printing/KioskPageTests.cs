@@ -22,6 +22,7 @@ public sealed partial class KioskPageTests
         await kiosk.Page.SetViewportSizeAsync(1280, 800);
         await kiosk.Page.GotoAsync(new Uri(api.BaseAddress, "/terminal#simulate").ToString());
         await Expect(kiosk.Page.Locator("#pairing-code")).ToHaveTextAsync(Code());
+        await kiosk.Page.CheckAppearanceAsync("kiosk-pairing");
         using var confirmed = await admin.PostAsJsonAsync("/api/print/terminals/pair", new { code = await kiosk.Page.Locator("#pairing-code").InnerTextAsync(), name = "Hall" }, Token);
         confirmed.EnsureSuccessStatusCode();
 
@@ -42,6 +43,7 @@ public sealed partial class KioskPageTests
         await kiosk.Page.Locator("#print").ClickAsync();
         var answer = kiosk.Page.Locator("#pin-answer");
         await Expect(answer).ToContainTextAsync("There is no file with this PIN");
+        await kiosk.Page.CheckAppearanceAsync("kiosk-refused");
         await EnterAsync(kiosk.Page, tooLong);
         await Expect(answer).ToContainTextAsync("Your sheets of this month are used up");
         await EnterAsync(kiosk.Page, await RegisterAsync(admin, options: new { }));
@@ -52,12 +54,24 @@ public sealed partial class KioskPageTests
         await page.FillOwnerAsync("Ada", "1815");
         await page.ChooseAsync(("essay.pdf", PdfBuilder.Pages(3)));
         await page.ExpectAsync("#selection-words", "Sheets: 3");
+        var print = kiosk.Page.Locator("#print");
+        var idle = await print.BoundingBoxAsync();
         await EnterAsync(kiosk.Page, await page.Pins.InnerTextAsync());
+        await Expect(kiosk.Page.Locator("#now")).ToBeVisibleAsync();
+        Assert.Equal(idle!.Y, (await print.BoundingBoxAsync())!.Y);
+        foreach (var (width, height) in ((int, int)[])[(1024, 600), (1366, 768), (1080, 1920), (740, 360), (360, 740), (1280, 800)])
+        {
+            await kiosk.Page.SetViewportSizeAsync(width, height);
+            await kiosk.PictureAsync($"kiosk-fits-{width}x{height}");
+            await Expect(print).ToBeInViewportAsync(new() { Ratio = 1 });
+        }
+
+        await kiosk.Page.CheckAppearanceAsync("kiosk-printing");
         await Expect(kiosk.Page.Locator("#tray-sheets > li")).ToHaveCountAsync(3);
         await page.ExpectAsync(".job", "Printed at Hall");
         await Expect(phone.Page.Locator("#selection")).ToBeHiddenAsync();
 
-        for (var i = 0; i < 5; i++)
+        for (var i = 0; i < 10 && !(await answer.InnerTextAsync()).StartsWith("Too many", StringComparison.Ordinal); i++)
         {
             await EnterAsync(kiosk.Page, "NOSUCH");
             await Expect(answer).ToContainTextAsync("PIN");

@@ -12,14 +12,15 @@ public sealed class PrintPageTests
         await using var api = await PrintHall.StartAsync();
         var token = await PrintHall.PrepareAsync(api);
         await using var phone = await Phone.CreateAsync();
-        var page = await PrintPage.OpenAsync(phone, api);
-        await page.PictureAsync("print-empty");
+        var page = await PrintPage.OpenAsync(phone, api, cameras: 2);
+        await phone.Page.CheckAppearanceAsync("print-empty");
         await page.FillOwnerAsync("ivanov", "1015000");
         await page.ChooseAsync(("essay.pdf", PdfBuilder.Pages(12)));
         await Expect(page.Pins).ToHaveCountAsync(1);
         Assert.Equal(6, (await page.Pins.InnerTextAsync()).Length);
         await page.ExpectAsync("#known-owner", "ivanov · 1015000");
         await page.ExpectAsync(".expiry", "in 6 days");
+        Assert.Matches(@"\(\d+ \w+ \d{4}, \d\d:\d\d\)", await phone.Page.Locator(".expiry").InnerTextAsync());
         await page.ExpectAsync("#selection-words", "Sheets: 12");
 
         await page.OpenOptionsAsync();
@@ -37,7 +38,7 @@ public sealed class PrintPageTests
         var code = (string)(await terminal.ReadUntilAsync("qr_token", Token))["qr_token"]!;
         await page.PrintAsync("NOCODE");
         await page.ExpectAsync("#print-problem", "changes every half minute");
-        await page.PictureAsync("print-dialog");
+        await phone.Page.CheckAppearanceAsync("print-dialog");
         await page.RetypeAsync($" {code[^6..^3].ToLowerInvariant()}-{code[^3..]}");
         var job = await terminal.ReadUntilAsync("files", Token);
         Assert.Equal("""{"pages":"1-4,2,12","copies":1,"two_sided":true}""", job["files"]![0]!["options"]!.ToJsonString());
@@ -50,7 +51,7 @@ public sealed class PrintPageTests
         await page.ExpectAsync(".job", "Hall is printing: sheet 2 of 3");
         await terminal.SendAsync(Message(new { id, state = "stopped", reason = "paper-out" }), Token);
         await page.ExpectAsync(".job", "Hall has stopped: no paper");
-        await page.PictureAsync("print-stopped");
+        await phone.Page.CheckAppearanceAsync("print-stopped");
         await terminal.SendAsync(Message(new { id, state = "done" }), Token);
         await page.ExpectAsync(".job", "Printed at Hall");
 
@@ -82,7 +83,7 @@ public sealed class PrintPageTests
         await page.ExpectFirstAsync(".problem", "damaged or has a password");
         await page.ChooseAsync(("broken.pdf", "%PDF-1.4 no"u8.ToArray()));
         await page.ExpectFirstAsync(".problem", "damaged or has a password");
-        await page.PictureAsync("print-refused");
+        await phone.Page.CheckAppearanceAsync("print-refused");
         await page.ChooseAsync(("long.pdf", PdfBuilder.Pages(12)));
         await page.ExpectFirstAsync(".problem", "more than 5 sheets");
         await page.OpenOptionsAsync();
@@ -119,7 +120,7 @@ public sealed class PrintPageTests
         await phone.Page.Locator(".file:last-child").GetByText("Предыдущие страницы").ClickAsync();
         await Expect(pages.Last.Locator("canvas")).ToBeVisibleAsync();
         await pages.First.ScrollIntoViewIfNeededAsync();
-        await page.PictureAsync("print-preview");
+        await phone.Page.CheckAppearanceAsync("print-preview");
 
         await phone.Page.Locator("#print-now").ClickAsync();
         await page.PictureAsync("print-scan");
@@ -156,7 +157,7 @@ public sealed class PrintPageTests
         await page.ExpectAsync("#selection-words", "Feuilles : 2");
         await Expect(phone.Page.Locator("#no-storage")).ToBeVisibleAsync();
         Assert.DoesNotContain(phone.Diary, line => line.StartsWith("error:", StringComparison.Ordinal));
-        await page.PictureAsync("print-french");
+        await phone.Page.CheckAppearanceAsync("print-french");
 
         await phone.Page.Locator("#print-now").ClickAsync();
         var job = await terminal.ReadUntilAsync("files", Token);

@@ -97,6 +97,7 @@ function serviceOf(configuration: PrintConfiguration): PrintService {
 
 function addCard(file: SentFile, isNew: boolean): void {
   const card = new FileCard(file, texts, () => send(file));
+  let { phase } = file;
   file.onChange = () => {
     if (file.phase === 'removed') {
       card.close();
@@ -105,6 +106,9 @@ function addCard(file: SentFile, isNew: boolean): void {
     if (file.problem?.key === 'not-a-member') askOwner('not-a-member');
     card.show();
     showSelection();
+    // on a small screen the pin, or why there is none, is below the edge
+    if (owner && file.phase !== phase) card.element.scrollIntoView({ block: 'nearest' });
+    phase = file.phase;
   };
   cards = isNew ? [card, ...cards] : [...cards, card];
   if (isNew) byId('files').prepend(card.element);

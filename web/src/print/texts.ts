@@ -22,7 +22,7 @@ export const words = dictionaries(['ru', 'fr', 'en'], {
     'Oublier votre nom, votre numéro et vos fichiers sur cet appareil ? Ce que vous avez envoyé reste sur le serveur jusqu’à son expiration : notez les codes PIN utiles.',
     'Forget your name, number and files on this device? What you sent stays on the server until it expires, so note the PINs you need.',
   ],
-  choose: ['Выбрать файлы PDF', 'Choisir des fichiers PDF', 'Choose PDF files'],
+  choose: ['Выбрать файлы PDF', 'Choisir des PDF', 'Choose PDF files'],
   drop: ['или перетащите их сюда', 'ou les déposer ici', 'or drop them here'],
   limits: [
     'PDF, до {size} МБ, до {sheets} листов бумаги',
@@ -88,9 +88,9 @@ export const words = dictionaries(['ru', 'fr', 'en'], {
   later: ['Следующие страницы', 'Pages suivantes', 'Later pages'],
   select: ['Печатать «{name}»', 'Imprimer « {name} »', 'Print “{name}”'],
   selection: [
-    'Файлов: {files} · Листов: {sheets}',
-    'Fichiers : {files} · Feuilles : {sheets}',
-    'Files: {files} · Sheets: {sheets}',
+    'Файлов: {files}\nЛистов: {sheets}',
+    'Fichiers : {files}\nFeuilles : {sheets}',
+    'Files: {files}\nSheets: {sheets}',
   ],
   'print-now': ['Напечатать', 'Imprimer', 'Print now'],
   'print-title': ['Печать на терминале', 'Imprimer à un terminal', 'Print at a terminal'],
@@ -118,7 +118,7 @@ export const words = dictionaries(['ru', 'fr', 'en'], {
   ],
   'link-ready': [
     'Место печати: {terminal}. Выберите файлы и нажмите «Напечатать» до {time}.',
-    'Lieu d’impression : {terminal}. Choisissez vos fichiers, puis « Imprimer » avant {time}.',
+    'Lieu d’impression : {terminal}. Choisissez vos fichiers, puis «\u00a0Imprimer\u00a0» avant {time}.',
     'You print at {terminal}. Choose your files and press “Print now” by {time}.',
   ],
   'camera-denied': [

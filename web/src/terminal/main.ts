@@ -188,7 +188,7 @@ async function run(): Promise<void> {
 for (const spoken of printLanguages) {
   const choice = button('', spoken.toUpperCase(), () => speak(spoken));
   choice.lang = spoken;
-  choice.setAttribute('aria-label', new Intl.DisplayNames(spoken, { type: 'language' }).of(spoken)!);
+  choice.title = new Intl.DisplayNames(spoken, { type: 'language' }).of(spoken)!;
   byId('languages').append(choice);
 }
 for (const touch of ['pointerdown', 'keydown']) document.addEventListener(touch, () => language.touched());
