@@ -11,7 +11,7 @@ public sealed partial class PrintLimitTests
     [Fact]
     public async Task File_BeyondTheSheetsOfTheMonth_SaysHowManyAreLeft()
     {
-        await using var api = await PrintHall.StartAsync("--Print:MonthlySheets", "5", "--Print:MemberFiles", "1");
+        await using var api = await PrintHall.StartAsync("--Print:MonthlySheets", "5", "--Print:MemberFiles", "1", "--QR_TOKEN_PREFIX", "https://app.example/qr/");
         var token = await PrintHall.PrepareAsync(api);
         await using var terminal = await WindowsTerminal.ConnectAsync(api.BaseAddress, token, Token);
         await using var phone = await Phone.CreateAsync();
@@ -21,6 +21,7 @@ public sealed partial class PrintLimitTests
         await page.ExpectAsync("#selection-words", "Sheets: 4");
         await page.PrintAsync((string)(await terminal.ReadUntilAsync("qr_token", Token))["qr_token"]!);
         var job = await terminal.ReadUntilAsync("files", Token);
+        Assert.StartsWith("https://app.example/qr/", (string)job["qr_token"]!, StringComparison.Ordinal);
         await terminal.FetchAsync(job, Token);
         await page.ExpectAsync(".job", "Hall");
 
