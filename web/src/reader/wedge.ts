@@ -1,90 +1,107 @@
-import { looksLikeCertificate } from '../shared/certificate';
+import { looksLikeCertificate, parseCertificateText } from '../shared/certificate';
 
-interface Keystroke {
-  readonly key: string;
-  /** The physical key, whatever the layout. */
-  readonly code: string;
-  readonly shift: boolean;
+type Keystroke = Pick<KeyboardEvent, 'key' | 'code' | 'shiftKey' | 'altKey' | 'timeStamp'>;
+
+interface Character {
+  /** As the system's layout read it. */
+  readonly typed: string;
+  /** As a US keyboard would: most scanners pretend to be one, and other layouts garble that. */
+  readonly asUs: string;
   readonly time: number;
+  readonly fieldBefore: string;
 }
 
 export interface WedgeScan {
-  /** As the system's layout read it. */
-  readonly typed: string;
-  /** As a US keyboard would: scanners pretend to be one, and an AZERTY system garbles that. */
-  readonly asUs: string;
+  readonly text: string;
+  /** The value of the focused field before the scanner typed into it. */
+  readonly fieldBefore: string;
 }
 
-const maxGapMs = 60;
-const maxAverageMs = 40;
-const minLength = 6;
+/** Wireless scanners and busy phones stall in the middle of a code. */
+const maxPauseMs = 5_000;
+const maxBurstGapMs = 50;
+const minBurstLength = 6;
+const minCertificateLength = 20;
 const maxLength = 8_192;
+const carriageReturn = 13;
 
-/** Tells a scanner that types (fast keystrokes ended by Enter) from a person. */
+/** Recognises a scanner that types: a certificate by its content at any speed, other codes by their speed. */
 export class WedgeDetector {
-  private strokes: Keystroke[] = [];
+  private characters: Character[] = [];
+  private altCode = 0;
 
-  /** A complete scan at its Enter, else null. */
-  press(stroke: Keystroke): WedgeScan | null {
-    if (stroke.key === 'Enter' || stroke.key === 'Tab') return this.finish(stroke);
-    if (stroke.key.length !== 1) {
-      if (!['Shift', 'CapsLock', 'AltGraph'].includes(stroke.key)) this.strokes = [];
-      return null;
+  /** A complete scan at its Enter or Tab, else null. */
+  press({ key, code, shiftKey, altKey, timeStamp: time }: Keystroke, fieldBefore = ''): WedgeScan | null {
+    const pauseMs = time - (this.characters.at(-1)?.time ?? time);
+    if (pauseMs > maxPauseMs || this.characters.length >= maxLength) this.characters = [];
+    let asUs = usCharacter(code, shiftKey);
+    if (altKey && /^Numpad\d$/.test(code)) {
+      // "Alt mode" types each character as its decimal code; a number below 13 is not complete yet
+      this.altCode = this.altCode * 10 + Number(asUs);
+      if (this.altCode < carriageReturn) return null;
+      key = asUs = String.fromCharCode(this.altCode);
     }
-    if (!this.continues(stroke.time) || this.strokes.length >= maxLength) this.strokes = [];
-    this.strokes.push(stroke);
+    this.altCode = 0;
+    if (['Enter', 'Tab', '\r'].includes(key) || code === 'Enter') return this.finish(time);
+    // dead keys and input methods report a name instead of a character; Caps Lock inverts the case
+    const typed = key.length === 1 ? key.toUpperCase().charAt(0) : asUs;
+    if (typed) this.characters.push({ typed, asUs: asUs ?? typed, time, fieldBefore });
     return null;
   }
 
-  /** Whether the next keystroke at this time would continue a run. */
-  continues(time: number): boolean {
-    const last = this.strokes.at(-1);
-    return last !== undefined && time - last.time <= maxGapMs;
+  /** Whether a certificate has begun. */
+  get isScanning(): boolean {
+    return this.candidates().length > 0;
   }
 
-  /** So many fast keystrokes that no person makes them. */
-  get isTyping(): boolean {
-    const { length } = this.strokes;
-    if (length < minLength) return false;
-    return (this.strokes.at(-1)!.time - this.strokes[0]!.time) / (length - 1) <= maxAverageMs;
+  private finish(time: number): WedgeScan | null {
+    const candidates = this.candidates().filter(({ text }) => text.length >= minCertificateLength);
+    const whole = candidates.find(({ text }) => parseCertificateText(text));
+    const scan = whole ?? candidates[0] ?? this.burst(time);
+    this.characters = [];
+    return scan;
   }
 
-  private finish(end: Keystroke): WedgeScan | null {
-    const { strokes } = this;
-    const isScan = this.isTyping && this.continues(end.time);
-    this.strokes = [];
-    if (!isScan) return null;
-    return {
-      typed: strokes.map(({ key }) => key).join(''),
-      asUs: strokes.map(({ code, shift, key }) => usCharacter(code, shift) ?? key).join(''),
-    };
+  /** Whatever begins like a certificate, in either reading; a prefix or a scan that broke off may precede it. */
+  private candidates(): WedgeScan[] {
+    return (['typed', 'asUs'] as const).flatMap((reading) => {
+      const all = this.characters.map((character) => character[reading]).join('');
+      return this.characters
+        .map(({ fieldBefore }, start) => ({ text: all.slice(start), fieldBefore }))
+        .filter(({ text }) => looksLikeCertificate(text));
+    });
+  }
+
+  /** The last characters, if they came faster than a person types. */
+  private burst(end: number): WedgeScan | null {
+    const all = this.characters;
+    const pause = all.findLastIndex(({ time }, i) => (all[i + 1]?.time ?? end) - time > maxBurstGapMs);
+    const burst = all.slice(pause + 1);
+    if (burst.length < minBurstLength) return null;
+    return { text: burst.map(({ typed }) => typed).join(''), fieldBefore: burst[0]!.fieldBefore };
   }
 }
 
 /** Takes what a plugged-in scanner types anywhere on the page, and keeps it out of fields and buttons. */
 export function listenToWedge(onScan: (text: string) => void): void {
   const detector = new WedgeDetector();
-  let fieldBefore: { field: HTMLInputElement; value: string } | null = null;
-
   document.addEventListener(
     'keydown',
     (event) => {
-      if (event.ctrlKey || event.metaKey || event.altKey || event.isComposing) return;
-      const { key, code, shiftKey: shift, timeStamp: time, target } = event;
-      if (target instanceof HTMLInputElement && !detector.continues(time)) {
-        fieldBefore = { field: target, value: target.value };
-      }
-      const scan = detector.press({ key, code, shift, time });
+      // Windows reports AltGr as Ctrl+Alt
+      if (event.metaKey || (event.ctrlKey && !event.altKey) || event.repeat) return;
+      const field = event.target instanceof HTMLInputElement ? event.target : null;
+      const scan = detector.press(event, field?.value);
       if (!scan) {
-        // a space would press the button that has the focus
-        if (key === ' ' && detector.isTyping) event.preventDefault();
+        // a space would press the focused button, the other two open Firefox's quick find
+        const acts = event.code === 'Space' || [' ', '/', "'"].includes(event.key);
+        if (acts && !field && detector.isScanning) event.preventDefault();
         return;
       }
       event.preventDefault();
       event.stopPropagation();
-      if (fieldBefore && target === fieldBefore.field) fieldBefore.field.value = fieldBefore.value;
-      fieldBefore = null;
-      onScan(looksLikeCertificate(scan.typed) || !looksLikeCertificate(scan.asUs) ? scan.typed : scan.asUs);
+      if (field) field.value = scan.fieldBefore;
+      onScan(scan.text);
     },
     { capture: true },
   );

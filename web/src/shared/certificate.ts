@@ -27,6 +27,12 @@ const maxSeconds = 253402300799;
 
 export const looksLikeCertificate = (text: string): boolean => text.startsWith(prefix);
 
+/** The message in a QR code's text, before its signature is checked; null when there is none. */
+export function parseCertificateText(text: string) {
+  const bytes = looksLikeCertificate(text) ? decodeBase45(text.slice(prefix.length)) : null;
+  return bytes && parseCoseSign1(bytes);
+}
+
 /** Checks a QR code's text against a campaign's public keys, without a network. */
 export class CertificateVerifier {
   private readonly keys: Promise<readonly { kid: string; key: CryptoKey }[]>;
@@ -37,8 +43,7 @@ export class CertificateVerifier {
 
   async read(text: string): Promise<Reading> {
     if (text.length > maxLength) return { kind: 'too-large' };
-    const bytes = looksLikeCertificate(text) ? decodeBase45(text.slice(prefix.length)) : null;
-    const message = bytes && parseCoseSign1(bytes);
+    const message = parseCertificateText(text);
     if (!message) return { kind: 'malformed' };
     // key ids are short and may collide: every key of that id gets its try
     const kid = base64Url(message.keyId);

@@ -1,64 +1,75 @@
 import { describe, expect, it } from 'vitest';
 import { Presence } from '../../src/camera/scan-loop';
-import { WedgeDetector, type WedgeScan } from '../../src/reader/wedge';
+import { WedgeDetector } from '../../src/reader/wedge';
+import { Issuer } from '../kit/issuer';
 
-function type(
-  detector: WedgeDetector,
-  keys: readonly string[],
-  gapMs: number,
-  from = 1000,
-): WedgeScan | null {
-  let scan: WedgeScan | null = null;
-  keys.forEach((key, index) => {
-    const code = /^[A-Z]$/.test(key) ? `Key${key}` : /^[0-9]$/.test(key) ? `Digit${key}` : key;
-    scan = detector.press({ key, code, shift: false, time: from + index * gapMs }) ?? scan;
+const symbols = ' $%*+-./:';
+const symbolKeys = 'Space Digit4 Digit5 Digit8 Equal Minus Period Slash Semicolon'.split(' ');
+const issuer = await Issuer.create();
+let certificate = '';
+while (![...symbols].every((symbol) => certificate.includes(symbol))) certificate = await issuer.sign({});
+
+const key = (key: string, code = key, shiftKey = false, altKey = false) => ({ key, code, shiftKey, altKey });
+
+/** The keys of a US keyboard, as a system reads them whose layout differs in these characters. */
+const keysOf = (text: string, layout: Record<string, string> = {}) =>
+  [...text].map((us) => {
+    const code = symbolKeys[symbols.indexOf(us)] ?? (/\d/.test(us) ? `Digit${us}` : `Key${us}`);
+    return key(layout[us] ?? us, code, /[A-Z$%*+:]/.test(us));
   });
-  return scan;
+
+function scan(keys: ReturnType<typeof keysOf>, gapMs: (place: number) => number = () => 8) {
+  const detector = new WedgeDetector();
+  let timeStamp = 0;
+  return [...keys, key('Enter')].flatMap(
+    (stroke, place) => detector.press({ ...stroke, timeStamp: (timeStamp += gapMs(place)) })?.text ?? [],
+  );
 }
 
 describe('WedgeDetector', () => {
-  it('takes fast keystrokes ended by Enter as a scan', () => {
-    expect(type(new WedgeDetector(), [...'AC1BB8XY', 'Enter'], 8)?.typed).toBe('AC1BB8XY');
+  it.each<[string, Record<string, string>]>([
+    ['US', {}],
+    ['German', { '+': 'Dead', ':': 'Ö', '-': 'ß', '/': '-', '*': '(', Y: 'Z', Z: 'Y' }],
+    ['Swiss', { '+': 'Dead', ':': 'é', '-': "'", '/': '-', $: 'ç', Y: 'Z', Z: 'Y' }],
+    ['Swedish', { '+': 'Dead', ':': 'Ö', '-': '+', '/': '-', $: '¤' }],
+    ['French', { A: 'Q', Q: 'A', 1: '&', 0: 'à', ':': 'M', '/': '!', '.': ':' }],
+    ['Canadian', { '/': 'é' }],
+    ['Russian', { A: 'Ф', C: 'С', ':': 'Ж', '/': '.' }],
+    ['input method', { A: 'Process', C: 'Process' }],
+  ])('reads a US scanner on the layout: %s', (_, layout) => {
+    expect(scan(keysOf(certificate, layout))).toEqual([certificate]);
   });
 
-  it('leaves a person who types alone', () => {
-    expect(type(new WedgeDetector(), [...'7K2M9QXD', 'Enter'], 140)).toBeNull();
+  it('reads a scanner that is set to the layout of the system, with Caps Lock on', () => {
+    expect(scan([...certificate.toLowerCase()].map((typed) => key(typed, 'KeyX')))).toEqual([certificate]);
   });
 
-  it('leaves a short burst and a late Enter alone', () => {
-    expect(type(new WedgeDetector(), [...'ABC', 'Enter'], 8)).toBeNull();
-    const detector = new WedgeDetector();
-    type(detector, [...'ABCDEFGH'], 8);
-    expect(detector.press({ key: 'Enter', code: 'Enter', shift: false, time: 5000 })).toBeNull();
+  it('reads characters typed with Alt and the number pad', () => {
+    const keys = [...certificate].flatMap((character) => [
+      key('Alt'),
+      ...[...`0${character.charCodeAt(0)}`].map((digit) => key(digit, `Numpad${digit}`, false, true)),
+    ]);
+    expect(scan(keys)).toEqual([certificate]);
   });
 
-  it('forgets what a person typed before the scanner', () => {
-    const detector = new WedgeDetector();
-    type(detector, [...'XY'], 200, 0);
-    expect(type(detector, [...'ABCDEFGH', 'Enter'], 8, 2000)?.typed).toBe('ABCDEFGH');
+  it.each([70, 400, 3000])('tolerates pauses of %d ms', (pauseMs) => {
+    expect(scan(keysOf(certificate), (place) => (place === 40 ? pauseMs : 8))).toEqual([certificate]);
+    expect(scan(keysOf(certificate), () => pauseMs)).toEqual([certificate]);
   });
 
-  it('takes two scans in a row', () => {
-    const detector = new WedgeDetector();
-    expect(type(detector, [...'ABCDEFGH', 'Enter'], 5, 0)?.typed).toBe('ABCDEFGH');
-    expect(type(detector, [...'HGFEDCBA', 'Enter'], 5, 100)?.typed).toBe('HGFEDCBA');
+  it('drops a prefix and a scan that broke off', () => {
+    expect(scan(keysOf(`Q1${certificate.slice(0, 50)}${certificate}`))).toEqual([certificate]);
   });
 
-  it('reads the physical keys when the system has a French layout', () => {
-    const detector = new WedgeDetector();
-    const strokes = [
-      ['Q', 'KeyA', true],
-      ['C', 'KeyC', true],
-      ['&', 'Digit1', false],
-      ['M', 'Semicolon', true],
-      ['à', 'Digit0', false],
-      ['!', 'Slash', false],
-      [')', 'Minus', false],
-      [':', 'Period', false],
-    ] as const;
-    strokes.forEach(([key, code, shift], index) => detector.press({ key, code, shift, time: index * 5 }));
-    const scan = detector.press({ key: 'Enter', code: 'Enter', shift: false, time: 50 });
-    expect(scan?.asUs).toBe('AC1:0/-.');
+  it('takes other codes by their speed, two in a row, without what a person typed before', () => {
+    const keys = [...keysOf('XYABCDEFGH'), key('Tab'), ...keysOf('HGFEDCBA')];
+    expect(scan(keys, (place) => (place < 3 ? 200 : 8))).toEqual(['ABCDEFGH', 'HGFEDCBA']);
+  });
+
+  it('leaves a person, a short burst and a late Enter alone', () => {
+    expect(scan(keysOf('7K2M9QXD'), () => 140)).toEqual([]);
+    expect(scan(keysOf('ABC'))).toEqual([]);
+    expect(scan(keysOf('ABCDEFGH'), (place) => (place === 8 ? 1000 : 8))).toEqual([]);
   });
 });
 
