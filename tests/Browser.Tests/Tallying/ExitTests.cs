@@ -72,11 +72,15 @@ public sealed class ExitTests
         var (_, ada) = await door.AddCertificateAsync("Ada Lovelace", Token);
         await using var phone = await Phone.CreateAsync();
         var page = await OpenAsync(phone, await door.AddReaderAsync("Borne", Token));
+        await phone.Page.Locator("#tab-search").ClickAsync();
         await phone.Page.Locator("#kiosk").ClickAsync();
         await phone.Page.Locator("#kiosk-code").FillAsync("4711");
         await page.PictureAsync("kiosk-lock");
         await phone.Page.Locator("#kiosk-submit").ClickAsync();
         await Expect(phone.Page.Locator("#tab-code")).Not.ToBeVisibleAsync();
+        await Expect(phone.Page.Locator("#search")).Not.ToBeVisibleAsync();
+        await Expect(phone.Page.Locator("#video")).ToBeVisibleAsync();
+        await Expect(phone.Page.Locator("#counter")).ToBeDisabledAsync();
 
         // a reload opens nothing, and an answer of any kind goes away by itself
         await phone.Page.ReloadAsync();

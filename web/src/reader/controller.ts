@@ -27,7 +27,7 @@ export class Controller {
   );
   private readonly lastScan = new LastScan((event) => void this.undo(event));
   private readonly stage = new Stage((text) => this.scans.submit(text));
-  private readonly kiosk = new Kiosk((isLocked) => (this.answers.isKiosk = isLocked));
+  private readonly kiosk: Kiosk;
   private readonly scans: ScanService;
   private readonly statusBar: StatusBar;
   private readonly counter: CounterView;
@@ -49,11 +49,18 @@ export class Controller {
     this.reviews = new ReviewList(session);
     this.search = new SearchPanel(session, (certificate) => this.scans.submit(certificate));
     listenToCodes(session, (certificate) => this.scans.submit(certificate));
-    listenToTabs((mode) => {
+    const selectTab = listenToTabs((mode) => {
       if (mode === 'scan') this.stage.resume();
       else this.stage.pause();
       if (mode === 'code') byId('code').focus();
       if (mode === 'search') this.search.open();
+    });
+    this.kiosk = new Kiosk((isLocked) => {
+      this.answers.isKiosk = isLocked;
+      byId<HTMLButtonElement>('counter').disabled = isLocked;
+      if (!isLocked) return;
+      selectTab('scan');
+      for (const dialog of document.querySelectorAll('dialog')) dialog.close();
     });
     listenToWedge((text) => {
       unlockSound();
@@ -68,7 +75,6 @@ export class Controller {
 
   async start(): Promise<void> {
     this.stage.render();
-    this.kiosk.render();
     await this.refresh();
     this.session.start();
     await checkEviction();

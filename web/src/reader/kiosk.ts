@@ -72,7 +72,6 @@ export class Kiosk {
 
   constructor(private readonly onChange: (isLocked: boolean) => void) {
     byId('kiosk').addEventListener('click', () => {
-      this.render();
       this.field.value = '';
       setText(byId('kiosk-error'), '');
       this.dialog.showModal();
@@ -83,6 +82,11 @@ export class Kiosk {
       event.preventDefault();
       void this.submit();
     });
+    // locked or unlocked in another tab
+    self.addEventListener('storage', ({ key }) => {
+      if (key === storageKey) this.render();
+    });
+    this.render();
   }
 
   render(): void {

@@ -9,8 +9,8 @@ import type { CodeProblem, Session } from './session';
 const modes = ['scan', 'code', 'search'] as const;
 type Mode = (typeof modes)[number];
 
-/** The ways to a certificate: camera, typed code, name. */
-export function listenToTabs(onMode: (mode: Mode) => void): void {
+/** The ways to a certificate: camera, typed code, name. Gives the function that selects one. */
+export function listenToTabs(onMode: (mode: Mode) => void): (mode: Mode) => void {
   const select = (mode: Mode) => {
     for (const other of modes) {
       byId(`tab-${other}`).setAttribute('aria-selected', String(other === mode));
@@ -32,6 +32,7 @@ export function listenToTabs(onMode: (mode: Mode) => void): void {
     });
   }
   select('scan');
+  return select;
 }
 
 /** Takes the code that is printed under a QR code. */
