@@ -229,6 +229,14 @@ export const words = dictionaries(['fr', 'en'], {
     'Scans non envoyés, que ce navigateur refuse de protéger : installez le lecteur ou retrouvez le réseau avant de fermer.',
     'Unsent scans, which this browser refuses to protect: install the reader, or get back online before closing.',
   ],
+  'notice.memory': [
+    'Ce navigateur bloque les données du site. Le lecteur scanne, mais ne s’ouvre pas sans réseau ; fermé ou rechargé, il perd les scans non envoyés et le verrouillage en borne.',
+    'This browser blocks site data. The reader scans, but does not open without a network; closed or reloaded, it loses unsent scans and the kiosk lock.',
+  ],
+  'notice.memory-unsent': [
+    'Scans non envoyés : gardez cette page ouverte jusqu’au retour du réseau.',
+    'Unsent scans: keep this page open until the network is back.',
+  ],
   'notice.protect': ['Les protéger', 'Protect them'],
   'notice.evicted': [
     'Ce navigateur a effacé les données du lecteur. Des scans non envoyés ont pu être perdus : prévenez l’organisateur.',

@@ -8,6 +8,7 @@ import { registerWorker } from '../ui/worker';
 import { Controller } from './controller';
 import { notices, offerInstallation, Opening, speak, translator } from './messages';
 import { openReader, Session } from './session';
+import { openStorage } from './storage';
 
 const offlineReadyMs = 8_000;
 const retryMs = 5_000;
@@ -62,7 +63,7 @@ function onUpdate(apply: () => void): void {
 /** The stored configuration opens the reader at once; the server's replaces it when it comes. */
 async function open(uuid: string): Promise<void> {
   try {
-    const stored = await (await openDatabase()).get('readers', uuid);
+    const stored = await (await openStorage()).get('readers', uuid);
     const reply = stored ? ({ kind: 'ok', value: stored } as const) : await openReader(uuid);
     if (reply.kind === 'ok') await run(reply.value);
     else if (reply.kind === 'refused') await showProblem(uuid, reply);

@@ -19,6 +19,7 @@ const levels = {
   evicted: 'error',
   conflict: 'warning',
   eviction: 'warning',
+  memory: 'warning',
   update: 'info',
   install: 'info',
   'offline-ready': 'info',

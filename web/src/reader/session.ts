@@ -22,7 +22,7 @@ import {
   type ReaderContact,
   type Reply,
 } from '../shared/server';
-import { backoffMs, syncCertificates, syncOne, syncReader, type SyncResult } from '../shared/sync';
+import { backoffMs, exchangeAll, syncCertificates, syncOne, syncReader, type SyncResult } from '../shared/sync';
 import {
   applyPush,
   countPending,
@@ -36,6 +36,7 @@ import {
 } from '../shared/tally';
 import { Judge, knownOutcome, type Asked } from './judge';
 import { LinkState, SyncLoop } from './live';
+import { isInMemory } from './storage';
 
 export type Snapshot = Awaited<ReturnType<Session['snapshot']>>;
 
@@ -241,7 +242,9 @@ export class Session {
   private async synchronise(): Promise<SyncResult> {
     const db = await openDatabase();
     const { tally } = this.reader;
-    const result: SyncResult = tally ? await syncReader(db, this.reader) : { kind: 'synced', unconfirmed: 0 };
+    // Web Locks are blocked together with storage
+    const sync = isInMemory ? exchangeAll : syncReader;
+    const result: SyncResult = tally ? await sync(db, this.reader) : { kind: 'synced', unconfirmed: 0 };
     if (result.kind !== 'synced') return result;
     // only while the server answers: offline this device is all there is to recognise a certificate by
     if (performance.now() - this.prunedAt >= pruneEveryMs) {

@@ -1,4 +1,4 @@
-import { openDatabase } from '../shared/database';
+import { openDatabase, type ActorsDb } from '../shared/database';
 import { localData } from '../ui/site-data';
 import { notices } from './messages';
 
@@ -6,8 +6,26 @@ const markerKey = 'marker';
 const localKey = 'actors.marker';
 let isRefused = false;
 
+/** The database ends with this page. */
+export let isInMemory = false;
+
+/** Where the browser gives no database, as with site data blocked, the reader works on one in memory. */
+export async function openStorage(): Promise<ActorsDb> {
+  try {
+    return await openDatabase();
+  } catch (error) {
+    console.warn(error);
+    // @ts-expect-error the package exports no types for this entry, which only replaces the globals
+    await import('fake-indexeddb/auto');
+    isInMemory = true;
+    notices.show('memory', { actions: [['notice.understood', () => notices.hide('memory')]] });
+    return openDatabase();
+  }
+}
+
 /** Where the browser forgot the database but not this note, it has erased what was in it: the person is told. */
 export async function checkEviction(): Promise<void> {
+  if (isInMemory) return;
   const db = await openDatabase();
   const marker = await db.get('meta', markerKey);
   const expected = localData.getItem(localKey);
@@ -20,12 +38,17 @@ export async function checkEviction(): Promise<void> {
 
 /** Asked from a gesture, when the person has shown that this page matters. */
 export async function askForPersistence(): Promise<void> {
-  isRefused = !((await isPersisted()) || (await navigator.storage?.persist?.()));
+  isRefused = !((await isPersisted()) || (await navigator.storage?.persist?.().catch(() => false)));
   if (!isRefused) notices.hide('eviction');
 }
 
 /** Speaks up before a browser may throw unsent scans away. */
 export async function warnIfAtRisk(pending: number): Promise<void> {
+  self.onbeforeunload = isInMemory && pending > 0 ? (event) => event.preventDefault() : null;
+  if (isInMemory && pending > 0) {
+    notices.show('eviction', { text: 'notice.memory-unsent' });
+    return;
+  }
   if (pending === 0 || (await isPersisted())) {
     notices.hide('eviction');
     return;
@@ -37,4 +60,5 @@ export async function warnIfAtRisk(pending: number): Promise<void> {
   );
 }
 
-const isPersisted = async (): Promise<boolean> => (await navigator.storage?.persisted?.()) ?? false;
+const isPersisted = async (): Promise<boolean> =>
+  (await navigator.storage?.persisted?.().catch(() => false)) ?? false;

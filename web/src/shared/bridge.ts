@@ -1,5 +1,14 @@
 /** What pages and the worker both know, and tell each other. */
-const channel = 'BroadcastChannel' in globalThis ? new BroadcastChannel('actors') : null;
+const channel = openChannel();
+
+function openChannel(): BroadcastChannel | null {
+  try {
+    return new BroadcastChannel('actors');
+  } catch {
+    // missing, or blocked with the site's data
+    return null;
+  }
+}
 
 export const skipWaiting = 'skip-waiting';
 export const outboxTag = 'tally-outbox';

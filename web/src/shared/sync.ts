@@ -41,7 +41,8 @@ export async function syncReader(db: ActorsDb, reader: StoredReader): Promise<Sy
   );
 }
 
-async function exchangeAll(db: ActorsDb, reader: StoredReader): Promise<SyncResult> {
+/** The same without the lock, for a database that no other tab or worker sees. */
+export async function exchangeAll(db: ActorsDb, reader: StoredReader): Promise<SyncResult> {
   const tried = new Set<string>();
   let size = batchSize;
   let unconfirmed = 0;

@@ -42,11 +42,12 @@ export async function registerWorker(
 
 /** Has the worker send the outbox when the network is back, page open or not, where browsers can. */
 export async function requestBackgroundSync(): Promise<void> {
-  if (!('serviceWorker' in navigator)) return;
-  const registration = (await navigator.serviceWorker.ready) as ServiceWorkerRegistration & {
-    readonly sync?: { register(tag: string): Promise<void> };
-  };
-  await registration.sync?.register(outboxTag).catch(() => {
-    // refused by the person's settings: the page's own triggers remain
-  });
+  try {
+    const registration = (await navigator.serviceWorker.ready) as ServiceWorkerRegistration & {
+      readonly sync?: { register(tag: string): Promise<void> };
+    };
+    await registration.sync?.register(outboxTag);
+  } catch {
+    // missing, or refused by the person's settings: the page's own triggers remain
+  }
 }
