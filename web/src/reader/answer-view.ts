@@ -50,7 +50,7 @@ export class AnswerView {
     });
   }
 
-  show(answer: Answer): void {
+  show(answer: Answer, now: number): void {
     this.answer = answer;
     this.shownAt = performance.now();
     const { tone, certificate } = answer;
@@ -64,7 +64,7 @@ export class AnswerView {
     useIcon(byId('answer-use'), tone);
     setText(byId('answer-word'), translator.text(isLocal ? `answer.${answer.tone}-local` : `answer.${tone}`));
     setText(byId('answer-mark'), isLocal ? translator.text('answer.local-mark') : '');
-    byId('answer-reason').replaceChildren(...reasons(answer).map((line) => create('p', '', line)));
+    byId('answer-reason').replaceChildren(...reasons(answer, now).map((line) => create('p', '', line)));
     const { name, entries } = splitData(certificate?.data);
     const nameless = certificate ? translator.text('answer.nameless', { id: shortId(certificate) }) : '';
     setText(byId('answer-name'), name || nameless);
@@ -110,12 +110,12 @@ export const isEvent = (answer: Answer): answer is Extract<Answer, { tone: 'firs
 const rows = (entries: readonly (readonly [string, string])[]): HTMLElement[] =>
   entries.flatMap(([key, value]) => [create('dt', '', key), create('dd', '', value)]);
 
-function reasons(answer: Answer): string[] {
+function reasons(answer: Answer, now: number): string[] {
   switch (answer.tone) {
     case 'seen': {
       const { first } = answer;
       if (!first || !(first.mine || first.readerName)) return [translator.text('answer.seen-unknown')];
-      const ago = translator.ago(Math.max(0, Date.now() / 1000 - first.time));
+      const ago = translator.ago(Math.max(0, now - first.time));
       const values = { ago, time: translator.moment(first.time), reader: first.readerName };
       const seen = translator.text(first.mine ? 'answer.seen-by-you' : 'answer.seen-by', values);
       return first.pending ? [seen, translator.text('answer.seen-pending')] : [seen];
@@ -175,10 +175,10 @@ export class LastScan {
     });
   }
 
-  remember(answer: Answer): void {
+  remember(answer: Answer, at: number): void {
     if (!isEvent(answer)) return;
     const name = splitData(answer.certificate.data).name || shortId(answer.certificate);
-    this.last = { event: answer.event, name, at: Date.now() / 1000 };
+    this.last = { event: answer.event, name, at };
     this.render();
   }
 

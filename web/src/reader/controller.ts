@@ -39,7 +39,7 @@ export class Controller {
 
   constructor(private readonly session: Session) {
     this.scans = new ScanService(
-      session.judge,
+      session,
       this.answers,
       (busy) => this.stage.setBusy(busy),
       (answer) => this.answered(answer),
@@ -70,7 +70,7 @@ export class Controller {
     self.addEventListener('online', () => session.wake());
     self.addEventListener('offline', () => session.wake());
     document.addEventListener('pointerdown', unlockSound, { once: true });
-    self.setInterval(() => this.render(), tickMs);
+    self.setInterval(() => void session.checkClock().then(() => this.render()), tickMs);
   }
 
   async start(): Promise<void> {
@@ -140,7 +140,7 @@ export class Controller {
 
   private answered(answer: Answer): void {
     signal(answer.tone);
-    this.lastScan.remember(answer);
+    this.lastScan.remember(answer, this.session.now);
     const certificate = answer.certificate?.certificate ?? '';
     if (answer.tone !== 'refused') void this.showMetadata(certificate);
     else if (recordedProblems.includes(answer.reason)) void this.session.refused(certificate, answer.reason);

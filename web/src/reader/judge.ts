@@ -1,4 +1,5 @@
 import { CertificateVerifier, validityAt, type Reading, type SigningKey } from '../shared/certificate';
+import { serverNow } from '../shared/clock';
 import {
   isOwn,
   openDatabase,
@@ -91,7 +92,7 @@ export class Judge {
     // who is inside may leave, whatever became of the certificate
     if (reader.tally && direction === 'exit') return this.tally(about, direction);
     if (certificate.revoked) return refused('revoked', about);
-    const validity = validityAt(certificate, Date.now() / 1000 + reader.clockOffset);
+    const validity = validityAt(certificate, serverNow(reader));
     if (validity !== 'valid') return refused(validity, about);
     return reader.tally ? this.tally(about, direction) : { tone: 'valid', ...about };
   }
@@ -201,7 +202,7 @@ export class ScanService {
   private isRunning = false;
 
   constructor(
-    private readonly judge: Judge,
+    private readonly session: Session,
     private readonly view: AnswerView,
     private readonly onBusy: (busy: boolean) => void,
     private readonly onAnswer: (answer: Answer) => void,
@@ -225,11 +226,11 @@ export class ScanService {
     for (let shown = this.waiting.shift(); shown !== undefined; shown = this.waiting.shift()) {
       await this.view.whenFree();
       this.onBusy(true);
-      const answer = await (typeof shown === 'string'
-        ? this.judge.judgeText(shown)
-        : this.judge.judge(shown));
+      await this.session.checkClock();
+      const { judge } = this.session;
+      const answer = await (typeof shown === 'string' ? judge.judgeText(shown) : judge.judge(shown));
       this.onBusy(false);
-      this.view.show(answer);
+      this.view.show(answer, this.session.now);
       this.onAnswer(answer);
     }
     this.isRunning = false;

@@ -37,7 +37,8 @@ export class KioskLock {
     if (stored === null) return 'unlocked';
     const lock = JSON.parse(stored) as StoredLock;
     const leftMs = lock.waitUntil - Date.now();
-    if (leftMs > 0) return { waitSeconds: Math.ceil(leftMs / 1000) };
+    // longer than any wait: the clock was set back
+    if (leftMs > 0 && leftMs <= maxWaitMs) return { waitSeconds: Math.ceil(leftMs / 1000) };
     if ((await hashOf(code, lock.salt)) === lock.hash) {
       localData.removeItem(storageKey);
       return 'unlocked';
@@ -45,7 +46,7 @@ export class KioskLock {
     const tries = lock.tries + 1;
     const waitMs =
       tries < freeTries ? 0 : Math.min(maxWaitMs, firstWaitMs * 2 ** Math.min(10, tries - freeTries));
-    this.store({ ...lock, tries, waitUntil: Date.now() + waitMs });
+    this.store({ ...lock, tries, waitUntil: waitMs > 0 ? Date.now() + waitMs : 0 });
     return waitMs > 0 ? { waitSeconds: Math.ceil(waitMs / 1000) } : 'wrong';
   }
 

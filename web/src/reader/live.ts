@@ -21,17 +21,17 @@ export class LinkState {
 
   /** No use in asking now; synchronisation keeps trying meanwhile. */
   get isKnownToBeDown(): boolean {
-    return !navigator.onLine || Date.now() < this.downUntil;
+    return !navigator.onLine || performance.now() < this.downUntil;
   }
 
   /** What became of a request. */
   note(result: SyncResult['kind'] | 'ok'): void {
     if (result === 'busy') return;
     if (result === 'offline') {
-      this.downUntil = Math.max(this.downUntil, Date.now() + lostMs);
+      this.downUntil = Math.max(this.downUntil, performance.now() + lostMs);
       this.current = 'offline';
     } else if (result === 'unknown') {
-      if (++this.silences >= silencesUntilDown) this.downUntil = Date.now() + downMs;
+      if (++this.silences >= silencesUntilDown) this.downUntil = performance.now() + downMs;
       this.current = 'slow';
     } else {
       this.silences = 0;

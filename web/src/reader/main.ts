@@ -86,9 +86,9 @@ async function run(reader: StoredReader): Promise<void> {
 /** Closes the reader while it cannot be used. */
 async function changed(): Promise<void> {
   if (!session || !controller) return;
+  await session.checkClock();
   const { reader, problem } = session;
-  // by the server's clock as last known
-  const validity = validityAt(reader, Date.now() / 1000 + reader.clockOffset);
+  const validity = validityAt(reader, session.now);
   if (validity !== 'valid') {
     controller.suspend();
     const time = validity === 'expired' ? reader.validityEnd : reader.validityStart;

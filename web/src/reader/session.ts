@@ -1,4 +1,5 @@
 import { announceChange, onAnnounced } from '../shared/bridge';
+import { ClockWatch, offsetAfterJump, serverNow } from '../shared/clock';
 import {
   isOwn,
   openDatabase,
@@ -32,6 +33,7 @@ import {
   recordOutcome,
   recordRefused,
   recordUndo,
+  saveClockOffset,
   saveCounters,
 } from '../shared/tally';
 import { Judge, knownOutcome, type Asked } from './judge';
@@ -58,6 +60,9 @@ export class Session {
   /** Why the server does not let this reader work, since it last said so. */
   problem: Extract<Failure, { kind: 'refused' }> | null = null;
   private readonly hub: Live;
+  private readonly clock = new ClockWatch();
+  private clockChecked: Promise<unknown> = Promise.resolve();
+  private isConfigurationDue = false;
   private isLive = false;
   private certificatesAt = Number.NEGATIVE_INFINITY;
   private prunedAt = Number.NEGATIVE_INFINITY;
@@ -94,6 +99,18 @@ export class Session {
   get direction(): Direction {
     const { direction = 'entry' } = this.reader;
     return direction === 'both' ? this.chosen : direction;
+  }
+
+  /** The server's clock as last known, seconds. */
+  get now(): number {
+    return serverNow(this.reader);
+  }
+
+  /** Resolves when `now` can be used: at once, unless the device's clock was just set. */
+  async checkClock(): Promise<void> {
+    const jump = this.clock.takeJump();
+    if (jump !== 0) this.clockChecked = this.followClock(jump).catch(console.error);
+    await this.clockChecked;
   }
 
   start(): void {
@@ -173,6 +190,7 @@ export class Session {
 
   async refreshConfiguration(): Promise<void> {
     const reply = await openReader(this.reader.uuid);
+    this.isConfigurationDue = reply.kind !== 'ok';
     if (reply.kind === 'ok') {
       this.reader = reply.value;
       this.problem = null;
@@ -227,8 +245,16 @@ export class Session {
       now: Date.now() / 1000,
     };
     const answer = this.hub.open?.invoke('Scan', request).then(parseOutcome, () => null) ?? null;
-    const timeout = new Promise<null>((resolve) => self.setTimeout(() => resolve(null), hubTimeoutMs));
-    return Promise.race([answer, timeout]);
+    return within(hubTimeoutMs, answer);
+  }
+
+  private async followClock(jump: number): Promise<void> {
+    const clockOffset = offsetAfterJump(this.reader.clockOffset, jump);
+    if (clockOffset !== this.reader.clockOffset) {
+      this.reader = { ...this.reader, clockOffset };
+      await saveClockOffset(await openDatabase(), this.reader);
+    }
+    await within(this.link.isKnownToBeDown ? 0 : httpTimeoutMs, this.refreshConfiguration());
   }
 
   private get contactsKey(): string {
@@ -240,16 +266,18 @@ export class Session {
   }
 
   private async synchronise(): Promise<SyncResult> {
+    await this.checkClock();
     const db = await openDatabase();
     const { tally } = this.reader;
     // Web Locks are blocked together with storage
     const sync = isInMemory ? exchangeAll : syncReader;
     const result: SyncResult = tally ? await sync(db, this.reader) : { kind: 'synced', unconfirmed: 0 };
     if (result.kind !== 'synced') return result;
+    if (this.isConfigurationDue) await this.refreshConfiguration();
     // only while the server answers: offline this device is all there is to recognise a certificate by
     if (performance.now() - this.prunedAt >= pruneEveryMs) {
       this.prunedAt = performance.now();
-      await pruneScans(db, Date.now() / 1000 + this.reader.clockOffset);
+      await pruneScans(db, this.now);
     }
     if (performance.now() - this.certificatesAt < certificatesEveryMs) return result;
     const reply = await syncCertificates(db, this.reader);
@@ -276,7 +304,7 @@ export class Session {
   }
 
   private async count(message: unknown): Promise<void> {
-    await saveCounters(await openDatabase(), this.reader.campaign.slug, parseCounters(message));
+    await saveCounters(await openDatabase(), this.reader, parseCounters(message));
     this.onChange();
   }
 
@@ -286,6 +314,10 @@ export class Session {
     this.loop.request();
   }
 }
+
+/** Null when it takes longer. */
+const within = <T>(timeoutMs: number, work: Promise<T> | null): Promise<T | null> =>
+  Promise.race([work, new Promise<null>((resolve) => self.setTimeout(() => resolve(null), timeoutMs))]);
 
 /** Fetches the reader's configuration and stores it, on disk before this returns. */
 export async function openReader(uuid: string): Promise<Reply<StoredReader>> {

@@ -45,7 +45,7 @@ export class StatusBar {
   }
 
   private renderSync(lastSync: number | null, isSyncing: boolean): void {
-    const age = lastSync === null ? null : Math.max(0, Date.now() / 1000 - lastSync);
+    const age = lastSync === null ? null : Math.max(0, this.session.now - lastSync);
     const isStale = age === null || age > staleSeconds;
     this.root.dataset.stale = String(isStale && !isSyncing);
     byId('sync').setAttribute('aria-busy', String(isSyncing));
@@ -103,7 +103,7 @@ export class CounterView {
     this.counters = counters;
     this.button.hidden = counters === null || (counters.limit === null && counters.entries === 0);
     if (!counters) return;
-    setText(byId('counter-text'), insideText(counters, Date.now() / 1000));
+    setText(byId('counter-text'), insideText(counters, this.session.now));
     const isFull = counters.limit !== null && counters.inside >= counters.limit;
     this.button.dataset.full = String(isFull);
     if (isFull && !this.isFull) {
@@ -132,7 +132,7 @@ export class CounterView {
 
   private async renderReaders(): Promise<void> {
     const readers = await this.session.otherReaders();
-    const ageOf = (time: number) => Math.max(0, Date.now() / 1000 - time);
+    const ageOf = (time: number) => Math.max(0, this.session.now - time);
     const rows = readers.flatMap(({ name, at, scan }) => {
       const contact = translator.text('counter.reader-contact', { ago: translator.ago(ageOf(at)) });
       const last =
@@ -155,7 +155,7 @@ export class CounterView {
         entries: number.format(of.entries),
         exits: number.format(of.exits),
       });
-    const ago = translator.ago(Math.max(0, Date.now() / 1000 - counters.heardAt));
+    const ago = translator.ago(Math.max(0, this.session.now - counters.heardAt));
     const gates = counters.gates.flatMap((gate) => [
       create('dt', '', gate.gate),
       create('dd', '', totals(gate)),

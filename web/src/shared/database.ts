@@ -63,7 +63,7 @@ export interface StoredCursor {
   readonly reader: string;
   readonly events: string | null;
   readonly certificates: string | null;
-  /** Device clock, seconds; null before the first synchronisation. */
+  /** Server clock, seconds; null before the first synchronisation. */
   readonly lastSync: number | null;
   /** Why the server refuses this reader's scans, until it takes them again. */
   readonly refusal: { readonly code: string; readonly description: string } | null;

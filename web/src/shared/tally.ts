@@ -1,3 +1,4 @@
+import { serverNow } from './clock';
 import {
   type ActorsDb,
   type Direction,
@@ -123,6 +124,17 @@ export async function updateRecord(db: ActorsDb, event: string, change: Partial<
   await tx.done;
 }
 
+/** The server corrects unsent scans by the device's clock at sending, so they move with that clock. */
+export async function saveClockOffset(db: ActorsDb, reader: StoredReader): Promise<void> {
+  const tx = db.transaction(['readers', 'pointage'], 'readwrite');
+  await tx.objectStore('readers').put(reader);
+  const tally = tx.objectStore('pointage');
+  for (const record of await tally.index('outbox').getAll([reader.uuid, 0])) {
+    await tally.put({ ...record, timestamp: record.time - reader.clockOffset });
+  }
+  await tx.done;
+}
+
 export const recordOutcome = (db: ActorsDb, event: string, outcome: EventOutcome): Promise<void> =>
   updateRecord(db, event, decided(outcome));
 
@@ -178,10 +190,10 @@ export async function applySync(
   await learn(tally, reader, answer.events);
   const cursors = tx.objectStore('cursors');
   const cursor = (await cursors.get(reader.uuid)) ?? emptyCursor(reader.uuid);
-  const moved = cursor.events === since ? { events: answer.cursor, lastSync: Date.now() / 1000 } : {};
+  const moved = cursor.events === since ? { events: answer.cursor, lastSync: serverNow(reader) } : {};
   await cursors.put({ ...cursor, ...moved, refusal: null });
   await tx.done;
-  await saveCounters(db, reader.campaign.slug, answer.counters);
+  await saveCounters(db, reader, answer.counters);
 }
 
 /**
@@ -237,13 +249,18 @@ export async function pruneScans(db: ActorsDb, serverNowSeconds: number): Promis
   return pruned;
 }
 
-/** Who is inside, and when this device heard it (its clock, seconds). */
+/** Who is inside, and when this device heard it (server clock, seconds). */
 export interface KnownCounters extends Counters {
   readonly heardAt: number;
 }
 
-export async function saveCounters(db: ActorsDb, campaign: string, counters: Counters | null): Promise<void> {
-  if (counters) await db.put('meta', { ...counters, heardAt: Date.now() / 1000 }, `counters-${campaign}`);
+export async function saveCounters(
+  db: ActorsDb,
+  reader: StoredReader,
+  counters: Counters | null,
+): Promise<void> {
+  if (!counters) return;
+  await db.put('meta', { ...counters, heardAt: serverNow(reader) }, `counters-${reader.campaign.slug}`);
 }
 
 export const loadCounters = async (db: ActorsDb, campaign: string): Promise<KnownCounters | null> =>

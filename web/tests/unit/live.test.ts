@@ -36,7 +36,7 @@ describe('LinkState', () => {
     expect(link.isKnownToBeDown).toBe(false);
     link.note('unknown');
     expect(link.isKnownToBeDown).toBe(true);
-    vi.setSystemTime(20_000);
+    vi.advanceTimersByTime(20_000);
     expect(link.isKnownToBeDown).toBe(false);
     link.note('unknown');
     link.note('ok');
@@ -47,7 +47,7 @@ describe('LinkState', () => {
   it('has nobody wait for a network that was just lost, until something is heard', () => {
     link.note('offline');
     expect([link.link, link.isKnownToBeDown]).toEqual(['offline', true]);
-    vi.setSystemTime(11_000);
+    vi.advanceTimersByTime(11_000);
     expect(link.isKnownToBeDown).toBe(false);
     link.note('offline');
     link.note('ok');

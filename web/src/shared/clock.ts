@@ -1,0 +1,32 @@
+import type { StoredReader } from './database';
+
+const minJumpSeconds = 2;
+/** A clock that is set by hand is right to a minute or two. */
+const correctedWithinSeconds = 120;
+
+/** The server's clock as last known, seconds. */
+export const serverNow = (reader: StoredReader): number => Date.now() / 1000 + reader.clockOffset;
+
+const origin = (): number => (Date.now() - performance.now()) / 1000;
+
+/** Notices that the device's clock was set, by comparing it with the monotonic one. */
+export class ClockWatch {
+  private origin = origin();
+
+  /** Seconds by which the clock has jumped since it last did; 0 when it has not. */
+  takeJump(): number {
+    const jump = origin() - this.origin;
+    if (Math.abs(jump) < minJumpSeconds) return 0;
+    this.origin += jump;
+    return jump;
+  }
+}
+
+/**
+ * The offset until the server can be asked. The monotonic clock stops while a phone sleeps, which looks like
+ * a jump forward: such a jump counts only when it makes a wrong clock right.
+ */
+export function offsetAfterJump(offset: number, jump: number): number {
+  const isCorrection = Math.abs(offset - jump) < Math.min(correctedWithinSeconds, offset / 4);
+  return jump < 0 || isCorrection ? offset - jump : offset;
+}
