@@ -47,7 +47,12 @@ export const words = dictionaries(['fr', 'en'], {
   'scan.undo': ['Annuler', 'Undo'],
   'counter.inside': ['Dedans : {inside}', 'Inside: {inside}'],
   'counter.of': ['Dedans : {inside} sur {limit}', 'Inside: {inside} of {limit}'],
-  'counter.age': ['{text} ({ago})', '{text} ({ago})'],
+  'counter.about': ['environ {number}', 'about {number}'],
+  'counter.age': ['{text} (autres portes : {ago})', '{text} (other doors: {ago})'],
+  'counter.estimate': [
+    'Estimation : le dernier compte du serveur, plus les scans faits ici depuis. Ceux des autres portes manquent.',
+    'An estimate: the server’s last count, plus the scans made here since. Those of other doors are missing.',
+  ],
   'counter.title': ['Présents et portes', 'Inside, and the gates'],
   'counter.totals': ['Entrées : {entries} · sorties : {exits}', 'Entries: {entries} · exits: {exits}'],
   'counter.heard': ['Compté {ago}', 'Counted {ago}'],

@@ -29,12 +29,14 @@ import {
   countPending,
   loadCounters,
   loadCursor,
+  pendingOf,
   pruneScans,
   recordOutcome,
   recordRefused,
   recordUndo,
   saveClockOffset,
   saveCounters,
+  unsentInsideChange,
 } from '../shared/tally';
 import { Judge, knownOutcome, type Asked } from './judge';
 import { LinkState, SyncLoop } from './live';
@@ -128,10 +130,11 @@ export class Session {
     const db = await openDatabase();
     const [cursor, pending, counters] = await Promise.all([
       loadCursor(db, this.reader.uuid),
-      countPending(db, this.reader.uuid),
+      pendingOf(db, this.reader.uuid),
       loadCounters(db, this.reader.campaign.slug),
     ]);
-    return { cursor, pending, counters };
+    const inside = Math.max(0, (counters?.inside ?? 0) + unsentInsideChange(pending));
+    return { cursor, pending: pending.length, counters: counters && { ...counters, inside } };
   }
 
   /** Reads every scan of the campaign: not for each change. */

@@ -89,6 +89,7 @@ export class CounterView {
   private readonly dialog = byId<HTMLDialogElement>('counter-dialog');
   private counters: KnownCounters | null = null;
   private isFull = false;
+  private isEstimate = false;
 
   constructor(private readonly session: Session) {
     this.button.addEventListener('click', () => {
@@ -101,9 +102,13 @@ export class CounterView {
 
   render(counters: KnownCounters | null): void {
     this.counters = counters;
-    this.button.hidden = counters === null || (counters.limit === null && counters.entries === 0);
+    this.button.hidden =
+      counters === null || (counters.limit === null && counters.entries + counters.inside === 0);
     if (!counters) return;
-    setText(byId('counter-text'), insideText(counters, this.session.now));
+    const age = Math.max(0, this.session.now - counters.heardAt);
+    this.isEstimate = this.session.link.link !== 'online' || age > freshSeconds;
+    this.button.dataset.estimate = String(this.isEstimate);
+    setText(byId('counter-text'), insideText(counters, this.isEstimate ? age : null));
     const isFull = counters.limit !== null && counters.inside >= counters.limit;
     this.button.dataset.full = String(isFull);
     if (isFull && !this.isFull) {
@@ -142,7 +147,9 @@ export class CounterView {
       return [create('dt', '', name), when];
     });
     byId('counter-readers').replaceChildren(
-      ...(rows.length > 0 ? rows : [create('dd', '', translator.text('counter.reader-none'))]),
+      rows.length > 0
+        ? create('dl', 'counter-gates', ...rows)
+        : create('p', '', translator.text('counter.reader-none')),
     );
   }
 
@@ -161,7 +168,8 @@ export class CounterView {
       create('dd', '', totals(gate)),
     ]);
     byId('counter-body').replaceChildren(
-      create('p', 'counter-inside', insideText(counters, counters.heardAt)),
+      create('p', 'counter-inside', insideText(counters, null)),
+      ...(this.isEstimate ? [create('p', '', translator.text('counter.estimate'))] : []),
       create('p', '', totals(counters)),
       create('p', 'counter-age', translator.text('counter.heard', { ago })),
       gates.length > 0
@@ -171,13 +179,13 @@ export class CounterView {
   }
 }
 
-export function insideText(counters: KnownCounters, nowSeconds: number, words = translator): string {
-  const number = new Intl.NumberFormat(words.language);
-  const inside = number.format(counters.inside);
+/** @param age of an estimate, the seconds since the server's last number */
+export function insideText(counters: KnownCounters, age: number | null, words = translator): string {
+  const number = words.number(counters.inside);
+  const inside = age === null ? number : words.text('counter.about', { number });
   const text =
     counters.limit === null
       ? words.text('counter.inside', { inside })
-      : words.text('counter.of', { inside, limit: number.format(counters.limit) });
-  const age = nowSeconds - counters.heardAt;
-  return age > freshSeconds ? words.text('counter.age', { text, ago: words.ago(age) }) : text;
+      : words.text('counter.of', { inside, limit: words.number(counters.limit) });
+  return age === null ? text : words.text('counter.age', { text, ago: words.ago(age) });
 }

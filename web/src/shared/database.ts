@@ -26,6 +26,8 @@ export interface TallyRecord {
   readonly first?: FirstScan;
   /** What the page told its operator about a scan of its own. */
   readonly answer?: 'confirmed' | 'local' | 'unconfirmed' | 'seen' | 'refused';
+  /** Of an own event, by how much it changes the number inside, as far as this device knew. */
+  readonly insideChange?: number;
   /** The server will never take it; kept so that a person can see it. */
   readonly refusal?: string;
   /** Of an undo, the event that is taken back. */

@@ -73,7 +73,7 @@ export async function recordScan(
   const verdict = direction === 'exit' ? judgeExit(known) : judgeLocally(known, reader.uuid);
   const type = direction === 'exit' ? 'exit' : 'seen';
   const record = verdict.kind === 'new' ? createRecord(reader, type, certificate) : verdict.record;
-  if (verdict.kind === 'new') await tx.store.add(record);
+  if (verdict.kind === 'new') await tx.store.add(withInsideChange(record, known));
   await tx.done;
   return { kind: verdict.kind, record };
 }
@@ -84,7 +84,8 @@ export async function recordUndo(db: ActorsDb, reader: StoredReader, event: stri
   const target = await tx.store.get(event);
   const others = target ? await tx.store.index('certificate_uuid').getAll(target.certificate_uuid) : [];
   if (target?.own && !others.some(({ type, related }) => type === 'undo' && related === event)) {
-    await tx.store.add({ ...createRecord(reader, 'undo', target.certificate_uuid), related: event });
+    const undo = { ...createRecord(reader, 'undo', target.certificate_uuid), related: event };
+    await tx.store.add(withInsideChange(undo, others));
   }
   await tx.done;
 }
@@ -98,6 +99,17 @@ export async function recordRefused(
 ): Promise<void> {
   await db.add('pointage', { ...createRecord(reader, 'refused', certificate), reason });
 }
+
+function withInsideChange(record: TallyRecord, known: readonly TallyRecord[]): TallyRecord {
+  const inside = (records: readonly TallyRecord[]) => Math.sign(currentVisit(records).length);
+  return { ...record, insideChange: inside([...known, record]) - inside(known) };
+}
+
+/** What the server's number lacks: whom this device let in or out by itself, and what it took back. */
+export const unsentInsideChange = (pending: readonly TallyRecord[]): number =>
+  pending
+    .filter(({ answer, type }) => answer === 'local' || type === 'undo')
+    .reduce((sum, { insideChange = 0 }) => sum + insideChange, 0);
 
 function createRecord(reader: StoredReader, type: string, certificate: string): TallyRecord {
   const now = Date.now();
@@ -181,6 +193,8 @@ export async function applySync(
   since: string | null,
   answer: SyncAnswer,
 ): Promise<void> {
+  // first, or they would replace newer ones that are pushed meanwhile
+  await saveCounters(db, reader, answer.counters);
   const tx = db.transaction(['pointage', 'cursors'], 'readwrite');
   const tally = tx.objectStore('pointage');
   for (const [event, outcome] of answer.outcomes) {
@@ -193,7 +207,6 @@ export async function applySync(
   const moved = cursor.events === since ? { events: answer.cursor, lastSync: serverNow(reader) } : {};
   await cursors.put({ ...cursor, ...moved, refusal: null });
   await tx.done;
-  await saveCounters(db, reader, answer.counters);
 }
 
 /**

@@ -153,9 +153,11 @@ describe('the counter', () => {
   it('says how old its numbers are', () => {
     const counters = { inside: 812, entries: 900, exits: 88, limit: 1000, gates: [], heardAt: 100 };
     const translator = new Translator('en');
-    expect(insideText(counters, 130, translator)).toBe('Inside: 812 of 1,000');
-    expect(insideText(counters, 400, translator)).toBe('Inside: 812 of 1,000 (5 minutes ago)');
-    expect(insideText({ ...counters, limit: null }, 130, translator)).toBe('Inside: 812');
+    expect(insideText(counters, null, translator)).toBe('Inside: 812 of 1,000');
+    expect(insideText(counters, 300, translator)).toBe(
+      'Inside: about 812 of 1,000 (other doors: 5 minutes ago)',
+    );
+    expect(insideText({ ...counters, limit: null }, null, translator)).toBe('Inside: 812');
   });
 
   it('takes nothing for numbers that is none', () => {
