@@ -32,7 +32,7 @@ internal sealed class ReadersHub(TallySync sync, PushGroups groups, IGrainFactor
         var outcome = await RunAsync(request);
         return Write(json =>
         {
-            json.WriteString("outcome", Names.Of(outcome.Results[0].Outcome));
+            SyncAnswer.WriteOutcome(json, outcome.Results[0]);
             SyncAnswer.WriteFirst(json, outcome.Results[0].First, Reader);
         });
     }

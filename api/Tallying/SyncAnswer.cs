@@ -27,7 +27,7 @@ internal static class SyncAnswer
         {
             result.EventId.TryFormat(name, out _);
             json.WriteStartObject(name);
-            json.WriteString("outcome", Names.Of(result.Outcome));
+            WriteOutcome(json, result);
             WriteFirst(json, result.First, self, "reader_name", "timestamp");
             json.WriteEndObject();
         }
@@ -38,6 +38,16 @@ internal static class SyncAnswer
             json.WriteStartObject("counters");
             WriteCounters(json, counters);
             json.WriteEndObject();
+        }
+    }
+
+    /// <summary>Writes the decision on one scan.</summary>
+    public static void WriteOutcome(Utf8JsonWriter json, ScanResult result)
+    {
+        json.WriteString("outcome", Names.Of(result.Outcome));
+        if (result.Returning)
+        {
+            json.WriteBoolean("returning", true);
         }
     }
 

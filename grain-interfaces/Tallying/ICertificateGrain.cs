@@ -81,8 +81,9 @@ public sealed record Scan(
 
 /// <summary>A certificate's answer to a scan.</summary>
 /// <param name="Place">The scan's place in the campaign's log, when this call stored it; null when it was there already.</param>
+/// <param name="Returning">Whether it lets in somebody who had left.</param>
 [GenerateSerializer, Immutable, Alias("actors.tallying.scan-answer")]
-public sealed record ScanAnswer(ScanDecision Decision, long? Place);
+public sealed record ScanAnswer(ScanDecision Decision, long? Place, bool Returning = false);
 
 /// <summary>A certificate's decision on a scan.</summary>
 /// <param name="Outcome">The decision; it never changes.</param>

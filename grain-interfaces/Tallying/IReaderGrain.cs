@@ -116,8 +116,9 @@ public sealed record SyncOutcome(ReaderStatus Status, ImmutableArray<ScanResult>
 /// <summary>The answer to one scan.</summary>
 /// <param name="Outcome">The decision, or <see cref="ScanOutcome.Unconfirmed"/>: keep it and ask again.</param>
 /// <param name="First">The scan that counts as the first of this stay, when there is one.</param>
+/// <param name="Returning">Whether it lets in somebody who had left.</param>
 [GenerateSerializer, Immutable, Alias("actors.tallying.scan-result")]
-public sealed record ScanResult(Guid EventId, ScanOutcome Outcome, FirstScan? First);
+public sealed record ScanResult(Guid EventId, ScanOutcome Outcome, FirstScan? First, bool Returning = false);
 
 /// <summary>A scan that met one of another reader, made while one of the two was offline.</summary>
 /// <param name="First">The scan that counts as the first: the other reader's, or this one.</param>

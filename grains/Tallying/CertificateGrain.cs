@@ -87,13 +87,14 @@ internal sealed partial class CertificateGrain(
             if (await AppendAsync(scan, decision.Answer, decision.Next ?? _known.Visit) is { } place)
             {
                 LogDecided(new Masked(Id), scan.EventId, decision.Answer.Outcome);
-                return new ScanAnswer(decision.Answer, place);
+                return new ScanAnswer(decision.Answer, place, VisitRules.IsReturn(decision.Answer, _known.Visit));
             }
 
             if (await tallyLog.FindAsync(scan.EventId) is { } known)
             {
                 // an event of another certificate says nothing of this one: whoever uses a uuid twice is let in once
-                return new ScanAnswer(known.Certificate == Id ? known.Answer : new ScanDecision(ScanOutcome.Unknown, First: null, Displaced: null), Place: null);
+                var answer = known.Certificate == Id ? known.Answer : new ScanDecision(ScanOutcome.Unknown, First: null, Displaced: null);
+                return new ScanAnswer(answer, Place: null, VisitRules.IsReturn(answer, known.Visit));
             }
 
             _known = await store.FindAsync(Id);

@@ -193,7 +193,8 @@ internal sealed partial class ReaderGrain(
     {
         var outcome = answer?.Decision.Outcome ?? ScanOutcome.Unconfirmed;
         instruments.Scans.Add(1, new KeyValuePair<string, object?>("outcome", outcome));
-        return new ScanResult(report.EventId, outcome, answer is null ? _gossip!.FindFirst(report.CertificateId) : answer.Decision.First);
+        var first = answer is null ? _gossip!.FindFirst(report.CertificateId) : answer.Decision.First;
+        return new ScanResult(report.EventId, outcome, first, answer?.Returning ?? false);
     }
 
     /// <summary>The other readers' grains are told by one call each and not waited for; the log says it, too.</summary>

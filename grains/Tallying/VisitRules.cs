@@ -27,6 +27,9 @@ internal static class VisitRules
         };
     }
 
+    /// <summary>Whether a decision lets in somebody who had left, by the state that is stored with it.</summary>
+    public static bool IsReturn(ScanDecision decision, VisitState? visit) => decision.Outcome == ScanOutcome.First && visit?.Closed.Count > 0;
+
     private static VisitDecision Same(ScanOutcome outcome, FirstScan? first = null) => new(new ScanDecision(outcome, first, Displaced: null), Next: null);
 
     private static VisitDecision Enter(VisitState visit, Scan scan)

@@ -34,6 +34,7 @@ public sealed class ExitTests
 
         // she comes back in; that was somebody else, so it is taken back
         await ScanAsync(entrance, ada, "first");
+        await entrance.ExpectTextAsync("#answer-word", "De retour");
         await exit.ExpectTextAsync("#counter", "2 sur 2");
         // it is said for a few seconds only
         var said = north.Page.WaitForFunctionAsync("() => document.getElementById('notices').textContent.includes('Scan annulé')");

@@ -123,6 +123,7 @@ export const words = dictionaries(['fr', 'en'], {
   'answer.valid': ['Valable', 'Valid'],
   'answer.first': ['Première fois', 'First time'],
   'answer.first-local': ['Première fois sur cet appareil', 'First time on this device'],
+  'answer.returning': ['De retour', 'Back again'],
   'answer.left': ['Sorti', 'Left'],
   'answer.left-local': ['Sortie notée sur cet appareil', 'Exit noted on this device'],
   'answer.undo': ['Annuler ce scan', 'Undo this scan'],

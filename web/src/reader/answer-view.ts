@@ -62,7 +62,9 @@ export class AnswerView {
       certificate: certificate?.certificate ?? '',
     });
     useIcon(byId('answer-use'), tone);
-    setText(byId('answer-word'), translator.text(isLocal ? `answer.${answer.tone}-local` : `answer.${tone}`));
+    const word = isLocal ? (`answer.${answer.tone}-local` as const) : (`answer.${tone}` as const);
+    const isBack = tone === 'first' && answer.returning;
+    setText(byId('answer-word'), translator.text(isBack ? 'answer.returning' : word));
     setText(byId('answer-mark'), isLocal ? translator.text('answer.local-mark') : '');
     byId('answer-reason').replaceChildren(...reasons(answer, now).map((line) => create('p', '', line)));
     const { name, entries } = splitData(certificate?.data);

@@ -27,6 +27,8 @@ interface Scan extends About {
   readonly event: string;
   /** When this very scan was made, if the code had to be shown again. */
   readonly ownScanAt: number | null;
+  /** An entry of somebody who had left. */
+  readonly returning: boolean;
 }
 
 interface SeenBefore {
@@ -107,7 +109,8 @@ export class Judge {
         const first = { time, readerName, mine: isOwn(reader, record.reader), pending: sent === 0 };
         return { tone: 'seen', first, ...about };
       }
-      const event = { event: record.event_uuid, ownScanAt: kind === 'mine' ? record.time : null, ...about };
+      const ownScanAt = kind === 'mine' ? record.time : null;
+      const event = { event: record.event_uuid, ownScanAt, returning: record.returning ?? false, ...about };
       const asked = knownOutcome(record) ?? (await this.session.ask(record));
       const answer =
         asked.kind === 'decided'
@@ -139,16 +142,18 @@ export class Judge {
 }
 
 /** What the server has decided of a scan, as far as this device knows. */
-export function knownOutcome({ sent, outcome, first }: TallyRecord): Asked | null {
-  return sent === 1 && outcome ? { kind: 'decided', outcome: { outcome, first: first ?? null } } : null;
+export function knownOutcome({ sent, outcome, first, returning = false }: TallyRecord): Asked | null {
+  if (sent === 0 || !outcome) return null;
+  return { kind: 'decided', outcome: { outcome, first: first ?? null, returning } };
 }
 
-function answerFromServer(event: Scan, { outcome, first }: EventOutcome, reader: StoredReader): Answer {
+function answerFromServer(event: Scan, decision: EventOutcome, reader: StoredReader): Answer {
+  const { outcome, first, returning = false } = decision;
   const { certificate, outdated } = event;
   switch (outcome) {
     case 'first':
     case 'left':
-      return { tone: outcome, local: false, ...event };
+      return { tone: outcome, local: false, ...event, returning };
     case 'duplicate':
       return {
         tone: 'seen',

@@ -24,6 +24,8 @@ export interface TallyRecord {
   readonly own: boolean;
   readonly outcome?: Outcome | undefined;
   readonly first?: FirstScan;
+  /** Of an own entry: the bearer had left before. */
+  readonly returning?: boolean;
   /** What the page told its operator about a scan of its own. */
   readonly answer?: 'confirmed' | 'local' | 'unconfirmed' | 'seen' | 'refused';
   /** Of an own event, by how much it changes the number inside, as far as this device knew. */

@@ -38,6 +38,7 @@ export interface FirstScan {
 export interface EventOutcome {
   readonly outcome: Outcome;
   readonly first: FirstScan | null;
+  readonly returning?: boolean;
 }
 
 /** An event of the campaign's log. */
@@ -229,7 +230,7 @@ function parseConfiguration(body: unknown, deviceNow: number): StoredReader | nu
 export function parseOutcome(value: unknown): EventOutcome | null {
   if (!isJson(value)) return null;
   const outcome = [...decisions, 'unconfirmed' as const].find((known) => known === value.outcome);
-  return outcome ? { outcome, first: parseFirst(value.first) } : null;
+  return outcome ? { outcome, first: parseFirst(value.first), returning: value.returning === true } : null;
 }
 
 /** The hub's names are not those of HTTP. */

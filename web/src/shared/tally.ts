@@ -24,18 +24,22 @@ type Verdict =
   /** The first scan of this stay; mine when its operator was not answered yet: the same scan, not a second one. */
   | { readonly kind: 'mine' | 'seen'; readonly record: TallyRecord };
 
-/** The scans since the last exit of one certificate, in order; refused ones and those taken back do not count. */
-export function currentVisit(records: readonly TallyRecord[]): TallyRecord[] {
+/** The events of one certificate in order, without refused ones and those taken back. */
+function effective(records: readonly TallyRecord[]): TallyRecord[] {
   const undos = records.filter(
     ({ type, refusal, outcome }) => type === 'undo' && !refusal && outcome !== 'unknown',
   );
   const undone = new Set(undos.map(({ related }) => related));
-  const ordered = records
-    .filter(
-      ({ refusal, outcome, event_uuid }) => !refusal && !isScanProblem(outcome) && !undone.has(event_uuid),
-    )
-    // ties by event uuid: every device orders scans alike
-    .sort((a, b) => a.time - b.time || (a.event_uuid < b.event_uuid ? -1 : 1));
+  const counting = records.filter(
+    ({ refusal, outcome, event_uuid }) => !refusal && !isScanProblem(outcome) && !undone.has(event_uuid),
+  );
+  // ties by event uuid: every device orders scans alike
+  return counting.sort((a, b) => a.time - b.time || (a.event_uuid < b.event_uuid ? -1 : 1));
+}
+
+/** The scans since the last exit of one certificate, in order. */
+export function currentVisit(records: readonly TallyRecord[]): TallyRecord[] {
+  const ordered = effective(records);
   const lastEnd = ordered.findLastIndex(({ type }) => type === 'exit');
   return ordered.slice(lastEnd + 1).filter(({ type }) => type === 'seen');
 }
@@ -72,7 +76,9 @@ export async function recordScan(
   const known = await tx.store.index('certificate_uuid').getAll(certificate);
   const verdict = direction === 'exit' ? judgeExit(known) : judgeLocally(known, reader.uuid);
   const type = direction === 'exit' ? 'exit' : 'seen';
-  const record = verdict.kind === 'new' ? createRecord(reader, type, certificate) : verdict.record;
+  const returning = type === 'seen' && effective(known).some((event) => event.type === 'exit');
+  const record =
+    verdict.kind === 'new' ? { ...createRecord(reader, type, certificate), returning } : verdict.record;
   if (verdict.kind === 'new') await tx.store.add(withInsideChange(record, known));
   await tx.done;
   return { kind: verdict.kind, record };
@@ -150,9 +156,10 @@ export async function saveClockOffset(db: ActorsDb, reader: StoredReader): Promi
 export const recordOutcome = (db: ActorsDb, event: string, outcome: EventOutcome): Promise<void> =>
   updateRecord(db, event, decided(outcome));
 
-const decided = ({ outcome, first }: EventOutcome) => ({
+const decided = ({ outcome, first, returning = false }: EventOutcome) => ({
   sent: outcome === 'unconfirmed' ? (0 as const) : (1 as const),
   outcome,
+  returning,
   ...(first ? { first } : {}),
 });
 
