@@ -26,6 +26,12 @@ internal static class CampaignEndpoints
         campaigns.MapGet("events", EventsAsync).RequireScope(Scopes.TallyRead)
             .WithName("campaignEvents").WithSummary("The log in order of reception, from its beginning or after a cursor.")
             .Produces<EventsAnswer>().ProducesProblem(StatusCodes.Status404NotFound);
+        campaigns.MapGet("conflicts", ConflictsAsync).RequireScope(Scopes.TallyRead)
+            .WithName("campaignConflicts").WithSummary("Certificates that were let in twice, and whether that was dealt with.")
+            .Produces<ConflictsAnswer>().ProducesProblem(StatusCodes.Status404NotFound);
+        campaigns.MapPost("conflicts/{eventId}/resolve", ResolveAsync).RequireScope(Scopes.TallyWrite)
+            .WithName("resolveConflict").WithSummary("Marks a conflict as dealt with, for all readers.")
+            .Produces<ConflictView>().ProducesProblem(StatusCodes.Status404NotFound);
         campaigns.MapGet("certificates/{uuid}", CertificateAsync).RequireScope(Scopes.TallyRead)
             .WithName("viewCertificate").WithSummary("What a certificate says.")
             .Produces<CertificateView>().ProducesProblem(StatusCodes.Status404NotFound);
@@ -51,19 +57,25 @@ internal static class CampaignEndpoints
 
     private static async Task<EventsAnswer> EventsAsync(Caller caller, TallyService tally, string slug, string? cursor, int? limit)
     {
-        if (!Cursors.TryParse(cursor, out var after))
-        {
-            throw new ProblemException(Problem.Invalid, "'cursor' is no cursor: neither a text that was handed out nor a number of seconds.");
-        }
-
-        if (limit is < 1 or > MaxLimit)
-        {
-            throw new ProblemException(Problem.Invalid, $"'limit' is not 1 to {MaxLimit}.");
-        }
-
-        var page = await tally.ReadEventsAsync(caller, slug, after, limit ?? DefaultLimit);
+        var page = await tally.ReadEventsAsync(caller, slug, PositionOf(cursor), LimitOf(limit));
         return new EventsAnswer([.. page.Events.Select(tallied => Answer(tallied, ReaderIdFor(caller)))], Cursors.Format(page.Cursor), page.More);
     }
+
+    private static async Task<ConflictsAnswer> ConflictsAsync(Caller caller, TallyService tally, string slug, string? cursor, int? limit)
+    {
+        var page = await tally.ReadConflictsAsync(caller, slug, PositionOf(cursor), LimitOf(limit));
+        return new ConflictsAnswer([.. page.Conflicts.Select(Answer)], Cursors.Format(page.Cursor), page.More);
+    }
+
+    private static async Task<ConflictView> ResolveAsync(Caller caller, TallyService tally, string slug, string eventId) =>
+        Answer(await tally.ResolveConflictAsync(caller, slug, eventId));
+
+    private static long PositionOf(string? cursor) => Cursors.TryParse(cursor, out var after)
+        ? after
+        : throw new ProblemException(Problem.Invalid, "'cursor' is no cursor: neither a text that was handed out nor a number of seconds.");
+
+    private static int LimitOf(int? limit) =>
+        limit is < 1 or > MaxLimit ? throw new ProblemException(Problem.Invalid, $"'limit' is not 1 to {MaxLimit}.") : limit ?? DefaultLimit;
 
     private static async Task<CertificateView> CertificateAsync(Caller caller, TallyService tally, string slug, string uuid) =>
         Answer(await tally.GetCertificateAsync(caller, slug, uuid));
@@ -83,6 +95,10 @@ internal static class CampaignEndpoints
         tallied.Time, tallied.ReaderTime, tallied.ReceivedAt,
         Names.Of(tallied.Type), Names.Of(tallied.Outcome), tallied.Offset.TotalSeconds,
         tallied.RelatedEventId, tallied.WinnerEventId, tallied.Offline, tallied.Gate);
+
+    private static ConflictView Answer(ConflictInfo conflict) => new(
+        conflict.Later.EventId, conflict.CertificateId, conflict.Later.ReaderName, conflict.Later.Time,
+        conflict.First.EventId, conflict.First.ReaderName, conflict.First.Time, conflict.ResolvedAt);
 
     private static CertificateView Answer((CertificateInfo Certificate, CertificateLink? Link) found) => new(
         found.Certificate.Id,
@@ -122,16 +138,28 @@ public sealed record EventsAnswer(IReadOnlyList<LoggedEvent> Events, string Curs
 /// <param name="ReaderName">That reader's name then.</param>
 /// <param name="Time">The corrected time that decides.</param>
 /// <param name="ReaderTime">The reader's clock at the scan.</param>
-/// <param name="Type">seen, exit, undo, refused or reorder.</param>
+/// <param name="Type">seen, exit, undo, resolve, refused or reorder.</param>
 /// <param name="Outcome">The decision at reception; it never changes.</param>
 /// <param name="Offset">Server clock minus reader clock at sending, in seconds.</param>
-/// <param name="RelatedEventId">Of a reorder, the event that no longer counts as the first; of an undo, the event that is taken back.</param>
+/// <param name="RelatedEventId">Of a reorder, the event that no longer counts as the first; of an undo or a resolve, the event that it names.</param>
 /// <param name="WinnerEventId">Of a reorder, the event that does.</param>
 /// <param name="Offline">Whether the page answered its scan by itself.</param>
 /// <param name="Gate">The reader's gate then.</param>
 public sealed record LoggedEvent(
     Guid EventId, Guid CertificateId, Guid ReaderId, string ReaderName, DateTimeOffset Time, DateTimeOffset ReaderTime, DateTimeOffset ReceivedTime,
     string Type, string Outcome, double Offset, Guid? RelatedEventId, Guid? WinnerEventId, bool Offline, string? Gate);
+
+/// <summary>A campaign's conflicts in the order in which they became known.</summary>
+/// <param name="Cursor">Asks for what comes after.</param>
+/// <param name="More">Whether there is more already.</param>
+public sealed record ConflictsAnswer(IReadOnlyList<ConflictView> Conflicts, string Cursor, bool More);
+
+/// <summary>A scan that let somebody in although an earlier one had.</summary>
+/// <param name="EventId">The later scan, by which the conflict is resolved.</param>
+/// <param name="ResolvedTime">When it was marked as dealt with; null while it is open.</param>
+public sealed record ConflictView(
+    Guid EventId, Guid CertificateId, string ReaderName, DateTimeOffset Time,
+    Guid FirstEventId, string FirstReaderName, DateTimeOffset FirstTime, DateTimeOffset? ResolvedTime);
 
 /// <summary>A certificate as the staff sees it.</summary>
 /// <param name="Data">Shown to every reader after a successful check.</param>

@@ -131,7 +131,7 @@ internal static class SyncBody
         };
     }
 
-    /// <summary>Reads a scan, an exit, an undo, or a code that the page refused.</summary>
+    /// <summary>Reads a scan, an exit, an undo, a resolve, or a code that the page refused.</summary>
     private static ScanReport ReadScan(JsonElement item)
     {
         if (item.ValueKind != JsonValueKind.Object)
@@ -144,8 +144,9 @@ internal static class SyncBody
             "seen" => TallyEventType.Seen,
             "exit" => TallyEventType.Exit,
             "undo" => TallyEventType.Undo,
+            "resolve" => TallyEventType.Resolve,
             "refused" => TallyEventType.Refused,
-            _ => throw new FormatException("'type' is none of seen, exit, undo and refused."),
+            _ => throw new FormatException("'type' is none of seen, exit, undo, resolve and refused."),
         };
         // a forged code names no certificate
         var certificate = Uuid(item, "certificate", "certificate_uuid")
@@ -156,8 +157,8 @@ internal static class SyncBody
             Time(item, "timestamp") ?? throw new FormatException("'timestamp' is no number of seconds."),
             IsTrue(item, "offline"),
             type,
-            type != TallyEventType.Undo ? null
-                : Uuid(item, "related", "related") ?? throw new FormatException("'related' is no uuid: an undo names the event that it takes back."),
+            type is not (TallyEventType.Undo or TallyEventType.Resolve) ? null
+                : Uuid(item, "related", "related") ?? throw new FormatException("'related' is no uuid: an undo or a resolve names its event."),
             type != TallyEventType.Refused ? ScanOutcome.Unconfirmed : Text(Member(item, "reason")) switch
             {
                 "forged" => ScanOutcome.Forged,

@@ -6,6 +6,7 @@ internal static class TallyProblems
     public static readonly Problem CampaignUnknown = new("campaign_unknown", 404, "There is no such campaign.");
     public static readonly Problem CertificateUnknown = new("certificate_unknown", 404, "There is no such certificate.");
     public static readonly Problem CodeUnknown = new("code_unknown", 404, "No certificate has this code.");
+    public static readonly Problem ConflictUnknown = new("conflict_unknown", 404, "There is no such conflict.");
     public static readonly Problem ReaderUnknown = new("reader_unknown", 404, "There is no such reader.");
     public static readonly Problem ReaderNotTallying = new("reader_not_tallying", 403, "This reader does not tally.");
     public static readonly Problem ReaderExpired = new("reader_expired", 403, "This reader's validity has ended.");

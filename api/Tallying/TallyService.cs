@@ -47,6 +47,19 @@ internal sealed class TallyService(IGrainFactory grains, CertificateLinks links,
         return await GrainOf(slug).ReadEventsAsync(Math.Max(FromTheBeginning, after), limit) ?? throw new ProblemException(TallyProblems.CampaignUnknown);
     }
 
+    /// <summary>Certificates that were let in twice, in the order in which that became known.</summary>
+    public async Task<ConflictPage> ReadConflictsAsync(Caller caller, string slug, long after, int limit)
+    {
+        caller.Needs(Scopes.TallyRead);
+        return await GrainOf(slug).ReadConflictsAsync(after, limit) ?? throw new ProblemException(TallyProblems.CampaignUnknown);
+    }
+
+    /// <summary>Marks a conflict as dealt with, for all readers.</summary>
+    public Task<ConflictInfo> ResolveConflictAsync(Caller caller, string slug, string eventId) => audit.DoAsync(
+        caller, Scopes.TallyWrite, eventId,
+        async () => await GrainOf(slug).ResolveConflictAsync(IdOf(eventId, TallyProblems.ConflictUnknown))
+            ?? throw new ProblemException(TallyProblems.ConflictUnknown));
+
     public async Task<CampaignStatistics> GetStatisticsAsync(Caller caller, string slug)
     {
         caller.Needs(Scopes.TallyRead);

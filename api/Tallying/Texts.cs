@@ -35,10 +35,10 @@ internal static class Names
     private static readonly string[] s_outcomes =
     [
         "unconfirmed", "first", "duplicate", "unknown", "foreign", "expired", "early", "revoked", "left", "absent",
-        "undone", "reinstated", "unchanged", "forged",
+        "undone", "reinstated", "unchanged", "forged", "resolved",
     ];
 
-    private static readonly string[] s_types = ["", "seen", "reorder", "exit", "undo", "refused", "revoked"];
+    private static readonly string[] s_types = ["", "seen", "reorder", "exit", "undo", "refused", "revoked", "resolve"];
     private static readonly string[] s_directions = ["entry", "exit", "both"];
 
     public static string Of(ScanOutcome outcome) => s_outcomes[(int)outcome];

@@ -40,6 +40,16 @@ public interface ICampaignGrain : IGrainWithStringKey
     [Alias("events"), AlwaysInterleave]
     Task<EventPage?> ReadEventsAsync(long after, int limit);
 
+    /// <summary>Conflicts in the order in which they arose.</summary>
+    /// <param name="after">A position, 0 for the beginning.</param>
+    /// <param name="limit">1 to 1,000.</param>
+    [Alias("conflicts"), AlwaysInterleave]
+    Task<ConflictPage?> ReadConflictsAsync(long after, int limit);
+
+    /// <summary>Marks the conflict of this later scan as dealt with, once; null when there is no such conflict.</summary>
+    [Alias("resolve"), AlwaysInterleave]
+    Task<ConflictInfo?> ResolveConflictAsync(Guid eventId);
+
     /// <summary>Certificates of the campaign in the order of their last change.</summary>
     /// <param name="after">A cursor of an earlier page, 0 for the beginning.</param>
     /// <param name="limit">1 to 1,000.</param>
@@ -54,6 +64,17 @@ public interface ICampaignGrain : IGrainWithStringKey
     [Alias("statistics"), AlwaysInterleave]
     Task<CampaignStatistics?> GetStatisticsAsync();
 }
+
+/// <summary>Conflicts of a campaign, in order.</summary>
+/// <param name="Cursor">Asks for what comes after this page.</param>
+[GenerateSerializer, Immutable, Alias("actors.tallying.conflict-page")]
+public sealed record ConflictPage(long Cursor, bool More, ImmutableArray<ConflictInfo> Conflicts);
+
+/// <summary>Two scans that both let the bearer of a certificate in.</summary>
+/// <param name="Later">The scan that does not count; its event names the conflict.</param>
+/// <param name="ResolvedAt">When it was marked as dealt with, or null.</param>
+[GenerateSerializer, Immutable, Alias("actors.tallying.conflict-info")]
+public sealed record ConflictInfo(Guid CertificateId, FirstScan First, FirstScan Later, DateTimeOffset? ResolvedAt);
 
 /// <summary>How making a signing key ended.</summary>
 [GenerateSerializer, Immutable, Alias("actors.tallying.rotate-key-outcome")]

@@ -68,7 +68,7 @@ public sealed record CertificateInfo(
 
 /// <summary>A scan as its reader grain hands it to the certificate.</summary>
 /// <param name="EventId">The event's uuid, made by the page.</param>
-/// <param name="RelatedEventId">Of an undo, the event that is taken back; decided before.</param>
+/// <param name="RelatedEventId">Of an undo, the event that is taken back, of a resolve the scan that is dealt with; decided before.</param>
 /// <param name="Offset">Server clock minus reader clock at sending, 0 when the page did not tell.</param>
 /// <param name="NotBefore">The reader's last synchronisation that was stored whole, before which no scan counts.</param>
 /// <param name="Offline">Whether the page said that it answered by itself, without the server.</param>
@@ -133,6 +133,9 @@ public enum ScanOutcome
 
     /// <summary>A code that no key of the campaign has signed.</summary>
     Forged = 13,
+
+    /// <summary>A scan was marked as dealt with.</summary>
+    Resolved = 14,
 }
 
 /// <summary>Certificates of a campaign in the order of their last change.</summary>
@@ -184,4 +187,7 @@ public enum TallyEventType
 
     /// <summary>The certificate was revoked. In no list: readers learn it from the certificates' changes.</summary>
     Revoked = 6,
+
+    /// <summary>A person has dealt with a scan that was in conflict; who is inside does not change.</summary>
+    Resolve = 7,
 }

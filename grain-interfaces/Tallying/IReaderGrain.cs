@@ -100,8 +100,8 @@ public sealed record ListEvents(long After, int Limit);
 /// <summary>One scan as the page recorded it.</summary>
 /// <param name="EventId">The event's uuid, made by the page.</param>
 /// <param name="Offline">Whether the page said that it answered by itself, without the server.</param>
-/// <param name="Type">Seen, exit, undo or refused.</param>
-/// <param name="RelatedEventId">Of an undo, the scan of this reader that is taken back.</param>
+/// <param name="Type">Seen, exit, undo, resolve or refused.</param>
+/// <param name="RelatedEventId">Of an undo, the scan of this reader that is taken back; of a resolve, the scan that is dealt with.</param>
 [GenerateSerializer, Immutable, Alias("actors.tallying.scan-report")]
 public sealed record ScanReport(
     Guid EventId, Guid CertificateId, DateTimeOffset ReaderTime, bool Offline = false,

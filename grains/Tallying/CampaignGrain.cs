@@ -11,6 +11,8 @@ internal sealed partial class CampaignGrain(
     TallyingInstruments instruments,
     ILogger<CampaignGrain> log) : Grain, ICampaignGrain
 {
+    private const int MaxConflictsOfCertificate = 1_000;
+
     /// <summary>What is known to be stored: interleaved calls never see a write that is under way.</summary>
     private CampaignState? _current;
     private ECDsa? _signer;
@@ -82,6 +84,30 @@ internal sealed partial class CampaignGrain(
 
     public async Task<EventPage?> ReadEventsAsync(long after, int limit) =>
         _current is null ? null : await tallyLog.ReadSinceAsync(Slug, after, limit, time.GetUtcNow() - options.Value.RecentWindow);
+
+    public async Task<ConflictPage?> ReadConflictsAsync(long after, int limit) =>
+        _current is null ? null : await tallyLog.ReadConflictsAsync(Slug, after, limit, options.Value.LateAfter);
+
+    public async Task<ConflictInfo?> ResolveConflictAsync(Guid eventId)
+    {
+        if (await tallyLog.FindAsync(eventId) is not { } row)
+        {
+            return null;
+        }
+
+        var page = await tallyLog.ReadConflictsAsync(Slug, after: 0, MaxConflictsOfCertificate, options.Value.LateAfter, row.Certificate);
+        var conflict = page.Conflicts.FirstOrDefault(found => found.Later.EventId == eventId);
+        if (conflict is not { ResolvedAt: null })
+        {
+            return conflict;
+        }
+
+        // readers get it from the log, which their processes read every few seconds
+        var now = TimeCorrection.ToMicroseconds(time.GetUtcNow());
+        await GrainFactory.GetCertificateGrain(row.Certificate).ScanAsync(
+            new Scan(Guid.NewGuid(), Guid.Empty, "", Slug, now, TallyEventType.Resolve, eventId, ReaderTime: now, ReceivedAt: now));
+        return conflict with { ResolvedAt = now };
+    }
 
     public async Task<CertificateChanges?> ReadChangesAsync(long after, int limit) =>
         _current is null ? null : await certificates.ReadChangesAsync(Slug, after, limit, CancellationToken.None);

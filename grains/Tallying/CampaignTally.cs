@@ -41,7 +41,7 @@ internal sealed class CampaignTally
         for (var more = true; more;)
         {
             var page = await log.ReadAsync(campaign, Cursor, PageSize, CancellationToken.None);
-            foreach (var tallied in page.Events)
+            foreach (var tallied in page.Events.Where(tallied => tallied.Type != TallyEventType.Resolve))
             {
                 Count(tallied);
             }

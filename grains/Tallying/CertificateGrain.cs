@@ -76,7 +76,7 @@ internal sealed partial class CertificateGrain(
 
     public async Task<ScanAnswer> ScanAsync(Scan scan)
     {
-        if (scan.Type == TallyEventType.Undo && !await TakesBackItsOwnAsync(scan))
+        if (scan.RelatedEventId is { } related && !await MayReferToAsync(scan, related))
         {
             scan = scan with { RelatedEventId = null };
         }
@@ -128,10 +128,10 @@ internal sealed partial class CertificateGrain(
         return place;
     }
 
-    /// <summary>A reader takes back only its own scans and exits, of the same certificate.</summary>
-    private async Task<bool> TakesBackItsOwnAsync(Scan undo) =>
-        undo.RelatedEventId is { } related && await tallyLog.FindAsync(related) is { } target && target.Certificate == Id
-        && target.Scan.ReaderId == undo.ReaderId && target.Scan.Type is TallyEventType.Seen or TallyEventType.Exit;
+    /// <summary>A reader takes back only its own scans and exits, and resolves any of its campaign; both of the same certificate.</summary>
+    private async Task<bool> MayReferToAsync(Scan scan, Guid related) =>
+        await tallyLog.FindAsync(related) is { Scan.Type: TallyEventType.Seen or TallyEventType.Exit } target && target.Certificate == Id
+        && (scan.Type == TallyEventType.Resolve ? target.Scan.Campaign == scan.Campaign : target.Scan.ReaderId == scan.ReaderId);
 
     private SaveCertificateStatus? ProblemOf(SaveCertificate command) => _known.State switch
     {

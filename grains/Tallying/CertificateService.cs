@@ -167,9 +167,20 @@ internal static class TimeCorrection
         new(time.UtcTicks - time.UtcTicks % TimeSpan.TicksPerMicrosecond, TimeSpan.Zero);
 }
 
-/// <summary>Which readers have to be told that their scans met.</summary>
+/// <summary>Scans of one certificate that both let somebody in.</summary>
 internal static class Conflicts
 {
+    /// <summary>The conflict of a duplicate that let somebody in; null when one of its two scans was taken back.</summary>
+    /// <param name="byRelated">Undos and resolves, by the event that they name.</param>
+    public static ConflictInfo? Describe(TallyRow duplicate, ILookup<Guid?, TallyRow> byRelated)
+    {
+        var (scan, first) = (duplicate.Scan, duplicate.Answer.First!);
+        var later = duplicate.Answer.Displaced ?? new FirstScan(scan.EventId, scan.ReaderId, scan.ReaderName, scan.Time);
+        return byRelated[first.EventId].Concat(byRelated[later.EventId]).Any(row => row.Scan.Type == TallyEventType.Undo)
+            ? null
+            : new ConflictInfo(duplicate.Certificate, first, later, byRelated[later.EventId].FirstOrDefault()?.Scan.Time);
+    }
+
     /// <summary>
     /// A scan made offline that is not the first, or that took the place of the first, is told to both readers, each by
     /// its own event. What happens online is answered at once and needs no telling. A page says which of its scans it

@@ -44,6 +44,11 @@ internal interface ITallyLog
         return await ReadAsync(campaign, LogHead.At(since), limit, CancellationToken.None);
     }
 
+    /// <summary>A campaign's conflicts after a place, in order, without those of which a scan was taken back.</summary>
+    /// <param name="lateAfter">A duplicate received this long after it was made counts as made offline.</param>
+    /// <param name="certificate">Only those of this certificate, or null for all.</param>
+    Task<ConflictPage> ReadConflictsAsync(string campaign, long after, int limit, TimeSpan lateAfter, Guid? certificate = null);
+
     /// <summary>A place after which a campaign has so many rows at most.</summary>
     /// <param name="campaign">The slug.</param>
     /// <param name="after">The answer when there are not more than that after it.</param>

@@ -66,6 +66,29 @@ internal sealed class TallyLog : ITallyLog, IDisposable
         return new EventPage(rows is [.., var last] ? last.Place : after, more, [.. rows.SelectMany(row => row.Events())]);
     }
 
+    public async Task<ConflictPage> ReadConflictsAsync(string campaign, long after, int limit, TimeSpan lateAfter, Guid? certificate = null)
+    {
+        // the duplicates that let somebody in, and the undos and resolves of their certificates
+        var rows = await _tables.ListAsync(
+            $"""
+            WITH found AS (
+              SELECT {s_columns}, id FROM tally_event
+              WHERE campaign = @campaign AND id > @after {(certificate is null ? "" : "AND certificate = @certificate")}
+                AND outcome = {(int)ScanOutcome.Duplicate} AND (displaced IS NOT NULL OR offline OR received_at - time > @late)
+              ORDER BY id LIMIT @limit)
+            SELECT * FROM found
+            UNION ALL SELECT {s_columns}, id FROM tally_event WHERE certificate IN (SELECT certificate FROM found) AND related_event IS NOT NULL
+            ORDER BY id
+            """,
+            new { campaign, after, certificate = certificate ?? Guid.Empty, late = lateAfter.Ticks, limit = limit + 1 }, Read, CancellationToken.None);
+        var byRelated = rows.ToLookup(row => row.Scan.RelatedEventId);
+        var page = byRelated[null].Take(limit).ToList();
+        return new ConflictPage(
+            page is [.., var last] ? last.Place : after,
+            byRelated[null].Count() > limit,
+            [.. page.Select(row => Conflicts.Describe(row, byRelated)).OfType<ConflictInfo>()]);
+    }
+
     public async Task<long> FindStartAsync(string campaign, long after, int newest) => await _tables.FindAsync(
         "SELECT id FROM tally_event WHERE campaign = @campaign AND id > @after ORDER BY id DESC LIMIT 1 OFFSET @newest",
         new { campaign, after, newest }, row => row.NumberOrNull(0), CancellationToken.None) ?? after;

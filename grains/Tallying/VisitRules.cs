@@ -3,7 +3,7 @@ namespace Actors.Tallying;
 /// <summary>Which scan of a certificate is the first of a stay, and when a stay ends: pure functions of what is stored.</summary>
 internal static class VisitRules
 {
-    /// <summary>Decides a scan, an exit or an undo.</summary>
+    /// <summary>Decides a scan, an exit, an undo or a resolve.</summary>
     /// <param name="certificate">What the certificate says, or null when there is none.</param>
     public static VisitDecision Decide(CertificateInfo? certificate, VisitState visit, Scan scan)
     {
@@ -18,6 +18,7 @@ internal static class VisitRules
             _ when certificate.Campaign != scan.Campaign => Same(ScanOutcome.Foreign),
             TallyEventType.Exit => Leave(visit, scan),
             TallyEventType.Undo => Undo(visit, scan),
+            TallyEventType.Resolve => Same(scan.RelatedEventId is null ? ScanOutcome.Unknown : ScanOutcome.Resolved),
             // a revoked certificate opens nothing, whenever it was scanned
             _ when certificate.Revoked || visit.Revoked => Same(ScanOutcome.Revoked),
             // validity is judged at the time of the scan, so that what was valid at an offline door stays so

@@ -35,6 +35,8 @@ public sealed class AccessTests : IAsyncLifetime
         tally.write               POST   /api/campaigns/{slug}/certificates
         tally.read                GET    /api/campaigns/{slug}/certificates/{uuid}
         tally.write               POST   /api/campaigns/{slug}/certificates/{uuid}/revoke
+        tally.read                GET    /api/campaigns/{slug}/conflicts
+        tally.write               POST   /api/campaigns/{slug}/conflicts/{eventId}/resolve
         tally.read                GET    /api/campaigns/{slug}/events
         anyone                    GET    /api/campaigns/{slug}/keys
         tally.admin               POST   /api/campaigns/{slug}/keys

@@ -61,6 +61,47 @@ public sealed class ExitRouteTests(TallyApi api) : IClassFixture<TallyApi>
         Assert.Equal(HttpStatusCode.BadRequest, wrong.StatusCode);
     }
 
+    [Fact]
+    public async Task Conflict_ResolvedByTheStaff_IsLoggedOnceAndHiddenFromOldClients()
+    {
+        var token = TestContext.Current.CancellationToken;
+        using var campaign = await api.NewCampaignAsync();
+        using var other = await api.NewCampaignAsync();
+        var (certificate, door) = (await campaign.NewCertificateAsync(), await campaign.NewReaderAsync());
+        var (later, earlier) = (Guid.NewGuid().ToString(), Guid.NewGuid().ToString());
+        await SendAsync(campaign, door, TallyCampaign.Scan(certificate, later));
+        await SendAsync(campaign, await campaign.NewReaderAsync(), TallyCampaign.Scan(certificate, earlier, TallyCampaign.Now - 600));
+
+        var resolve = new { certificate, @event = Guid.NewGuid(), timestamp = TallyCampaign.Now, type = "resolve", related = later };
+        Assert.Equal("foreign", await SendAsync(other, await other.NewReaderAsync(), resolve));
+        Assert.Equal(HttpStatusCode.NotFound, await ResolveAsync(other, later));
+        Assert.Equal(HttpStatusCode.NotFound, await ResolveAsync(campaign, earlier));
+        var open = await ConflictAsync();
+        Assert.Equal((later, earlier), ((string)open["eventId"]!, (string)open["firstEventId"]!));
+        Assert.Null(open["resolvedTime"]);
+
+        Assert.Equal(HttpStatusCode.OK, await ResolveAsync(campaign, later));
+        Assert.Equal(HttpStatusCode.OK, await ResolveAsync(campaign, later));
+        Assert.NotNull((await ConflictAsync())["resolvedTime"]);
+        Assert.Equal(["seen", "seen", "reorder", "resolve"], await TypesAsync(since: ""));
+        Assert.Equal(["seen", "seen", "reorder"], await TypesAsync(since: 0));
+
+        async Task<HttpStatusCode> ResolveAsync(TallyCampaign of, string id)
+        {
+            using var answer = await of.Staff.PostAsync($"/api/campaigns/{of.Slug}/conflicts/{id}/resolve".ToUri(), content: null, token);
+            return answer.StatusCode;
+        }
+
+        async Task<JsonNode> ConflictAsync()
+        {
+            using var answer = await campaign.Staff.GetAsync($"/api/campaigns/{campaign.Slug}/conflicts".ToUri(), token);
+            return Assert.Single((await answer.ReadJsonAsync())["conflicts"]!.AsArray())!;
+        }
+
+        async Task<IEnumerable<string>> TypesAsync(object since) =>
+            (await campaign.SyncAsync(door, new { since }))["events"]!.AsArray().Select(row => (string)row!["type"]!);
+    }
+
     [Theory]
     [InlineData("""{"event":"11111111-1111-4111-8111-111111111111","timestamp":1,"certificate":"11111111-1111-4111-8111-111111111111","type":"enter"}""", "type")]
     [InlineData("""{"event":"11111111-1111-4111-8111-111111111111","timestamp":1,"certificate":"11111111-1111-4111-8111-111111111111","type":7}""", "type")]

@@ -72,6 +72,9 @@ internal sealed class Faults : WatchedStorage
             return log.ReadAsync(campaign, after, limit, cancellationToken);
         }
 
+        public Task<ConflictPage> ReadConflictsAsync(string campaign, long after, int limit, TimeSpan lateAfter, Guid? certificate = null) =>
+            log.ReadConflictsAsync(campaign, after, limit, lateAfter, certificate);
+
         public Task<long> FindStartAsync(string campaign, long after, int newest) => log.FindStartAsync(campaign, after, newest);
 
         public Task<long> FindEndAsync(CancellationToken cancellationToken) => log.FindEndAsync(cancellationToken);

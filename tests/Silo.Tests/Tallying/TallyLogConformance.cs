@@ -26,6 +26,42 @@ public abstract class TallyLogConformance<THarness> : StorageConformance<THarnes
     }
 
     [Fact]
+    public async Task ReadConflicts_OfLateDuplicates_PagesThemWithoutTheUndone()
+    {
+        var lateAfter = TimeSpan.FromSeconds(5);
+        var (resolved, undone, open) = (await DuplicateAsync(6), await DuplicateAsync(6), await DuplicateAsync(6));
+        await DuplicateAsync(4);
+        await ReferAsync(resolved, TallyEventType.Resolve);
+        await ReferAsync(undone, TallyEventType.Undo);
+
+        var first = await Log.ReadConflictsAsync("expo", 0, 2, lateAfter);
+        var second = await Log.ReadConflictsAsync("expo", first.Cursor, 2, lateAfter);
+
+        Assert.Equal((true, false), (first.More, second.More));
+        Assert.NotNull(Assert.Single(first.Conflicts).ResolvedAt);
+        Assert.Null(Assert.Single(second.Conflicts).ResolvedAt);
+        Assert.Equal(second.Conflicts[0], Assert.Single((await Log.ReadConflictsAsync("expo", 0, 9, lateAfter, open.Certificate)).Conflicts));
+
+        async Task<TallyRow> DuplicateAsync(int secondsLate)
+        {
+            var row = Rows.Next();
+            row = row with
+            {
+                Scan = row.Scan with { Type = TallyEventType.Seen, RelatedEventId = null, Offline = false, ReceivedAt = row.Scan.Time.AddSeconds(secondsLate) },
+                Answer = Rows.Next().Answer with { Outcome = ScanOutcome.Duplicate },
+            };
+            await Log.AppendAsync(row);
+            return row;
+        }
+
+        async Task ReferAsync(TallyRow target, TallyEventType type)
+        {
+            var row = Rows.Next(target.Certificate, number: 2);
+            await Log.AppendAsync(row with { Scan = row.Scan with { Type = type, RelatedEventId = target.Scan.EventId } });
+        }
+    }
+
+    [Fact]
     public async Task NoteSync_EarlierThanTheLast_ChangesNothing()
     {
         var (reader, now) = (Guid.NewGuid(), Storage.Clock.GetUtcNow());
