@@ -44,6 +44,10 @@ public sealed class OfflineTests
         await northPage.PictureAsync("conflict-north");
         await southPage.PictureAsync("conflict-south");
 
+        await north.Page.Locator("#review-list button").ClickAsync();
+        await Expect(south.Page.Locator("#review-empty")).ToBeVisibleAsync();
+        await Expect(northPage.Review).Not.ToBeVisibleAsync();
+
         var events = await door.ReadEventsAsync(Token);
         var seen = events.Where(row => row.GetProperty("type").GetString() == "seen").ToList();
         Assert.Equal(2, seen.Count);

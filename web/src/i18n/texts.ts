@@ -201,6 +201,7 @@ export const words = dictionaries(['fr', 'en'], {
   'review.button.other': ['{count} points à vérifier', '{count} points to check'],
   'review.title': ['À vérifier', 'To check'],
   'review.empty': ['Rien à vérifier.', 'Nothing to check.'],
+  'review.resolve': ['C’est réglé', 'Dealt with'],
   'review.close': ['Fermer', 'Close'],
   'review.conflict': ['Vu deux fois', 'Seen twice'],
   'review.conflict-text': [

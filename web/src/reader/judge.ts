@@ -165,7 +165,8 @@ function answerFromServer(event: Scan, decision: EventOutcome, reader: StoredRea
     case 'undone':
     case 'reinstated':
     case 'unchanged':
-      // the last three are outcomes of undos, which nobody waits for
+    case 'resolved':
+      // the last four are outcomes of undos and resolves, which nobody waits for
       return { tone: 'unconfirmed', ...event };
     default:
       return refused(outcome, { certificate, outdated });

@@ -1,7 +1,7 @@
 import { isOwn, openDatabase, type StoredCertificate, type TallyRecord } from '../shared/database';
 import type { ReviewItem } from '../shared/review';
 import { isScanProblem } from '../shared/server';
-import { byId, create, setText } from '../ui/dom';
+import { button, byId, create, setText } from '../ui/dom';
 import { splitData } from './answer-view';
 import { signal } from './feedback';
 import { timeOfProblem } from './judge';
@@ -17,7 +17,8 @@ const maxRows = 200;
 export class ReviewList {
   private readonly dialog = byId<HTMLDialogElement>('review-dialog');
   private items: readonly ReviewItem[] = [];
-  private conflicts: number | null = null;
+  private conflicts: ReadonlySet<string> | null = null;
+  private shown = '';
   private timer: number | null = null;
   private pauseMs = 0;
 
@@ -34,6 +35,7 @@ export class ReviewList {
   render(): void {
     const count = this.items.length;
     byId('review').hidden = count === 0;
+    byId('review-empty').hidden = count > 0;
     byId('review').dataset.count = String(count);
     setText(byId('review-count'), translator.plural('review.button', count));
     if (this.dialog.open) void this.renderRows();
@@ -51,26 +53,32 @@ export class ReviewList {
       this.pauseMs = Math.max(minPauseMs, (performance.now() - startedAt) * pausePerWork);
     }
     this.render();
-    const conflicts = this.items.filter(({ kind }) => kind === 'conflict').length;
-    if (this.conflicts !== null && conflicts > this.conflicts) {
+    const known = this.conflicts;
+    const conflicts = this.items.flatMap(({ kind, record }) =>
+      kind === 'conflict' ? record.event_uuid : [],
+    );
+    this.conflicts = new Set(conflicts);
+    if (conflicts.length === 0) notices.hide('conflict');
+    if (known && conflicts.some((event) => !known.has(event))) {
       signal('unconfirmed');
-      const see = () => {
-        notices.hide('conflict');
-        this.open();
-      };
-      notices.show('conflict', { actions: [['notice.see', see]] });
+      notices.show('conflict', { actions: [['notice.see', () => this.open()]] });
     }
-    this.conflicts = conflicts;
   }
 
   private open(): void {
+    notices.hide('conflict');
     void this.renderRows();
     if (!this.dialog.open) this.dialog.showModal();
   }
 
   private async renderRows(): Promise<void> {
+    const items = this.items.slice(0, maxRows);
+    // scans at other doors must not replace a button under the finger
+    const content = JSON.stringify([translator.language, items]);
+    if (content === this.shown) return;
+    this.shown = content;
     const db = await openDatabase();
-    const rows = this.items.slice(0, maxRows).map(async (item) => {
+    const rows = items.map(async (item) => {
       const certificate = await db.get('certificates', item.certificate);
       const row = create(
         'li',
@@ -78,6 +86,10 @@ export class ReviewList {
         create('p', 'review-kind', translator.text(`review.${item.kind}`)),
         create('p', 'review-name', splitData(certificate?.data).name || item.certificate.slice(0, 8)),
         create('p', '', this.explain(item, certificate)),
+        button('button button-quiet', translator.text('review.resolve'), () => {
+          byId('review-close').focus();
+          void this.session.resolve(item.record);
+        }),
       );
       row.dataset.kind = item.kind;
       row.dataset.certificate = item.certificate;

@@ -23,7 +23,14 @@ import {
   type ReaderContact,
   type Reply,
 } from '../shared/server';
-import { backoffMs, exchangeAll, syncCertificates, syncOne, syncReader, type SyncResult } from '../shared/sync';
+import {
+  backoffMs,
+  exchangeAll,
+  syncCertificates,
+  syncOne,
+  syncReader,
+  type SyncResult,
+} from '../shared/sync';
 import {
   applyPush,
   countPending,
@@ -33,6 +40,7 @@ import {
   pruneScans,
   recordOutcome,
   recordRefused,
+  recordResolve,
   recordUndo,
   saveClockOffset,
   saveCounters,
@@ -165,6 +173,13 @@ export class Session {
   /** Takes an own scan or exit back. */
   async undo(event: string): Promise<void> {
     await recordUndo(await openDatabase(), this.reader, event);
+    this.loop.request();
+    this.changed();
+  }
+
+  /** Marks a scan as dealt with, for all readers. */
+  async resolve(scan: TallyRecord): Promise<void> {
+    await recordResolve(await openDatabase(), this.reader, scan);
     this.loop.request();
     this.changed();
   }

@@ -32,7 +32,7 @@ export interface TallyRecord {
   readonly insideChange?: number;
   /** The server will never take it; kept so that a person can see it. */
   readonly refusal?: string;
-  /** Of an undo, the event that is taken back. */
+  /** Of an undo, the event that is taken back; of a resolve, the scan that is dealt with. */
   readonly related?: string | undefined;
   /** Of a refused code, why. */
   readonly reason?: string;

@@ -25,7 +25,12 @@ export function review(records: readonly TallyRecord[]): ReviewItem[] {
     const [first, ...others] = currentVisit(scans).filter((record) => !wasAnsweredSeen(record));
     return first ? others.map((record) => ({ kind: 'conflict' as const, certificate, first, record })) : [];
   });
-  return [...conflicts, ...records.flatMap(ownTrouble)].sort((a, b) => b.record.time - a.record.time);
+  const closed = new Set(
+    records.filter(({ type }) => type === 'resolve' || type === 'undo').map(({ related }) => related),
+  );
+  return [...conflicts, ...records.flatMap(ownTrouble)]
+    .filter(({ kind, record }) => kind === 'not-taken' || !closed.has(record.event_uuid))
+    .sort((a, b) => b.record.time - a.record.time);
 }
 
 /** Whoever was told "already seen" at once let nobody in. Of old clients' scans only their times tell it. */
@@ -58,7 +63,9 @@ export function otherReaders(
   isOwn: (reader: string) => boolean,
 ): OtherReader[] {
   const readers = new Map<string, OtherReader>();
-  for (const { reader, reader_name: name, received, time } of records) {
+  for (const { reader, reader_name: name, received, time, type } of records) {
+    // no scan, and perhaps by the staff
+    if (type === 'resolve') continue;
     const at = received ?? time;
     if (at > (readers.get(reader)?.at ?? -Infinity)) readers.set(reader, { reader, name, scan: at, at });
   }

@@ -19,6 +19,7 @@ const decisions = [
   'undone',
   'reinstated',
   'unchanged',
+  'resolved',
 ] as const;
 
 /** Why somebody is not let in or out. */
@@ -132,7 +133,7 @@ export async function postSync(
       event: event_uuid,
       timestamp,
       type,
-      related: type === 'undo' ? related : undefined,
+      related,
       reason: reason || undefined,
       // the others' pages cannot know what this one told its operator
       offline: answer === 'local' || answer === 'unconfirmed' || undefined,

@@ -73,12 +73,12 @@ export async function exchangeAll(db: ActorsDb, reader: StoredReader): Promise<S
   return { kind: 'synced', unconfirmed };
 }
 
-/** An undo goes with what it takes back or after it: the server does not know of the other yet. */
+/** An undo or a resolve goes with the event that it names or after it: the server does not know of the other yet. */
 async function withTargets(db: ActorsDb, batch: readonly TallyRecord[]): Promise<TallyRecord[]> {
   const sent = new Set(batch.map(({ event_uuid }) => event_uuid));
   const kept: TallyRecord[] = [];
   for (const record of batch) {
-    const target = record.type === 'undo' ? record.related : undefined;
+    const target = record.related;
     const waits = target && !sent.has(target) && (await db.get('pointage', target))?.sent === 0;
     if (!waits) kept.push(record);
   }

@@ -96,6 +96,13 @@ export async function recordUndo(db: ActorsDb, reader: StoredReader, event: stri
   await tx.done;
 }
 
+/** Stores that a person has dealt with a scan; one that the server never took was kept only until then. */
+export async function recordResolve(db: ActorsDb, reader: StoredReader, scan: TallyRecord): Promise<void> {
+  const { certificate_uuid: certificate, event_uuid: related } = scan;
+  if (scan.refusal) await db.delete('pointage', related);
+  else await db.add('pointage', { ...createRecord(reader, 'resolve', certificate), related });
+}
+
 /** Stores that a code was shown which this page refused; a forged one names no certificate. */
 export async function recordRefused(
   db: ActorsDb,
