@@ -1,3 +1,5 @@
+import wasmUrl from 'zxing-wasm/reader/zxing_reader.wasm?url';
+import decoderUrl from '../camera/zxing.worker.ts?worker&url';
 import { chooseLanguage, preferredLanguage } from '../i18n';
 import { parseReaderPath } from '../shared/bridge';
 import { validityAt } from '../shared/certificate';
@@ -64,6 +66,7 @@ function onUpdate(apply: () => void): void {
 async function open(uuid: string): Promise<void> {
   try {
     const stored = await (await openStorage()).get('readers', uuid);
+    if (!stored) preload();
     const reply = stored ? ({ kind: 'ok', value: stored } as const) : await openReader(uuid);
     if (reply.kind === 'ok') await run(reply.value);
     else if (reply.kind === 'refused') await showProblem(uuid, reply);
@@ -72,6 +75,13 @@ async function open(uuid: string): Promise<void> {
     console.error(error);
     opening.show('storage');
   }
+}
+
+/** At the first opening, loads beside the configuration what would follow it one request after the other. */
+function preload(): void {
+  const urls = 'BarcodeDetector' in self ? [] : [decoderUrl, wasmUrl];
+  const files = urls.map(async (url) => (await fetch(url, { priority: 'low' })).arrayBuffer());
+  void Promise.allSettled([import('@microsoft/signalr'), ...files]);
 }
 
 async function run(reader: StoredReader): Promise<void> {
