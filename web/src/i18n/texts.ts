@@ -3,6 +3,7 @@ import { dictionaries } from '../ui/page-texts';
 /** What readers say. */
 export const words = dictionaries(['fr', 'en'], {
   'language.switch': ['English', 'Français'],
+  'language.label': ['EN: English', 'FR : français'],
   'language.short': ['EN', 'FR'],
 
   'state.online': ['En ligne', 'Online'],
@@ -214,8 +215,8 @@ export const words = dictionaries(['fr', 'en'], {
   'review.unknown-reader': ['un autre lecteur', 'another reader'],
 
   'notice.install': [
-    'Installez ce lecteur sur l’écran d’accueil : il s’ouvrira d’un geste, même sans réseau.',
-    'Install this reader on the home screen: it opens with one tap, even without a network.',
+    'Sur l’écran d’accueil, ce lecteur s’ouvre d’un geste, même sans réseau.',
+    'On the home screen this reader opens with one tap, even without a network.',
   ],
   'notice.install-action': ['Installer', 'Install'],
   'notice.later': ['Plus tard', 'Later'],

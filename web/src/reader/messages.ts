@@ -8,6 +8,7 @@ export let translator = new Translator('fr');
 export function speak(language: Language): void {
   translator = new Translator(language);
   translatePage(translator);
+  byId('language').lang = byId('opening-language').lang = language === 'fr' ? 'en' : 'fr';
 }
 
 /** The gravest first. */
