@@ -19,21 +19,21 @@ public sealed class ExitTests
         var (entrance, exit) = (await OpenAsync(north, await door.AddReaderAsync("Porte nord", Token, gate: "Nord")),
             await OpenAsync(south, await door.AddReaderAsync("Porte sud", Token, gate: "Sud", direction: "both")));
 
-        await ScanAsync(entrance, ada, "first");
+        await entrance.ScanAsync(ada, "first");
         await exit.ExpectTextAsync("#counter", "1 sur 2");
-        await ScanAsync(entrance, grace, "first");
+        await entrance.ScanAsync(grace, "first");
         await exit.ExpectTextAsync("#notices", "Capacité atteinte");
         await exit.PictureAsync("full");
 
         await south.Page.Locator("#direction-exit").ClickAsync();
-        await ScanAsync(exit, ada, "left");
-        await ScanAsync(exit, ada, "refused");
+        await exit.ScanAsync(ada, "left");
+        await exit.ScanAsync(ada, "refused");
         await entrance.ExpectTextAsync("#counter", "1 sur 2");
         await Expect(south.Page.Locator("#notices")).Not.ToContainTextAsync("Capacité");
         await exit.PictureAsync("exit");
 
         // she comes back in; that was somebody else, so it is taken back
-        await ScanAsync(entrance, ada, "first");
+        await entrance.ScanAsync(ada, "first");
         await entrance.ExpectTextAsync("#answer-word", "De retour");
         await exit.ExpectTextAsync("#counter", "2 sur 2");
         // it is said for a few seconds only
@@ -41,7 +41,7 @@ public sealed class ExitTests
         await north.Page.Locator("#last-scan-undo").ClickAsync();
         await said;
         await exit.ExpectTextAsync("#counter", "1 sur 2");
-        await ScanAsync(entrance, ada, "first");
+        await entrance.ScanAsync(ada, "first");
 
         await south.Page.Locator("#counter").ClickAsync();
         await exit.ExpectTextAsync("#counter-body", "Nord");
@@ -113,12 +113,5 @@ public sealed class ExitTests
         await page.OpenAsync(address);
         await page.WaitUntilSynchronisedAsync();
         return page;
-    }
-
-    private static async Task ScanAsync(ReaderPage page, string code, string tone)
-    {
-        await page.ScanByWedgeAsync(code);
-        await page.ExpectAnswerAsync(tone);
-        await page.DismissAsync();
     }
 }

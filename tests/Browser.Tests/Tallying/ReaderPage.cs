@@ -44,6 +44,15 @@ public sealed class ReaderPage(Phone phone)
         """,
         code);
 
+    /// <summary>Scans, waits for an answer of this tone, and puts it away unless it has gone by itself.</summary>
+    public async Task ScanAsync(string code, string tone)
+    {
+        await ScanByWedgeAsync(code);
+        await ExpectAnswerAsync(tone);
+        await Page.Keyboard.PressAsync("Escape");
+        await Expect(Answer).Not.ToBeVisibleAsync();
+    }
+
     /// <summary>Types the code under a QR code, as people do whose camera fails.</summary>
     public async Task TypeCodeAsync(string code)
     {

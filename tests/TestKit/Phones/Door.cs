@@ -23,9 +23,13 @@ public sealed class Door(ApiProcess api, string campaign) : IDisposable
     }
 
     /// <summary>Makes a certificate and returns its uuid and the text of its QR code.</summary>
-    public async Task<(string Id, string QrText)> AddCertificateAsync(string holder, CancellationToken cancellationToken)
+    public async Task<(string Id, string QrText)> AddCertificateAsync(string holder, CancellationToken cancellationToken, TimeSpan? validAround = null)
     {
-        var saved = await PostAsync("save-certificate/", new { data = new { name = holder }, metadata = new { seat = "A 12" } }, cancellationToken);
+        var now = TimeProvider.System.GetUtcNow();
+        var saved = await PostAsync(
+            "save-certificate/",
+            new { data = new { name = holder }, metadata = new { seat = "A 12" }, validity_start = now - validAround, validity_end = now + validAround },
+            cancellationToken);
         var id = saved.GetProperty("uuid").GetString()!;
         var read = await _client.GetFromJsonAsync<JsonElement>($"/qrcode/{campaign}/get-certificate/{id}", cancellationToken);
         return (id, read.GetProperty("data").GetProperty("qrcode_text").GetString()!);

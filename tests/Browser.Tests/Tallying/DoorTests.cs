@@ -1,0 +1,196 @@
+using static Microsoft.Playwright.Assertions;
+
+namespace Actors.Browser.Tests.Tallying;
+
+/// <summary>The reader on phones, scanners and networks that are not as they should be.</summary>
+public sealed class DoorTests : IAsyncLifetime
+{
+    private ApiProcess _api = null!;
+    private Door _door = null!;
+    private Phone _phone = null!;
+    private ReaderPage _reader = null!;
+    private Uri _address = null!;
+
+    private static CancellationToken Token => TestContext.Current.CancellationToken;
+
+    private IPage Page => _phone.Page;
+
+    public async ValueTask InitializeAsync()
+    {
+        _api = await SharedApi.GetAsync();
+        _door = await Door.OpenAsync(_api, SharedApi.NewCampaign(), Token);
+        _address = await _door.AddReaderAsync("Porte nord", Token, direction: "both");
+        _phone = await Phone.CreateAsync();
+        _reader = new ReaderPage(_phone);
+    }
+
+    public ValueTask DisposeAsync()
+    {
+        _door.Dispose();
+        return _phone.DisposeAsync();
+    }
+
+    [Fact]
+    public async Task SiteDataBlocked_ScansAndSaysWhatCannotWork()
+    {
+        var (_, ada) = await _door.AddCertificateAsync("Ada Lovelace", Token);
+        var (_, grace) = await _door.AddCertificateAsync("Grace Hopper", Token);
+        await _phone.BlockSiteDataAsync();
+        await _phone.OpenAsync(cameras: 0);
+        await _reader.OpenAsync(_address);
+        await _reader.ExpectTextAsync("#notices", "bloque les données du site");
+        await _reader.ScanAsync(ada, "first");
+        await _reader.ScanAsync(ada, "seen");
+
+        await _phone.Browser.SetOfflineAsync(true);
+        await _reader.ScanAsync(grace, "first");
+        await _reader.ExpectTextAsync("#notices", "gardez cette page ouverte");
+        await _reader.PictureAsync("site-data-blocked");
+        await ReconnectAsync();
+        Assert.Equal(2, (await _door.ReadEventsAsync(Token)).Count);
+    }
+
+    [Fact]
+    public async Task Clock_SetWhileOpen_RefusesNoValidCertificate()
+    {
+        await _phone.OpenAsync(cameras: 0);
+        await Page.AddInitScriptAsync("{ const now = Date.now; self.hoursOff = -3; Date.now = () => now() + hoursOff * 3_600_000; }");
+        await _reader.OpenAsync(_address);
+        await ScanAtAsync(0, 5, -3);
+        await _phone.Browser.SetOfflineAsync(true);
+        await ScanAtAsync(-3, 0, -2);
+        await ReconnectAsync();
+
+        var log = await _door.ReadEventsAsync(Token);
+        Assert.Equal(Enumerable.Repeat("first", 6), log.Select(row => row.GetProperty("outcome").GetString()));
+
+        async Task ScanAtAsync(params int[] hoursOff)
+        {
+            foreach (var hours in hoursOff)
+            {
+                var (_, code) = await _door.AddCertificateAsync("Ada Lovelace", Token, validAround: TimeSpan.FromHours(1));
+                await Page.EvaluateAsync("hours => self.hoursOff = hours", hours);
+                await _reader.ScanAsync(code, "first");
+            }
+        }
+    }
+
+    [Fact]
+    public async Task HandScanner_GermanLayoutAndAPause_IsReadAndLeavesTheFieldAlone()
+    {
+        var code = "";
+        while (!code.Contains('+', StringComparison.Ordinal))
+        {
+            (_, code) = await _door.AddCertificateAsync("Ada Lovelace", Token);
+        }
+
+        await _phone.OpenAsync(cameras: 0);
+        await _reader.OpenAsync(_address);
+        await Page.Locator("#tab-search").ClickAsync();
+        await Page.Locator("#search").PressSequentiallyAsync("ada");
+        await Page.Locator("#search").EvaluateAsync(
+            """
+            (field, text) => [...text, 'Enter'].forEach((us, i) => {
+              const [key, code] = {
+                '+': ['Dead', 'Equal'], ':': ['Ö', 'Semicolon'], '-': ['ß', 'Minus'], '/': ['-', 'Slash'],
+                '*': ['(', 'Digit8'], Y: ['Z', 'KeyY'], Z: ['Y', 'KeyZ'],
+              }[us] ?? [us, ''];
+              const init = { key, code, shiftKey: '+:*'.includes(us), isComposing: text[i - 1] === '+', cancelable: true };
+              const stroke = new KeyboardEvent('keydown', init);
+              Object.defineProperty(stroke, 'timeStamp', { value: i + (i > 40 ? 70 : 0) });
+              if (field.dispatchEvent(stroke)) field.value += key;
+            })
+            """,
+            code);
+
+        await _reader.ExpectAnswerAsync("first");
+        await Expect(Page.Locator("#search")).ToHaveValueAsync("ada");
+        await Page.EvaluateAsync("document.getElementById('answer').close()");
+        await _reader.ExpectTextAsync("#search-results", "Ada Lovelace");
+        await Page.CheckAppearanceAsync("reader-search");
+        await Page.Locator("#counter").ClickAsync();
+        await _reader.ExpectTextAsync("#counter-readers", "Aucun autre lecteur");
+        await Page.CheckAppearanceAsync("reader-counter");
+    }
+
+    [Fact]
+    public async Task SlowNetwork_ShowsWordsFirstAndLoadsBesideTheConfiguration()
+    {
+        await _phone.OpenAsync(cameras: 0);
+        var script = new TaskCompletionSource<IRoute>(TaskCreationOptions.RunContinuationsAsynchronously);
+        await Page.RouteAsync("**/assets/reader-*.js", route => script.TrySetResult(route));
+        await Page.RouteAsync("**/pointage/configuration*", _ => { });
+        await Page.GotoAsync(_address.ToString(), new() { WaitUntil = WaitUntilState.Commit });
+
+        await Expect(Page.GetByText("Opening the reader")).ToBeVisibleAsync();
+        await Expect(Page.Locator("button:visible")).ToHaveCountAsync(0);
+        await Page.RunAndWaitForRequestAsync(async () => await (await script.Task).ContinueAsync(), "**/*.wasm");
+    }
+
+    [Fact]
+    public async Task Offline_CountsOn_AndAConflictEndsWithItsUndo_OnEveryScreen()
+    {
+        await _door.LimitAsync(800, Token);
+        var (_, ada) = await _door.AddCertificateAsync("Ada Lovelace", Token);
+        var (certificate, grace) = await _door.AddCertificateAsync("Grace Hopper", Token);
+        Film.Write(_phone.FilmPath, new FilmedScene(null, 1));
+        await _phone.OpenAsync();
+        await _reader.OpenAsync(_address);
+        await _reader.ScanAsync(ada, "first");
+        await _reader.ExpectTextAsync("#counter", "Dedans : 1 sur 800");
+
+        await _phone.Browser.SetOfflineAsync(true);
+        await _reader.ExpectTextAsync("#counter", "environ 1 sur 800 (autres portes");
+        await Page.Locator("#direction-exit").ClickAsync();
+        await _reader.ScanAsync(ada, "left");
+        await _reader.ScanAsync(ada, "left");
+        await _reader.ExpectTextAsync("#counter", "environ 0 sur");
+        await Page.Locator("#direction-entry").ClickAsync();
+        await _reader.ScanAsync(ada, "first");
+        await _reader.ExpectTextAsync("#answer-word", "De retour");
+        await _reader.ScanAsync(grace, "first");
+        await _reader.ExpectTextAsync("#counter", "environ 2 sur");
+        await Page.CheckAppearanceAsync("reader-offline");
+        foreach (var (width, height) in ((int, int)[])[(320, 568), (568, 320), (740, 360), (360, 740)])
+        {
+            await Page.SetViewportSizeAsync(width, height);
+            await _reader.PictureAsync($"camera-{width}x{height}");
+            var camera = (await Page.Locator("#video").BoundingBoxAsync())!;
+            Assert.True(Math.Min(camera.Width, camera.Height) >= 240, $"{camera.Width}x{camera.Height} of {width}x{height}");
+            await Expect(Page.Locator("#tab-search")).ToBeInViewportAsync();
+            await Expect(Page.Locator("#direction")).ToBeInViewportAsync();
+        }
+
+        await _reader.StopCameraAsync();
+        await ScanAtAnotherDoorAsync(certificate);
+        await ReconnectAsync();
+        await _reader.ExpectTextAsync("#notices", "vu deux fois");
+        await Page.Locator("#last-scan-undo").ClickAsync();
+        await Expect(_reader.Review).Not.ToBeVisibleAsync();
+        await Expect(Page.Locator("#notices")).Not.ToContainTextAsync("vu deux fois");
+
+        await _reader.ScanByWedgeAsync(ada);
+        await _reader.ExpectAnswerAsync("seen");
+        await Page.CheckAppearanceAsync("reader-answer");
+        await _reader.DismissAsync();
+        await ScanAtAnotherDoorAsync(certificate);
+        await _reader.Review.ClickAsync();
+        await _reader.ExpectTextAsync("#review-list", "Grace Hopper");
+        await Page.CheckAppearanceAsync("reader-conflict");
+    }
+
+    private async Task ReconnectAsync()
+    {
+        await _phone.Browser.SetOfflineAsync(false);
+        await _reader.ExpectTextAsync("#pending", "Tout est envoyé");
+    }
+
+    private async Task ScanAtAnotherDoorAsync(string certificate)
+    {
+        var other = await _door.AddReaderAsync("Porte sud", Token);
+        var scan = new { certificate, @event = Guid.NewGuid(), timestamp = TimeProvider.System.GetUtcNow().ToUnixTimeSeconds(), offline = true };
+        using var client = _api.CreateClient();
+        using var answer = await client.PostAsJsonAsync($"/pointage/?uuid={other.Segments[^1]}", new { events = new[] { scan } }, Token);
+        answer.EnsureSuccessStatusCode();
+    }
+}
