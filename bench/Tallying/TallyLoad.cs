@@ -15,6 +15,9 @@ internal sealed class TallyLoad : IDisposable
         _connections = [.. door.Readers.Select(_ => new RawConnection(door.Api.BaseAddress))];
     }
 
+    /// <summary>Events a second of each measurement so far, by the name of its line.</summary>
+    public List<(string What, double Rate)> Rates { get; } = [];
+
     /// <summary>What the server gives for an address, to tell what a request costs by itself.</summary>
     public string Requests(string what, string path, TimeSpan window)
     {
@@ -62,6 +65,7 @@ internal sealed class TallyLoad : IDisposable
         server = ProcessUsage.Of(_door.Api.Id).Since(server);
         generator = ProcessUsage.Of(Environment.ProcessId).Since(generator);
         var count = (double)result.Latencies.Count * events;
+        Rates.Add((what, count / result.Elapsed.TotalSeconds));
         return $"{what,-50} {count / result.Elapsed.TotalSeconds,9:0} {result.Latencies.Percentile(0.5),8:0.00} {result.Latencies.Percentile(0.95),8:0.00} {result.Latencies.Percentile(0.99),8:0.00}"
             + $" {server.Processor.TotalMicroseconds / count,17:0.0} {generator.Processor.TotalMicroseconds / count,10:0.0} {server.Written / count,21:0}";
     }

@@ -41,18 +41,20 @@ internal static class TallyOverHttp
                 Console.WriteLine(load.Syncs($"batches of 100, warm certificates ({round})", 100, Window, int.MaxValue, _ => AnyOf(warm)));
                 Console.WriteLine(spreadLoad.Syncs($"batches of 100, {CampaignCount} campaigns ({round})", 100, Window, int.MaxValue, AnyOfItsCampaign));
             }
+
+            foreach (var same in load.Rates.Concat(spreadLoad.Rates).Where(line => line.What.EndsWith(')')).GroupBy(line => line.What.Split(" (")[0], line => line.Rate))
+            {
+                Console.WriteLine($"{"median, " + same.Key,-50} {same.Order().ElementAt((rounds - 1) / 2),9:0}   ({same.Min():0} to {same.Max():0})");
+            }
         }
 
-        for (var round = 1; round <= rounds; round++)
-        {
-            await UntouchedAsync(door, round, warm);
-        }
+        await UntouchedAsync(door, warm);
 
         Guid AnyOfItsCampaign(int reader) => spreadWarm[(Random.Shared.Next(spreadWarm.Length / CampaignCount) * CampaignCount) + (reader % CampaignCount)];
     }
 
     /// <summary>After a restart nothing of the new certificates is in memory; the program itself is warm.</summary>
-    private static async Task UntouchedAsync(DoorFixture door, int round, Guid[] warm)
+    private static async Task UntouchedAsync(DoorFixture door, Guid[] warm)
     {
         var untouched = await door.CreateCertificatesAsync(UntouchedCount);
         await door.RestartAsync();
@@ -60,7 +62,7 @@ internal static class TallyOverHttp
         WarmUpWith(load, warm);
         var next = -1;
         _ = load.Syncs("warm-up", 100, WarmUp, UntouchedWarmUp, _ => Next());
-        Console.WriteLine(load.Syncs($"batches of 100, untouched certificates ({round})", 100, Window, untouched.Length - UntouchedWarmUp, _ => Next()));
+        Console.WriteLine(load.Syncs("batches of 100, untouched certificates", 100, Window, untouched.Length - UntouchedWarmUp, _ => Next()));
 
         Guid Next() => untouched[Interlocked.Increment(ref next)];
     }
