@@ -8,7 +8,8 @@ namespace Actors.Storage;
 /// <summary>The tables in the embedded database, which takes one write at a time.</summary>
 internal sealed class SqliteTables : Tables, IDisposable
 {
-    private const int CacheKiB = 64 * 1024;
+    /// <summary>Commits walk the whole cache (<c>pcache1TruncateUnsafe</c>): at 64 MiB that was over a third of SQLite's time.</summary>
+    private const int CacheKiB = 16 * 1024;
 
     /// <summary>How many pages the write-ahead log holds before they are copied into the file.</summary>
     private const int CheckpointPages = 16_000;

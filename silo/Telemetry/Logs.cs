@@ -42,8 +42,8 @@ internal static class Logs
                 new MaskedFormatter((ConsoleFormatter)ActivatorUtilities.CreateInstance(services, format.ImplementationType!)));
         }
 
-        // the framework's request log shows whole addresses, and ours hold uuids that are keys
-        builder.Logging.AddFilter("Microsoft.AspNetCore.Hosting.Diagnostics", LogLevel.Warning);
+        // the framework's request log shows whole addresses, and ours hold uuids that are keys; at any other level it costs each request an activity
+        builder.Logging.AddFilter("Microsoft.AspNetCore.Hosting.Diagnostics", LogLevel.None);
     }
 }
 
