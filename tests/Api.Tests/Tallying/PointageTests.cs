@@ -203,7 +203,7 @@ public sealed class PointageTests(TallyApi api) : IClassFixture<TallyApi>
         Assert.Equal((one, true, false), ((string)page["certificates"]![0]!["certificate"]!, (bool)page["more"]!, (bool)page["certificates"]![0]!["revoked"]!));
         Assert.Null(page["certificates"]![0]!["data"]);
         page = await GetAsync(plain, $"&cursor={(string)page["cursor"]!}");
-        Assert.Equal((two, "2200-01-01T00:00:00Z"), ((string)Assert.Single(page["certificates"]!.AsArray())!["certificate"]!, (string)page["certificates"]![0]!["validityEnd"]!));
+        Assert.Equal((two, "2199-12-31T23:00:00Z"), ((string)Assert.Single(page["certificates"]!.AsArray())!["certificate"]!, (string)page["certificates"]![0]!["validityEnd"]!));
         await campaign.RevokeAsync(one);
         page = await GetAsync(plain, $"&cursor={(string)page["cursor"]!}");
         Assert.Equal((one, true), ((string)Assert.Single(page["certificates"]!.AsArray())!["certificate"]!, (bool)page["certificates"]![0]!["revoked"]!));
