@@ -1,13 +1,20 @@
+using System.Buffers.Binary;
 using System.Collections.Concurrent;
 using System.ComponentModel;
 using System.Diagnostics;
 using System.IO.Compression;
+using System.Text.RegularExpressions;
 using System.Threading.RateLimiting;
 using UglyToad.PdfPig;
 using UglyToad.PdfPig.Core;
 using UglyToad.PdfPig.Tokens;
 
 namespace Actors.Api.Printing;
+
+/// <summary>What the check of an uploaded file found.</summary>
+/// <param name="Pages">Null when it is no PDF that can be printed.</param>
+/// <param name="IsTruncated">Whether that is because its end is missing.</param>
+internal readonly record struct PdfCheck(int? Pages, bool IsTruncated = false);
 
 /// <summary>
 /// A few processes that open what was uploaded. One that a file kills or keeps is replaced; the file is then no PDF. Files
@@ -30,10 +37,10 @@ internal sealed partial class PdfCheckers(TimeProvider time, ILogger<PdfCheckers
     private readonly ConcurrentDictionary<PdfChecker, bool> _all = new();
     private readonly ILogger<PdfCheckers> _log = log;
 
-    /// <summary>How many pages a file has, or null when it is no PDF that can be printed.</summary>
+    /// <summary>How many pages a file has, if it is a PDF that can be printed.</summary>
     /// <param name="person">Whose it is; null for those that programs send for others.</param>
     /// <exception cref="TimeoutException">The machine is too busy to say, or too many files of this person wait.</exception>
-    public async Task<int?> CountPagesAsync(string path, string? person, CancellationToken cancellationToken)
+    public async Task<PdfCheck> CountPagesAsync(string path, string? person, CancellationToken cancellationToken)
     {
         using var turn = await _turns.AcquireAsync(person, permitCount: 1, cancellationToken);
         if (!turn.IsAcquired)
@@ -57,7 +64,7 @@ internal sealed partial class PdfCheckers(TimeProvider time, ILogger<PdfCheckers
         catch (IOException failure)
         {
             LogGivenUp(failure.Message);
-            return null;
+            return new PdfCheck(Pages: null);
         }
         finally
         {
@@ -143,11 +150,11 @@ internal sealed class PdfChecker(Process process) : IDisposable
         return new PdfChecker(Process.Start(start) ?? throw new InvalidOperationException("The process that checks PDF files did not start."));
     }
 
-    /// <summary>How many pages it has, or null when it is no PDF that can be printed.</summary>
+    /// <summary>How many pages it has, if it is a PDF that can be printed.</summary>
     /// <param name="allowed">How much time of a processor it may cost.</param>
     /// <exception cref="IOException">It cost more, or the process ended over it. The process is of no more use.</exception>
     /// <exception cref="TimeoutException">The process got no time to answer; it is of no more use.</exception>
-    public async Task<int?> CountPagesAsync(string path, TimeSpan allowed, TimeProvider time)
+    public async Task<PdfCheck> CountPagesAsync(string path, TimeSpan allowed, TimeProvider time)
     {
         var (usedBefore, started) = (Used, time.GetTimestamp());
         var asked = AskAsync(path);
@@ -165,7 +172,9 @@ internal sealed class PdfChecker(Process process) : IDisposable
         }
 
         var answer = await asked ?? throw new EndOfStreamException($"The process that checks PDF files ended. It said: {await _lastWords}");
-        return int.TryParse(answer, NumberStyles.None, CultureInfo.InvariantCulture, out var pages) ? pages : null;
+        return int.TryParse(answer, NumberStyles.None, CultureInfo.InvariantCulture, out var pages)
+            ? new PdfCheck(pages)
+            : new PdfCheck(Pages: null, IsTruncated: answer == PdfWorker.Truncated);
     }
 
     public void Dispose()
@@ -201,41 +210,93 @@ internal sealed class PdfChecker(Process process) : IDisposable
 
 /// <summary>
 /// The other end of <see cref="PdfChecker"/>: a process that opens files which somebody sent, so that what they do to it
-/// is done to it alone. Its input is a path a line; its output a line for each, with the number of its pages or "refused".
+/// is done to it alone. Its input is a path a line; its output a line for each, the number of its pages, "truncated" or "refused".
 /// </summary>
-internal static class PdfWorker
+internal static partial class PdfWorker
 {
     /// <summary>The command line by which the program is this and nothing else.</summary>
     public const string Command = "check-pdf";
+
+    public const string Truncated = "truncated";
+    private const string Refused = "refused";
 
     public static int Run()
     {
         while (Console.In.ReadLine() is { } path)
         {
-            Console.Out.WriteLine(CountPages(path)?.ToString(CultureInfo.InvariantCulture) ?? "refused");
+            Console.Out.WriteLine(Check(path));
             Console.Out.Flush();
         }
 
         return 0;
     }
 
-    /// <summary>How many pages it has, or null when it cannot be opened, is encrypted, or its first page cannot be read.</summary>
-    private static int? CountPages(string path)
+    private static string Check(string path)
     {
         try
         {
             using var file = File.OpenRead(path);
-            using var document = PdfDocument.Open(file, new ParsingOptions { SkipMissingFonts = true });
+            if (IsTruncated(file))
+            {
+                return Truncated;
+            }
+
+            using var document = Open(file);
             var pages = new PdfPages(document.Structure);
-            return !document.IsEncrypted && pages.Count() is > 0 and var count && pages.AreReadable() ? count : null;
+            return pages.Count() is > 0 and var count && pages.AreReadable() ? count.ToString(CultureInfo.InvariantCulture) : Refused;
         }
 #pragma warning disable CA1031 // whatever a reader of PDF throws, it could not read this one
         catch (Exception)
 #pragma warning restore CA1031
         {
-            return null;
+            return Refused;
         }
     }
+
+    /// <summary>
+    /// Whether no trailer follows the last object. Linearized and updated files have an earlier trailer, by which they open even
+    /// when their end is missing. Whole files may end in any amount of padding.
+    /// </summary>
+    private static bool IsTruncated(FileStream file)
+    {
+        for (var length = 1024L; ; length *= 4)
+        {
+            var last = LastObjectOrTrailer().Match(ReadTail(file, length));
+            if (last.Success || length >= file.Length)
+            {
+                return last.Groups["object"].Success;
+            }
+        }
+    }
+
+    private static PdfDocument Open(FileStream file)
+    {
+        var options = new ParsingOptions { SkipMissingFonts = true };
+        try
+        {
+            file.Position = 0;
+            return PdfDocument.Open(file, options);
+        }
+        catch (Exception failure) when (failure is not OutOfMemoryException)
+        {
+            // PdfPig fails on damaged metadata and link targets, which are not printed; names of the same length keep all offsets
+            var text = ReadTail(file, file.Length)
+                .Replace("/Info", "/Xnfo", StringComparison.Ordinal)
+                .Replace("/Dests", "/Xests", StringComparison.Ordinal);
+            return PdfDocument.Open(Encoding.Latin1.GetBytes(text), options);
+        }
+    }
+
+    private static string ReadTail(FileStream file, long length)
+    {
+        var tail = new byte[Math.Min(length, file.Length)];
+        file.Seek(-tail.Length, SeekOrigin.End);
+        file.ReadExactly(tail);
+        return Encoding.Latin1.GetString(tail);
+    }
+
+    [GeneratedRegex(@"(?<object>\d\s+\d+\s+obj\b)|trailer\s*<<|startxref", RegexOptions.RightToLeft, matchTimeoutMilliseconds: 30_000)]
+    private static partial Regex LastObjectOrTrailer();
 }
 
 /// <summary>
@@ -253,51 +314,61 @@ internal sealed class PdfPages(Structure document)
     /// <summary>Streams of one page's content that are looked at.</summary>
     private const int MaxStreams = 1_000;
 
+    private const int ZLibHeaderLength = 2;
+
     /// <summary>For the beginning of a content, which is unpacked to see whether it can be.</summary>
     private static readonly byte[] s_unpacked = new byte[8 << 20];
 
     private readonly Dictionary<IndirectReference, int> _counted = [];
-    private DictionaryToken? _first;
+    private readonly List<IToken> _contents = [];
 
     /// <exception cref="InvalidDataException">The tree is too deep, or has too many pages.</exception>
-    public int Count() => document.Catalog.CatalogDictionary.TryGet(NameToken.Pages, out var root) ? Count(root, 0) : 0;
+    public int Count() => document.Catalog.CatalogDictionary.TryGet(NameToken.Pages, out var root)
+        && Count(root, 0) is var pages && HasValidCount(Read(root)) ? pages : 0;
 
     /// <summary>
-    /// Whether the first page can be read. Readers of PDF mend much: a file whose bytes went through a conversion of texts still
-    /// has all its objects, but not what stands on its pages.
+    /// Whether one of the counted pages that have content can be read. Readers of PDF mend much: a file whose bytes went through
+    /// a conversion of texts still has all its objects, but not what stands on its pages.
     /// </summary>
-    public bool AreReadable()
-    {
-        if (_first is null || !_first.TryGet(NameToken.Contents, out var contents))
-        {
-            return true;
-        }
-
-        // a stream, or an array of streams (ISO 32000-1, 7.7.3.3); an array in an array is none, whatever it holds
-        var whole = Read(contents);
-        return (whole is ArrayToken parts ? parts.Data.Take(MaxStreams).Select(Read) : [whole]).OfType<StreamToken>().All(CanBeUnpacked);
-    }
+    public bool AreReadable() => _contents.Count == 0 || _contents.Exists(IsReadable);
 
     private static bool CanBeUnpacked(StreamToken stream)
     {
         if (!stream.StreamDictionary.TryGet(NameToken.Filter, out var filter)
             || (filter is ArrayToken { Data: [var first, ..] } ? first : filter) is not NameToken { Data: "FlateDecode" or "Fl" }
-            || stream.Data.Length == 0)
+            || stream.Data.Length <= ZLibHeaderLength)
         {
             return true;
         }
 
         try
         {
-            using var compressed = new MemoryStream(stream.Data.ToArray(), writable: false);
-            using var plain = new ZLibStream(compressed, CompressionMode.Decompress);
-            return plain.ReadAtLeast(s_unpacked, s_unpacked.Length, throwOnEndOfStream: false) > 0;
+            // viewers check the header (RFC 1950) but not the checksum at the end, which some programs get wrong
+            using var compressed = new MemoryStream(stream.Data[ZLibHeaderLength..].ToArray(), writable: false);
+            using var plain = new DeflateStream(compressed, CompressionMode.Decompress);
+            _ = plain.ReadAtLeast(s_unpacked, s_unpacked.Length, throwOnEndOfStream: false);
+            return BinaryPrimitives.ReadUInt16BigEndian(stream.Data.Span) % 31 == 0;
         }
         catch (InvalidDataException)
         {
             return false;
         }
     }
+
+    /// <summary>Poppler opens no file that declares no pages, or more pages than it has objects.</summary>
+    private bool HasValidCount(IToken root) =>
+        root is not DictionaryToken tree || !tree.TryGet(NameToken.Count, out var count) || TryRead(count) is not NumericToken declared
+        || (declared.Data > 0 && declared.Data <= Math.Max(document.Trailer.Size, _counted.Count));
+
+    private bool IsReadable(IToken contents)
+    {
+        // a stream, or an array of streams (ISO 32000-1, 7.7.3.3); an array in an array is none, whatever it holds
+        var whole = TryRead(contents);
+        var parts = whole is ArrayToken array ? array.Data.Take(MaxStreams).Select(TryRead) : [whole];
+        return parts.All(part => part is StreamToken stream ? CanBeUnpacked(stream) : part is not null);
+    }
+
+    private IToken? TryRead(IToken token) => token is IndirectReferenceToken { Data: var reference } ? document.TokenScanner.Get(reference)?.Data : token;
 
     private IToken Read(IToken token) => token is IndirectReferenceToken reference ? document.GetObject(reference.Data).Data : token;
 
@@ -325,7 +396,11 @@ internal sealed class PdfPages(Structure document)
 
         if (!node.TryGet(NameToken.Kids, out var kids))
         {
-            _first ??= node;
+            if (node.TryGet(NameToken.Contents, out var contents))
+            {
+                _contents.Add(contents);
+            }
+
             return 1;
         }
 

@@ -35,6 +35,8 @@ internal static class PrintProblems
     public static readonly Problem UnsupportedType = Of("file_type", 415, "Files of this type are not allowed", "Неподдерживаемый формат файла");
     public static readonly Problem AlreadyUploaded = Of("file_uploaded", 415, "File has been already uploaded", "Файл уже загружен");
     public static readonly Problem Corrupted = Of("file_corrupted", 415, "File is corrupted", "Файл повреждён");
+    public static readonly Problem Truncated = Of(
+        "file_truncated", 415, "File is corrupted: its end is missing, download it again", "Файл повреждён: он скачан не до конца, скачайте его заново");
     public static readonly Problem NotUploaded = Of("file_absent", 415, "File has not been uploaded yet", "Файл не загружен");
     public static readonly Problem TooLarge = Of("file_too_large", 413, "Content too large", "Размер файла превышает максимально допустимый");
     public static readonly Problem TooManySheets = Of("file_too_long", 413, "Content too large", "Количество запрошенных страниц превышает допустимое число");

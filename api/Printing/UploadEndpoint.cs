@@ -33,9 +33,10 @@ internal static class UploadEndpoint
                 return problem;
             }
 
-            if (await checkers.CountPagesAsync(spool, PersonOf(http, file), http.RequestAborted) is not { } pages)
+            var check = await checkers.CountPagesAsync(spool, PersonOf(http, file), http.RequestAborted);
+            if (check.Pages is not { } pages)
             {
-                return PrintProblems.Corrupted.ToResult();
+                return (check.IsTruncated ? PrintProblems.Truncated : PrintProblems.Corrupted).ToResult();
             }
 
             // asked before it is stored, so that what cannot be accepted is not; asked again when it is

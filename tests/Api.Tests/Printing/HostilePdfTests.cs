@@ -33,8 +33,8 @@ public sealed class HostilePdfTests
     {
         using var checkers = new PdfCheckers(TimeProvider.System, NullLogger<PdfCheckers>.Instance);
         var path = Path.GetTempFileName();
-        await File.WriteAllBytesAsync(path, PdfBuilder.Branches(times, levels), Cancel);
-        Assert.Equal(pages, await checkers.CountPagesAsync(path, "ada", Cancel));
+        await File.WriteAllBytesAsync(path, PdfBuilder.Branches(times, levels, declared: 1), Cancel);
+        Assert.Equal(pages, (await checkers.CountPagesAsync(path, "ada", Cancel)).Pages);
         File.Delete(path);
     }
 
@@ -55,7 +55,7 @@ public sealed class HostilePdfTests
 
         var held = endless.ConvertAll(path => checkers.CountPagesAsync(path, "mallory", end.Token));
 
-        Assert.Equal(3, await checkers.CountPagesAsync(good, "ada", Cancel).WaitAsync(Patience, Cancel));
+        Assert.Equal(new PdfCheck(3), await checkers.CountPagesAsync(good, "ada", Cancel).WaitAsync(Patience, Cancel));
         Assert.DoesNotContain(held, file => file.IsCompleted);
         await end.CancelAsync();
     }

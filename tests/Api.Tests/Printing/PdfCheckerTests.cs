@@ -26,7 +26,7 @@ public sealed class PdfCheckerTests : IDisposable
         var counting = _checker.CountPagesAsync(_path, Allowed, _clock);
         _clock.Advance(2 * Allowed);
 
-        Assert.Equal(3, await counting);
+        Assert.Equal(new PdfCheck(3), await counting);
     }
 
     [Fact]

@@ -12,13 +12,54 @@ public sealed class UploadTests(PrintApi api)
     {
         { "empty", [] },
         { "no PDF", Encoding.UTF8.GetBytes("Hello, printer!") },
-        { "encrypted", PdfBuilder.Encrypted() },
+        { "needs a password", PdfBuilder.Encrypted() },
         { "read as text", PdfBuilder.ReadAsText() },
-        { "truncated", PdfBuilder.Pages(3)[..200] },
+        { "declares no pages", PdfBuilder.Branches(1, 1, declared: 0) },
+        { "declares more pages than objects", PdfBuilder.Branches(60, 1) },
         { "a loop", PdfBuilder.Loop() },
         { "deep", PdfBuilder.Deep(200_000) },
         { "a bomb", PdfBuilder.Bomb(800L << 20) },
     };
+
+    public static TheoryData<string, byte[], int> Printable => new()
+    {
+        { "an unused unreadable object", PdfBuilder.UnreadableObject(), 1 },
+        { "unreadable metadata", PdfBuilder.UnreadableObject(trailer: "/Info 6 0 R"), 1 },
+        { "unreadable link targets", PdfBuilder.UnreadableObject(catalog: "/Names << /Dests << /Names [(a)] >> >>"), 1 },
+        { "an empty first page", PdfBuilder.FirstPageEmpty(), 2 },
+        { "a damaged first page", PdfBuilder.FirstPageDamaged(), 2 },
+        { "a wrong checksum", PdfBuilder.WrongChecksum(), 1 },
+        { "encrypted without a password", PdfBuilder.Encrypted(password: ""), 1 },
+        { "updated", PdfBuilder.Updated(), 1 },
+        { "no end-of-file marker", PdfBuilder.Pages(2)[..^6], 2 },
+        { "padded", [.. PdfBuilder.Pages(2), .. new byte[5_000], .. "<p>1 0 objects</p>"u8], 2 },
+    };
+
+    public static TheoryData<byte[]> Truncated => new(
+        PdfBuilder.Pages(3)[..200],
+        PdfBuilder.OfLength(5_000)[..2_500],
+        PdfBuilder.Updated()[..^2_000],
+        [.. PdfBuilder.Updated()[..^2_000], .. new byte[2_000]]);
+
+    [Theory]
+    [MemberData(nameof(Printable))]
+    public async Task Upload_WhatAViewerOpens_IsTakenWithItsPages(string what, byte[] content, int pages)
+    {
+        using var last = await api.UploadAsync(await api.RegisterAsync(new { pages = $"{pages}" }), content);
+        using var beyond = await api.UploadAsync(await api.RegisterAsync(new { pages = $"{pages + 1}" }), content);
+
+        Assert.True(last.IsSuccessStatusCode, what);
+        Assert.Equal(HttpStatusCode.RequestedRangeNotSatisfiable, beyond.StatusCode);
+    }
+
+    [Theory]
+    [MemberData(nameof(Truncated))]
+    public async Task Upload_ADownloadThatWasCutOff_IsRefusedAsSuch(byte[] content)
+    {
+        using var refused = await api.UploadAsync(await api.RegisterAsync(), content);
+
+        await PrintApi.IsErrorAsync(refused, HttpStatusCode.UnsupportedMediaType, "File is corrupted: its end is missing, download it again");
+    }
 
     [Theory]
     [MemberData(nameof(Hostile))]

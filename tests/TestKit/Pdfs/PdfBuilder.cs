@@ -6,6 +6,10 @@ namespace Actors.TestKit;
 /// <summary>Writes PDF files byte by byte (ISO 32000-1), right ones and wrong ones.</summary>
 public sealed class PdfBuilder
 {
+    private const byte FirstContent = 5;
+    private const string Flate = "/Filter /FlateDecode";
+    private const string Square = "100 200 400 400 re f";
+
     private readonly List<byte[]> _objects = [];
     private string _trailer = "";
 
@@ -28,8 +32,8 @@ public sealed class PdfBuilder
         return pdf.ToBytes();
     }
 
-    /// <summary>A file that anybody may read but that is encrypted (RC4 of 40 bits, an empty password).</summary>
-    public static byte[] Encrypted()
+    /// <summary>An encrypted file of one page (RC4 of 40 bits); with an empty password anybody may open it.</summary>
+    public static byte[] Encrypted(string password = "secret")
     {
         var id = new byte[16];
         var owner = new byte[32];
@@ -40,13 +44,44 @@ public sealed class PdfBuilder
             0x2E, 0x2E, 0x00, 0xB6, 0xD0, 0x68, 0x3E, 0x80, 0x2F, 0x0C, 0xA9, 0xFE, 0x64, 0x53, 0x69, 0x7A,
         ];
 #pragma warning disable CA5351 // the algorithm of the format
-        var key = MD5.HashData([.. padding, .. owner, .. BitConverter.GetBytes(Permissions), .. id])[..5];
+        var key = MD5.HashData([.. Text(password), .. padding[..^password.Length], .. owner, .. BitConverter.GetBytes(Permissions), .. id])[..5];
+        var contentKey = MD5.HashData([.. key, FirstContent, 0, 0, 0, 0])[..10];
 #pragma warning restore CA5351
         var pdf = new PdfBuilder();
         pdf.AddPages(1);
+        pdf._objects[FirstContent - 1] = Stream(Flate, Rc4(contentKey, Deflate(Text(Square))));
         var encrypt = pdf.Add(Text($"<< /Filter /Standard /V 1 /R 2 /O <{Convert.ToHexString(owner)}> /U <{Convert.ToHexString(Rc4(key, padding))}> /P {Permissions} >>"));
         pdf._trailer = $"/Encrypt {encrypt} 0 R /ID [<{Convert.ToHexString(id)}> <{Convert.ToHexString(id)}>]";
         return pdf.ToBytes();
+    }
+
+    /// <summary>Two pages; the content of the first unpacks to nothing.</summary>
+    public static byte[] FirstPageEmpty() => WithFirstContent(2, [0x78, 0x9C, 3, 0, 0, 0, 0, 1]);
+
+    /// <summary>Two pages; the content of the first cannot be unpacked.</summary>
+    public static byte[] FirstPageDamaged() => WithFirstContent(2, Text("not deflated"));
+
+    /// <summary>One page whose packed content ends in a wrong checksum.</summary>
+    public static byte[] WrongChecksum() => WithFirstContent(1, [.. Deflate(Text(Square))[..^4], 0, 0, 0, 0]);
+
+    /// <summary>One page, and an unreadable object 6 that at most the given entries of the trailer and the catalog refer to.</summary>
+    public static byte[] UnreadableObject(string trailer = "", string catalog = "")
+    {
+        var pdf = new PdfBuilder { _trailer = trailer };
+        pdf.AddPages(1);
+        pdf._objects[0] = Text($"<< /Type /Catalog /Pages 2 0 R {catalog} >>");
+        pdf.Add(Stream(Flate, Text("not deflated")));
+        return pdf.ToBytes();
+    }
+
+    /// <summary>One page whose content is replaced by an incremental update (7.5.6) of more than 5,000 bytes.</summary>
+    public static byte[] Updated()
+    {
+        var original = Pages(1);
+        var previous = original.AsSpan().IndexOf("xref"u8);
+        byte[] body = [.. original, .. Text($"{FirstContent} 0 obj\n"), .. Stream("", Text(Square.PadRight(5_000))), .. "\nendobj\n"u8];
+        var table = $"xref\n{FirstContent} 1\n{original.Length:0000000000} 00000 n \n";
+        return [.. body, .. Text($"{table}trailer\n<< /Size 6 /Root 1 0 R /Prev {previous} >>\nstartxref\n{body.Length}\n%%EOF\n")];
     }
 
     /// <summary>What becomes of a file whose bytes went through a conversion of texts.</summary>
@@ -73,14 +108,14 @@ public sealed class PdfBuilder
     }
 
     /// <summary>One page that a tree names again and again: each branch names the next one so many times, so many levels deep.</summary>
-    public static byte[] Branches(int times, int levels)
+    public static byte[] Branches(int times, int levels, int? declared = null)
     {
         var pdf = new PdfBuilder();
         pdf.Add(Text("<< /Type /Catalog /Pages 2 0 R >>"));
         for (var level = 0; level < levels; level++)
         {
             var kids = string.Join(' ', Enumerable.Repeat($"{level + 3} 0 R", times));
-            pdf.Add(Text($"<< /Type /Pages /Count {Math.Pow(times, levels - level):F0} /Kids [{kids}] >>"));
+            pdf.Add(Text($"<< /Type /Pages /Count {declared ?? Math.Pow(times, levels - level):F0} /Kids [{kids}] >>"));
         }
 
         pdf.Add(Text($"<< /Type /Pages /Count 1 /Kids [{levels + 3} 0 R] >>"));
@@ -125,6 +160,14 @@ public sealed class PdfBuilder
         body.Write(Stream("/Type /XRef /Size 5 /W [1 4 1] /Index [0 3 4 1] /Root 4 0 R", [0, 0, 0, 0, 0, 0, 1, .. Offset(first), 0, 1, .. Offset(table), 0, 2, 0, 0, 0, 1, 0]));
         body.Write(Text($"\nendobj\nstartxref\n{table}\n%%EOF\n"));
         return body.ToArray();
+    }
+
+    private static byte[] WithFirstContent(int pages, byte[] packed)
+    {
+        var pdf = new PdfBuilder();
+        pdf.AddPages(pages);
+        pdf._objects[FirstContent - 1] = Stream(Flate, packed);
+        return pdf.ToBytes();
     }
 
     private static byte[] Offset(long at) => [(byte)(at >> 24), (byte)(at >> 16), (byte)(at >> 8), (byte)at];
@@ -181,7 +224,7 @@ public sealed class PdfBuilder
         for (var i = 0; i < count; i++)
         {
             Add(Text(string.Create(CultureInfo.InvariantCulture, $"<< /Type /Page /Parent 2 0 R /MediaBox [0 0 595 842] /Resources << /Font << /F1 3 0 R >> >> /Contents {5 + (2 * i)} 0 R >>")));
-            Add(Stream("/Filter /FlateDecode", Deflate(Text(string.Create(CultureInfo.InvariantCulture, $"BT /F1 24 Tf 72 720 Td (Page {i + 1}) Tj ET")))));
+            Add(Stream(Flate, Deflate(Text(string.Create(CultureInfo.InvariantCulture, $"BT /F1 24 Tf 72 720 Td (Page {i + 1}) Tj ET")))));
         }
     }
 

@@ -178,6 +178,7 @@ function keyOf(deed: Deed, { status, message }: Refused): TextKey {
   // an upload's refusals differ by their words alone
   if (message.includes('too many files')) return 'too-much-kept';
   if (deed === 'upload' && message.includes('count of page')) return 'too-many-sheets';
+  if (deed === 'upload' && message.includes('end is missing')) return 'truncated';
   if (deed === 'upload' && message.includes('orrupted')) return 'corrupted';
   return keys[`${deed} ${status}`] ?? keys[status] ?? 'failed';
 }

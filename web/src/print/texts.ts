@@ -241,6 +241,11 @@ export const words = dictionaries(['ru', 'fr', 'en'], {
     'Seuls les fichiers PDF s’impriment. Enregistrez ou exportez votre document en PDF, puis envoyez-le.',
     'Only PDF files can be printed. Save or export your document as PDF, then send that.',
   ],
+  truncated: [
+    'У этого PDF нет конца: похоже, он скачан не полностью. Скачайте его заново и отправьте.',
+    'La fin de ce PDF manque : son téléchargement a sans doute été interrompu. Téléchargez-le de nouveau, puis envoyez-le.',
+    'The end of this PDF is missing: its download was probably cut off. Download it again, then send that.',
+  ],
   corrupted: [
     'Этот PDF не открывается: он повреждён или защищён паролем. Сохраните его заново без пароля и отправьте.',
     'Ce PDF ne s’ouvre pas : il est abîmé ou protégé par un mot de passe. Enregistrez-le de nouveau sans mot de passe, puis envoyez-le.',

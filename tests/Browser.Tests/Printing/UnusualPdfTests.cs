@@ -1,0 +1,45 @@
+using static Microsoft.Playwright.Assertions;
+
+namespace Actors.Browser.Tests.Printing;
+
+/// <summary>The server and the pages read PDF with different libraries: what the one takes, the other has to draw.</summary>
+public sealed class UnusualPdfTests
+{
+    private const string IsCentreBlack =
+        """
+        async (picture) => {
+          await picture.decode?.();
+          const context = new OffscreenCanvas(9, 9).getContext('2d');
+          context.drawImage(picture, 0, 0, 9, 9);
+          return context.getImageData(4, 4, 1, 1).data.join() === '0,0,0,255';
+        }
+        """;
+
+    [Fact]
+    public async Task Files_EncryptedOrPartlyDamaged_ArePreviewedAndPrintedUnlessCutOff()
+    {
+        await using var api = await PrintHall.StartAsync();
+        var token = await PrintHall.PrepareAsync(api);
+        await using var phone = await Phone.CreateAsync();
+        var page = await PrintPage.OpenAsync(phone, api);
+        await page.FillOwnerAsync("Ivanov", "1015000");
+        await page.ChooseAsync(("cut.pdf", PdfBuilder.Updated()[..^2_000]));
+        await page.ExpectFirstAsync(".problem", "download was probably cut off");
+        await page.ChooseAsync(("damaged.pdf", PdfBuilder.FirstPageDamaged()));
+        await Expect(page.Pins).ToHaveCountAsync(1);
+        await page.ChooseAsync(("encrypted.pdf", PdfBuilder.Encrypted(password: "")));
+        await Expect(page.Pins).ToHaveCountAsync(2);
+        await page.OpenOptionsAsync();
+        Assert.True(await phone.Page.Locator(".thumbnail canvas").First.EvaluateAsync<bool>(IsCentreBlack));
+        var pins = await page.Pins.AllInnerTextsAsync();
+
+        await phone.Page.SetViewportSizeAsync(1080, 1920);
+        await phone.Page.GotoAsync(new Uri(api.BaseAddress, $"/terminal#token={token}&simulate").ToString());
+        await Expect(phone.Page.Locator("#connection")).ToHaveAttributeAsync("data-state", "connected");
+        var sheets = phone.Page.Locator("#tray-sheets img");
+        await phone.Page.Keyboard.TypeAsync($"{pins[0]}\n");
+        Assert.True(await sheets.EvaluateAsync<bool>(IsCentreBlack));
+        await phone.Page.Keyboard.TypeAsync($"{pins[1]}\n");
+        await Expect(sheets).ToHaveCountAsync(3);
+    }
+}
