@@ -24,6 +24,7 @@ Scenario[] scenarios =
     new("print-uploads", "pins, and pins with a file of 189 KB, per second over HTTP", _ => PrintUploads.RunAsync()),
     new("print-terminals", "from POST /qr to the frame at 1, 100 and 1,000 terminals; memory of idle ones; 500 served again after kill -9", _ => PrintTerminals.RunAsync()),
     new("print-cluster", "the same on two silos and two servers, asked at the server that does not have the terminal; 500 served again after a server dies", _ => PrintCluster.RunAsync()),
+    new("pdf-corpus", "how often the check of uploads agrees with Poppler's pdfinfo, and how many cut copies it takes (argument: a folder of PDF files)", PdfCorpus.RunAsync),
     new("meetings", "is-running for 1,000 meetings and the calls made to BigBlueButton meanwhile; creating and joining beside BigBlueButton's own time", _ => MeetingCalls.RunAsync()),
     new("meeting-moves", "from the death of a BigBlueButton server with two people in a meeting until their old links have led both into another", _ => MeetingMoves.RunAsync()),
     new("push-crypto", "messages of 200 bytes encrypted and signed per second on one thread, beside npm's web-push", _ => PushCrypto.RunAsync()),

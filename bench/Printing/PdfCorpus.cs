@@ -1,0 +1,129 @@
+namespace Actors.Bench.Printing;
+
+/// <summary>Compares the server's check of uploads with Poppler's <c>pdfinfo</c> on a folder of files, and on cut copies of them.</summary>
+internal sealed class PdfCorpus : IDisposable
+{
+    private const int CutFilesPerKind = 40;
+
+    /// <summary>Some files keep either program busy for ever; they count as refused.</summary>
+    private static readonly TimeSpan Patience = TimeSpan.FromSeconds(10);
+    private static readonly int[] s_cutPercents = [25, 50, 75, 90];
+
+    private Process _checker = StartChecker();
+
+    public static async Task RunAsync(string[] arguments)
+    {
+        var folder = arguments is [var given] ? given : throw new ArgumentException("Name a folder of PDF files.", nameof(arguments));
+        using var corpus = new PdfCorpus();
+        var files = new List<(string Path, string Outcome)>();
+        foreach (var path in Directory.GetFiles(folder, "*.pdf", SearchOption.AllDirectories).Order(StringComparer.Ordinal))
+        {
+            var (here, poppler) = (await corpus.CheckAsync(path), await PdfInfoAsync(path));
+            var outcome = (here, poppler) switch
+            {
+                (0, 0) => "refused by both",
+                (0, _) => "refused here only",
+                (_, 0) => "taken here only",
+                _ => here == poppler ? "taken by both" : "page counts differ",
+            };
+            files.Add((path, outcome));
+            if (here != poppler)
+            {
+                Console.WriteLine($"  {outcome}: {Path.GetRelativePath(folder, path)} ({here} pages, pdfinfo {poppler})");
+            }
+        }
+
+        foreach (var (outcome, count) in files.CountBy(file => file.Outcome, StringComparer.Ordinal))
+        {
+            Console.WriteLine($"{outcome}: {count} of {files.Count}");
+        }
+
+        // chosen by pdfinfo alone, so that every version of the check gets the same copies
+        var good = files.Where(file => file.Outcome is not ("refused by both" or "taken here only")).Select(file => file.Path);
+        foreach (var kind in good.GroupBy(KindOf, StringComparer.Ordinal))
+        {
+            var spread = kind.Chunk(Math.Max(1, kind.Count() / CutFilesPerKind)).Select(chunk => chunk[0]);
+            await corpus.CutAsync(kind.Key, spread.Take(CutFilesPerKind));
+        }
+    }
+
+    public void Dispose()
+    {
+        _checker.Kill();
+        _checker.Dispose();
+    }
+
+    private static string KindOf(string path)
+    {
+        var content = File.ReadAllBytes(path).AsSpan();
+        return content.IndexOf("/Linearized"u8) is >= 0 and < 1024 ? "linearized" : content.Count("startxref"u8) > 1 ? "updated" : "plain";
+    }
+
+    private static Process StartChecker() => Start("dotnet", Programs.PathOf(Programs.Api), "check-pdf");
+
+    private static Process Start(string program, params string[] arguments)
+    {
+        var process = Process.Start(new ProcessStartInfo(program, arguments)
+        {
+            UseShellExecute = false,
+            RedirectStandardInput = true,
+            RedirectStandardOutput = true,
+            RedirectStandardError = true,
+            // the limit that the server gives its checkers
+            Environment = { ["DOTNET_GCHeapHardLimit"] = "0x10000000" },
+        })!;
+        process.BeginErrorReadLine();
+        return process;
+    }
+
+    private static int PagesOf(string? text) => int.TryParse(text, CultureInfo.InvariantCulture, out var pages) ? pages : 0;
+
+    private static async Task<int> PdfInfoAsync(string path)
+    {
+        const string Label = "Pages:";
+        using var process = Start("pdfinfo", path);
+        using var limit = new CancellationTokenSource(Patience);
+        await using var kill = limit.Token.Register(process.Kill);
+        var lines = (await process.StandardOutput.ReadToEndAsync(CancellationToken.None)).Split('\n');
+        return PagesOf(lines.LastOrDefault(line => line.StartsWith(Label, StringComparison.Ordinal))?[Label.Length..]);
+    }
+
+    private async Task<int> CheckAsync(string path)
+    {
+        using var limit = new CancellationTokenSource(Patience);
+        await using var kill = limit.Token.Register(_checker.Kill);
+        await _checker.StandardInput.WriteLineAsync(path);
+        var answer = await _checker.StandardOutput.ReadLineAsync(CancellationToken.None);
+        if (answer is null)
+        {
+            _checker.Dispose();
+            _checker = StartChecker();
+        }
+
+        return PagesOf(answer);
+    }
+
+    private async Task CutAsync(string kind, IEnumerable<string> paths)
+    {
+        var copy = Path.GetTempFileName();
+        var (copies, here, poppler) = (0, 0, 0);
+        foreach (var path in paths)
+        {
+            var content = await File.ReadAllBytesAsync(path);
+            foreach (var percent in s_cutPercents)
+            {
+                await File.WriteAllBytesAsync(copy, content[..(int)(content.LongLength * percent / 100)]);
+                copies++;
+                poppler += Math.Sign(await PdfInfoAsync(copy));
+                if (await CheckAsync(copy) > 0)
+                {
+                    here++;
+                    Console.WriteLine($"  cut copy taken: {percent} % of {path}");
+                }
+            }
+        }
+
+        File.Delete(copy);
+        Console.WriteLine($"cut copies of {kind} files: {here} of {copies} taken, by pdfinfo {poppler}");
+    }
+}
