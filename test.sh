@@ -43,6 +43,9 @@ dotnet build Actors.sln -v q -clp:NoSummary
 [ -z "$CI" ] || dotnet build-server shutdown --vbcscompiler >/dev/null # it goes on compiling itself for a minute
 wait "$installing"
 
+# compiling is much of what such programs do: only what is called 0x2000 times is compiled again (an eighth less processor time)
+export DOTNET_TC_CallCountThreshold=2000 DOTNET_EnableWriteXorExecute=0
+
 projects=("${@:-Unit Silo Grains Api Browser}")
 for name in ${projects[*]}; do
     step "$name tests" dotnet test "tests/$name.Tests" --no-build \
