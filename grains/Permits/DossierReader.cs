@@ -63,10 +63,10 @@ internal sealed class DossierReader(IOptions<PermitOptions> options, IOptions<Pu
             Siret = data["etablissement"]["siret"].Text(MaxPart),
             FirstName = form.Text("Prénom"),
             LastName = form.Text("Nom"),
-            BirthDate = form.Day("Date de naissance"),
+            BirthDate = form.Day("Date de naissance", _zone),
             Nationality = form.Text("Nationalité"),
-            Starts = isIntroduction ? null : decision.Day("Date de début APT"),
-            Ends = isIntroduction ? null : decision.Day("Date de fin APT"),
+            Starts = isIntroduction ? null : decision.Day("Date de début APT", _zone),
+            Ends = isIntroduction ? null : decision.Day("Date de fin APT", _zone),
             Fields = [.. s_shown.Where(label => form.Text(label) is not null).Select(label => new DossierField(label, form.Text(label)!))],
             Messages = Messages(data["commentaires"]),
             Email = data["email"].Text(),
@@ -237,7 +237,7 @@ internal readonly record struct SourceValue(JsonElement Json, string Name, Dossi
     }
 }
 
-/// <summary>The fields of a form by their labels (<see cref="NameKey"/>). Of two with the same label the first counts.</summary>
+/// <summary>The fields of a form by their labels (<see cref="NameKey"/>). Of two with the same label the first that is filled counts.</summary>
 internal sealed class DossierForm
 {
     private static readonly string[] s_days = ["yyyy-MM-dd", "d/M/yyyy"];
@@ -250,7 +250,8 @@ internal sealed class DossierForm
         _faults = faults;
         foreach (var field in fields.Items())
         {
-            if (field["type_de_champ"]["libelle"].Text() is { } label && !_values.TryAdd(NameKey.Of(label), field["value"].Text()))
+            if (field["type_de_champ"]["libelle"].Text() is { } label && field["value"].Text()?.Trim() is { Length: > 0 } value
+                && !_values.TryAdd(NameKey.Of(label), value))
             {
                 faults.Add($"« {label} » est là deux fois : la première compte");
             }
@@ -258,12 +259,18 @@ internal sealed class DossierForm
     }
 
     /// <summary>A text that is not empty, or null.</summary>
-    public string? Text(string label) => _values.GetValueOrDefault(NameKey.Of(label))?.Trim() is { Length: > 0 } text ? text : null;
+    public string? Text(string label) => _values.GetValueOrDefault(NameKey.Of(label));
 
-    public DateOnly? Day(string label)
+    public DateOnly? Day(string label, TimeZoneInfo zone)
     {
         // some have a time behind them
         var text = Text(label);
+        if (Times.TryParse(text, zone, out var time) && time?.Year < 2200 && zone.LocalOf(time.Value) is { TimeOfDay.Ticks: 0 } midnight)
+        {
+            // JavaScript writes the local midnight in UTC, which is on the day before
+            return DateOnly.FromDateTime(midnight);
+        }
+
         if (DateOnly.TryParseExact(text?.Split('T', ' ')[0], s_days, out var day) && day.Year is >= 1900 and < 2200)
         {
             return day;

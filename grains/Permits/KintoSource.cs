@@ -96,11 +96,8 @@ internal sealed partial class KintoSource(
             await using var body = await charset.OpenAsync(await page.Content.ReadAsStreamAsync(cancellationToken), cancellationToken);
             await foreach (var element in ListElements.ReadAsync(body, MaxRecordBytes, cancellationToken))
             {
-                if (!charset.TryToUtf8(element, out var text))
-                {
-                    LogRefused(Charset.Unreadable);
-                }
-                else if (Read(text, run) is { } record)
+                // nobody can correct a line here: a text that stays unreadable is a fault of its dossier, which the staff sees
+                if (Read(charset.TryToUtf8(element, out var text) ? text : element, run) is { } record)
                 {
                     records.Add(record);
                 }
@@ -130,12 +127,16 @@ internal sealed partial class KintoSource(
     /// <summary>After all pages: a dossier that came again under a new id is no longer found by its old one, and keeps its alerts.</summary>
     private Task<long> DeleteAsync(Run run, CancellationToken cancellationToken) => FanOut.CountAsync(run.Deleted, options.Value.FanOut, async id =>
     {
-        if (await dossiers.FindAsync(id, cancellationToken) is not { } key || !await grains.GetDossierGrain(key).DeleteAsync())
+        if (await dossiers.FindAsync(id, cancellationToken) is not { } key)
         {
             return false;
         }
 
-        return !run.Outdated.TryGetValue(key, out var older) || run.Deleted.Contains(older.SourceId ?? "") || await SaveAsync(older, run);
+        var dossier = grains.GetDossierGrain(key);
+        return run.Outdated.TryGetValue(key, out var older) && !run.Deleted.Contains(older.SourceId ?? "")
+            // dated as the record that it replaces, or it would be outdated again
+            ? await SaveAsync(older with { UpdatedAt = (await dossier.GetAsync())?.Record.UpdatedAt }, run)
+            : await dossier.DeleteAsync();
     }, cancellationToken);
 
     /// <summary>The dossier of a record; a deletion is noted for the end. One without a key cannot be kept; it is told in the log, and the others go on.</summary>

@@ -32,6 +32,15 @@ public sealed class DossierReaderTests
             [new DossierMessages(false, At("2026-01-02T10:00Z"), At("2026-01-04T10:00Z")), new DossierMessages(true, At("2026-01-05T10:00Z"), At("2026-01-05T10:00Z"))], record.Messages);
     }
 
+    [Fact]
+    public void Read_ALocalMidnightAfterAnEmptyHeading_IsThatDay()
+    {
+        var record = Read(dossier => dossier["ds_data"]!["champs_private"] = JsonNode.Parse(
+            """[{"type_de_champ":{"libelle":"DATE DE FIN APT :"}},{"value":"2027-06-30T22:00:00.000Z","type_de_champ":{"libelle":"Date de fin APT"}}]"""));
+
+        Assert.Equal(new DateOnly(2027, 7, 1), record.Ends);
+    }
+
     [Theory]
     [InlineData("01/07/2027 10:00")]
     [InlineData("2027-07-01T10:00")]
