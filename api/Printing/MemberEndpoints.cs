@@ -35,7 +35,7 @@ internal static class MemberEndpoints
     {
         var body = await PrintBodies.ReadAsync<MembersBody>(http, MaxListBytes);
         var count = await print.PutMembersAsync(
-            caller, [.. body.Users!.Select(static user => new NewMember(Normalize(user!.Username!), Normalize(user.UnionNumber), Normalize(user.StudentNumber)))],
+            caller, [.. body.Users!.Select(static user => new NewMember(Normalize(user!.Username!), NumberOf(user.UnionNumber), NumberOf(user.StudentNumber)))],
             http.RequestAborted);
         return SnakeJson.Of(new { Status = "ok", count });
     }
@@ -82,6 +82,10 @@ internal static class MemberEndpoints
     /// <summary>As it is stored and compared; a NUL, which no database keeps in a text, is of nobody's name.</summary>
     [return: NotNullIfNotNull(nameof(text))]
     public static string? Normalize(string? text) => text?.Replace("\0", "", StringComparison.Ordinal).Trim().ToUpperInvariant();
+
+    /// <summary>With the blank and the hyphen of ASCII, which the indexes pass over; spreadsheets group digits by other blanks.</summary>
+    private static string? NumberOf(string? text) => text is null ? null : string.Concat(Normalize(text).Select(character =>
+        char.IsWhiteSpace(character) ? ' ' : char.GetUnicodeCategory(character) is UnicodeCategory.DashPunctuation ? '-' : character));
 
     private sealed record MembersBody([property: Required(ErrorMessage = PrintBodies.Missing)] List<NewMemberBody?>? Users = null) : IValidatableObject
     {

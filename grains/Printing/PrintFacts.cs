@@ -72,12 +72,13 @@ internal sealed class MemberDirectory(Tables tables)
         var items = tables.Rows("@rows", "id bigint, surname text, union_number text, student_number text");
         await tables.WriteAsync(
             $"""
-            {tables.OneAtATime(Replacing)} DELETE FROM print_member WHERE {AnyNumber} OR id IN (SELECT id FROM {items});
+            {tables.OneAtATime(Replacing)} DELETE FROM print_member WHERE id IN (SELECT id FROM {tables.Rows("@replaced", "id bigint")})
+              OR union_number IN (SELECT union_number FROM {items}) OR student_number IN (SELECT student_number FROM {items});
             INSERT INTO print_member (id, surname, union_number, student_number)
             SELECT id, surname, union_number, student_number FROM {items} WHERE id IS NOT NULL;
             INSERT INTO print_member (surname, union_number, student_number) SELECT surname, union_number, student_number FROM {items} WHERE id IS NULL
             """,
-            new { numbers = JsonSerializer.Serialize(numbers), rows = ColumnTypes.Json(rows) }, cancellationToken);
+            new { replaced = JsonSerializer.Serialize(replaced.Select(id => new { id })), rows = ColumnTypes.Json(rows) }, cancellationToken);
     }
 
     /// <summary>The member with this surname and one of whose numbers is this one, or null.</summary>

@@ -35,7 +35,7 @@ public sealed class MemberRouteTests(PrintApi api)
     [InlineData("Королёв", "5101", "Королев", "005101")]
     [InlineData("Толстой", "005102", "Толстои\u0306", "5102")]
     [InlineData("Д'Арк-Ли", "A-5103", "д’арк – ли", "a–5103")]
-    [InlineData("Ван Дейк", "51 04", "Ван  Дейк", "5104")]
+    [InlineData("Ван Дейк", "51\u00a004", "Ван  Дейк", "5104")]
     public async Task Find_AsPeopleWriteIt_IsFound(string username, string number, string typedName, string typedNumber)
     {
         using var put = await PutAsync(new { users = new[] { new { username, union_number = number } } });
@@ -46,7 +46,7 @@ public sealed class MemberRouteTests(PrintApi api)
     [Fact]
     public async Task Put_AgainWithoutLeadingZeros_ReplacesTheNamesakeAlone()
     {
-        using var first = await PutTextAsync("""{"users":[{"username":"Ёлкин","union_number":"05201"},{"username":"Other","union_number":"005201"}]}""");
+        using var first = await PutTextAsync("""{"users":[{"username":"Ёлкин","union_number":"05201"},{"username":"Other","union_number":"005201","student_number":"5201"}]}""");
         using var again = await PutTextAsync("""{"users":[{"username":"Елкин","union_number":"5201"}]}""");
 
         var found = await api.Anyone.GetFromJsonAsync<JsonNode>("/print/is_union_member?surname=Ёлкин&number=05201".ToUri(), Cancel);
