@@ -79,6 +79,8 @@ internal sealed partial class Charset(Encoding? declared)
     /// How other charsets look when read as Windows-1252: unassigned bytes; words of accented letters alone (Cyrillic, Greek);
     /// signs or a capital Ž inside a word (Polish, DOS, Mac); pieces of UTF-8.
     /// </summary>
-    [GeneratedRegex(@"[\u0080-\u009F]|[À-ÿ]{4}|\b([À-ÿ]{3}|[À-ÆÈ-ß][À-ÿ])\b|[A-Za-z][³¹¿±‚ƒ„†‡ˆ‰]+[a-zà-ÿ]|[a-z][ŽŠŸ‚]|Ã[\u00A0-¿]", RegexOptions.NonBacktracking | RegexOptions.ExplicitCapture)]
+    [GeneratedRegex(
+        @"[\u0080-\u009F]|[À-ÿ]{4}|\b([À-ÿ]{3}|[À-ÆÈ-ß][À-ÿ])\b|[A-Za-z][³¹¿±‚ƒ„†‡ˆ‰]+[a-zà-ÿ]|[£ƒ¯][a-z]{2}|[a-z]{3}[³¹]|[A-Z][ŽŸ][a-z]|[a-z][ŽŠŸ‚]|Ã[\u00A0-¿]",
+        RegexOptions.NonBacktracking | RegexOptions.ExplicitCapture)]
     private static partial Regex NotWestern();
 }

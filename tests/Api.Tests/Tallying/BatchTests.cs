@@ -107,6 +107,10 @@ public sealed class BatchTests(TallyApi api) : IClassFixture<TallyApi>
     [InlineData("text/csv", "windows-1251", "Королёв")]
     [InlineData("text/csv", "windows-1250", "Wałęsa")]
     [InlineData("text/csv", "macintosh", "René")]
+    [InlineData("text/csv", "macintosh", "Émilie")]
+    [InlineData("text/csv", "macintosh", "Jürgen")]
+    [InlineData("text/csv", "windows-1250", "Łukasz")]
+    [InlineData("text/csv", "windows-1250", "Michał")]
     [InlineData("text/csv", "ibm850", "René")]
     [InlineData("text/csv; charset=utf-8", "windows-1252", "René")]
     public async Task Csv_ALineWhoseCharsetNobodyKnows_IsRefusedAlone(string type, string charset, string name)
