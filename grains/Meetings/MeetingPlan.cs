@@ -17,7 +17,7 @@ internal sealed record MeetingPlan(DateTimeOffset? Start, double? Minutes, strin
 
     private static DateTimeOffset? Time(JsonElement metadata, TimeZoneInfo zone) =>
         metadata.TryGetProperty("start", out var value) && value.ValueKind is JsonValueKind.String
-        && Times.TryParse(value.GetString(), zone, out var time)
+        && Times.TryParse(value.GetString(), zone, out var time, "yyyy-MM-dd HH:mm:ss K")
             ? time
             : null;
 
