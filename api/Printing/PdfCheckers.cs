@@ -330,7 +330,7 @@ internal sealed class PdfPages(Structure document)
     /// Whether one of the counted pages that have content can be read. Readers of PDF mend much: a file whose bytes went through
     /// a conversion of texts still has all its objects, but not what stands on its pages.
     /// </summary>
-    public bool AreReadable() => _contents.Count == 0 || _contents.Exists(IsReadable);
+    public bool AreReadable() => _contents.Exists(page => !IsBlank(page) && IsReadable(page)) || _contents.TrueForAll(IsReadable);
 
     private static bool CanBeUnpacked(StreamToken stream)
     {
@@ -359,6 +359,9 @@ internal sealed class PdfPages(Structure document)
     private bool HasValidCount(IToken root) =>
         root is not DictionaryToken tree || !tree.TryGet(NameToken.Count, out var count) || TryRead(count) is not NumericToken declared
         || (declared.Data > 0 && declared.Data <= Math.Max(document.Trailer.Size, _counted.Count));
+
+    /// <summary>Nothing, compressed, has eight bytes.</summary>
+    private bool IsBlank(IToken contents) => TryRead(contents) is ArrayToken { Length: 0 } or StreamToken { Data.Length: <= 8 };
 
     private bool IsReadable(IToken contents)
     {
