@@ -117,6 +117,15 @@ internal sealed class DeliveryStore(Tables tables)
             "SELECT user_id, device FROM push_subscriber WHERE endpoint = @endpoint ORDER BY place DESC LIMIT 100 OFFSET 1",
             new { endpoint }, row => (row.GetString(0), row.GetString(1)), cancellationToken);
 
+    /// <summary>Devices whose endpoint another user has too, as earlier versions allowed; 1,000 at most.</summary>
+    public ValueTask<ImmutableArray<(string User, string Device, string Endpoint)>> SharedAsync(CancellationToken cancellationToken) =>
+        tables.ListAsync(
+            """
+            SELECT user_id, device, endpoint FROM push_subscriber
+            WHERE endpoint IN (SELECT endpoint FROM push_subscriber GROUP BY endpoint HAVING count(DISTINCT user_id) > 1) ORDER BY place DESC LIMIT 1000
+            """,
+            parameters: null, row => (row.GetString(0), row.GetString(1), row.GetString(2)), cancellationToken);
+
     /// <summary>A device is subscribed no more: what was not sent yet is gone.</summary>
     public async ValueTask CancelAsync(string user, string device, CancellationToken cancellationToken) =>
         await tables.WriteAsync($"UPDATE push_delivery SET state = 5 WHERE user_id = @user AND device = @device AND {Waiting}", new { user, device }, cancellationToken);

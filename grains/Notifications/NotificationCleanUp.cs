@@ -30,6 +30,12 @@ internal sealed class NotificationCleanUp(
         await PublishStatisticsAsync(cancellationToken);
         if (now >= _nextDeletion)
         {
+            // nobody knows whose screen it is: whoever wants it asks again
+            foreach (var (user, device, endpoint) in await deliveries.SharedAsync(cancellationToken))
+            {
+                await grains.GetUserGrain(user).DeviceGoneAsync(device, endpoint).WaitAsync(cancellationToken);
+            }
+
             // deliveries before their notifications, and those before their messages, which hold what they say
             _nextDeletion = now + TimeSpan.FromHours(1);
             await Tables.DeleteInStepsAsync(limit => deliveries.DeleteAsync(now - _options.KeepDeliveries, limit, cancellationToken));

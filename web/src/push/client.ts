@@ -63,12 +63,12 @@ export async function update(options: PushOptions): Promise<Subscribed | undefin
   foreignDevice = null;
   const own = await ownDevice();
   if (!own || (await state()) !== 'on') return undefined;
-  await flush();
-  if (await isListed(own.id, options)) return renew(options);
   if (userOf(own.token) !== userOf(options.token)) {
     foreignDevice = own.id;
     return undefined;
   }
+  await flush();
+  if (await isListed(own.id, options)) return renew(options);
   // a subscription that expired is renewed; one that its user removed from elsewhere is not
   if (!(await (await workerOf(options)).pushManager.getSubscription())) return renew(options);
   await endSubscription(options);
@@ -77,7 +77,11 @@ export async function update(options: PushOptions): Promise<Subscribed | undefin
 
 /** Ends the subscription of this browser, unless it is another user's. */
 export async function unsubscribe(options: Partial<PushOptions> = {}): Promise<void> {
-  if ((await hasStorage()) && (await ownDevice())?.id !== foreignDevice) await endSubscription(options);
+  if (!(await hasStorage())) return;
+  const own = await ownDevice();
+  const isForeign =
+    own && options.token ? userOf(own.token) !== userOf(options.token) : own?.id === foreignDevice;
+  if (!isForeign) await endSubscription(options);
 }
 
 const baseOf = (options: PushOptions): string => (options.base ?? location.origin).replace(/\/$/, '');

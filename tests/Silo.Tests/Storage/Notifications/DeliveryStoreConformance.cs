@@ -127,7 +127,9 @@ public abstract class DeliveryStoreConformance<THarness> : StorageConformance<TH
         Assert.Equal(("ada", "phone"), Assert.Single(await Deliveries.FormerOwnersAsync(endpoint, Cancel)));
         await Deliveries.ClaimEndpointAsync("ada", "phone", endpoint, Cancel);
         Assert.Equal(("bob", "borrowed"), Assert.Single(await Deliveries.FormerOwnersAsync(endpoint, Cancel)));
+        Assert.Equal([("ada", "phone", endpoint), ("bob", "borrowed", endpoint)], await Deliveries.SharedAsync(Cancel));
         await Deliveries.ReleaseEndpointAsync("bob", "borrowed", Cancel);
+        Assert.Empty(await Deliveries.SharedAsync(Cancel));
         Assert.Empty(await Deliveries.FormerOwnersAsync(endpoint, Cancel));
     }
 
