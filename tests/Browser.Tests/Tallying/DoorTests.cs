@@ -76,6 +76,30 @@ public sealed class DoorTests : IAsyncLifetime
     }
 
     [Fact]
+    public async Task HandScanner_AtAReaderThatHasExpired_RecordsNothing()
+    {
+        var (_, code) = await _door.AddCertificateAsync("Ada Lovelace", Token);
+        await _phone.OpenAsync(cameras: 0);
+        await _reader.OpenAsync(_address);
+        await EndAtAsync("2020-01-01");
+        await Expect(Page.Locator("#app")).ToBeHiddenAsync();
+
+        await _reader.ScanByWedgeAsync(code);
+
+        await EndAtAsync("2200-01-01");
+        await _reader.OpenAsync(_address);
+        await _reader.ScanAsync(code, "first");
+
+        async Task EndAtAsync(string day)
+        {
+            using var staff = _api.CreateClient();
+            var route = _address.AbsolutePath.Replace("open-reader", "save-reader", StringComparison.Ordinal);
+            using var saved = await staff.PostAsJsonAsync(route, new { name = "Porte nord", enable_tallying = true, validity_end = day }, Token);
+            saved.EnsureSuccessStatusCode();
+        }
+    }
+
+    [Fact]
     public async Task HandScanner_GermanLayoutAndAPause_IsReadAndLeavesTheFieldAlone()
     {
         var code = "";

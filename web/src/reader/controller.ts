@@ -63,6 +63,8 @@ export class Controller {
       for (const dialog of document.querySelectorAll('dialog')) dialog.close();
     });
     listenToWedge((text) => {
+      // a reader that has expired or was refused is closed for hand scanners too
+      if (byId('app').hidden) return;
       unlockSound();
       this.scans.submit(text);
     });

@@ -71,6 +71,8 @@ export class Session {
   problem: Extract<Failure, { kind: 'refused' }> | null = null;
   private readonly hub: Live;
   private readonly clock = new ClockWatch();
+  /** Jumps forward that were taken for sleep since the server last gave its time. */
+  private ignoredJumps: number[] = [];
   private clockChecked: Promise<unknown> = Promise.resolve();
   private isConfigurationDue = false;
   private isLive = false;
@@ -212,6 +214,7 @@ export class Session {
     if (reply.kind === 'ok') {
       this.reader = reply.value;
       this.problem = null;
+      this.ignoredJumps = [];
     }
     if (reply.kind === 'refused') this.problem = reply;
     this.onChange();
@@ -267,7 +270,8 @@ export class Session {
   }
 
   private async followClock(jump: number): Promise<void> {
-    const clockOffset = offsetAfterJump(this.reader.clockOffset, jump);
+    const clockOffset = offsetAfterJump(this.reader.clockOffset, jump, this.ignoredJumps);
+    if (jump > 0 && clockOffset === this.reader.clockOffset) this.ignoredJumps.push(jump);
     if (clockOffset !== this.reader.clockOffset) {
       this.reader = { ...this.reader, clockOffset };
       await saveClockOffset(await openDatabase(), this.reader);

@@ -15,6 +15,8 @@ export async function openStorage(): Promise<ActorsDb> {
     return await openDatabase();
   } catch (error) {
     console.warn(error);
+    // there was a database, which may hold unsent scans: it is tried again, never hidden by an empty one
+    if (localData.getItem(localKey) !== null) return openDatabase();
     // @ts-expect-error the package exports no types for this entry, which only replaces the globals
     await import('fake-indexeddb/auto');
     isInMemory = true;

@@ -24,9 +24,12 @@ export class ClockWatch {
 
 /**
  * The offset until the server can be asked. The monotonic clock stops while a phone sleeps, which looks like
- * a jump forward: such a jump counts only when it makes a wrong clock right.
+ * a jump forward: such a jump counts only when it makes a wrong clock right. A jump back that undoes one
+ * of those `ignored` does not count either.
  */
-export function offsetAfterJump(offset: number, jump: number): number {
+export function offsetAfterJump(offset: number, jump: number, ignored: readonly number[] = []): number {
+  if (ignored.some((forward) => Math.abs(forward + jump) < Math.min(correctedWithinSeconds, forward / 4)))
+    return offset;
   const isCorrection = Math.abs(offset - jump) < Math.min(correctedWithinSeconds, offset / 4);
   return jump < 0 || isCorrection ? offset - jump : offset;
 }

@@ -10,3 +10,7 @@ it.each([
 ])('the offset after %s', (_, offset, jump, expected) => {
   expect(offsetAfterJump(offset, jump)).toBe(expected);
 });
+
+it('a clock that was set forward and back again is right', () => {
+  expect(offsetAfterJump(0, -86_390, [60, 86_400])).toBe(0);
+});
