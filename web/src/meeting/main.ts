@@ -1,3 +1,4 @@
+import { ClockWatch } from '../shared/clock';
 import { Live } from '../shared/hub';
 import { chooseLanguage, preferredLanguage } from '../i18n/preference';
 import { ask, pause } from '../ui/ask';
@@ -99,7 +100,8 @@ async function run(): Promise<void> {
   void new Live(`/hubs/meetings?guid=${encodeURIComponent(guid)}`, { State: onChange }, (connected) => {
     isLive = connected;
   }).start();
-  window.setInterval(show, tickMs);
+  const clock = new ClockWatch();
+  window.setInterval(() => (clock.takeJump() === 0 ? show() : void refresh()), tickMs);
   window.setInterval(() => {
     if (!isLive) void refresh();
   }, askMs);

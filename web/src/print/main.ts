@@ -161,7 +161,7 @@ async function print(service: PrintService, code: string): Promise<Problem | nul
   }
   const pins = files.map((file) => file.pin ?? '');
   const refused = problemOf('print', await service.api.print(code, pins), service.limits);
-  if (!refused || refused.key === 'qr-unknown') setClaim(null);
+  if (!refused || ['qr-unknown', 'terminal-full'].includes(refused.key)) setClaim(null);
   showProblem('page-problem', null);
   if (refused?.key === 'offline') return refused;
   if (!refused) for (const file of files) file.isSelected = false;
@@ -209,7 +209,8 @@ function listen(service: PrintService): void {
     accept(service, [...(event.dataTransfer?.files ?? [])]);
   });
   byId('print-now').addEventListener('click', () => void printNow(service, dialog));
-  window.addEventListener('hashchange', () => void followLink(service));
+  for (const event of ['hashchange', 'online'])
+    window.addEventListener(event, () => void followLink(service));
   window.addEventListener('online', () => sendAgain('offline'));
   window.addEventListener('beforeunload', (event) => {
     const isSending = cards.some(({ file }) => ['waiting', 'sending', 'checking'].includes(file.phase));
