@@ -40,6 +40,12 @@ public sealed partial class KioskPageTests
         }
 
         await Expect(kiosk.Page.Locator("#pin")).ToHaveTextAsync("AC2AZ0");
+        foreach (var name in (string[])["Erase", "Erase", "Erase", "Erase", "0 1 I O", "0", "O", "1", "I"])
+        {
+            await kiosk.Page.GetByRole(AriaRole.Button, new() { Name = name, Exact = true }).ClickAsync();
+        }
+
+        await Expect(kiosk.Page.Locator("#pin")).ToHaveTextAsync("AC0O1I");
         await kiosk.Page.Locator("#print").ClickAsync();
         var answer = kiosk.Page.Locator("#pin-answer");
         await Expect(answer).ToContainTextAsync("There is no file with this PIN");
@@ -58,6 +64,7 @@ public sealed partial class KioskPageTests
         var idle = await print.BoundingBoxAsync();
         await EnterAsync(kiosk.Page, await page.Pins.InnerTextAsync());
         await Expect(kiosk.Page.Locator("#now")).ToBeVisibleAsync();
+        await Expect(kiosk.Page.Locator("#keys button")).ToHaveCountAsync(32);
         Assert.Equal(idle!.Y, (await print.BoundingBoxAsync())!.Y);
         foreach (var (width, height) in ((int, int)[])[(1024, 600), (1366, 768), (1080, 1920), (740, 360), (360, 740), (1280, 800)])
         {

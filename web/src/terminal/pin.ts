@@ -5,6 +5,7 @@ import type { TerminalTexts, TextKey } from './texts';
 const forgetMs = 30_000;
 /** Not only PIN_SYMBOLS: a pin may have been issued before that setting changed. */
 const symbol = /^[a-z0-9]$/i;
+const allSymbols = '0123456789ABCDEFGHIJKLMNOPQRSTUVWXYZ';
 
 /** Does something when nobody has touched the page for a while. */
 export class Idle {
@@ -62,16 +63,24 @@ export class PinView {
   private answer: TextKey | null = null;
 
   constructor(
-    { pinLength, pinSymbols }: PrintConfiguration,
+    private readonly configuration: PrintConfiguration,
     private readonly texts: TerminalTexts,
     submit: (pin: string) => void,
   ) {
+    const { pinLength, pinSymbols } = configuration;
     const submitOnce = (pin: string) => {
       if (this.answer !== 'asking') submit(pin);
     };
     this.entry = new PinEntry(pinLength, () => this.showPin(), submitOnce);
-    const keys = [...pinSymbols].sort().map((key) => button('key', key, () => this.press(key)));
-    byId('keys').replaceChildren(...keys);
+    this.showKeys(pinSymbols);
+    const others = [...allSymbols].filter((key) => !pinSymbols.includes(key));
+    const more = byId('more-keys');
+    more.hidden = others.length === 0;
+    setText(more, others.slice(0, 4).join(' '));
+    more.addEventListener('click', () => {
+      this.showKeys(allSymbols);
+      this.idle.touched();
+    });
     byId('erase').addEventListener('click', () => this.press('Backspace'));
     byId('clear').addEventListener('click', () => this.press('Escape'));
     byId('print').addEventListener('click', () => this.entry.submit());
@@ -111,6 +120,7 @@ export class PinView {
   }
 
   private reset(): void {
+    this.showKeys(this.configuration.pinSymbols);
     this.entry.press('Escape');
     this.answer = null;
     this.render();
@@ -120,6 +130,11 @@ export class PinView {
     const known = this.entry.press(key);
     if (known && key !== 'Enter') this.say(null);
     return known;
+  }
+
+  private showKeys(symbols: string): void {
+    const keys = [...symbols].sort().map((key) => button('key', key, () => this.press(key)));
+    byId('keys').replaceChildren(...keys);
   }
 
   private showPin(): void {
