@@ -76,6 +76,26 @@ public sealed class DoorTests : IAsyncLifetime
     }
 
     [Fact]
+    public async Task Clock_CorrectedWhileClosed_KeepsTheTimeOfUnsentScans()
+    {
+        var (_, code) = await _door.AddCertificateAsync("Ada Lovelace", Token, validAround: TimeSpan.FromHours(1));
+        await _phone.OpenAsync(cameras: 0);
+        await Page.AddInitScriptAsync("if (!sessionStorage.corrected) { const now = Date.now; Date.now = () => now() - 3 * 3_600_000; }");
+        await _reader.OpenAsync(_address);
+        await _phone.Browser.SetOfflineAsync(true);
+        await _reader.ScanAsync(code, "first");
+        await Page.EvaluateAsync("sessionStorage.corrected = true");
+        await Page.GotoAsync("about:blank");
+
+        await _phone.Browser.SetOfflineAsync(false);
+        await _reader.OpenAsync(_address);
+        await ReconnectAsync();
+
+        var scan = Assert.Single(await _door.ReadEventsAsync(Token));
+        Assert.Equal(TimeProvider.System.GetUtcNow(), scan.GetProperty("readerTime").GetDateTimeOffset(), TimeSpan.FromHours(1));
+    }
+
+    [Fact]
     public async Task HandScanner_AtAReaderThatHasExpired_RecordsNothing()
     {
         var (_, code) = await _door.AddCertificateAsync("Ada Lovelace", Token);

@@ -7,7 +7,12 @@ const correctedWithinSeconds = 120;
 /** The server's clock as last known, seconds. */
 export const serverNow = (reader: StoredReader): number => Date.now() / 1000 + reader.clockOffset;
 
-const origin = (): number => (Date.now() - performance.now()) / 1000;
+/** When this page or worker started, by the device's clock as it is set now. */
+export const origin = (): number => (Date.now() - performance.now()) / 1000;
+
+/** Whether an origin is this page's, and the clock has not jumped since. */
+export const isCurrentOrigin = (known: number | undefined): boolean =>
+  known !== undefined && Math.abs(origin() - known) < minJumpSeconds;
 
 /** Notices that the device's clock was set, by comparing it with the monotonic one. */
 export class ClockWatch {

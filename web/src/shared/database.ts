@@ -12,6 +12,8 @@ export interface TallyRecord {
   readonly timestamp: number;
   /** Best known true time, seconds; orders scans. */
   readonly time: number;
+  /** The clock's origin at the scan, if the offset was measured on that same clock: `time` is then certain. */
+  readonly clockOrigin?: number | undefined;
   /** When the server got it, where it has said so; long after `time` for a scan made offline. */
   readonly received?: number | undefined;
   /** Of others' scans: answered by their pages alone. */
@@ -56,6 +58,8 @@ export interface StoredReader {
   readonly keys: readonly SigningKey[];
   /** Server clock minus device clock, seconds. */
   readonly clockOffset: number;
+  /** The clock's origin when the server last gave its time. */
+  readonly clockOrigin?: number;
   /** When the server last gave it, by the device's clock. */
   readonly openedAt: number;
 }

@@ -1,3 +1,4 @@
+import { origin } from './clock';
 import type { SigningKey } from './certificate';
 import type { StoredCertificate, StoredReader, TallyRecord } from './database';
 
@@ -224,6 +225,7 @@ function parseConfiguration(body: unknown, deviceNow: number): StoredReader | nu
     campaign: { slug: text(campaign.slug), name: text(campaign.name) },
     keys: list(body.keys).filter((key): key is Json & SigningKey => typeof key.kid === 'string'),
     clockOffset: (seconds(body.now) ?? deviceNow) - deviceNow,
+    clockOrigin: origin(),
     openedAt: deviceNow,
   };
 }

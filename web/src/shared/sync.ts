@@ -1,6 +1,8 @@
+import { isCurrentOrigin } from './clock';
 import type { ActorsDb, StoredReader, TallyRecord } from './database';
 import {
   fetchCertificates,
+  fetchConfiguration,
   postSync,
   type Failure,
   type Reply,
@@ -25,6 +27,8 @@ export type SyncResult =
 
 const batchSize = 500;
 const maxRounds = 400;
+/** Two measurements of one clock over a slow network may differ by so much. */
+const offsetErrorSeconds = 15;
 const baseDelayMs = 2_000;
 const maxDelayMs = 120_000;
 
@@ -43,6 +47,8 @@ export async function syncReader(db: ActorsDb, reader: StoredReader): Promise<Sy
 
 /** The same without the lock, for a database that no other tab or worker sees. */
 export async function exchangeAll(db: ActorsDb, reader: StoredReader): Promise<SyncResult> {
+  const retimed = await retime(db, reader.uuid);
+  if (retimed.kind === 'offline') return retimed;
   const tried = new Set<string>();
   let size = batchSize;
   let unconfirmed = 0;
@@ -71,6 +77,21 @@ export async function exchangeAll(db: ActorsDb, reader: StoredReader): Promise<S
     if (!reply.value.more && !more) break;
   }
   return { kind: 'synced', unconfirmed };
+}
+
+/** The clock may have been set while no page watched it: scans whose true time is certain move with it. */
+async function retime(db: ActorsDb, reader: string): Promise<Reply<unknown>> {
+  const pending = await pendingOf(db, reader);
+  const earlier = pending.filter(({ clockOrigin }) => clockOrigin && !isCurrentOrigin(clockOrigin));
+  if (earlier.length === 0) return { kind: 'ok', value: null };
+  const reply = await fetchConfiguration(reader);
+  if (reply.kind !== 'ok') return reply;
+  for (const record of earlier) {
+    const timestamp = record.time - reply.value.clockOffset;
+    if (Math.abs(timestamp - record.timestamp) > offsetErrorSeconds)
+      await updateRecord(db, record.event_uuid, { timestamp });
+  }
+  return reply;
 }
 
 /** An undo or a resolve goes with the event that it names or after it: the server does not know of the other yet. */

@@ -1,4 +1,4 @@
-import { serverNow } from './clock';
+import { isCurrentOrigin, serverNow } from './clock';
 import {
   type ActorsDb,
   type Direction,
@@ -134,6 +134,7 @@ function createRecord(reader: StoredReader, type: string, certificate: string): 
     sent: 0,
     timestamp: now / 1000,
     time: now / 1000 + reader.clockOffset,
+    clockOrigin: isCurrentOrigin(reader.clockOrigin) ? reader.clockOrigin : undefined,
     reader: reader.uuid,
     reader_name: reader.name,
     campaign: reader.campaign.slug,
