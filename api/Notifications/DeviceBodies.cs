@@ -80,7 +80,8 @@ internal sealed record DeviceBody(
 internal sealed record SubscribedBody(DeviceBody Device, string Token);
 
 /// <summary>A user's devices, the oldest first.</summary>
-internal sealed record DeviceList(IReadOnlyList<DeviceBody> Items);
+/// <param name="Expired">The ids of former devices that their push services dropped; their pages subscribe anew.</param>
+internal sealed record DeviceList(IReadOnlyList<DeviceBody> Items, IReadOnlyList<string> Expired);
 
 /// <summary>How many devices were removed.</summary>
 internal sealed record RemovedBody(int Removed);

@@ -31,7 +31,7 @@ internal static class DeviceEndpoints
         var devices = own.MapGroup("/subscriptions");
         devices.MapPost("", SubscribeAsync).OrDevice().WithExample(Subscription).WithName("subscribe")
             .WithSummary("Adds this browser to the user's devices, or brings it up to date. Beyond the limit the oldest device goes.")
-            .Produces<SubscribedBody>(StatusCodes.Status201Created);
+            .Produces<SubscribedBody>(StatusCodes.Status201Created).ProducesProblem(StatusCodes.Status409Conflict);
         devices.MapGet("", ListAsync).WithName("listDevices").WithSummary("The user's devices, the oldest first.").Produces<DeviceList>();
         devices.MapPatch("{id}", ChangeAsync).WithExample(Change).WithName("changeDevice")
             .WithSummary("Names a device, switches it on or off, mutes services, sets its quiet hours.")
@@ -55,9 +55,15 @@ internal static class DeviceEndpoints
     private static async Task<IResult> SubscribeAsync(
         NewSubscription body, HttpContext http, IGrainFactory grains, UserTokens tokens, DeliveryStore deliveries)
     {
-        // a device may only take its own place
         var caller = http.CallerOf();
         var subscription = body.ToSubscription();
+        if (await deliveries.OwnerAsync(subscription.Endpoint, http.RequestAborted) is { } owner && owner != caller.User
+            && await grains.GetUserGrain(owner).HasOtherSecretAsync(subscription))
+        {
+            return PushProblems.EndpointTaken.ToResult();
+        }
+
+        // a device may only take its own place
         var device = await grains.GrainOf(http).SubscribeDeviceAsync(
             new SubscribeDevice(subscription, LabelOf(http.Request.Headers.UserAgent.ToString()), caller.Device ?? body.Replaces));
 
@@ -71,8 +77,11 @@ internal static class DeviceEndpoints
         return Results.Created($"/push/subscriptions/{device.Id}", new SubscribedBody(DeviceBody.Of(device), token));
     }
 
-    private static async Task<IResult> ListAsync(HttpContext http, IGrainFactory grains) =>
-        Results.Ok(new DeviceList([.. (await grains.GrainOf(http).GetDevicesAsync()).Select(DeviceBody.Of)]));
+    private static async Task<IResult> ListAsync(HttpContext http, IGrainFactory grains)
+    {
+        var user = grains.GrainOf(http);
+        return Results.Ok(new DeviceList([.. (await user.GetDevicesAsync()).Select(DeviceBody.Of)], await user.GetExpiredDevicesAsync()));
+    }
 
     private static async Task<IResult> ChangeAsync(DeviceChange change, HttpContext http, IGrainFactory grains, string id) =>
         (await grains.GrainOf(http).ChangeDeviceAsync(change.ToCommand(id))).Device is { } device

@@ -12,6 +12,7 @@ internal static class PushProblems
     public static readonly Problem DeviceUnknown = new("device_unknown", 404, "The user has no such device.");
     public static readonly Problem NotificationUnknown = new("notification_unknown", 404, "There is no such notification.");
     public static readonly Problem DeviceOff = new("device_off", 409, "The device is switched off.");
+    public static readonly Problem EndpointTaken = new("endpoint_taken", 409, "Another user has this endpoint with another auth secret.");
     public static readonly Problem NotUnique = new("not_unique", 409, "This id belongs to another notification.");
     public static readonly Problem TooOften = new("too_often", 429, "A device can be tested five times a minute.");
 

@@ -26,6 +26,18 @@ public interface IUserGrain : IWatchedGrain
     [Alias("device-gone")]
     Task DeviceGoneAsync(string device, string endpoint);
 
+    /// <summary>As <see cref="DeviceGoneAsync"/>, for an endpoint that its push service dropped: its page may renew it without asking.</summary>
+    [Alias("device-expired")]
+    Task DeviceExpiredAsync(string device, string endpoint);
+
+    /// <summary>The ids of the devices that expired last.</summary>
+    [Alias("get-expired-devices")]
+    Task<ImmutableArray<string>> GetExpiredDevicesAsync();
+
+    /// <summary>Whether a device has this endpoint with another <c>auth</c> secret.</summary>
+    [Alias("has-other-secret")]
+    Task<bool> HasOtherSecretAsync(PushSubscription subscription);
+
     /// <summary>A push service refused something for a device, which stays.</summary>
     [Alias("device-struck")]
     Task DeviceStruckAsync(string device, int status);

@@ -111,6 +111,12 @@ internal sealed class DeliveryStore(Tables tables)
     public async ValueTask ReleaseEndpointAsync(string user, string device, CancellationToken cancellationToken) =>
         await tables.WriteAsync(DeleteSubscriber, new { user, device }, cancellationToken);
 
+    /// <summary>The user who claimed an endpoint last, or null.</summary>
+    public ValueTask<string?> OwnerAsync(string endpoint, CancellationToken cancellationToken) =>
+        tables.FindAsync(
+            "SELECT user_id FROM push_subscriber WHERE endpoint = @endpoint ORDER BY place DESC LIMIT 1",
+            new { endpoint }, row => row.TextOrNull(0), cancellationToken);
+
     /// <summary>The devices that claimed an endpoint before its owner and have not released it.</summary>
     public ValueTask<ImmutableArray<(string User, string Device)>> FormerOwnersAsync(string endpoint, CancellationToken cancellationToken) =>
         tables.ListAsync(

@@ -119,7 +119,7 @@ internal sealed partial class PushQueueGrain
         {
             case PushAnswerKind.Gone:
                 // by its endpoint: a subscription that was renewed meanwhile stays
-                user.DeviceGoneAsync(delivery.Device, delivery.Target.Endpoint).Ignore();
+                user.DeviceExpiredAsync(delivery.Device, delivery.Target.Endpoint).Ignore();
                 break;
             case PushAnswerKind.Refused or PushAnswerKind.Wrong or PushAnswerKind.Forbidden:
                 user.DeviceStruckAsync(delivery.Device, answer.Status).Ignore();

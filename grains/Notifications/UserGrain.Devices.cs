@@ -56,6 +56,11 @@ internal sealed partial class UserGrain
 
     public async Task<int> RemoveDevicesAsync(string? device)
     {
+        if (device is null && state.State.Expired is not null)
+        {
+            await this.StoreAsync(state, state.State with { Expired = null });
+        }
+
         var gone = state.State.Devices.Where(known => device is null || known.Id == device).ToList();
         if (gone.Count > 0)
         {
@@ -82,6 +87,23 @@ internal sealed partial class UserGrain
             await RemoveDevicesAsync(device);
         }
     }
+
+    public async Task DeviceExpiredAsync(string device, string endpoint)
+    {
+        if (Find(device)?.Subscription.Endpoint == endpoint)
+        {
+            var expired = (state.State.Expired ?? []).Append(device).TakeLast(_options.MaxDevices);
+            await this.StoreAsync(state, state.State with { Expired = [.. expired] });
+        }
+
+        await DeviceGoneAsync(device, endpoint);
+    }
+
+    public Task<ImmutableArray<string>> GetExpiredDevicesAsync() => Task.FromResult<ImmutableArray<string>>([.. state.State.Expired ?? []]);
+
+    public Task<bool> HasOtherSecretAsync(PushSubscription subscription) => Task.FromResult(state.State.Devices.Exists(device =>
+        device.Subscription.Endpoint == subscription.Endpoint
+        && !CryptographicOperations.FixedTimeEquals(device.Subscription.Auth.AsSpan(), subscription.Auth.AsSpan())));
 
     public async Task DeviceStruckAsync(string device, int status)
     {

@@ -109,6 +109,10 @@ internal sealed record UserState
 
     [Id(1)]
     public PushPreferences? Preferences { get; set; }
+
+    /// <summary>The ids of the last devices that their push services dropped.</summary>
+    [Id(2)]
+    public List<string>? Expired { get; set; }
 }
 
 /// <summary>A device, as stored.</summary>

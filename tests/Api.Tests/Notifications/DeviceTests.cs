@@ -24,12 +24,18 @@ public sealed class DeviceTests(PushApi api)
     }
 
     [Fact]
-    public async Task Subscribe_WithTheEndpointOfAnother_TakesItOver()
+    public async Task Subscribe_WithTheEndpointOfAnother_TakesItOverOnlyWithItsSecret()
     {
         using var ann = await api.PageOfAsync(PushApi.NewUser());
         using var bob = await api.PageOfAsync(PushApi.NewUser());
         var browser = await api.SubscribeAsync(ann);
         using var worker = api.ClientWith(browser.Token);
+
+        var forged = JsonSerializer.SerializeToNode(browser.Device.ToJson())!;
+        forged["keys"]!["auth"] = "BTBZMqHH6r4Tts7J_aSIgg";
+        using var refused = await bob.PostAsJsonAsync("/push/subscriptions".ToUri(), forged, Cancel);
+        await refused.ShouldBeProblemAsync(HttpStatusCode.Conflict, "endpoint_taken");
+        Assert.Equal((1, 0), (await CountAsync(ann), await CountAsync(bob)));
 
         Assert.Equal(HttpStatusCode.Created, await SubscribeAsync(bob));
         Assert.Equal(HttpStatusCode.Unauthorized, await SubscribeAsync(worker));

@@ -77,6 +77,13 @@ public sealed class NotificationPageTests
         await page.ReloadAsync();
         await ExpectAsync("#push-off", ann: 0, bob: 1);
 
+        // the push service dropped it, and the browser does not know: renewed too
+        portal.Service.End(device);
+        await portal.SendAsync(new { user = "bob", origin = "permits", summary = "Ready" });
+        await portal.UntilAsync("bob", "/push/subscriptions", body => body["items"]!.AsArray().Count == 0);
+        await page.ReloadAsync();
+        await ExpectAsync("#push-off", ann: 0, bob: 1);
+
         // removed from elsewhere: not renewed
         await portal.RemoveDevicesAsync("bob");
         await page.ReloadAsync();

@@ -51,7 +51,7 @@ export async function subscribe(options: PushOptions): Promise<Subscribed> {
   }
   if (!(await hasStorage())) throw new AskError('unsupported', 'The browser blocks site data.');
   const own = await ownDevice();
-  if (own && !(await isListed(own.id, options))) {
+  if (own && (await statusOf(own.id, options)) !== 'listed') {
     // a new endpoint, so that nothing that is on its way to the former owner arrives
     await endSubscription(options);
   }
@@ -68,9 +68,14 @@ export async function update(options: PushOptions): Promise<Subscribed | undefin
     return undefined;
   }
   await flush();
-  if (await isListed(own.id, options)) return renew(options);
+  const status = await statusOf(own.id, options);
+  if (status === 'listed') return renew(options);
   // a subscription that expired is renewed; one that its user removed from elsewhere is not
-  if (!(await (await workerOf(options)).pushManager.getSubscription())) return renew(options);
+  const subscription = await (await workerOf(options)).pushManager.getSubscription();
+  if (!subscription || status === 'expired') {
+    await subscription?.unsubscribe();
+    return renew(options);
+  }
   await endSubscription(options);
   return undefined;
 }
@@ -116,11 +121,14 @@ async function renew(options: PushOptions): Promise<Subscribed> {
   return device;
 }
 
-/** Whether a device is one of this user's. */
-async function isListed(id: string, options: PushOptions): Promise<boolean> {
+/** Whether a device is one of this user's, or was until its push service dropped it. */
+async function statusOf(id: string, options: PushOptions): Promise<'listed' | 'expired' | 'unknown'> {
   const url = `${baseOf(options)}/push/subscriptions`;
-  const { items } = await need<{ items: readonly Subscribed[] }>(url, { token: options.token });
-  return items.some((device) => device.id === id);
+  const { items, expired } = await need<{ items: Subscribed[]; expired?: string[] }>(url, {
+    token: options.token,
+  });
+  if (items.some((device) => device.id === id)) return 'listed';
+  return expired?.includes(id) ? 'expired' : 'unknown';
 }
 
 async function endSubscription(options: Partial<PushOptions>): Promise<void> {
