@@ -24,6 +24,7 @@ internal sealed partial class KintoSource(
 {
     private const int PageSize = 500;
     private const int MaxRecordBytes = 64 << 20;
+    private const int KeysPerRequest = 50;
     private const int Tries = 5;
 
     /// <summary>A change can become visible after a later one.</summary>
@@ -58,15 +59,34 @@ internal sealed partial class KintoSource(
         }
 
         var from = since is { } last ? $"&_since={(last - Overlap).ToUnixTimeMilliseconds()}" : "";
-        var address = new Uri($"{source.AbsoluteUri.TrimEnd('/')}/dossiers/records?_sort=last_modified&_limit={PageSize}{from}");
-        var (changed, version) = (0L, (string?)null);
+        var list = $"{source.AbsoluteUri.TrimEnd('/')}/dossiers/records?_sort=last_modified&_limit={PageSize}";
         var run = new Run([], []);
+        var (changed, version) = await TakePagesAsync(new Uri(list + from), since is null ? null : _version, run, cancellationToken);
+
+        // the source may still have a deleted dossier under another id, which an earlier run passed over as outdated
+        foreach (var ids in run.Deleted.Chunk(KeysPerRequest).ToList())
+        {
+            var keys = await Task.WhenAll(ids.Select(async id => await dossiers.FindAsync(id, cancellationToken)));
+            if (string.Join(',', keys.OfType<string>()) is { Length: > 0 } filter)
+            {
+                changed += (await TakePagesAsync(new Uri($"{list}&in_ds_key={filter}"), known: null, run, cancellationToken)).Changed;
+            }
+        }
+
+        changed += await DeleteAsync(run, cancellationToken);
+        _version = version;
+        return changed;
+    }
+
+    private async Task<(long Changed, string? Version)> TakePagesAsync(Uri address, string? known, Run run, CancellationToken cancellationToken)
+    {
+        var (changed, version) = (0L, (string?)null);
         while (true)
         {
-            using var page = await GetAsync(address, since is null || version is not null ? null : _version, cancellationToken);
+            using var page = await GetAsync(address, version is null ? known : null, cancellationToken);
             if (page.StatusCode is HttpStatusCode.NotModified)
             {
-                return 0;
+                return (0, known);
             }
 
             version ??= page.Headers.ETag?.ToString();
@@ -78,9 +98,7 @@ internal sealed partial class KintoSource(
 
             if (Next(address, page) is not { } next)
             {
-                changed += await DeleteAsync(run, cancellationToken);
-                _version = version;
-                return changed;
+                return (changed, version);
             }
 
             address = next;

@@ -34,7 +34,7 @@ public sealed class KintoTests : IAsyncLifetime
         Assert.Null(await _world.Case(new SampleDossier().Numbered(100_006)).GetAsync());
 
         Assert.Equal((0, null), Ended(await _world.RunAsync(PermitJobs.Checks)));
-        Assert.Equal(5, _kinto.Requests.Count);
+        Assert.Equal(6, _kinto.Requests.Count);
     }
 
     [Fact]
@@ -54,6 +54,22 @@ public sealed class KintoTests : IAsyncLifetime
         await _world.RunAsync(PermitJobs.Checks);
 
         await Assert.AllAsync(dossiers, async dossier => Assert.Equal($"new-{dossier.Key}", (await _world.Case(dossier).GetAsync())?.Record.SourceId));
+    }
+
+    [Fact]
+    public async Task Sync_ADeletionAfterItsOlderReplacement_KeepsTheDossier()
+    {
+        PutMany(1);
+        var replacement = new SampleDossier().Numbered(100_000);
+        replacement.Json["id"] = "new";
+        replacement.Json["metadata"]!["updated_at"] = 1;
+        _kinto.Put(replacement, _world.Now.AddHours(-1));
+        await _world.RunAsync(PermitJobs.Checks);
+
+        _kinto.Delete(new SampleDossier().Numbered(100_000), _world.Now);
+        await _world.RunAsync(PermitJobs.Checks);
+
+        Assert.Equal("new", (await _world.Case(replacement).GetAsync())?.Record.SourceId);
     }
 
     [Fact]

@@ -112,6 +112,11 @@ public sealed class KintoDouble : IAsyncDisposable
                 .OrderBy(record => record.Modified).Select(record => record.Json)];
         }
 
+        if (query.TryGetValue("in_ds_key", out var keys))
+        {
+            found.RemoveAll(json => !keys.ToString().Split(',').Any(key => json.Contains($"\"{key}\"", StringComparison.Ordinal)));
+        }
+
         http.Response.Headers["Total-Records"] = found.Count.ToString(CultureInfo.InvariantCulture);
         if (from + limit < found.Count)
         {
