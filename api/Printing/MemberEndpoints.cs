@@ -27,7 +27,7 @@ internal static class MemberEndpoints
         api.MapGet("/members", ListAsync).RequireScope(Scopes.PrintUserUpdate).WithName("listMembers").WithSummary("Members, in pages.")
             .Produces<MemberPage>();
         api.MapDelete("/members/{number}", DeleteAsync).RequireScope(Scopes.PrintUserDelete).WithName("deleteMember")
-            .WithSummary("Forgets the members that have this union or student number.")
+            .WithSummary("Forgets the members that have this union or student number, else the only one who has it but for blanks, dashes and leading zeros.")
             .Produces(StatusCodes.Status204NoContent).ProducesProblem(StatusCodes.Status404NotFound);
     }
 

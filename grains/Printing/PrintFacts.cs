@@ -100,9 +100,11 @@ internal sealed class MemberDirectory(Tables tables)
         $"{Columns} WHERE id IN (SELECT id FROM {tables.Rows("@rows", "id bigint")})",
         new { rows = JsonSerializer.Serialize(ids.Select(id => new { id })) }, Read, cancellationToken);
 
-    /// <summary>Forgets the members that have this number; false when there are none.</summary>
+    /// <summary>Forgets the members that have this number, else the only one who has it in another spelling; false when there are none.</summary>
     public async ValueTask<bool> DeleteAsync(string number, CancellationToken cancellationToken) =>
-        await tables.WriteAsync("DELETE FROM print_member WHERE union_number = @number OR student_number = @number", new { number }, cancellationToken) > 0;
+        await tables.WriteAsync("DELETE FROM print_member WHERE union_number = @number OR student_number = @number", new { number }, cancellationToken) > 0
+        || (await SimilarAsync(number, cancellationToken) is [var only]
+            && await tables.WriteAsync("DELETE FROM print_member WHERE id = @Id", new { only.Id }, cancellationToken) > 0);
 
     private ValueTask<ImmutableArray<PrintOwner>> SimilarAsync(string number, CancellationToken cancellationToken) => tables.ListAsync(
         $"{Columns} WHERE {Key("union_number")} = @key OR {Key("student_number")} = @key OR union_number = @number OR student_number = @number",

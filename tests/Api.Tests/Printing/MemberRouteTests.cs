@@ -44,6 +44,18 @@ public sealed class MemberRouteTests(PrintApi api)
     }
 
     [Fact]
+    public async Task Delete_ByAnotherSpelling_NeedsASingleMatch()
+    {
+        using var put = await PutTextAsync("""{"users":[{"username":"A","union_number":"05301"},{"username":"B","union_number":"0053-01"}]}""");
+
+        foreach (var (number, status) in ((string, int)[])[("5301", 404), ("05301", 204), ("53 01", 204), ("0053-01", 404)])
+        {
+            using var answer = await api.Admin.DeleteAsync($"/api/print/members/{number}".ToUri(), Cancel);
+            Assert.Equal((number, status), (number, (int)answer.StatusCode));
+        }
+    }
+
+    [Fact]
     public async Task Put_AgainWithoutLeadingZeros_ReplacesTheNamesakeAlone()
     {
         using var first = await PutTextAsync("""{"users":[{"username":"Ёлкин","union_number":"05201"},{"username":"Other","union_number":"005201","student_number":"5201"}]}""");
