@@ -165,9 +165,18 @@ public sealed class PrintPageTests
         await Expect(phone.Page.Locator("#linked")).ToBeHiddenAsync();
         await page.ExpectAsync(".job", "Hall");
 
-        await phone.Page.GotoAsync(code);
+        foreach (var status in (int[])[429, 503])
+        {
+            await phone.Page.RouteAsync("**/api/print/claims", route => route.FulfillAsync(new() { Status = status }), new() { Times = 1 });
+            await (status == 429 ? phone.Page.GotoAsync(code) : phone.Page.ReloadAsync());
+            await Expect(phone.Page.Locator("#page-problem")).ToBeVisibleAsync();
+            await Expect(phone.Page).ToHaveURLAsync(code);
+        }
+
+        await phone.Page.ReloadAsync();
         await page.ExpectAsync("#page-problem", "Scannez-le de nouveau");
 
+        await page.FillOwnerAsync("Ivanov", "1015000");
         await page.DropAsync("lettre.pdf", PdfBuilder.Pages(1));
         await page.ExpectAsync("#selection-words", "Feuilles : 1");
         using var typed = await terminal.AskAsync(await page.Pins.First.InnerTextAsync(), Token);

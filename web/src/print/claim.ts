@@ -21,7 +21,7 @@ export async function claimTerminal(qrToken: string): Promise<Answer<unknown>> {
   const answer = await ask<Claim & { expiresIn: number }>('/api/print/claims', { body: { qrToken } });
   if (answer.kind === 'ok')
     setClaim({ ...answer.value, expiresAt: Date.now() + answer.value.expiresIn * 1_000 });
-  // without an answer the code remains in the address, and a reload tries it again
-  else if (answer.kind === 'refused') setClaim(null);
+  // while the server is away or busy the code remains in the address, and a reload tries it again
+  else if (answer.kind === 'refused' && answer.status < 500 && answer.status !== 429) setClaim(null);
   return answer;
 }
