@@ -228,7 +228,12 @@ public sealed class ProgramTests : IDisposable
         using var authority = X509CertificateLoader.LoadCertificate(await phone.GetByteArrayAsync("/ca.crt".ToUri(), Stop));
         var fingerprint = string.Join(':', authority.GetCertHash(HashAlgorithmName.SHA256).Select(part => part.ToString("X2", CultureInfo.InvariantCulture)));
 
-        Assert.Contains(fingerprint, (await phone.GetStringAsync("/ca".ToUri(), Stop)).Replace("<wbr>", "", StringComparison.Ordinal), StringComparison.Ordinal);
+        using var page = await phone.GetAsync("/ca".ToUri(), Stop);
+        var html = await page.Content.ReadAsStringAsync(Stop);
+        var styleHash = Convert.ToBase64String(SHA256.HashData(Encoding.UTF8.GetBytes(html.Split("<style>")[1].Split("</style>")[0])));
+
+        Assert.Contains(styleHash, page.Headers.GetValues("Content-Security-Policy").Single(), StringComparison.Ordinal);
+        Assert.Contains(fingerprint, html.Replace("<wbr>", "", StringComparison.Ordinal), StringComparison.Ordinal);
         Assert.Contains(fingerprint, running.Output, StringComparison.Ordinal);
     }
 

@@ -8,14 +8,16 @@ public sealed class LobbyTests(MeetingApi api)
 
     private static CancellationToken Cancel => TestContext.Current.CancellationToken;
 
-    [Fact]
-    public async Task Lobby_HasWhatItsMetadataSay()
+    [Theory]
+    [InlineData("2031-05-06T10:00:00+02:00")]
+    [InlineData("2031-05-06 10:00:00 +0200")]
+    public async Task Lobby_HasWhatItsMetadataSay(string start)
     {
         var meeting = await api.CreateAsync(new
         {
             name = "RDV",
             idempotent_id = MeetingApi.NewId(),
-            metadata = new { start = "2031-05-06T10:00:00+02:00", duration = 45, place = "Bureau 4", prepare = (string[])["CNI", "Photo"], other = new { } },
+            metadata = new { start, duration = 45, place = "Bureau 4", prepare = (string[])["CNI", "Photo"], other = new { } },
         });
 
         var lobby = await LobbyAsync(meeting);

@@ -14,6 +14,7 @@ public sealed class UploadTests(PrintApi api)
         { "no PDF", Encoding.UTF8.GetBytes("Hello, printer!") },
         { "needs a password", PdfBuilder.Encrypted() },
         { "read as text", PdfBuilder.ReadAsText() },
+        { "only its empty page is readable", PdfBuilder.EmptyAndDamaged() },
         { "declares no pages", PdfBuilder.Branches(1, 1, declared: 0) },
         { "declares more pages than objects", PdfBuilder.Branches(60, 1) },
         { "a loop", PdfBuilder.Loop() },

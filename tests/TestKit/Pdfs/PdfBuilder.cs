@@ -61,6 +61,16 @@ public sealed class PdfBuilder
     /// <summary>Two pages; the content of the first cannot be unpacked.</summary>
     public static byte[] FirstPageDamaged() => WithFirstContent(2, Text("not deflated"));
 
+    /// <summary>An empty page, and one whose content cannot be unpacked.</summary>
+    public static byte[] EmptyAndDamaged()
+    {
+        var pdf = new PdfBuilder();
+        pdf.AddPages(2);
+        pdf._objects[FirstContent - 1] = Stream(Flate, []);
+        pdf._objects[^1] = Stream(Flate, Text("not deflated"));
+        return pdf.ToBytes();
+    }
+
     /// <summary>One page whose packed content ends in a wrong checksum.</summary>
     public static byte[] WrongChecksum() => WithFirstContent(1, [.. Deflate(Text(Square))[..^4], 0, 0, 0, 0]);
 
