@@ -59,6 +59,7 @@ internal static class ProblemServices
     {
         ProblemException refused => refused.Problem.Status,
         BadHttpRequestException bad => bad.StatusCode,
+        ListQueryException => StatusCodes.Status400BadRequest,
         _ when Outages.Include(exception) => StatusCodes.Status503ServiceUnavailable,
         OperationCanceledException => StatusCodes.Status503ServiceUnavailable,
         _ => StatusCodes.Status500InternalServerError,
@@ -126,6 +127,11 @@ internal sealed class ProblemWriter(IOptions<Microsoft.AspNetCore.Http.Json.Json
             {
                 problem.Extensions[name] = value;
             }
+        }
+
+        if (failure?.Error is ListQueryException query)
+        {
+            Problem.Invalid.Fill(problem).Detail = query.Message;
         }
 
         var wrong = failure?.Error is BadHttpRequestException { InnerException: JsonException body } ? body : null;
