@@ -5,7 +5,8 @@ namespace Actors.Api.Problems;
 /// <summary>A kind of problem by which outcomes become answers (RFC 9457); those that all routes share are its static members.</summary>
 /// <param name="Code">What programs compare; stable.</param>
 /// <param name="Title">What people read.</param>
-internal sealed record Problem(string Code, int Status, string Title)
+/// <param name="French">The title in the French console, for problems that staff meet there.</param>
+internal sealed record Problem(string Code, int Status, string Title, string? French = null)
 {
     public static readonly Problem Malformed = new("malformed", 400, "The request could not be read.");
     public static readonly Problem Invalid = new("invalid", 400, "The request has values that are not allowed.");
@@ -102,4 +103,19 @@ internal sealed class ProblemException(Problem problem, string? detail = null, p
     public string? Detail { get; } = detail;
 
     public IReadOnlyList<(string Name, object? Value)> Members { get; } = members;
+
+    /// <summary>The detail in the French console.</summary>
+    public string? French { get; init; }
+
+    /// <summary>Checks the validation attributes of a body's own properties: only endpoints have that done for them.</summary>
+    public static void ThrowIfInvalid(object body)
+    {
+        var results = new List<ValidationResult>();
+        if (!Validator.TryValidateObject(body, new ValidationContext(body), results, validateAllProperties: true))
+        {
+            throw new ProblemException(results
+                .GroupBy(result => JsonNamingPolicy.CamelCase.ConvertName(result.MemberNames.FirstOrDefault("")), result => result.ErrorMessage ?? "")
+                .ToDictionary(errors => errors.Key, errors => errors.ToArray()));
+        }
+    }
 }
