@@ -1,10 +1,16 @@
-using Deque.AxeCore.Playwright;
+using Deque.AxeCore.Commons;
 
 namespace Actors.Browser.Tests;
 
 /// <summary>What every page owes its visitors, whatever it shows.</summary>
 internal static class Appearance
 {
+    /// <summary>Only colours differ in the dark.</summary>
+    private const string RunAxe = """
+        async isDark => (await axe.run({ resultTypes: ['violations'], iframes: false, ...isDark && { runOnly: ['cat.color'], rules: { 'color-contrast-enhanced': { enabled: false } } } }))
+            .violations.flatMap(rule => rule.nodes.map(node => `${rule.id}: ${node.html}`))
+        """;
+
     private static readonly (int Width, int Height)[] Screens = [(1280, 800), (740, 360), (360, 740)];
 
     /// <summary>
@@ -13,6 +19,12 @@ internal static class Appearance
     /// </summary>
     public static async Task CheckAppearanceAsync(this IPage page, string name)
     {
+        await Assertions.Expect(page.Locator(".list[aria-busy]")).ToHaveCountAsync(0);
+        if (!await page.EvaluateAsync<bool>("'axe' in window"))
+        {
+            await page.EvaluateAsync(new BundledAxeScriptProvider().GetScript());
+        }
+
         var before = page.ViewportSize!;
         foreach (var scheme in (ColorScheme[])[ColorScheme.Dark, ColorScheme.Light])
         {
@@ -28,8 +40,8 @@ internal static class Appearance
                 Assert.True(await page.EvaluateAsync<int>("document.documentElement.scrollWidth") <= width, $"{name} is wider than {width} pixels.");
             }
 
-            var violations = (await page.RunAxe()).Violations.SelectMany(rule => rule.Nodes.Select(node => $"{rule.Id}: {node.Html}")).ToList();
-            Assert.True(violations.Count == 0, $"{name}, {scheme}:\n{string.Join('\n', violations)}");
+            var violations = await page.EvaluateAsync<string[]>(RunAxe, scheme is ColorScheme.Dark);
+            Assert.True(violations.Length == 0, $"{name}, {scheme}:\n{string.Join('\n', violations)}");
         }
 
         await page.SetViewportSizeAsync(before.Width, before.Height);

@@ -6,7 +6,7 @@ namespace Actors.TestKit;
 public sealed class Phone : IAsyncDisposable
 {
     /// <summary>How long a test waits for what it does on a page and what it expects of one: a busy machine is no failure.</summary>
-    private const float PatienceMs = 120_000;
+    public static readonly float PatienceMs = 1_000 * float.Parse(Environment.GetEnvironmentVariable("ACTORS_PATIENCE") ?? "120");
 
     private readonly string _profile = Directory.CreateTempSubdirectory("actors-phone-").FullName;
     private readonly IPlaywright _playwright;
