@@ -56,6 +56,7 @@ internal static class StorageServiceCollectionExtensions
         .AddSingleton<ITallyLog, TallyLog>()
         .AddSingleton<CertificateStore>()
         .AddSingleton<TokenStore>()
+        .AddSingleton<SessionStore>()
         .AddSingleton<AuditLog>()
         .AddSingleton<SettingStore>()
         .AddSingleton<MailStore>()

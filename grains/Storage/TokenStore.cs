@@ -23,10 +23,10 @@ internal sealed class TokenStore(Tables tables)
             Row(token, scope), static _ => true, cancellationToken)).Any();
 
     public ValueTask<ApiToken?> FindByHashAsync(ReadOnlyMemory<byte> hash, CancellationToken cancellationToken) =>
-        tables.FindAsync($"SELECT {Columns} FROM api_token WHERE hash = @hash", new { hash = hash.ToArray() }, Read, cancellationToken);
+        tables.FindAsync($"SELECT {Columns}, used_at, used_for FROM api_token WHERE hash = @hash", new { hash = hash.ToArray() }, Read, cancellationToken);
 
     public ValueTask<ImmutableArray<ApiToken>> ListAsync(CancellationToken cancellationToken) =>
-        tables.ListAsync($"SELECT {Columns} FROM api_token ORDER BY created_at, id", parameters: null, Read, cancellationToken);
+        tables.ListAsync($"SELECT {Columns}, used_at, used_for FROM api_token ORDER BY created_at, id", parameters: null, Read, cancellationToken);
 
     /// <summary>Revokes a token; false when it is unknown or was revoked before.</summary>
     public async ValueTask<bool> RevokeAsync(string id, DateTimeOffset at, CancellationToken cancellationToken) =>
@@ -36,6 +36,11 @@ internal sealed class TokenStore(Tables tables)
         tables.ListAsync(
             $"SELECT id FROM api_token WHERE revoked_at IS NOT NULL AND id IN {tables.Each("@ids")}",
             new { ids = JsonSerializer.Serialize(ids) }, row => row.GetString(0), cancellationToken);
+
+    /// <summary>Notes what a token was used for, unless a later use is known.</summary>
+    public async Task RecordUseAsync(string id, DateTimeOffset at, string what, CancellationToken cancellationToken) => await tables.WriteAsync(
+        "UPDATE api_token SET used_at = @at, used_for = @what WHERE id = @id AND (used_at IS NULL OR used_at <= @at)",
+        new { id, at, what = ColumnText.Cut(what) }, cancellationToken);
 
     public ValueTask<int> CountActiveAsync(string scope, CancellationToken cancellationToken) =>
         tables.FindAsync($"SELECT count(*) FROM api_token WHERE {InForce}", new { scope }, row => (int)row.GetInt64(0), cancellationToken);
@@ -57,10 +62,13 @@ internal sealed class TokenStore(Tables tables)
         [.. row.GetString(2).Split(' ', StringSplitOptions.RemoveEmptyEntries)],
         ImmutableCollectionsMarshal.AsImmutableArray(row.Bytes(3)),
         row.Time(4),
-        row.TimeOrNull(5));
+        row.TimeOrNull(5),
+        row.TimeOrNull(6),
+        row.TextOrNull(7));
 }
 
 /// <summary>An API token.</summary>
 /// <param name="Scopes">What it may do; names without blanks.</param>
 internal sealed record ApiToken(
-    string Id, string Name, ImmutableArray<string> Scopes, ImmutableArray<byte> Hash, DateTimeOffset CreatedAt, DateTimeOffset? RevokedAt);
+    string Id, string Name, ImmutableArray<string> Scopes, ImmutableArray<byte> Hash, DateTimeOffset CreatedAt, DateTimeOffset? RevokedAt,
+    DateTimeOffset? UsedAt = null, string? UsedFor = null);
