@@ -1,3 +1,4 @@
+using System.Runtime.CompilerServices;
 using System.Threading.RateLimiting;
 using Actors.Api.Tallying;
 using Actors.Silo.Telemetry;
@@ -13,9 +14,21 @@ internal static class AuditExtensions
         services.AddHostedService(provider => provider.GetRequiredService<AuditTrail>());
     }
 
-    public static void MapAudit(this IEndpointRouteBuilder app) => app.MapGet("/api/audit", ReadAsync).RequireScope(Scopes.AuditRead)
-        .WithTags("Tokens").WithName("readAudit").WithSummary("The security log: wrong credentials, guesses, and what administrators did.")
-        .Produces<AuditAnswer>().ProducesProblem(StatusCodes.Status400BadRequest);
+    public static void MapAudit(this IEndpointRouteBuilder app)
+    {
+        app.MapGet("/api/audit", ReadAsync).RequireScope(Scopes.AuditRead)
+            .WithTags("Tokens").WithName("readAudit").WithSummary("The security log: wrong credentials, guesses, and what administrators did.")
+            .Produces<AuditAnswer>().ProducesProblem(StatusCodes.Status400BadRequest);
+        app.MapGet("/api/audit/search", SearchAsync).RequireScope(Scopes.AuditRead)
+            .WithTags("Tokens").WithName("searchAudit").WithSummary("Searches the security log, the newest first; sorts by time or who.")
+            .ProducesProblem(StatusCodes.Status400BadRequest);
+    }
+
+    private static Task<ListPage<AuditLine>> SearchAsync(
+        Caller caller, AuditTrail trail, [AsParameters] ListQuery query, string? from, string? before, bool? refused, HttpContext http) =>
+        Times.TryParse(from, http.Zone(), out var start) && Times.TryParse(before, http.Zone(), out var end)
+            ? trail.SearchAsync(caller, query, start, end, refused ?? false, http.RequestAborted)
+            : throw new ProblemException(Problem.Invalid, $"'from' or 'before' is wrong. {TimeConverter.Hint}");
 
     private static async Task<AuditAnswer> ReadAsync(Caller caller, AuditTrail trail, string? cursor, int? limit, CancellationToken cancellationToken)
     {
@@ -33,9 +46,7 @@ internal static class AuditExtensions
         var events = await trail.ReadAsync(caller, after, size + 1, cancellationToken);
         var page = events.Take(size).ToList();
         return new AuditAnswer(
-            [.. page.Select(logged => new AuditLine(
-                DateTimeOffset.UnixEpoch.AddMicroseconds(logged.Place),
-                logged.Event.Who, logged.Event.Address, logged.Event.What, logged.Event.About, logged.Event.Outcome))],
+            [.. page.Select(AuditLine.Of)],
             Cursors.Format(page is [.., var last] ? last.Place : after, kind: 'a'),
             events.Length > page.Count);
     }
@@ -60,9 +71,12 @@ internal sealed partial class AuditTrail(AuditLog audited, AuditOptions options,
     /// <summary>Does what one of the staff asks for, if he may. The log has who did it, from where and with what outcome before anybody has the answer.</summary>
     /// <param name="about">What it is done to, such as the id of a terminal.</param>
     /// <param name="describe">Says what was made, where something is.</param>
+    /// <param name="action">The service's method. It stands in place of the HTTP method for what is done on a page of the console.</param>
     /// <exception cref="ProblemException">He may not, or it cannot be done.</exception>
-    public async Task<T> DoAsync<T>(Caller caller, string scope, string about, Func<Task<T>> act, Func<T, string>? describe = null)
+    public async Task<T> DoAsync<T>(
+        Caller caller, string scope, string about, Func<Task<T>> act, Func<T, string>? describe = null, [CallerMemberName] string action = "")
     {
+        caller = caller.IsAtConsole ? caller with { Via = $"{action.Replace("Async", "", StringComparison.Ordinal)} {caller.Via}" } : caller;
         var outcome = StatusCodes.Status500InternalServerError;
         try
         {
@@ -82,6 +96,10 @@ internal sealed partial class AuditTrail(AuditLog audited, AuditOptions options,
         }
     }
 
+    /// <summary>The same for what programs do by the thousand, such as sending a message: it is logged only when done at the console.</summary>
+    public Task<T> DoRoutineAsync<T>(Caller caller, string scope, string about, Func<Task<T>> act, [CallerMemberName] string action = "") =>
+        caller.IsAtConsole || !caller.HasScope(scope) ? DoAsync(caller, scope, about, act, describe: null, action) : act();
+
     /// <summary>Adds what a caller did or was refused.</summary>
     public Task AddAsync(Caller caller, int outcome, string about = "")
     {
@@ -97,6 +115,13 @@ internal sealed partial class AuditTrail(AuditLog audited, AuditOptions options,
     {
         caller.Needs(Scopes.AuditRead);
         return audited.ReadAsync(after, limit, cancellationToken);
+    }
+
+    public async Task<ListPage<AuditLine>> SearchAsync(
+        Caller caller, ListQuery query, DateTimeOffset? from, DateTimeOffset? before, bool refused, CancellationToken cancellationToken)
+    {
+        caller.Needs(Scopes.AuditRead);
+        return (await audited.SearchAsync(query, from, before, refused, cancellationToken)).Select(AuditLine.Of);
     }
 
     public async Task AddAsync(AuditEvent happened)
@@ -162,4 +187,9 @@ public sealed record AuditAnswer(IReadOnlyList<AuditLine> Events, string Cursor,
 /// <param name="What">A method and a path, or what was guessed.</param>
 /// <param name="About">What it made or changed, where the path does not say so; or empty.</param>
 /// <param name="Outcome">An HTTP status, or <c>wrong</c>.</param>
-public sealed record AuditLine(DateTimeOffset Time, string Who, string Address, string What, string About, string Outcome);
+public sealed record AuditLine(DateTimeOffset Time, string Who, string Address, string What, string About, string Outcome)
+{
+    internal static AuditLine Of((long Place, AuditEvent Event) logged) => new(
+        DateTimeOffset.UnixEpoch.AddTicks(logged.Place * TimeSpan.TicksPerMicrosecond),
+        logged.Event.Who, logged.Event.Address, logged.Event.What, logged.Event.About, logged.Event.Outcome);
+}

@@ -6,7 +6,8 @@ namespace Actors.Api.Auth;
 /// The connections of this process that stay open, of hubs and of terminals, each with what it came in by. Requests are
 /// judged when they come; what stays open is judged here once a second, and ended when its credential is good no more.
 /// </summary>
-internal sealed partial class OpenConnections(TokenService tokens, IGrainFactory grains, TimeProvider time, ILogger<OpenConnections> log) : BackgroundService
+internal sealed partial class OpenConnections(
+    TokenService tokens, SessionStore sessions, IGrainFactory grains, TimeProvider time, ILogger<OpenConnections> log) : BackgroundService
 {
     private const int ParallelCalls = 32;
     private static readonly TimeSpan Interval = TimeSpan.FromSeconds(1);
@@ -24,10 +25,12 @@ internal sealed partial class OpenConnections(TokenService tokens, IGrainFactory
         {
             var credentials = _open.Values.Select(connection => connection.Credential).ToHashSet();
             var ids = credentials.OfType<TokenCredential>().Select(token => token.Id).ToList();
+            var signedIn = credentials.OfType<SessionCredential>().Select(session => session.Id).ToList();
             await Task.WhenAll(
+                signedIn.Count == 0 ? Task.CompletedTask : TryAsync(() => CheckSessionsAsync(signedIn)),
                 ids.Count == 0 ? Task.CompletedTask : TryAsync(() => CheckAsync(ids)),
                 Parallel.ForEachAsync(
-                    credentials.Where(credential => credential is not TokenCredential),
+                    credentials.Where(credential => credential is not (TokenCredential or SessionCredential)),
                     new ParallelOptions { MaxDegreeOfParallelism = ParallelCalls, CancellationToken = stoppingToken },
                     (credential, _) => new ValueTask(TryAsync(() => CheckAsync(credential)))));
         }
@@ -48,6 +51,9 @@ internal sealed partial class OpenConnections(TokenService tokens, IGrainFactory
 
     private async Task CheckAsync(IReadOnlyCollection<string> ids) =>
         End((await tokens.FindRevokedAsync(ids, CancellationToken.None)).Select(id => new TokenCredential(id)));
+
+    private async Task CheckSessionsAsync(IReadOnlyCollection<string> ids) =>
+        End(ids.Except(await sessions.FindValidAsync(ids, CancellationToken.None)).Select(id => new SessionCredential(id)));
 
     private async Task CheckAsync(Credential credential)
     {
@@ -77,10 +83,12 @@ internal sealed partial class OpenConnections(TokenService tokens, IGrainFactory
     private partial void LogNotChecked(string reason);
 }
 
-/// <summary>What a connection came in by: a token, a reader's link, or a token of a user.</summary>
+/// <summary>What a connection came in by: a token, a session of the console, a reader's link, or a token of a user.</summary>
 internal abstract record Credential;
 
 internal sealed record TokenCredential(string Id) : Credential;
+
+internal sealed record SessionCredential(string Id) : Credential;
 
 internal sealed record ReaderCredential(Guid Reader) : Credential;
 

@@ -1,3 +1,5 @@
+using Microsoft.AspNetCore.Authentication;
+
 namespace Actors.Api.Auth;
 
 /// <summary>What a token may be good for: a closed list, so that a typing error is no token that opens nothing.</summary>
@@ -34,6 +36,23 @@ internal static class Scopes
     public static bool IsKnown(string scope) => All.Contains(scope, StringComparer.Ordinal);
 }
 
+/// <summary>A job at the counter, and the scopes that it takes.</summary>
+/// <param name="Name">As it is written in the setting Oidc:Roles.</param>
+internal sealed record Role(string Name, string English, string French, params string[] Grants)
+{
+    public static IReadOnlyList<Role> All { get; } =
+    [
+        new("tallying", "Organises events", "Organise des événements", Scopes.TallyRead, Scopes.TallyWrite, Scopes.TallyAdmin),
+        new("printing", "Looks after printing", "S’occupe de l’impression",
+            Scopes.PrintTerminalService, Scopes.PrintUserCreate, Scopes.PrintUserUpdate, Scopes.PrintUserDelete),
+        new("meetings", "Arranges meetings", "Organise des réunions", Scopes.MeetingsRead, Scopes.MeetingsWrite),
+        new("notifications", "Sends notifications", "Envoie des notifications", Scopes.PushSend, Scopes.ConsoleRead),
+        new("permits", "Handles work permits", "Traite les permis de travail", Scopes.PermitsRead, Scopes.PermitsWrite, Scopes.PermitsAdmin),
+        new("auditor", "Reads the security log", "Lit le journal de sécurité", Scopes.AuditRead),
+        new("admin", "Administers everything", "Administre tout", Scopes.Admin),
+    ];
+}
+
 /// <summary>Endpoint metadata: a token with this scope, or with the scope admin.</summary>
 internal sealed record RequiredScope(string Scope);
 
@@ -45,17 +64,18 @@ internal static class AuthExtensions
         services.AddSingleton<MachineKey>();
         services.AddSingleton<TokenService>();
         services.AddSingleton<AdminToken>();
+        services.AddSingleton<SessionService>();
+        services.AddSingleton<TokenUses>();
+        services.AddHostedService(provider => provider.GetRequiredService<TokenUses>());
         services.AddSingleton<OpenConnections>();
         services.AddHostedService(provider => provider.GetRequiredService<OpenConnections>());
-        // AddAuthentication would also make data protection keys, which nothing here uses
-        services.AddAuthenticationCore(authentication =>
+        services.AddAuthentication(TokenAuthenticationHandler.SchemeName)
+            .AddScheme<AuthenticationSchemeOptions, TokenAuthenticationHandler>(TokenAuthenticationHandler.SchemeName, configureOptions: null);
+        var authorization = services.AddAuthorizationBuilder();
+        foreach (var scope in Scopes.All)
         {
-            authentication.AddScheme<TokenAuthenticationHandler>(TokenAuthenticationHandler.SchemeName, displayName: null);
-            authentication.DefaultScheme = TokenAuthenticationHandler.SchemeName;
-        });
-        services.AddWebEncoders();
-        services.AddTransient<TokenAuthenticationHandler>();
-        services.AddAuthorization();
+            authorization.AddPolicy(scope, policy => policy.RequireAuthenticatedUser().RequireAssertion(context => Caller.HasScope(context.User, scope)));
+        }
     }
 
     /// <summary>Only callers with a token of this scope (or admin) get in.</summary>
@@ -67,9 +87,7 @@ internal static class AuthExtensions
             throw new ArgumentException($"There is no scope '{scope}'.", nameof(scope));
         }
 
-        return builder
-            .WithMetadata(new RequiredScope(scope))
-            .RequireAuthorization(policy => policy.RequireAuthenticatedUser().RequireAssertion(context => Caller.HasScope(context.User, scope)));
+        return builder.WithMetadata(new RequiredScope(scope)).RequireAuthorization(scope);
     }
 
     /// <summary>A browser that opens the address is asked for a password, which is a token.</summary>

@@ -6,10 +6,11 @@ namespace Actors.Api.Auth;
 
 /// <summary>
 /// <c>Authorization: Bearer …</c> (also <c>token …</c>, the bare token, or as the password of <c>Basic …</c>), or for hubs, whose
-/// browser clients cannot set headers, <c>?access_token=…</c>.
+/// browser clients cannot set headers, <c>?access_token=…</c>. The console has the cookie of a session in their place.
 /// </summary>
 internal sealed class TokenAuthenticationHandler(
-    IOptionsMonitor<AuthenticationSchemeOptions> options, ILoggerFactory loggers, UrlEncoder encoder, TokenService tokens, AuditTrail audit)
+    IOptionsMonitor<AuthenticationSchemeOptions> options, ILoggerFactory loggers, UrlEncoder encoder,
+    TokenService tokens, TokenUses uses, SessionService sessions, AuditTrail audit)
     : AuthenticationHandler<AuthenticationSchemeOptions>(options, loggers, encoder)
 {
     public const string SchemeName = "Bearer";
@@ -18,20 +19,25 @@ internal sealed class TokenAuthenticationHandler(
     // print-api's clients write "token", or nothing at all before it
     private static readonly string[] s_schemes = ["Bearer ", "token "];
 
+    private bool IsConsole => Context.GetEndpoint()?.Metadata.GetMetadata<RequiresSession>() is not null;
+
     /// <summary>What a request says to be a token, unless it is a user's.</summary>
     public static string? ReadSecret(HttpRequest request) =>
         Read(request) is { } secret && !secret.StartsWith(UserTokens.Prefix, StringComparison.Ordinal) ? secret : null;
 
     protected override async Task<AuthenticateResult> HandleAuthenticateAsync()
     {
-        if (ReadSecret(Request) is not { } secret)
+        if (IsConsole || ReadSecret(Request) is not { } secret)
         {
-            return AuthenticateResult.NoResult();
+            return await sessions.AuthenticateAsync(Context) is { } user
+                ? AuthenticateResult.Success(new AuthenticationTicket(user, Scheme.Name))
+                : AuthenticateResult.NoResult();
         }
 
         // first the token: too long to be guessed, it must not be locked out by others behind the same address
         if (await tokens.FindAsync(secret, Context.RequestAborted) is { } caller)
         {
+            uses.Add(caller.Id, Request);
             return AuthenticateResult.Success(new AuthenticationTicket(caller.ToPrincipal(Scheme.Name), Scheme.Name));
         }
 
@@ -41,6 +47,12 @@ internal sealed class TokenAuthenticationHandler(
 
     protected override async Task HandleChallengeAsync(AuthenticationProperties properties)
     {
+        if (IsConsole && SmallPage.IsNavigation(Context))
+        {
+            Response.Redirect(SessionService.SignInPath + QueryString.Create("next", Request.Path + Request.QueryString));
+            return;
+        }
+
         if (Context.Items[typeof(TokenAuthenticationHandler)] is TimeSpan wait)
         {
             await Context.TooManyAttempts(wait).ExecuteAsync(Context);

@@ -12,6 +12,18 @@ internal static class TokenEndpoints
             .Produces<TokenList>();
         tokens.MapDelete("{id}", RevokeAsync).WithName("revokeToken").WithSummary("Ends a token at once.")
             .Produces(StatusCodes.Status204NoContent).ProducesProblem(StatusCodes.Status404NotFound);
+
+        var sessions = app.MapGroup("/api/sessions").RequireScope(Scopes.Admin).WithTags("Tokens");
+        sessions.MapGet("", (Caller caller, [AsParameters] ListQuery query, SessionService service, CancellationToken cancellationToken) =>
+            service.ListAsync(caller, query, cancellationToken)).WithName("listSessions").WithSummary("Who is signed in at the console.");
+        sessions.MapDelete("{id}", EndSessionAsync).WithName("endSession").WithSummary("Signs somebody out of the console at once.")
+            .Produces(StatusCodes.Status204NoContent).ProducesProblem(StatusCodes.Status404NotFound);
+    }
+
+    private static async Task<IResult> EndSessionAsync(Caller caller, string id, SessionService sessions, CancellationToken cancellationToken)
+    {
+        await sessions.EndAsync(caller, id, cancellationToken);
+        return Results.NoContent();
     }
 
     private static async Task<IResult> CreateAsync(Caller caller, NewToken body, TokenService tokens, HttpContext http, CancellationToken cancellationToken)
@@ -22,7 +34,7 @@ internal static class TokenEndpoints
     }
 
     private static async Task<TokenList> ListAsync(Caller caller, TokenService tokens, CancellationToken cancellationToken) =>
-        new([.. (await tokens.ListAsync(caller, cancellationToken)).Select(token => new TokenInfo(token.Id, token.Name, token.Scopes, token.CreatedAt))]);
+        new(await tokens.ListAsync(caller, cancellationToken));
 
     private static async Task<IResult> RevokeAsync(Caller caller, string id, TokenService tokens, CancellationToken cancellationToken)
     {
@@ -50,7 +62,9 @@ public sealed record CreatedToken(string Id, string Token, string Name, IReadOnl
 /// <param name="Name">Its name.</param>
 /// <param name="Scopes">What it may do.</param>
 /// <param name="CreatedAt">When it was made.</param>
-public sealed record TokenInfo(string Id, string Name, IReadOnlyList<string> Scopes, DateTimeOffset CreatedAt);
+/// <param name="UsedAt">When it was last used, or null; uses at other processes show within ten seconds.</param>
+/// <param name="UsedFor">The method and path of that request, without keys; or null.</param>
+public sealed record TokenInfo(string Id, string Name, IReadOnlyList<string> Scopes, DateTimeOffset CreatedAt, DateTimeOffset? UsedAt, string? UsedFor);
 
 /// <summary>The tokens in force.</summary>
 /// <param name="Tokens">The oldest first.</param>

@@ -6,7 +6,7 @@ using Actors.Silo.Telemetry;
 namespace Actors.Api.Auth;
 
 /// <summary>Makes, finds and ends tokens.</summary>
-internal sealed class TokenService(TokenStore store, MachineKey machine, AuditTrail audit, TimeProvider time)
+internal sealed class TokenService(TokenStore store, TokenUses uses, MachineKey machine, AuditTrail audit, TimeProvider time)
 {
     /// <summary>How long an ended token may still open another process: the price of not reading the store at each request.</summary>
     public static readonly TimeSpan CacheTime = TimeSpan.FromSeconds(1);
@@ -88,10 +88,11 @@ internal sealed class TokenService(TokenStore store, MachineKey machine, AuditTr
         await store.InsertAsync(NewToken(AdminToken.Name, [Scopes.Admin], secret), cancellationToken);
 
     /// <summary>The tokens in force, for an administrator.</summary>
-    public ValueTask<ImmutableArray<ApiToken>> ListAsync(Caller caller, CancellationToken cancellationToken)
+    public async Task<IReadOnlyList<TokenInfo>> ListAsync(Caller caller, CancellationToken cancellationToken)
     {
         caller.Needs(Auth.Scopes.Admin);
-        return ListAsync(cancellationToken);
+        return [.. (await ListAsync(cancellationToken)).Select(uses.Complete)
+            .Select(token => new TokenInfo(token.Id, token.Name, token.Scopes, token.CreatedAt, token.UsedAt, token.UsedFor))];
     }
 
     public async ValueTask<ImmutableArray<ApiToken>> ListAsync(CancellationToken cancellationToken) =>
@@ -124,6 +125,7 @@ internal sealed class TokenService(TokenStore store, MachineKey machine, AuditTr
     {
         var unknown = token.Scopes.Where(scope => !Auth.Scopes.IsKnown(scope)).Select(scope => $"There is no scope '{scope}'.").ToArray();
         return !IsName(token.Name) ? new() { ["name"] = [$"1 to {MaxNameLength} characters in one line."] }
+            : token.Scopes.Count == 0 ? new() { ["scopes"] = ["A token needs at least one scope."] }
             : unknown.Length > 0 ? new() { ["scopes"] = [.. unknown, $"The scopes are: {string.Join(", ", Auth.Scopes.All)}."] }
             : null;
     }
@@ -132,7 +134,7 @@ internal sealed class TokenService(TokenStore store, MachineKey machine, AuditTr
         new(TokenSecret.CreateId(), name, [.. scopes.Distinct(StringComparer.Ordinal)], TokenSecret.Hash(secret), time.GetUtcNow(), RevokedAt: null);
 }
 
-/// <summary>Who calls: a token in force.</summary>
+/// <summary>Who calls: a token in force, or somebody who is signed in at the console.</summary>
 /// <param name="Address">Where from, or empty.</param>
 /// <param name="Via">By what, for the security log: a method and a path without keys; or empty.</param>
 /// <param name="Site">The beginning of our addresses as he reaches us, without a slash at the end.</param>
@@ -140,14 +142,25 @@ internal sealed record Caller(string Id, string Name, ImmutableArray<string> Sco
 {
     private const string ScopeClaim = "scope";
 
+    /// <summary>Whether he acts on a page of the console; <see cref="Via"/> is then the page's path.</summary>
+    public bool IsAtConsole { get; init; }
+
     public ClaimsPrincipal ToPrincipal(string scheme) => new(new ClaimsIdentity(
         [new Claim(ClaimTypes.NameIdentifier, Id), new Claim(ClaimTypes.Name, Name), .. Scopes.Select(scope => new Claim(ScopeClaim, scope))], scheme));
 
     /// <summary>The caller of a request, without scopes where nobody needs a token; endpoints take him as a parameter.</summary>
-    public static ValueTask<Caller?> BindAsync(HttpContext http) => ValueTask.FromResult<Caller?>(new(
-        IdOf(http.User) ?? "", http.User.FindFirst(ClaimTypes.Name)?.Value ?? "", [.. http.User.FindAll(ScopeClaim).Select(claim => claim.Value)],
-        http.Connection.RemoteIpAddress?.ToString() ?? "", $"{http.Request.Method} {Masking.Keys(http.Request.Path.Value ?? "")}",
-        http.RequestServices.GetRequiredService<PublicAddress>().Of(http.Request)));
+    public static ValueTask<Caller?> BindAsync(HttpContext http) => ValueTask.FromResult<Caller?>(Of(http.User).At(http));
+
+    public static Caller Of(ClaimsPrincipal user) =>
+        new(IdOf(user) ?? "", user.FindFirst(ClaimTypes.Name)?.Value ?? "", [.. user.FindAll(ScopeClaim).Select(claim => claim.Value)]);
+
+    /// <summary>The same caller as the sender of a request.</summary>
+    public Caller At(HttpContext http) => this with
+    {
+        Address = http.Connection.RemoteIpAddress?.ToString() ?? "",
+        Via = $"{http.Request.Method} {Masking.Keys(http.Request.Path.Value ?? "")}",
+        Site = http.RequestServices.GetRequiredService<PublicAddress>().Of(http.Request),
+    };
 
     /// <exception cref="ProblemException">The caller lacks this scope.</exception>
     public void Needs(string scope)

@@ -30,7 +30,8 @@ internal static partial class Front
         });
         services.AddOptions<Microsoft.AspNetCore.Http.Json.JsonOptions>().PostConfigure<PublicOptions>((json, organisation) =>
             json.SerializerOptions.TypeInfoResolver = TimeConverter.In(organisation.Zone, JsonTypeInfoResolver.Combine([.. json.SerializerOptions.TypeInfoResolverChain])));
-        // compressing over https tells secrets only to those who can make a victim's browser send its own; no cookie does that here
+        // compressing over https tells secrets only to those who can make a victim's browser send its own; another site can do
+        // that only with the console's pages, which are empty until their websocket, which is not compressed, fills them
         services.AddResponseCompression(compression =>
         {
             compression.EnableForHttps = true;
@@ -157,6 +158,13 @@ internal static class SecurityHeaders
         "default-src 'self'; script-src 'self' 'wasm-unsafe-eval'; " + OwnStyles + "; img-src 'self' blob: data:; media-src 'self' blob:; " +
         "connect-src 'self'; worker-src 'self' blob:; manifest-src 'self'; font-src 'self'; object-src 'none'; " +
         "base-uri 'none'; form-action 'self'; frame-ancestors 'none'";
+
+    /// <summary>Blazor needs a base element; and without a referrer, browsers send forms with the origin "null".</summary>
+    public static void SetForConsole(IHeaderDictionary headers)
+    {
+        headers.ContentSecurityPolicy = Policy.Replace("base-uri 'none'", "base-uri 'self'", StringComparison.Ordinal);
+        headers["Referrer-Policy"] = "same-origin";
+    }
 
     /// <summary>The policy of a page that carries this style sheet in itself.</summary>
     public static string WithStyle(string sheet) =>

@@ -102,6 +102,7 @@ internal sealed class HubCredentials(OpenConnections connections) : IHubFilter
     /// <summary>What let it in; null for what cannot be taken back, such as the guid of a meeting.</summary>
     private static Credential? CredentialOf(HttpContext http) =>
         http.Items.TryGetValue(typeof(UserCaller), out var caller) && caller is UserCaller { Expires: { } expires } user ? new UserCredential(user.User, expires)
+        : SessionService.IdOf(http.User) is { } session ? new SessionCredential(session)
         : http.GetEndpoint()?.Metadata.GetMetadata<RequiredScope>() is not null && Caller.IdOf(http.User) is { } token ? new TokenCredential(token)
         : Uuids.TryParse(http.Request.Query["reader"], out var reader) ? new ReaderCredential(reader)
         : null;

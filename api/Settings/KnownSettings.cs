@@ -9,6 +9,7 @@ internal static class KnownSettings
     public static SettingsCatalog Catalog { get; } = SiloSettings.Create()
         .Add<AdminOptions>()
         .Add<AuditOptions>()
+        .Add<OidcOptions>()
         .Add<ProxyOptions>()
         .Add<CorsOptions>()
         .Add<HttpsOptions>()

@@ -25,7 +25,7 @@ public sealed class StartPageTests
         await page.GetByText("Français").ClickAsync();
         await Expect(page.Locator("html")).ToHaveAttributeAsync("lang", "fr");
 
-        foreach (var path in (string[])["permit", "permits", "terminals"])
+        foreach (var path in (string[])["permit", "console"])
         {
             await page.GotoAsync($"{api.BaseAddress}{path}");
             await Expect(page.Locator("h1")).Not.ToBeEmptyAsync();

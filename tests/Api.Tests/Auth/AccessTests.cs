@@ -16,10 +16,12 @@ public sealed class AccessTests : IAsyncLifetime
     /// <c>anyone</c>: no credential, or one in the path that is given here, such as a pin. <c>token</c>: any token. <c>user</c>: a
     /// token of a user. <c>reader</c>: a reader's link, which opens its own campaign alone. <c>own reader</c>: a link of the campaign
     /// in the path. Else scopes, one of which is needed, or all of them when there is a plus; <c>admin</c> opens all of them.
+    /// At the console a caller is signed in with his token.
     /// </summary>
     private const string Table =
         """
         anyone                    GET    /
+        token                     GET    /_framework/opaque-redirect
         print.terminal.service    POST   /admin/reboot
         print.terminal.service    POST   /admin/update
         permits.admin             DELETE /api/20190501/alerts
@@ -30,6 +32,7 @@ public sealed class AccessTests : IAsyncLifetime
         permits.read              GET    /api/alerts
         permits.write             PATCH  /api/alerts/{key}/{code:int}
         audit.read                GET    /api/audit
+        audit.read                GET    /api/audit/search
         tally.read                GET    /api/campaigns/{slug}/
         tally.admin               PUT    /api/campaigns/{slug}/
         tally.write               POST   /api/campaigns/{slug}/certificates
@@ -76,6 +79,8 @@ public sealed class AccessTests : IAsyncLifetime
         console.read              GET    /api/push/services
         permits.read              GET    /api/schedules
         permits.admin             POST   /api/schedules/{name}/run
+        admin                     GET    /api/sessions/
+        admin                     DELETE /api/sessions/{id}
         admin                     GET    /api/tokens/
         admin                     POST   /api/tokens/
         admin                     DELETE /api/tokens/{id}
@@ -95,6 +100,13 @@ public sealed class AccessTests : IAsyncLifetime
         meetings.write            DELETE /bbb/{slug}/meeting/{guid}/links/{id}
         meetings.write            POST   /bbb/{slug}/meeting/{guid}/links/{id}/invitation
         anyone                    GET    /campaign/{slug}
+        token                     GET    /console
+        audit.read                GET    /console/audit
+        anyone                    GET    /console/oidc
+        anyone                    GET    /console/sign-in
+        anyone                    POST   /console/sign-in
+        anyone                    POST   /console/sign-out
+        admin                     GET    /console/tokens
         anyone                    GET    /demo/bbb/api/join
         anyone                    GET    /demo/bbb/room/{person}
         anyone                    POST   /demo/bbb/room/{person}/end
@@ -189,7 +201,7 @@ public sealed class AccessTests : IAsyncLifetime
         var wrong = new List<string>();
         var certificate = await campaign.NewCertificateAsync();
         var (code, _) = await campaign.LinksAsync(certificate);
-        using var client = _api.CreateClient(new() { AllowAutoRedirect = false });
+        using var client = _api.CreateClient(new() { AllowAutoRedirect = false, HandleCookies = false });
         foreach (var route in routes)
         {
             var rule = rules[route.ToString()];
@@ -217,11 +229,18 @@ public sealed class AccessTests : IAsyncLifetime
         var hubs = _api.Services.GetRequiredService<EndpointDataSource>().Endpoints.OfType<RouteEndpoint>()
             .Where(endpoint => endpoint.Metadata.GetMetadata<HubMetadata>() is not null && endpoint.Metadata.GetMetadata<NegotiateMetadata>() is null)
             .Select(endpoint => (Path: endpoint.RoutePattern.RawText!, endpoint.Metadata.GetMetadata<HubMetadata>()!.HubType))
+            .Where(hub => hub.Path != "/_blazor")
             .ToList();
         var methods = hubs.SelectMany(hub => MethodsOf(hub.HubType)).ToList();
         Assert.Equal(methods.Order(StringComparer.Ordinal), rules.Keys.Select(row => row["HUB ".Length..]).Order(StringComparer.Ordinal));
 
         var wrong = new List<string>();
+        foreach (var caller in callers)
+        {
+            // the console's hub opens to any session; what a page may do, its scope and the services decide
+            Assert.Equal(caller.MayPass("token"), await SessionTests.ConnectsAsync(_api, caller.Cookie));
+        }
+
         foreach (var (path, hub) in hubs)
         {
             foreach (var caller in callers)
@@ -258,6 +277,11 @@ public sealed class AccessTests : IAsyncLifetime
         });
         using var request = new HttpRequestMessage(new HttpMethod(route.Method), $"{path}?uuid={reader}&certificate={known.Certificate}");
         request.Headers.Authorization = caller.Token is null ? null : new AuthenticationHeaderValue("Bearer", caller.Token);
+        if (route.Method is "GET" && (path.StartsWith("/console", StringComparison.Ordinal) || path.StartsWith("/_framework", StringComparison.Ordinal)))
+        {
+            request.Headers.Add("Cookie", caller.Cookie ?? "none=");
+        }
+
         request.Content = route.Method is "GET" ? null : new StringContent("{}", Encoding.UTF8, "application/json");
         using var answer = await client.SendAsync(request, HttpCompletionOption.ResponseHeadersRead, Stop);
         return answer.StatusCode;
@@ -314,17 +338,18 @@ public sealed class AccessTests : IAsyncLifetime
         foreach (var scope in Api.Auth.Scopes.All)
         {
             using var client = await _api.CreateClientWithScopesAsync(scope);
-            callers.Add(new Caller(scope, client.DefaultRequestHeaders.Authorization!.Parameter, scope));
+            callers.Add(new Caller(scope, client.DefaultRequestHeaders.Authorization!.Parameter, scope, Cookie: await SessionTests.SignInAsync(_api, client)));
         }
 
         using var revoked = await _api.CreateClientWithScopesAsync("admin");
+        var cookie = await SessionTests.SignInAsync(_api, revoked);
         using var self = await revoked.GetAsync("/auth/me".ToUri(), Stop);
         using var ended = await revoked.DeleteAsync($"/api/tokens/{(string)(await self.ReadJsonAsync())["id"]!}".ToUri(), Stop);
         Assert.Equal(HttpStatusCode.NoContent, ended.StatusCode);
-        return [.. callers, new Caller("a revoked token", revoked.DefaultRequestHeaders.Authorization!.Parameter)];
+        return [.. callers, new Caller("a revoked token", revoked.DefaultRequestHeaders.Authorization!.Parameter, Cookie: cookie)];
     }
 
-    private sealed record Caller(string Name, string? Token = null, string? Scope = null, string? Reader = null, bool IsForeign = false, bool IsUser = false)
+    private sealed record Caller(string Name, string? Token = null, string? Scope = null, string? Reader = null, bool IsForeign = false, bool IsUser = false, string? Cookie = null)
     {
         public bool MayPass(string rule) => rule switch
         {

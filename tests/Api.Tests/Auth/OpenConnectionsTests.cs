@@ -13,7 +13,8 @@ public sealed class OpenConnectionsTests
     public async Task UsersToken_WhenItExpires_EndsItsConnectionsAlone()
     {
         var store = TestStorage.Open<TokenStore>();
-        using var open = new OpenConnections(new TokenService(store, new MachineKey(), audit: null!, _clock), grains: null!, _clock, NullLogger<OpenConnections>.Instance);
+        using var open = new OpenConnections(
+            new TokenService(store, uses: null!, new MachineKey(), audit: null!, _clock), sessions: null!, grains: null!, _clock, NullLogger<OpenConnections>.Instance);
         var expired = new TaskCompletionSource();
         var other = new TaskCompletionSource();
         open.Add("expired", new UserCredential("ada", _clock.GetUtcNow() + Lifetime), expired.SetResult);

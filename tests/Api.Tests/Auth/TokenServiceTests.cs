@@ -54,5 +54,5 @@ public sealed class TokenServiceTests
         Assert.False(await service.CreateFirstAdminAsync(TokenSecret.Create(), Stop));
     }
 
-    private TokenService Service() => new(_store, _machine, audit: null!, _time);
+    private TokenService Service() => new(_store, uses: null!, _machine, audit: null!, _time);
 }

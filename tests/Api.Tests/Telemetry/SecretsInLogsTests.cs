@@ -30,6 +30,7 @@ public sealed class SecretsInLogsTests(ApiFactory api) : IClassFixture<ApiFactor
             // the key of a dossier and the code of a rule
             "/api/alerts/{key}/{code:int}", "/api/dossiers/{key}", "/api/dossiers/{key}/certificate",
             // public ids
+            "/api/sessions/{id}",
             "/api/tokens/{id}", "/api/users/{id}/tokens", "/api/groups/{id}/members/", "/api/notifications/{id}", "/api/print/terminals/{id}/commands",
             "/bbb/{slug}/meeting/{guid}/links/{id}", "/bbb/{slug}/meeting/{guid}/links/{id}/invitation",
             "/push/notifications/{id}/ack", "/push/notifications/{id}/deliveries", "/push/notifications/{id}/forget", "/push/notifications/{id}/shown",

@@ -29,12 +29,10 @@ export const words = dictionaries(['fr', 'en'], {
   'permit.link': ['Vérifier', 'Check'],
   'staff.title': ['Je travaille au guichet', 'I work at the counter'],
   'staff.text': [
-    'Avec un jeton d’accès : les dossiers de permis et leurs alertes, les bornes d’impression ; campagnes, certificats et lecteurs depuis la page de l’API.',
-    'With an access token: the files of permits and their alerts, the printing terminals; campaigns, certificates and readers from the API page.',
+    'Préparer et suivre un événement, aider à l’impression, organiser des réunions, envoyer des notifications, traiter les permis.',
+    'Prepare and run an event, help with printing, arrange meetings, send notifications, handle permits.',
   ],
-  'staff.permits': ['Permis de travail', 'Work permits'],
-  'staff.terminals': ['Bornes', 'Terminals'],
-  'staff.link': ['API', 'API'],
+  'staff.link': ['Ouvrir la console', 'Open the console'],
   'developer.title': ['Je développe', 'I develop'],
   'developer.text': [
     'Toutes les routes, à lire et à essayer ; le document OpenAPI pour générer un client.',

@@ -1,0 +1,85 @@
+using System.Security.Claims;
+
+namespace Actors.Api.Auth;
+
+/// <summary>Endpoint metadata: a page or the connection of the console, which a session opens and a token does not.</summary>
+internal sealed record RequiresSession;
+
+/// <summary>Sessions of the console: a random cookie whose hash is stored, so that any process can check it and end it.</summary>
+internal sealed class SessionService(SessionStore store, AuditTrail audit, PublicAddress address, TimeProvider time)
+{
+    public const string SignInPath = "/console/sign-in";
+    public const string AddressClaim = "address";
+    public const string SiteClaim = "site";
+    private static readonly TimeSpan s_lifetime = TimeSpan.FromHours(12);
+
+    public static string? IdOf(ClaimsPrincipal user) => user.FindFirst(ClaimTypes.Sid)?.Value;
+
+    /// <summary>
+    /// Who is signed in, or null. The cookie counts at the console, and where its pages read from the API: downloads and pictures.
+    /// It never counts for a change over HTTP, nor for a request that another site caused, except for a link to a page.
+    /// </summary>
+    public async ValueTask<ClaimsPrincipal?> AuthenticateAsync(HttpContext http)
+    {
+        var (request, route) = (http.Request, http.GetEndpoint()?.Metadata);
+        if (request.Headers.Cookie.Count == 0 || request.Cookies[CookieName(request)] is not { Length: > 0 } secret)
+        {
+            return null;
+        }
+
+        var isOwnRead = HttpMethods.IsGet(request.Method) && route?.GetMetadata<RequiredScope>() is not null && route.GetMetadata<HubMetadata>() is null
+            && request.Headers["Sec-Fetch-Site"].ToString() is "" or "none" or "same-origin";
+        if (!(isOwnRead || route?.GetMetadata<RequiresSession>() is not null) || IsFromAnotherSite(request)
+            || await store.FindAsync([.. TokenSecret.Hash(secret)], http.RequestAborted) is not { } session)
+        {
+            return null;
+        }
+
+        // shared caches keep away from answers to an Authorization header by themselves, but not from answers to a cookie
+        http.Response.Headers.CacheControl = "no-store";
+        var caller = new Caller(session.Subject, session.Name, [.. session.Scopes]).At(http);
+        var user = caller.ToPrincipal("Session");
+        user.Identities.First().AddClaims([new(ClaimTypes.Sid, session.Id), new(AddressClaim, caller.Address), new(SiteClaim, caller.Site)]);
+        return user;
+    }
+
+    /// <summary>Behind a proxy that rewrites the host, our own origin is Public:Url.</summary>
+    public bool IsFromAnotherSite(HttpRequest request) => BasicPassword.IsSentByAnotherSite(request) && request.Headers.Origin != address.Of(request);
+
+    public async Task SignInAsync(HttpContext http, Caller caller)
+    {
+        var secret = TokenSecret.Create();
+        var session = new StaffSession(TokenSecret.CreateId(), caller.Id, caller.Name, caller.Scopes, time.GetUtcNow() + s_lifetime);
+        await store.InsertAsync(session, [.. TokenSecret.Hash(secret)], http.RequestAborted);
+        await audit.AddAsync(caller.At(http), StatusCodes.Status200OK, $"session {session.Id}: {string.Join(' ', caller.Scopes)}");
+        http.Response.Cookies.Append(CookieName(http.Request), secret, Cookie(http.Request));
+    }
+
+    public async Task SignOutAsync(HttpContext http)
+    {
+        if (IdOf(http.User) is { } id)
+        {
+            await store.DeleteAsync(id, http.RequestAborted);
+            await audit.AddAsync(Caller.Of(http.User).At(http), StatusCodes.Status200OK, $"session {id}");
+            http.Response.Cookies.Delete(CookieName(http.Request), Cookie(http.Request));
+        }
+    }
+
+    public Task<ListPage<StaffSession>> ListAsync(Caller caller, ListQuery query, CancellationToken cancellationToken)
+    {
+        caller.Needs(Scopes.Admin);
+        return store.ListAsync(query, cancellationToken);
+    }
+
+    /// <summary>Signs somebody out, for an administrator; his pages close within a second.</summary>
+    public Task EndAsync(Caller caller, string id, CancellationToken cancellationToken) => audit.DoAsync(
+        caller, Scopes.Admin, id, async () => await store.DeleteAsync(id, cancellationToken) ? true : throw new ProblemException(Problem.NotFound));
+
+    /// <summary>Also where a proxy that is not in Proxy:Known ends TLS.</summary>
+    private bool IsSecure(HttpRequest request) => request.IsHttps || address.Of(request) == $"https://{request.Host}";
+
+    /// <summary>The prefix keeps sibling hosts and plain HTTP from setting the cookie (RFC 6265bis, 4.1.3).</summary>
+    private string CookieName(HttpRequest request) => IsSecure(request) ? "__Host-actors-session" : "actors-session";
+
+    private CookieOptions Cookie(HttpRequest request) => new() { HttpOnly = true, SameSite = SameSiteMode.Lax, Secure = IsSecure(request) };
+}

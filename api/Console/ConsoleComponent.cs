@@ -1,0 +1,81 @@
+using Microsoft.AspNetCore.Components;
+
+namespace Actors.Api.StaffConsole;
+
+/// <summary>The base of every component of the console: the caller, texts in two languages, times and numbers as the user writes them.</summary>
+public abstract class ConsoleComponent : ComponentBase, IDisposable
+{
+    private CancellationTokenSource? _closed;
+    private bool _isDisposed;
+
+    [Inject]
+    private protected ConsoleState State { get; set; } = null!;
+
+    [Inject]
+    private protected PublicOptions Organisation { get; set; } = null!;
+
+    private protected Caller Caller => State.Caller;
+
+    /// <summary>Cancelled when the component has left the page.</summary>
+    protected CancellationToken Closed => _isDisposed ? new(canceled: true) : (_closed ??= new()).Token;
+
+    public virtual void Dispose()
+    {
+        _isDisposed = true;
+        _closed?.Cancel();
+        GC.SuppressFinalize(this);
+    }
+
+    protected string L(string english, string french) => State.L(english, french);
+
+    protected string Number(long number) => number.ToString("N0").Replace(",", L(",", "\u202f"), StringComparison.Ordinal);
+
+    protected string Day(DateOnly? day) => day?.ToString(State.Language == "en-US" ? "MMM d, yyyy" : L("d MMM yyyy", "dd/MM/yyyy")) ?? "–";
+
+    /// <summary>The time of day in the organisation's zone.</summary>
+    protected string Hour(DateTimeOffset time) => Organisation.Zone.LocalOf(time).ToString(State.Language == "en-US" ? "h:mm tt" : "HH:mm");
+
+    /// <summary>Day and time in the organisation's zone; a dash for none.</summary>
+    protected string Time(DateTimeOffset? time) => time is { } known
+        ? $"{Day(DateOnly.FromDateTime(Organisation.Zone.LocalOf(known))).Replace(' ', '\u00a0')} {Hour(known).Replace(' ', '\u00a0')}"
+        : "–";
+}
+
+/// <summary>A page, or a part of one, that shows what changes. Where loading fails, the layout says why and what was loaded before stays.</summary>
+public abstract class LiveComponent : ConsoleComponent
+{
+    /// <summary>Why the last load failed, or null.</summary>
+    internal string? LoadProblem { get; private set; }
+
+    public override void Dispose()
+    {
+        State.Live.Remove(this);
+        Report(problem: null);
+        base.Dispose();
+        GC.SuppressFinalize(this);
+    }
+
+    internal virtual async Task RefreshAsync()
+    {
+        Report(await State.TryAsync(LoadAsync));
+        StateHasChanged();
+    }
+
+    protected sealed override Task OnInitializedAsync()
+    {
+        State.Live.Add(this);
+        return RefreshAsync();
+    }
+
+    /// <summary>Reads what is shown: at first, every few seconds, and after each action. It must not write to the fields of a form.</summary>
+    protected abstract Task LoadAsync();
+
+    protected void Report(string? problem)
+    {
+        if (problem != LoadProblem)
+        {
+            LoadProblem = problem;
+            State.Changed?.Invoke();
+        }
+    }
+}

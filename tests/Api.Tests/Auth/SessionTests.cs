@@ -1,0 +1,107 @@
+namespace Actors.Api.Tests.Auth;
+
+/// <summary>What the cookie of the console opens, and what it must not.</summary>
+public sealed class SessionTests(ApiFactory api) : IClassFixture<ApiFactory>
+{
+    private static CancellationToken Stop => TestContext.Current.CancellationToken;
+
+    [Theory]
+    [InlineData("GET", "/api/tokens", "same-origin", 200)]
+    [InlineData("GET", "/api/tokens", "same-site", 401)]
+    [InlineData("GET", "/api/tokens", "cross-site", 401)]
+    [InlineData("POST", "/api/20190501/alerts/sync-all", "same-origin", 401)]
+    [InlineData("GET", "/hubs/terminals", "same-origin", 401)]
+    [InlineData("GET", "/console/tokens", "cross-site", 200)]
+    public async Task Cookie_OpensPagesAndTheirDownloads_AndChangesNothing(string method, string path, string site, int status) =>
+        Assert.Equal(status, await StatusAsync(await SignInAsync(api), method, path, site));
+
+    [Fact]
+    public async Task AnotherSite_NeitherConnects_NorSignsInOrOut()
+    {
+        var cookie = await SignInAsync(api);
+        await StatusAsync(cookie, "POST", "/console/sign-out", "same-site");
+
+        Assert.Equal(403, await StatusAsync(cookie, "POST", "/console/sign-in", "cross-site"));
+        Assert.False(await ConnectsAsync(api, cookie, "https://elsewhere.example"));
+        Assert.True(await ConnectsAsync(api, cookie));
+    }
+
+    [Fact]
+    public async Task Cookie_IsNoToken_AndIsWorthlessAfterSigningOut()
+    {
+        var cookie = await SignInAsync(api);
+        using var thief = api.CreateClientWith(cookie.Split('=')[1]);
+        using var asToken = await thief.GetAsync("/api/tokens".ToUri(), Stop);
+        await StatusAsync(cookie, "POST", "/console/sign-out");
+
+        Assert.Equal(HttpStatusCode.Unauthorized, asToken.StatusCode);
+        Assert.Equal(401, await StatusAsync(cookie, "GET", "/console"));
+    }
+
+    [Theory]
+    [InlineData("/console/audit?x=1", "/console/audit?x=1")]
+    [InlineData("//elsewhere.example/console/", "/console")]
+    [InlineData("https://elsewhere.example", "/console")]
+    [InlineData("/console/\r\nX: é", "/console")]
+    public async Task SignIn_LeadsToTheConsoleOnly(string next, string location)
+    {
+        using var answer = await PostTokenAsync(api, ApiFactory.AdminToken, $"https://localhost/console/sign-in?next={Uri.EscapeDataString(next)}");
+
+        Assert.Equal(location, answer.Headers.Location!.OriginalString);
+        Assert.Matches("^__Host-actors-session=.*; secure; samesite=lax; httponly$", answer.Headers.GetValues("Set-Cookie").Single());
+    }
+
+    [Theory]
+    [InlineData("limit=0", "'limit'")]
+    [InlineData("offset=-1", "'offset'")]
+    [InlineData("sort=id;drop", "time, who")]
+    [InlineData("from=01/07/2027", "ISO 8601")]
+    public async Task List_WithAWrongQuery_NamesIt(string query, string words)
+    {
+        using var client = api.CreateClientWith();
+        using var answer = await client.GetAsync($"/api/audit/search?{query}".ToUri(), Stop);
+
+        Assert.Equal(HttpStatusCode.BadRequest, answer.StatusCode);
+        Assert.Contains(words, (string?)(await answer.ReadJsonAsync())["detail"], StringComparison.Ordinal);
+    }
+
+    /// <summary>Signs in with the token of a client, or the administrator's, and returns the cookie.</summary>
+    internal static async Task<string> SignInAsync(ApiFactory api, HttpClient? owner = null)
+    {
+        using var answer = await PostTokenAsync(api, owner?.DefaultRequestHeaders.Authorization!.Parameter ?? ApiFactory.AdminToken, "http://localhost/console/sign-in");
+        return answer.Headers.GetValues("Set-Cookie").Single().Split(';')[0];
+    }
+
+    internal static async Task<bool> ConnectsAsync(ApiFactory api, string? cookie, string origin = "http://localhost")
+    {
+        var client = api.Server.CreateWebSocketClient();
+        client.ConfigureRequest = request => (request.Headers.Cookie, request.Headers.Origin) = (cookie, origin);
+        try
+        {
+            using var socket = await client.ConnectAsync(new Uri("ws://localhost/_blazor"), Stop);
+            return true;
+        }
+        catch (InvalidOperationException refused) when (refused.Message.Contains("status code: 401", StringComparison.Ordinal))
+        {
+            return false;
+        }
+    }
+
+    private static async Task<HttpResponseMessage> PostTokenAsync(ApiFactory api, string token, string url)
+    {
+        using var client = api.CreateDefaultClient();
+        using var form = new FormUrlEncodedContent([new("token", token)]);
+        return await client.PostAsync(new Uri(url), form, Stop);
+    }
+
+    private async Task<int> StatusAsync(string cookie, string method, string path, string site = "same-origin")
+    {
+        using var client = api.CreateDefaultClient();
+        using var request = new HttpRequestMessage(new HttpMethod(method), path)
+        {
+            Headers = { { "Cookie", cookie }, { "Sec-Fetch-Site", site }, { "Sec-Fetch-Mode", "navigate" } },
+        };
+        using var answer = await client.SendAsync(request, Stop);
+        return (int)answer.StatusCode;
+    }
+}

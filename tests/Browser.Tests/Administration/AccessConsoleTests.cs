@@ -1,0 +1,64 @@
+using static Microsoft.Playwright.Assertions;
+
+namespace Actors.Browser.Tests.Administration;
+
+public sealed class AccessConsoleTests
+{
+    [Fact]
+    public async Task Task16_Token_IsMadeAndShowsItsLastUse_AndRevokedEndsItsOpenPage()
+    {
+        var api = await SharedApi.GetAsync();
+        await using var desk = await Desk.OpenAsync(api.BaseAddress, "/console/tokens");
+        await desk.ClickAsync("New token");
+        await desk.Field("Name").FillAsync("Zoé Auditor");
+        await desk.ClickAsync("Create");
+        await Expect(desk.Dialog).ToContainTextAsync("Tick at least one role.");
+        await desk.Field("Reads the security log").CheckAsync();
+        await desk.Page.CheckAppearanceAsync("console-token-new");
+        await desk.SubmitAsync();
+        var token = await desk.Main.Locator("code").InnerTextAsync();
+
+        await using var colleague = await Desk.OpenAsync(api.BaseAddress, "/console/audit", token);
+        await Expect(colleague.Page.Locator("#menu a")).ToHaveTextAsync(["Start", "Security log"]);
+        await colleague.Page.EvaluateAsync("Blazor.navigateTo('/console/tokens')");
+        await Expect(colleague.Main.Locator("h1")).ToHaveTextAsync("This page is restricted");
+        await desk.Field("Search").FillAsync("auditor zoe");
+        await Expect(desk.Row("Revoke")).ToContainTextAsync(["POST /console/sign-in"]);
+        await desk.Page.CheckAppearanceAsync("console-tokens");
+
+        await desk.ClickAsync("Revoke", desk.Row("Zoé"));
+        await desk.SubmitAsync();
+
+        await Expect(desk.Notice).ToContainTextAsync("The token is revoked.");
+        await Expect(desk.Row("Zoé")).ToHaveCountAsync(0);
+        await Expect(colleague.Main.Locator("h1")).ToHaveTextAsync("Sign in to the console");
+        await desk.GoAsync("Security log");
+        await Expect(desk.Main.Locator("h1")).ToHaveTextAsync("Security log");
+        await desk.Field("Search").FillAsync("create Zoé");
+        await Expect(desk.Row("Create /console/tokens")).ToContainTextAsync("admin");
+    }
+
+    [Fact]
+    public async Task Task18_SecurityLog_IsSearchedSortedAndPaged_InFrench()
+    {
+        var api = await SharedApi.GetAsync();
+        using var client = api.CreateClient();
+        for (var i = 10; i < 35; i++)
+        {
+            using var refused = await client.DeleteAsync(new Uri($"/api/tokens/lost-{i}", UriKind.Relative), TestContext.Current.CancellationToken);
+        }
+
+        await using var desk = await Desk.OpenAsync(api.BaseAddress, "/console/audit", locale: "fr-FR");
+        await desk.Field("Rechercher").FillAsync("delete LOST-");
+        await desk.Field("Seulement les refus").CheckAsync();
+        await Expect(desk.Main).ToContainTextAsync("1–20 sur 25");
+        await Expect(desk.Row().First).ToContainTextAsync("lost-34");
+        await desk.Page.CheckAppearanceAsync("console-audit");
+        await desk.ClickAsync("Suivant");
+        await Expect(desk.Row()).ToHaveCountAsync(5);
+        await desk.ClickAsync("Quand");
+        await Expect(desk.Row().First).ToContainTextAsync("lost-10");
+        await desk.Field("Au").FillAsync("2020-01-01");
+        await Expect(desk.Main).ToContainTextAsync("Aucun résultat");
+    }
+}

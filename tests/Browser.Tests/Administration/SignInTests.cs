@@ -1,0 +1,103 @@
+using static Microsoft.Playwright.Assertions;
+
+namespace Actors.Browser.Tests.Administration;
+
+public sealed class SignInTests
+{
+    private const string WithAccount = "Sign in with your work account";
+
+    private static CancellationToken Stop => TestContext.Current.CancellationToken;
+
+    [Fact]
+    public async Task Task15_SignIn_AtTheProvider_GrantsWhatRolesSay()
+    {
+        // another site than 127.0.0.1, as far as cookies go
+        var authority = $"http://localhost:{LoopbackPorts.Next()}";
+        await using var api = await ApiProcess.StartAsync(
+            Stop, $"--Oidc:Authority={authority}", "--Oidc:ClientId=actors", $"--Oidc:ClientSecret={IdentityProvider.Secret}",
+            "--Oidc:Roles:0=events=tallying", "--Oidc:Roles:1=security=audit.read");
+        await using var desk = await Desk.OpenAsync(api.BaseAddress, "/console/audit", token: null);
+        await desk.ClickAsync(WithAccount);
+        await Expect(desk.Main).ToContainTextAsync("Signing in with your account failed");
+        await desk.Page.CheckAppearanceAsync("console-sign-in");
+
+        await using var provider = await IdentityProvider.StartAsync(authority, new Uri(api.BaseAddress, "/console/oidc/callback"));
+        await SignInAsync("Mallory", "admin");
+        await Expect(desk.Main).ToContainTextAsync("Your account has no role here");
+        await desk.Page.GotoAsync("/console/oidc/callback?code=forged&state=forged");
+        await Expect(desk.Main).ToContainTextAsync("Signing in with your account failed");
+        await SignInAsync("Ada", "events security");
+
+        await Expect(desk.Page.Locator("#menu a")).ToHaveTextAsync(["Start", "Campaigns", "Security log"]);
+        await Expect(desk.Row("Mallory (oidc:id-Mallory)")).ToContainTextAsync("refused");
+        await using var admin = await Desk.OpenAsync(api.BaseAddress, "/console/tokens");
+        await admin.ClickAsync("End session", admin.Row("oidc:id-Ada"));
+        await admin.SubmitAsync();
+        await Expect(desk.Main).ToContainTextAsync("Sign in to the console");
+
+        async Task SignInAsync(string name, string roles)
+        {
+            await desk.Page.GotoAsync("/console/audit");
+            await desk.ClickAsync(WithAccount);
+            await desk.Field("Name").FillAsync(name);
+            await desk.Field("Roles").FillAsync(roles);
+            await desk.ClickAsync("Continue");
+        }
+    }
+
+    [Fact]
+    public async Task Task20_StartPage_LeadsStaffToEveryPlace_OnAPhone()
+    {
+        var api = await SharedApi.GetAsync();
+        await using var desk = await Desk.OpenAsync(api.BaseAddress, "/", token: null);
+        await desk.Page.SetViewportSizeAsync(360, 740);
+        await desk.ClickAsync("Open the console");
+        await desk.Field("Token").FillAsync("act_wrong");
+        await desk.Page.Keyboard.PressAsync("Enter");
+        await Expect(desk.Main).ToContainTextAsync("This token is unknown");
+        await desk.Field("Token").FillAsync($" {ApiProcess.AdminToken} ");
+        await desk.Page.Keyboard.PressAsync("Enter");
+        await Expect(desk.Main.Locator("h1")).ToHaveTextAsync("What would you like to do?");
+        await desk.Page.CheckAppearanceAsync("console-start");
+
+        await desk.ClickAsync("Français", desk.Page.Locator("header"));
+        await Expect(desk.Main.Locator("h1")).ToHaveTextAsync("Que voulez-vous faire ?");
+        await desk.ClickAsync("Menu", desk.Page.Locator("header"));
+        await desk.GoAsync("Se déconnecter");
+        await Expect(desk.Main.Locator("h1")).ToHaveTextAsync("Connexion à la console");
+    }
+
+    [Fact]
+    public async Task Form_HalfFilledByKeyboard_OutlivesALostNetworkAndAKilledServer()
+    {
+        await using var api = await ApiProcess.StartAsync(Stop);
+        using var network = TcpRelay.Start(new IPEndPoint(IPAddress.Loopback, api.BaseAddress.Port));
+        await using var desk = await Desk.OpenAsync(new Uri($"http://{network.Endpoint}"), "/console/tokens");
+        var (keyboard, banner) = (desk.Page.Keyboard, desk.Page.Locator("#connection"));
+        await Expect(desk.Main).ToBeFocusedAsync();
+        await keyboard.PressAsync("Tab");
+
+        foreach (var fault in (string[])["network", "server"])
+        {
+            await keyboard.PressAsync("Enter");
+            await Expect(desk.Field("Name")).ToBeFocusedAsync();
+            await Expect(desk.Field("Name")).ToHaveValueAsync("");
+            await keyboard.TypeAsync("Before ");
+            network.Refuse();
+            await Expect(banner).ToBeVisibleAsync();
+            await keyboard.TypeAsync($"and without {fault}");
+            await keyboard.PressAsync("Tab");
+            await keyboard.PressAsync("Space");
+            if (fault == "server")
+            {
+                await api.KillAsync();
+                await api.RestartAsync(Stop);
+            }
+
+            network.Heal();
+            await Expect(desk.Page.Locator("html:not(.offline) dialog[open]")).ToBeVisibleAsync();
+            await desk.SubmitAsync();
+            await Expect(desk.Row($"Before and without {fault}")).ToContainTextAsync("tally.admin");
+        }
+    }
+}

@@ -1,0 +1,63 @@
+// What the console's Razor components (api/Console) cannot do from the server. They call the exports as `staffConsole.…`.
+import { connect } from './connection';
+import './console.css';
+import { forgetDraft, forgetDrafts, restoreDrafts, saveDraft } from './drafts';
+
+export { forgetDraft };
+
+/** Saves a `DotNetStreamReference` as a file. */
+export async function saveFile(
+  name: string,
+  content: { arrayBuffer(): Promise<ArrayBuffer> },
+): Promise<void> {
+  const href = URL.createObjectURL(new Blob([await content.arrayBuffer()]));
+  Object.assign(document.createElement('a'), { href, download: name }).click();
+  setTimeout(() => URL.revokeObjectURL(href), 60_000);
+}
+
+/** The dialogs on the page, each with what had the focus before it. */
+const dialogs = new Map<HTMLDialogElement, Element | null>();
+
+function showDialogs(): void {
+  for (const [dialog, opener] of dialogs) {
+    if (dialog.isConnected) continue;
+    dialogs.delete(dialog);
+    if (opener instanceof HTMLElement) opener.focus();
+  }
+  for (const dialog of document.querySelectorAll('dialog')) {
+    if (dialogs.has(dialog)) continue;
+    dialogs.set(dialog, document.activeElement);
+    dialog.addEventListener('close', () => forgetDraft(dialog.querySelector('form')?.dataset['draft'] ?? ''));
+    dialog.showModal();
+  }
+}
+
+/** Without https there is no clipboard: the text is then left selected. */
+async function copy(button: Element, text: Element): Promise<void> {
+  getSelection()?.selectAllChildren(text);
+  await navigator.clipboard.writeText(text.textContent);
+  button.classList.add('copied');
+  setTimeout(() => button.classList.remove('copied'), 2000);
+}
+
+document.addEventListener('click', ({ target }) => {
+  const button = (target as Element).closest('button');
+  if (!button) return;
+  if (button.matches('[data-close]')) button.closest('dialog')?.close();
+  if (button.matches('[data-sign-out] *')) forgetDrafts();
+  if (button.matches('[data-copy]'))
+    copy(button, button.previousElementSibling ?? button).catch(() => undefined);
+  if (button.matches('[data-language]')) {
+    document.cookie = `actors-language=${button.lang}; path=/console; max-age=31536000; samesite=lax`;
+    location.reload();
+  }
+});
+
+if ('Blazor' in window) {
+  document.addEventListener('input', saveDraft);
+  new MutationObserver(() => {
+    showDialogs();
+    restoreDrafts();
+  }).observe(document.body, { childList: true, subtree: true });
+  void connect();
+}
