@@ -177,6 +177,7 @@ internal sealed record BbbAnswer(
     public const string Redirected = "redirected";
 
     private const int MaxValues = 200;
+    private const int MaxDepth = 32;
     private const int MaxText = 8_192;
     private const string Nonsense = "The server's answer is none of BigBlueButton's.";
 
@@ -190,6 +191,7 @@ internal sealed record BbbAnswer(
         XElement answer;
         try
         {
+            CheckDepth(body);
             using var xml = XmlReader.Create(body, s_settings);
             answer = XElement.Load(xml);
         }
@@ -206,6 +208,21 @@ internal sealed record BbbAnswer(
                 code is "SUCCESS", Value("messageKey"), Value("message"), [.. values.Where(value => value.Name is not "returncode")],
                 [.. answer.Elements("meetings").Elements("meeting").Select(MeetingOf)])
             : throw new IOException(Nonsense);
+    }
+
+    /// <summary>Building a tree takes the square of its depth: 20 seconds for 300 kB of opening tags.</summary>
+    private static void CheckDepth(Stream body)
+    {
+        using var xml = XmlReader.Create(body, s_settings);
+        while (xml.Read())
+        {
+            if (xml.Depth > MaxDepth)
+            {
+                throw new IOException(Nonsense);
+            }
+        }
+
+        body.Position = 0;
     }
 
     private static BbbMeeting MeetingOf(XElement meeting) => new(

@@ -71,8 +71,8 @@ public sealed class BbbAnswerTests
     public void Read_OfWhatIsNoAnswer_SaysSo(string text) => Assert.Throws<IOException>(() => Read(text));
 
     [Fact]
-    public void Read_OfADeepAnswer_EndsSoon() =>
-        Assert.Throws<IOException>(() => Read($"<response>{string.Concat(Enumerable.Repeat("<x>", 100_000))}"));
+    public void Read_OfADeepAnswer_IsRefused() => Assert.Throws<IOException>(() => Read(
+        $"<response><returncode>SUCCESS</returncode>{string.Concat(Enumerable.Repeat("<x>", 100_000))}{string.Concat(Enumerable.Repeat("</x>", 100_000))}</response>"));
 
     /// <summary>Answers with bytes changed, cut and doubled: read, or refused as nonsense, and nothing else.</summary>
     [Fact]
