@@ -11,6 +11,7 @@ rm -rf "$results" && mkdir -p "$results"
 missing=()
 need() { command -v "$1" >/dev/null || missing+=("${@:2}"); } # need <command> <Debian package ...>
 need chromium chromium fonts-dejavu-core
+need chromium-headless-shell chromium-headless-shell
 need firefox-esr firefox-esr
 need haproxy haproxy
 need xvfb-run xvfb xauth
@@ -26,10 +27,12 @@ install_missing() {
 }
 install_missing & installing=$! # while it builds
 
-failed_steps=0
-step() { # step <title> <command ...>: a step that fails is named, the others still run
-    echo "== $1"
-    if ! "${@:2}"; then failed_steps=$((failed_steps + 1)); echo "FAILED: $1"; fi
+touch "$results/failed-steps"
+step() { # step <title> <command ...>: a step that fails is named, the others still run; its output comes in one piece
+    local began=$SECONDS log="$results/$1.log"
+    "${@:2}" >"$log" 2>&1 || echo "FAILED: $1" | tee -a "$results/failed-steps" >>"$log"
+    echo "== $1, $((SECONDS - began)) s"
+    cat "$log"
 }
 
 audit() { # fails for a known vulnerable package that users get; a registry without such data says so by an error
@@ -46,17 +49,33 @@ wait "$installing"
 # compiling is much of what such programs do: only what is called 0x2000 times is compiled again (an eighth less processor time)
 export DOTNET_TC_CallCountThreshold=2000 DOTNET_EnableWriteXorExecute=0
 
+run() { # run <test project ...>
+    for name; do
+        step "$name tests" dotnet test "tests/$name.Tests" --no-build \
+            --logger "console;verbosity=minimal" --logger "trx;LogFileName=$name.trx" --results-directory "$results" --blame-hang-timeout 10m -v q
+    done
+}
+
 projects=("${@:-Unit Silo Grains Api Browser}")
-for name in ${projects[*]}; do
-    step "$name tests" dotnet test "tests/$name.Tests" --no-build \
-        --logger "console;verbosity=minimal" --logger "trx;LogFileName=$name.trx" --results-directory "$results" --blame-hang-timeout 10m -v q
-done
+echo "== testing ${projects[*]}"
 if [ $# = 0 ]; then
     step "web tests" npm --prefix web test --silent -- --reporter=default --reporter=json --outputFile="../$results/web.json"
-    step "web lint" npm --prefix web run lint --silent
-    step "npm audit" audit
-    step "format" dotnet format whitespace Actors.sln --no-restore --verify-no-changes
+    # what has no time limit takes the processor time that the tests leave
+    {
+        step "web lint" nice -n 19 npm --prefix web run lint --silent
+        step "npm audit" audit
+        step "format" nice -n 19 dotnet format whitespace Actors.sln --no-restore --verify-no-changes
+    } &
+    run Unit Silo & beside=$!
+    run Grains
+    wait "$beside"
+    run Api Browser
+    wait
+else
+    run "$@"
 fi
+cat "$results/failed-steps"
+failed_steps=$(wc -l <"$results/failed-steps")
 
 # Totals come from the result files: a project whose file is missing or empty counts as a failure. What failed is named
 # again just above them: the end of a log is what people read, and often all that is kept of it.

@@ -8,6 +8,16 @@ public sealed class Phone : IAsyncDisposable
     /// <summary>How long a test waits for what it does on a page and what it expects of one: a busy machine is no failure.</summary>
     public static readonly float PatienceMs = 1_000 * float.Parse(Environment.GetEnvironmentVariable("ACTORS_PATIENCE") ?? "120");
 
+    /// <summary>
+    /// The address bar's hidden pages and a spare renderer cost each start a second of a processor. The argument replaces Playwright's
+    /// own, whose features are in the second line.
+    /// </summary>
+    private const string UnusedFeatures = "--disable-features=WebUIOmniboxPopup,WebUIOmniboxAimPopup,WebUIOmniboxFullPopup,SpareRendererForSitePerProcess,"
+        + "AvoidUnnecessaryBeforeUnloadCheckSync,DestroyProfileOnBrowserClose,HttpsUpgrades,MediaRouter,PaintHolding,Translate,OptimizationHints,AimEnabled";
+
+    private static readonly Lock s_lock = new();
+    private static Task<IPlaywright>? s_driver;
+
     private readonly string _profile = Directory.CreateTempSubdirectory("actors-phone-").FullName;
     private readonly IPlaywright _playwright;
     private IBrowserContext? _browser;
@@ -36,7 +46,16 @@ public sealed class Phone : IAsyncDisposable
     public static async Task<Phone> CreateAsync(string film = "film.y4m")
     {
         Assertions.SetDefaultExpectTimeout(PatienceMs);
-        return new(await Playwright.CreateAsync(), film);
+        return new(await GetDriverAsync(), film);
+    }
+
+    /// <summary>One driver for all browsers; it closes them when this process ends.</summary>
+    public static Task<IPlaywright> GetDriverAsync()
+    {
+        lock (s_lock)
+        {
+            return s_driver ??= Playwright.CreateAsync();
+        }
     }
 
     /// <summary>Chooses "Don't allow sites to save data on your device" in the browser's settings, before it is opened.</summary>
@@ -63,7 +82,7 @@ public sealed class Phone : IAsyncDisposable
             Args =
             [
                 "--no-sandbox", "--disable-gpu", "--disable-quic", "--no-first-run", "--disable-background-networking",
-                "--disable-component-update", "--disable-sync", "--use-fake-ui-for-media-stream",
+                "--disable-component-update", "--disable-sync", "--use-fake-ui-for-media-stream", UnusedFeatures,
                 $"--use-fake-device-for-media-stream=device-count={cameras}", .. film,
             ],
         });
@@ -92,7 +111,6 @@ public sealed class Phone : IAsyncDisposable
             await _browser.CloseAsync();
         }
 
-        _playwright.Dispose();
         Directory.Delete(_profile, recursive: true);
     }
 }

@@ -159,20 +159,9 @@ public sealed class PermitMailsTests : IDisposable
         using var silent = new TcpListener(IPAddress.Loopback, 0);
         silent.Start();
         var options = Options(((IPEndPoint)silent.LocalEndpoint).Port);
+        options.Timeout = TimeSpan.FromSeconds(1);
 
-        var sending = SendAsync(options);
-        while (!sending.IsCompleted)
-        {
-            Stop.ThrowIfCancellationRequested();
-            if (_time.IsAwaited(_time.GetUtcNow() + options.Timeout))
-            {
-                _time.Advance(options.Timeout);
-            }
-
-            await Task.Yield();
-        }
-
-        Assert.Equal(1, await sending);
+        Assert.Equal(1, await SendAsync(options));
         await using var server = await MailServer.StartAsync(_authority);
         _time.Advance(TimeSpan.FromMinutes(2));
         Assert.Equal(1, await SendAsync(server));
