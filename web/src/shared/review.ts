@@ -65,7 +65,7 @@ export function otherReaders(
   const readers = new Map<string, OtherReader>();
   for (const { reader, reader_name: name, received, time, type } of records) {
     // no scan, and perhaps by the staff
-    if (type === 'resolve') continue;
+    if (type === 'resolve' || type === 'undo') continue;
     const at = received ?? time;
     if (at > (readers.get(reader)?.at ?? -Infinity)) readers.set(reader, { reader, name, scan: at, at });
   }

@@ -83,6 +83,8 @@ export interface SyncOptions {
   readonly limit: number;
   /** Older scans follow in another request: what this one brings must not make them look late. */
   readonly more: boolean;
+  /** How many scans this device holds beside those of the request; the staff see it. */
+  readonly unsent?: number;
   readonly timeoutMs?: number;
 }
 
@@ -125,7 +127,7 @@ export async function postSync(
   reader: string,
   records: readonly TallyRecord[],
   since: string | null,
-  { limit, more, timeoutMs }: SyncOptions,
+  { limit, more, unsent, timeoutMs }: SyncOptions,
 ): Promise<Reply<SyncAnswer>> {
   const events = records.map(
     ({ certificate_uuid, event_uuid, timestamp, type, related, reason, answer }) => ({
@@ -141,7 +143,14 @@ export async function postSync(
     }),
   );
   // what is undefined is left out
-  const body = { events, since: since ?? undefined, now: Date.now() / 1000, limit, more: more || undefined };
+  const body = {
+    events,
+    since: since ?? undefined,
+    now: Date.now() / 1000,
+    limit,
+    more: more || undefined,
+    unsent,
+  };
   return ask(`/pointage/?uuid=${reader}`, parseSyncAnswer, timeoutMs, {
     method: 'POST',
     headers: { 'content-type': 'application/json' },

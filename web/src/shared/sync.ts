@@ -142,8 +142,12 @@ async function exchange(
   records: readonly TallyRecord[],
   options: SyncOptions,
 ): Promise<Reply<SyncAnswer>> {
-  const since = (await loadCursor(db, reader.uuid)).events;
-  const reply = await postSync(reader.uuid, records, since, options);
+  const [{ events: since }, pending] = await Promise.all([
+    loadCursor(db, reader.uuid),
+    countPending(db, reader.uuid),
+  ]);
+  const unsent = Math.max(0, pending - records.length);
+  const reply = await postSync(reader.uuid, records, since, { ...options, unsent });
   if (reply.kind === 'ok') await applySync(db, reader, since, reply.value);
   return reply;
 }

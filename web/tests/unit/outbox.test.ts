@@ -147,7 +147,7 @@ describe('the outbox', () => {
     await scan('b');
     const reply = await syncOne(db, reader, await scan('a'), 2000);
     expect(reply).toMatchObject({ kind: 'ok' });
-    expect(network.posts[0]).toMatchObject({ events: [{}], more: true });
+    expect(network.posts[0]).toMatchObject({ events: [{}], more: true, unsent: 1 });
     expect(await countPending(db, north)).toBe(1);
   });
 });
