@@ -12,6 +12,10 @@ public interface ICampaignGrain : IGrainWithStringKey
     [Alias("capacity")]
     Task<CampaignInfo?> SetCapacityAsync(int? capacity);
 
+    /// <summary>Changes the settings that are not null.</summary>
+    [Alias("configure")]
+    Task<CampaignInfo?> ConfigureAsync(DoorSettings change);
+
     /// <summary>Who is inside, by the log as it is now.</summary>
     [Alias("counters"), AlwaysInterleave]
     Task<CampaignCounters?> GetCountersAsync();
@@ -95,7 +99,14 @@ public enum RotateKeyStatus
 /// <param name="Keys">Its public signing keys, the newest last; 16 at most.</param>
 /// <param name="Capacity">How many may be inside at most, or null.</param>
 [GenerateSerializer, Immutable, Alias("actors.tallying.campaign-info")]
-public sealed record CampaignInfo(string Slug, string Name, ImmutableArray<SigningKeyInfo> Keys, int? Capacity = null);
+public sealed record CampaignInfo(string Slug, string Name, ImmutableArray<SigningKeyInfo> Keys, int? Capacity = null, DoorSettings? Doors = null);
+
+/// <summary>A campaign's gates, and the most that its readers may see. Null is what nobody has set.</summary>
+/// <param name="Gates">The names that are offered for readers.</param>
+/// <param name="ReadableMetadata">Metadata keys that readers may read.</param>
+/// <param name="OfflineRoster">Whether readers may hold the certificates' data before scanning them.</param>
+[GenerateSerializer, Immutable, Alias("actors.tallying.door-settings")]
+public sealed record DoorSettings(string[]? Gates, string[]? ReadableMetadata, bool? OfflineRoster);
 
 /// <summary>A public signing key (P-256, ES256).</summary>
 /// <param name="KeyId">First 8 bytes of SHA-256 of the SubjectPublicKeyInfo, base64url.</param>

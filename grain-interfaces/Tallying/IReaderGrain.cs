@@ -44,11 +44,12 @@ public interface IReaderGrain : IWatchedGrain
 /// <param name="ValidityEnd">Not usable from then on.</param>
 /// <param name="Gate">The gate that it belongs to, 1 to 100 characters, or null.</param>
 /// <param name="Id">Its uuid, which its grain fills in.</param>
+/// <param name="FollowsCampaign">Whether it sees all that the campaign's <see cref="DoorSettings"/> allow, in place of rights of its own.</param>
 [GenerateSerializer, Immutable, Alias("actors.tallying.reader-info")]
 public sealed record ReaderInfo(
     string Campaign, string Name, ImmutableArray<string> ReadableMetadata, bool Tally, bool OfflineRoster,
     DateTimeOffset? ValidityStart, DateTimeOffset? ValidityEnd, string? Gate = null, ReaderDirection Direction = ReaderDirection.Entry,
-    [property: JsonIgnore] Guid Id = default);
+    [property: JsonIgnore] Guid Id = default, bool FollowsCampaign = false);
 
 /// <summary>What a reader's scans are. Numbers are stored: never renumber.</summary>
 [GenerateSerializer, Alias("actors.tallying.reader-direction")]
@@ -88,8 +89,9 @@ public enum ReaderStatus
 /// <param name="ReaderNow">The page's clock at sending, when it told.</param>
 /// <param name="More">Whether another call follows that is part of the same synchronisation.</param>
 /// <param name="List">What the page asks for in the same breath, or null.</param>
+/// <param name="Unsent">How many scans the page holds beside these, when it told.</param>
 [GenerateSerializer, Immutable, Alias("actors.tallying.sync-scans")]
-public sealed record SyncScans(ImmutableArray<ScanReport> Events, DateTimeOffset? ReaderNow, bool More = false, ListEvents? List = null);
+public sealed record SyncScans(ImmutableArray<ScanReport> Events, DateTimeOffset? ReaderNow, bool More = false, ListEvents? List = null, int? Unsent = null);
 
 /// <summary>Asks for events of the whole campaign after a place in its log, in order.</summary>
 /// <param name="After">A cursor, 0 for the last 24 hours.</param>
@@ -168,8 +170,9 @@ public interface IReaderDirectoryGrain : IGrainWithStringKey
 public sealed record ReaderReport(Guid Node, ImmutableArray<Guid> Readers, ImmutableArray<ReaderContact> Contacts);
 
 /// <summary>A sign of life of a reader's page: connected, or synchronising.</summary>
+/// <param name="Unsent">How many scans it still held after its last synchronisation, when it told.</param>
 [GenerateSerializer, Immutable, Alias("actors.tallying.reader-contact")]
-public sealed record ReaderContact(Guid Reader, string Name, DateTimeOffset At);
+public sealed record ReaderContact(Guid Reader, string Name, DateTimeOffset At, int? Unsent = null);
 
 /// <summary>A process with readers of a campaign.</summary>
 [GenerateSerializer, Immutable, Alias("actors.tallying.reader-node")]

@@ -59,6 +59,18 @@ internal sealed partial class CampaignGrain(
         return _current?.Describe(Slug);
     }
 
+    public async Task<CampaignInfo?> ConfigureAsync(DoorSettings change)
+    {
+        if (_current is { Doors: var known } && change is not (null, null, null))
+        {
+            var doors = new DoorSettings(
+                change.Gates ?? known?.Gates, change.ReadableMetadata ?? known?.ReadableMetadata, change.OfflineRoster ?? known?.OfflineRoster);
+            await StoreAsync(_current with { Doors = doors });
+        }
+
+        return _current?.Describe(Slug);
+    }
+
     public async Task<RotateKeyOutcome> RotateKeyAsync()
     {
         if (_current is null)
@@ -214,7 +226,7 @@ internal sealed partial class CampaignGrain(
 /// <param name="Keys">The newest last; it signs.</param>
 /// <param name="Capacity">How many may be inside at most, or null.</param>
 [GenerateSerializer, Alias("actors.tallying.campaign-state")]
-internal sealed record CampaignState(string Name, List<StoredKey> Keys, int? Capacity = null)
+internal sealed record CampaignState(string Name, List<StoredKey> Keys, int? Capacity = null, DoorSettings? Doors = null)
 {
     /// <summary>Keys of a campaign at most: readers carry them all.</summary>
     public const int MaxKeys = 16;
@@ -224,7 +236,7 @@ internal sealed record CampaignState(string Name, List<StoredKey> Keys, int? Cap
         HKDF.DeriveKey(HashAlgorithmName.SHA256, Keys[0].PrivateKey, outputLength: 32, info: "actors certificate secret"u8.ToArray());
 
     public CampaignInfo Describe(string slug) =>
-        new(slug, Name, [.. Keys.Select(key => new SigningKeyInfo(key.KeyId, key.X, key.Y, key.CreatedAt))], Capacity);
+        new(slug, Name, [.. Keys.Select(key => new SigningKeyInfo(key.KeyId, key.X, key.Y, key.CreatedAt))], Capacity, Doors);
 }
 
 /// <summary>A signing key, as stored.</summary>

@@ -128,10 +128,10 @@ internal sealed partial class CertificateGrain(
         return place;
     }
 
-    /// <summary>A reader takes back only its own scans and exits, and resolves any of its campaign; both of the same certificate.</summary>
+    /// <summary>Of this certificate's scans and exits, a reader takes back its own and resolves any of its campaign; the staff (no reader) may do both.</summary>
     private async Task<bool> MayReferToAsync(Scan scan, Guid related) =>
         await tallyLog.FindAsync(related) is { Scan.Type: TallyEventType.Seen or TallyEventType.Exit } target && target.Certificate == Id
-        && (scan.Type == TallyEventType.Resolve ? target.Scan.Campaign == scan.Campaign : target.Scan.ReaderId == scan.ReaderId);
+        && (scan.Type == TallyEventType.Resolve || scan.ReaderId == Guid.Empty ? target.Scan.Campaign == scan.Campaign : target.Scan.ReaderId == scan.ReaderId);
 
     private SaveCertificateStatus? ProblemOf(SaveCertificate command) => _known.State switch
     {

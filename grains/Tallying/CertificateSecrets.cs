@@ -34,6 +34,9 @@ internal sealed class CertificateSecret(ImmutableArray<byte> secret)
     /// <summary>The code under a QR code that a person can type, 8 characters.</summary>
     public string CodeOf(Guid certificate) => ShortCode.Of(Hash("code", certificate));
 
+    /// <summary>The uuid that replaces a lost certificate or reader: always the same, and unknown to whoever has found the lost one.</summary>
+    public Guid ReplacementOf(Guid lost) => HashedUuid.Of(Hash("replacement", lost));
+
     private byte[] Hash(string use, Guid certificate) => HMACSHA256.HashData(secret.AsSpan(), Encoding.UTF8.GetBytes($"{use}:{certificate:D}"));
 }
 

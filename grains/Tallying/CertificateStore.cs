@@ -102,7 +102,7 @@ internal class CertificateStore : IDisposable
         ColumnTypes.Number(certificate.ValidityStart), ColumnTypes.Number(certificate.ValidityEnd), certificate.Data, certificate.Metadata, certificate.QrText,
     ];
 
-    private static CertificateInfo Read(DbDataReader row) => new(
+    public static CertificateInfo Read(DbDataReader row) => new(
         row.Uuid(0), row.GetString(1), row.Json<ImmutableArray<TextPair>>(6), row.Json<ImmutableArray<TextPair>>(7),
         row.TimeOrNull(4), row.TimeOrNull(5), row.GetInt64(2), row.GetBoolean(3), row.GetString(8));
 }

@@ -114,15 +114,18 @@ internal sealed partial class CounterCache
 }
 
 /// <inheritdoc cref="IReaderDirectoryGrain"/>
-internal sealed class ReaderDirectoryGrain(TimeProvider time) : Grain, IReaderDirectoryGrain
+internal sealed class ReaderDirectoryGrain(CampaignStore store, TimeProvider time) : Grain, IReaderDirectoryGrain
 {
     private const int MaxContacts = 10_000;
 
     /// <summary>Several reports of a process may be late or lost.</summary>
     private static readonly TimeSpan Lease = TimeSpan.FromSeconds(15);
+    private static readonly TimeSpan BetweenSaves = TimeSpan.FromSeconds(30);
 
     private readonly Dictionary<Guid, (ReaderNode Node, DateTimeOffset Until)> _nodes = [];
     private readonly Dictionary<Guid, ReaderContact> _contacts = [];
+    private readonly HashSet<Guid> _unsaved = [];
+    private DateTimeOffset _savedAt;
 
     public Task<ImmutableArray<ReaderNode>> ReportAsync(ReaderReport report)
     {
@@ -130,10 +133,19 @@ internal sealed class ReaderDirectoryGrain(TimeProvider time) : Grain, IReaderDi
         _nodes[report.Node] = (new ReaderNode(report.Node, report.Readers), now + Lease);
         foreach (var contact in report.Contacts)
         {
-            if (_contacts.TryGetValue(contact.Reader, out var known) ? known.At < contact.At : _contacts.Count < MaxContacts)
+            if (_contacts.TryGetValue(contact.Reader, out var known) ? known.At <= contact.At && known != contact : _contacts.Count < MaxContacts)
             {
                 _contacts[contact.Reader] = contact;
+                _unsaved.Add(contact.Reader);
             }
+        }
+
+        if (_unsaved.Count > 0 && now - _savedAt >= BetweenSaves)
+        {
+            // not awaited: gossip must go on without the database, and a lost write only leaves an earlier "last seen"
+            store.SaveContactsAsync(this.GetId(), [.. _unsaved.Select(reader => _contacts[reader])]).Ignore();
+            _unsaved.Clear();
+            _savedAt = now;
         }
 
         return Task.FromResult(Live(now));

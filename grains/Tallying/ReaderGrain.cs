@@ -28,6 +28,7 @@ internal sealed partial class ReaderGrain(
     private ReaderInfo? _reader;
     private CampaignGossip? _gossip;
     private DateTimeOffset _noted;
+    private int? _unsent;
 
     private Guid Id => Guid.ParseExact(this.GetId(), "N");
 
@@ -82,8 +83,15 @@ internal sealed partial class ReaderGrain(
         }
 
         instruments.SyncSize.Record(command.Events.Length);
-        _gossip!.Saw(new ReaderContact(Id, _reader!.Name, now));
+        _gossip!.Saw(new ReaderContact(Id, _reader!.Name, now, _unsent));
         var answers = await DecideAsync(_reader, command, now);
+        if (command.Unsent is { } others)
+        {
+            // the page also keeps what was not decided
+            _unsent = others + command.Events.Count(report => !answers.ContainsKey((report.EventId, report.CertificateId)));
+            _gossip.Saw(new ReaderContact(Id, _reader.Name, time.GetUtcNow(), _unsent));
+        }
+
         return new(
             status,
             [.. command.Events.Select(report => Answer(report, answers.GetValueOrDefault((report.EventId, report.CertificateId))))],
@@ -96,8 +104,15 @@ internal sealed partial class ReaderGrain(
         if (_reader is { } reader)
         {
             _watchers.Add(observer);
+            if (ReaderRules.MayOpen(reader, time.GetUtcNow()) == ReaderStatus.Expired)
+            {
+                // a lost phone may keep its connection open
+                _gossip!.Unwatch(observer);
+                return _watchers.Activation;
+            }
+
             _gossip!.Watch(observer, time.GetUtcNow() + Watchers.Lifetime);
-            _gossip.Saw(new ReaderContact(Id, reader.Name, time.GetUtcNow()));
+            _gossip.Saw(new ReaderContact(Id, reader.Name, time.GetUtcNow(), _unsent));
             if (known != _watchers.Activation && _gossip.Counters is { } counters)
             {
                 await observer.OnPushAsync(new CountersPush(counters));
@@ -231,6 +246,15 @@ internal static class ReaderRules
         reader.TryFormat(text[7..], out _);
         return HashedUuid.Of(text);
     }
+
+    /// <summary>The reader with the rights that it has under its campaign's settings.</summary>
+    public static ReaderInfo Restrict(ReaderInfo reader, DoorSettings? doors) => reader with
+    {
+        ReadableMetadata = doors?.ReadableMetadata is { } allowed
+            ? [.. reader.FollowsCampaign ? allowed : reader.ReadableMetadata.Intersect(allowed)]
+            : reader.ReadableMetadata,
+        OfflineRoster = doors?.OfflineRoster is { } mayHold ? mayHold && (reader.FollowsCampaign || reader.OfflineRoster) : reader.OfflineRoster,
+    };
 
     /// <summary>Whether the reader may be opened and verify certificates.</summary>
     public static ReaderStatus MayOpen(ReaderInfo? reader, DateTimeOffset now) => reader switch

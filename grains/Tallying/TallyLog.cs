@@ -18,7 +18,7 @@ internal sealed class TallyLog : ITallyLog, IDisposable
         + "reader_time bigint, clock_offset bigint, not_before bigint, received_at bigint, time bigint, outcome int, first text, displaced text, visit text";
 
     private static readonly TimeSpan s_staleness = TimeSpan.FromMilliseconds(10);
-    private static readonly string s_columns = Tables.NamesOf(Types);
+    public static readonly string Columns = Tables.NamesOf(Types);
 
     private readonly Tables _tables;
     private readonly TimeProvider _time;
@@ -37,7 +37,7 @@ internal sealed class TallyLog : ITallyLog, IDisposable
     public Task<long?> AppendAsync(TallyRow row) => _appends.AddAsync((row, Values(row)));
 
     public async Task<TallyRow?> FindAsync(Guid eventId) =>
-        await _tables.FindAsync($"SELECT {s_columns}, id FROM tally_event WHERE event_id = @eventId", new { eventId }, Read, CancellationToken.None);
+        await _tables.FindAsync($"SELECT {Columns}, id FROM tally_event WHERE event_id = @eventId", new { eventId }, Read, CancellationToken.None);
 
     public async Task NoteSyncAsync(Guid reader, DateTimeOffset at) => await _tables.WriteAsync(
         """
@@ -59,7 +59,7 @@ internal sealed class TallyLog : ITallyLog, IDisposable
         }
 
         var rows = await _tables.ListAsync(
-            $"SELECT {s_columns}, id FROM tally_event WHERE campaign = @campaign AND id > @after AND type <> {Revoked} ORDER BY id LIMIT @limit",
+            $"SELECT {Columns}, id FROM tally_event WHERE campaign = @campaign AND id > @after AND type <> {Revoked} ORDER BY id LIMIT @limit",
             new { campaign, after, limit = limit + 1 }, Read, cancellationToken);
         var more = rows.Length > limit;
         rows = more ? rows[..limit] : rows;
@@ -72,12 +72,12 @@ internal sealed class TallyLog : ITallyLog, IDisposable
         var rows = await _tables.ListAsync(
             $"""
             WITH found AS (
-              SELECT {s_columns}, id FROM tally_event
+              SELECT {Columns}, id FROM tally_event
               WHERE campaign = @campaign AND id > @after {(certificate is null ? "" : "AND certificate = @certificate")}
                 AND outcome = {(int)ScanOutcome.Duplicate} AND (displaced IS NOT NULL OR offline OR received_at - time > @late)
               ORDER BY id LIMIT @limit)
             SELECT * FROM found
-            UNION ALL SELECT {s_columns}, id FROM tally_event WHERE certificate IN (SELECT certificate FROM found) AND related_event IS NOT NULL
+            UNION ALL SELECT {Columns}, id FROM tally_event WHERE certificate IN (SELECT certificate FROM found) AND related_event IS NOT NULL
             ORDER BY id
             """,
             new { campaign, after, certificate = certificate ?? Guid.Empty, late = lateAfter.Ticks, limit = limit + 1 }, Read, CancellationToken.None);
@@ -171,7 +171,7 @@ internal sealed class TallyLog : ITallyLog, IDisposable
         static string? Json<T>(T? value) => value is null ? null : ColumnTypes.Json(value);
     }
 
-    private static TallyRow Read(DbDataReader row) => new(
+    public static TallyRow Read(DbDataReader row) => new(
         row.Uuid(0),
         (int?)row.NumberOrNull(1),
         new Scan(

@@ -1,0 +1,114 @@
+using System.Collections.Concurrent;
+using System.Runtime.InteropServices;
+
+namespace Actors.Tallying;
+
+/// <summary>
+/// Derives tally_person and tally_conflict from the certificates and the log. It runs before a list is read, so a scan stays one row,
+/// and campaigns that are older than these tables fill them at their first reading.
+/// </summary>
+internal sealed class AttendanceIndex(Tables tables, AttendanceStore store)
+{
+    /// <summary>Small, since on SQLite scans wait while a step is written.</summary>
+    private const int StepSize = 200;
+    private const int LockNumber = 10;
+
+    private const string PersonTypes =
+        "certificate uuid, name text, email text, reference text, name_key text, search_key text, status text, first_entry bigint, gate text";
+
+    private readonly ConcurrentDictionary<string, SemaphoreSlim> _turns = new(StringComparer.Ordinal);
+
+    /// <summary>Returns when the tables reflect all that was stored before the call.</summary>
+    /// <param name="campaign">The slug of a campaign that exists.</param>
+    /// <param name="lateAfter">A duplicate received this long after it was made counts as made offline.</param>
+    public async Task UpdateAsync(string campaign, TimeSpan lateAfter, CancellationToken cancellationToken)
+    {
+        var end = await tables.FindAsync(
+            """
+            SELECT (SELECT max(change) FROM tally_certificate WHERE campaign = @campaign), (SELECT max(id) FROM tally_event WHERE campaign = @campaign)
+            """,
+            new { campaign }, row => new Cursor(row.NumberOrNull(0) ?? 0, row.NumberOrNull(1) ?? 0), cancellationToken);
+        var turn = _turns.GetOrAdd(campaign, static _ => new SemaphoreSlim(1));
+        await turn.WaitAsync(cancellationToken);
+        try
+        {
+            while (await FindCursorAsync(campaign, end, cancellationToken) is var from && (from.Change < end.Change || from.Place < end.Place))
+            {
+                var changed = await ReadStepAsync("tally_certificate", "change", campaign, from.Change, end.Change, cancellationToken);
+                var scanned = await ReadStepAsync("tally_event", "id", campaign, from.Place, end.Place, cancellationToken);
+                var people = await store.FindAsync(campaign, changed.Certificates.Union(scanned.Certificates), cancellationToken);
+                await WriteAsync(campaign, people, from, new Cursor(changed.Last, scanned.Last), lateAfter, cancellationToken);
+            }
+        }
+        finally
+        {
+            turn.Release();
+        }
+    }
+
+    /// <summary>A new cursor skips the log: each certificate is still to be read, with all its rows.</summary>
+    private async Task<Cursor> FindCursorAsync(string campaign, Cursor end, CancellationToken cancellationToken) => await tables.FindAsync<Cursor?>(
+        "SELECT change, place FROM tally_person_cursor WHERE campaign = @campaign",
+        new { campaign }, row => new Cursor(row.GetInt64(0), row.GetInt64(1)), cancellationToken) ?? end with { Change = 0 };
+
+    private async Task<(IEnumerable<Guid> Certificates, long Last)> ReadStepAsync(
+        string table, string place, string campaign, long after, long end, CancellationToken cancellationToken)
+    {
+        var rows = await tables.ListAsync(
+            $"SELECT certificate, {place} FROM {table} WHERE campaign = @campaign AND {place} > @after ORDER BY {place} LIMIT {StepSize}",
+            new { campaign, after }, row => (Certificate: row.Uuid(0), Place: row.GetInt64(1)), cancellationToken);
+        return (rows.Select(row => row.Certificate), rows is [.., var last] ? last.Place : Math.Max(after, end));
+    }
+
+    /// <summary>Writes nothing if another process has moved the cursor meanwhile: its rows may be newer.</summary>
+    private async Task WriteAsync(string campaign, List<Attendee> people, Cursor from, Cursor to, TimeSpan lateAfter, CancellationToken cancellationToken)
+    {
+        const string Unmoved = "campaign = @campaign AND change = @change AND place = @place";
+        const string IsCurrent = $"EXISTS (SELECT 1 FROM tally_person_cursor WHERE {Unmoved})";
+        var columns = Tables.NamesOf(PersonTypes);
+        var ids = $"SELECT certificate FROM {tables.Rows("@ids", "certificate uuid")}";
+        var replaced = $"SELECT certificate FROM tally_replacement WHERE replacement IN ({ids})";
+        await tables.WriteAsync(
+            $"""
+            {tables.OneAtATime(LockNumber)}
+            INSERT INTO tally_person_cursor (campaign, change, place) VALUES (@campaign, @change, @place) ON CONFLICT DO NOTHING;
+            DELETE FROM tally_person WHERE certificate IN ({replaced}) AND {IsCurrent};
+            INSERT INTO tally_person (campaign, {columns}) SELECT @campaign, {columns} FROM {tables.Rows("@people", PersonTypes)} WHERE {IsCurrent}
+            ON CONFLICT (certificate) DO UPDATE SET {string.Join(", ", columns.Split(", ").Skip(1).Select(name => $"{name} = excluded.{name}"))};
+            DELETE FROM tally_conflict WHERE campaign = @campaign AND certificate IN ({ids} UNION {replaced}) AND {IsCurrent};
+            INSERT INTO tally_conflict (campaign, certificate, event_id, first_event)
+            SELECT @campaign, item.* FROM {tables.Rows("@conflicts", "certificate uuid, event_id uuid, first_event uuid")} WHERE {IsCurrent};
+            UPDATE tally_person_cursor SET change = @nextChange, place = @nextPlace WHERE {Unmoved}
+            """,
+            new
+            {
+                campaign,
+                change = from.Change,
+                place = from.Place,
+                nextChange = to.Change,
+                nextPlace = to.Place,
+                ids = ColumnTypes.Json(people.Select(person => new { Certificate = person.Certificate.Id })),
+                people = ColumnTypes.Json(people.Select(Values)),
+                conflicts = ColumnTypes.Json(people.SelectMany(
+                    person => person.OpenConflicts(lateAfter),
+                    (person, conflict) => new { Certificate = person.Certificate.Id, conflict.Later.EventId, FirstEvent = conflict.First.EventId })),
+            },
+            cancellationToken);
+    }
+
+    private static object Values(Attendee person) => new
+    {
+        Certificate = person.Certificate.Id,
+        Name = ColumnText.Cut(person.Name),
+        Email = person.Email is { } email ? ColumnText.Cut(email) : null,
+        Reference = person.Reference is { } reference ? ColumnText.Cut(reference) : null,
+        NameKey = ColumnText.Cut(NameKey.Of(person.Name)),
+        person.SearchKey,
+        person.Status,
+        FirstEntry = ColumnTypes.Number(person.FirstEntry?.Time),
+        Gate = person.FirstGate,
+    };
+
+    [StructLayout(LayoutKind.Auto)]
+    private readonly record struct Cursor(long Change, long Place);
+}
