@@ -20,7 +20,6 @@ export default defineConfig({
       input: {
         home: 'index.html',
         reader: 'reader.html',
-        campaign: 'campaign.html',
         print: 'print.html',
         terminal: 'terminal.html',
         terminals: 'terminals.html',

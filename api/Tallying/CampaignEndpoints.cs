@@ -8,9 +8,16 @@ internal static class CampaignEndpoints
 
     public static void MapCampaigns(this IEndpointRouteBuilder app)
     {
+        app.MapGet("/api/campaigns", (Caller caller, TallyService tally, [AsParameters] ListQuery query, CancellationToken cancellationToken) =>
+                tally.ListCampaignsAsync(caller, query, cancellationToken))
+            .RequireScope(Scopes.TallyRead).ProducesProblem(StatusCodes.Status400BadRequest)
+            .WithTags("Campaigns").WithName("listCampaigns").WithSummary("Campaigns, the newest first; sorts by name or createdAt.");
+        app.MapPost("/api/campaigns", CreateAsync).RequireScope(Scopes.TallyAdmin)
+            .WithTags("Campaigns").WithName("createCampaign").WithSummary("Makes a campaign whose slug follows from its name.")
+            .Produces<CampaignAnswer>(StatusCodes.Status201Created).ProducesValidationProblem().ProducesProblem(StatusCodes.Status409Conflict);
         var campaigns = app.MapGroup("/api/campaigns/{slug}").WithTags("Campaigns");
         campaigns.MapPut("", SaveAsync).RequireScope(Scopes.TallyAdmin)
-            .WithName("saveCampaign").WithSummary("Makes a campaign with a signing key, or renames it.")
+            .WithName("saveCampaign").WithSummary("Makes a campaign with a signing key, or changes its name and settings.")
             .Produces<CampaignAnswer>().ProducesValidationProblem();
         campaigns.MapGet("", GetAsync).RequireScope(Scopes.TallyRead)
             .WithName("getCampaign").WithSummary("A campaign.")
@@ -38,6 +45,12 @@ internal static class CampaignEndpoints
         campaigns.MapPost("certificates/{uuid}/revoke", RevokeAsync).RequireScope(Scopes.TallyWrite)
             .WithName("revokeCertificate").WithSummary("Revokes a certificate for good.")
             .Produces<CertificateView>().ProducesProblem(StatusCodes.Status404NotFound);
+    }
+
+    private static async Task<IResult> CreateAsync(Caller caller, TallyService tally, SaveCampaign body)
+    {
+        var campaign = await tally.CreateCampaignAsync(caller, body);
+        return Results.Created($"/api/campaigns/{campaign.Slug}", Answer(campaign));
     }
 
     private static async Task<CampaignAnswer> SaveAsync(Caller caller, TallyService tally, string slug, SaveCampaign body) =>
@@ -87,8 +100,9 @@ internal static class CampaignEndpoints
     public static Func<Guid, Guid> ReaderIdFor(Caller caller) =>
         caller.HasScope(Scopes.TallyWrite) ? static reader => reader : static reader => ReaderRules.PublicId(reader);
 
-    private static CampaignAnswer Answer(CampaignInfo campaign) =>
-        new(campaign.Slug, campaign.Name, [.. campaign.Keys.Select(key => key.KeyId)], campaign.Capacity);
+    private static CampaignAnswer Answer(CampaignInfo campaign) => new(
+        campaign.Slug, campaign.Name, [.. campaign.Keys.Select(key => key.KeyId)], campaign.Capacity,
+        campaign.Doors?.Gates ?? [], campaign.Doors?.ReadableMetadata, campaign.Doors?.OfflineRoster);
 
     private static LoggedEvent Answer(TallyEvent tallied, Func<Guid, Guid> readerId) => new(
         tallied.EventId, tallied.CertificateId, readerId(tallied.ReaderId), tallied.ReaderName,
@@ -100,7 +114,7 @@ internal static class CampaignEndpoints
         conflict.Later.EventId, conflict.CertificateId, conflict.Later.ReaderName, conflict.Later.Time,
         conflict.First.EventId, conflict.First.ReaderName, conflict.First.Time, conflict.ResolvedAt);
 
-    private static CertificateView Answer((CertificateInfo Certificate, CertificateLink? Link) found) => new(
+    public static CertificateView Answer((CertificateInfo Certificate, CertificateLink? Link) found) => new(
         found.Certificate.Id,
         CertificateAnswer.TextsOf(found.Certificate.Data),
         CertificateAnswer.TextsOf(found.Certificate.Metadata),
@@ -116,17 +130,26 @@ internal static class JwkSet
         keys.Select(static key => new { Kty = "EC", Crv = "P-256", Alg = "ES256", Use = "sig", Kid = key.KeyId, key.X, key.Y });
 }
 
-/// <summary>A campaign to make or rename.</summary>
+/// <summary>A campaign to make or change. What is left out stays as it is.</summary>
 /// <param name="Name">Its name, as shown.</param>
-/// <param name="Capacity">How many may be inside at most; 0 when nobody shall count. Left out, it stays as it is.</param>
+/// <param name="Capacity">How many may be inside at most; 0 when nobody shall count.</param>
+/// <param name="Gates">The names that the console offers for readers.</param>
+/// <param name="ReadableMetadata">No reader reads other metadata than these.</param>
+/// <param name="OfflineRoster">With false, no reader gets the certificates' data before scanning them.</param>
 public sealed record SaveCampaign(
     [property: Required, StringLength(Texts.MaxNameLength), RegularExpression(Patterns.Line, ErrorMessage = Patterns.LineWords)] string Name,
-    [property: Range(0, 10_000_000)] int? Capacity = null);
+    [property: Range(0, 10_000_000)] int? Capacity = null,
+    string[]? Gates = null, string[]? ReadableMetadata = null, bool? OfflineRoster = null)
+{
+    internal const int MaxNames = 64;
+}
 
 /// <summary>A campaign.</summary>
 /// <param name="Keys">The ids of its signing keys, the newest last.</param>
 /// <param name="Capacity">How many may be inside at most, when somebody said.</param>
-public sealed record CampaignAnswer(string Slug, string Name, IReadOnlyList<string> Keys, int? Capacity);
+public sealed record CampaignAnswer(
+    string Slug, string Name, IReadOnlyList<string> Keys, int? Capacity,
+    IReadOnlyList<string> Gates, IReadOnlyList<string>? ReadableMetadata, bool? OfflineRoster);
 
 /// <summary>A campaign's log in order of reception.</summary>
 /// <param name="Cursor">Asks for what comes after.</param>

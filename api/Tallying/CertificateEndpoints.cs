@@ -88,10 +88,14 @@ internal sealed record CertificateLink(string QrCodeUrl, string ShortCode);
 /// <summary>Certificates as readers and the staff get them.</summary>
 internal static class CertificateAnswer
 {
+    public const char CursorWithoutData = 'n';
+
+    public static char CursorKind(bool withData) => withData ? 'c' : CursorWithoutData;
+
     /// <summary>A page of the changes feed; data only for readers that may hold it before scanning.</summary>
     public static object PageOf(CertificateChanges changes, bool withData) => new
     {
-        Cursor = Cursors.Format(changes.Cursor, kind: 'c'),
+        Cursor = Cursors.Format(changes.Cursor, CursorKind(withData)),
         changes.More,
         Certificates = changes.Certificates.Select(change => new Change(
             change.Id, change.Revoked, change.Version, Times.Format(change.ValidityStart), Times.Format(change.ValidityEnd),

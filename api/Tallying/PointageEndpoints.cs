@@ -53,14 +53,17 @@ internal static class PointageEndpoints
     private static Task<IResult> CertificatesAsync(IGrainFactory grains, TimeProvider time, string? uuid, string? cursor, int? limit) =>
         ForReaderAsync(grains, time, uuid, async reader =>
         {
-            if (!Cursors.TryParse(cursor, out var after, kind: 'c'))
+            var hadData = cursor is not [CertificateAnswer.CursorWithoutData, ..];
+            if (!Cursors.TryParse(cursor, out var after, CertificateAnswer.CursorKind(hadData)))
             {
                 return Problem.Invalid.ToResult("'cursor' was not handed out here.");
             }
 
+            // a page that has been allowed the data since its last request gets all certificates again
+            var withData = (await RestrictAsync(grains, reader)).OfflineRoster;
             var changes = await grains.GetCampaignGrain(reader.Campaign)
-                .ReadChangesAsync(after, Math.Clamp(limit ?? CertificatesPerPage, 1, CertificatesPerPage));
-            return Envelope.Of(CertificateAnswer.PageOf(changes!, reader.OfflineRoster));
+                .ReadChangesAsync(withData && !hadData ? 0 : after, Math.Clamp(limit ?? CertificatesPerPage, 1, CertificatesPerPage));
+            return Envelope.Of(CertificateAnswer.PageOf(changes!, withData));
         });
 
     private static Task<IResult> ReadersAsync(IGrainFactory grains, TimeProvider time, string? uuid) =>
@@ -109,10 +112,13 @@ internal static class PointageEndpoints
             }
 
             return Uuids.TryParse(certificate, out var id)
-                && await grains.GetCertificateGrain(id).ReadMetadataAsync(campaign, opened.ReadableMetadata) is { } metadata
+                && await grains.GetCertificateGrain(id).ReadMetadataAsync(campaign, (await RestrictAsync(grains, opened)).ReadableMetadata) is { } metadata
                     ? Envelope.Of(CertificateAnswer.TextsOf(metadata))
                     : TallyProblems.CertificateUnknown.ToResult();
         });
+
+    private static async Task<ReaderInfo> RestrictAsync(IGrainFactory grains, ReaderInfo reader) =>
+        ReaderRules.Restrict(reader, (await grains.GetCampaignGrain(reader.Campaign).GetAsync())!.Doors);
 
     private static async Task<IResult> ForReaderAsync(IGrainFactory grains, TimeProvider time, string? uuid, Func<ReaderInfo, Task<IResult>> answer)
     {
@@ -143,7 +149,7 @@ internal static class ReaderConfiguration
                 Id = ReaderRules.PublicId(reader.Id),
                 reader.Name,
                 reader.Tally,
-                reader.ReadableMetadata,
+                ReaderRules.Restrict(reader, campaign.Doors).ReadableMetadata,
                 reader.Gate,
                 Direction = Names.Of(reader.Direction),
                 ValidityStart = Times.Format(reader.ValidityStart),
@@ -174,7 +180,7 @@ internal sealed class TallySync(IGrainFactory grains, TimeProvider time)
             var part = rest.Length > ScansPerCall ? rest[..ScansPerCall] : rest;
             rest = rest[part.Length..];
             var list = rest.IsEmpty && request.Limit > 0 ? new ListEvents(request.After, request.Limit) : null;
-            var command = new SyncScans(part, request.ReaderNow, request.More || !rest.IsEmpty, list);
+            var command = new SyncScans(part, request.ReaderNow, request.More || !rest.IsEmpty, list, request.Unsent + rest.Length);
             var outcome = await Retry.UntilAnsweredAsync(_ => reader.SyncAsync(command), Deadline, time, cancellationToken);
             results.AddRange(outcome.Results);
             if (!rest.IsEmpty && outcome.Status == ReaderStatus.Usable)

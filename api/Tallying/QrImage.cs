@@ -19,6 +19,9 @@ internal static class QrImage
         return picture.GetGraphic(Scale);
     }
 
+    /// <summary>For the source of an image on a page.</summary>
+    public static string ToDataUrl(string text) => $"data:image/png;base64,{Convert.ToBase64String(ToPng(text, label: null))}";
+
     public static string ToSvg(string text, string? label)
     {
         using var code = Encode(text, label);

@@ -1,6 +1,6 @@
 namespace Actors.Api.Tallying;
 
-/// <summary>Readers on the seed's routes, and the page that a reader is.</summary>
+/// <summary>Readers on the seed's routes and on ours, and the page that a reader is.</summary>
 internal static class ReaderEndpoints
 {
     // that of the page itself, so that an installed reader opens without a flash of another
@@ -22,6 +22,31 @@ internal static class ReaderEndpoints
             .WithExample(answer: Examples.Reader).WithName("getReader").WithSummary("What a reader may do.");
         seed.MapGet("open-reader/{uuid}", OpenAsync).ExcludeFromDescription();
         seed.MapGet("reader/{uuid}/manifest.webmanifest", ManifestAsync).LimitAttempts(GuessKind.Readers, TallyProblems.ReaderUnknown).ExcludeFromDescription();
+        MapByPublicId(app.MapGroup("/api/campaigns/{slug}").WithTags("Readers").ProducesProblem(StatusCodes.Status404NotFound));
+    }
+
+    private static void MapByPublicId(RouteGroupBuilder campaign)
+    {
+        campaign.MapGet("readers", (Caller caller, ReaderService readers, string slug, [AsParameters] ListQuery query, CancellationToken cancellationToken) =>
+                readers.ListReadersAsync(caller, slug, query, cancellationToken))
+            .RequireScope(Scopes.TallyRead).ProducesProblem(StatusCodes.Status400BadRequest)
+            .WithName("listReaders").WithSummary("Readers with their last contact and what they held unsent; sorts by name, lastSeen or scans.");
+        campaign.MapPost("readers", (Caller caller, ReaderService readers, string slug, ReaderSettings body, Guid? uuid) =>
+                readers.AddReaderAsync(caller, slug, body, uuid))
+            .RequireScope(Scopes.TallyWrite).ProducesValidationProblem().ProducesProblem(StatusCodes.Status409Conflict)
+            .WithName("addReader").WithSummary("Makes a reader that sees what the campaign allows. With a random uuid of yours it can be repeated.");
+        var one = campaign.MapGroup("readers/{readerId}").RequireScope(Scopes.TallyWrite);
+        one.MapPut("", (Caller caller, ReaderService readers, string slug, string readerId, ReaderSettings body) =>
+                readers.UpdateReaderAsync(caller, slug, readerId, body))
+            .ProducesValidationProblem().WithName("updateReader").WithSummary("Sets a reader's name, gate and direction.");
+        one.MapGet("link", (Caller caller, ReaderService readers, string slug, string readerId) => readers.GetReaderLinkAsync(caller, slug, readerId))
+            .WithName("getReaderLink").WithSummary("The address that a phone opens.");
+        one.MapPost("end", (Caller caller, ReaderService readers, string slug, string readerId) => readers.EndReaderAsync(caller, slug, readerId))
+            .WithName("endReader").WithSummary("Ends a reader's validity now.");
+        one.MapPost("reopen", (Caller caller, ReaderService readers, string slug, string readerId) => readers.ReopenReaderAsync(caller, slug, readerId))
+            .WithName("reopenReader").WithSummary("Lets a reader that has ended work again.");
+        one.MapPost("replace", (Caller caller, ReaderService readers, string slug, string readerId) => readers.ReplaceReaderAsync(caller, slug, readerId))
+            .WithName("replaceReader").WithSummary("Ends a lost reader and answers with a new one like it.");
     }
 
     private static async Task<IResult> SaveAsync(HttpContext http, Caller caller, TallyService tally, string campaign, string uuid)
@@ -100,5 +125,5 @@ internal static class ReaderEndpoints
             "application/manifest+json");
     }
 
-    private static string Url(Caller caller, string campaign, Guid reader) => $"{caller.Site}/qrcode/{campaign}/open-reader/{reader}";
+    public static string Url(Caller caller, string campaign, Guid reader) => $"{caller.Site}/qrcode/{campaign}/open-reader/{reader}";
 }

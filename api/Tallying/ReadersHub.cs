@@ -134,7 +134,8 @@ internal sealed class ReaderPushes(Guid reader, IGrainFactory grains, TimeProvid
             try
             {
                 var (opened, _) = await grains.OpenReaderAsync(reader.ToString(), time);
-                var configuration = opened is null ? null : HubRecords.Call("Configuration", await ReaderConfiguration.OfAsync(opened, grains, time));
+                // the page of a reader that was ended synchronises, is refused, and closes
+                var configuration = opened is null ? s_missed : HubRecords.Call("Configuration", await ReaderConfiguration.OfAsync(opened, grains, time));
                 if (Interlocked.CompareExchange(ref _changes, 0, seen) == seen)
                 {
                     return configuration;

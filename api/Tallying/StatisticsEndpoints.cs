@@ -5,7 +5,7 @@ internal static class StatisticsEndpoints
 {
     public static void MapStatistics(this IEndpointRouteBuilder app)
     {
-        app.MapPage("/campaign/{slug}", "campaign.html");
+        app.MapGet("/campaign/{slug}", (string slug) => Results.Redirect($"/console/campaigns/{Uri.EscapeDataString(slug)}")).ExcludeFromDescription();
         var campaigns = app.MapGroup("/api/campaigns/{slug}").WithTags("Campaigns").RequireScope(Scopes.TallyRead);
         campaigns.MapGet("statistics", StatisticsAsync)
             .WithName("campaignStatistics").WithSummary("What was scanned so far, and who is inside.")

@@ -9,7 +9,9 @@ namespace Actors.Api.Tallying;
 /// <param name="ReaderNow">Its clock at sending, when it told.</param>
 /// <param name="Limit">Events it wants at most; 0 for no list.</param>
 /// <param name="More">Whether its next request belongs to the same synchronisation.</param>
-internal sealed record SyncRequest(ImmutableArray<ScanReport> Scans, long After, bool NumericCursor, DateTimeOffset? ReaderNow, int Limit, bool More)
+/// <param name="Unsent">How many scans it holds beside these, when it told.</param>
+internal sealed record SyncRequest(
+    ImmutableArray<ScanReport> Scans, long After, bool NumericCursor, DateTimeOffset? ReaderNow, int Limit, bool More, int? Unsent = null)
 {
     /// <summary>Scans in one request at most.</summary>
     public const int MaxScans = 10_000;
@@ -21,6 +23,8 @@ internal sealed record SyncRequest(ImmutableArray<ScanReport> Scans, long After,
 /// <summary>Reads the body of a synchronisation, with the names of the seed or with ours.</summary>
 internal static class SyncBody
 {
+    private const int MaxUnsent = 10_000_000;
+
     private static readonly JsonDocumentOptions Options = new() { MaxDepth = 8, AllowDuplicateProperties = false };
 
     /// <summary>Reads a body; false with the reason when it does not parse or has wrong values.</summary>
@@ -78,7 +82,11 @@ internal static class SyncBody
         var limit = Member(body, "limit") is not { } given ? SyncRequest.DefaultLimit
             : given.ValueKind == JsonValueKind.Number && given.TryGetDouble(out var number) && number is >= 1 and <= SyncRequest.MaxLimit ? (int)number
             : throw new FormatException($"'limit' is not 1 to {SyncRequest.MaxLimit}.");
-        return new SyncRequest(scans, after, isNumeric, Time(body, "now"), limit, IsTrue(body, "more"));
+        // only shown to the staff: a wrong value must not keep scans out
+        int? unsent = Member(body, "unsent") is { ValueKind: JsonValueKind.Number } told && told.TryGetInt32(out var count) && count is >= 0 and <= MaxUnsent
+            ? count
+            : null;
+        return new SyncRequest(scans, after, isNumeric, Time(body, "now"), limit, IsTrue(body, "more"), unsent);
     }
 
     private static ImmutableArray<ScanReport> ReadScans(JsonElement body)

@@ -3,7 +3,14 @@ namespace Actors.Api.Tallying;
 /// <summary>The table of this capability's refusals.</summary>
 internal static class TallyProblems
 {
-    public static readonly Problem CampaignUnknown = new("campaign_unknown", 404, "There is no such campaign.");
+    public static readonly Problem CampaignUnknown = new("campaign_unknown", 404, "There is no such campaign.", "Cette campagne n’existe pas. Revenez à la liste.");
+    public static readonly Problem CampaignExists = new(
+        "campaign_exists", 409, "A campaign has or had this name already. Choose another, for example with the year.",
+        "Une campagne porte ou a déjà porté ce nom. Choisissez-en un autre, par exemple avec l’année.");
+    public static readonly Problem ScanUnknown = new("scan_unknown", 404, "This person has no such scan.");
+    public static readonly Problem ScanNotLast = new(
+        "scan_not_last", 409, "Only a person's last entry or exit can be undone. Undo the later ones first.",
+        "Seule la dernière entrée ou sortie d’une personne peut être annulée. Annulez d’abord les suivantes.");
     public static readonly Problem CertificateUnknown = new("certificate_unknown", 404, "There is no such certificate.");
     public static readonly Problem CodeUnknown = new("code_unknown", 404, "No certificate has this code.");
     public static readonly Problem ConflictUnknown = new("conflict_unknown", 404, "There is no such conflict.");

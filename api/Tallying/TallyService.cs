@@ -1,23 +1,31 @@
 namespace Actors.Api.Tallying;
 
 /// <summary>What the staff and programs do with campaigns, certificates and readers.</summary>
-internal sealed class TallyService(IGrainFactory grains, CertificateLinks links, AuditTrail audit)
+internal sealed class TallyService(IGrainFactory grains, CertificateLinks links, CampaignStore campaigns, PollCache cache, AuditTrail audit)
 {
     /// <summary>Before every position, but not 0, which a grain takes for the last 24 hours.</summary>
     private const long FromTheBeginning = 1;
 
-    /// <summary>Makes a campaign with a signing key, or renames it.</summary>
-    public Task<CampaignInfo> SaveCampaignAsync(Caller caller, string slug, SaveCampaign campaign) => audit.DoAsync(caller, Scopes.TallyAdmin, slug, async () =>
+    public async Task<ListPage<CampaignLine>> ListCampaignsAsync(Caller caller, ListQuery query, CancellationToken cancellationToken)
     {
-        if (!Texts.IsSlug(slug))
-        {
-            throw new ProblemException(new() { ["slug"] = ["1 to 64 characters of a-z, 0-9, - and _."] });
-        }
+        caller.Needs(Scopes.TallyRead);
+        return (await campaigns.ListAsync(cancellationToken))
+            .Page(query, line => $"{line.Name} {line.Slug}", ("name", line => line.Name), ("createdAt", line => line.CreatedAt));
+    }
 
-        var grain = grains.GetCampaignGrain(slug);
-        var saved = await grain.SaveAsync(campaign.Name);
-        return campaign.Capacity is { } capacity ? (await grain.SetCapacityAsync(capacity == 0 ? null : capacity))! : saved;
-    });
+    /// <summary>Makes a campaign whose slug follows from its name, unless that slug is taken.</summary>
+    public Task<CampaignInfo> CreateCampaignAsync(Caller caller, SaveCampaign campaign) => audit.DoAsync(
+        caller, Scopes.TallyAdmin, about: "",
+        async () =>
+        {
+            var slug = Texts.SlugOf(campaign.Name);
+            return await GrainOf(slug).GetAsync() is null ? await StoreAsync(slug, campaign) : throw new ProblemException(TallyProblems.CampaignExists);
+        },
+        static made => made.Slug);
+
+    /// <summary>Makes a campaign with a signing key, or changes its name and settings.</summary>
+    public Task<CampaignInfo> SaveCampaignAsync(Caller caller, string slug, SaveCampaign campaign) =>
+        audit.DoAsync(caller, Scopes.TallyAdmin, slug, () => StoreAsync(slug, campaign));
 
     public async Task<CampaignInfo> GetCampaignAsync(Caller caller, string slug)
     {
@@ -55,10 +63,12 @@ internal sealed class TallyService(IGrainFactory grains, CertificateLinks links,
     }
 
     /// <summary>Marks a conflict as dealt with, for all readers.</summary>
-    public Task<ConflictInfo> ResolveConflictAsync(Caller caller, string slug, string eventId) => audit.DoAsync(
-        caller, Scopes.TallyWrite, eventId,
-        async () => await GrainOf(slug).ResolveConflictAsync(IdOf(eventId, TallyProblems.ConflictUnknown))
-            ?? throw new ProblemException(TallyProblems.ConflictUnknown));
+    public Task<ConflictInfo> ResolveConflictAsync(Caller caller, string slug, string eventId) => audit.DoAsync(caller, Scopes.TallyWrite, eventId, async () =>
+    {
+        var conflict = await GrainOf(slug).ResolveConflictAsync(IdOf(eventId, TallyProblems.ConflictUnknown));
+        cache.Invalidate(caller);
+        return conflict ?? throw new ProblemException(TallyProblems.ConflictUnknown);
+    });
 
     public async Task<CampaignStatistics> GetStatisticsAsync(Caller caller, string slug)
     {
@@ -67,14 +77,16 @@ internal sealed class TallyService(IGrainFactory grains, CertificateLinks links,
     }
 
     /// <summary>Makes a certificate, or replaces it.</summary>
-    public async Task<(Guid Id, CertificateLink Link)> SaveCertificateAsync(Caller caller, string campaign, string uuid, CertificateBody certificate)
-    {
-        caller.Needs(Scopes.TallyWrite);
-        GrainOf(campaign);
-        var id = IdOf(uuid, TallyProblems.CertificateUnknown);
-        var outcome = await grains.GetCertificateGrain(id).SaveAsync(certificate.ToCommand(campaign));
-        return TallyProblems.Of(outcome.Status) is { } problem ? throw new ProblemException(problem) : (id, await links.OfAsync(caller, campaign, id));
-    }
+    public Task<(Guid Id, CertificateLink Link)> SaveCertificateAsync(Caller caller, string campaign, string uuid, CertificateBody certificate) =>
+        audit.DoRoutineAsync(caller, Scopes.TallyWrite, uuid, async () =>
+        {
+            GrainOf(campaign);
+            ProblemException.ThrowIfInvalid(certificate);
+            var id = IdOf(uuid, TallyProblems.CertificateUnknown);
+            var outcome = await grains.GetCertificateGrain(id).SaveAsync(certificate.ToCommand(campaign));
+            cache.Invalidate(caller);
+            return TallyProblems.Of(outcome.Status) is { } problem ? throw new ProblemException(problem) : (id, await links.OfAsync(caller, campaign, id));
+        });
 
     /// <summary>A certificate; its links only for those who may make some.</summary>
     public async Task<(CertificateInfo Certificate, CertificateLink? Link)> GetCertificateAsync(Caller caller, string campaign, string uuid)
@@ -97,6 +109,7 @@ internal sealed class TallyService(IGrainFactory grains, CertificateLinks links,
         {
             var id = IdOf(uuid, TallyProblems.CertificateUnknown);
             var certificate = await grains.GetCertificateGrain(id).RevokeAsync(campaign) ?? throw new ProblemException(TallyProblems.CertificateUnknown);
+            cache.Invalidate(caller);
             return (certificate, (CertificateLink?)await links.OfAsync(caller, campaign, id));
         });
 
@@ -129,6 +142,34 @@ internal sealed class TallyService(IGrainFactory grains, CertificateLinks links,
     /// <summary>The reader of this link, or null; whoever has the link may know.</summary>
     public async Task<ReaderInfo?> FindReaderAsync(string campaign, string uuid) =>
         Uuids.TryParse(uuid, out var id) && await grains.GetReaderGrain(id).GetAsync() is { } reader && reader.Campaign == campaign ? reader : null;
+
+    private async Task<CampaignInfo> StoreAsync(string slug, SaveCampaign campaign)
+    {
+        if (!Texts.IsSlug(slug))
+        {
+            throw new ProblemException(new() { ["slug"] = ["1 to 64 characters of a-z, 0-9, - and _."] });
+        }
+
+        ProblemException.ThrowIfInvalid(campaign);
+        var doors = new DoorSettings(
+            CheckNames(campaign.Gates, "gates", "portes"), CheckNames(campaign.ReadableMetadata, "fields", "champs"), campaign.OfflineRoster);
+        var grain = grains.GetCampaignGrain(slug);
+        await grain.SaveAsync(campaign.Name);
+        if (campaign.Capacity is { } capacity)
+        {
+            await grain.SetCapacityAsync(capacity == 0 ? null : capacity);
+        }
+
+        return (await grain.ConfigureAsync(doors))!;
+    }
+
+    private static string[]? CheckNames(string[]? names, string english, string french) =>
+        names is null || (names.Length <= SaveCampaign.MaxNames && Array.TrueForAll(names, name => Texts.IsName(name) && name.Length <= 100))
+            ? names?.Distinct().ToArray()
+            : throw new ProblemException(Problem.Invalid, $"Give at most {SaveCampaign.MaxNames} {english}, each of 1 to 100 characters in one line.")
+            {
+                French = $"Indiquez au plus {SaveCampaign.MaxNames} {french}, de 1 à 100 caractères sur une ligne.",
+            };
 
     private static Guid IdOf(string uuid, Problem unknown) => Uuids.TryParse(uuid, out var id) ? id : throw new ProblemException(unknown);
 

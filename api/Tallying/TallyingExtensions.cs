@@ -12,6 +12,9 @@ internal static class TallyingExtensions
         services.TryAddSingleton<CertificateSecrets>();
         services.AddSingleton<CertificateLinks>();
         services.AddSingleton<TallySync>();
+        services.AddSingleton<PollCache>();
+        services.AddSingleton<AttendanceService>();
+        services.AddSingleton<ReaderService>();
         services.AddSingleton<TallyService>();
     }
 
@@ -21,6 +24,7 @@ internal static class TallyingExtensions
         app.MapCertificates();
         app.MapReaders();
         app.MapCampaigns();
+        app.MapAttendance();
         app.MapStatistics();
         app.MapBatch();
         ReadersHub.Map(app);

@@ -1,3 +1,5 @@
+using AnyAscii;
+
 namespace Actors.Api.Tallying;
 
 /// <summary>Rules for texts that people give.</summary>
@@ -8,6 +10,15 @@ internal static class Texts
     /// <summary>1 to 64 characters of <c>a-z 0-9 - _</c>.</summary>
     public static bool IsSlug(string? text) =>
         text is { Length: >= 1 and <= 64 } && text.All(c => c is (>= 'a' and <= 'z') or (>= '0' and <= '9') or '-' or '_');
+
+    /// <summary>"Fête d’été 2027" becomes fete-d-ete-2027.</summary>
+    public static string SlugOf(string name)
+    {
+        var words = string.Concat(name.Transliterate().Select(c => char.IsAsciiLetterOrDigit(c) ? char.ToLowerInvariant(c) : ' '));
+        var slug = string.Join('-', words.Split(' ', StringSplitOptions.RemoveEmptyEntries).DefaultIfEmpty("campaign"));
+        // long names often differ at their end only
+        return IsSlug(slug) ? slug : $"{slug[..55]}-{Convert.ToHexStringLower(SHA256.HashData(Encoding.UTF8.GetBytes(slug)), 0, 4)}";
+    }
 
     /// <summary>1 to 200 characters in one line.</summary>
     public static bool IsName(string? text) => text is { Length: <= MaxNameLength } && !string.IsNullOrWhiteSpace(text) && IsLine(text);

@@ -9,7 +9,6 @@ const outDir = '../api/wwwroot';
  * scripts import at once. What a script fetches later, when it is needed, is not in it.
  */
 const budgets = new Map([
-  ['campaign.html', 10_100],
   ['index.html', 9_100],
   ['meeting.html', 9_800],
   ['notifications.html', 17_700],

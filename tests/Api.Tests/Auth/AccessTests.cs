@@ -33,16 +33,34 @@ public sealed class AccessTests : IAsyncLifetime
         permits.write             PATCH  /api/alerts/{key}/{code:int}
         audit.read                GET    /api/audit
         audit.read                GET    /api/audit/search
+        tally.read                GET    /api/campaigns
+        tally.admin               POST   /api/campaigns
         tally.read                GET    /api/campaigns/{slug}/
         tally.admin               PUT    /api/campaigns/{slug}/
+        tally.read                GET    /api/campaigns/{slug}/attendance
+        tally.read                GET    /api/campaigns/{slug}/attendance.csv
+        tally.read                GET    /api/campaigns/{slug}/attendance.xlsx
+        tally.read                GET    /api/campaigns/{slug}/certificates
         tally.write               POST   /api/campaigns/{slug}/certificates
         tally.read                GET    /api/campaigns/{slug}/certificates/{uuid}
+        tally.write               POST   /api/campaigns/{slug}/certificates/{uuid}/replace
         tally.write               POST   /api/campaigns/{slug}/certificates/{uuid}/revoke
+        tally.read                GET    /api/campaigns/{slug}/certificates/{uuid}/scans
+        tally.write               POST   /api/campaigns/{slug}/certificates/{uuid}/scans/{eventId}/undo
         tally.read                GET    /api/campaigns/{slug}/conflicts
+        tally.read                GET    /api/campaigns/{slug}/conflicts/open
         tally.write               POST   /api/campaigns/{slug}/conflicts/{eventId}/resolve
         tally.read                GET    /api/campaigns/{slug}/events
         anyone                    GET    /api/campaigns/{slug}/keys
         tally.admin               POST   /api/campaigns/{slug}/keys
+        tally.read                GET    /api/campaigns/{slug}/metadata-names
+        tally.read                GET    /api/campaigns/{slug}/readers
+        tally.write               POST   /api/campaigns/{slug}/readers
+        tally.write               PUT    /api/campaigns/{slug}/readers/{readerId}/
+        tally.write               POST   /api/campaigns/{slug}/readers/{readerId}/end
+        tally.write               GET    /api/campaigns/{slug}/readers/{readerId}/link
+        tally.write               POST   /api/campaigns/{slug}/readers/{readerId}/reopen
+        tally.write               POST   /api/campaigns/{slug}/readers/{readerId}/replace
         tally.read                GET    /api/campaigns/{slug}/statistics
         tally.read                GET    /api/campaigns/{slug}/statistics.csv
         permits.read              GET    /api/dossiers/
@@ -102,6 +120,12 @@ public sealed class AccessTests : IAsyncLifetime
         anyone                    GET    /campaign/{slug}
         token                     GET    /console
         audit.read                GET    /console/audit
+        tally.read                GET    /console/campaigns
+        tally.read                GET    /console/campaigns/{slug}
+        tally.read                GET    /console/campaigns/{slug}/people
+        tally.read                GET    /console/campaigns/{slug}/people/{uuid}
+        tally.read                GET    /console/campaigns/{slug}/readers
+        tally.admin               GET    /console/campaigns/{slug}/settings
         anyone                    GET    /console/oidc
         anyone                    GET    /console/sign-in
         anyone                    POST   /console/sign-in

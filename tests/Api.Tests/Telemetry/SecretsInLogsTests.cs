@@ -22,7 +22,7 @@ public sealed class SecretsInLogsTests(ApiFactory api) : IClassFixture<ApiFactor
     };
 
     /// <summary>What opens nothing and is known to many.</summary>
-    private static readonly HashSet<string> s_public = new(["slug", "eventId", "campaign", "year", "month", "group", "template", "documentName", "name", "*grainName", "*path", "**path", "*address", "page"], StringComparer.Ordinal);
+    private static readonly HashSet<string> s_public = new(["slug", "eventId", "readerId", "campaign", "year", "month", "group", "template", "documentName", "name", "*grainName", "*path", "**path", "*address", "page"], StringComparer.Ordinal);
 
     /// <summary>Routes whose parameter of a name above is a public one.</summary>
     private static readonly HashSet<string> s_exceptions = new(

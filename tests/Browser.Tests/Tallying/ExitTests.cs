@@ -48,16 +48,6 @@ public sealed class ExitTests
         await exit.ExpectTextAsync("#counter-readers", "Porte nord");
         await exit.ExpectTextAsync("#counter-readers", "en contact");
         await exit.PictureAsync("gates");
-        // what the staff sees of it
-        await north.Page.GotoAsync(new Uri(api.BaseAddress, "/campaign/concert").ToString());
-        await north.Page.Locator("#token").FillAsync(ApiProcess.AdminToken);
-        await north.Page.Keyboard.PressAsync("Enter");
-        await entrance.ExpectTextAsync("#inside", "2 à l’intérieur, 2 au plus");
-        await entrance.ExpectTextAsync("#gates", "Sud");
-        await Expect(north.Page.Locator("#chart svg title").First).ToContainTextAsync("1 sorties");
-        var download = await north.Page.RunAndWaitForDownloadAsync(() => north.Page.Locator("#csv").ClickAsync());
-        Assert.Equal("concert.csv", download.SuggestedFilename);
-        await entrance.PictureAsync("campaign");
 
         var log = await door.ReadEventsAsync(Token);
         Assert.Equal(

@@ -39,6 +39,14 @@ public sealed class Door(ApiProcess api, string campaign) : IDisposable
     public async Task<string> ReadCodeAsync(string certificate, CancellationToken cancellationToken) =>
         (await _client.GetFromJsonAsync<JsonElement>($"/api/campaigns/{campaign}/certificates/{certificate}", cancellationToken)).GetProperty("code").GetString()!;
 
+    /// <summary>Hands in one scan as the page at a reader's address would, and returns its outcome.</summary>
+    public async Task<string> ScanAsync(Uri reader, string certificate, CancellationToken cancellationToken, string type = "seen", int minutesAgo = 0, int unsent = 0)
+    {
+        var (id, timestamp) = (Guid.NewGuid().ToString(), TimeProvider.System.GetUtcNow().AddMinutes(-minutesAgo).ToUnixTimeMilliseconds() / 1000d);
+        var answer = await PostAsync($"tally/{reader.Segments[^1]}", new { events = new[] { new { certificate, @event = id, timestamp, type } }, unsent }, cancellationToken);
+        return answer.GetProperty("outcomes").GetProperty(id).GetProperty("outcome").GetString()!;
+    }
+
     /// <summary>The campaign's log.</summary>
     public async Task<IReadOnlyList<JsonElement>> ReadEventsAsync(CancellationToken cancellationToken)
     {

@@ -1,0 +1,95 @@
+using System.Runtime.CompilerServices;
+using CsvHelper;
+using CsvHelper.Configuration;
+using SpreadCheetah;
+using SpreadCheetah.Styling;
+using SpreadCheetah.Worksheets;
+
+namespace Actors.Api.Tallying;
+
+/// <summary>The list of who came, for a spreadsheet: a row for each person, a column for each field of the certificates.</summary>
+internal sealed class AttendanceFile(AttendanceStore store, string slug, TimeZoneInfo zone, bool isFrench, List<(bool IsData, string Key)> fields)
+{
+    private const int MaxFields = 256;
+
+    private string[] Header =>
+    [
+        AttendanceWords.Field(Attendee.NameField, isFrench), $"{(isFrench ? "Première entrée" : "First entry")} ({zone.Id})",
+        isFrench ? "Porte" : "Gate", isFrench ? "État" : "Status", .. fields.Select(column => AttendanceWords.Field(column.Key, isFrench)), "uuid",
+    ];
+
+    /// <summary>Reads the list once to find its columns.</summary>
+    public static async Task<AttendanceFile> OpenAsync(AttendanceStore store, string slug, TimeZoneInfo zone, bool isFrench, CancellationToken cancellationToken)
+    {
+        var fields = await store.ReadWhoCameAsync(slug, cancellationToken)
+            .SelectMany(person => person.Data.Select(pair => (true, pair.Key)).Concat(person.Metadata.Select(pair => (false, pair.Key))))
+            .Where(column => column is not (true, Attendee.NameField)).Distinct().Take(MaxFields).ToListAsync(cancellationToken);
+        return new AttendanceFile(store, slug, zone, isFrench, fields);
+    }
+
+    /// <summary>As Excel expects it: UTF-8 with a byte order mark, semicolons in French. What would be a formula gets an apostrophe.</summary>
+    public async Task WriteCsvAsync(Stream output, CancellationToken cancellationToken)
+    {
+        var format = new CsvConfiguration(CultureInfo.InvariantCulture)
+        {
+            Delimiter = isFrench ? ";" : ",",
+            InjectionOptions = InjectionOptions.Escape,
+            ShouldQuote = static _ => true,
+        };
+        await using var csv = new CsvWriter(new StreamWriter(output, Encoding.UTF8, leaveOpen: true), format);
+        await foreach (var row in ReadRowsAsync(cancellationToken).Prepend([.. Header]))
+        {
+            Array.ForEach(row, value => csv.WriteField(value is DateTime time ? $"{time:yyyy-MM-dd HH:mm:ss}" : $"{value}".Trim()));
+            await csv.NextRecordAsync();
+        }
+    }
+
+    public Task WriteWorkbookAsync(Stream output, CancellationToken cancellationToken) => Workbook.WriteAsync(output, async book =>
+    {
+        var (text, title) = (book.AddStyle(Workbook.Text), book.AddStyle(new Style { Font = { Bold = true }, Format = Workbook.Text.Format }));
+        var date = book.AddStyle(new Style { Format = NumberFormat.Custom("yyyy-mm-dd hh:mm"), Alignment = { Horizontal = HorizontalAlignment.Left } });
+        var sheet = new WorksheetOptions { FrozenRows = 1 };
+        foreach (var column in Enumerable.Range(1, Header.Length))
+        {
+            sheet.Column(column).Width = 28;
+        }
+
+        await book.StartWorksheetAsync(isFrench ? "Présences" : "Attendance", sheet, cancellationToken);
+        await book.AddRowAsync(Array.ConvertAll(Header, name => Workbook.TextOf(name, title)), cancellationToken);
+        await foreach (var row in ReadRowsAsync(cancellationToken))
+        {
+            var cells = Array.ConvertAll(row, value => value is DateTime time ? new Cell(time, date) : Workbook.TextOf($"{value}", text));
+            await book.AddRowAsync(cells, cancellationToken);
+        }
+    }, complete: null, cancellationToken);
+
+    private async IAsyncEnumerable<object?[]> ReadRowsAsync([EnumeratorCancellation] CancellationToken cancellationToken)
+    {
+        await foreach (var (line, data, metadata) in store.ReadWhoCameAsync(slug, cancellationToken))
+        {
+            var values = fields.Select(column => (column.IsData ? data : metadata).FirstOrDefault(pair => pair.Key == column.Key)?.Value);
+            yield return [line.Name, zone.LocalOf(line.FirstEntry!.Value), line.Gate, AttendanceWords.Status(line.Status, isFrench), .. values, line.Uuid];
+        }
+    }
+}
+
+/// <summary>Words that the console and the exported list share.</summary>
+internal static class AttendanceWords
+{
+    public static string Field(string key, bool isFrench) => key switch
+    {
+        Attendee.NameField => isFrench ? "Nom" : "Name",
+        Attendee.EmailField => isFrench ? "Courriel" : "Email",
+        Attendee.ReferenceField => isFrench ? "Numéro de billet" : "Ticket number",
+        _ => key,
+    };
+
+    public static string Status(string status, bool isFrench) => status switch
+    {
+        "expected" => isFrench ? "Attendue" : "Expected",
+        AttendanceStore.Came => isFrench ? "Venue" : "Came",
+        "inside" => isFrench ? "À l’intérieur" : "Inside",
+        "left" => isFrench ? "Sortie" : "Left",
+        _ => isFrench ? "Code révoqué" : "Code revoked",
+    };
+}

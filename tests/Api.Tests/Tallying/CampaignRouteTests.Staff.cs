@@ -1,0 +1,145 @@
+namespace Actors.Api.Tests.Tallying;
+
+/// <summary>The routes behind the console's pages.</summary>
+public sealed partial class CampaignRouteTests
+{
+    private static CancellationToken Stop => TestContext.Current.CancellationToken;
+
+    [Fact]
+    public async Task Create_ByName_IsListed_AndNeverTakesOverAnother()
+    {
+        using var staff = api.CreateClientWith();
+        using var made = await staff.PostAsJsonAsync("/api/campaigns", new { name = "Noël à l’école" }, Stop);
+        using var again = await staff.PostAsJsonAsync("/api/campaigns", new { name = "NOEL a l'ecole" }, Stop);
+
+        await again.ShouldBeProblemAsync(HttpStatusCode.Conflict, "campaign_exists");
+        Assert.Equal(["noel-a-l-ecole"], Column((await staff.GetFromJsonAsync<JsonNode>("/api/campaigns?search=ecole", Stop))!, "slug"));
+    }
+
+    [Theory]
+    [InlineData("GET", "/certificates?status=away", "", 400, "invalid")]
+    [InlineData("GET", "/certificates?sort=code", "", 400, "invalid")]
+    [InlineData("GET", "/attendance.csv?language=de", "", 400, "invalid")]
+    [InlineData("GET", "-none/attendance.xlsx", "", 404, "campaign_unknown")]
+    [InlineData("GET", "-none/readers", "", 404, "campaign_unknown")]
+    [InlineData("GET", "/certificates/x/scans", "", 404, "certificate_unknown")]
+    [InlineData("PUT", "", """{"name":"a","gates":[null]}""", 400, "invalid")]
+    [InlineData("POST", "/readers", """{"name":"a","direction":"up"}""", 400, "invalid")]
+    [InlineData("POST", "/readers/x/end", "", 404, "reader_unknown")]
+    public async Task Request_WithAWrongValue_IsRefused(string method, string path, string body, int status, string code)
+    {
+        using var campaign = await api.NewCampaignAsync();
+        using var request = new HttpRequestMessage(new HttpMethod(method), $"/api/campaigns/{campaign.Slug}{path}") { Content = TallyCampaign.Json(body) };
+        using var answer = await campaign.Staff.SendAsync(request, Stop);
+
+        await answer.ShouldBeProblemAsync((HttpStatusCode)status, code);
+    }
+
+    [Fact]
+    public async Task Settings_LimitEveryReader_AndWidenNoneWithRightsOfItsOwn()
+    {
+        using var campaign = await api.NewCampaignAsync();
+        var ada = await campaign.NewCertificateAsync();
+        var own = await campaign.NewReaderAsync(new { readable_metadatas = "seat", offline_roster = true });
+        var following = KeyOf(await PostAsync(campaign, "readers", new { name = "Marie" }));
+        var before = await AsReaderAsync($"/pointage/certificates?uuid={following}");
+        Assert.Null(before["certificates"]![0]!["data"]);
+
+        await SetAsync("""{"name":"a","readableMetadata":["diet"],"offlineRoster":true}""");
+        Assert.NotNull((await AsReaderAsync($"/pointage/certificates?uuid={following}&cursor={before["cursor"]}"))["certificates"]![0]!["data"]);
+
+        await SetAsync("""{"name":"a","offlineRoster":false}""");
+        Assert.Null((await AsReaderAsync($"/pointage/certificates?uuid={own}"))["certificates"]![0]!["data"]);
+        Assert.Equal("{}", (await AsReaderAsync($"/qrcode/{campaign.Slug}/read-metadata/{own}?certificate={ada}")).ToJsonString());
+        Assert.Equal("""{"diet":"none"}""", (await AsReaderAsync($"/qrcode/{campaign.Slug}/read-metadata/{following}?certificate={ada}")).ToJsonString());
+
+        async Task<JsonNode> AsReaderAsync(string path) => await TallyCampaign.DataAsync(await campaign.Page.GetAsync(path.ToUri(), Stop));
+        async Task SetAsync(string json) => (await campaign.Staff.PutAsync($"/api/campaigns/{campaign.Slug}".ToUri(), TallyCampaign.Json(json), Stop)).Dispose();
+    }
+
+    [Fact]
+    public async Task ReplaceCertificate_OfSomebodyInside_CountsThemOnce_AndCanBeRepeated()
+    {
+        using var campaign = await api.NewCampaignAsync();
+        var (lost, reader) = (await campaign.NewCertificateAsync(), await campaign.NewReaderAsync());
+        await campaign.SyncAsync(reader, new { events = new[] { TallyCampaign.Scan(lost) } });
+        var entered = Column(await GetAsync(campaign, "certificates"), "firstEntry");
+
+        var second = await PostAsync(campaign, $"certificates/{lost}/replace");
+        Assert.Equal(second.ToJsonString(), (await PostAsync(campaign, $"certificates/{lost}/replace")).ToJsonString());
+        var third = await PostAsync(campaign, $"certificates/{second["uuid"]}/replace");
+
+        Assert.Equal("12", (string?)third["metadata"]!["seat"]);
+        Assert.Equal(entered, Column(await GetAsync(campaign, "certificates"), "firstEntry"));
+        var (code, _) = await campaign.LinksAsync(lost);
+        Assert.Equal([$"{third["uuid"]}"], Column(await GetAsync(campaign, $"certificates?status=inside&search={code}"), "uuid"));
+        var counts = await GetAsync(campaign, "statistics");
+        Assert.Equal((1, 1), ((int)counts["inside"]!, (int)counts["entries"]!));
+        using var onlooker = await api.CreateClientWithScopesAsync("tally.read");
+        Assert.Empty(Column((await onlooker.GetFromJsonAsync<JsonNode>($"/api/campaigns/{campaign.Slug}/certificates?search={code}", Stop))!, "uuid"));
+    }
+
+    [Fact]
+    public async Task UndoScan_GoesFromTheLastOneBack_AndLeavesTheGatesCounts()
+    {
+        using var campaign = await api.NewCampaignAsync();
+        var (certificate, reader) = (await campaign.NewCertificateAsync(), await campaign.NewReaderAsync(new { tally = true, gate = "North" }));
+        var (entry, exit) = (Guid.NewGuid().ToString(), Guid.NewGuid().ToString());
+        var events = new[] { TallyCampaign.Scan(certificate, entry), new { certificate, @event = exit, timestamp = TallyCampaign.Now, type = "exit" } };
+        await campaign.SyncAsync(reader, new { events });
+
+        foreach (var (scan, status) in new[] { ("x", 404), (entry, 409), (exit, 204), (exit, 204), (entry, 204) })
+        {
+            using var answer = await campaign.Staff.PostAsync($"/api/campaigns/{campaign.Slug}/certificates/{certificate}/scans/{scan}/undo".ToUri(), content: null, Stop);
+            Assert.Equal(status, (int)answer.StatusCode);
+        }
+
+        Assert.Equal(["undone", "reinstated", "left", "first"], Column(await GetAsync(campaign, $"certificates/{certificate}/scans"), "outcome"));
+        Assert.Equal("""[{"gate":"North","entries":0,"exits":0}]""", (await GetAsync(campaign, "statistics"))["gates"]!.ToJsonString());
+    }
+
+    [Fact]
+    public async Task ReplaceReader_Twice_MakesOne_AndTheLostOneWorksOnlyWhenReopened()
+    {
+        using var campaign = await api.NewCampaignAsync();
+        var lost = await PostAsync(campaign, "readers", new { name = "Marie" });
+
+        var replacement = KeyOf(await PostAsync(campaign, $"readers/{lost["readerId"]}/replace"));
+
+        Assert.Equal(replacement, KeyOf(await PostAsync(campaign, $"readers/{lost["readerId"]}/replace")));
+        var listed = await GetAsync(campaign, "readers");
+        Assert.Equal(["unused", "ended"], Column(listed, "status"));
+        Assert.DoesNotContain(replacement, listed.ToJsonString(), StringComparison.Ordinal);
+        await TallyCampaign.ShouldRefuseAsync(await campaign.PostSyncAsync(KeyOf(lost), "{}"), HttpStatusCode.Forbidden, "reader_expired");
+        await PostAsync(campaign, $"readers/{lost["readerId"]}/reopen");
+        await campaign.SyncAsync(KeyOf(lost), new { unsent = "many" });
+    }
+
+    [Fact]
+    public async Task Attendance_AsFrenchCsv_HasAMarkAndSemicolons_AndNoFormula()
+    {
+        using var campaign = await api.NewCampaignAsync();
+        var metadata = new Dictionary<string, string> { ["@note"] = " +1;\"é\"" };
+        var certificate = await campaign.NewCertificateAsync(new { data = new { name = "=1+1" }, metadata });
+        await campaign.SyncAsync(await campaign.NewReaderAsync(), new { events = new[] { TallyCampaign.Scan(certificate) } });
+
+        var csv = Encoding.UTF8.GetString(await campaign.Staff.GetByteArrayAsync($"/api/campaigns/{campaign.Slug}/attendance.csv?language=fr".ToUri(), Stop));
+
+        Assert.StartsWith("\uFEFF\"Nom\";", csv, StringComparison.Ordinal);
+        Assert.Contains("\"'@note\";\"uuid\"\r\n\"'=1+1\";", csv, StringComparison.Ordinal);
+        Assert.EndsWith($"\"'+1;\"\"é\"\"\";\"{certificate}\"\r\n", csv, StringComparison.Ordinal);
+    }
+
+    private static string KeyOf(JsonNode link) => ((string)link["url"]!).Split('/')[^1];
+
+    private static string[] Column(JsonNode page, string name) => [.. page["items"]!.AsArray().Select(item => (string)item![name]!)];
+
+    private static async Task<JsonNode> GetAsync(TallyCampaign campaign, string path) =>
+        (await campaign.Staff.GetFromJsonAsync<JsonNode>($"/api/campaigns/{campaign.Slug}/{path}", Stop))!;
+
+    private static async Task<JsonNode> PostAsync(TallyCampaign campaign, string path, object? body = null)
+    {
+        using var answer = await campaign.Staff.PostAsJsonAsync($"/api/campaigns/{campaign.Slug}/{path}", body, Stop);
+        return await answer.EnsureSuccessStatusCode().ReadJsonAsync();
+    }
+}
