@@ -1,4 +1,3 @@
-using Actors.Unit.Tests.Mail;
 using Microsoft.Extensions.Logging.Abstractions;
 
 namespace Actors.Unit.Tests.Meetings;

@@ -1,5 +1,4 @@
 using System.Net.Sockets;
-using Actors.Unit.Tests.Mail;
 using Microsoft.Extensions.Logging.Abstractions;
 using static Actors.Unit.Tests.Permits.PermitExamples;
 

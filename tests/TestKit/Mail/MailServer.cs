@@ -2,10 +2,10 @@ using System.Diagnostics;
 using System.Security.Cryptography;
 using System.Security.Cryptography.X509Certificates;
 
-namespace Actors.Unit.Tests.Mail;
+namespace Actors.TestKit;
 
 /// <summary>A real SMTP server (npm smtp-server) in a process of its own.</summary>
-internal sealed class MailServer : IAsyncDisposable
+public sealed class MailServer : IAsyncDisposable
 {
     private static readonly SemaphoreSlim Installing = new(1, 1);
     private readonly Process _process;
@@ -19,21 +19,25 @@ internal sealed class MailServer : IAsyncDisposable
     public int Port { get; }
 
     /// <summary>Starts it with a certificate for 127.0.0.1 that the authority in this file signed.</summary>
-    public static async Task<MailServer> StartAsync(string authorityFile, object? settings = null)
+    public static async Task<MailServer> StartAsync(string? authorityFile = null, object? settings = null)
     {
         var folder = Folder();
         await InstallAsync(folder);
         var json = JsonSerializer.SerializeToNode(settings ?? new { })!.AsObject();
-        AddCertificate(json, authorityFile);
+        if (authorityFile is not null)
+        {
+            AddCertificate(json, authorityFile);
+        }
+
         var process = Run("node", folder, "server.mjs", json.ToJsonString());
-        var first = await process.StandardOutput.ReadLineAsync(TestContext.Current.CancellationToken)
-            ?? throw new InvalidOperationException(await process.StandardError.ReadToEndAsync(TestContext.Current.CancellationToken));
+        var first = await process.StandardOutput.ReadLineAsync()
+            ?? throw new InvalidOperationException(await process.StandardError.ReadToEndAsync());
         return new MailServer(process, (int)JsonNode.Parse(first)!["port"]!);
     }
 
     /// <summary>The next mail that it took.</summary>
     public async Task<JsonNode> NextMailAsync() =>
-        JsonNode.Parse((await _process.StandardOutput.ReadLineAsync(TestContext.Current.CancellationToken))!)!;
+        JsonNode.Parse((await _process.StandardOutput.ReadLineAsync().WaitAsync(TimeSpan.FromMinutes(2)))!)!;
 
     public async ValueTask DisposeAsync()
     {
@@ -55,14 +59,17 @@ internal sealed class MailServer : IAsyncDisposable
 
     private static async Task InstallAsync(string folder)
     {
-        await Installing.WaitAsync(TestContext.Current.CancellationToken);
+        await Installing.WaitAsync();
         try
         {
             if (!Directory.Exists(Path.Combine(folder, "node_modules", "ical.js")))
             {
                 using var npm = Run("npm", folder, "ci", "--no-progress", "--loglevel=error");
-                await npm.WaitForExitAsync(TestContext.Current.CancellationToken);
-                Assert.True(npm.ExitCode == 0, "npm ci failed in tests/mail-server");
+                await npm.WaitForExitAsync();
+                if (npm.ExitCode != 0)
+                {
+                    throw new InvalidOperationException("npm ci failed in tests/mail-server");
+                }
             }
         }
         finally
