@@ -7,13 +7,15 @@ internal static class AlertEndpoints
 {
     private const int PageSize = 100;
     private const int MaxPageSize = 1_000;
-    private const int MaxComment = 2_000;
 
     public static void MapAlerts(this IEndpointRouteBuilder app)
     {
         app.MapGet("/api/alerts", ListAsync).RequireScope(Scopes.PermitsRead).WithName("listAlerts")
             .WithSummary("Alerts, the oldest first: of a department, with a code, open or closed.")
             .Produces<AlertPage>().ProducesProblem(StatusCodes.Status400BadRequest);
+        app.MapGet("/api/alerts/search", SearchAsync).RequireScope(Scopes.PermitsRead).WithName("searchAlerts")
+            .WithSummary("Searches alerts by their dossiers' keys and by what the staff did with them; sorts by dossier, code or openedAt.")
+            .ProducesProblem(StatusCodes.Status400BadRequest);
         app.MapPatch("/api/alerts/{key}/{code:int}", ChangeAsync).RequireScope(Scopes.PermitsWrite).WithName("changeAlert")
             .WithSummary("Notes that an alert was handled, a comment, or until when nobody wants to see it; what is left out stays.")
             .WithExample("""{"handled":true,"comment":"Relancé par téléphone","snoozedUntil":"2026-01-31T08:00:00Z"}""")
@@ -23,11 +25,6 @@ internal static class AlertEndpoints
     private static async Task<AlertPage> ListAsync(
         Caller caller, PermitService permits, string? group, int? code, bool? open, string? after, CancellationToken cancellationToken, int limit = PageSize)
     {
-        if (code is { } number && !Enum.IsDefined((AlertCode)number))
-        {
-            throw new ProblemException(Problem.Invalid, $"code is one of {string.Join(", ", Enum.GetValues<AlertCode>().Select(known => (int)known))}.");
-        }
-
         var last = ReadCursor(after);
         if (after is not null && last is null)
         {
@@ -46,16 +43,13 @@ internal static class AlertEndpoints
             ? new PermitAlert { Key = key, Code = (AlertCode)number, OpenedAt = new DateTimeOffset(ticks, TimeSpan.Zero), Group = new DossierGroup("", "") }
             : null;
 
-    private static async Task<AlertBody> ChangeAsync(Caller caller, PermitService permits, string key, int code, ChangeAlertBody body)
-    {
-        if (body.Comment is { } comment && (comment.Length > MaxComment || comment.Contains('\0', StringComparison.Ordinal)))
-        {
-            throw new ProblemException(Problem.Invalid, $"A comment has {MaxComment} characters at most, and no NUL.");
-        }
+    private static async Task<AlertBody> ChangeAsync(Caller caller, PermitService permits, string key, int code, ChangeAlertBody body) =>
+        AlertBody.Of(await permits.ChangeAlertAsync(caller, key, code, body));
 
-        var change = new ChangeAlert((AlertCode)code, caller.Name, body.Handled, body.Comment, body.SnoozedUntil);
-        return AlertBody.Of(await permits.ChangeAlertAsync(caller, key, change));
-    }
+    private static Task<ListPage<AlertBody>> SearchAsync(
+        Caller caller, PermitService permits, [AsParameters] ListQuery query, string? group, int? code, bool? open, bool? handled, bool? snoozed,
+        CancellationToken cancellationToken) =>
+        permits.SearchAlertsAsync(caller, new AlertSearch(group, (AlertCode?)code, open, handled, snoozed), query, cancellationToken);
 }
 
 /// <summary>Alerts, the oldest first.</summary>

@@ -38,6 +38,10 @@ internal static class DossierEndpoints
             .Produces(StatusCodes.Status204NoContent).ProducesProblem(StatusCodes.Status404NotFound);
         dossiers.MapGet("", FaultyAsync).RequireScope(Scopes.PermitsRead).WithName("listFaultyDossiers")
             .WithSummary("Dossiers of which the source said something that cannot be.").Produces<FaultyDossierPage>();
+        dossiers.MapGet("problems", (Caller caller, PermitService permits, [AsParameters] ListQuery query, CancellationToken cancellationToken) =>
+                permits.SearchFaultyAsync(caller, query, cancellationToken))
+            .RequireScope(Scopes.PermitsRead).WithName("searchFaultyDossiers").ProducesProblem(StatusCodes.Status400BadRequest)
+            .WithSummary("Searches dossiers with faults by key and department; sorts by dossier, group or savedAt.");
         dossiers.MapPost("{key}/certificate", IssueAsync).RequireScope(Scopes.PermitsWrite).RequireScope(Scopes.TallyWrite).WithName("issuePermit")
             .WithExample("""{"campaign":"permits"}""")
             .WithSummary("Issues the permit as a signed QR code that the readers of a campaign check offline. It is withdrawn with the permit.")

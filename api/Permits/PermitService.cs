@@ -7,7 +7,11 @@ internal sealed class PermitService(
     IGrainFactory grains, DossierStore dossiers, AlertStore alerts, ReportStore reports, RunStore runs, PermitStore permits, Dashboards dashboards,
     CertificateLinks links, WorkCalendar calendar, AuditTrail audit, IOptions<PermitOptions> options, TimeProvider time)
 {
+    public const int MaxComment = 2_000;
     private const int Runs = 20;
+
+    /// <summary>Below which address the workbooks are.</summary>
+    public string Downloads => $"/api/{options.Value.Prefix}";
 
     /// <summary>Takes a dossier as the source has it; the same again changes nothing.</summary>
     /// <param name="isBulk">Whether many come.</param>
@@ -36,6 +40,12 @@ internal sealed class PermitService(
         return dossiers.FaultyAsync(after, limit, cancellationToken);
     }
 
+    public Task<ListPage<FaultyDossier>> SearchFaultyAsync(Caller caller, ListQuery query, CancellationToken cancellationToken)
+    {
+        caller.Needs(Scopes.PermitsRead);
+        return dossiers.SearchFaultyAsync(query, cancellationToken);
+    }
+
     /// <summary>Issues a permit as a signed QR code that the readers of a campaign check.</summary>
     public Task<(Guid Id, CertificateLink Link)> IssueAsync(Caller caller, string key, string campaign) => audit.DoAsync(caller, Scopes.PermitsWrite, key, async () =>
     {
@@ -61,7 +71,15 @@ internal sealed class PermitService(
         Caller caller, AlertFilter filter, PermitAlert? after, int limit, CancellationToken cancellationToken)
     {
         caller.Needs(Scopes.PermitsRead);
+        Check(filter.Code);
         return alerts.ListAsync(filter, after, limit, cancellationToken);
+    }
+
+    public async Task<ListPage<AlertBody>> SearchAlertsAsync(Caller caller, AlertSearch search, ListQuery query, CancellationToken cancellationToken)
+    {
+        caller.Needs(Scopes.PermitsRead);
+        Check(search.Code);
+        return (await alerts.SearchAsync(search, query, time.GetUtcNow(), cancellationToken)).Select(AlertBody.Of);
     }
 
     /// <summary>All open alerts, in pages.</summary>
@@ -72,11 +90,22 @@ internal sealed class PermitService(
     }
 
     /// <summary>Notes that an alert was handled, a comment, or until when nobody wants to see it.</summary>
-    public Task<PermitAlert> ChangeAlertAsync(Caller caller, string key, ChangeAlert change) => audit.DoAsync(
-        caller, Scopes.PermitsWrite, $"{key}/{(int)change.Code}",
-        async () => DossierReader.IsKey(key) && Enum.IsDefined(change.Code) && await grains.GetDossierGrain(key).ChangeAlertAsync(change) is { } alert
-            ? alert
-            : throw new ProblemException(PermitProblems.AlertUnknown));
+    public Task<PermitAlert> ChangeAlertAsync(Caller caller, string key, int code, ChangeAlertBody body) =>
+        audit.DoAsync(caller, Scopes.PermitsWrite, $"{key}/{code}", async () =>
+        {
+            if (body.Comment is { } comment && (comment.Length > MaxComment || comment.Contains('\0', StringComparison.Ordinal)))
+            {
+                throw new ProblemException(Problem.Invalid, $"A comment has {MaxComment} characters at most, and no NUL.")
+                {
+                    French = $"Un commentaire compte au plus {MaxComment} caractères, sans caractère nul.",
+                };
+            }
+
+            var change = new ChangeAlert((AlertCode)code, caller.Name, body.Handled, body.Comment, body.SnoozedUntil);
+            return DossierReader.IsKey(key) && Enum.IsDefined(change.Code) && await grains.GetDossierGrain(key).ChangeAlertAsync(change) is { } alert
+                ? alert
+                : throw new ProblemException(PermitProblems.AlertUnknown);
+        });
 
     /// <summary>Forgets all alerts with what was noted, and says how many there were.</summary>
     public Task<int> DeleteAlertsAsync(Caller caller, CancellationToken cancellationToken) => audit.DoAsync(caller, Scopes.PermitsAdmin, "alerts", async () =>
@@ -100,10 +129,10 @@ internal sealed class PermitService(
     }
 
     /// <summary>Monthly reports from one month to another.</summary>
-    public async Task<ImmutableArray<StoredReport>> ListReportsAsync(Caller caller, DateOnly from, DateOnly until, CancellationToken cancellationToken)
+    public async Task<IReadOnlyList<ReportBody>> ListReportsAsync(Caller caller, DateOnly from, DateOnly until, CancellationToken cancellationToken)
     {
         caller.Needs(Scopes.PermitsRead);
-        return await reports.ListAsync(from, until, cancellationToken);
+        return [.. (await reports.ListAsync(from, until, cancellationToken)).Select(report => ReportBody.Of(report, Downloads))];
     }
 
     /// <summary>The report of a month that is over; made now when it was not made yet.</summary>
@@ -149,6 +178,14 @@ internal sealed class PermitService(
     public Task<Guid> RunScheduleAsync(Caller caller, string name) => audit.DoAsync(caller, Scopes.PermitsAdmin, name, () => PermitJobs.All.Contains(name)
         ? grains.GetScheduleGrain(name).RunAsync()
         : throw new ProblemException(PermitProblems.ScheduleUnknown, $"There are {string.Join(", ", PermitJobs.All)}."));
+
+    private static void Check(AlertCode? code)
+    {
+        if (code is { } given && !Enum.IsDefined(given))
+        {
+            throw new ProblemException(Problem.Invalid, $"code is one of {string.Join(", ", Enum.GetValues<AlertCode>().Select(known => (int)known))}.");
+        }
+    }
 
     private IDossierGrain GrainOf(string key) => DossierReader.IsKey(key) ? grains.GetDossierGrain(key) : throw new ProblemException(PermitProblems.DossierUnknown);
 }

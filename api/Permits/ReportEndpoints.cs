@@ -15,16 +15,14 @@ internal static class ReportEndpoints
             .WithSummary("Who checked which permit, the latest first.").Produces<LookupPage>();
     }
 
-    private static async Task<PermitsOverview> OverviewAsync(
-        Caller caller, PermitService permits, IOptions<PermitOptions> options, CancellationToken cancellationToken)
+    private static async Task<PermitsOverview> OverviewAsync(Caller caller, PermitService permits, CancellationToken cancellationToken)
     {
         var dashboard = await permits.GetOverviewAsync(caller, cancellationToken);
-        return new PermitsOverview(dashboard.Groups, dashboard.From, dashboard.To, $"/api/{options.Value.Prefix}");
+        return new PermitsOverview(dashboard.Groups, dashboard.From, dashboard.To, permits.Downloads);
     }
 
     private static async Task<ReportPage> ListAsync(
-        Caller caller, PermitService permits, WorkCalendar calendar, TimeProvider time, IOptions<PermitOptions> options, string? from, string? until,
-        CancellationToken cancellationToken)
+        Caller caller, PermitService permits, WorkCalendar calendar, TimeProvider time, string? from, string? until, CancellationToken cancellationToken)
     {
         var current = calendar.MonthOf(time.GetUtcNow());
         if (Month(from, current.AddMonths(-12)) is not { } first || Month(until, current) is not { } last || last < first || last > first.AddMonths(MostMonths))
@@ -32,8 +30,7 @@ internal static class ReportEndpoints
             throw new ProblemException(Problem.Invalid, $"from and until are months such as 2026-01, {MostMonths} at most.");
         }
 
-        var prefix = $"/api/{options.Value.Prefix}";
-        return new ReportPage([.. (await permits.ListReportsAsync(caller, first, last, cancellationToken)).Select(report => ReportBody.Of(report, prefix))]);
+        return new ReportPage(await permits.ListReportsAsync(caller, first, last, cancellationToken));
     }
 
     private static async Task<LookupPage> ChecksAsync(

@@ -15,6 +15,10 @@ internal sealed class DossierStore(Tables tables)
 
     /// <summary>The dossier as this write left it; nothing else changes where it was another version.</summary>
     private const string Mine = "EXISTS (SELECT 1 FROM permit_case WHERE key = @key AND etag = @etag)";
+    private const string FaultyColumns = "key, group_id, group_label, saved_at, faults";
+    private const string AlertTypes =
+        "code smallint, group_id text, opened_at bigint, closed boolean, mail smallint, handled boolean, snoozed_until bigint, record bytea";
+    private static readonly string s_alertColumns = Tables.NamesOf(AlertTypes);
 
     public async ValueTask<StoredDossier?> ReadAsync(string key, CancellationToken cancellationToken)
     {
@@ -50,6 +54,8 @@ internal sealed class DossierStore(Tables tables)
             opened_at = ColumnTypes.Number(alert.OpenedAt),
             closed = alert.ClosedAt is not null,
             mail = alert.Mail,
+            handled = alert.HandledAt is not null,
+            snoozed_until = ColumnTypes.Number(alert.SnoozedUntil),
             record = ColumnTypes.Hex(DossierCodec.Encode(alert)),
         });
         return (await tables.WriteAsync(
@@ -58,8 +64,7 @@ internal sealed class DossierStore(Tables tables)
                 ? $"INSERT INTO permit_case (key, {Columns}) VALUES (@key, {Values}) ON CONFLICT DO NOTHING"
                 : $"UPDATE permit_case SET ({Columns}) = ({Values}) WHERE key = @key AND version = @Version - 1")};
             DELETE FROM permit_alert WHERE key = @key AND {Mine};
-            INSERT INTO permit_alert (key, code, group_id, opened_at, closed, mail, record) SELECT @key, code, group_id, opened_at, closed, mail, record
-              FROM {tables.Rows("@alerts", "code smallint, group_id text, opened_at bigint, closed boolean, mail smallint, record bytea")} WHERE {Mine};
+            INSERT INTO permit_alert (key, {s_alertColumns}) SELECT @key, {s_alertColumns} FROM {tables.Rows("@alerts", AlertTypes)} WHERE {Mine};
             DELETE FROM permit WHERE key = @key AND {Mine};
             {(permit is null ? "" : $"INSERT INTO permit (key, number, ends, record) SELECT @key, @number, @permitEnds, @permit WHERE {Mine};")}
             SELECT 1 WHERE {Mine}
@@ -140,10 +145,18 @@ internal sealed class DossierStore(Tables tables)
     /// <summary>Dossiers of which the source said something that cannot be, by their keys.</summary>
     public ValueTask<ImmutableArray<FaultyDossier>> FaultyAsync(string? after, int limit, CancellationToken cancellationToken) =>
         tables.ListAsync(
-            "SELECT key, group_id, group_label, saved_at, faults FROM permit_case WHERE faults IS NOT NULL AND key > @after ORDER BY key LIMIT @limit",
-            new { after = after ?? "", limit },
-            row => new FaultyDossier(row.GetString(0), new DossierGroup(row.GetString(1), row.GetString(2)), row.Time(3), DossierCodec.Decode<ImmutableArray<string>>(row.Bytes(4))),
-            cancellationToken);
+            $"SELECT {FaultyColumns} FROM permit_case WHERE faults IS NOT NULL AND key > @after ORDER BY key LIMIT @limit",
+            new { after = after ?? "", limit }, Faulty, cancellationToken);
+
+    /// <summary>The same, searched by key and department.</summary>
+    public Task<ListPage<FaultyDossier>> SearchFaultyAsync(ListQuery query, CancellationToken cancellationToken) => tables.PageAsync(
+        new(FaultyColumns, "permit_case", "key")
+        {
+            Where = "faults IS NOT NULL",
+            SearchText = "key || ' ' || group_id || ' ' || group_label",
+            Sorts = { ["dossier"] = "key", ["group"] = "group_id", ["savedAt"] = "saved_at" },
+        },
+        query, parameters: null, Faulty, cancellationToken);
 
     /// <summary>How many dossiers there are, in the order of departments and states.</summary>
     public ValueTask<ImmutableArray<DossierCount>> CountAsync(CancellationToken cancellationToken) =>
@@ -156,60 +169,13 @@ internal sealed class DossierStore(Tables tables)
 
     private static string Key(DbDataReader row) => row.GetString(0);
 
+    private static FaultyDossier Faulty(DbDataReader row) =>
+        new(row.GetString(0), new DossierGroup(row.GetString(1), row.GetString(2)), row.Time(3), DossierCodec.Decode<ImmutableArray<string>>(row.Bytes(4)));
+
     private static string? Cut(string? text) => text is null ? null : ColumnText.Cut(text);
 
     private sealed record Document(Dossier Case, DossierCertificate? Certificate);
 }
-
-/// <summary>Lists of alerts; what writes them is <see cref="DossierStore"/>.</summary>
-internal sealed class AlertStore(Tables tables)
-{
-    private const int PageSize = 1_000;
-
-    /// <summary>Alerts by when they were opened, the oldest first, then by dossier and code.</summary>
-    public ValueTask<ImmutableArray<PermitAlert>> ListAsync(AlertFilter filter, PermitAlert? after, int limit, CancellationToken cancellationToken)
-    {
-        var rows = "SELECT opened_at, key, code, record FROM permit_alert WHERE (opened_at, key, code) > (@openedAt, @key, @lastCode)"
-            + (filter.Group is null ? "" : " AND group_id = @Group")
-            + (filter.Code is null ? "" : " AND code = @Code")
-            + (filter.Mail is null ? "" : " AND mail = @Mail");
-        // each half has an index in this order
-        var listed = filter.IsOpen switch
-        {
-            true => $"{rows} AND NOT closed",
-            false => $"{rows} AND closed",
-            _ => $"{rows} AND NOT closed UNION ALL {rows} AND closed",
-        };
-        return tables.ListAsync(
-            $"{listed} ORDER BY opened_at, key, code LIMIT @limit",
-            new
-            {
-                openedAt = after?.OpenedAt ?? DateTimeOffset.MinValue,
-                key = after?.Key ?? "",
-                lastCode = (int?)after?.Code ?? 0,
-                limit,
-                filter.Group,
-                filter.Code,
-                filter.Mail,
-            },
-            row => DossierCodec.Decode<PermitAlert>(row.Bytes(3)), cancellationToken);
-    }
-
-    /// <summary>All alerts in that order, page by page.</summary>
-    public IAsyncEnumerable<ImmutableArray<PermitAlert>> PagesAsync(AlertFilter filter, CancellationToken cancellationToken) =>
-        Pages.ReadAsync<PermitAlert>(last => ListAsync(filter, last, PageSize, cancellationToken));
-
-    /// <summary>How many alerts are open, by the ids of the departments.</summary>
-    public async ValueTask<IReadOnlyDictionary<string, long>> CountAsync(CancellationToken cancellationToken)
-    {
-        const string Sql = "SELECT group_id, count(*) FROM permit_alert WHERE NOT closed GROUP BY group_id";
-        return (await tables.ListAsync(Sql, parameters: null, row => (row.GetString(0), row.GetInt64(1)), cancellationToken)).ToDictionary();
-    }
-}
-
-/// <summary>Which alerts; a null asks for all.</summary>
-/// <param name="IsOpen">Those whose cause lasts, or those whose cause is gone.</param>
-internal sealed record AlertFilter(string? Group = null, AlertCode? Code = null, bool? IsOpen = null, AlertMail? Mail = null);
 
 /// <summary>A dossier as it is stored.</summary>
 /// <param name="Version">1 for the first, and one more with each write.</param>

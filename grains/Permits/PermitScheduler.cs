@@ -2,7 +2,7 @@ namespace Actors.Permits;
 
 /// <summary>Has dossiers looked at whose delay is over, and wakes the schedules. Every silo does; what is done already changes nothing.</summary>
 internal sealed class PermitScheduler(
-    IGrainFactory grains, DossierStore dossiers, IOptions<PermitOptions> options, TimeProvider time, ILogger<PermitScheduler> log)
+    IGrainFactory grains, DossierStore dossiers, AlertStore alerts, IOptions<PermitOptions> options, TimeProvider time, ILogger<PermitScheduler> log)
     : PeriodicService(options.Value.SweepInterval, time, log)
 {
     private const int Batch = 2_000;
@@ -23,6 +23,8 @@ internal sealed class PermitScheduler(
                 due, options.Value.FanOut, key => grains.GetDossierGrain(key).WakeAsync().WaitAsync(cancellationToken), cancellationToken);
         }
         while (done == Batch);
+
+        await alerts.BackfillAsync(cancellationToken);
     }
 }
 

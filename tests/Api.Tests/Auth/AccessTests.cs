@@ -30,6 +30,7 @@ public sealed class AccessTests : IAsyncLifetime
         permits.admin             POST   /api/20190501/monthly-reports/sync-all
         permits.read              GET    /api/20190501/monthly-reports/{year}/{month}/{group}/download
         permits.read              GET    /api/alerts
+        permits.read              GET    /api/alerts/search
         permits.write             PATCH  /api/alerts/{key}/{code:int}
         audit.read                GET    /api/audit
         audit.read                GET    /api/audit/search
@@ -65,6 +66,7 @@ public sealed class AccessTests : IAsyncLifetime
         tally.read                GET    /api/campaigns/{slug}/statistics.csv
         permits.read              GET    /api/dossiers/
         permits.write             POST   /api/dossiers/import
+        permits.read              GET    /api/dossiers/problems
         permits.write             DELETE /api/dossiers/{key}
         permits.read              GET    /api/dossiers/{key}
         permits.write             PUT    /api/dossiers/{key}

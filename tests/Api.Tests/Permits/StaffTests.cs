@@ -17,6 +17,7 @@ public sealed class StaffTests(PermitApi api) : IClassFixture<PermitApi>
         Assert.True((bool)saved["changed"]!);
         Assert.Contains("n'est pas une date", (string?)Assert.Single(saved["faults"]!.AsArray()), StringComparison.Ordinal);
         Assert.Contains("123-400001", (await api.GetAsync("/api/dossiers?faulty=true&limit=1000"))["items"]!.AsArray().Select(item => (string?)item!["dossier"]));
+        Assert.Equal(1, (int)(await api.GetAsync("/api/dossiers/problems?search=400001"))["total"]!);
         Assert.Equal(100, (int)(await api.GetAsync("/api/dossiers/123-400001"))["alerts"]![0]!["code"]!);
     }
 
@@ -41,6 +42,18 @@ public sealed class StaffTests(PermitApi api) : IClassFixture<PermitApi>
         Assert.Equal(["123-400100", "123-400101", "123-400102", "123-400103", "123-400104"], found.Order(StringComparer.Ordinal));
         using var noted = await api.SendAsync(HttpMethod.Patch, "/api/alerts/123-400100/102", """{"handled":true,"comment":"Relancé"}""");
         Assert.Equal(("Relancé", true), ((string?)(await noted.ReadJsonAsync())["comment"], (await api.GetAsync("/api/dossiers/123-400100"))["alerts"]![0]!["handledAt"] is not null));
+        var left = await api.GetAsync("/api/alerts/search?group=13&code=102&open=true&handled=false&snoozed=false&sort=dossier&limit=1");
+        Assert.Equal((4, "123-400101"), ((int)left["total"]!, (string?)left["items"]![0]!["dossier"]));
+    }
+
+    [Theory]
+    [InlineData("/api/alerts/search?code=7")]
+    [InlineData("/api/alerts/search?sort=record")]
+    [InlineData("/api/dossiers/problems?limit=0")]
+    public async Task Search_WithAWrongValue_IsRefused(string path)
+    {
+        using var answer = await api.SendAsync(HttpMethod.Get, path);
+        await answer.ShouldBeProblemAsync(HttpStatusCode.BadRequest, "invalid");
     }
 
     [Fact]

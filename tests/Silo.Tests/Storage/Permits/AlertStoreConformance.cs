@@ -51,6 +51,31 @@ public abstract class AlertStoreConformance<THarness> : StorageConformance<THarn
         Assert.Equal([("01", 1L), ("75", 3L)], (await Alerts.CountAsync(Cancel)).Select(count => (count.Key, count.Value)).Order());
     }
 
+    [Theory]
+    [InlineData(false)]
+    [InlineData(true)]
+    public async Task Search_FiltersByWhatTheStaffDid(bool isOfEarlierVersion)
+    {
+        await AddAsync("a", Sample.Alert("a", AlertCode.StartMissing), Sample.Alert("a", AlertCode.EndMissing, closed: 4));
+        await AddAsync("b", Sample.Alert("b", group: Sample.Ain) with { HandledAt = null, SnoozedUntil = null });
+        if (isOfEarlierVersion)
+        {
+            await Storage.Service<Tables>().WriteAsync("UPDATE permit_alert SET handled = NULL, snoozed_until = NULL", parameters: null, Cancel);
+            Assert.Equal(["a 100", "b 103"], await SearchAsync(new(Open: true, Handled: false, Snoozed: false)));
+            await Alerts.BackfillAsync(Cancel);
+        }
+
+        Assert.Equal(["a 100"], await SearchAsync(new(Open: true, Handled: true, Snoozed: true)));
+        Assert.Equal(["a 101", "b 103"], await SearchAsync(new(Snoozed: false)));
+        Assert.Equal(["b 103"], await SearchAsync(new("01", AlertCode.TooLong, Handled: false)));
+        Assert.Equal(["a 101", "a 100"], await SearchAsync(new(), new("A", "code", Descending: true)));
+        Assert.Empty(await SearchAsync(new(Snoozed: true), days: 1));
+        Assert.Empty(await SearchAsync(new("\0")));
+
+        async Task<IEnumerable<string>> SearchAsync(AlertSearch search, ListQuery? query = null, int days = 0) =>
+            (await Alerts.SearchAsync(search, query ?? new(), Sample.Noon.AddDays(days), Cancel)).Items.Select(Name);
+    }
+
     private static string Name(PermitAlert alert) => $"{alert.Key} {(int)alert.Code}";
 
     private async Task<IEnumerable<string>> NamesAsync(AlertFilter filter) => (await Alerts.ListAsync(filter, after: null, 10, Cancel)).Select(Name);

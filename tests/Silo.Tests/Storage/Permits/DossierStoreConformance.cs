@@ -6,6 +6,20 @@ public abstract class DossierStoreConformance<THarness> : StorageConformance<THa
     private DossierStore Cases => Storage.Service<DossierStore>();
 
     [Fact]
+    public async Task SearchFaulty_ByDepartment_CountsOnlyThoseWithFaults()
+    {
+        var store = Storage.Service<DossierStore>();
+        foreach (var dossier in new[] { Sample.Full("a"), Sample.Full("b"), Sample.Case("c"), Sample.Case("d", group: Sample.Ain, faults: ["?"]) })
+        {
+            await store.WriteAsync(dossier, Cancel);
+        }
+
+        var page = await store.SearchFaultyAsync(new("paris", "dossier", Descending: true, Limit: 1), Cancel);
+
+        Assert.Equal(("b", 2), (Assert.Single(page.Items).Key, page.Total));
+    }
+
+    [Fact]
     public async Task Write_ThenRead_IsTheSame()
     {
         var (full, bare) = (Sample.Full("44107-1"), Sample.Case("44107-2"));
