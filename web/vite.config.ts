@@ -26,7 +26,6 @@ export default defineConfig({
         meeting: 'meeting.html',
         notifications: 'notifications.html',
         permit: 'permit.html',
-        permits: 'permits.html',
         services: 'push-services.html',
       },
     },

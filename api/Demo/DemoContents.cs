@@ -116,7 +116,7 @@ internal static class DemoContents
         return
         [
             (string.Create(CultureInfo.InvariantCulture, $"{url}/permit#{ValidPermit}/{BirthDate}"), "a valid permit, checked as anybody can"),
-            ($"{url}/permits", "the staff's page, for the admin token: alerts, reports, schedules"),
+            ($"{url}/console/permits", "the staff's page, for the admin token: alerts, reports, schedules"),
         ];
     }
 

@@ -17,7 +17,7 @@ internal static class PermitsExtensions
     public static void MapPermitsEndpoints(this WebApplication app)
     {
         app.MapPage("/permit", "permit.html");
-        app.MapPage("/permits", "permits.html");
+        app.MapGet("/permits", () => Results.Redirect("/console/permits")).ExcludeFromDescription();
         var routes = app.MapGroup("").WithTags("Permits").AddEndpointFilter((context, next) =>
         {
             context.HttpContext.Response.Headers.CacheControl = "no-store";

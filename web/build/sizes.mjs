@@ -13,7 +13,6 @@ const budgets = new Map([
   ['meeting.html', 9_800],
   ['notifications.html', 17_700],
   ['permit.html', 10_900],
-  ['permits.html', 18_200],
   ['print.html', 27_000],
   ['reader.html', 46_500],
   ['terminal.html', 27_500],

@@ -129,6 +129,11 @@ public sealed class AccessTests : IAsyncLifetime
         tally.read                GET    /console/campaigns/{slug}/readers
         tally.admin               GET    /console/campaigns/{slug}/settings
         anyone                    GET    /console/oidc
+        permits.read              GET    /console/permits
+        permits.read              GET    /console/permits/departments
+        permits.read              GET    /console/permits/problems
+        permits.read              GET    /console/permits/reports
+        permits.read              GET    /console/permits/schedules
         anyone                    GET    /console/sign-in
         anyone                    POST   /console/sign-in
         anyone                    POST   /console/sign-out

@@ -1,0 +1,91 @@
+using static Microsoft.Playwright.Assertions;
+
+namespace Actors.Browser.Tests.Permits;
+
+public sealed class PermitsConsoleTests
+{
+    private static readonly (string, string) s_paris = ("75", "Paris");
+    private static readonly (string, string) s_nord = ("59", "Nord");
+    private static readonly DateOnly s_lastMonth = new DateOnly(Office.Today.Year, Office.Today.Month, 1).AddDays(-5);
+
+    [Fact]
+    public async Task Task14_Staff_HandlesAlerts_SeesImportProblems_RunsASchedule_AndReadsReports()
+    {
+        await using var office = await Office.OpenAsync();
+        await using var desk = await Desk.OpenAsync(office.Api.BaseAddress, "/permits", locale: "fr-FR");
+        await Expect(desk.Main).ToContainTextAsync("Aucun dossier pour l’instant");
+        var decided = new DateTimeOffset(s_lastMonth, new TimeOnly(10, 0), TimeSpan.Zero);
+        await office.AcceptAsync(378400, s_paris, starts: null, Office.Today.AddDays(60), decided, born: "1990-02-31");
+        await office.AcceptAsync(378401, s_nord, starts: null, Office.Today.AddDays(60));
+        await office.AcceptAsync(378402, s_nord, Office.Today, Office.Today.AddDays(700));
+        await office.AcceptAsync(378403, s_paris, s_lastMonth, s_lastMonth.AddDays(200), decided);
+
+        await desk.ClickAsync("Problèmes d’import");
+        await Expect(desk.Row("123-378400")).ToContainTextAsync("Date de naissance");
+        await desk.Page.CheckAppearanceAsync("console-permits-problems");
+        await ReadReportsAsync(desk);
+        await HandleAlertsAsync(desk, office);
+
+        await using var reader = await Desk.OpenAsync(office.Api.BaseAddress, "/console/permits", await office.TokenOfAsync("permits.read"));
+        await Expect(reader.Row()).ToContainTextAsync(["first day of the permit missing", "more than 12 months"]);
+        await Expect(reader.Row().Locator("button")).ToHaveCountAsync(0);
+        await reader.ClickAsync("Schedules");
+        await Expect(reader.Main).ToContainTextAsync("Monthly reports");
+        await Expect(reader.Main.Locator("button")).ToHaveCountAsync(0);
+    }
+
+    private static async Task ReadReportsAsync(Desk desk)
+    {
+        await desk.ClickAsync("Tâches planifiées");
+        var schedule = desk.Main.GetByLabel("Rapports mensuels");
+        await desk.ClickAsync("Exécuter maintenant", schedule);
+        await desk.SubmitAsync();
+        await schedule.GetByText("Dernières exécutions").ClickAsync();
+        await Expect(schedule).ToContainTextAsync("réussie en");
+        await desk.Page.CheckAppearanceAsync("console-permits-schedules");
+
+        await desk.ClickAsync("Rapports");
+        await Expect(desk.Row("Paris").Locator(".number")).ToHaveTextAsync(["1", "1", "0", "0"]);
+        await Expect(desk.Main.GetByLabel($"Acceptés, plus de 3 mois: {s_lastMonth:MM/yyyy}: 1")).ToBeVisibleAsync();
+        await desk.Page.CheckAppearanceAsync("console-permits-reports");
+        await desk.Field("Département").SelectOptionAsync("Paris");
+        await Expect(desk.Row()).ToHaveCountAsync(1);
+        Assert.Equal("PK"u8.ToArray(), (await desk.DownloadAsync("Télécharger"))[..2]);
+
+        await desk.ClickAsync("Départements");
+        await Expect(desk.Value("Alertes ouvertes")).ToHaveTextAsync("3");
+        await desk.Page.CheckAppearanceAsync("console-permits-departments");
+    }
+
+    private static async Task HandleAlertsAsync(Desk desk, Office office)
+    {
+        await desk.ClickAsync("Alertes ouvertes, Nord, 2");
+        await Expect(desk.Field("Département")).ToHaveValueAsync("59");
+        await Expect(desk.Row().Locator("a")).ToHaveTextAsync(["123-378401", "123-378402"]);
+
+        // by the keyboard: the focus stays on the button that takes it back
+        var alert = desk.Row("123-378401");
+        await alert.GetByText("Marquer traitée").PressAsync("Enter");
+        await Expect(alert.GetByText("Pas encore traitée")).ToBeFocusedAsync();
+        await desk.Page.Keyboard.PressAsync("Tab");
+        await desk.Page.Keyboard.PressAsync("Enter");
+        await desk.Field("Commentaire, pour vos collègues").FillAsync("Vu avec l’agent <b>lundi</b>");
+        await desk.SubmitAsync();
+        await Expect(alert).ToContainTextAsync("Vu avec l’agent <b>lundi</b>");
+        await desk.Page.CheckAppearanceAsync("console-permits-alerts");
+
+        await desk.Field("Cause").SelectOptionAsync(nameof(AlertCode.StartMissing));
+        await Expect(desk.Row()).ToHaveCountAsync(1);
+        await desk.ClickAsync("Reporter");
+        await desk.SubmitAsync();
+        await Expect(desk.Row()).ToHaveCountAsync(0);
+        await desk.Field("Montrer aussi celles reportées (1)").CheckAsync();
+        await desk.ClickAsync("Reprendre");
+        await desk.Field("Montrer aussi celles reportées (0)").UncheckAsync();
+
+        await office.AcceptAsync(378401, s_nord, Office.Today, Office.Today.AddDays(60));
+        await desk.Field("État").SelectOptionAsync("Fermées");
+        await Expect(alert).ToContainTextAsync("les dates de l'APT ont été corrigées");
+        Assert.Equal("PK"u8.ToArray(), (await desk.DownloadAsync("Télécharger les alertes ouvertes (XLSX)"))[..2]);
+    }
+}
