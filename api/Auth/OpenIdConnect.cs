@@ -10,21 +10,26 @@ internal sealed class OidcOptions : ISettings
     public static string Section => "Oidc";
 
     /// <summary>The provider's issuer, such as https://login.example.org/realms/staff. Default: none, staff sign in with tokens.</summary>
+    [NotSecret]
     public Uri? Authority { get; set; }
 
     /// <summary>This server's id at the provider, registered with the redirect address /console/oidc/callback.</summary>
+    [NotSecret]
     public string? ClientId { get; set; }
 
     /// <summary>The secret of that client. Default: none, a public client.</summary>
     public string? ClientSecret { get; set; }
 
     /// <summary>Scopes to ask for beside openid and profile, such as groups. Default: none.</summary>
+    [NotSecret]
     public IReadOnlyList<string> Scopes { get; set; } = [];
 
     /// <summary>The claim of the ID token or the user info that lists a person's roles or groups. Default: roles.</summary>
+    [NotSecret]
     public string RoleClaim { get; set; } = "roles";
 
     /// <summary>What values of that claim grant, each as <c>value=role</c> or <c>value=scope</c>. Whoever has none of them is refused.</summary>
+    [NotSecret]
     public IReadOnlyList<string> Roles { get; set; } = [];
 
     public ImmutableArray<string> ScopesOf(ClaimsPrincipal person) =>

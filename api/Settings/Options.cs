@@ -50,6 +50,7 @@ internal sealed class CorsOptions : ISettings
     public static string Section => "Cors";
 
     /// <summary>Their origins, such as https://portal.example.org. Default: none.</summary>
+    [NotSecret]
     public IReadOnlyList<string> Origins { get; set; } = [];
 
     public IEnumerable<string> Problems() => Origins
@@ -73,6 +74,7 @@ internal sealed class HttpsOptions : ISettings
     public int Port { get; set; } = DefaultPort;
 
     /// <summary>More names and addresses of this machine to certify. Default: none.</summary>
+    [NotSecret]
     public IReadOnlyList<string> Names { get; set; } = [];
 
     public IEnumerable<string> Problems() => Names
@@ -100,6 +102,7 @@ internal sealed class ProxyOptions : ISettings
     public static string Section => "Proxy";
 
     /// <summary>Addresses or networks (10.0.0.0/8) whose X-Forwarded headers count. Default: none.</summary>
+    [NotSecret]
     public IReadOnlyList<string> Known { get; set; } = [];
 
     /// <summary>The networks, single addresses included.</summary>

@@ -15,7 +15,7 @@ internal sealed class MailOptions : ISettings
     public bool Enabled { get; set; } = true;
 
     /// <summary>Name or address of the server. Default: none.</summary>
-    [AlsoNamed("MAIL_HOST")]
+    [AlsoNamed("MAIL_HOST"), NotSecret]
     public string? Host { get; set; }
 
     /// <summary>Its port. Default: 587 for starttls, 465 for tls, 25 for none.</summary>
@@ -39,13 +39,15 @@ internal sealed class MailOptions : ISettings
     public string? Password { get; set; }
 
     /// <summary>A file with the authority (PEM) that signed the server's certificate, when the system does not know it. Default: none.</summary>
+    [NotSecret]
     public string? Authority { get; set; }
 
     /// <summary>Sender of mails that name none, <c>counter@example.org</c> or <c>The counter &lt;counter@example.org&gt;</c>. Default: none; needed with a host.</summary>
-    [AlsoNamed("MAIL_FROM")]
+    [AlsoNamed("MAIL_FROM"), NotSecret]
     public string? From { get; set; }
 
     /// <summary>A folder with templates of mails that stand in for those of the program. Default: none.</summary>
+    [NotSecret]
     public string? Templates { get; set; }
 
     /// <summary>The longest wait for one answer of the server. Default: 00:00:30.</summary>

@@ -11,6 +11,7 @@ internal sealed partial class MeetingOptions : ISettings
     public IReadOnlyDictionary<string, BbbServerOptions> Servers { get; set; } = new Dictionary<string, BbbServerOptions>(StringComparer.Ordinal);
 
     /// <summary>Several servers behind one slug, by their names.</summary>
+    [NotSecret]
     public IReadOnlyDictionary<string, IReadOnlyList<string>> Pools { get; set; } = new Dictionary<string, IReadOnlyList<string>>(StringComparer.Ordinal);
 
     /// <summary>The longest wait for one answer of a server. Default: 00:00:04.</summary>
@@ -84,7 +85,7 @@ internal sealed partial class MeetingOptions : ISettings
 internal sealed class BbbServerOptions
 {
     /// <summary>Its address, usually ending with /bigbluebutton/.</summary>
-    [Required]
+    [Required, NotSecret]
     public Uri? Url { get; set; }
 
     /// <summary>The secret that it shares with us (bbb-conf --secret).</summary>

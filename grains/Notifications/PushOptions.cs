@@ -42,9 +42,11 @@ internal sealed class PushOptions : ISettings
     public TimeSpan KeepDeliveries { get; set; } = TimeSpan.FromDays(30);
 
     /// <summary>Whom push services write to when something is wrong with what we send: mailto:… or https:… (RFC 8292, section 2.1). Apple refuses everything without one that is reachable.</summary>
+    [NotSecret]
     public string? Subject { get; set; }
 
     /// <summary>The public key by which push services know us: 65 bytes as base64url. Made and kept at the first start when absent.</summary>
+    [NotSecret]
     public string? PublicKey { get; set; }
 
     /// <summary>The private key that belongs to it: 32 bytes as base64url.</summary>
@@ -60,6 +62,7 @@ internal sealed class PushOptions : ISettings
     public bool? Demo { get; set; }
 
     /// <summary>Only endpoints on these hosts, and on hosts below them, such as <c>push.apple.com</c>. Default: any public host.</summary>
+    [NotSecret]
     public IReadOnlyList<string> AllowedHosts { get; set; } = [];
 
     /// <summary>How long a token that a portal makes for a user is good. Default: 1 hour.</summary>

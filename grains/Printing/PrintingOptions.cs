@@ -10,7 +10,7 @@ internal sealed class PrintingOptions : ISettings
     public static string Section => "Print";
 
     /// <summary>Types of content that are taken, of which only PDF can be printed. Default: application/pdf.</summary>
-    [ConfigurationKeyName("CONTENT_TYPES")]
+    [ConfigurationKeyName("CONTENT_TYPES"), NotSecret]
     public IReadOnlyList<string> ContentTypes { get; set; } = ["application/pdf"];
 
     /// <summary>Largest file in bytes. Default: 25 MiB.</summary>
@@ -31,6 +31,7 @@ internal sealed class PrintingOptions : ISettings
 
     /// <summary>What pins are made of; case does not count. Default: letters and digits without 0, O, 1 and I.</summary>
     [RegularExpression("^[A-Z0-9]{2,36}$", ErrorMessage = "{0} must be capital letters A to Z and digits, at least two"), ConfigurationKeyName("PIN_SYMBOLS")]
+    [NotSecret]
     public string PinSymbols { get; set; } = UnambiguousSymbols;
 
     /// <summary>Symbols of a pin. Default: 6.</summary>
@@ -38,11 +39,12 @@ internal sealed class PrintingOptions : ISettings
     public int PinLength { get; set; } = 6;
 
     /// <summary>What stands before a QR token on the screen. Default: the address of the upload page, up to the code.</summary>
-    [StringLength(1_000), ConfigurationKeyName("QR_TOKEN_PREFIX")]
+    [StringLength(1_000), ConfigurationKeyName("QR_TOKEN_PREFIX"), NotSecret]
     public string? QrTokenPrefix { get; set; }
 
     /// <summary>What QR tokens are made of. Default: letters and digits without 0, O, 1 and I.</summary>
     [RegularExpression("^[A-Za-z0-9]{2,62}$", ErrorMessage = "{0} must be letters and digits, at least two"), ConfigurationKeyName("QR_TOKEN_SYMBOLS")]
+    [NotSecret]
     public string QrTokenSymbols { get; set; } = UnambiguousSymbols;
 
     /// <summary>Symbols of a QR token. Default: 6.</summary>
@@ -58,11 +60,11 @@ internal sealed class PrintingOptions : ISettings
     public int QrTokenDelay { get; set; } = 5;
 
     /// <summary>The folder of uploaded files. Default: files in the data folder, or in a cluster its database.</summary>
-    [ConfigurationKeyName("STATIC_FOLDER")]
+    [ConfigurationKeyName("STATIC_FOLDER"), NotSecret]
     public string? StaticFolder { get; set; }
 
     /// <summary>The same by its other name.</summary>
-    [ConfigurationKeyName("STATIC_PATH")]
+    [ConfigurationKeyName("STATIC_PATH"), NotSecret]
     public string? StaticPath { get; set; }
 
     /// <summary>How long a connection has to prove that it lives when another one wants its place. Default: 1 second.</summary>
@@ -70,7 +72,7 @@ internal sealed class PrintingOptions : ISettings
     public TimeSpan ProbeTime { get; set; } = TimeSpan.FromSeconds(1);
 
     /// <summary>Where the routes lie. Default: /print.</summary>
-    [RegularExpression("^(/[A-Za-z0-9_-]{1,50}){1,5}$", ErrorMessage = "{0} must be a path such as /print")]
+    [RegularExpression("^(/[A-Za-z0-9_-]{1,50}){1,5}$", ErrorMessage = "{0} must be a path such as /print"), NotSecret]
     public string Prefix { get; set; } = "/print";
 
     /// <summary>Sheets that a member may print in a month (UTC). Default: as many as he likes.</summary>

@@ -34,19 +34,22 @@ internal sealed class ClusterOptions : ISettings
     public static string Section => "Cluster";
 
     /// <summary>Name of the cluster. Default: actors.</summary>
-    [RegularExpression("^[a-z0-9][a-z0-9-]{0,62}$", ErrorMessage = "{0} must be 1 to 63 characters of a-z, 0-9 and -")]
+    [RegularExpression("^[a-z0-9][a-z0-9-]{0,62}$", ErrorMessage = "{0} must be 1 to 63 characters of a-z, 0-9 and -"), NotSecret]
     public string Id { get; set; } = "actors";
 
     /// <summary>
     /// PEM file with the certificate that the processes of the cluster show each other, its private key, and the certificates
     /// that are accepted beside it. Default: one that is made once and kept in the shared database.
     /// </summary>
+    [NotSecret]
     public string? Certificate { get; set; }
 
     /// <summary>Address and port that other processes reach a silo at. Default: this machine alone, a free port.</summary>
+    [NotSecret]
     public string? Endpoint { get; set; }
 
     /// <summary>Address and port that a silo listens on, where that differs. Default: those of Cluster:Endpoint.</summary>
+    [NotSecret]
     public string? Listen { get; set; }
 
     /// <summary>Port at which servers reach a silo, beside that of Cluster:Endpoint. Default: a free one.</summary>
@@ -78,6 +81,7 @@ internal sealed class DataOptions : ISettings
     public static string Section => "Data";
 
     /// <summary>Folder of the embedded database, uploaded files and keys. Default: ./data.</summary>
+    [NotSecret]
     public string Path { get; set; } = "./data";
 
     public string FullPath => System.IO.Path.GetFullPath(Path);
@@ -113,10 +117,11 @@ internal sealed class PublicOptions : ISettings
     public static string Section => "Public";
 
     /// <summary>The address in every link, mail and QR code. Default: the request's own.</summary>
+    [NotSecret]
     public Uri? Url { get; set; }
 
     /// <summary>The zone of times without an offset, of days, months, schedules and mails: an IANA name. Default: Europe/Paris.</summary>
-    [AlsoNamed("Permits:TimeZone", "Bbb:TimeZone")]
+    [AlsoNamed("Permits:TimeZone", "Bbb:TimeZone"), NotSecret]
     public string TimeZone { get; set; } = "Europe/Paris";
 
     internal TimeZoneInfo Zone => TimeZoneInfo.FindSystemTimeZoneById(TimeZone);

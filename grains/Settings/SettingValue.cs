@@ -38,7 +38,7 @@ internal static class SettingValue
         _ => false,
     };
 
-    private static IEnumerable<PropertyInfo> PropertiesOf(Type item) => item.GetProperties().Where(property => property.CanWrite);
+    public static IEnumerable<PropertyInfo> PropertiesOf(Type item) => item.GetProperties().Where(property => property.CanWrite);
 
     private static object? Read(Type type, IConfigurationSection section, List<string> problems)
     {

@@ -60,15 +60,26 @@ internal sealed class SettingsCatalog
     public IReadOnlyList<string> Read(IConfigurationRoot configuration, IServiceCollection services)
     {
         var problems = new List<string>(SettingNames.FindUnknown(configuration, this));
+        var inForce = new SettingsInForce(configuration);
+        inForce.AddFramework();
+        services.TryAddSingleton(inForce);
         foreach (var entry in _entries)
         {
             var value = entry.Register(services);
             var before = problems.Count;
+            var sections = new Dictionary<string, IConfigurationSection>();
             foreach (var (name, property) in entry.Properties)
             {
                 var section = configuration.GetSection($"{entry.Section}:{name}");
                 var given = IsBare(name) && !section.Exists() ? configuration.GetSection(name) : section;
-                SettingValue.Assign(value, property, Choose(configuration, given, property, problems), problems);
+                sections[name] = Choose(configuration, given, property, problems);
+                SettingValue.Assign(value, property, sections[name], problems);
+            }
+
+            // after all are assigned: one's default may depend on another
+            foreach (var (name, property) in entry.Properties)
+            {
+                inForce.Add($"{entry.Section}:{name}", value, property, sections[name]);
             }
 
             if (problems.Count == before)
