@@ -1,6 +1,7 @@
 using System.Buffers.Text;
 using Actors.Meetings;
 using Actors.Notifications;
+using Actors.Operations;
 using Actors.Permits;
 using Actors.Printing;
 using Actors.Tallying;
@@ -22,6 +23,8 @@ public static class GrainKeys
     public static IReaderDirectoryGrain GetReaderDirectoryGrain(this IGrainFactory grains, string slug) => grains.GetGrain<IReaderDirectoryGrain>("campaign:" + slug);
 
     public static ICertificateGrain GetCertificateGrain(this IGrainFactory grains, Guid id) => grains.GetGrainQuickly<ICertificateGrain>($"certificate:{id:N}");
+
+    public static IProbeGrain GetProbeGrain(this IGrainFactory grains, Guid id) => grains.GetGrain<IProbeGrain>($"probe:{id:N}");
 
     public static IReaderGrain GetReaderGrain(this IGrainFactory grains, Guid id) => grains.GetGrainQuickly<IReaderGrain>($"reader:{id:N}");
 

@@ -2,6 +2,7 @@ using System.CommandLine;
 using Actors.Mail;
 using Actors.Meetings;
 using Actors.Notifications;
+using Actors.Operations;
 using Actors.Silo.Hosting;
 using Actors.Silo.Telemetry;
 
@@ -38,6 +39,7 @@ builder.AddTelemetry(builder.Services.Find<OtlpOptions>());
 builder.Services.AddActorsStorage(builder.Services.Find<DataOptions>().FullPath, database, exclusive: true);
 builder.AddClusterSilo(builder.Services.Find<ClusterOptions>(), connections.Redis);
 builder.Services.AddConferences().AddPushSending().AddMail();
+ProcessHeartbeat.Add(builder.Services, ProcessRole.Silo);
 
 try
 {

@@ -29,6 +29,7 @@ internal static class Commands
     public static readonly Command TokenRevoke = new("revoke", "ends a token") { Id };
     public static readonly Command Migrate = new("migrate", "copies the embedded database into an empty PostgreSQL (stop the server first)") { To };
     public static readonly Command CheckStatus = new("check-status", "tries the BigBlueButton servers of the settings: address, secret, clock");
+    public static readonly Command RecordBackup = new("record-backup", "tells the status page that a backup was just made (it makes none)");
     public static readonly Command Vapid = new("vapid", "prints a new key pair for web push, as settings");
 
     public static RootCommand Root { get; } = Create();
@@ -48,7 +49,7 @@ internal static class Commands
         {
             Demo,
             new Command("token", "token create, token list, token revoke: what programs and staff sign in with") { TokenCreate, TokenList, TokenRevoke },
-            Migrate, CheckStatus, Vapid, Https,
+            Migrate, CheckStatus, RecordBackup, Vapid, Https,
         };
         root.SetAction(static _ => Exit.Done);
         return root;

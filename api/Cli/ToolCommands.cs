@@ -36,6 +36,13 @@ internal static class ToolCommands
             return Exit.Done;
         }
 
+        if (command == Commands.RecordBackup)
+        {
+            await app.Services.GetRequiredService<StatusStore>().RecordBackupAsync($"{Environment.UserName}@{Environment.MachineName}", CancellationToken.None);
+            await audit.AddAsync(Here(command.Name, "", "done"));
+            return Exit.Done;
+        }
+
         if (command == Commands.TokenList)
         {
             foreach (var token in await tokens.ListAsync(CancellationToken.None))

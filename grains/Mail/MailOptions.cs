@@ -54,6 +54,8 @@ internal sealed class MailOptions : ISettings
     [Range(typeof(TimeSpan), "00:00:01", "00:10:00", ErrorMessage = "{0} must be {1} to {2}")]
     public TimeSpan Timeout { get; set; } = TimeSpan.FromSeconds(30);
 
+    public bool Sends => Enabled && Host is not null;
+
     public MailSecurity EffectiveSecurity => Security ?? (UseTls, Port) switch
     {
         (false, _) => MailSecurity.None,

@@ -15,7 +15,7 @@ internal sealed partial class MailSender(MailStore store, MailOptions options, M
 
     protected override async Task ExecuteAsync(CancellationToken stoppingToken)
     {
-        if (options.Host is null || !options.Enabled)
+        if (!options.Sends)
         {
             NoServer(logger, options.Enabled ? "No mail server is set (Mail:Host)" : "Mail is switched off (Mail:Enabled)");
             return;

@@ -2,6 +2,7 @@ using System.Data.Common;
 using System.Text.Encodings.Web;
 using System.Text.Json.Serialization;
 using Actors.Notifications;
+using Actors.Operations;
 using Actors.Permits;
 using Actors.Printing;
 using Actors.Tallying;
@@ -62,6 +63,8 @@ internal static class StorageServiceCollectionExtensions
         .AddSingleton<SessionStore>()
         .AddSingleton<AuditLog>()
         .AddSingleton<SettingStore>()
+        .AddSingleton<ProcessStore>()
+        .AddSingleton<StatusStore>()
         .AddSingleton<MailStore>()
         .AddSingleton<MemberDirectory>()
         .AddSingleton<PrintFacts>()

@@ -101,6 +101,13 @@ public sealed class AccessTests : IAsyncLifetime
         permits.admin             POST   /api/schedules/{name}/run
         admin                     GET    /api/sessions/
         admin                     DELETE /api/sessions/{id}
+        admin                     GET    /api/settings/
+        admin                     POST   /api/settings/tests/bbb
+        admin                     POST   /api/settings/tests/mail
+        admin                     POST   /api/settings/tests/push
+        console.read              GET    /api/status/
+        admin                     POST   /api/status/backup
+        admin                     DELETE /api/status/processes/{name}
         admin                     GET    /api/tokens/
         admin                     POST   /api/tokens/
         admin                     DELETE /api/tokens/{id}

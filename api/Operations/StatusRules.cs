@@ -1,0 +1,114 @@
+using static Actors.Operations.FindingLevel;
+
+namespace Actors.Api.Operations;
+
+/// <summary>What is wrong in a status, and what to do about it.</summary>
+internal static class StatusRules
+{
+    public const string Processes = "processes";
+    public const string Storage = "storage";
+    public const string Queues = "queues";
+    public const string Backup = "backup";
+
+    private const long LeastFreeBytes = 1_000_000_000;
+    private static readonly TimeSpan s_backupAge = TimeSpan.FromDays(2);
+
+    public static IEnumerable<Finding> Judge(StatusReport status) =>
+        [.. OfStorage(status), .. OfProcesses(status), .. status.Stored is { } stored ? OfQueues(status, stored).Concat(OfBackup(status, stored)) : []];
+
+    private static bool IsAlone(StatusReport status) => status.Processes[0].Role is ProcessRole.Standalone;
+
+    private static IEnumerable<ProcessInfo> Running(StatusReport status) => status.Processes.Where(process => !process.IsSilentAt(status.At));
+
+    private static IEnumerable<Finding> OfProcesses(StatusReport status)
+    {
+        if (!status.GrainsAnswer)
+        {
+            yield return new(Processes, Error,
+                new("The silo does not answer: scans, prints and messages wait.", "Le silo ne répond pas : scans, impressions et messages attendent."),
+                IsAlone(status)
+                    ? new("If this lasts a minute, read the server’s log and restart it.", "Si cela dure une minute, lisez le journal du serveur et redémarrez-le.")
+                    : new("Start the silos, and check that this server reaches their port Cluster:Gateway.",
+                        "Démarrez les silos, et vérifiez que ce serveur atteint leur port Cluster:Gateway."));
+        }
+
+        foreach (var process in status.Processes.Except(Running(status)))
+        {
+            yield return new(Processes, Warning, new($"The process {process.Name} has gone silent.", $"Le processus {process.Name} ne donne plus signe de vie."),
+                new("Read its log and start it again. If it is no longer needed, forget it.",
+                    "Lisez son journal et relancez-le. S’il n’est plus utile, oubliez-le."));
+        }
+
+        if (Running(status).DistinctBy(process => process.Version).Skip(1).Any())
+        {
+            yield return new(Processes, Warning, new("The processes run different versions.", "Les processus n’ont pas tous la même version."),
+                new("Finish the upgrade.", "Terminez la mise à jour."));
+        }
+    }
+
+    private static IEnumerable<Finding> OfStorage(StatusReport status)
+    {
+        if (status.Stored is null || status.WriteProblem is not null)
+        {
+            yield return new(Storage, Error,
+                status.Stored is null
+                    ? new("The database does not answer.", "La base de données ne répond pas.")
+                    : new("The database takes no writes.", "La base de données refuse les écritures."),
+                IsAlone(status)
+                    ? new("Check the disk and make room; the server goes on by itself. If a file is damaged, restore a backup.",
+                        "Vérifiez le disque et faites de la place ; le serveur reprend seul. Si un fichier est abîmé, restaurez une sauvegarde.")
+                    : new("Check that PostgreSQL runs, has room and can be reached. Nothing has to be restarted here.",
+                        "Vérifiez que PostgreSQL tourne, a de la place et est joignable. Rien n’est à redémarrer ici."),
+                status.WriteProblem);
+        }
+
+        var least = Math.Max(LeastFreeBytes, IsAlone(status) ? 2 * (status.Stored?.DatabaseBytes ?? 0) : 0);
+        foreach (var process in Running(status).Where(process => process.FreeBytes < least))
+        {
+            var gigabytes = Math.Ceiling(least / 1e9);
+            yield return new(Storage, Warning, new($"The disk of {process.Name} is nearly full.", $"Le disque de {process.Name} est presque plein."),
+                new($"Make room or enlarge it until {gigabytes} GB are free.", $"Faites de la place ou agrandissez-le pour garder {gigabytes} Go libres."),
+                process.DataPath);
+        }
+    }
+
+    private static IEnumerable<Finding> OfQueues(StatusReport status, StoredStatus stored)
+    {
+        if (stored.Mail.Waiting > 0 && !Running(status).Any(process => process.SendsMail))
+        {
+            yield return new(Queues, Error, new("Mails wait, but no process sends them.", "Des courriels attendent, mais aucun processus ne les envoie."),
+                new("Set Mail:Host and Mail:From (in a cluster, for the silos), leave Mail:Enabled on, then restart.",
+                    "Réglez Mail:Host et Mail:From (en grappe, pour les silos), activez Mail:Enabled, puis redémarrez."));
+        }
+        else if (stored.Mail is { Retrying: > 0 } or { Overdue: > 0 } or { Failed: > 0 })
+        {
+            yield return new(Queues, Warning, new("Some mails are late or were refused.", "Des courriels sont en retard ou ont été refusés."),
+                new("Send a test mail on the page Settings. If it arrives, the server’s log says why the others did not.",
+                    "Envoyez un courriel d’essai depuis la page Réglages. S’il arrive, le journal du serveur dit pourquoi les autres ont échoué."));
+        }
+
+        if (stored.Push is { Retrying: > 0 } or { Overdue: > 0 })
+        {
+            yield return new(Queues, Warning, new("Some notifications are late.", "Des notifications sont en retard."),
+                new("They are tried again. If this lasts, send a test notification on the page Settings.",
+                    "Elles seront renvoyées. Si cela dure, envoyez une notification d’essai depuis la page Réglages."));
+        }
+
+        if (stored.FailedSchedules.Count > 0)
+        {
+            yield return new(Queues, Warning, new("A schedule has failed.", "Une tâche planifiée a échoué."),
+                new("Read why under Work permits, Schedules.", "Lisez pourquoi sous Permis de travail, Tâches planifiées."),
+                string.Join(", ", stored.FailedSchedules));
+        }
+    }
+
+    private static IEnumerable<Finding> OfBackup(StatusReport status, StoredStatus stored)
+    {
+        if (stored.LastBackup is null || status.At - stored.LastBackup.At > s_backupAge)
+        {
+            yield return new(Backup, Warning,
+                new("No backup was recorded in the last two days.", "Aucune sauvegarde n’a été déclarée ces deux derniers jours."),
+                new("Make one, and have it run every night: see “How to back up”.", "Faites-en une, et planifiez-la chaque nuit : voir « Comment sauvegarder »."));
+        }
+    }
+}

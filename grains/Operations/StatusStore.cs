@@ -1,0 +1,50 @@
+namespace Actors.Operations;
+
+/// <summary>The figures of the status page that lie in the database: the queues, and the last backup that was recorded.</summary>
+internal sealed class StatusStore(Tables tables, SettingStore settings, TimeProvider time)
+{
+    private const string Backup = "last-backup";
+    private static readonly TimeSpan s_overdueAfter = TimeSpan.FromMinutes(15);
+
+    public Task<QueueInfo> ReadMailAsync(CancellationToken cancellationToken) => ReadQueueAsync(
+        """
+        SELECT count(*), count(last_error), count(*) FILTER (WHERE next_attempt_at < @overdue),
+          (SELECT count(*) FROM mail WHERE state <> 1 AND next_attempt_at > @yesterday AND state = 3)
+        FROM mail WHERE state = 1
+        """,
+        cancellationToken);
+
+    public Task<QueueInfo> ReadPushAsync(CancellationToken cancellationToken) => ReadQueueAsync(
+        "SELECT count(*), count(*) FILTER (WHERE state = 1), count(*) FILTER (WHERE due < @overdue), NULL FROM push_delivery WHERE state < 2", cancellationToken);
+
+    /// <summary>The size of the shared database, or of the embedded one's files in the data folder.</summary>
+    public async Task<long> ReadSizeAsync(string dataPath, CancellationToken cancellationToken) => tables.IsShared
+        ? await tables.FindAsync("SELECT pg_database_size(current_database())", parameters: null, row => row.GetInt64(0), cancellationToken)
+        : new DirectoryInfo(dataPath).EnumerateFiles().Where(file => file.Extension is ".db" or ".db-wal" && file.Exists).Sum(file => file.Length);
+
+    public async Task<BackupInfo?> ReadBackupAsync(CancellationToken cancellationToken) =>
+        await settings.ReadAsync(Backup, cancellationToken) is { } json ? JsonSerializer.Deserialize<BackupInfo>(json) : null;
+
+    public async Task<BackupInfo> RecordBackupAsync(string by, CancellationToken cancellationToken)
+    {
+        var backup = new BackupInfo(time.GetUtcNow(), by);
+        await tables.WriteAsync(
+            "INSERT INTO setting (name, value) VALUES (@Backup, @value) ON CONFLICT (name) DO UPDATE SET value = excluded.value",
+            new { Backup, value = JsonSerializer.SerializeToUtf8Bytes(backup) }, cancellationToken);
+        return backup;
+    }
+
+    private async Task<QueueInfo> ReadQueueAsync(string sql, CancellationToken cancellationToken) => (await tables.ListAsync(
+        sql, new { overdue = time.GetUtcNow() - s_overdueAfter, yesterday = time.GetUtcNow().AddDays(-1) },
+        row => new QueueInfo(row.GetInt64(0), row.GetInt64(1), row.GetInt64(2), row.NumberOrNull(3)), cancellationToken))[0];
+}
+
+/// <summary>How a queue stands.</summary>
+/// <param name="Waiting">All that is still to be sent.</param>
+/// <param name="Retrying">Those of them that have failed before.</param>
+/// <param name="Overdue">Those of them that were due more than 15 minutes ago.</param>
+/// <param name="Failed">Given up within the last day; null where that is not counted.</param>
+internal sealed record QueueInfo(long Waiting, long Retrying, long Overdue, long? Failed);
+
+/// <summary>When somebody said that a backup was made, and who. The server has not seen the copy.</summary>
+internal sealed record BackupInfo(DateTimeOffset At, string By);
