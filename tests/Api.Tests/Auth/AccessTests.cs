@@ -141,9 +141,12 @@ public sealed class AccessTests : IAsyncLifetime
         permits.read              GET    /console/permits/problems
         permits.read              GET    /console/permits/reports
         permits.read              GET    /console/permits/schedules
+        admin                     GET    /console/settings
+        admin                     GET    /console/settings/tests
         anyone                    GET    /console/sign-in
         anyone                    POST   /console/sign-in
         anyone                    POST   /console/sign-out
+        console.read              GET    /console/status
         admin                     GET    /console/tokens
         anyone                    GET    /demo/bbb/api/join
         anyone                    GET    /demo/bbb/room/{person}

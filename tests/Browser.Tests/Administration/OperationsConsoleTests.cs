@@ -1,0 +1,114 @@
+using System.Diagnostics;
+using Actors.Operations;
+using static Microsoft.Playwright.Assertions;
+
+namespace Actors.Browser.Tests.Administration;
+
+public sealed class OperationsConsoleTests(OperationsConsoleTests.Site site) : IClassFixture<OperationsConsoleTests.Site>
+{
+    private const string Password = "planted-password";
+
+    private static CancellationToken Stop => TestContext.Current.CancellationToken;
+
+    [Fact]
+    public async Task Task17_Settings_ShowTheirSourcesButNoSecret_AndTheButtonsReallySend()
+    {
+        await using var desk = await Desk.OpenAsync(site.Api.BaseAddress, "/console/settings");
+        await desk.Field("Search").FillAsync("mail:");
+        await Expect(desk.Row("Mail:Host").Locator("td")).ToContainTextAsync(["Mail:Host", "127.0.0.1", "command line --MAIL_HOST"]);
+        await Expect(desk.Row("Mail:Timeout").Locator("td")).ToContainTextAsync(["00:00:30", "default"]);
+        await Expect(desk.Row("Mail:Password")).ToContainTextAsync(SettingsInForce.Mask);
+        await desk.Page.CheckAppearanceAsync("console-settings");
+        await desk.Field("Search").FillAsync(Password);
+        await Expect(desk.Main).ToContainTextAsync("Nothing matches");
+
+        await desk.ClickAsync("Test the connections");
+        await desk.Field("To").FillAsync("nobody@example.org");
+        await PressAsync("Send a test mail", "no such user");
+        await desk.Field("To").FillAsync("ada@example.org");
+        await PressAsync("Send a test mail", "The mail server took the mail.");
+        Assert.Equal("ada@example.org", (string?)(await site.Mail.NextMailAsync())["to"]![0]);
+
+        await PressAsync("Ask the servers", "visio answers and knows the secret.");
+        site.Bbb.Secret = "changed";
+        await PressAsync("Ask the servers", "The secret is wrong.");
+
+        await PressAsync("Send a test notification", "no device of this user");
+        await desk.ClickAsync("Subscribe a test device");
+        await using var push = await PushServiceDouble.StartAsync();
+        var device = push.Subscribe();
+        using var browser = site.Api.CreateClient(admin: false);
+        browser.DefaultRequestHeaders.Authorization = new("Bearer", (await desk.Main.GetByText("Open this page").GetAttributeAsync("href"))!.Split("#token=")[1]);
+        using var subscribed = await browser.PostAsJsonAsync("/push/subscriptions", device.ToJson(), Stop);
+        await PressAsync("Send a test notification", "The push service took the notification.");
+        Assert.Contains("This device receives", (await push.NextAsync(Stop)).Text, StringComparison.Ordinal);
+        push.End(device);
+        await PressAsync("Send a test notification", "The subscription has ended");
+        await desk.Page.CheckAppearanceAsync("console-settings-tests");
+
+        async Task PressAsync(string button, string outcome)
+        {
+            await desk.ClickAsync(button);
+            await Expect(desk.Main).ToContainTextAsync(outcome);
+        }
+    }
+
+    [Fact]
+    public async Task Task19_Status_SaysWhatToDo_UntilAllIsWell()
+    {
+        // what a process that died and a refused mail leave in the database
+        await using var storage = new ServiceCollection().AddSqliteStorage(site.Api.DataPath, exclusive: false).BuildServiceProvider();
+        var (mails, now) = (storage.GetRequiredService<MailStore>(), TimeProvider.System.GetUtcNow());
+        var lost = new ProcessInfo("cellar-7", ProcessRole.Silo, "cellar", "/data", "1.0", now.AddDays(-1), now.AddHours(-1), 1 << 27, null, SendsMail: true);
+        await storage.GetRequiredService<ProcessStore>().WriteAsync(lost, [], Stop);
+        await mails.EnqueueAsync("late", [1], now.AddHours(1), Stop);
+        await mails.MarkFailedAsync("late", "451", now.AddHours(1), Stop);
+
+        await using var desk = await Desk.OpenAsync(site.Api.BaseAddress, "/console/status", locale: "fr-FR");
+        await Expect(desk.Main.Locator(".note")).ToContainTextAsync(["relancez-le", "Envoyez un courriel d’essai", "Aucune sauvegarde"]);
+        await Expect(desk.Value("Courriels")).ToHaveTextAsync("1 en attente, 1 à réessayer");
+        await Expect(desk.Value("Espace libre")).ToContainTextAsync("Go");
+        await desk.Main.Locator("summary").ClickAsync();
+        await desk.Page.CheckAppearanceAsync("console-status");
+
+        using var script = Process.Start("dotnet", [Path.Combine(site.Api.ProgramPath, "Actors.Api.dll"), "record-backup", $"--Data:Path={site.Api.DataPath}"]);
+        await script.WaitForExitAsync(Stop);
+        await mails.MarkSentAsync("late", Stop);
+        await desk.ClickAsync("Oublier");
+        await desk.SubmitAsync();
+        await Expect(desk.Main).ToContainTextAsync("Tout va bien.");
+        await desk.ClickAsync("Déclarer une sauvegarde");
+        await desk.SubmitAsync();
+        await Expect(desk.Value("Par")).ToHaveTextAsync("admin");
+    }
+
+    /// <summary>A server with a mail server and a BigBlueButton.</summary>
+    public sealed class Site : IAsyncLifetime
+    {
+        private readonly string _authority = Path.GetTempFileName();
+
+        internal ApiProcess Api { get; private set; } = null!;
+
+        internal MailServer Mail { get; private set; } = null!;
+
+        internal BbbDouble Bbb { get; private set; } = null!;
+
+        public async ValueTask InitializeAsync()
+        {
+            Mail = await MailServer.StartAsync(_authority, new { user = "counter", password = Password });
+            Bbb = await BbbDouble.StartAsync();
+            Api = await ApiProcess.StartAsync(
+                Stop, "--MAIL_HOST=127.0.0.1", $"--Mail:Port={Mail.Port}", $"--Mail:Authority={_authority}", "--Mail:From=counter@example.org",
+                "--Mail:User=counter", $"--Mail:Password={Password}", "--Push:AllowPrivateEndpoints=true",
+                $"--Bbb:Servers:visio:Url={Bbb.Address}", $"--Bbb:Servers:visio:Secret={Bbb.Secret}");
+        }
+
+        public async ValueTask DisposeAsync()
+        {
+            await Api.DisposeAsync();
+            await Bbb.DisposeAsync();
+            await Mail.DisposeAsync();
+            File.Delete(_authority);
+        }
+    }
+}
