@@ -54,7 +54,7 @@ internal sealed class SmtpSession : IDisposable
         }
         // the library has a type of exception for each thing that can be wrong with a server
         catch (Exception failure) when (failure is ProtocolException or System.Security.Authentication.AuthenticationException or MailKit.Security.AuthenticationException
-            or System.Net.Sockets.SocketException or TimeoutException or ServiceNotConnectedException)
+            or System.Net.Sockets.SocketException or TimeoutException or ServiceNotConnectedException or ServiceNotAuthenticatedException)
         {
             throw new IOException(failure.Message, failure);
         }

@@ -75,6 +75,17 @@ public sealed class MailSenderTests : IDisposable
     }
 
     [Fact]
+    public async Task Send_WithoutTheAccountThatTheServerWants_WaitsForBetterSettings()
+    {
+        await using var server = await MailServer.StartAsync(_authority, Account);
+        await QueueAsync(Plain("m1", "ada@example.org"));
+
+        await SendAsync(Options(server));
+
+        Assert.Equal(MailState.Queued, (await ReadAsync("m1", "ada@example.org")).State);
+    }
+
+    [Fact]
     public async Task Send_WrongPassword_WaitsForBetterSettings()
     {
         await using var server = await MailServer.StartAsync(_authority, Account);
