@@ -18,6 +18,7 @@ internal static class Scopes
     public const string PrintTerminalService = "print.terminal.service";
     public const string PrintQrTaskGet = "print.qr_task.get";
     public const string PrintFileSend = "print.file.send";
+    public const string PrintFileService = "print.file.service";
     public const string MeetingsRead = "meetings.read";
     public const string MeetingsWrite = "meetings.write";
     public const string PushUser = "push.user";
@@ -29,7 +30,7 @@ internal static class Scopes
     public static IReadOnlyList<string> All { get; } =
     [
         Admin, AuditRead, TallyAdmin, TallyRead, TallyWrite, ConsoleRead,
-        PrintUserCreate, PrintUserUpdate, PrintUserDelete, PrintTerminalService, PrintQrTaskGet, PrintFileSend,
+        PrintUserCreate, PrintUserUpdate, PrintUserDelete, PrintTerminalService, PrintQrTaskGet, PrintFileSend, PrintFileService,
         MeetingsRead, MeetingsWrite, PushUser, PushSend, PermitsRead, PermitsWrite, PermitsAdmin,
     ];
 
@@ -44,7 +45,7 @@ internal sealed record Role(string Name, string English, string French, params s
     [
         new("tallying", "Organises events", "Organise des événements", Scopes.TallyRead, Scopes.TallyWrite, Scopes.TallyAdmin),
         new("printing", "Looks after printing", "S’occupe de l’impression",
-            Scopes.PrintTerminalService, Scopes.PrintUserCreate, Scopes.PrintUserUpdate, Scopes.PrintUserDelete),
+            Scopes.PrintFileService, Scopes.PrintTerminalService, Scopes.PrintUserCreate, Scopes.PrintUserUpdate, Scopes.PrintUserDelete),
         new("meetings", "Arranges meetings", "Organise des réunions", Scopes.MeetingsRead, Scopes.MeetingsWrite),
         new("notifications", "Sends notifications", "Envoie des notifications", Scopes.PushSend, Scopes.ConsoleRead),
         new("permits", "Handles work permits", "Traite les permis de travail", Scopes.PermitsRead, Scopes.PermitsWrite, Scopes.PermitsAdmin),

@@ -103,6 +103,8 @@ internal sealed class TokenService(TokenStore store, TokenUses uses, MachineKey 
         caller, Scopes.Admin, about: id,
         async () => await RevokeAsync(id, cancellationToken) ? true : throw new ProblemException(Problem.NotFound));
 
+    public ValueTask<bool> RenameAsync(string id, string name, CancellationToken cancellationToken) => store.RenameAsync(id, name, cancellationToken);
+
     public ValueTask<ImmutableArray<string>> FindRevokedAsync(IReadOnlyCollection<string> ids, CancellationToken cancellationToken) =>
         store.FindRevokedAsync(ids, cancellationToken);
 

@@ -82,12 +82,12 @@ internal static class FileEndpoints
         return PrintProblems.NoPinFree.ToResult();
     }
 
-    private static async Task<IResult> GetAsync(HttpContext http, IGrainFactory grains, IOptions<PrintingOptions> options, string pin)
+    private static async Task<IResult> GetAsync(HttpContext http, IGrainFactory grains, string pin)
     {
         var grain = grains.GetPrintFileGrain(pin);
         var terminal = TerminalNames.IdOf(http.User);
-        var (isInQuota, file) = terminal is not null ? await grain.TakeAsync(terminal) : new TakeOutcome(IsInQuota: true, await grain.GetAsync());
-        return !isInQuota ? PrintProblems.QuotaExceeded(options.Value, left: null).ToResult()
+        var (isInQuota, file, limit) = terminal is not null ? await grain.TakeAsync(terminal) : new TakeOutcome(IsInQuota: true, await grain.GetAsync());
+        return !isInQuota ? PrintProblems.QuotaExceeded(limit, left: null).ToResult()
             : file is null ? PrintProblems.FilesMissing(1).ToResult()
             : file.StoredName is null ? PrintProblems.NotUploaded.ToResult()
             : SnakeJson.Of(new { Filename = file.StoredName, Options = terminal is null ? file.Options : file.Options.Numbered(file.Pages) });

@@ -8,7 +8,7 @@ internal static class MemberEndpoints
 {
     private const int MaxListBytes = 32 << 20;
     private const int MaxMembers = 200_000;
-    private const int MaxText = 250;
+    public const int MaxText = 250;
     private const int PageSize = 100;
     private const int MaxPageSize = 1_000;
 
@@ -29,6 +29,18 @@ internal static class MemberEndpoints
         api.MapDelete("/members/{number}", DeleteAsync).RequireScope(Scopes.PrintUserDelete).WithName("deleteMember")
             .WithSummary("Forgets the members that have this union or student number, else the only one who has it but for blanks, dashes and leading zeros.")
             .Produces(StatusCodes.Status204NoContent).ProducesProblem(StatusCodes.Status404NotFound);
+        api.MapGet("/members/search", SearchAsync).RequireScope(Scopes.PrintUserUpdate).WithName("searchMembers")
+            .WithSummary("Members with their quota, by surname or number; sorts by surname or unionNumber.").ProducesProblem(StatusCodes.Status400BadRequest);
+        api.MapPost("/members", AddAsync).RequireScope(Scopes.PrintUserCreate).WithName("addMember").WithSummary("Adds a member; replaces nobody.")
+            .Produces<MemberQuota>(StatusCodes.Status201Created).ProducesValidationProblem().ProducesProblem(StatusCodes.Status409Conflict);
+        var member = api.MapGroup("/members/by-id/{memberId}").ProducesProblem(StatusCodes.Status404NotFound);
+        member.MapDelete("", RemoveAsync).RequireScope(Scopes.PrintUserDelete).WithName("removeMember").WithSummary("Forgets one member.")
+            .Produces(StatusCodes.Status204NoContent);
+        member.MapPut("limit", SetLimitAsync).RequireScope(Scopes.PrintUserUpdate).WithName("setMemberLimit")
+            .WithSummary("Sets a member's own sheets a month.").Produces(StatusCodes.Status204NoContent).ProducesValidationProblem();
+        member.MapPost("grants", GrantAsync).RequireScope(Scopes.PrintUserUpdate).WithName("grantSheets")
+            .WithSummary("Gives or takes sheets for this month, of a member who has a limit.")
+            .Produces(StatusCodes.Status204NoContent).ProducesValidationProblem().ProducesProblem(StatusCodes.Status409Conflict);
     }
 
     private static async Task<IResult> PutAsync(HttpContext http, Caller caller, PrintService print)
@@ -79,12 +91,37 @@ internal static class MemberEndpoints
         return Results.NoContent();
     }
 
+    private static Task<ListPage<MemberQuota>> SearchAsync(
+        [AsParameters] ListQuery query, Caller caller, PrintService print, CancellationToken cancellationToken) =>
+        print.SearchMembersAsync(caller, query, cancellationToken);
+
+    private static async Task<IResult> AddAsync(AddMember body, Caller caller, PrintService print, CancellationToken cancellationToken) =>
+        Results.Created((string?)null, await print.AddMemberAsync(caller, body, cancellationToken));
+
+    private static async Task<IResult> RemoveAsync(long memberId, Caller caller, PrintService print, CancellationToken cancellationToken)
+    {
+        await print.RemoveMemberAsync(caller, memberId, cancellationToken);
+        return Results.NoContent();
+    }
+
+    private static async Task<IResult> SetLimitAsync(long memberId, MemberLimit body, Caller caller, PrintService print, CancellationToken cancellationToken)
+    {
+        await print.SetMemberLimitAsync(caller, memberId, body, cancellationToken);
+        return Results.NoContent();
+    }
+
+    private static async Task<IResult> GrantAsync(long memberId, SheetGrant body, Caller caller, PrintService print, CancellationToken cancellationToken)
+    {
+        await print.GrantSheetsAsync(caller, memberId, body, cancellationToken);
+        return Results.NoContent();
+    }
+
     /// <summary>As it is stored and compared; a NUL, which no database keeps in a text, is of nobody's name.</summary>
     [return: NotNullIfNotNull(nameof(text))]
     public static string? Normalize(string? text) => text?.Replace("\0", "", StringComparison.Ordinal).Trim().ToUpperInvariant();
 
     /// <summary>With the blank and the hyphen of ASCII, which the indexes pass over; spreadsheets group digits by other blanks.</summary>
-    private static string? NumberOf(string? text) => text is null ? null : string.Concat(Normalize(text).Select(character =>
+    public static string? NumberOf(string? text) => text is null ? null : string.Concat(Normalize(text).Select(character =>
         char.IsWhiteSpace(character) ? ' ' : char.GetUnicodeCategory(character) is UnicodeCategory.DashPunctuation ? '-' : character));
 
     private sealed record MembersBody([property: Required(ErrorMessage = PrintBodies.Missing)] List<NewMemberBody?>? Users = null) : IValidatableObject

@@ -71,13 +71,10 @@ internal static class PairingEndpoints
         }
     }
 
-    private static async Task<IResult> ConfirmAsync(ConfirmPairing body, Caller caller, PrintService print)
-    {
-        var code = string.Concat(body.Code.Where(char.IsAsciiLetterOrDigit)).ToUpperInvariant();
-        return Results.Accepted(value: new ConfirmedPairing(await print.ConfirmPairingAsync(caller, IsCode(code) ? code : null, body.Name)));
-    }
+    private static async Task<IResult> ConfirmAsync(ConfirmPairing body, Caller caller, PrintService print) =>
+        Results.Accepted(value: new ConfirmedPairing(await print.ConfirmPairingAsync(caller, body.Code, body.Name)));
 
-    private static bool IsCode(string text) => text.Length == CodeLength && text.All(symbol => CodeSymbols.Contains(symbol, StringComparison.Ordinal));
+    public static bool IsCode(string text) => text.Length == CodeLength && text.All(symbol => CodeSymbols.Contains(symbol, StringComparison.Ordinal));
 
     private static string Hash(string secret) => Convert.ToHexString(SHA256.HashData(Encoding.UTF8.GetBytes(secret)));
 }

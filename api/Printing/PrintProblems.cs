@@ -46,13 +46,15 @@ internal static class PrintProblems
     public static readonly Problem UnknownQr = Of("qr_unknown", 400, "Terminal not found by QR", "QR-код не найден");
     public static readonly Problem UnknownTerminal = Of("terminal_unknown", 400, "Terminal not found by token", "Токен не найден");
     public static readonly Problem TerminalFull = Of(
-        "terminal_full", 503, "The terminal has too much to do; try again later", "Терминал занят, попробуйте позже");
+        "terminal_full", 503, "The terminal has too much to do; try again later", "Терминал занят, попробуйте позже",
+        "La borne a trop de travaux en attente. Réessayez plus tard.");
     public static readonly Problem NoSheetsLeft = Of("quota_exceeded", 403, "The sheets of this month are used up", "Лимит листов на этот месяц исчерпан");
     public static readonly Problem TooMuchKept = Of(
         "files_too_many", 413, "You have too many files here already; delete some, or wait until the oldest are forgotten",
         "У вас здесь уже слишком много файлов: удалите ненужные или подождите, пока старые будут удалены");
     public static readonly Problem JobTaken = Of("job_taken", 409, "The terminal has this job already", "Терминал уже получил это задание");
-    public static readonly Problem NoJob = Of("job_unknown", 404, "This file is not being printed", "Этот файл сейчас не печатается");
+    public static readonly Problem NoJob = Of(
+        "job_unknown", 404, "This file is not being printed", "Этот файл сейчас не печатается", "Ce fichier n’est pas en cours d’impression.");
     public static readonly Problem TokenUsed = Of("token_used", 409, "This terminal is connected already", "Этот терминал уже подключён");
     public static readonly Problem UnknownPairing = Of("pairing_unknown", 404, "No kiosk shows this code", "Такого кода нет ни на одном терминале");
     public static readonly Problem NotTheOwner = Of("file_foreign", 403, "Only the file's owner may delete it", "Удалить файл может только его владелец");
@@ -88,10 +90,10 @@ internal static class PrintProblems
     };
 
     /// <param name="left">How many sheets the owner has left, where that is known.</param>
-    public static PrintAnswer QuotaExceeded(PrintingOptions options, long? left) => new(
+    public static PrintAnswer QuotaExceeded(int? limit, long? left) => new(
         NoSheetsLeft,
-        $"{options.MonthlySheets} sheets a month are allowed{(left is null ? "" : $", {left} are left")}",
-        $"В месяц разрешено листов: {options.MonthlySheets}{(left is null ? "" : $", осталось: {left}")}");
+        $"{limit} sheets a month are allowed{(left is null ? "" : $", {left} are left")}",
+        $"В месяц разрешено листов: {limit}{(left is null ? "" : $", осталось: {left}")}");
 
     public static IResult SizeExceeded(PrintingOptions options) => TooLarge.ToResult(
         $"Content too large, {options.MaxSize} bytes allowed", $"Размер файла превышает максимально допустимый: {options.MaxSize}");
@@ -100,10 +102,10 @@ internal static class PrintProblems
         $"Only {string.Join(", ", options.ContentTypes)} files allowed, but {type ?? "nothing"} was recieved",
         $"Неподдерживаемый формат файла. Допустимые: {string.Join(", ", options.ContentTypes)}");
 
-    private static Problem Of(string code, int status, string english, string russian)
+    private static Problem Of(string code, int status, string english, string russian, string? french = null)
     {
         s_russian[code] = russian;
-        return new Problem(code, status, english);
+        return new Problem(code, status, english, french);
     }
 }
 

@@ -1,9 +1,9 @@
 namespace Actors.Api.Printing;
 
 /// <summary>Has a terminal print files, by its QR token or for its own people, and do what the staff say.</summary>
-internal sealed class PrintService(
+internal sealed partial class PrintService(
     IGrainFactory grains, TokenService tokens, TerminalNames names, MemberDirectory members, PrintFacts facts, AuditTrail audit, TimeProvider time,
-    IOptions<PrintingOptions> options)
+    QuotaStore quotas, PublicOptions organisation, IOptions<PrintingOptions> options)
 {
     /// <summary>How long a command is repeated that gets no answer.</summary>
     public static readonly TimeSpan Patience = TimeSpan.FromSeconds(10);
@@ -44,50 +44,9 @@ internal sealed class PrintService(
             return new(Problem: null, Job: new PrintedJob(command.Id, queued.Length, queued.Sum(file => file.Sheets)));
         }
 
-        await grains.ReleaseSheetsAsync(queued, options.Value);
+        await grains.ReleaseSheetsAsync(queued);
         return new(status is QueueStatus.UnknownToken ? PrintProblems.UnknownQr : PrintProblems.TerminalFull);
     }
-
-    /// <summary>Makes a terminal's token.</summary>
-    public Task<(ApiToken Token, string Secret)> CreateTerminalAsync(Caller caller, string name, CancellationToken cancellationToken) => audit.DoAsync(
-        caller, Scopes.PrintTerminalService, about: "",
-        async () =>
-        {
-            CheckName(name);
-            return await tokens.CreateAsync(name, [Scopes.PrintQrTaskGet], cancellationToken);
-        },
-        static made => TokenService.Describe(made.Token));
-
-    /// <summary>Makes the kiosk that shows this code a terminal; it takes its token by itself.</summary>
-    /// <param name="code">As it is on the screen; null when no screen can show it.</param>
-    public Task<string> ConfirmPairingAsync(Caller caller, string? code, string name) => audit.DoAsync(caller, Scopes.PrintTerminalService, name, async () =>
-    {
-        CheckName(name);
-        return code is not null && await grains.GetPairingGrain(code).ConfirmAsync(name)
-            ? name
-            : throw new ProblemException(PrintProblems.UnknownPairing, "Compare it with the kiosk's screen; a code is good for a few minutes.");
-    });
-
-    public async Task<ImmutableArray<(ApiToken Token, TerminalInfo State)>> ListTerminalsAsync(Caller caller, CancellationToken cancellationToken)
-    {
-        caller.Needs(Scopes.PrintTerminalService);
-        var known = (await tokens.ListAsync(cancellationToken)).Where(token => TerminalNames.IsTerminal(token.Scopes)).ToList();
-        return [.. known.Zip(await Task.WhenAll(known.Select(token => grains.GetTerminalGrain(token.Id).GetAsync())))];
-    }
-
-    /// <summary>Queues a command; it comes to the terminal when that is there.</summary>
-    public Task<QueueStatus> CommandAsync(Caller caller, string terminal, TerminalCommand command, CancellationToken cancellationToken) =>
-        audit.DoAsync(caller, Scopes.PrintTerminalService, $"{terminal} {command}", async () =>
-        {
-            if (!(await names.AllAsync(cancellationToken)).ContainsKey(terminal))
-            {
-                throw new ProblemException(Problem.NotFound, "There is no terminal with this id.");
-            }
-
-            var id = Guid.NewGuid();
-            var status = await Retry.UntilAnsweredAsync(_ => grains.GetTerminalGrain(terminal).CommandAsync(id, command), Patience, time, cancellationToken);
-            return status is QueueStatus.Full ? throw new ProblemException(PrintProblems.TerminalFull) : status;
-        });
 
     /// <summary>Puts members in, each in place of those that have one of its numbers; all or none.</summary>
     public Task<int> PutMembersAsync(Caller caller, ImmutableArray<NewMember> list, CancellationToken cancellationToken) =>
@@ -117,22 +76,6 @@ internal sealed class PrintService(
         caller, Scopes.PrintUserDelete, about: "",
         async () => await members.DeleteAsync(number, cancellationToken) ? true : throw new ProblemException(Problem.NotFound, "No member has this number."));
 
-    /// <summary>Prints and sheets by day, member or terminal.</summary>
-    public ValueTask<ImmutableArray<PrintSum>> SumAsync(
-        Caller caller, PrintSumBy by, DateOnly from, DateOnly to, TimeZoneInfo zone, int limit, CancellationToken cancellationToken)
-    {
-        caller.Needs(Scopes.PrintTerminalService);
-        return facts.SumAsync(by, zone.InstantOf(from.ToDateTime(default)), zone.InstantOf(to.ToDateTime(default)), zone, limit, cancellationToken);
-    }
-
-    private static void CheckName(string name)
-    {
-        if (!TokenService.IsName(name))
-        {
-            throw new ProblemException(new(StringComparer.Ordinal) { ["name"] = [$"1 to {TokenService.MaxNameLength} characters in one line."] });
-        }
-    }
-
     private static bool HasDuplicates(IEnumerable<string?> numbers) =>
         numbers.OfType<string>().CountBy(static number => number).Any(static count => count.Value > 1);
 
@@ -142,19 +85,14 @@ internal sealed class PrintService(
     /// <summary>Holds back the sheets of each owner; the problem when one has too few, and then nothing is held back.</summary>
     private async Task<PrintAnswer?> ReserveAsync(ImmutableArray<QueuedFile> files)
     {
-        if (options.Value.MonthlySheets is null)
-        {
-            return null;
-        }
-
         var reserved = new List<QueuedFile>();
         foreach (var owner in files.Where(file => file.Owner is not null).GroupBy(file => file.Owner!.Value))
         {
             var outcome = await grains.GetPrintQuotaGrain(owner.Key).ReserveAsync([.. owner.Select(file => new SheetReservation(file.Print, file.Sheets))]);
             if (!outcome.IsReserved)
             {
-                await grains.ReleaseSheetsAsync(reserved, options.Value);
-                return PrintProblems.QuotaExceeded(options.Value, outcome.Left);
+                await grains.ReleaseSheetsAsync(reserved);
+                return PrintProblems.QuotaExceeded(outcome.Limit, outcome.Left);
             }
 
             reserved.AddRange(owner);

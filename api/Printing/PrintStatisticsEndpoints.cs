@@ -3,16 +3,13 @@ namespace Actors.Api.Printing;
 /// <summary>What was printed, for the staff.</summary>
 internal static class PrintStatisticsEndpoints
 {
-    private const int MaxRows = 10_000;
-    private const int MaxDays = 3_660;
-
     public static void MapPrintStatistics(this IEndpointRouteBuilder api) =>
         api.MapGet("/statistics", ReadAsync).WithName("printStatistics")
             .WithSummary("Prints and sheets by day (Public:TimeZone), member or terminal; with format=csv as CSV: key,label,prints,sheets.")
             .RequireScope(Scopes.PrintTerminalService).Produces<PrintStatistics>().ProducesValidationProblem();
 
     private static async Task<IResult> ReadAsync(
-        Caller caller, PrintService print, MemberDirectory members, TerminalNames names, TimeProvider time, PublicOptions organisation,
+        Caller caller, PrintService print, TimeProvider time, PublicOptions organisation,
         CancellationToken cancellationToken, string? by = null, string? from = null, string? to = null, string? format = null)
     {
         var today = DateOnly.FromDateTime(organisation.Zone.LocalOf(time.GetUtcNow()));
@@ -30,34 +27,13 @@ internal static class PrintStatisticsEndpoints
             errors["format"] = ["json or csv."];
         }
 
-        if (errors.Count == 0 && (end <= first || end.DayNumber - first.DayNumber > MaxDays))
-        {
-            errors["to"] = [$"After from, and {MaxDays} days after it at most."];
-        }
-
         if (errors.Count > 0)
         {
             throw new ProblemException(errors);
         }
 
-        var division = known!.Value;
-        var sums = await print.SumAsync(caller, division, first, end, organisation.Zone, MaxRows, cancellationToken);
-        IReadOnlyDictionary<string, string> labels = division switch
-        {
-            PrintSumBy.Member => (await members.ListAsync(sums.Select(sum => sum.Key).OfType<string>().Select(long.Parse), cancellationToken))
-                .ToDictionary(member => $"{member.Id}", member => $"{member.Surname} {Masked(member.UnionNumber ?? member.StudentNumber)}"),
-            PrintSumBy.Terminal => await names.AllAsync(cancellationToken),
-            _ => ImmutableDictionary<string, string>.Empty,
-        };
-        ImmutableArray<PrintStatisticsRow> rows = [.. sums.Select(sum =>
-        {
-            var key = sum.Key ?? "";
-            return new PrintStatisticsRow(key, division is PrintSumBy.Day ? key : labels.GetValueOrDefault(key, ""), sum.Prints, sum.Sheets);
-        })];
-        return format is "csv"
-            ? Results.Text(Csv(rows), "text/csv", Encoding.UTF8)
-            : Results.Ok(new PrintStatistics(
-                division, Text(first), Text(end), rows, rows.Sum(row => row.Prints), rows.Sum(row => row.Sheets), rows.Length == MaxRows));
+        var statistics = await print.GetStatisticsAsync(caller, known!.Value, first, end, cancellationToken);
+        return format is "csv" ? Results.Text(Csv(statistics.Rows), "text/csv", Encoding.UTF8) : Results.Ok(statistics);
     }
 
     private static DateOnly Day(string? text, DateOnly otherwise, string name, Dictionary<string, string[]> errors)
@@ -69,11 +45,6 @@ internal static class PrintStatisticsEndpoints
 
         return otherwise;
     }
-
-    private static string Text(DateOnly day) => day.ToString("yyyy-MM-dd", CultureInfo.InvariantCulture);
-
-    /// <summary>The end of a number, to tell namesakes apart: a surname and a whole number are all that a member prints by.</summary>
-    private static string Masked(string? number) => number is { Length: > 4 } ? $"…{number[^2..]}" : "…";
 
     /// <summary>RFC 4180. A text that a table would take for a formula is marked as text.</summary>
     private static string Csv(ImmutableArray<PrintStatisticsRow> rows)

@@ -19,6 +19,7 @@ internal static class PrintingExtensions
         services.AddSingleton<TerminalNames>();
         services.AddSingleton<TerminalCodes>();
         services.AddSingleton<PrintService>();
+        services.AddSingleton<HelpDeskService>();
         services.AddSingleton<UploadQuota>();
         services.AddSingleton<TerminalConnections>();
         services.AddHostedService(provider => provider.GetRequiredService<TerminalConnections>());
@@ -52,6 +53,7 @@ internal static class PrintingExtensions
         api.MapTerminals();
         api.MapPairings();
         api.MapJobs();
+        api.MapHelpDesk();
         api.MapPrintStatistics();
         app.MapMe();
         app.MapPrintPages();

@@ -15,6 +15,10 @@ internal static class TerminalEndpoints
             .Produces<CreatedTerminal>(StatusCodes.Status201Created).ProducesValidationProblem();
         terminals.MapGet("", ListAsync).WithName("listTerminals").WithSummary("The terminals, whether they are there, and their jobs of late.")
             .Produces<TerminalList>();
+        terminals.MapPatch("{id}", RenameAsync).WithName("renameTerminal").WithSummary("Renames a terminal.")
+            .Produces(StatusCodes.Status204NoContent).ProducesProblem(StatusCodes.Status404NotFound).ProducesValidationProblem();
+        terminals.MapDelete("{id}", RemoveAsync).WithName("removeTerminal").WithSummary("Cancels a terminal's jobs and revokes its token.")
+            .Produces(StatusCodes.Status204NoContent).ProducesProblem(StatusCodes.Status404NotFound);
         terminals.MapPost("{id}/commands", CommandAsync).WithName("commandTerminal")
             .WithSummary("Has a terminal look for a new version of itself, or start again.")
             .Produces(StatusCodes.Status202Accepted).ProducesProblem(StatusCodes.Status404NotFound).ProducesProblem(StatusCodes.Status503ServiceUnavailable)
@@ -42,8 +46,19 @@ internal static class TerminalEndpoints
     }
 
     private static async Task<TerminalList> ListAsync(Caller caller, PrintService print, CancellationToken cancellationToken) =>
-        new([.. (await print.ListTerminalsAsync(caller, cancellationToken)).Select(known => new TerminalBody(
-            known.Token.Id, known.Token.Name, known.State.IsConnected, known.State.SeenAt, known.State.Waiting, [.. known.State.Jobs.Select(JobBody.Of)]))]);
+        new(await print.ListTerminalsAsync(caller, cancellationToken));
+
+    private static async Task<IResult> RenameAsync(string id, NewTerminal body, Caller caller, PrintService print, CancellationToken cancellationToken)
+    {
+        await print.RenameTerminalAsync(caller, id, body.Name, cancellationToken);
+        return Results.NoContent();
+    }
+
+    private static async Task<IResult> RemoveAsync(string id, Caller caller, PrintService print, CancellationToken cancellationToken)
+    {
+        await print.RemoveTerminalAsync(caller, id, cancellationToken);
+        return Results.NoContent();
+    }
 
     private static async Task<IResult> CommandAsync(string id, NewCommand body, Caller caller, PrintService print, CancellationToken cancellationToken)
     {
@@ -98,7 +113,7 @@ internal sealed class TerminalNames(TokenService tokens, TimeProvider time)
     }
 }
 
-/// <summary>A terminal to make.</summary>
+/// <summary>The name of a terminal to make or rename.</summary>
 public sealed record NewTerminal([property: Required, StringLength(TokenService.MaxNameLength, MinimumLength = 1)] string Name);
 
 /// <summary>A terminal that was just made; its secret is shown this once.</summary>
@@ -113,7 +128,9 @@ public sealed record TerminalList(ImmutableArray<TerminalBody> Terminals);
 /// <param name="SeenAt">When it was there last, or null.</param>
 /// <param name="Waiting">Jobs and commands that it has not taken.</param>
 /// <param name="Jobs">The newest first; a few.</param>
-public sealed record TerminalBody(string Id, string Name, bool Connected, DateTimeOffset? SeenAt, int Waiting, ImmutableArray<JobBody> Jobs);
+/// <param name="Printer">Null while the terminal has reported nothing.</param>
+public sealed record TerminalBody(
+    string Id, string Name, bool Connected, DateTimeOffset? SeenAt, int Waiting, ImmutableArray<JobBody> Jobs, PrinterStatus? Printer);
 
 /// <summary>A job of a terminal.</summary>
 /// <param name="Sheet">At which sheet, when the terminal says so.</param>

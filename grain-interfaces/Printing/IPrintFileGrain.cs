@@ -28,6 +28,10 @@ public interface IPrintFileGrain : IGrainWithStringKey
     [Alias("bind-job")]
     Task<bool> BindJobAsync(Guid file, PrintJobPlace job);
 
+    /// <summary>Puts the file into the staff's list, with what is known of its newest print; false when no file is uploaded.</summary>
+    [Alias("add-to-list")]
+    Task<bool> AddToListAsync();
+
     /// <summary>Forgets the file, its content and its job where that still waits, and frees the pin; false when it was free.</summary>
     [Alias("delete")]
     Task<bool> DeleteAsync();
@@ -69,8 +73,9 @@ public sealed record PrintFileInfo(
 /// <summary>What a terminal is told that was given a pin.</summary>
 /// <param name="IsInQuota">False when the owner has printed his sheets of this month; then it is not to be printed.</param>
 /// <param name="File">The file, or null when the pin is free.</param>
+/// <param name="Limit">The owner's sheets a month, where they are used up.</param>
 [GenerateSerializer, Immutable, Alias("actors.printing.take-outcome")]
-public sealed record TakeOutcome(bool IsInQuota, PrintFileInfo? File);
+public sealed record TakeOutcome(bool IsInQuota, PrintFileInfo? File, int? Limit = null);
 
 /// <summary>Where a job is found.</summary>
 [GenerateSerializer, Immutable, Alias("actors.printing.job-place")]
@@ -118,7 +123,7 @@ public sealed record PrintOptions(string Pages, int Copies, bool TwoSided)
 public sealed record PrintOptionsChange(string? Pages, int? Copies, bool? TwoSided);
 
 /// <summary>
-/// How many sheets a member may still print this month (UTC). What is queued is held back until it was printed, which
+/// How many sheets a member may still print this month (Public:TimeZone). What is queued is held back until it was printed, which
 /// charges it, or was not, which gives it back.
 /// </summary>
 [Alias("actors.printing.quota")]
@@ -131,6 +136,18 @@ public interface IPrintQuotaGrain : IGrainWithStringKey
     /// <summary>These prints were counted, or will not be printed: nothing is held back for them any more.</summary>
     [Alias("release")]
     Task ReleaseAsync(ImmutableArray<Guid> prints);
+
+    /// <summary>How many sheets are held back.</summary>
+    [Alias("get-held")]
+    Task<long> GetHeldAsync();
+
+    /// <summary>Sets the member's own sheets a month; null for those of the settings.</summary>
+    [Alias("set-limit")]
+    Task SetLimitAsync(int? sheets);
+
+    /// <summary>Gives sheets for this month or, if negative, takes them, once for each id; false when fewer are left than are to be taken.</summary>
+    [Alias("grant")]
+    Task<bool> GrantAsync(Guid id, int sheets);
 }
 
 /// <summary>Sheets for a print.</summary>
@@ -140,5 +157,6 @@ public sealed record SheetReservation(Guid Print, int Sheets);
 /// <summary>Whether a member may print so much.</summary>
 /// <param name="IsReserved">Whether it is held back for the prints.</param>
 /// <param name="Left">How many sheets are left; without the new prints when they were refused.</param>
+/// <param name="Limit">The member's sheets a month; null without a limit.</param>
 [GenerateSerializer, Immutable, Alias("actors.printing.quota-outcome")]
-public sealed record QuotaOutcome(bool IsReserved, long Left);
+public sealed record QuotaOutcome(bool IsReserved, long Left, int? Limit = null);

@@ -46,6 +46,14 @@ public interface ITerminalGrain : IGrainWithStringKey
     [Alias("cancel")]
     Task<CancelStatus> CancelAsync(Guid job);
 
+    /// <summary>The same even if the terminal has the job: what it still prints of it is not counted. False when the job has ended otherwise.</summary>
+    [Alias("abandon")]
+    Task<bool> AbandonAsync(Guid job);
+
+    /// <summary>Abandons all jobs, and queues nothing from now on.</summary>
+    [Alias("remove")]
+    Task RemoveAsync();
+
     /// <summary>Queues a command; the same id is queued once.</summary>
     [Alias("command")]
     Task<QueueStatus> CommandAsync(Guid id, TerminalCommand command);
@@ -187,18 +195,25 @@ public enum PrintState
     /// <summary>The terminal went away after it had taken it: nobody knows.</summary>
     Unknown = 6,
 
-    /// <summary>It was taken back before the terminal had it.</summary>
+    /// <summary>It was taken back before the terminal had it, or abandoned by the staff.</summary>
     Cancelled = 7,
 }
 
 /// <summary>A terminal, as others see it.</summary>
 /// <param name="SeenAt">When it was connected last; null for never.</param>
 [GenerateSerializer, Immutable, Alias("actors.printing.terminal-info")]
-public sealed record TerminalInfo(string Id, bool IsConnected, DateTimeOffset? SeenAt, int Waiting, ImmutableArray<PrintJobInfo> Jobs);
+public sealed record TerminalInfo(
+    string Id, bool IsConnected, DateTimeOffset? SeenAt, int Waiting, ImmutableArray<PrintJobInfo> Jobs, PrinterStatus? Printer = null);
+
+/// <summary>What a terminal last reported of its printer. It reports only while it prints, and print-api's terminal never does.</summary>
+/// <param name="Problem">Such as paper-out; null when it printed.</param>
+[GenerateSerializer, Immutable, Alias("actors.printing.printer-status")]
+public sealed record PrinterStatus(string? Problem, DateTimeOffset At);
 
 /// <summary>A job, as others see it.</summary>
+/// <param name="FileIds">Null for a job that ended under an earlier version.</param>
 [GenerateSerializer, Immutable, Alias("actors.printing.job-info")]
-public sealed record PrintJobInfo(Guid Id, int Files, int Sheets, PrintProgress Progress, DateTimeOffset QueuedAt);
+public sealed record PrintJobInfo(Guid Id, int Files, int Sheets, PrintProgress Progress, DateTimeOffset QueuedAt, ImmutableArray<Guid>? FileIds = null);
 
 /// <summary>A new QR token to show.</summary>
 [GenerateSerializer, Immutable, Alias("actors.printing.token-push")]

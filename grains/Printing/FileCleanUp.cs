@@ -6,7 +6,7 @@ namespace Actors.Printing;
 /// finds nothing.
 /// </summary>
 internal sealed partial class FileCleanUp(
-    ExpiredFiles expired, IFileStore files, IGrainFactory grains, IOptions<PrintingOptions> options, TimeProvider time,
+    StoredFiles stored, IFileStore files, IGrainFactory grains, IOptions<PrintingOptions> options, TimeProvider time,
     ILogger<FileCleanUp> log) : PeriodicService(TimeSpan.FromHours(1), time, log, first: TimeSpan.FromMinutes(1))
 {
     private const int AtOnce = 16;
@@ -24,7 +24,8 @@ internal sealed partial class FileCleanUp(
         async Task<long> DeleteAsync() => await files.DeleteOldAsync(Time.GetUtcNow() - age, cancellationToken);
 
         async Task<long> ExpireAsync() => await FanOut.CountAsync(
-            await expired.ListAsync(cancellationToken), AtOnce, pin => grains.GetPrintFileGrain(pin).ExpireAsync().WaitAsync(cancellationToken), cancellationToken);
+            await stored.ListExpiredAsync(cancellationToken), AtOnce,
+            pin => grains.GetPrintFileGrain(pin).ExpireAsync().WaitAsync(cancellationToken), cancellationToken);
     }
 
     [LoggerMessage(Level = LogLevel.Information, Message = "{Files} files whose time is over were deleted, and {Contents} contents that no pin led to.")]
@@ -34,5 +35,5 @@ internal sealed partial class FileCleanUp(
 internal static class PrintingServiceCollectionExtensions
 {
     /// <summary>What printing needs in a silo beside its grains.</summary>
-    public static void AddPrinting(this IServiceCollection services) => services.AddHostedService<FileCleanUp>();
+    public static void AddPrinting(this IServiceCollection services) => services.AddHostedService<FileCleanUp>().AddHostedService<PrintBackfill>();
 }

@@ -16,13 +16,6 @@ internal sealed class PrintFacts(Tables tables)
             """,
             fact, cancellationToken);
 
-    /// <summary>How many sheets a member used in a time.</summary>
-    /// <param name="until">The first moment after it.</param>
-    public ValueTask<long> SheetsAsync(long member, DateTimeOffset since, DateTimeOffset until, CancellationToken cancellationToken) =>
-        tables.FindAsync(
-            $"SELECT CAST(coalesce(sum(sheets), 0) AS bigint) FROM print_fact WHERE member = @member AND {During}",
-            new { member, since, until }, row => row.GetInt64(0), cancellationToken);
-
     /// <summary>What was printed in a time, divided; the parts in the order of their keys, those without a key first.</summary>
     /// <param name="until">The first moment after it.</param>
     /// <param name="limit">How many parts at most, 1 to 100,000.</param>
@@ -53,6 +46,19 @@ internal sealed class MemberDirectory(Tables tables)
 
     private string AnyNumber => $"union_number IN {tables.Each("@numbers")} OR student_number IN {tables.Each("@numbers")}";
 
+    /// <summary>The surname and the end of a number, to tell namesakes apart: a surname and a whole number are all that a member prints by.</summary>
+    public static string LabelOf(PrintOwner member) =>
+        $"{member.Surname} …{((member.UnionNumber ?? member.StudentNumber) is { Length: > 4 } number ? number[^2..] : "")}";
+
+    /// <summary>The id of the new member; null when one of the numbers is taken.</summary>
+    public async Task<long?> AddAsync(NewMember member, CancellationToken cancellationToken) => (await tables.WriteAsync(
+        """
+        INSERT INTO print_member (surname, union_number, student_number, search_key) VALUES (@Surname, @UnionNumber, @StudentNumber, @key)
+        ON CONFLICT DO NOTHING RETURNING id
+        """,
+        new { member.Surname, member.UnionNumber, member.StudentNumber, key = SearchKeyOf(member) }, row => row.NumberOrNull(0), cancellationToken))
+        .FirstOrDefault();
+
     /// <summary>Each has the id of the first member whose number it has: prints refer to ids.</summary>
     public async ValueTask ReplaceAsync(ImmutableArray<NewMember> members, CancellationToken cancellationToken)
     {
@@ -64,19 +70,21 @@ internal sealed class MemberDirectory(Tables tables)
         {
             // a spreadsheet drops leading zeros: 7 replaces 007 of the same surname, and stands beside 007 of another
             var ids = Same(byUnion, member.UnionNumber, old => old.UnionNumber).Concat(Same(byStudent, member.StudentNumber, old => old.StudentNumber));
-            return new { Id = ids.Where(replaced.Add).Min(id => (long?)id), member.Surname, member.UnionNumber, member.StudentNumber };
+            var searchKey = SearchKeyOf(member);
+            return new { Id = ids.Where(replaced.Add).Min(id => (long?)id), member.Surname, member.UnionNumber, member.StudentNumber, searchKey };
 
             IEnumerable<long> Same(ILookup<string?, PrintOwner> by, string? number, Func<PrintOwner, string?> numberOf) => number is null ? []
                 : by[KeyOf(number)].Where(old => numberOf(old) == number || NameKey.AreSame(old.Surname, member.Surname)).Select(old => old.Id);
         }).ToList();
-        var items = tables.Rows("@rows", "id bigint, surname text, union_number text, student_number text");
+        var items = tables.Rows("@rows", "id bigint, surname text, union_number text, student_number text, search_key text");
         await tables.WriteAsync(
             $"""
             {tables.OneAtATime(Replacing)} DELETE FROM print_member WHERE id IN (SELECT id FROM {tables.Rows("@replaced", "id bigint")})
               OR union_number IN (SELECT union_number FROM {items}) OR student_number IN (SELECT student_number FROM {items});
-            INSERT INTO print_member (id, surname, union_number, student_number)
-            SELECT id, surname, union_number, student_number FROM {items} WHERE id IS NOT NULL;
-            INSERT INTO print_member (surname, union_number, student_number) SELECT surname, union_number, student_number FROM {items} WHERE id IS NULL
+            INSERT INTO print_member (id, surname, union_number, student_number, search_key)
+            SELECT id, surname, union_number, student_number, search_key FROM {items} WHERE id IS NOT NULL;
+            INSERT INTO print_member (surname, union_number, student_number, search_key)
+            SELECT surname, union_number, student_number, search_key FROM {items} WHERE id IS NULL
             """,
             new { replaced = JsonSerializer.Serialize(replaced.Select(id => new { id })), rows = ColumnTypes.Json(rows) }, cancellationToken);
     }
@@ -100,11 +108,38 @@ internal sealed class MemberDirectory(Tables tables)
         $"{Columns} WHERE id IN (SELECT id FROM {tables.Rows("@rows", "id bigint")})",
         new { rows = JsonSerializer.Serialize(ids.Select(id => new { id })) }, Read, cancellationToken);
 
+    /// <summary>Members by parts of their surnames and numbers, in the order of their surnames.</summary>
+    public Task<ListPage<PrintOwner>> SearchAsync(ListQuery query, CancellationToken cancellationToken) => tables.PageAsync(
+        new("id, surname, union_number, student_number", "print_member", "search_key, id")
+        {
+            SearchKey = "search_key",
+            Sorts = { ["surname"] = "search_key", ["unionNumber"] = "union_number" },
+        },
+        query, parameters: null, Read, cancellationToken);
+
+    /// <summary>Makes the members of an earlier version searchable.</summary>
+    public async Task FillSearchKeysAsync(CancellationToken cancellationToken)
+    {
+        while (await tables.ListAsync($"{Columns} WHERE search_key = '' LIMIT 1000", parameters: null, Read, cancellationToken) is [_, ..] members)
+        {
+            var rows = members.Select(member => new { member.Id, Filled = SearchKeyOf(new(member.Surname, member.UnionNumber, member.StudentNumber)) });
+            // by length, or SQLite walks the index of all empty keys
+            await tables.WriteAsync(
+                $"""
+                UPDATE print_member SET search_key = item.filled FROM {tables.Rows("@rows", "id bigint, filled text")}
+                WHERE print_member.id = item.id AND length(search_key) = 0
+                """,
+                new { rows = ColumnTypes.Json(rows) }, cancellationToken);
+        }
+    }
+
+    public async ValueTask<bool> DeleteAsync(long id, CancellationToken cancellationToken) =>
+        await tables.WriteAsync("DELETE FROM print_member WHERE id = @id", new { id }, cancellationToken) > 0;
+
     /// <summary>Forgets the members that have this number, else the only one who has it in another spelling; false when there are none.</summary>
     public async ValueTask<bool> DeleteAsync(string number, CancellationToken cancellationToken) =>
         await tables.WriteAsync("DELETE FROM print_member WHERE union_number = @number OR student_number = @number", new { number }, cancellationToken) > 0
-        || (await SimilarAsync(number, cancellationToken) is [var only]
-            && await tables.WriteAsync("DELETE FROM print_member WHERE id = @Id", new { only.Id }, cancellationToken) > 0);
+        || (await SimilarAsync(number, cancellationToken) is [var only] && await DeleteAsync(only.Id, cancellationToken));
 
     private ValueTask<ImmutableArray<PrintOwner>> SimilarAsync(string number, CancellationToken cancellationToken) => tables.ListAsync(
         $"{Columns} WHERE {Key("union_number")} = @key OR {Key("student_number")} = @key OR union_number = @number OR student_number = @number",
@@ -113,6 +148,9 @@ internal sealed class MemberDirectory(Tables tables)
     private ValueTask<ImmutableArray<PrintOwner>> SimilarAsync(string[] numbers, CancellationToken cancellationToken) => tables.ListAsync(
         $"{Columns} WHERE {Key("union_number")} IN {tables.Each("@keys")} OR {Key("student_number")} IN {tables.Each("@keys")} OR {AnyNumber}",
         new { numbers = JsonSerializer.Serialize(numbers), keys = JsonSerializer.Serialize(numbers.Select(KeyOf)) }, Read, cancellationToken);
+
+    private static string SearchKeyOf(NewMember member) =>
+        ColumnText.Cut($"{NameKey.Of(member.Surname)} {NameKey.Of(member.UnionNumber ?? "")} {NameKey.Of(member.StudentNumber ?? "")}");
 
     /// <summary>A number without blanks, dashes and leading zeros.</summary>
     private static string? KeyOf(string? number) => number is null ? null : string.Concat(number.Where(character =>
@@ -150,15 +188,17 @@ internal sealed class KeptFiles(Tables tables, TimeProvider time)
 }
 
 /// <summary>Looks through the state of all files: whoever registers one shall write nothing more for it.</summary>
-internal sealed class ExpiredFiles(OrleansDatabase database, TimeProvider time)
+internal sealed class StoredFiles(OrleansDatabase database, TimeProvider time)
 {
     private static readonly JsonStateSerializer s_state = new();
 
-    /// <summary>Their pins.</summary>
+    public Task<ImmutableArray<string>> ListExpiredAsync(CancellationToken cancellationToken) =>
+        ListAsync(file => file.ExpiresAt <= time.GetUtcNow(), cancellationToken);
+
+    /// <summary>The pins of the files that are wanted.</summary>
     /// <exception cref="IOException">The database did not answer.</exception>
-    public async Task<ImmutableArray<string>> ListAsync(CancellationToken cancellationToken)
+    public async Task<ImmutableArray<string>> ListAsync(Func<StoredPrintFile, bool> isWanted, CancellationToken cancellationToken)
     {
-        var now = time.GetUtcNow();
         var pins = ImmutableArray.CreateBuilder<string>();
         await using var connection = await database.Source.OpenConnectionAsync(cancellationToken);
         await using var command = connection.CreateCommand();
@@ -166,7 +206,7 @@ internal sealed class ExpiredFiles(OrleansDatabase database, TimeProvider time)
         await using var rows = await command.ExecuteReaderAsync(cancellationToken);
         while (await rows.ReadAsync(cancellationToken))
         {
-            if (IsOver(rows.GetString(1), now))
+            if (Parse(rows.GetString(1)) is { } file && isWanted(file))
             {
                 pins.Add(rows.GetString(0).Split(':')[1]);
             }
@@ -175,16 +215,16 @@ internal sealed class ExpiredFiles(OrleansDatabase database, TimeProvider time)
         return pins.DrainToImmutable();
     }
 
-    private static bool IsOver(string state, DateTimeOffset now)
+    private static StoredPrintFile? Parse(string state)
     {
         try
         {
-            return s_state.Deserialize<PrintFileState>(BinaryData.FromString(state)).File is { } file && file.ExpiresAt <= now;
+            return s_state.Deserialize<PrintFileState>(BinaryData.FromString(state)).File;
         }
         catch (JsonException)
         {
             // its grain cannot read it, either
-            return false;
+            return null;
         }
     }
 }

@@ -3,7 +3,7 @@ namespace Actors.Printing;
 /// <inheritdoc cref="IPrintFileGrain"/>
 internal sealed class PrintFileGrain(
     [PersistentState(PrintFileState.Name)] IPersistentState<PrintFileState> state, IFileStore files, PrintFacts facts,
-    IOptions<PrintingOptions> options, TimeProvider time) : Grain, IPrintFileGrain
+    PrintFileList list, IOptions<PrintingOptions> options, TimeProvider time) : Grain, IPrintFileGrain
 {
     /// <summary>How long a terminal that asks again is taken to ask for the same print.</summary>
     private static readonly TimeSpan SamePrint = TimeSpan.FromMinutes(1);
@@ -58,15 +58,17 @@ internal sealed class PrintFileGrain(
         if (file.Terminal != terminal || now - file.TakenAt >= SamePrint)
         {
             var print = new PrintFact(Guid.NewGuid(), file.Id, file.Owner?.Id, terminal, now, file.Describe(Pin).Sheets);
-            if (!await ReserveAsync(print))
+            var quota = print.Member is { } member ? GrainFactory.GetPrintQuotaGrain(member) : null;
+            if (quota is not null && await quota.ReserveAsync([new SheetReservation(print.Id, print.Sheets)]) is { IsReserved: false } refused)
             {
-                return new(IsInQuota: false, file.Describe(Pin));
+                return new(IsInQuota: false, file.Describe(Pin), refused.Limit);
             }
 
             // counted before it is handed out; when the second write fails the terminal asks again, and that is one too many, not one too few
             await facts.AddAsync(print, CancellationToken.None);
-            await ReleaseAsync(print);
+            await (quota?.ReleaseAsync([print.Id]) ?? Task.CompletedTask);
             await StoreAsync(file with { Terminal = terminal, TakenAt = now });
+            await list.SetProgressAsync([FileProgress.Of(print)], CancellationToken.None);
         }
 
         return new(IsInQuota: true, _file!.Describe(Pin));
@@ -80,6 +82,23 @@ internal sealed class PrintFileGrain(
         }
 
         await StoreAsync(present with { Job = job });
+        return true;
+    }
+
+    public async Task<bool> AddToListAsync()
+    {
+        if (Live is not { StoredName: not null } file)
+        {
+            return false;
+        }
+
+        var job = file.Job is { } place ? await GrainFactory.GetTerminalGrain(place.Terminal).GetJobAsync(place.Job) : null;
+        // a terminal remembers only its last jobs
+        var prints = job is null || job.QueuedAt < file.TakenAt
+            ? (await list.ListPrintsAsync([file.Id], CancellationToken.None)).Select(counted => FileProgress.Of(counted.Print))
+            : [FileProgress.Of(file.Id, file.Job!.Terminal, job)];
+        await list.PutAsync(file.Describe(Pin), file.ExpiresAt.AddHours(-_options.StorageTime), CancellationToken.None);
+        await list.SetProgressAsync(prints, CancellationToken.None);
         return true;
     }
 
@@ -122,16 +141,14 @@ internal sealed class PrintFileGrain(
             await StoreAsync(next);
         }
 
+        // also when nothing changed: this write may be the one that failed before
+        if (status is PrintFileStatus.Done && next.StoredName is not null)
+        {
+            await list.PutAsync(next.Describe(Pin), time.GetUtcNow(), CancellationToken.None);
+        }
+
         return new(status, _file!.Describe(Pin));
     }
-
-    private async Task<bool> ReserveAsync(PrintFact print) =>
-        QuotaOf(print) is not { } quota || (await quota.ReserveAsync([new SheetReservation(print.Id, print.Sheets)])).IsReserved;
-
-    private Task ReleaseAsync(PrintFact print) => QuotaOf(print)?.ReleaseAsync([print.Id]) ?? Task.CompletedTask;
-
-    private IPrintQuotaGrain? QuotaOf(PrintFact print) =>
-        _options.MonthlySheets is not null && print.Member is { } member ? GrainFactory.GetPrintQuotaGrain(member) : null;
 
     private async Task StoreAsync(StoredPrintFile next)
     {
@@ -153,6 +170,7 @@ internal sealed class PrintFileGrain(
 
         if (file.StoredName is { } name)
         {
+            await list.DeleteAsync(file.Id, CancellationToken.None);
             await files.DeleteAsync(name, CancellationToken.None);
         }
 

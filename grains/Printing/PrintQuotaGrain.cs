@@ -2,18 +2,25 @@ namespace Actors.Printing;
 
 /// <inheritdoc cref="IPrintQuotaGrain"/>
 internal sealed class PrintQuotaGrain(
-    [PersistentState("print-quota")] IPersistentState<PrintQuotaState> state, PrintFacts facts,
+    [PersistentState("print-quota")] IPersistentState<PrintQuotaState> state, QuotaStore store,
     IOptions<PrintingOptions> options, IOptions<PublicOptions> organisation, TimeProvider time) : Grain, IPrintQuotaGrain
 {
     private const int MaxPrints = 1_000;
 
     private readonly PrintingOptions _options = options.Value;
 
+    /// <summary>In memory, so that printing without a limit costs no query.</summary>
+    private int? _limit;
+
     private long Member => long.Parse(this.GetId(), CultureInfo.InvariantCulture);
+
+    private long Held => Live(time.GetUtcNow()).Sum(known => (long)known.Sheets);
+
+    public override async Task OnActivateAsync(CancellationToken cancellationToken) => _limit = (await ReadMonthAsync()).Limit(_options);
 
     public async Task<QuotaOutcome> ReserveAsync(ImmutableArray<SheetReservation> prints)
     {
-        if (_options.MonthlySheets is not { } quota)
+        if (_limit is null || (await ReadMonthAsync()).Left(_options, Held) is not { } left)
         {
             return new(IsReserved: true, long.MaxValue);
         }
@@ -21,14 +28,10 @@ internal sealed class PrintQuotaGrain(
         var now = time.GetUtcNow();
         var held = Live(now);
         var added = prints.RemoveAll(print => held.Any(known => known.Print == print.Print));
-        var zone = organisation.Value.Zone;
-        var month = zone.LocalOf(now).Date.AddDays(1 - zone.LocalOf(now).Day);
-        var printed = await facts.SheetsAsync(Member, zone.InstantOf(month), zone.InstantOf(month.AddMonths(1)), CancellationToken.None);
-        var left = quota - printed - held.Sum(known => (long)known.Sheets);
         var asked = added.Sum(print => (long)print.Sheets);
         if (asked > left || held.Length + added.Length > MaxPrints)
         {
-            return new(IsReserved: false, Math.Max(0, left));
+            return new(IsReserved: false, Math.Max(0, left), _limit);
         }
 
         if (!added.IsEmpty)
@@ -38,7 +41,7 @@ internal sealed class PrintQuotaGrain(
             await StoreAsync([.. held, .. added.Select(print => new HeldSheets(print.Print, print.Sheets, until))]);
         }
 
-        return new(IsReserved: true, left - asked);
+        return new(IsReserved: true, left - asked, _limit);
     }
 
     public async Task ReleaseAsync(ImmutableArray<Guid> prints)
@@ -50,6 +53,27 @@ internal sealed class PrintQuotaGrain(
             await StoreAsync(left);
         }
     }
+
+    public Task<long> GetHeldAsync() => Task.FromResult(Held);
+
+    public async Task SetLimitAsync(int? sheets)
+    {
+        await this.OrDeactivateAsync(() => store.SetLimitAsync(Member, sheets, CancellationToken.None));
+        _limit = sheets ?? _options.MonthlySheets;
+    }
+
+    public async Task<bool> GrantAsync(Guid id, int sheets)
+    {
+        if (sheets < 0 && (await ReadMonthAsync()).Left(_options, Held) < -sheets)
+        {
+            return await store.HasGrantAsync(id, CancellationToken.None);
+        }
+
+        await store.GrantAsync(id, Member, sheets, CancellationToken.None);
+        return true;
+    }
+
+    private async Task<MemberMonth> ReadMonthAsync() => (await store.ListAsync([Member], organisation.Value.Zone, CancellationToken.None))[0];
 
     private ImmutableArray<HeldSheets> Live(DateTimeOffset now) =>
         state.State.Held.IsDefaultOrEmpty ? [] : state.State.Held.RemoveAll(known => known.Until <= now);
@@ -73,9 +97,9 @@ internal sealed record HeldSheets(Guid Print, int Sheets, DateTimeOffset Until);
 internal static class PrintQuotaExtensions
 {
     /// <summary>Nothing is held back any more for prints that were counted or given up.</summary>
-    public static async Task ReleaseSheetsAsync(this IGrainFactory grains, IEnumerable<QueuedFile> files, PrintingOptions options)
+    public static async Task ReleaseSheetsAsync(this IGrainFactory grains, IEnumerable<QueuedFile> files)
     {
-        foreach (var member in files.Where(file => options.MonthlySheets is not null && file.Owner is not null).GroupBy(file => file.Owner!.Value))
+        foreach (var member in files.Where(file => file.Owner is not null).GroupBy(file => file.Owner!.Value))
         {
             await grains.GetPrintQuotaGrain(member.Key).ReleaseAsync([.. member.Select(file => file.Print)]);
         }

@@ -75,7 +75,7 @@ internal sealed class PrintingOptions : ISettings
     [RegularExpression("^(/[A-Za-z0-9_-]{1,50}){1,5}$", ErrorMessage = "{0} must be a path such as /print"), NotSecret]
     public string Prefix { get; set; } = "/print";
 
-    /// <summary>Sheets that a member may print in a month (UTC). Default: as many as he likes.</summary>
+    /// <summary>Sheets that a member may print in a month (Public:TimeZone), unless he has a limit of his own. Default: as many as he likes.</summary>
     [Range(1, 1_000_000)]
     public int? MonthlySheets { get; set; }
 

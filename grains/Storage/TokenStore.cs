@@ -32,6 +32,9 @@ internal sealed class TokenStore(Tables tables)
     public async ValueTask<bool> RevokeAsync(string id, DateTimeOffset at, CancellationToken cancellationToken) =>
         await tables.WriteAsync("UPDATE api_token SET revoked_at = @at WHERE id = @id AND revoked_at IS NULL", new { id, at }, cancellationToken) == 1;
 
+    public async ValueTask<bool> RenameAsync(string id, string name, CancellationToken cancellationToken) =>
+        await tables.WriteAsync("UPDATE api_token SET name = @name WHERE id = @id", new { id, name }, cancellationToken) == 1;
+
     public ValueTask<ImmutableArray<string>> FindRevokedAsync(IReadOnlyCollection<string> ids, CancellationToken cancellationToken) =>
         tables.ListAsync(
             $"SELECT id FROM api_token WHERE revoked_at IS NOT NULL AND id IN {tables.Each("@ids")}",

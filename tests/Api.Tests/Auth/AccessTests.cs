@@ -85,9 +85,20 @@ public sealed class AccessTests : IAsyncLifetime
         permits.read              GET    /api/permits/reports
         anyone                    POST   /api/print/claims
         anyone                    GET    /api/print/configuration
+        print.file.service        GET    /api/print/desk/counts
+        print.file.service        GET    /api/print/desk/files
+        print.file.service        DELETE /api/print/desk/files/{fileId}/
+        print.file.service        DELETE /api/print/desk/files/{fileId}/job
+        print.file.service        POST   /api/print/desk/files/{fileId}/pin
+        print.file.service        PUT    /api/print/desk/files/{fileId}/refunds/{printId}
         anyone                    GET    /api/print/files/{pin}/
         anyone                    DELETE /api/print/files/{pin}/job
         print.user.update         GET    /api/print/members
+        print.user.create         POST   /api/print/members
+        print.user.delete         DELETE /api/print/members/by-id/{memberId}/
+        print.user.update         POST   /api/print/members/by-id/{memberId}/grants
+        print.user.update         PUT    /api/print/members/by-id/{memberId}/limit
+        print.user.update         GET    /api/print/members/search
         print.user.delete         DELETE /api/print/members/{number}
         anyone                    POST   /api/print/pairings
         anyone                    GET    /api/print/pairings/{id}
@@ -95,6 +106,8 @@ public sealed class AccessTests : IAsyncLifetime
         print.terminal.service    GET    /api/print/terminals/
         print.terminal.service    POST   /api/print/terminals/
         print.terminal.service    POST   /api/print/terminals/pair
+        print.terminal.service    DELETE /api/print/terminals/{id}
+        print.terminal.service    PATCH  /api/print/terminals/{id}
         print.terminal.service    POST   /api/print/terminals/{id}/commands
         console.read              GET    /api/push/services
         permits.read              GET    /api/schedules

@@ -43,9 +43,9 @@ public sealed class PrintApi : IAsyncLifetime
     private static IEnumerable<string> Settings => ["--Print:QR_TOKEN_TTL", "2", "--QR_TOKEN_DELAY", "300", "--Limits:Misses", "100000", "--Print:PinMisses", "100000", "--Print:TotalPinMisses", "1000000", "--Print:TerminalPinMisses", "100000", "--Print:TotalTerminalPinMisses", "1000000", "--MAX_SIZE", "1000000"];
 
     /// <summary>A pin for a file.</summary>
-    public async Task<string> RegisterAsync(object? options = null, string filename = "file.pdf")
+    public async Task<string> RegisterAsync(object? options = null, string filename = "file.pdf", string surname = Surname, string number = Number)
     {
-        using var answer = await Anyone.PostAsJsonAsync("/print/file".ToUri(), new { surname = Surname, number = Number, filename, options = options ?? new { } }, Cancel);
+        using var answer = await Anyone.PostAsJsonAsync("/print/file".ToUri(), new { surname, number, filename, options = options ?? new { } }, Cancel);
         Assert.Equal(HttpStatusCode.OK, answer.StatusCode);
         return (string)(await answer.ReadJsonAsync())["pin"]!;
     }

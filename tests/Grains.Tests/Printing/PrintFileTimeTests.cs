@@ -32,6 +32,39 @@ public sealed class PrintFileTimeTests
         Assert.NotNull(await grain.ReserveAsync(New()));
     }
 
+    [Fact]
+    public async Task Files_MissingInTheList_AreAddedWithTheirPrints()
+    {
+        await using var cluster = await GrainCluster.StartAsync();
+        var list = cluster.Services.GetRequiredService<PrintFileList>();
+        var (taken, queued) = (await UploadAsync("TAKEN1"), await UploadAsync("QUEUED"));
+        await cluster.Grains.GetPrintFileGrain(taken.Pin).TakeAsync("hall");
+        var job = new QueuePrint(Guid.NewGuid(), Token: null, [new(queued.Id, queued.Pin, StoredName, queued.Options, 1, null, Guid.NewGuid(), queued.Name)]);
+        await cluster.Grains.GetPrintFileGrain(queued.Pin).BindJobAsync(queued.Id, new(job.Id, "hall"));
+        await cluster.Grains.GetTerminalGrain("hall").PrintAsync(job);
+        var before = await ListAsync();
+        Assert.Equal([PrintState.Queued, PrintState.Taken], before.Select(file => file.State).Order());
+        await list.DeleteAsync(taken.Id, Cancel);
+        await list.DeleteAsync(queued.Id, Cancel);
+
+        cluster.Clock.Advance(TimeSpan.FromMinutes(1));
+
+        while ((await ListAsync()).Count(file => file.State is not null) < 2)
+        {
+            await Task.Delay(TimeSpan.FromMilliseconds(5), TimeProvider.System, Cancel);
+        }
+
+        Assert.Equal(before, await ListAsync());
+
+        async Task<IReadOnlyList<ListedFile>> ListAsync() => (await list.SearchAsync(new(), stage: null, Cancel)).Items;
+
+        async Task<PrintFileInfo> UploadAsync(string pin)
+        {
+            await cluster.Grains.GetPrintFileGrain(pin).ReserveAsync(New());
+            return (await cluster.Grains.GetPrintFileGrain(pin).AcceptAsync(new(StoredName, Pages: 1, Bytes: 3))).File!;
+        }
+    }
+
     private static ReservePrintFile New() => new(Guid.NewGuid(), "a.pdf", Source: "", Member: null, PrintOptions.Default);
 
     private static async Task SaveAsync(IFileStore files)

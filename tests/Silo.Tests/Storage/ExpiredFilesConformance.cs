@@ -12,9 +12,9 @@ public abstract class ExpiredFilesConformance<THarness> : StorageConformance<THa
         await WriteAsync("meeting", "meeting:OLD002", now.AddSeconds(-1));
         await WriteAsync("print-file", "print-file:ODD001", "no time");
 
-        Assert.Equal(["OLD001"], await Storage.Service<ExpiredFiles>().ListAsync(Cancel));
+        Assert.Equal(["OLD001"], await Storage.Service<StoredFiles>().ListExpiredAsync(Cancel));
         Storage.Clock.Advance(TimeSpan.FromSeconds(2));
-        Assert.Equal(["NEW001", "OLD001"], (await Storage.Service<ExpiredFiles>().ListAsync(Cancel)).Order());
+        Assert.Equal(["NEW001", "OLD001"], (await Storage.Service<StoredFiles>().ListExpiredAsync(Cancel)).Order());
     }
 
     /// <summary>As Orleans stores it.</summary>

@@ -6,6 +6,19 @@ public abstract class MemberDirectoryConformance<THarness> : StorageConformance<
     private MemberDirectory Members => Storage.Service<MemberDirectory>();
 
     [Fact]
+    public async Task Search_FindsAddedAndImportedMembers_AndThoseOfAnEarlierVersion()
+    {
+        await Storage.Service<Tables>().WriteAsync("INSERT INTO print_member (surname, union_number) VALUES ('LEFÈVRE', '10 150')", parameters: null, Cancel);
+        await Members.ReplaceAsync([new("LE FEVRE", "2", null)], Cancel);
+        Assert.NotNull(await Members.AddAsync(new("ALEFEVRE", "3", "S-3"), Cancel));
+        Assert.Null(await Members.AddAsync(new("OTHER", null, "S-3"), Cancel));
+        await Members.FillSearchKeysAsync(Cancel);
+
+        Assert.Equal(["3", "10 150", "2"], (await Members.SearchAsync(new("lefevre"), Cancel)).Items.Select(member => member.UnionNumber));
+        Assert.Equal("LEFÈVRE", Assert.Single((await Members.SearchAsync(new("10150", Sort: "unionNumber"), Cancel)).Items).Surname);
+    }
+
+    [Fact]
     public async Task Find_ByEitherNumberAndTheSurname_GivesTheMember()
     {
         await Members.ReplaceAsync([new("ИВАНОВ", "1015000", "S-1"), new("PETROV", null, "S-2")], Cancel);

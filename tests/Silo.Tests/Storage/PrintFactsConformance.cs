@@ -17,19 +17,60 @@ public abstract class PrintFactsConformance<THarness> : StorageConformance<THarn
         await Facts.AddAsync(print with { Sheets = 30 }, Cancel);
 
         Assert.Equal([new("hall", 1, 3)], await Facts.SumAsync(PrintSumBy.Terminal, s_noon, s_noon.AddSeconds(1), TimeZoneInfo.Utc, 10, Cancel));
-        Assert.Equal(3, await Facts.SheetsAsync(7, s_noon, s_noon.AddSeconds(1), Cancel));
     }
 
     [Fact]
-    public async Task Sheets_OfAMember_AreThoseOfTheTime()
+    public async Task Month_OfAMember_HasItsOwnPrintsAndGrants()
     {
-        foreach (var (member, hours, sheets) in ((long?, int, int)[])[(1, -1, 1), (1, 0, 2), (1, 1, 4), (1, 2, 8), (2, 0, 16), (null, 0, 32)])
+        var quotas = Storage.Service<QuotaStore>();
+        var paris = TimeZoneInfo.FindSystemTimeZoneById("Europe/Paris");
+        var january = new DateTimeOffset(2040, 1, 1, 0, 0, 0, TimeSpan.FromHours(1));
+        foreach (var (member, hours, sheets) in ((long?, int, int)[])[(1, -1, 1), (1, 0, 2), (1, 743, 4), (1, 744, 8), (2, 0, 16), (null, 0, 32)])
         {
-            await Facts.AddAsync(new PrintFact(Guid.NewGuid(), Guid.NewGuid(), member, "hall", s_noon.AddHours(hours), sheets), Cancel);
+            await Facts.AddAsync(new PrintFact(Guid.NewGuid(), Guid.NewGuid(), member, "hall", january.AddHours(hours), sheets), Cancel);
         }
 
-        Assert.Equal(6, await Facts.SheetsAsync(1, s_noon, s_noon.AddHours(2), Cancel));
-        Assert.Equal(0, await Facts.SheetsAsync(3, s_noon, s_noon.AddHours(2), Cancel));
+        await quotas.GrantAsync(Guid.NewGuid(), member: 1, sheets: 100, Cancel);
+        await quotas.SetLimitAsync(1, 10, Cancel);
+        await quotas.SetLimitAsync(3, 10, Cancel);
+        await quotas.SetLimitAsync(3, null, Cancel);
+        Storage.Clock.SetUtcNow(january.ToUniversalTime());
+        var grant = Guid.NewGuid();
+        await quotas.GrantAsync(grant, member: 1, sheets: -3, Cancel);
+        await quotas.GrantAsync(grant, member: 1, sheets: -3, Cancel);
+
+        Assert.True(await quotas.HasGrantAsync(grant, Cancel));
+        Assert.Equal([new(1, 10, -3, 6), new(3, null, 0, 0)], await quotas.ListAsync([1, 3], paris, Cancel));
+    }
+
+    [Fact]
+    public async Task Files_AreListedWithTheirNewestPrint_UntilTheyExpire()
+    {
+        var list = Storage.Service<PrintFileList>();
+        var expiry = Storage.Clock.GetUtcNow().AddSeconds(1);
+        var file = new PrintFileInfo(
+            Guid.NewGuid(), "AB12CD", "thèse\0.pdf", new(7, "MÜLLER", "1015042", null), PrintOptions.Default, "stored", 2, 2, expiry, null, null, null);
+        var other = file with { Id = Guid.NewGuid(), Owner = null };
+        var print = new PrintFact(Guid.NewGuid(), file.Id, Member: 7, "hall", s_noon, Sheets: 2);
+        var stopped = new FileProgress(file.Id, "library", Guid.NewGuid(), s_noon.AddMinutes(1), PrintState.Stopped, "paper-out");
+        await list.PutAsync(file, s_noon, Cancel);
+        await list.PutAsync(other, s_noon, Cancel);
+        await list.SetProgressAsync([stopped], Cancel);
+        await list.SetProgressAsync([FileProgress.Of(print)], Cancel);
+        await list.PutAsync(file with { Sheets = 4 }, s_noon, Cancel);
+        await Facts.AddAsync(print, Cancel);
+        await Storage.Service<QuotaStore>().GrantAsync(print.Id, member: 7, sheets: 2, Cancel);
+
+        Assert.Equal(
+            new(file.Id, "AB12CD", "thèse.pdf", "MÜLLER …42", 4, expiry, stopped.At, "failed", PrintState.Stopped, "paper-out", "library", stopped.Job),
+            Assert.Single((await list.SearchAsync(new("these muller", Sort: "owner"), "failed", Cancel)).Items));
+        Assert.Equal((print, true), Assert.Single(await list.ListPrintsAsync([file.Id, other.Id], Cancel)));
+        Assert.Equal(1, (await list.CountAsync(Cancel))["waiting"]);
+        await list.DeleteAsync(other.Id, Cancel);
+        Assert.Null(await list.FindAsync(other.Id, Cancel));
+        Assert.Equal(file.Id, Assert.Single(await list.ListIdsAsync(Cancel)));
+        Storage.Clock.Advance(TimeSpan.FromSeconds(1));
+        Assert.Equal(0, (await list.SearchAsync(new(), stage: null, Cancel)).Total);
     }
 
     [Fact]

@@ -1,0 +1,140 @@
+namespace Actors.Api.Printing;
+
+/// <summary>Terminals, and what they printed.</summary>
+internal sealed partial class PrintService
+{
+    private const int GrainsAtOnce = 32;
+    private const int MaxStatisticsRows = 10_000;
+    private const int MaxStatisticsDays = 3_660;
+
+    /// <summary>Makes a terminal's token.</summary>
+    public Task<(ApiToken Token, string Secret)> CreateTerminalAsync(Caller caller, string name, CancellationToken cancellationToken) => audit.DoAsync(
+        caller, Scopes.PrintTerminalService, about: "",
+        async () =>
+        {
+            CheckName(name);
+            return await tokens.CreateAsync(name, [Scopes.PrintQrTaskGet], cancellationToken);
+        },
+        static made => TokenService.Describe(made.Token));
+
+    /// <summary>Makes the kiosk that shows this code a terminal; it takes its token by itself.</summary>
+    public Task<string> ConfirmPairingAsync(Caller caller, string code, string name) => audit.DoAsync(caller, Scopes.PrintTerminalService, name, async () =>
+    {
+        CheckName(name);
+        code = string.Concat(code.Where(char.IsAsciiLetterOrDigit)).ToUpperInvariant();
+        return PairingEndpoints.IsCode(code) && await grains.GetPairingGrain(code).ConfirmAsync(name)
+            ? name
+            : throw new ProblemException(PrintProblems.UnknownPairing, "No kiosk shows this code. Look at its screen again: a code is good for a few minutes.")
+            {
+                French = "Aucune borne n’affiche ce code. Regardez de nouveau son écran : un code n’est valable que quelques minutes.",
+            };
+    });
+
+    public async Task<ImmutableArray<TerminalBody>> ListTerminalsAsync(Caller caller, CancellationToken cancellationToken)
+    {
+        caller.Needs(Scopes.PrintTerminalService);
+        var known = (await tokens.ListAsync(cancellationToken)).Where(token => TerminalNames.IsTerminal(token.Scopes)).ToList();
+        return await AskEachAsync(known, async token =>
+        {
+            var state = await grains.GetTerminalGrain(token.Id).GetAsync();
+            return new TerminalBody(token.Id, token.Name, state.IsConnected, state.SeenAt, state.Waiting, [.. state.Jobs.Select(JobBody.Of)], state.Printer);
+        });
+    }
+
+    /// <summary>Queues a command; it comes to the terminal when that is there.</summary>
+    public Task<QueueStatus> CommandAsync(Caller caller, string terminal, TerminalCommand command, CancellationToken cancellationToken) =>
+        audit.DoAsync(caller, Scopes.PrintTerminalService, $"{terminal} {command}", async () =>
+        {
+            if (!(await names.AllAsync(cancellationToken)).ContainsKey(terminal))
+            {
+                throw new ProblemException(Problem.NotFound, "There is no terminal with this id.");
+            }
+
+            var id = Guid.NewGuid();
+            var status = await Retry.UntilAnsweredAsync(_ => grains.GetTerminalGrain(terminal).CommandAsync(id, command), Patience, time, cancellationToken);
+            return status is QueueStatus.Full ? throw new ProblemException(PrintProblems.TerminalFull) : status;
+        });
+
+    public Task<bool> RenameTerminalAsync(Caller caller, string terminal, string name, CancellationToken cancellationToken) =>
+        audit.DoAsync(caller, Scopes.PrintTerminalService, $"{terminal} {ColumnText.Cut(name)}", async () =>
+        {
+            CheckName(name);
+            await CheckMayChangeAsync(caller, terminal, cancellationToken);
+            return await tokens.RenameAsync(terminal, name, cancellationToken);
+        });
+
+    /// <summary>Cancels the terminal's jobs and revokes its token.</summary>
+    public async Task RemoveTerminalAsync(Caller caller, string terminal, CancellationToken cancellationToken) =>
+        await audit.DoAsync(caller, Scopes.PrintTerminalService, $"{terminal} {await names.FindAsync(terminal, cancellationToken)}", async () =>
+        {
+            await CheckMayChangeAsync(caller, terminal, cancellationToken);
+            await grains.GetTerminalGrain(terminal).RemoveAsync();
+            return await tokens.RevokeAsync(terminal, CancellationToken.None);
+        });
+
+    /// <summary>Prints and sheets by day, member or terminal.</summary>
+    /// <param name="to">The first day after the period.</param>
+    public async Task<PrintStatistics> GetStatisticsAsync(Caller caller, PrintSumBy by, DateOnly from, DateOnly to, CancellationToken cancellationToken)
+    {
+        caller.Needs(Scopes.PrintTerminalService);
+        if (from.Year < 1970 || to <= from || to.DayNumber - from.DayNumber > MaxStatisticsDays)
+        {
+            throw new ProblemException(new(StringComparer.Ordinal) { ["to"] = ["Choose a period that ends after it begins, of ten years at most."] })
+            {
+                French = "Choisissez une période dont la fin suit le début, de dix ans au plus.",
+            };
+        }
+
+        var zone = organisation.Zone;
+        var sums = await facts.SumAsync(
+            by, zone.InstantOf(from.ToDateTime(default)), zone.InstantOf(to.ToDateTime(default)), zone, MaxStatisticsRows, cancellationToken);
+        var keys = sums.Select(sum => sum.Key).OfType<string>();
+        IReadOnlyDictionary<string, string> labels = by switch
+        {
+            PrintSumBy.Member =>
+                (await members.ListAsync(keys.Select(long.Parse), cancellationToken)).ToDictionary(member => $"{member.Id}", MemberDirectory.LabelOf),
+            PrintSumBy.Terminal => await names.AllAsync(cancellationToken),
+            _ => keys.ToDictionary(day => day),
+        };
+        return new PrintStatistics(
+            by, $"{from:O}", $"{to:O}",
+            [.. sums.Select(sum => new PrintStatisticsRow(sum.Key ?? "", labels.GetValueOrDefault(sum.Key ?? "", ""), sum.Prints, sum.Sheets))],
+            sums.Sum(sum => sum.Prints), sums.Sum(sum => sum.Sheets), sums.Length == MaxStatisticsRows);
+    }
+
+    /// <summary>A token that has more scopes than a terminal's is changed by administrators only.</summary>
+    private async Task CheckMayChangeAsync(Caller caller, string terminal, CancellationToken cancellationToken)
+    {
+        var token = (await tokens.ListAsync(cancellationToken)).FirstOrDefault(token => token.Id == terminal && TerminalNames.IsTerminal(token.Scopes))
+            ?? throw new ProblemException(Problem.NotFound, "There is no terminal with this id.");
+        if (token.Scopes.Length > 1 && !caller.HasScope(Scopes.Admin))
+        {
+            throw new ProblemException(Problem.MissingScope, "This terminal's token has other uses too. Ask an administrator.")
+            {
+                French = "Le jeton de cette borne a aussi d’autres usages. Adressez-vous à un administrateur.",
+            };
+        }
+    }
+
+    private static void CheckName(string name)
+    {
+        if (!TokenService.IsName(name))
+        {
+            throw new ProblemException(new(StringComparer.Ordinal) { ["name"] = [$"Give a name of 1 to {TokenService.MaxNameLength} characters in one line."] })
+            {
+                French = $"Donnez un nom de 1 à {TokenService.MaxNameLength} caractères, sur une ligne.",
+            };
+        }
+    }
+
+    private static async Task<ImmutableArray<TResult>> AskEachAsync<T, TResult>(IEnumerable<T> items, Func<T, Task<TResult>> ask)
+    {
+        var answers = new List<TResult>();
+        foreach (var chunk in items.Chunk(GrainsAtOnce))
+        {
+            answers.AddRange(await Task.WhenAll(chunk.Select(ask)));
+        }
+
+        return [.. answers];
+    }
+}

@@ -1,0 +1,126 @@
+using Microsoft.AspNetCore.SignalR;
+using static System.Net.HttpStatusCode;
+
+namespace Actors.Api.Tests.Printing;
+
+/// <summary>The routes behind the console's pages for files, members and terminals.</summary>
+[Collection(PrintCollection.Name)]
+public sealed class HelpDeskTests(PrintApi api)
+{
+    private static CancellationToken Cancel => TestContext.Current.CancellationToken;
+
+    [Fact]
+    public async Task RefundsAndGrants_Repeated_CountOnce_AndOutliveAnImport()
+    {
+        var (member, file, pin) = await NewMemberWithFileAsync("Refunded");
+        await SendAsync(Conflict, "POST", $"{member}/grants", new { sheets = 1 });
+        await SendAsync(NoContent, "PUT", $"{member}/limit", new { monthlySheets = 3 });
+        await using var terminal = await WindowsTerminal.ConnectAsync(api.Process.BaseAddress, (await api.NewTerminalAsync()).Token, Cancel);
+        using var taken = await terminal.AskAsync(pin, Cancel);
+        var print = (await FindAsync("desk/files?stage=printed&search=refunded"))["charges"]![0]!["id"];
+        var grant = new { sheets = -2, id = Guid.NewGuid() };
+        await SendAsync(Conflict, "POST", $"{member}/grants", grant);
+
+        for (var i = 0; i < 2; i++)
+        {
+            await SendAsync(NoContent, "PUT", $"{file}/refunds/{print}");
+            await SendAsync(NoContent, "POST", $"{member}/grants", grant);
+        }
+
+        await SendAsync(OK, "POST", "/print/is_union_member", new { users = new[] { new { username = "Married", union_number = "Refunded-1" } } });
+        Assert.Equal(1, (int)(await FindAsync("members/search?search=married"))["left"]!);
+        await using var other = await WindowsTerminal.ConnectAsync(api.Process.BaseAddress, (await api.NewTerminalAsync()).Token, Cancel);
+        using var refused = await other.AskAsync(pin, Cancel);
+        await PrintApi.IsErrorAsync(refused, Forbidden, "3 sheets a month are allowed");
+        await SendAsync(NoContent, "PUT", $"{member}/limit", new { monthlySheets = (int?)null });
+        using var allowed = await other.AskAsync(pin, Cancel);
+        Assert.Equal(OK, allowed.StatusCode);
+    }
+
+    [Fact]
+    public async Task Job_CancelledWhileItStands_OrWhoseTerminalIsRemoved_FreesItsSheets()
+    {
+        var (member, file, pin) = await NewMemberWithFileAsync("Stuck");
+        await SendAsync(NoContent, "PUT", $"{member}/limit", new { monthlySheets = 2 });
+        var (id, token) = await api.NewTerminalAsync();
+        await using var kiosk = await KioskPage.OpenAsync(api.Process, token);
+        var job = (string)(await kiosk.PrintAsync(pin))["id"]!;
+        await kiosk.AcknowledgeAsync(job);
+        await kiosk.ProgressAsync(job, "stopped", reason: "paper-out");
+        await Assert.ThrowsAsync<HubException>(() => kiosk.PrintAsync(pin));
+
+        await SendAsync(NoContent, "DELETE", $"{file}/job");
+        Assert.Equal("paper-out", (string?)(await api.SeeAsync(id))["printer"]!["problem"]);
+        await kiosk.ProgressAsync(job, "done");
+        Assert.Null((await api.SeeAsync(id))["printer"]!["problem"]);
+        await kiosk.PrintAsync(pin);
+        Assert.Equal(0, (int)(await FindAsync("members/search?search=stuck"))["left"]!);
+        await SendAsync(NoContent, "DELETE", $"terminals/{id}");
+
+        Assert.Equal(2, (int)(await FindAsync("members/search?search=stuck"))["left"]!);
+        Assert.Equal("cancelled", (string?)(await FindAsync("desk/files?search=stuck"))["state"]);
+    }
+
+    [Fact]
+    public async Task Pin_IsShownOnRequest_AndIsNeitherListedNorLogged()
+    {
+        var (_, file, pin) = await NewMemberWithFileAsync("Forgetful");
+
+        Assert.Equal(pin, (string?)(await SendAsync(OK, "POST", $"{file}/pin"))["pin"]);
+
+        var told = $"{await FindAsync("/api/audit/search?search=forgetful+/pin")} {await FindAsync("desk/files?search=forgetful")}";
+        Assert.DoesNotMatch($"{pin}|FORGETFUL-1", told);
+        await SendAsync(NoContent, "DELETE", file);
+        await SendAsync(NotFound, "POST", $"{file}/pin");
+    }
+
+    [Fact]
+    public async Task Token_ThatIsMoreThanATerminal_IsNotRemovedByTheTerminalsStaff()
+    {
+        var staff = await SendAsync(Created, "POST", "/api/tokens", new { name = "staff", scopes = new[] { "print.terminal.service" } });
+        var mixed = await SendAsync(Created, "POST", "/api/tokens", new { name = "mixed", scopes = new[] { "print.qr_task.get", "tally.read" } });
+        using var client = api.Process.CreateClient(admin: false);
+        client.DefaultRequestHeaders.Authorization = new("Bearer", (string)staff["token"]!);
+
+        await SendAsync(Forbidden, "DELETE", $"terminals/{mixed["id"]}", client: client);
+        await SendAsync(NotFound, "DELETE", $"terminals/{staff["id"]}", client: client);
+    }
+
+    [Fact]
+    public async Task BadInput_IsRefused()
+    {
+        var (member, file, _) = await NewMemberWithFileAsync("Careless");
+
+        await SendAsync(BadRequest, "GET", "desk/files?stage=lost");
+        await SendAsync(BadRequest, "GET", "desk/files?sort=pin");
+        await SendAsync(NotFound, "DELETE", $"{file}/job");
+        await SendAsync(NotFound, "PUT", $"{file}/refunds/{Guid.NewGuid()}");
+        await SendAsync(BadRequest, "POST", "members", new { surname = "Nobody", unionNumber = " " });
+        await SendAsync(BadRequest, "POST", "members", new { surname = new string('a', 251), unionNumber = "1" });
+        await SendAsync(Conflict, "POST", "members", new { surname = "Other", unionNumber = "careless-1" });
+        await SendAsync(BadRequest, "PUT", $"{member}/limit", new { monthlySheets = -1 });
+        await SendAsync(BadRequest, "POST", $"{member}/grants", new { sheets = int.MinValue });
+        await SendAsync(NotFound, "DELETE", "members/by-id/0");
+        await SendAsync(BadRequest, "PATCH", $"terminals/{(await api.NewTerminalAsync()).Id}", new { name = "two\nlines" });
+    }
+
+    /// <summary>The paths of a member and of a file of two sheets, and its pin.</summary>
+    private async Task<(string Member, string File, string Pin)> NewMemberWithFileAsync(string surname)
+    {
+        var member = await SendAsync(Created, "POST", "members", new { surname, unionNumber = $"{surname}-1" });
+        var pin = await api.RegisterAsync(surname: surname, number: $"{surname}-1");
+        using var uploaded = await api.UploadAsync(pin, PdfBuilder.Pages(2));
+        return ($"members/by-id/{member["id"]}", $"desk/files/{(await FindAsync($"desk/files?search={surname}"))["id"]}", pin);
+    }
+
+    private async Task<JsonNode> FindAsync(string path) => Assert.Single((await SendAsync(OK, "GET", path))["items"]!.AsArray())!;
+
+    private async Task<JsonNode> SendAsync(HttpStatusCode status, string method, string path, object? body = null, HttpClient? client = null)
+    {
+        using var request = new HttpRequestMessage(new HttpMethod(method), path.StartsWith('/') ? path : $"/api/print/{path}");
+        request.Content = body is null ? null : JsonContent.Create(body);
+        using var answer = await (client ?? api.Admin).SendAsync(request, Cancel);
+        Assert.Equal(status, answer.StatusCode);
+        return status is NoContent ? new JsonObject() : await answer.ReadJsonAsync();
+    }
+}
