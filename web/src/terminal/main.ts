@@ -177,11 +177,10 @@ async function run(): Promise<void> {
   name = identity.name;
   render();
   serve(identity, await insist<PrintConfiguration>('/api/print/configuration', retryMs));
-  if (name !== '') return;
-  // the name by which the staff know it
+  // the staff may have renamed it
   const me = await ask<{ name?: string }>('/auth/me', { token: identity.token });
-  name = (me.kind === 'ok' && me.value.name) || '';
-  if (name !== '') saveIdentity({ ...identity, name });
+  name = (me.kind === 'ok' && me.value.name) || name;
+  if (name !== identity.name) saveIdentity({ ...identity, name });
   render();
 }
 
