@@ -22,7 +22,6 @@ export default defineConfig({
         reader: 'reader.html',
         print: 'print.html',
         terminal: 'terminal.html',
-        terminals: 'terminals.html',
         meeting: 'meeting.html',
         notifications: 'notifications.html',
         permit: 'permit.html',

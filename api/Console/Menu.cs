@@ -14,8 +14,8 @@ internal sealed record MenuGroup(string English, string French, params MenuEntry
                 "Import people, hand out codes, set up readers, see who comes.", "Importer des personnes, remettre les codes, préparer les lecteurs, voir qui vient."),
         ]),
         new("Printing", "Impression", [
-            new("print/files", Scopes.PrintTerminalService, "Files", "Fichiers",
-                "Help somebody at a terminal: new PIN, cancel, refund.", "Aider quelqu’un à une borne : nouveau code, annulation, remboursement."),
+            new("print/files", Scopes.PrintFileService, "Files", "Fichiers",
+                "Help somebody at a terminal: lost PIN, cancel, refund.", "Aider quelqu’un à une borne : code perdu, annulation, remboursement."),
             new("print/members", Scopes.PrintUserUpdate, "Members", "Membres",
                 "Who may print, and how much.", "Qui peut imprimer, et combien."),
             new("print/terminals", Scopes.PrintTerminalService, "Terminals", "Bornes",

@@ -82,6 +82,7 @@ internal static class PrintingExtensions
             response.Headers.Location = "/print#share-lost";
         }).ExcludeFromDescription();
         app.MapPage("/terminal", "terminal.html");
-        app.MapPage("/terminals", "terminals.html");
+        // the short address that a kiosk shows beside its pairing code
+        app.MapGet("/terminals", () => Results.Redirect("/console/print/terminals")).ExcludeFromDescription();
     }
 }

@@ -16,7 +16,6 @@ const budgets = new Map([
   ['print.html', 27_000],
   ['reader.html', 46_500],
   ['terminal.html', 27_500],
-  ['terminals.html', 14_400],
   ['sw.js', 7_700],
 ]);
 /** For a page that has no line above. */

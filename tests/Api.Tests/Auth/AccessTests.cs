@@ -154,6 +154,10 @@ public sealed class AccessTests : IAsyncLifetime
         permits.read              GET    /console/permits/problems
         permits.read              GET    /console/permits/reports
         permits.read              GET    /console/permits/schedules
+        print.file.service        GET    /console/print/files
+        print.user.update         GET    /console/print/members
+        print.terminal.service    GET    /console/print/terminals
+        print.terminal.service    GET    /console/print/terminals/statistics
         admin                     GET    /console/settings
         admin                     GET    /console/settings/tests
         anyone                    GET    /console/sign-in
