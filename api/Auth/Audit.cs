@@ -87,7 +87,8 @@ internal sealed partial class AuditTrail(AuditLog audited, AuditOptions options,
         }
         catch (Exception failure)
         {
-            outcome = ProblemServices.Status(failure);
+            // the routes of meetings answer some refusals with 200
+            outcome = Math.Max(ProblemServices.Status(failure), StatusCodes.Status400BadRequest);
             throw;
         }
         finally
