@@ -21,8 +21,10 @@ internal static class Scopes
     public const string PrintFileService = "print.file.service";
     public const string MeetingsRead = "meetings.read";
     public const string MeetingsWrite = "meetings.write";
+    public const string MeetingsManage = "meetings.manage";
     public const string PushUser = "push.user";
     public const string PushSend = "push.send";
+    public const string PushManage = "push.manage";
     public const string PermitsRead = "permits.read";
     public const string PermitsWrite = "permits.write";
     public const string PermitsAdmin = "permits.admin";
@@ -31,7 +33,7 @@ internal static class Scopes
     [
         Admin, AuditRead, TallyAdmin, TallyRead, TallyWrite, ConsoleRead,
         PrintUserCreate, PrintUserUpdate, PrintUserDelete, PrintTerminalService, PrintQrTaskGet, PrintFileSend, PrintFileService,
-        MeetingsRead, MeetingsWrite, PushUser, PushSend, PermitsRead, PermitsWrite, PermitsAdmin,
+        MeetingsRead, MeetingsWrite, MeetingsManage, PushUser, PushSend, PushManage, PermitsRead, PermitsWrite, PermitsAdmin,
     ];
 
     public static bool IsKnown(string scope) => All.Contains(scope, StringComparer.Ordinal);
@@ -46,8 +48,8 @@ internal sealed record Role(string Name, string English, string French, params s
         new("tallying", "Organises events", "Organise des événements", Scopes.TallyRead, Scopes.TallyWrite, Scopes.TallyAdmin),
         new("printing", "Looks after printing", "S’occupe de l’impression",
             Scopes.PrintFileService, Scopes.PrintTerminalService, Scopes.PrintUserCreate, Scopes.PrintUserUpdate, Scopes.PrintUserDelete),
-        new("meetings", "Arranges meetings", "Organise des réunions", Scopes.MeetingsRead, Scopes.MeetingsWrite),
-        new("notifications", "Sends notifications", "Envoie des notifications", Scopes.PushSend, Scopes.ConsoleRead),
+        new("meetings", "Arranges meetings", "Organise des réunions", Scopes.MeetingsRead, Scopes.MeetingsWrite, Scopes.MeetingsManage),
+        new("notifications", "Sends notifications", "Envoie des notifications", Scopes.PushSend, Scopes.PushManage, Scopes.ConsoleRead),
         new("permits", "Handles work permits", "Traite les permis de travail", Scopes.PermitsRead, Scopes.PermitsWrite, Scopes.PermitsAdmin),
         new("auditor", "Reads the security log", "Lit le journal de sécurité", Scopes.AuditRead),
         new("admin", "Administers everything", "Administre tout", Scopes.Admin),

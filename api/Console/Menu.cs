@@ -22,9 +22,9 @@ internal sealed record MenuGroup(string English, string French, params MenuEntry
                 "Add, update and reboot them; see which have no paper.", "Les ajouter, les mettre à jour, les redémarrer ; voir où le papier manque."),
         ]),
         new("Counter", "Guichet", [
-            new("meetings", Scopes.MeetingsRead, "Meetings", "Réunions",
+            new("meetings", Scopes.MeetingsManage, "Meetings", "Réunions",
                 "Invite people to a video meeting and see who is in.", "Inviter à une visioconférence et voir qui est présent."),
-            new("notifications", Scopes.PushSend, "Notifications", "Notifications",
+            new("notifications", Scopes.PushManage, "Notifications", "Notifications",
                 "Write to a person or a group; find out why a message did not arrive.", "Écrire à une personne ou un groupe ; savoir pourquoi un message n’est pas arrivé."),
             new("permits", Scopes.PermitsRead, "Work permits", "Permis de travail",
                 "Alerts, monthly reports, schedules and import problems.", "Alertes, rapports mensuels, tâches planifiées et problèmes d’import."),
