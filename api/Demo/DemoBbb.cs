@@ -4,7 +4,8 @@ namespace Actors.Api.Demo;
 /// A BigBlueButton server that is simulated in this process, where the settings name none. Its join links are signed as a real one's;
 /// its conferences are in memory: few, small, and gone when nobody is in them.
 /// </summary>
-internal sealed class DemoBbb(TimeProvider time) : IBbbApi
+/// <param name="real">Serves the servers that were added at run time.</param>
+internal sealed class DemoBbb(BbbClient real, TimeProvider time) : IBbbApi
 {
     /// <summary>The name of the simulated server, and its slug.</summary>
     public const string Server = "demo";
@@ -28,6 +29,11 @@ internal sealed class DemoBbb(TimeProvider time) : IBbbApi
 
     public Task<BbbCreated> CreateAsync(string server, ImmutableArray<MeetingParameter> parameters, CancellationToken cancellationToken)
     {
+        if (server != Server)
+        {
+            return real.CreateAsync(server, parameters, cancellationToken);
+        }
+
         string ValueOf(string name) => parameters.FirstOrDefault(parameter => parameter.Name == name)?.Value ?? "";
         var (id, attendee, moderator) = (ValueOf("meetingID"), ValueOf("attendeePW"), ValueOf("moderatorPW"));
         lock (_lock)
@@ -49,17 +55,43 @@ internal sealed class DemoBbb(TimeProvider time) : IBbbApi
 
     public Task<ImmutableArray<BbbMeeting>> GetMeetingsAsync(string server, CancellationToken cancellationToken)
     {
+        if (server != Server)
+        {
+            return real.GetMeetingsAsync(server, cancellationToken);
+        }
+
         lock (_lock)
         {
             Tidy();
             return Task.FromResult(_rooms.Values.Select(room =>
-                new BbbMeeting(room.Id, room.People.Count > 0, room.People.Count, room.People.Values.Count(person => person.IsModerator))).ToImmutableArray());
+                new BbbMeeting(room.Id, room.People.Count > 0, room.People.Count, room.People.Values.Count(person => person.IsModerator))
+                {
+                    Attendees = [.. room.People.Values.Select(person => new MeetingAttendee(person.Name, person.IsModerator))],
+                }).ToImmutableArray());
+        }
+    }
+
+    public Task EndAsync(string server, string meeting, string moderatorPassword, CancellationToken cancellationToken)
+    {
+        if (server != Server)
+        {
+            return real.EndAsync(server, meeting, moderatorPassword, cancellationToken);
+        }
+
+        lock (_lock)
+        {
+            return Task.FromResult(_rooms.Remove(meeting));
         }
     }
 
     /// <summary>Relative: at whichever address the visitor has found us.</summary>
     public Uri JoinUrl(string server, ImmutableArray<MeetingParameter> parameters)
     {
+        if (server != Server)
+        {
+            return real.JoinUrl(server, parameters);
+        }
+
         var query = BbbQuery.Write(parameters);
         return new Uri($"{Path}?{query}&checksum={Checksum(query)}", UriKind.Relative);
     }

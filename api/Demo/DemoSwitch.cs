@@ -31,6 +31,7 @@ internal static class DemoExtensions
         {
             // without an address: nothing leads there but what is simulated
             meetings.Servers = new Dictionary<string, BbbServerOptions>(StringComparer.Ordinal) { [DemoBbb.Server] = new() };
+            services.AddSingleton<BbbClient>();
             services.AddSingleton<DemoBbb>();
             services.AddSingleton<IBbbApi>(provider => provider.GetRequiredService<DemoBbb>());
         }

@@ -72,12 +72,13 @@ public sealed record LobbyBody(
     /// <param name="link">The visitor's own link, or null.</param>
     internal static LobbyBody Of(MeetingInfo meeting, MeetingPresence presence, string address, DateTimeOffset now, TimeZoneInfo zone, LinkInfo? link = null)
     {
-        var content = meeting.Content;
+        var content = meeting.Content with { NotAfter = meeting.Closed ?? meeting.Content.NotAfter };
         var plan = MeetingPlan.Of(content.Metadata, zone);
         var url = meeting.UrlAt(address);
         return new LobbyBody(
             meeting.Id, content.Name, plan.Start, plan.Minutes, plan.Place, plan.Prepare, OpensOf(content, plan.Start, link?.Content),
-            link?.Content.NotAfter is { } end && !(content.NotAfter < end) ? end : content.NotAfter, IsOver(meeting, presence, plan, now),
+            link?.Content.NotAfter is { } end && !(content.NotAfter < end) ? end : content.NotAfter,
+            meeting.Closed is not null || IsOver(meeting, presence, plan, now),
             presence.Running, presence.Participants, link is null && content.UserFullName is null,
             link is null ? $"{url}join/user/{meeting.UserKey}/" : $"{url}join/link/{link.Key}/", link?.Content.Name, link?.Content.NotBefore is not null, now);
     }

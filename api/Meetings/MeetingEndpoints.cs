@@ -3,7 +3,7 @@ using System.Text.Json.Serialization;
 
 namespace Actors.Api.Meetings;
 
-/// <summary>Making a meeting and reading it.</summary>
+/// <summary>Making, reading and ending a meeting.</summary>
 internal static class MeetingEndpoints
 {
     private static readonly JsonDocumentOptions s_options = new() { MaxDepth = 16 };
@@ -19,6 +19,12 @@ internal static class MeetingEndpoints
         meetings.MapGet("{guid}/is-running", IsRunningAsync).WithName("isMeetingRunning")
             .WithExample(answer: MeetingExamples.Running).ProducesProblem(StatusCodes.Status404NotFound)
             .WithSummary("Whether somebody is in it, from memory.");
+        meetings.MapGet("{guid}/attendance", GetAttendanceAsync).RequireScope(Scopes.MeetingsManage).WithName("getMeetingAttendance")
+            .WithExample(answer: MeetingExamples.Attendance).ProducesProblem(StatusCodes.Status404NotFound)
+            .WithSummary("Who is in it, by name, and what became of the invitations by mail.");
+        meetings.MapPost("{guid}/end", EndAsync).RequireScope(Scopes.MeetingsWrite).WithName("endMeeting")
+            .WithExample(answer: MeetingExamples.Ended).ProducesProblem(StatusCodes.Status404NotFound)
+            .WithSummary("Ends the conference for everybody. With close=true no link leads in any more, and appointments ahead are cancelled.");
     }
 
     /// <summary>A guid as it is written in our addresses; anything else leads nowhere.</summary>
@@ -47,6 +53,20 @@ internal static class MeetingEndpoints
     {
         http.Response.Headers.CacheControl = "no-store";
         return Envelope.Of(MeetingAnswer.Of(await meetings.GetAsync(slug, guid), caller.Site, caller.HasScope(Scopes.MeetingsRead)));
+    }
+
+    private static async Task<IResult> GetAttendanceAsync(HttpContext http, Caller caller, MeetingService meetings, string slug, string guid)
+    {
+        http.Response.Headers.CacheControl = "no-store";
+        var found = await meetings.GetAttendanceAsync(caller, slug, guid, http.RequestAborted);
+        var invitations = found.Invitations.Select(mail => new { mail.Email, State = $"{mail.State}".ToLowerInvariant(), mail.Error });
+        return Envelope.Of(new { found.Server, found.ServerAnswers, found.Attendees, Invitations = invitations });
+    }
+
+    private static async Task<IResult> EndAsync(Caller caller, MeetingService meetings, string slug, string guid, bool? close)
+    {
+        await meetings.EndAsync(caller, slug, guid, close ?? false);
+        return Envelope.Of(data: null);
     }
 
     private static async Task<IResult> IsRunningAsync(HttpContext http, IGrainFactory grains, string slug, string guid)

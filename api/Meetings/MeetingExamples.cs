@@ -20,6 +20,13 @@ internal static class MeetingExamples
         "bbb_meeting_info":{"meeting_id":"1b4e28ba-2fa1-8d2e-883f-b9a761bde3fb","create_time":1795167600000,"voice_bridge":"70757"}}}
         """;
 
+    public const string Attendance = """
+        {"err":0,"data":{"server":"visio","server_answers":true,"attendees":[{"name":"Marie Dupont","is_moderator":false}],
+        "invitations":[{"email":"marie@example.org","state":"sent","error":null}]}}
+        """;
+
+    public const string Ended = """{"err":0,"data":null}""";
+
     public const string Running = """{"err":0,"data":true}""";
 
     public const string AddLink = """

@@ -1,14 +1,17 @@
+using System.Runtime.CompilerServices;
+
 namespace Actors.Api.Meetings;
 
 /// <summary>What those who organise do with meetings and their personal links.</summary>
-internal sealed class MeetingService(
-    IGrainFactory grains, MeetingSecrets secrets, BbbCheck check, IOptions<MeetingOptions> options, AuditTrail audit)
+internal sealed partial class MeetingService(
+    IGrainFactory grains, MeetingSecrets secrets, BbbCheck check, BbbServers servers, MeetingList list, PublicOptions organisation,
+    TimeProvider time, AuditTrail audit)
 {
     /// <summary>Makes a meeting, once for an idempotent id; the same content again is the same meeting.</summary>
     public Task<MeetingInfo> CreateAsync(Caller caller, MeetingContent content, CancellationToken cancellationToken) =>
-        audit.DoAsync(caller, Scopes.MeetingsWrite, content.IdempotentId, async () =>
+        audit.DoAsync(caller, Scopes.MeetingsWrite, caller.IsAtConsole ? content.Name : content.IdempotentId, async () =>
         {
-            if (options.Value.ServersOf(content.Slug).Count == 0)
+            if ((await servers.ReadAsync(cancellationToken)).ServersOf(content.Slug).Count == 0)
             {
                 throw new ProblemException(MeetingProblems.UnknownServer);
             }
@@ -32,8 +35,12 @@ internal sealed class MeetingService(
             : throw new ProblemException(MeetingProblems.UnknownMeeting);
 
     /// <summary>Makes a link for one person, once for an id; it goes there by mail when that is asked for.</summary>
-    public Task<(MeetingInfo Meeting, LinkInfo Link)> AddLinkAsync(Caller caller, string slug, string guid, LinkBody link) => ChangeAsync(
-        caller, slug, guid, link.Id, meeting => meeting.AddLinkAsync(new AddLink(link.ToContent(), link.Invite is true, caller.Site)));
+    public Task<(MeetingInfo Meeting, LinkInfo Link)> AddLinkAsync(Caller caller, string slug, string guid, LinkBody link) =>
+        ChangeAsync(caller, slug, guid, link.Id, meeting =>
+        {
+            ProblemException.ThrowIfInvalid(link);
+            return meeting.AddLinkAsync(new AddLink(link.ToContent(), link.Invite is true, caller.Site));
+        });
 
     /// <summary>Revokes a link; whoever was invited by mail is told so.</summary>
     public Task<(MeetingInfo Meeting, LinkInfo Link)> RevokeLinkAsync(Caller caller, string slug, string guid, string id) =>
@@ -50,7 +57,7 @@ internal sealed class MeetingService(
         return (meeting, await grains.GetMeetingGrain(meeting.Id).GetLinksAsync() ?? throw new ProblemException(MeetingProblems.UnknownMeeting));
     }
 
-    /// <summary>Tries the BigBlueButton servers of the settings.</summary>
+    /// <summary>Tries the BigBlueButton servers.</summary>
     public Task<ImmutableArray<ServerCheck>> CheckServersAsync(Caller caller, CancellationToken cancellationToken)
     {
         caller.Needs(Scopes.MeetingsRead);
@@ -58,7 +65,7 @@ internal sealed class MeetingService(
     }
 
     private Task<(MeetingInfo Meeting, LinkInfo Link)> ChangeAsync(
-        Caller caller, string slug, string guid, string link, Func<IMeetingGrain, Task<LinkOutcome>> change) =>
+        Caller caller, string slug, string guid, string link, Func<IMeetingGrain, Task<LinkOutcome>> change, [CallerMemberName] string action = "") =>
         audit.DoAsync(caller, Scopes.MeetingsWrite, link, async () =>
         {
             var meeting = await GetAsync(slug, guid);
@@ -67,10 +74,11 @@ internal sealed class MeetingService(
             {
                 LinkStatus.Done => (meeting, outcome.Link!),
                 LinkStatus.NotUnique => throw new ProblemException(MeetingProblems.LinkNotUnique),
+                LinkStatus.Closed => throw new ProblemException(MeetingProblems.Closed),
                 LinkStatus.Full => throw new ProblemException(MeetingProblems.TooManyLinks),
                 LinkStatus.NotInvitable => throw new ProblemException(MeetingProblems.NoEmail),
                 LinkStatus.UnknownLink => throw new ProblemException(MeetingProblems.UnknownLink),
                 _ => throw new ProblemException(MeetingProblems.UnknownMeeting),
             };
-        });
+        }, describe: null, action);
 }

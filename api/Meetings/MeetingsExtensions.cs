@@ -6,7 +6,7 @@ internal static class MeetingsExtensions
     private const string Prefix = "/bbb";
 
     public static void AddMeetingsServices(this IServiceCollection services) =>
-        services.AddConferences().AddSingleton<MeetingService>().AddSingleton(new ErrorShapePath(Prefix, new Envelope()));
+        services.AddConferences().AddSingleton<MeetingService>().AddSingleton<BbbServerService>().AddSingleton(new ErrorShapePath(Prefix, new Envelope()));
 
     /// <summary>Pages of any site may ask whether a meeting runs: its guid is all that they need.</summary>
     public static void UseMeetingsOrigins(this WebApplication app) => app.UseWhen(
@@ -22,8 +22,9 @@ internal static class MeetingsExtensions
         meetings.MapJoins();
         meetings.MapLinks();
         routes.MapGet("/api/meetings/servers", CheckAsync).RequireScope(Scopes.MeetingsRead).WithName("checkMeetingServers")
-            .WithSummary("Tries the BigBlueButton servers of the settings: address, secret, clock; and says what to do.")
+            .WithSummary("Tries the BigBlueButton servers: address, secret, clock; and says what to do.")
             .Produces<IReadOnlyList<ServerCheck>>();
+        routes.MapMeetingStaff();
         routes.MapLobby();
         app.MapHub<MeetingsHub>("/hubs/meetings", hub => hub.AllowStatefulReconnects = false);
     }

@@ -14,6 +14,14 @@ public interface IBbbServerGrain : IGrainWithStringKey
     [Alias("look"), AlwaysInterleave]
     Task<MeetingPresence?> LookAsync(Guid meeting);
 
+    /// <summary>The meetings in which somebody was when the server last answered.</summary>
+    [Alias("running"), AlwaysInterleave]
+    Task<ImmutableArray<RunningConference>> GetRunningAsync();
+
+    /// <summary>The people in a meeting when the server last answered.</summary>
+    [Alias("attendees"), AlwaysInterleave]
+    Task<ImmutableArray<MeetingAttendee>> GetAttendeesAsync(Guid meeting);
+
     /// <summary>Asks the server now whether it has no conference of this meeting; false when it does not answer.</summary>
     [Alias("has-ended"), AlwaysInterleave]
     Task<bool> HasEndedAsync(Guid meeting);
@@ -33,3 +41,11 @@ public interface IBbbServerGrain : IGrainWithStringKey
 [GenerateSerializer, Immutable, Alias("actors.meetings.server-status")]
 public sealed record BbbServerStatus(
     bool Answers, int Failures, DateTimeOffset? SilentSince, string? Problem, int Meetings, int Participants, int Placed, DateTimeOffset? AskedAt);
+
+/// <summary>A conference in which somebody is.</summary>
+[GenerateSerializer, Immutable, Alias("actors.meetings.running")]
+public sealed record RunningConference(Guid Meeting, int Participants);
+
+/// <summary>Somebody in a conference.</summary>
+[GenerateSerializer, Immutable, Alias("actors.meetings.attendee")]
+public sealed record MeetingAttendee(string Name, bool IsModerator);

@@ -45,6 +45,11 @@ public interface IMeetingGrain : IWatchedGrain
     [Alias("find-link"), AlwaysInterleave]
     Task<LinkInfo?> FindLinkAsync(string key);
 
+    /// <summary>Ends the conference for everybody in it.</summary>
+    /// <param name="closes">Whether no link leads in afterwards; that holds even if the server does not answer.</param>
+    [Alias("end")]
+    Task<MeetingStatus> EndAsync(bool closes);
+
     [Alias("seen"), AlwaysInterleave]
     Task SeenAsync(string server, MeetingPresence presence);
 
@@ -91,7 +96,7 @@ public sealed record CreateMeeting(MeetingContent Content, string Address);
 [GenerateSerializer, Immutable, Alias("actors.meetings.info")]
 public sealed record MeetingInfo(
     Guid Id, MeetingContent Content, DateTimeOffset Created, DateTimeOffset Updated, bool Running, DateTimeOffset? LastTimeRunning, int Participants,
-    string UserKey, string AgentKey, ImmutableArray<MeetingParameter> CreateAnswer)
+    string UserKey, string AgentKey, ImmutableArray<MeetingParameter> CreateAnswer, string Server, DateTimeOffset? Closed)
 {
     /// <summary>The beginning of its addresses, with a slash at the end.</summary>
     public string UrlAt(string address) => Content.UrlAt(address, Id);
@@ -195,6 +200,9 @@ public enum LinkStatus
 
     /// <summary>It has no e-mail address, or was revoked.</summary>
     NotInvitable = 5,
+
+    /// <summary>The meeting was closed for good.</summary>
+    Closed = 6,
 }
 
 /// <summary>A link, or why there is none.</summary>

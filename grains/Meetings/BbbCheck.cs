@@ -1,7 +1,7 @@
 namespace Actors.Meetings;
 
-/// <summary>Tries the servers of the settings: whether each answers, knows our secret and has the right time; and what to do when not.</summary>
-internal sealed class BbbCheck(BbbHttp http, IOptions<MeetingOptions> options, TimeProvider time)
+/// <summary>Tries the servers: whether each answers, knows our secret and has the right time; and what to do when not.</summary>
+internal sealed class BbbCheck(BbbHttp http, BbbServers servers, IOptions<MeetingOptions> options, TimeProvider time)
 {
     /// <summary>From there on a clock is wrong: certificates and times of meetings depend on it.</summary>
     private static readonly TimeSpan LargeSkew = TimeSpan.FromMinutes(2);
@@ -9,14 +9,14 @@ internal sealed class BbbCheck(BbbHttp http, IOptions<MeetingOptions> options, T
     /// <summary>All servers, in the order of their names, at once; each within the setting Bbb:Timeout for each of its calls.</summary>
     public async Task<ImmutableArray<ServerCheck>> RunAsync(CancellationToken cancellationToken) =>
     [
-        .. await Task.WhenAll(options.Value.Servers
+        .. await Task.WhenAll((await servers.ReadAsync(cancellationToken)).All
             // one that is simulated has no address
             .Where(server => server.Value.Url is not null)
             .OrderBy(server => server.Key, StringComparer.Ordinal)
             .Select(server => RunAsync(server.Key, server.Value, cancellationToken))),
     ];
 
-    private async Task<ServerCheck> RunAsync(string name, BbbServerOptions server, CancellationToken cancellationToken)
+    public async Task<ServerCheck> RunAsync(string name, BbbServerOptions server, CancellationToken cancellationToken)
     {
         var address = server.Url!.GetLeftPart(UriPartial.Path);
         var check = new ServerCheck(name, address, server.Weight == 0);
@@ -33,16 +33,19 @@ internal sealed class BbbCheck(BbbHttp http, IOptions<MeetingOptions> options, T
             };
             check = await SecretsAsync(check, server, cancellationToken);
             return check.Good && skew?.Duration() > LargeSkew
-                ? check with { Problem = $"Its clock differs from ours by {check.ClockSkewSeconds} s.", Remedy = "Set the clocks of both machines by NTP." }
+                ? check.Failed(
+                    $"Its clock differs from ours by {check.ClockSkewSeconds} s.", "Set the clocks of both machines by NTP.",
+                    $"Son horloge diffère de la nôtre de {check.ClockSkewSeconds} s. Réglez les deux machines par NTP.")
                 : check;
         }
         catch (IOException failure)
         {
-            return check with
-            {
-                Problem = failure.Message,
-                Remedy = $"Check Bbb:Servers:{name}:Url (the address before /api, usually ending with /bigbluebutton/), the network, and the server by bbb-conf --status.",
-            };
+            return check.Failed(
+                failure.Message,
+                $"Check {Setting(check, "Url", "its address")} (the part before /api, usually ending with /bigbluebutton/), the network, "
+                + "and the server by bbb-conf --status.",
+                $"BigBlueButton ne répond pas. Vérifiez {Setting(check, "Url", "son adresse")} (elle finit en général par /bigbluebutton/), le réseau, "
+                + "et le serveur avec bbb-conf --status.");
         }
     }
 
@@ -56,12 +59,16 @@ internal sealed class BbbCheck(BbbHttp http, IOptions<MeetingOptions> options, T
 
         if (answer.MessageKey == BbbAnswer.Redirected)
         {
-            return check with { Problem = answer.Message, Remedy = $"Set Bbb:Servers:{check.Name}:Url to that address, up to /api." };
+            return check.Failed(
+                answer.Message, $"Set {Setting(check, "Url", "its address")} to that address, up to /api.",
+                $"Il redirige ailleurs. Corrigez {Setting(check, "Url", "son adresse")}. ({answer.Message})");
         }
 
         if (answer.MessageKey != BbbAnswer.ChecksumError)
         {
-            return check with { Problem = $"It refuses to be asked: {answer.MessageKey}.", Remedy = "Look into the server's log." };
+            return check.Failed(
+                $"It refuses to be asked: {answer.MessageKey}.", "Look into the server's log.",
+                $"Il refuse la demande : {answer.MessageKey}. Consultez son journal.");
         }
 
         if (server.PreviousSecret is { } previous && await AskAsync(server, server.Algorithm, previous, cancellationToken) is { IsSuccess: true } old)
@@ -73,16 +80,19 @@ internal sealed class BbbCheck(BbbHttp http, IOptions<MeetingOptions> options, T
         {
             if ((await AskAsync(server, algorithm, server.Secret!, cancellationToken)).IsSuccess)
             {
-                return check with
-                {
-                    Problem = $"It does not take {NameOf(server.Algorithm)}.",
-                    Remedy = $"Set Bbb:Servers:{check.Name}:Algorithm to {NameOf(algorithm)}, which it takes.",
-                };
+                return check.Failed(
+                    $"It does not take {NameOf(server.Algorithm)}.", $"Set {Setting(check, "Algorithm", "its algorithm")} to {NameOf(algorithm)}, which it takes.",
+                    $"Il n’accepte pas {NameOf(server.Algorithm)}. Réglez {Setting(check, "Algorithm", "son algorithme")} sur {NameOf(algorithm)}.");
             }
         }
 
-        return check with { Problem = "The secret is wrong.", Remedy = $"Set Bbb:Servers:{check.Name}:Secret to what bbb-conf --secret prints on the server." };
+        return check.Failed(
+            "The secret is wrong.", $"Set {Setting(check, "Secret", "it")} to what bbb-conf --secret prints on the server.",
+            $"Le secret est incorrect. Remplacez {Setting(check, "Secret", "sa valeur")} par ce qu’affiche bbb-conf --secret sur le serveur.");
     }
+
+    /// <summary>The setting to change; plain words for a server that was added at run time.</summary>
+    private string Setting(ServerCheck check, string key, string words) => options.Value.Servers.ContainsKey(check.Name) ? $"Bbb:Servers:{check.Name}:{key}" : words;
 
     private async Task<BbbAnswer> AskAsync(BbbServerOptions server, BbbAlgorithm algorithm, string secret, CancellationToken cancellationToken)
     {
@@ -99,7 +109,6 @@ internal sealed class BbbCheck(BbbHttp http, IOptions<MeetingOptions> options, T
 }
 
 /// <summary>How a BigBlueButton server does.</summary>
-/// <param name="Name">Its name in the settings.</param>
 /// <param name="Problem">What is wrong, or null.</param>
 /// <param name="Remedy">What to do about it, or null.</param>
 /// <param name="Version">BigBlueButton's version, or else that of its API; null when it does not say.</param>
@@ -113,4 +122,9 @@ public sealed record ServerCheck(
     double? ClockSkewSeconds = null, string Secret = "none", int Meetings = 0, int Participants = 0)
 {
     public bool Good => Problem is null;
+
+    /// <summary>Problem and remedy in the French console.</summary>
+    internal string? French { get; private init; }
+
+    internal ServerCheck Failed(string problem, string remedy, string french) => this with { Problem = problem, Remedy = remedy, French = french };
 }

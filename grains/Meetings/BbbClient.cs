@@ -15,18 +15,23 @@ internal interface IBbbApi
     /// <exception cref="IOException">No answer, or nonsense, or a refusal.</exception>
     Task<ImmutableArray<BbbMeeting>> GetMeetingsAsync(string server, CancellationToken cancellationToken);
 
+    /// <summary>Ends a conference, if it is there.</summary>
+    /// <exception cref="IOException">No answer, or nonsense, or a refusal.</exception>
+    Task EndAsync(string server, string meeting, string moderatorPassword, CancellationToken cancellationToken);
+
     Uri JoinUrl(string server, ImmutableArray<MeetingParameter> parameters);
 }
 
 internal sealed record BbbCreated(BbbProblem? Problem, ImmutableArray<MeetingParameter> Values);
 
-internal sealed record BbbMeeting(string Id, bool Running, int Participants, int Moderators);
-
-/// <summary>Calls the servers of the settings, and signs what browsers are sent to.</summary>
-internal sealed class BbbClient(BbbHttp http, IOptions<MeetingOptions> options) : IBbbApi
+internal sealed record BbbMeeting(string Id, bool Running, int Participants, int Moderators)
 {
-    private readonly MeetingOptions _options = options.Value;
+    public ImmutableArray<MeetingAttendee> Attendees { get; init; } = [];
+}
 
+/// <summary>Calls the servers, and signs what browsers are sent to.</summary>
+internal sealed class BbbClient(BbbHttp http, BbbServers servers) : IBbbApi
+{
     /// <summary>While the secret is being changed: which of the two a server knew the last time.</summary>
     private readonly ConcurrentDictionary<string, string> _known = new(StringComparer.Ordinal);
 
@@ -42,6 +47,15 @@ internal sealed class BbbClient(BbbHttp http, IOptions<MeetingOptions> options) 
         return answer.IsSuccess ? answer.Meetings : throw new IOException($"The server refuses to be asked: {answer.MessageKey}. {answer.Message}");
     }
 
+    public async Task EndAsync(string server, string meeting, string moderatorPassword, CancellationToken cancellationToken)
+    {
+        var answer = await CallAsync(server, "end", [new("meetingID", meeting), new("password", moderatorPassword)], cancellationToken);
+        if (answer is { IsSuccess: false, MessageKey: not ("notFound" or "invalidMeetingIdentifier") })
+        {
+            throw new IOException($"The server refuses to end the conference: {answer.MessageKey}.");
+        }
+    }
+
     public Uri JoinUrl(string server, ImmutableArray<MeetingParameter> parameters) =>
         Address(ServerOf(server), "join", BbbQuery.Write(parameters), SecretsOf(server)[0]);
 
@@ -49,7 +63,7 @@ internal sealed class BbbClient(BbbHttp http, IOptions<MeetingOptions> options) 
         new(BbbQuery.Address(server.Url!, call, query, BbbQuery.Checksum(server.Algorithm, call, query, secret)));
 
     private BbbServerOptions ServerOf(string name) =>
-        _options.Servers.TryGetValue(name, out var server) ? server : throw new IOException($"The settings know no server {name}.");
+        servers.Last.All.TryGetValue(name, out var server) ? server : throw new IOException($"There is no server {name}.");
 
     /// <summary>Those of a server, the one that it knew the last time first.</summary>
     private string[] SecretsOf(string name)
@@ -178,6 +192,7 @@ internal sealed record BbbAnswer(
 
     private const int MaxValues = 200;
     private const int MaxDepth = 32;
+    private const int MaxAttendees = 1_000;
     private const int MaxText = 8_192;
     private const string Nonsense = "The server's answer is none of BigBlueButton's.";
 
@@ -226,7 +241,13 @@ internal sealed record BbbAnswer(
     }
 
     private static BbbMeeting MeetingOf(XElement meeting) => new(
-        TextOf(meeting.Element("meetingID")), TextOf(meeting.Element("running")) is "true", NumberOf(meeting.Element("participantCount")), NumberOf(meeting.Element("moderatorCount")));
+        TextOf(meeting.Element("meetingID")), TextOf(meeting.Element("running")) is "true",
+        NumberOf(meeting.Element("participantCount")), NumberOf(meeting.Element("moderatorCount")))
+    {
+        Attendees = [.. meeting.Elements("attendees").Elements("attendee").Take(MaxAttendees).Select(AttendeeOf)],
+    };
+
+    private static MeetingAttendee AttendeeOf(XElement attendee) => new(TextOf(attendee.Element("fullName")), TextOf(attendee.Element("role")) is "MODERATOR");
 
     private static string TextOf(XElement? element) => element is { HasElements: false, Value: { Length: <= MaxText } text } ? text.Trim() : "";
 

@@ -1,7 +1,7 @@
 namespace Actors.Meetings;
 
 /// <inheritdoc cref="IBbbServerGrain"/>
-internal sealed partial class BbbServerGrain(IBbbApi bbb, IOptions<MeetingOptions> options, TimeProvider time, ILogger<BbbServerGrain> log)
+internal sealed partial class BbbServerGrain(IBbbApi bbb, BbbServers servers, IOptions<MeetingOptions> options, TimeProvider time, ILogger<BbbServerGrain> log)
     : Grain, IBbbServerGrain
 {
     /// <summary>How long somebody who looked, or a conference that was put there, makes the server be asked often.</summary>
@@ -20,6 +20,7 @@ internal sealed partial class BbbServerGrain(IBbbApi bbb, IOptions<MeetingOption
     private readonly Dictionary<Guid, MeetingPresence> _notified = [];
 
     private Dictionary<Guid, MeetingPresence> _present = [];
+    private ImmutableArray<BbbMeeting> _meetings = [];
     private BbbServerStatus _status = new(Answers: true, 0, SilentSince: null, Problem: null, 0, 0, 0, AskedAt: null);
     private DateTimeOffset _interestUntil;
     private DateTimeOffset _nextPoll;
@@ -48,6 +49,16 @@ internal sealed partial class BbbServerGrain(IBbbApi bbb, IOptions<MeetingOption
             _present.TryGetValue(meeting, out var presence) ? presence
             : _status.AskedAt is { } asked ? MeetingPresence.Nobody(asked)
             : null);
+    }
+
+    public Task<ImmutableArray<RunningConference>> GetRunningAsync() => Task.FromResult<ImmutableArray<RunningConference>>(
+        [.. _present.Where(meeting => meeting.Value.Running).Select(meeting => new RunningConference(meeting.Key, meeting.Value.Participants))]);
+
+    public Task<ImmutableArray<MeetingAttendee>> GetAttendeesAsync(Guid meeting)
+    {
+        _interestUntil = time.GetUtcNow() + Interest;
+        var id = $"{meeting:D}";
+        return Task.FromResult(_meetings.Where(conference => conference.Id == id).SelectMany(conference => conference.Attendees).ToImmutableArray());
     }
 
     public async Task<bool> HasEndedAsync(Guid meeting)
@@ -98,7 +109,8 @@ internal sealed partial class BbbServerGrain(IBbbApi bbb, IOptions<MeetingOption
         ImmutableArray<BbbMeeting> meetings;
         try
         {
-            meetings = await bbb.GetMeetingsAsync(Name, CancellationToken.None);
+            // a server that was removed has no conferences of ours
+            meetings = (await servers.ReadOrLastAsync()).All.ContainsKey(Name) ? await bbb.GetMeetingsAsync(Name, CancellationToken.None) : [];
         }
         catch (IOException failure)
         {
@@ -120,6 +132,7 @@ internal sealed partial class BbbServerGrain(IBbbApi bbb, IOptions<MeetingOption
             LogAnswers(Name);
         }
 
+        _meetings = meetings;
         _present = meetings
             .Where(meeting => Guid.TryParseExact(meeting.Id, "D", out _))
             .GroupBy(meeting => Guid.ParseExact(meeting.Id, "D"))
@@ -172,9 +185,9 @@ internal sealed partial class BbbServerGrain(IBbbApi bbb, IOptions<MeetingOption
 }
 
 /// <summary>Keeps the grains of the servers in memory, so that each is asked whether or not somebody looks.</summary>
-internal sealed class ServerWatch(IGrainFactory grains, IOptions<MeetingOptions> options, TimeProvider time, ILogger<ServerWatch> log)
+internal sealed class ServerWatch(IGrainFactory grains, BbbServers servers, TimeProvider time, ILogger<ServerWatch> log)
     : PeriodicService(TimeSpan.FromSeconds(30), time, log)
 {
-    protected override Task RunOnceAsync(CancellationToken cancellationToken) =>
-        Task.WhenAll(options.Value.Servers.Keys.Select(name => grains.GetBbbServerGrain(name).GetStatusAsync()));
+    protected override async Task RunOnceAsync(CancellationToken cancellationToken) =>
+        await Task.WhenAll((await servers.ReadOrLastAsync()).All.Keys.Select(name => grains.GetBbbServerGrain(name).GetStatusAsync()));
 }

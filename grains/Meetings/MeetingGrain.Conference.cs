@@ -28,9 +28,10 @@ internal sealed partial class MeetingGrain
         }
 
         var began = time.GetTimestamp();
-        var server = await NeedsNewServerAsync(meeting) ? "" : meeting.Server;
+        var pool = await servers.ReadOrLastAsync();
+        var server = await NeedsNewServerAsync(pool, meeting) ? "" : meeting.Server;
         _conference = null;
-        while (await ChooseAsync(meeting.Content.Slug, server) is { } next)
+        while (await ChooseAsync(pool, meeting.Content.Slug, server) is { } next)
         {
             if (server.Length > 0 && next != server)
             {
@@ -53,21 +54,21 @@ internal sealed partial class MeetingGrain
             await Task.Delay(Pause, time);
         }
 
-        return _options.ServersOf(meeting.Content.Slug).Count == 0
+        return pool.ServersOf(meeting.Content.Slug).Count == 0
             ? new(MeetingStatus.NoServer)
             : new(MeetingStatus.Unavailable, Problem: new("drained", "No BigBlueButton server takes new conferences now: all have the weight 0."));
     }
 
     /// <summary>A meeting whose conference has ended is placed like a new one.</summary>
-    private async Task<bool> NeedsNewServerAsync(StoredMeeting meeting)
+    private async Task<bool> NeedsNewServerAsync(BbbServerSet pool, StoredMeeting meeting)
     {
-        if (!_options.Servers.TryGetValue(meeting.Server, out var server))
+        if (!pool.All.TryGetValue(meeting.Server, out var server))
         {
             return true;
         }
 
         var isRunning = _conference is not null && _presence is { Running: true };
-        var hasChoice = _options.ServersOf(meeting.Content.Slug).Any(name => name != meeting.Server);
+        var hasChoice = pool.ServersOf(meeting.Content.Slug).Any(name => name != meeting.Server);
         return (server.Weight == 0 || (hasChoice && !isRunning)) && await GrainFactory.GetBbbServerGrain(meeting.Server).HasEndedAsync(Id);
     }
 
@@ -103,23 +104,23 @@ internal sealed partial class MeetingGrain
         }
     }
 
-    /// <summary>The server that the meeting has, unless that is silent for too long and another one answers; null when the settings know none.</summary>
-    private async Task<string?> ChooseAsync(string slug, string current)
+    /// <summary>The server that the meeting has, unless that is silent for too long and another one answers; null when there is none.</summary>
+    private async Task<string?> ChooseAsync(BbbServerSet pool, string slug, string current)
     {
-        var names = _options.ServersOf(slug);
-        if (_options.Servers.ContainsKey(current) && (names.Count < 2 || !await IsLostAsync(current)))
+        var names = pool.ServersOf(slug);
+        if (pool.All.ContainsKey(current) && (names.Count < 2 || !await IsLostAsync(current)))
         {
             return current;
         }
 
         // to the server that answers and has the least people for its weight; a conference whose people have not come yet counts as 15
-        var others = names.Where(name => name != current && _options.Servers[name].Weight > 0);
+        var others = names.Where(name => name != current && pool.All[name].Weight > 0);
         var known = await Task.WhenAll(others.Select(async name => (Name: name, Status: await StatusOfAsync(name))));
         return known
             .OrderBy(server => server.Status?.Answers is false)
-            .ThenBy(server => (server.Status is { } status ? status.Participants + 15 * status.Placed : 0) / _options.Servers[server.Name].Weight)
+            .ThenBy(server => (server.Status is { } status ? status.Participants + 15 * status.Placed : 0) / pool.All[server.Name].Weight)
             .Select(server => server.Name)
-            .FirstOrDefault() ?? (_options.Servers.ContainsKey(current) ? current : null);
+            .FirstOrDefault() ?? (pool.All.ContainsKey(current) ? current : null);
     }
 
     private async Task<bool> IsLostAsync(string server) =>

@@ -21,6 +21,11 @@ internal sealed partial class MeetingGrain
             return new(LinkStatus.UnknownMeeting);
         }
 
+        if (meeting.Closed is not null)
+        {
+            return new(LinkStatus.Closed);
+        }
+
         if (Find(command.Content.Id) is { } present)
         {
             return present.Content != command.Content ? new(LinkStatus.NotUnique)
@@ -60,7 +65,7 @@ internal sealed partial class MeetingGrain
             return _links.LastOrDefault(old => old.Content.Id == id) is { } gone ? await NotifyAsync(meeting, gone) : new(LinkStatus.UnknownLink);
         }
 
-        var revoked = link with { Revoked = time.GetUtcNow(), Sequence = link.Invited is null ? link.Sequence : link.Sequence + 1 };
+        var revoked = link.RevokedAt(time.GetUtcNow());
         await ReplaceAsync(revoked);
         return await NotifyAsync(meeting, revoked);
     }
@@ -73,6 +78,7 @@ internal sealed partial class MeetingGrain
         }
 
         return Find(id) is not { } link ? new(LinkStatus.UnknownLink)
+            : meeting.Closed is not null ? new(LinkStatus.Closed)
             : link.Content.Email is null ? new(LinkStatus.NotInvitable)
             : time.GetUtcNow() - link.Invited < BetweenInvitations ? await NotifyAsync(meeting, link)
             : await InviteAsync(meeting, link, address);

@@ -27,9 +27,11 @@ internal sealed partial class MeetingGrain
                 await NotifyAsync(meeting, link);
             }
 
+            await UpdateListAsync();
             return;
         }
 
+        await list.RemoveAsync(Id, CancellationToken.None);
         await this.OrDeactivateAsync(state.ClearStateAsync);
         (_meeting, _links) = (null, []);
         await EndReminderAsync(Expiry);

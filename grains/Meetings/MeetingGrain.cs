@@ -4,6 +4,8 @@ namespace Actors.Meetings;
 internal sealed partial class MeetingGrain(
     [PersistentState("meeting")] IPersistentState<MeetingState> state,
     IBbbApi bbb,
+    BbbServers servers,
+    MeetingList list,
     MeetingSecrets secrets,
     Invitations invitations,
     IOptions<MeetingOptions> options,
@@ -35,6 +37,7 @@ internal sealed partial class MeetingGrain(
     {
         if (_meeting is { } present)
         {
+            await UpdateListAsync();
             return present.Content.IsSame(command.Content) ? new(MeetingStatus.Done, await DescribeAsync(present)) : new(MeetingStatus.NotUnique);
         }
 
@@ -49,6 +52,7 @@ internal sealed partial class MeetingGrain(
         // first what ends it, so that nothing stays for ever
         await this.RegisterOrUpdateReminder(Expiry, ExpiryCheck, ExpiryCheck);
         await StoreAsync(state.State with { Meeting = next with { Server = conference.Server, CreateAnswer = conference.Answer } });
+        await UpdateListAsync();
         LogCreated(Id, conference.Server);
         return new(MeetingStatus.Done, await DescribeAsync(_meeting!));
     }
@@ -93,7 +97,8 @@ internal sealed partial class MeetingGrain(
         var now = time.GetUtcNow();
         var opens = new[] { role is MeetingRole.User && _presence?.Running is not true ? meeting.Content.NotBefore : null, link?.NotBefore }.Max();
         var closes = new[] { meeting.Content.NotAfter, link?.NotAfter }.Min();
-        return now < opens ? new(MeetingStatus.TooEarly, At: opens)
+        return meeting.Closed is { } closed ? new(MeetingStatus.TooLate, At: closed)
+            : now < opens ? new(MeetingStatus.TooEarly, At: opens)
             : now > closes ? new(MeetingStatus.TooLate, At: closes)
             : null;
     }
@@ -130,7 +135,11 @@ internal sealed partial class MeetingGrain(
 
     private async Task<MeetingInfo> DescribeAsync(StoredMeeting meeting) => new(
         Id, meeting.Content, meeting.Created, meeting.Updated, _presence?.Running ?? false, LastTimeRunning, _presence?.Participants ?? 0,
-        await secrets.DeriveAsync(UserPurpose, Id, CancellationToken.None), await secrets.DeriveAsync(AgentPurpose, Id, CancellationToken.None), meeting.CreateAnswer);
+        await secrets.DeriveAsync(UserPurpose, Id, CancellationToken.None), await secrets.DeriveAsync(AgentPurpose, Id, CancellationToken.None),
+        meeting.CreateAnswer, meeting.Server, meeting.Closed);
+
+    /// <summary>Follows the write of the state; a repeated request or the daily reminder makes up for a crash in between.</summary>
+    private Task UpdateListAsync() => list.PutAsync([(Id, _meeting!)], organisation.Value.Zone, CancellationToken.None);
 
     private async Task StoreAsync(MeetingState next)
     {
@@ -181,10 +190,12 @@ internal sealed record StoredLink(
 {
     /// <summary>Whether its person has to be told something that may not be in the mail yet.</summary>
     public bool HasToNotify => Invited is not null && Mailed <= Sequence;
+
+    public StoredLink RevokedAt(DateTimeOffset now) => this with { Revoked = now, Sequence = Invited is null ? Sequence : Sequence + 1 };
 }
 
 /// <summary>A meeting, as stored.</summary>
 [GenerateSerializer, Immutable, Alias("actors.meetings.stored")]
 internal sealed record StoredMeeting(
     MeetingContent Content, string Address, DateTimeOffset Created, DateTimeOffset Updated, string Server,
-    ImmutableArray<MeetingParameter> CreateAnswer, DateTimeOffset? LastTimeRunning);
+    ImmutableArray<MeetingParameter> CreateAnswer, DateTimeOffset? LastTimeRunning, DateTimeOffset? Closed = null);

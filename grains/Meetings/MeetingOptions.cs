@@ -53,9 +53,11 @@ internal sealed partial class MeetingOptions : ISettings
     public IReadOnlyList<string> ServersOf(string slug) =>
         Pools.TryGetValue(slug, out var pool) ? pool : Servers.ContainsKey(slug) ? [slug] : [];
 
+    public static bool IsSlug(string name) => Slug().IsMatch(name);
+
     public IEnumerable<string> Problems()
     {
-        foreach (var name in Servers.Keys.Concat(Pools.Keys).Where(name => !Slug().IsMatch(name)))
+        foreach (var name in Servers.Keys.Concat(Pools.Keys).Where(name => !IsSlug(name)))
         {
             yield return $"'{name}' in Bbb:Servers or Bbb:Pools is no part of an address: letters, digits, - and _, 50 at most.";
         }
@@ -77,7 +79,7 @@ internal sealed partial class MeetingOptions : ISettings
         }
     }
 
-    [GeneratedRegex("^[A-Za-z0-9][A-Za-z0-9_-]{0,49}$", RegexOptions.NonBacktracking)]
+    [GeneratedRegex(@"^[A-Za-z0-9][A-Za-z0-9_-]{0,49}\z", RegexOptions.NonBacktracking)]
     private static partial Regex Slug();
 }
 
@@ -103,7 +105,7 @@ internal sealed class BbbServerOptions
     public double Weight { get; set; } = 1;
 }
 
-/// <summary>How calls are signed.</summary>
+/// <summary>How calls are signed. Numbers are stored: never reorder.</summary>
 public enum BbbAlgorithm
 {
     Sha1,

@@ -3,11 +3,16 @@ namespace Actors.Meetings;
 internal static class MeetingServiceCollectionExtensions
 {
     /// <summary>The watch over the servers, in a silo; options, storage and the servers' API come from the host.</summary>
-    public static IServiceCollection AddMeetings(this IServiceCollection services) => services.AddHostedService<ServerWatch>();
+    public static IServiceCollection AddMeetings(this IServiceCollection services)
+    {
+        services.TryAddSingleton<BbbServers>();
+        return services.AddHostedService<ServerWatch>();
+    }
 
     /// <summary>What silos and servers have in common: the servers' API and invitations by mail.</summary>
     public static IServiceCollection AddConferences(this IServiceCollection services) => services
         .AddSingleton<MeetingSecrets>()
+        .AddSingleton<BbbServers>()
         .AddSingleton<BbbHttp>()
         .AddSingleton<BbbCheck>()
         .AddSingleton<IBbbApi, BbbClient>()

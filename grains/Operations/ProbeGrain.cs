@@ -65,7 +65,7 @@ internal sealed class ProbeGrain(MailOptions mail, BbbCheck bbb, TimeProvider ti
     private static Finding Describe(ServerCheck server) => server.Good
         ? new(Process, Ok, new($"{server.Name} answers and knows the secret.", $"{server.Name} répond et connaît le secret."),
             Detail: $"BigBlueButton {server.Version}, {server.Milliseconds:0} ms")
-        : new(Process, Error, new($"{server.Name}: {server.Problem}", $"{server.Name} : {server.Problem}"), new(server.Remedy!, server.Remedy!));
+        : new(Process, Error, new($"{server.Name}: {server.Problem}", $"Le test de {server.Name} a échoué."), new(server.Remedy!, server.French!));
 
     private async Task<SmtpResult> SendAsync(MailParty to)
     {

@@ -1,6 +1,7 @@
 using System.Data.Common;
 using System.Text.Encodings.Web;
 using System.Text.Json.Serialization;
+using Actors.Meetings;
 using Actors.Notifications;
 using Actors.Operations;
 using Actors.Permits;
@@ -76,6 +77,8 @@ internal static class StorageServiceCollectionExtensions
         .AddSingleton<NotificationStore>()
         .AddSingleton<DeliveryStore>()
         .AddSingleton<GroupStore>()
+        .AddSingleton<MeetingList>()
+        .AddSingleton<BbbServerStore>()
         .AddSingleton<DossierStore>()
         .AddSingleton<AlertStore>()
         .AddSingleton<PermitStore>()

@@ -26,6 +26,20 @@ public sealed class MeetingTimeTests
     }
 
     [Fact]
+    public async Task Close_WhileTheServerIsSilent_IsStored_AndTheListCanBeFilledFromTheState()
+    {
+        await using var world = await MeetingWorld.StartAsync();
+        var (list, cancel) = (world.Cluster.Services.GetRequiredService<MeetingList>(), TestContext.Current.CancellationToken);
+        world.Bbb.IsSilent = true;
+
+        Assert.Equal(MeetingStatus.Unavailable, await world.Meeting.EndAsync(closes: true));
+
+        await list.RemoveAsync(world.Id, cancel);
+        await list.BackfillAsync(TimeZoneInfo.Utc, cancel);
+        Assert.Equal(world.Now, Assert.Single((await list.ListAsync(new(), [world.Id], from: null, cancel)).Items).Closed);
+    }
+
+    [Fact]
     public async Task Join_SoonAfterAnother_AsksBigBlueButtonOnce()
     {
         await using var world = await MeetingWorld.StartAsync();

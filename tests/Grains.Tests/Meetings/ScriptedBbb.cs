@@ -42,6 +42,12 @@ internal sealed class ScriptedBbb : IBbbApi
         return Task.FromResult(_people.Select(pair => new BbbMeeting(pair.Key, pair.Value > 0, pair.Value, 0)).ToImmutableArray());
     }
 
+    public Task EndAsync(string server, string meeting, string moderatorPassword, CancellationToken cancellationToken)
+    {
+        ThrowIfSilent();
+        return Task.FromResult(_people.TryRemove(meeting, out _));
+    }
+
     public Uri JoinUrl(string server, ImmutableArray<MeetingParameter> parameters) =>
         new("https://bbb.example.org/join?" + string.Join('&', parameters.Select(parameter => string.Create(CultureInfo.InvariantCulture, $"{parameter.Name}={Uri.EscapeDataString(parameter.Value)}"))));
 

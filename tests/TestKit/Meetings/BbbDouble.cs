@@ -116,6 +116,7 @@ public sealed class BbbDouble : IAsyncDisposable
             {
                 "create" => Create(http.Request),
                 "join" => Join(http.Request.Query, out person),
+                "end" => End(http.Request.Query),
                 "getMeetings" => List(),
                 "isMeetingRunning" => Success(new XElement("running", _conferences.TryGetValue(http.Request.Query["meetingID"].ToString(), out var known) && known.IsRunning ? "true" : "false")),
                 _ => Failed("unsupportedRequest", "This request is not supported."),
@@ -249,6 +250,11 @@ public sealed class BbbDouble : IAsyncDisposable
         conference.People.Enqueue((person, role));
         return null;
     }
+
+    private XElement End(IQueryCollection query) =>
+        !_conferences.TryGetValue(query["meetingID"].ToString(), out var conference) ? Failed("notFound", "We could not find a meeting with that meeting ID")
+        : query["password"] == conference.ModeratorPassword && _conferences.TryRemove(conference.Id, out _) ? Success(new XElement("messageKey", "sentEndMeetingRequest"))
+        : Failed("invalidPassword", "You must supply the moderator password for this call.");
 
     private XElement List() => _conferences.IsEmpty
         ? Success(new XElement("meetings"), new XElement("messageKey", "noMeetings"), new XElement("message", "no meetings were found on this server"))

@@ -58,7 +58,9 @@ public sealed class BbbAnswerTests
 
     [Fact]
     public void Read_OfGetMeetings_HasTheConferencesAndNotWhatIsInThem() =>
-        Assert.Equal([new BbbMeeting("Demo Meeting", Running: true, 2, 1), new BbbMeeting("other", Running: false, 0, 0)], Read(Meetings).Meetings);
+        Assert.Equal(
+            [new BbbMeeting("Demo Meeting", Running: true, 2, 1), new BbbMeeting("other", Running: false, 0, 0)],
+            Read(Meetings).Meetings.Select(meeting => meeting with { Attendees = [] }));
 
     [Theory]
     [InlineData("")]

@@ -1,0 +1,82 @@
+namespace Actors.Api.Tests.Meetings;
+
+/// <summary>The list of meetings, their end, and servers that are added at run time.</summary>
+[Collection(MeetingCollection.Name)]
+public sealed class MeetingStaffTests(MeetingApi api)
+{
+    private static CancellationToken Cancel => TestContext.Current.CancellationToken;
+
+    [Fact]
+    public async Task End_LeavesTheLinksOpen_UntilTheMeetingIsClosed()
+    {
+        var meeting = await api.CreateAsync(new { name = "Réunion de clôture", idempotent_id = MeetingApi.NewId() });
+        await api.EnterAsync(meeting["join_user_url"]!, "?fullName=Ada");
+        await api.UntilRunningAsync(meeting, running: true);
+        Assert.Equal(1, (int)(await GetAsync("/api/meetings?search=cloture&running=true"))["items"]![0]!["participants"]!);
+        Assert.Equal("Ada", (string?)(await GetAsync($"{meeting["url"]}attendance"))["data"]!["attendees"]![0]!["name"]);
+
+        Assert.Equal(200, await SendAsync("POST", $"{meeting["url"]}end"));
+        Assert.False(api.Alone.Conferences.ContainsKey((string)meeting["guid"]!));
+        await api.EnterAsync(meeting["join_user_url"]!);
+        Assert.Equal(200, await SendAsync("POST", $"{meeting["url"]}end?close=true"));
+        Assert.Equal(200, await SendAsync("POST", $"{meeting["url"]}end?close=true"));
+
+        using var join = await api.OpenAsync(meeting["join_agent_url"]!, "application/json");
+        await MeetingApi.IsErrorAsync(join, HttpStatusCode.Forbidden, "TooLate");
+        using var link = await api.Admin.PostAsJsonAsync($"{meeting["url"]}links", new { id = "late", name = "Late" }, Cancel);
+        await MeetingApi.IsErrorAsync(link, HttpStatusCode.OK, "Closed");
+        Assert.Equal("400", (string?)(await GetAsync("/api/audit/search?search=links+late"))["items"]![0]!["outcome"]);
+        Assert.True((bool)(await GetAsync($"/api/meetings/{meeting["guid"]}"))["over"]!);
+        Assert.NotNull((await GetAsync("/api/meetings?search=cloture"))["items"]![0]!["closed"]);
+    }
+
+    [Fact]
+    public async Task AddedServer_IsDrainedAndRemoved_AndItsMeetingsMoveWithinThePool()
+    {
+        const string Old = "/api/meetings/servers/old", Next = "/api/meetings/servers/next";
+        await using var old = await BbbDouble.StartAsync();
+        await using var next = await BbbDouble.StartAsync();
+        old.Secret = "never-shown-again";
+        Assert.Equal(204, await SendAsync("PUT", Old, new { url = old.Address, old.Secret, pool = "added" }));
+        var meeting = await api.CreateAsync("added");
+        Assert.Equal(old.Address.Port, (await api.EnterAsync(meeting["join_user_url"]!)).Port);
+        await api.UntilRunningAsync(meeting, running: true);
+
+        Assert.Equal(204, await SendAsync("PUT", Next, new { url = next.Address, next.Secret, pool = "added", weight = 0.001 }));
+        Assert.Equal(204, await SendAsync("PATCH", Old, new { weight = 0 }));
+        Assert.True(next.Conferences.ContainsKey((string)(await api.CreateAsync("added"))["guid"]!));
+        foreach (var path in (string[])["/api/meetings/servers", "/api/meetings/servers/status", "/api/audit/search"])
+        {
+            var text = (await GetAsync(path)).ToJsonString();
+            Assert.Contains(old.Address.Authority, text, StringComparison.Ordinal);
+            Assert.DoesNotContain(old.Secret, text, StringComparison.Ordinal);
+        }
+
+        Assert.Equal(409, await SendAsync("DELETE", Old));
+        Assert.Equal(200, await SendAsync("POST", $"{meeting["url"]}end"));
+        Assert.Equal(204, await SendAsync("DELETE", Old));
+        Assert.Equal(next.Address.Port, (await api.EnterAsync(meeting["join_user_url"]!)).Port);
+    }
+
+    [Theory]
+    [InlineData(400, "PUT", "/servers/a.b", """{"url":"https://a.example/","secret":"s"}""")]
+    [InlineData(400, "PUT", "/servers/a", """{"url":"file:///etc/passwd","secret":"s"}""")]
+    [InlineData(400, "PUT", "/servers/a", """{"url":"https://a.example/"}""")]
+    [InlineData(400, "PUT", "/servers/a", """{"url":"https://a.example/","secret":"s","weight":-1}""")]
+    [InlineData(409, "PUT", "/servers/pool", """{"url":"https://a.example/","secret":"s"}""")]
+    [InlineData(409, "PATCH", "/servers/p0", """{"weight":0}""")]
+    [InlineData(409, "DELETE", "/servers/p0", "null")]
+    [InlineData(404, "POST", "/servers/none/test", "null")]
+    [InlineData(400, "GET", "?sort=guid", "null")]
+    public async Task BadRequest_IsRefused(int status, string method, string path, string body) =>
+        Assert.Equal(status, await SendAsync(method, $"/api/meetings{path}", JsonNode.Parse(body)));
+
+    private async Task<JsonNode> GetAsync(string path) => (await api.Admin.GetFromJsonAsync<JsonNode>(path, Cancel))!;
+
+    private async Task<int> SendAsync(string method, string path, object? body = null)
+    {
+        using var request = new HttpRequestMessage(new HttpMethod(method), path) { Content = body is null ? null : JsonContent.Create(body) };
+        using var answer = await api.Admin.SendAsync(request, Cancel);
+        return (int)answer.StatusCode;
+    }
+}
