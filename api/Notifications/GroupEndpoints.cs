@@ -14,10 +14,10 @@ internal static class GroupEndpoints
         var members = app.MapGroup("/api/groups/{id}/members").RequireScope(Scopes.PushSend)
             .WithMetadata(new RequestSizeLimitAttribute(PortalEndpoints.MaxBytes), new WrongBodyIsInvalid());
         members.MapPut("", (GroupMembers body, Caller caller, NotificationService notifications, HttpContext http) =>
-                ChangeAsync(caller, notifications, http, group => group.ReplaceAsync(body.Members)))
+                CountAsync(notifications.ReplaceGroupAsync(caller, Ids.FromRoute(http), body)))
             .Produces<MembersBody>().WithExample(Example).WithName("replaceGroup").WithSummary("Makes these the members of the group.");
         members.MapPost("", (GroupMembers body, Caller caller, NotificationService notifications, HttpContext http) =>
-                ChangeAsync(caller, notifications, http, group => group.AddAsync(body.Members)))
+                CountAsync(notifications.AddToGroupAsync(caller, Ids.FromRoute(http), body)))
             .Produces<MembersBody>().WithExample(Example).WithName("addToGroup").WithSummary("Adds members to the group.");
         members.MapDelete("", RemoveAsync)
             .Produces<MembersBody>().WithExample(Example).WithName("removeFromGroup")
@@ -31,14 +31,12 @@ internal static class GroupEndpoints
         var isWhole = members is null && http.Request.ContentLength is null or 0 && http.Request.Headers.TransferEncoding.Count == 0;
         return members is null && !isWhole
             ? throw new ProblemException(Problem.Invalid, "The body is no object.")
-            : ChangeAsync(caller, notifications, http, group => members is null ? group.ReplaceAsync([]) : group.RemoveAsync(members.Members));
+            : CountAsync(members is null
+                ? notifications.ReplaceGroupAsync(caller, Ids.FromRoute(http), new([]))
+                : notifications.RemoveFromGroupAsync(caller, Ids.FromRoute(http), members));
     }
 
-    private static async Task<MembersBody> ChangeAsync(Caller caller, NotificationService notifications, HttpContext http, Func<IGroupGrain, Task> change)
-    {
-        var id = Ids.FromRoute(http) ?? throw new ProblemException(Problem.Invalid, "A group's id has 1 to 128 characters.");
-        return new MembersBody(Users: null, await notifications.ChangeGroupAsync(caller, id, change));
-    }
+    private static async Task<MembersBody> CountAsync(Task<int> change) => new(Users: null, await change);
 
     private static async Task<MembersBody> ListAsync(
         Caller caller, NotificationService notifications, HttpContext http, string? after = null, int limit = MaxLimit)

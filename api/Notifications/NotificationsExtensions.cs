@@ -10,6 +10,7 @@ internal static class NotificationsExtensions
         services.AddPushSending();
         services.AddSingleton<UserTokens>();
         services.AddSingleton<NotificationService>();
+        services.AddSingleton<PushHistoryService>();
     }
 
     public static void MapNotificationsEndpoints(this WebApplication app)
@@ -20,6 +21,7 @@ internal static class NotificationsExtensions
         routes.MapPortal();
         routes.MapGroups();
         routes.MapServices();
+        routes.MapPushHistory();
         app.MapPage("/notifications", "notifications.html");
         // a device is told by push what is for it, and gets no connection
         app.MapHub<NotificationsHub>("/hubs/notifications", hub => hub.AllowStatefulReconnects = false).WithMetadata(new RequiredUser());

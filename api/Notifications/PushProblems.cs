@@ -56,6 +56,12 @@ internal static class Ids
         return IsUser(id) ? id : null;
     }
 
+    /// <exception cref="ProblemException">It cannot be the id of a user or group.</exception>
+    public static string Checked(string? id) => IsUser(id) ? id! : throw new ProblemException(Problem.Invalid, "An id has 1 to 128 characters in one line.")
+    {
+        French = "Un identifiant compte 1 à 128 caractères, sur une ligne.",
+    };
+
     /// <summary>Whether a portal's id of a user or group can be taken.</summary>
     public static bool IsUser(string? id) => id is { Length: > 0 and <= 128 } && !id.Any(char.IsControl);
 }

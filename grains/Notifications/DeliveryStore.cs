@@ -5,6 +5,8 @@ namespace Actors.Notifications;
 /// <summary>What is to be sent to devices, and what came of it. A delivery is one notification, one device, one kind.</summary>
 internal sealed class DeliveryStore(Tables tables)
 {
+    public const string InfoColumns = "notification, user_id, device, state, attempts, last_status, last_attempt, shown_at";
+
     private const string Waiting = "state < 2";
 
     private const string InQueue = "d.state < 2 AND d.origin = @origin AND d.part = @part AND d.priority = ";
@@ -76,14 +78,12 @@ internal sealed class DeliveryStore(Tables tables)
     /// <summary>The deliveries of a notification (kind Show), by device, at most <paramref name="limit"/>.</summary>
     public ValueTask<ImmutableArray<DeliveryInfo>> ListAsync(string notification, int limit, CancellationToken cancellationToken) =>
         tables.ListAsync(
-            """
-            SELECT notification, user_id, device, state, attempts, last_status, last_attempt, shown_at FROM push_delivery
-            WHERE notification = @notification AND kind = 0 ORDER BY device LIMIT @limit
-            """,
-            new { notification, limit },
-            row => new DeliveryInfo(
-                row.GetString(0), row.GetString(1), row.GetString(2), (DeliveryState)row.GetInt32(3), row.GetInt32(4), (int?)row.NumberOrNull(5), row.TimeOrNull(6), row.TimeOrNull(7)),
-            cancellationToken);
+            $"SELECT {InfoColumns} FROM push_delivery WHERE notification = @notification AND kind = 0 ORDER BY device LIMIT @limit",
+            new { notification, limit }, ReadInfo, cancellationToken);
+
+    public static DeliveryInfo ReadInfo(DbDataReader row) => new(
+        row.GetString(0), row.GetString(1), row.GetString(2), (DeliveryState)row.GetInt32(3), row.GetInt32(4), (int?)row.NumberOrNull(5),
+        row.TimeOrNull(6), row.TimeOrNull(7));
 
     /// <summary>How the deliveries (kind Show) of a whole message stand, by state; states without any are left out.</summary>
     public ValueTask<ImmutableArray<DeliveryCount>> CountAsync(string message, CancellationToken cancellationToken) =>

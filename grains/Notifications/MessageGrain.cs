@@ -29,7 +29,8 @@ internal sealed partial class MessageGrain(
         var total = command.User is null ? command.Users.Length : 1;
         var due = command.Content.ValidFrom is { } from && from > now ? from : now;
         var message = new StoredMessage(
-            Id, command.Fingerprint, ContentCodec.Encode(command.Content), now, due, command.Group, command.User, total, new(Notified: 0, Last: null, IsDone: false));
+            Id, command.Fingerprint, ContentCodec.Encode(command.Content), now, due, command.Group, command.User, total,
+            new(Notified: 0, Last: null, IsDone: false), PushHistory.SearchKeyOf(command.Content));
         var stored = await messages.AddAsync(message, command.Users, CancellationToken.None);
         if (!stored.Fingerprint.AsSpan().SequenceEqual(command.Fingerprint.AsSpan()))
         {

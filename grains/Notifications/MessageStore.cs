@@ -18,7 +18,8 @@ internal sealed class MessageStore(Tables tables)
         var chunks = users.Chunk(ChunkSize).Select((chunk, number) => new { chunk = number, users = JsonSerializer.Serialize(chunk) });
         var stored = await tables.WriteAsync(
             $"""
-            INSERT INTO push_message ({Columns}) VALUES (@Id, @fingerprint, @content, @Created, @Due, @Group, @User, @Total, @Notified, @Last, @IsDone) ON CONFLICT DO NOTHING;
+            INSERT INTO push_message ({Columns}, reference, search_key)
+              VALUES (@Id, @fingerprint, @content, @Created, @Due, @Group, @User, @Total, @Notified, @Last, @IsDone, @reference, @SearchKey) ON CONFLICT DO NOTHING;
             INSERT INTO push_message_users (message, chunk, users) SELECT @Id, chunk, users FROM {tables.Rows("@chunks", "chunk integer, users text")}
               WHERE EXISTS (SELECT 1 FROM push_message WHERE id = @Id AND fingerprint = @fingerprint AND created = @Created) ON CONFLICT DO NOTHING;
             SELECT {Columns} FROM push_message WHERE id = @Id
@@ -36,6 +37,8 @@ internal sealed class MessageStore(Tables tables)
                 message.Progress.Notified,
                 message.Progress.Last,
                 message.Progress.IsDone,
+                message.SearchKey,
+                reference = PushHistory.ReferenceOf(message.Id),
                 chunks = JsonSerializer.Serialize(chunks),
             },
             Read, cancellationToken);
@@ -94,7 +97,8 @@ internal sealed class NotificationStore(Tables tables)
         (await tables.WriteAsync(
             $"""
             {DeliveryRows.Insert(tables, $"NOT EXISTS ({This})")};
-            INSERT INTO notification (user_id, id, message, created, valid_to) VALUES (@user, @id, @Message, @Created, @ValidTo) ON CONFLICT DO NOTHING RETURNING 1
+            INSERT INTO notification (user_id, id, message, created, valid_to, devices)
+              VALUES (@user, @id, @Message, @Created, @ValidTo, @devices) ON CONFLICT DO NOTHING RETURNING 1
             """,
             new
             {
@@ -103,6 +107,7 @@ internal sealed class NotificationStore(Tables tables)
                 notification.Message,
                 notification.Created,
                 notification.ValidTo,
+                devices = notification.Devices is null ? null : ColumnTypes.Json(notification.Devices),
                 deliveries = DeliveryRows.Json(deliveries),
             },
             static _ => true, cancellationToken)).Any();
@@ -183,15 +188,18 @@ internal sealed class GroupStore(Tables tables)
 
 /// <param name="Fingerprint">A hash of all that was asked: a repeat has the same.</param>
 /// <param name="Total">For how many users it is; 0 for a group.</param>
+/// <param name="SearchKey">Written for <see cref="PushHistory"/>; not read back.</param>
 internal sealed record StoredMessage(
     string Id, ImmutableArray<byte> Fingerprint, ReadOnlyMemory<byte> Content, DateTimeOffset Created, DateTimeOffset Due,
-    string? Group, string? User, int Total, MessageProgress Progress);
+    string? Group, string? User, int Total, MessageProgress Progress, string SearchKey = "");
 
 internal sealed record MessageProgress(int Notified, string? Last, bool IsDone);
 
 /// <summary>A notification on a user's list.</summary>
 /// <param name="Id">Its id: the message's, or that and a part of its own after a point.</param>
-internal sealed record StoredNotification(string User, string Id, string Message, DateTimeOffset Created, DateTimeOffset? ValidTo);
+/// <param name="Devices">Written for <see cref="PushHistory"/>; not read back.</param>
+internal sealed record StoredNotification(
+    string User, string Id, string Message, DateTimeOffset Created, DateTimeOffset? ValidTo, IReadOnlyList<NotifiedDevice>? Devices = null);
 
 /// <summary>A notification and what was done with it.</summary>
 internal sealed record ListedNotification(StoredNotification Notification, ReadOnlyMemory<byte> Content, NotificationMark Mark, DateTimeOffset? MarkedAt);

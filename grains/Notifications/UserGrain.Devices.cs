@@ -125,9 +125,11 @@ internal sealed partial class UserGrain
         _tests.Add(now);
         var id = "test-" + Guid.NewGuid().ToString("n");
         var done = new MessageProgress(Notified: 1, Last: null, IsDone: true);
-        await messages.AddAsync(new StoredMessage(id, [], ContentCodec.Encode(content), now, now, Group: null, User, Total: 1, done), [], CancellationToken.None);
+        var message = new StoredMessage(id, [], ContentCodec.Encode(content), now, now, Group: null, User, Total: 1, done, PushHistory.SearchKeyOf(content));
+        await messages.AddAsync(message, [], CancellationToken.None);
         var delivery = DeliveryPlan.Test(User, known, id, now);
-        await notifications.AddAsync(new StoredNotification(User, id, id, now, content.ValidTo), [delivery], CancellationToken.None);
+        var notification = new StoredNotification(User, id, id, now, content.ValidTo, DeliveryPlan.Explain([known], [delivery]));
+        await notifications.AddAsync(notification, [delivery], CancellationToken.None);
         await NotifyConnectionsAsync(new NotificationPush(new NotificationInfo(id, content, now, NotificationMark.None, MarkedAt: null)));
         GrainFactory.WakeQueues(QueuesOf([delivery]));
         return new(NotificationStatus.Done, id);

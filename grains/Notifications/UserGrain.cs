@@ -22,7 +22,8 @@ internal sealed partial class UserGrain(
     public async Task<ImmutableArray<string>> NotifyAsync(NotifyUser command)
     {
         var plan = DeliveryPlan.Show(User, state.State, command, _options.GiveUpAfter, time.GetUtcNow());
-        var notification = new StoredNotification(User, command.Id, command.Message, command.Created, command.Content.ValidTo);
+        var notification = new StoredNotification(
+            User, command.Id, command.Message, command.Created, command.Content.ValidTo, DeliveryPlan.Explain(state.State.Devices, plan));
         if (await notifications.AddAsync(notification, plan, CancellationToken.None))
         {
             await NotifyConnectionsAsync(new NotificationPush(new NotificationInfo(command.Id, command.Content, command.Created, NotificationMark.None, MarkedAt: null)));
@@ -149,6 +150,14 @@ internal static class DeliveryPlan
                    TargetOf(user, device), now, due, expires),
         ];
     }
+
+    /// <summary>Why a plan leaves a device out or makes it wait. It is stored, because the user's wishes may change afterwards.</summary>
+    public static List<NotifiedDevice> Explain(List<StoredDevice> devices, ImmutableArray<NewDelivery> plan) => devices.ConvertAll(device =>
+        new NotifiedDevice(device.Id, device.Name ?? device.Label, plan.FirstOrDefault(delivery => delivery.Device == device.Id) switch
+        {
+            null => device.IsOff ? PushFate.DeviceOff : PushFate.Muted,
+            var delivery => delivery.Due > delivery.Queued ? PushFate.QuietHours : null,
+        }));
 
     /// <summary>To a device alone, whatever it wants.</summary>
     public static NewDelivery Test(string user, StoredDevice device, string notification, DateTimeOffset now) => new(

@@ -75,6 +75,7 @@ internal static class StorageServiceCollectionExtensions
         .AddSingleton<QuotaStore>()
         .AddSingleton<MessageStore>()
         .AddSingleton<NotificationStore>()
+        .AddSingleton<PushHistory>()
         .AddSingleton<DeliveryStore>()
         .AddSingleton<GroupStore>()
         .AddSingleton<MeetingList>()

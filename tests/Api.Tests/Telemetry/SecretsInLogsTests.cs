@@ -22,7 +22,7 @@ public sealed class SecretsInLogsTests(ApiFactory api) : IClassFixture<ApiFactor
     };
 
     /// <summary>What opens nothing and is known to many.</summary>
-    private static readonly HashSet<string> s_public = new(["slug", "eventId", "fileId", "memberId", "printId", "readerId", "campaign", "year", "month", "group", "template", "documentName", "name", "*grainName", "*path", "**path", "*address", "page"], StringComparer.Ordinal);
+    private static readonly HashSet<string> s_public = new(["slug", "eventId", "fileId", "memberId", "printId", "readerId", "campaign", "year", "month", "group", "template", "documentName", "reference", "name", "*grainName", "*path", "**path", "*address", "page"], StringComparer.Ordinal);
 
     /// <summary>Routes whose parameter of a name above is a public one.</summary>
     private static readonly HashSet<string> s_exceptions = new(
@@ -35,6 +35,7 @@ public sealed class SecretsInLogsTests(ApiFactory api) : IClassFixture<ApiFactor
             "/bbb/{slug}/meeting/{guid}/links/{id}", "/bbb/{slug}/meeting/{guid}/links/{id}/invitation",
             "/push/notifications/{id}/ack", "/push/notifications/{id}/deliveries", "/push/notifications/{id}/forget", "/push/notifications/{id}/shown",
             "/api/print/terminals/{id}",
+            "/api/push/users/{id}", "/api/push/users/{id}/messages", "/api/push/groups/{id}",
             "/push/subscriptions/{id}", "/push/subscriptions/{id}/test",
         ],
         StringComparer.Ordinal);

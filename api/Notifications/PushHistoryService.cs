@@ -1,0 +1,51 @@
+namespace Actors.Api.Notifications;
+
+/// <summary>What staff look up: the messages of all senders, people with their devices, and groups.</summary>
+internal sealed class PushHistoryService(IGrainFactory grains, PushHistory history, TimeProvider time)
+{
+    public Task<ListPage<ListedMessage>> ListMessagesAsync(Caller caller, ListQuery query, CancellationToken cancellationToken) =>
+        For(caller).ListMessagesAsync(query, cancellationToken);
+
+    public async Task<MessageReport> GetMessageAsync(Caller caller, string reference, CancellationToken cancellationToken) =>
+        await For(caller).FindAsync(Ids.Checked(reference), cancellationToken) ?? throw new ProblemException(PushProblems.NotificationUnknown);
+
+    public Task<ListPage<PushReceipt>> ListRecipientsAsync(
+        Caller caller, string reference, bool undelivered, ListQuery query, CancellationToken cancellationToken) =>
+        For(caller).ListRecipientsAsync(Ids.Checked(reference), undelivered, query, cancellationToken);
+
+    public Task<ListPage<ListedUser>> ListUsersAsync(Caller caller, ListQuery query, CancellationToken cancellationToken) =>
+        For(caller).ListUsersAsync(query, cancellationToken);
+
+    public async Task<UserReport> GetUserAsync(Caller caller, string? user, CancellationToken cancellationToken)
+    {
+        caller.Needs(Scopes.PushManage);
+        var id = Ids.Checked(user);
+        var grain = grains.GetUserGrain(id);
+        return new(
+            id, [.. (await grain.GetDevicesAsync()).Select(DeviceBody.Of)], (await grain.GetExpiredDevicesAsync()).Length,
+            PreferencesBody.Of(await grain.GetPreferencesAsync()), await history.ListGroupsOfAsync(id, cancellationToken),
+            await history.ListScheduledAsync(id, time.GetUtcNow(), cancellationToken));
+    }
+
+    public Task<ListPage<PushReceipt>> ListReceivedAsync(Caller caller, string? user, ListQuery query, CancellationToken cancellationToken) =>
+        For(caller).ListReceivedAsync(Ids.Checked(user), query, cancellationToken);
+
+    public Task<ListPage<ListedGroup>> ListGroupsAsync(Caller caller, ListQuery query, CancellationToken cancellationToken) =>
+        For(caller).ListGroupsAsync(query, cancellationToken);
+
+    public Task<ListPage<GroupMembership>> ListMembersAsync(Caller caller, string? group, ListQuery query, CancellationToken cancellationToken) =>
+        For(caller).ListMembersAsync(Ids.Checked(group), query, cancellationToken);
+
+    private PushHistory For(Caller caller)
+    {
+        caller.Needs(Scopes.PushManage);
+        return history;
+    }
+}
+
+/// <summary>What decides whether a user is reached.</summary>
+/// <param name="ExpiredDevices">How many former devices their push services dropped.</param>
+/// <param name="Scheduled">Messages that are not due yet.</param>
+internal sealed record UserReport(
+    string Id, IReadOnlyList<DeviceBody> Devices, int ExpiredDevices, PreferencesBody Preferences, IReadOnlyList<GroupMembership> Groups,
+    IReadOnlyList<ListedMessage> Scheduled);
