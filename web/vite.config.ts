@@ -25,7 +25,6 @@ export default defineConfig({
         meeting: 'meeting.html',
         notifications: 'notifications.html',
         permit: 'permit.html',
-        services: 'push-services.html',
       },
     },
   },

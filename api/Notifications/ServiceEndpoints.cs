@@ -1,13 +1,13 @@
 namespace Actors.Api.Notifications;
 
-/// <summary>Push services, for operators: a page and what it asks.</summary>
+/// <summary>Push services, for operators.</summary>
 internal static class ServiceEndpoints
 {
     private const int Day = 24;
 
     public static void MapServices(this IEndpointRouteBuilder app)
     {
-        app.MapPage("/push-services", "push-services.html");
+        app.MapGet("/push-services", () => Results.Redirect("/console/notifications/services")).ExcludeFromDescription();
         app.MapGet("/api/push/services", ListAsync).RequireScope(Scopes.ConsoleRead).WithName("listPushServices")
             .WithSummary("What waits for which push service and for how long; what it answered in the last hours, and how fast.")
             .Produces<IReadOnlyList<ServiceBody>>();
@@ -22,8 +22,7 @@ internal static class ServiceEndpoints
         }
 
         var (waiting, answers) = await notifications.ReadServicesAsync(caller, hours, http.RequestAborted);
-        var services = waiting.Select(queue => queue.Origin).Union(answers.Select(answer => answer.Service), StringComparer.Ordinal).Order(StringComparer.Ordinal);
-        return services.Select(service => ServiceBody.Of(service, waiting.FirstOrDefault(queue => queue.Origin == service), answers));
+        return ServiceBody.ListOf(waiting, answers);
     }
 }
 
@@ -34,6 +33,10 @@ internal static class ServiceEndpoints
 /// <param name="Failed">How often it did not.</param>
 internal sealed record ServiceBody(string Service, long Waiting, DateTimeOffset? Oldest, long Sent, long Failed, IReadOnlyList<AnswerBody> Answers)
 {
+    public static IEnumerable<ServiceBody> ListOf(ImmutableArray<QueueLength> waiting, ImmutableArray<PushAnswers> answers) =>
+        waiting.Select(queue => queue.Origin).Union(answers.Select(answer => answer.Service), StringComparer.Ordinal).Order(StringComparer.Ordinal)
+            .Select(service => Of(service, waiting.FirstOrDefault(queue => queue.Origin == service), answers));
+
     public static ServiceBody Of(string service, QueueLength? queue, ImmutableArray<PushAnswers> answers)
     {
         var own = answers.Where(answer => answer.Service == service).ToList();

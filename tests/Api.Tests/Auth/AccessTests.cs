@@ -76,7 +76,13 @@ public sealed class AccessTests : IAsyncLifetime
         push.send                 POST   /api/groups/{id}/members/
         push.send                 PUT    /api/groups/{id}/members/
         permits.read              GET    /api/mails/{template}/preview
+        meetings.manage           GET    /api/meetings
         meetings.read             GET    /api/meetings/servers
+        meetings.manage           GET    /api/meetings/servers/status
+        admin                     DELETE /api/meetings/servers/{name}/
+        admin                     PATCH  /api/meetings/servers/{name}/
+        admin                     PUT    /api/meetings/servers/{name}/
+        meetings.manage           POST   /api/meetings/servers/{name}/test
         anyone                    GET    /api/meetings/{guid}
         push.send                 POST   /api/notifications/
         push.send                 GET    /api/notifications/{id}
@@ -109,7 +115,15 @@ public sealed class AccessTests : IAsyncLifetime
         print.terminal.service    DELETE /api/print/terminals/{id}
         print.terminal.service    PATCH  /api/print/terminals/{id}
         print.terminal.service    POST   /api/print/terminals/{id}/commands
+        push.manage               GET    /api/push/groups
+        push.manage               GET    /api/push/groups/{id}
+        push.manage               GET    /api/push/messages
+        push.manage               GET    /api/push/messages/{reference}
+        push.manage               GET    /api/push/messages/{reference}/recipients
         console.read              GET    /api/push/services
+        push.manage               GET    /api/push/users
+        push.manage               GET    /api/push/users/{id}
+        push.manage               GET    /api/push/users/{id}/messages
         permits.read              GET    /api/schedules
         permits.admin             POST   /api/schedules/{name}/run
         admin                     GET    /api/sessions/
@@ -129,6 +143,8 @@ public sealed class AccessTests : IAsyncLifetime
         token                     GET    /auth/me
         meetings.write            POST   /bbb/{slug}/meeting/
         anyone                    GET    /bbb/{slug}/meeting/{guid}
+        meetings.manage           GET    /bbb/{slug}/meeting/{guid}/attendance
+        meetings.write            POST   /bbb/{slug}/meeting/{guid}/end
         anyone                    GET    /bbb/{slug}/meeting/{guid}/ended/{token}
         anyone                    GET    /bbb/{slug}/meeting/{guid}/is-running
         anyone                    GET    /bbb/{slug}/meeting/{guid}/join/agent/{key}
@@ -148,6 +164,17 @@ public sealed class AccessTests : IAsyncLifetime
         tally.read                GET    /console/campaigns/{slug}/people/{uuid}
         tally.read                GET    /console/campaigns/{slug}/readers
         tally.admin               GET    /console/campaigns/{slug}/settings
+        meetings.manage           GET    /console/meetings
+        meetings.manage           GET    /console/meetings/servers
+        meetings.manage           GET    /console/meetings/{reference:int}
+        push.manage               GET    /console/notifications
+        push.manage               GET    /console/notifications/groups
+        push.manage               GET    /console/notifications/groups/group
+        push.manage               GET    /console/notifications/messages/{reference}
+        push.manage               GET    /console/notifications/people
+        push.manage               GET    /console/notifications/people/person
+        console.read              GET    /console/notifications/services
+        push.manage+push.send     GET    /console/notifications/write
         anyone                    GET    /console/oidc
         permits.read              GET    /console/permits
         permits.read              GET    /console/permits/departments

@@ -64,6 +64,13 @@ internal sealed class Portal : IAsyncDisposable
         answer.EnsureSuccessStatusCode();
     }
 
+    /// <summary>A user sets mutes and quiet hours.</summary>
+    public async Task SetPreferencesAsync(string user, object preferences)
+    {
+        using var answer = await AskAsync(HttpMethod.Put, "/push/preferences", user, JsonContent.Create(preferences));
+        answer.EnsureSuccessStatusCode();
+    }
+
     /// <summary>A user removes all his devices, from elsewhere.</summary>
     public async Task RemoveDevicesAsync(string user)
     {

@@ -1,0 +1,107 @@
+using static Microsoft.Playwright.Assertions;
+
+namespace Actors.Browser.Tests.Notifications;
+
+public sealed class NotificationConsoleTests(NotificationConsoleTests.Server server) : IClassFixture<NotificationConsoleTests.Server>
+{
+    private readonly Portal _portal = server.Portal;
+
+    private static CancellationToken Cancel => TestContext.Current.CancellationToken;
+
+    [Fact]
+    public async Task Task12_Notification_IsPreviewedAndSentToAGroupAndAPerson_AndShowsItsDelivery()
+    {
+        using var device = await _portal.SubscribeAsync("ada");
+        await using var desk = await Desk.OpenAsync(_portal.Api.BaseAddress, "/console/notifications/groups");
+        await desk.ClickAsync("New group");
+        await desk.Field("Name").FillAsync("Parents 6/B");
+        await desk.Field("People").FillAsync("ada\ngrace\nomar");
+        await desk.SubmitAsync();
+        await desk.Page.CheckAppearanceAsync("console-push-groups");
+        await desk.ClickAsync("Parents 6/B");
+        await desk.ClickAsync("Remove", desk.Row("omar"));
+        await desk.SubmitAsync();
+        await desk.Page.CheckAppearanceAsync("console-push-group");
+
+        await desk.ClickAsync("Write a notification");
+        await desk.Field("Title").FillAsync("School closed");
+        await desk.Field("Text").FillAsync("Snow: no classes on Monday.");
+        await Expect(desk.Main.GetByLabel("Preview").Locator("p")).ToHaveTextAsync(["Snow: no classes on Monday.", "People in this group: 2."]);
+        await desk.Page.CheckAppearanceAsync("console-push-write");
+        await desk.ClickAsync("Send");
+        await Expect(desk.Row()).ToContainTextAsync(["handed over", "no device"]);
+        Assert.Contains("School closed", (await _portal.Service.NextAsync(Cancel)).Text, StringComparison.Ordinal);
+        await desk.Page.CheckAppearanceAsync("console-push-message");
+        await desk.Field("Only people not reached").CheckAsync();
+        await Expect(desk.Row().Locator("a")).ToHaveTextAsync(["grace"]);
+
+        await desk.ClickAsync("Write a notification");
+        await desk.Field("Person’s id").FillAsync("ada");
+        await desk.Field("Title").FillAsync("Your card is ready");
+        await desk.ClickAsync("Send");
+        await Expect(desk.Main.Locator("h1")).ToHaveTextAsync("Your card is ready");
+        Assert.Contains("Your card", (await _portal.Service.NextAsync(Cancel)).Text, StringComparison.Ordinal);
+        await desk.ClickAsync("Messages");
+        await Expect(desk.Row("School closed")).ToContainTextAsync("sent · 2 people");
+        await desk.Page.CheckAppearanceAsync("console-push-messages");
+        await desk.GoAsync("Security log");
+        await Expect(desk.Row("Send /console/notifications/write")).ToContainTextAsync(["user ada", "group Parents 6/B"]);
+    }
+
+    [Fact]
+    public async Task Task13_APersonsMessages_SayWhyTheyDidNotArrive_InFrench()
+    {
+        await using var service = await PushServiceDouble.StartAsync();
+        service.Answer = static (_, response) => Task.FromResult(response.StatusCode = 400);
+        using var device = service.Subscribe();
+        await SendAsync("Bienvenue", "mairie");
+        await _portal.SubscribeAsync("lina", device.ToJson());
+        await SendAsync("Votre permis est prêt", "mairie");
+        var now = TimeProvider.System.GetUtcNow();
+        var quiet = new { from = $"{now.AddHours(-1):HH:mm}", to = $"{now.AddHours(2):HH:mm}", timeZone = "UTC" };
+        await _portal.SetPreferencesAsync("lina", new { mutedOrigins = (string[])["bibliothèque"], quiet });
+        await SendAsync("Livre à rendre", "bibliothèque");
+        await SendAsync("C’est votre tour", "mairie", ttl: 60);
+        await SendAsync("Rendez-vous demain", "mairie");
+        await _portal.SetPreferencesAsync("lina", new { quiet });
+
+        await using var desk = await Desk.OpenAsync(_portal.Api.BaseAddress, "/console/notifications/people", locale: "fr-FR");
+        await desk.Field("Identifiant de la personne").FillAsync("lina");
+        await desk.Page.CheckAppearanceAsync("console-push-people");
+        await desk.ClickAsync("Consulter");
+
+        await Expect(desk.Row()).ToContainTextAsync(
+            ["attend la fin des heures calmes", "dépassent sa validité", "« bibliothèque » en sourdine", "l’a refusé (code 400)", "Aucun appareil n’était inscrit"]);
+        await Expect(desk.Value("Heures calmes").First).ToContainTextAsync($"{quiet.from}–{quiet.to}");
+        await desk.Page.CheckAppearanceAsync("console-push-person");
+
+        async Task SendAsync(string summary, string origin, int? ttl = null) => await _portal.UntilAsync(
+            $"/api/notifications/{await _portal.SendAsync(new { user = "lina", origin, summary, ttl })}", message => (bool)message["done"]!);
+    }
+
+    [Fact]
+    public async Task PushServices_AtTheFormerAddress_ShowWhatWaitsAndWhatWasAnswered()
+    {
+        await using var service = await PushServiceDouble.StartAsync();
+        service.Answer = static (_, response) => Task.FromResult(response.StatusCode = 503);
+        using var device = service.Subscribe();
+        await _portal.SubscribeAsync("tom", device.ToJson());
+        await _portal.SendAsync(new { user = "tom", origin = "permits", summary = "Ready" });
+
+        await using var desk = await Desk.OpenAsync(_portal.Api.BaseAddress, "/push-services");
+
+        await Expect(desk.Main.GetByLabel(service.Origin)).ToContainTextAsync("1 waiting, the oldest for");
+        await Expect(desk.Main.GetByLabel(service.Origin)).ToContainTextAsync("503 · out of order: we try again");
+        await desk.Page.CheckAppearanceAsync("console-push-services");
+    }
+
+    /// <summary>One server for the class.</summary>
+    public sealed class Server : IAsyncLifetime
+    {
+        internal Portal Portal { get; private set; } = null!;
+
+        public async ValueTask InitializeAsync() => Portal = await Portal.StartAsync("--Push:SweepInterval=00:00:00.5000000");
+
+        public ValueTask DisposeAsync() => Portal.DisposeAsync();
+    }
+}
