@@ -67,6 +67,8 @@ internal static class StorageServiceCollectionExtensions
         .AddSingleton<ProcessStore>()
         .AddSingleton<StatusStore>()
         .AddSingleton<MailStore>()
+        .AddSingleton<HolderStore>()
+        .AddSingleton<CodeMailStore>()
         .AddSingleton<MemberDirectory>()
         .AddSingleton<PrintFacts>()
         .AddSingleton<KeptFiles>()

@@ -15,16 +15,7 @@ internal sealed record Attendee(CertificateInfo Certificate, IReadOnlyList<Tally
     private static readonly string[] s_names = [NameField, "nom complet", "full name", "fullname", "display_name", "nom", "last_name", "title", "titre"];
     private static readonly string[] s_givenNames = ["prénom", "prenom", "first_name", "firstname", "given_name", "given name"];
 
-    /// <summary>From the usual fields, else the first one, else the beginning of the uuid.</summary>
-    public string Name
-    {
-        get
-        {
-            var data = Certificate.Data.RemoveAll(pair => string.IsNullOrWhiteSpace(pair.Value));
-            var (given, family) = (Find(data, s_givenNames), Find(data, s_names));
-            return (given ?? family) is null ? data.FirstOrDefault()?.Value ?? new Masked(Certificate.Id).ToString() : $"{given} {family}".Trim();
-        }
-    }
+    public string Name => NameOf(Certificate.Id, Certificate.Data);
 
     public string? Email => Find(Certificate.Metadata, EmailField);
 
@@ -61,6 +52,14 @@ internal sealed record Attendee(CertificateInfo Certificate, IReadOnlyList<Tally
             .Where(row => row.Answer.Displaced is not null || row.Scan.Offline || row.Scan.ReceivedAt - row.Scan.Time > lateAfter)
             .Select(row => Conflicts.Describe(row, byRelated)).OfType<ConflictInfo>()
             .Where(conflict => conflict.ResolvedAt is null).DistinctBy(conflict => conflict.Later.EventId);
+    }
+
+    /// <summary>From the usual fields, else the first one, else the beginning of the uuid.</summary>
+    public static string NameOf(Guid certificate, ImmutableArray<TextPair> data)
+    {
+        data = data.RemoveAll(pair => string.IsNullOrWhiteSpace(pair.Value));
+        var (given, family) = (Find(data, s_givenNames), Find(data, s_names));
+        return (given ?? family) is null ? data.FirstOrDefault()?.Value ?? new Masked(certificate).ToString() : $"{given} {family}".Trim();
     }
 
     private static string? Find(ImmutableArray<TextPair> pairs, params string[] keys) => keys

@@ -37,6 +37,9 @@ internal sealed class CertificateSecret(ImmutableArray<byte> secret)
     /// <summary>The uuid that replaces a lost certificate or reader: always the same, and unknown to whoever has found the lost one.</summary>
     public Guid ReplacementOf(Guid lost) => HashedUuid.Of(Hash("replacement", lost));
 
+    /// <summary>The uuid of an imported person: the same each time, and telling nothing of who it is.</summary>
+    public Guid IdOf(string person) => HashedUuid.Of(HMACSHA256.HashData(secret.AsSpan(), Encoding.UTF8.GetBytes($"person:{person}")));
+
     private byte[] Hash(string use, Guid certificate) => HMACSHA256.HashData(secret.AsSpan(), Encoding.UTF8.GetBytes($"{use}:{certificate:D}"));
 }
 

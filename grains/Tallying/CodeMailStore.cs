@@ -1,0 +1,161 @@
+using System.Collections.Concurrent;
+
+namespace Actors.Tallying;
+
+/// <summary>The latest mail with a person's code.</summary>
+/// <param name="Uuid">The certificate.</param>
+/// <param name="Error">Why it failed or, while it is queued, why the last try did.</param>
+public sealed record CodeMail(Guid Uuid, string Name, string Email, MailState State, string? Error);
+
+/// <summary>The people of a campaign whose codes are not revoked, by what became of their mails.</summary>
+/// <param name="Unsent">Those whose present address was not written to yet.</param>
+public sealed record CodeMailCounts(int WithoutAddress, int Unsent, int Queued, int Sent, int Failed)
+{
+    public int People => WithoutAddress + Unsent + Queued + Sent + Failed;
+}
+
+/// <summary>The words that a campaign's codes are mailed with.</summary>
+/// <param name="Site">Where the link in the mail leads.</param>
+internal sealed record CodeLetter(string Campaign, string Subject, string Text, string Site);
+
+/// <summary>A mail that was ordered and is not in the mail queue yet.</summary>
+/// <param name="QueueId">The id that its row in the queue will have.</param>
+internal sealed record OrderedMail(Holder Holder, string QueueId, string Address, CodeLetter Letter);
+
+/// <summary>Who is to get a code by mail, and who has. A row for each certificate keeps anybody from being written to twice.</summary>
+internal sealed class CodeMailStore(Tables tables)
+{
+    private const int Writing = 11;
+    private const int RowsPerWrite = 1_000;
+    private const string Joined = "tally_code_mail m JOIN tally_certificate c ON c.certificate = m.certificate";
+    private const string Revise = "UPDATE tally_letter SET revision = revision + 1 WHERE campaign";
+
+    private readonly ConcurrentDictionary<string, (string? Version, CodeMailCounts Counts)> _counted = new();
+
+    public async Task SaveLetterAsync(CodeLetter letter, CancellationToken cancellationToken) => await tables.WriteAsync(
+        """
+        INSERT INTO tally_letter (campaign, subject, body, site) VALUES (@Campaign, @Subject, @Text, @Site)
+        ON CONFLICT (campaign) DO UPDATE SET subject = excluded.subject, body = excluded.body, site = excluded.site
+        """, letter, cancellationToken);
+
+    public ValueTask<CodeLetter?> FindLetterAsync(string campaign, CancellationToken cancellationToken) => tables.FindAsync(
+        "SELECT subject, body, site FROM tally_letter WHERE campaign = @campaign", new { campaign },
+        row => new CodeLetter(campaign, row.GetString(0), row.GetString(1), row.GetString(2)), cancellationToken);
+
+    /// <summary>Orders a mail for each of these people whose address has had none; how many that were.</summary>
+    /// <param name="again">Mails in these states are ordered once more.</param>
+    public async Task<int> OrderAsync(string campaign, IEnumerable<Holder> people, MailState[] again, CancellationToken cancellationToken)
+    {
+        const string Types = "certificate uuid, mail text, name_key text, address text, entry text, state smallint, error text";
+        var count = 0;
+        foreach (var some in people.Where(holder => !holder.Revoked && holder.Email.Length > 0).Chunk(RowsPerWrite))
+        {
+            var ordered = await tables.WriteAsync(
+                $"""
+                {tables.OneAtATime(Writing)} {Revise} = @campaign;
+                INSERT INTO tally_code_mail (campaign, {Tables.NamesOf(Types)})
+                SELECT @campaign, {Tables.NamesOf(Types)} FROM {tables.Rows("@rows", Types)} WHERE true
+                ON CONFLICT (certificate) DO UPDATE SET (mail, name_key, address, entry, state, error)
+                  = (excluded.mail, excluded.name_key, excluded.address, excluded.entry, excluded.state, excluded.error)
+                WHERE tally_code_mail.entry <> excluded.entry {string.Concat(again.Select(state => $" OR tally_code_mail.state = {(int)state}"))}
+                RETURNING 1
+                """,
+                new { campaign, rows = ColumnTypes.Json(some.Select(RowOf)) }, _ => true, cancellationToken);
+            count += ordered.Length;
+        }
+
+        return count;
+    }
+
+    /// <summary>Ordered mails, as many as leave at most <paramref name="window"/> of them untried in the mail queue.</summary>
+    public async Task<ImmutableArray<OrderedMail>> ListOrderedAsync(int window, CancellationToken cancellationToken)
+    {
+        var untried = await tables.FindAsync(
+            "SELECT count(*) FROM tally_code_mail m JOIN mail q ON q.id = m.mail WHERE m.state = 1 AND q.tries = 0",
+            parameters: null, row => row.GetInt64(0), cancellationToken);
+        return await tables.ListAsync(
+            $"""
+            SELECT {HolderStore.Columns}, m.mail, m.address, l.campaign, l.subject, l.body, l.site
+            FROM {Joined} JOIN tally_letter l ON l.campaign = m.campaign WHERE m.state = 0 AND NOT c.revoked LIMIT @limit
+            """,
+            new { limit = Math.Max(0, window - untried) },
+            row => new OrderedMail(
+                HolderStore.Read(row), row.GetString(9), row.GetString(10), new(row.GetString(11), row.GetString(12), row.GetString(13), row.GetString(14))),
+            cancellationToken);
+    }
+
+    /// <summary>Copies from the mail queue what became of the mails in it. Only rows that changed are written: scans share SQLite's one writer.</summary>
+    /// <param name="added">The certificates whose mails were just put into the queue.</param>
+    public async Task FollowQueueAsync(IEnumerable<Guid> added, CancellationToken cancellationToken)
+    {
+        var changed = await tables.ListAsync(
+            "SELECT m.certificate FROM tally_code_mail m JOIN mail q ON q.id = m.mail WHERE m.state = 1 AND (q.state <> 1 OR q.last_error <> coalesce(m.error, ''))",
+            parameters: null, row => row.Uuid(0), cancellationToken);
+        var named = $"m.certificate IN (SELECT certificate FROM {tables.Rows("@rows", "certificate uuid")})";
+        foreach (var some in changed.Union(added).Chunk(RowsPerWrite))
+        {
+            await tables.WriteAsync(
+                $"""
+                {tables.OneAtATime(Writing)} {Revise} IN (SELECT m.campaign FROM tally_code_mail m WHERE {named});
+                UPDATE tally_code_mail AS m SET state = q.state, error = q.last_error FROM mail q WHERE q.id = m.mail AND {named}
+                """,
+                new { rows = ColumnTypes.Json(some.Select(certificate => new { certificate })) }, cancellationToken);
+        }
+    }
+
+    /// <summary>Counting 100,000 people takes a second, so it is repeated only when a certificate or a mail has changed.</summary>
+    public async Task<CodeMailCounts> CountAsync(string campaign, CancellationToken cancellationToken)
+    {
+        var version = await tables.FindAsync(
+            "SELECT (SELECT max(change) FROM tally_certificate WHERE campaign = @campaign), (SELECT revision FROM tally_letter WHERE campaign = @campaign)",
+            new { campaign }, row => $"{row.NumberOrNull(0)} {row.NumberOrNull(1)}", cancellationToken);
+        if (_counted.TryGetValue(campaign, out var known) && known.Version == version)
+        {
+            return known.Counts;
+        }
+
+        // replace() is the only exact search in a text that both databases have
+        var counts = await tables.ListAsync(
+            """
+            SELECT CASE WHEN replace(c.metadata, m.entry, '') <> c.metadata THEN m.state
+              WHEN replace(c.metadata, @any, '') <> c.metadata AND replace(c.metadata, @empty, '') = c.metadata THEN -1 ELSE -2 END, count(*)
+            FROM tally_certificate c LEFT JOIN tally_code_mail m ON m.certificate = c.certificate WHERE c.campaign = @campaign AND NOT c.revoked GROUP BY 1
+            """,
+            new { campaign, any = EntryOf("")[..^2], empty = EntryOf("") }, row => (State: row.GetInt32(0), Count: (int)row.GetInt64(1)), cancellationToken);
+        var result = new CodeMailCounts(WithoutAddress: Of(-2), Unsent: Of(-1), Queued: Of(0) + Of(1), Sent: Of(2), Failed: Of(3));
+        _counted[campaign] = (version, result);
+        return result;
+
+        int Of(int state) => counts.FirstOrDefault(count => count.State == state).Count;
+    }
+
+    /// <param name="failed">Whether only those are wanted that failed, for good or at their last try.</param>
+    public Task<ListPage<CodeMail>> ListAsync(string campaign, ListQuery query, bool failed, CancellationToken cancellationToken) => tables.PageAsync(
+        new ListSql($"{HolderStore.Columns}, m.address, m.state, m.error", Joined, "m.name_key, m.certificate")
+        {
+            Where = $"m.campaign = @campaign AND NOT c.revoked {(failed ? "AND m.error IS NOT NULL" : "")}",
+            SearchKey = "m.name_key",
+            SearchText = "m.address",
+            Sorts = { ["name"] = "m.name_key", ["state"] = "m.state" },
+        },
+        query, new { campaign },
+        row => new CodeMail(row.Uuid(0), HolderStore.Read(row).Name, row.GetString(9), (MailState)Math.Max(1, row.GetInt32(10)), row.TextOrNull(11)),
+        cancellationToken);
+
+    private static string EntryOf(string email) => ColumnTypes.Json(new TextPair(Attendee.EmailField, email));
+
+    private static object RowOf(Holder holder)
+    {
+        var address = MailAddresses.IsValid(holder.Email) ? MailAddresses.Parse(holder.Email).Address : null;
+        return new
+        {
+            Certificate = holder.Id,
+            Mail = $"code-{Guid.NewGuid():N}>{address?.ToLowerInvariant()}",
+            NameKey = ColumnText.Cut(NameKey.Of(holder.Name)),
+            Address = address is null ? ColumnText.Cut(holder.Email) : holder.Email,
+            Entry = EntryOf(holder.Email),
+            State = address is null ? (int)MailState.Failed : 0,
+            Error = address is null ? "No valid mail address." : null,
+        };
+    }
+}

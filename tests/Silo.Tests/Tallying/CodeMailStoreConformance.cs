@@ -1,0 +1,67 @@
+using Actors.Silo.Tests.Storage;
+
+namespace Actors.Silo.Tests.Tallying;
+
+public abstract class CodeMailStoreConformance<THarness> : StorageConformance<THarness>
+    where THarness : IStorageHarness, new()
+{
+    private long _version;
+
+    private CodeMailStore Store => Storage.Service<CodeMailStore>();
+
+    private HolderStore Holders => Storage.Service<HolderStore>();
+
+    [Fact]
+    public async Task Mailing_OrderedTwiceAtOnce_WritesOnceToEachAddressAndOutlivesTheQueue()
+    {
+        var (queue, now) = (Storage.Service<MailStore>(), Storage.Clock.GetUtcNow());
+        var zoe = await SaveAsync("Zoé", "Zoe+1@example.org");
+        await SaveAsync("Léo", "Zoe+1@example.org");
+        await SaveAsync("Bad", "\"é\" at home");
+        await SaveAsync("None", "");
+        await SaveAsync("Gone", "gone@example.org", revoked: true);
+        await Store.SaveLetterAsync(new("expo", "Code", "Hello", "https://example.org"), Cancel);
+        Assert.Equal(new(1, Unsent: 3, 0, 0, 0), await Store.CountAsync("expo", Cancel));
+
+        Assert.Equal(3, (await Task.WhenAll(OrderAsync(), OrderAsync())).Sum());
+        Assert.Equal(new(1, 0, Queued: 2, 0, Failed: 1), await Store.CountAsync("expo", Cancel));
+        foreach (var _ in Enumerable.Range(0, 2))
+        {
+            var mail = Assert.Single(await Store.ListOrderedAsync(window: 1, Cancel));
+            Assert.Equal(await Store.FindLetterAsync("expo", Cancel), mail.Letter);
+            await queue.EnqueueAsync(mail.QueueId, [1], now, Cancel);
+            await Store.FollowQueueAsync([mail.Holder.Id], Cancel);
+            Assert.Empty(await Store.ListOrderedAsync(window: 1, Cancel));
+            await (mail.Holder.Id == zoe ? queue.MarkSentAsync(mail.QueueId, Cancel) : queue.MarkFailedAsync(mail.QueueId, "550", retryAt: null, Cancel));
+            await Store.FollowQueueAsync([], Cancel);
+        }
+
+        Assert.Equal(2, await queue.DeleteDoneAsync(now.AddDays(1), 10, Cancel));
+        Assert.Equal(0, await OrderAsync());
+        Assert.Equal(new(1, 0, 0, Sent: 1, Failed: 2), await Store.CountAsync("expo", Cancel));
+        Assert.Equal("550", Assert.Single((await Store.ListAsync("expo", new("leo", "state"), failed: true, Cancel)).Items).Error);
+        Assert.Equal(2, await OrderAsync(MailState.Failed));
+
+        Storage.Clock.Advance(TimeSpan.FromHours(2));
+        await SaveAsync("Zoé", "new@example.org", zoe);
+        Assert.Equal(1, (await Store.CountAsync("expo", Cancel)).Unsent);
+        Assert.Equal(1, await Holders.CountAsync("expo", now.AddHours(1), Cancel));
+        Assert.Equal(1, await OrderAsync());
+        await SaveAsync("Zoé", "new@example.org", zoe, revoked: true);
+        Assert.Equal("Léo", Assert.Single(await Store.ListOrderedAsync(window: 10, Cancel)).Holder.Name);
+        Assert.Null(await Holders.FindAsync("gala", zoe, Cancel));
+    }
+
+    private async Task<int> OrderAsync(params MailState[] again) => await Store.OrderAsync("expo", await Holders.ListAsync("expo", since: null, Cancel), again, Cancel);
+
+    private async Task<Guid> SaveAsync(string name, string email, Guid? id = null, bool revoked = false)
+    {
+        var certificate = new CertificateInfo(id ?? Guid.NewGuid(), "expo", [new("name", name)], [new("email", email)], null, null, ++_version, revoked, "AC1:");
+        await Storage.Service<CertificateStore>().SaveAsync(certificate, "ABCD1234");
+        return certificate.Id;
+    }
+}
+
+public sealed class SqliteCodeMailStoreTests : CodeMailStoreConformance<SqliteHarness>;
+
+public sealed class PostgresCodeMailStoreTests : CodeMailStoreConformance<PostgresHarness>;
