@@ -16,6 +16,7 @@ need firefox-esr firefox-esr
 need haproxy haproxy
 need xvfb-run xvfb xauth
 need curl curl
+need pdftoppm poppler-utils
 ls /usr/lib/postgresql/*/bin/initdb >/dev/null 2>&1 || missing+=(postgresql)
 
 install_missing() {

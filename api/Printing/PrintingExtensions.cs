@@ -1,3 +1,4 @@
+using Actors.Api.Importing;
 using Microsoft.AspNetCore.Authorization;
 
 namespace Actors.Api.Printing;
@@ -15,6 +16,7 @@ internal static class PrintingExtensions
         services.AddSingleton<PdfCheckers>();
         services.AddSingleton<PinLimiter>();
         services.AddSingleton<MemberLookup>();
+        services.AddSingleton<MemberImport>();
         services.AddSingleton<RecentPins>();
         services.AddSingleton<TerminalNames>();
         services.AddSingleton<TerminalCodes>();
@@ -49,6 +51,7 @@ internal static class PrintingExtensions
         bare.MapAdmin();
         // what print-api never had
         var api = app.MapPrinting("/api/print");
+        api.MapMemberImport();
         api.MapMemberList();
         api.MapTerminals();
         api.MapPairings();

@@ -1,3 +1,4 @@
+using Actors.Api.Importing;
 using Microsoft.Extensions.DependencyInjection.Extensions;
 
 namespace Actors.Api.Tallying;
@@ -11,6 +12,9 @@ internal static class TallyingExtensions
         services.AddSingleton(new ErrorShapePath("/qrcode", Envelope.Shape));
         services.TryAddSingleton<CertificateSecrets>();
         services.AddSingleton<CertificateLinks>();
+        services.AddSingleton<PeopleImport>();
+        services.AddSingleton<CodeService>();
+        services.AddHostedService<CodeMailer>();
         services.AddSingleton<TallySync>();
         services.AddSingleton<PollCache>();
         services.AddSingleton<AttendanceService>();
@@ -22,6 +26,8 @@ internal static class TallyingExtensions
     {
         app.MapPointage();
         app.MapCertificates();
+        app.MapPeopleImport();
+        app.MapCodes();
         app.MapReaders();
         app.MapCampaigns();
         app.MapAttendance();

@@ -48,12 +48,18 @@ public sealed class AccessTests : IAsyncLifetime
         tally.write               POST   /api/campaigns/{slug}/certificates/{uuid}/revoke
         tally.read                GET    /api/campaigns/{slug}/certificates/{uuid}/scans
         tally.write               POST   /api/campaigns/{slug}/certificates/{uuid}/scans/{eventId}/undo
+        tally.write               GET    /api/campaigns/{slug}/codes.pdf
         tally.read                GET    /api/campaigns/{slug}/conflicts
         tally.read                GET    /api/campaigns/{slug}/conflicts/open
         tally.write               POST   /api/campaigns/{slug}/conflicts/{eventId}/resolve
         tally.read                GET    /api/campaigns/{slug}/events
+        tally.write               POST   /api/campaigns/{slug}/import
         anyone                    GET    /api/campaigns/{slug}/keys
         tally.admin               POST   /api/campaigns/{slug}/keys
+        tally.write               GET    /api/campaigns/{slug}/mailing
+        tally.write               POST   /api/campaigns/{slug}/mailing
+        tally.write               GET    /api/campaigns/{slug}/mails
+        tally.write               POST   /api/campaigns/{slug}/mails/{uuid}
         tally.read                GET    /api/campaigns/{slug}/metadata-names
         tally.read                GET    /api/campaigns/{slug}/readers
         tally.write               POST   /api/campaigns/{slug}/readers
@@ -104,6 +110,7 @@ public sealed class AccessTests : IAsyncLifetime
         print.user.delete         DELETE /api/print/members/by-id/{memberId}/
         print.user.update         POST   /api/print/members/by-id/{memberId}/grants
         print.user.update         PUT    /api/print/members/by-id/{memberId}/limit
+        admin                     POST   /api/print/members/import
         print.user.update         GET    /api/print/members/search
         print.user.delete         DELETE /api/print/members/{number}
         anyone                    POST   /api/print/pairings

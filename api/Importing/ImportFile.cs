@@ -1,0 +1,179 @@
+using System.IO.Compression;
+using System.Text.RegularExpressions;
+using CsvHelper;
+using CsvHelper.Configuration;
+using ExcelDataReader;
+
+namespace Actors.Api.Importing;
+
+/// <summary>A row of a file that is not empty.</summary>
+/// <param name="Line">Its number as a spreadsheet shows it, from 1.</param>
+public sealed record SheetRow(int Line, ImmutableArray<string> Cells)
+{
+    /// <summary>The cell of a column, counted from 1; empty where there is none.</summary>
+    public string this[int column] => column >= 1 && column <= Cells.Length ? Cells[column - 1] : "";
+}
+
+/// <summary>A sheet of a workbook, or a whole CSV file.</summary>
+public sealed record Sheet(string Name, IReadOnlyList<SheetRow> Rows);
+
+/// <summary>Reads CSV and XLSX files, told apart by their content, into texts of one line each.</summary>
+internal sealed partial class ImportFile
+{
+    public const int MaxBytes = 32 << 20;
+    public const int MaxRows = 100_000;
+    private const int MaxUnpackedBytes = 128 << 20;
+    private const int MaxSheets = 30;
+    private const int MaxColumns = 1_024;
+    private const int MaxCellLength = 32_767;
+    private const int MaxCells = 6_000_000;
+
+    public static readonly Problem TooLarge = new(
+        "too_large", 413, "The file is too large: at most 32 MB and 100,000 rows. Split it, or remove the columns and sheets that you do not need.",
+        "Le fichier est trop volumineux : 32 Mo et 100 000 lignes au plus. Découpez-le, ou retirez les colonnes et les feuilles inutiles.");
+
+    public static readonly Problem CharsetUnknown = new(
+        "charset_unknown", 400, "The file’s character set was not recognised. Choose it, or save the file as XLSX or CSV UTF-8.",
+        "Le jeu de caractères du fichier n’a pas été reconnu. Choisissez-le, ou enregistrez le fichier en XLSX ou en CSV UTF-8.");
+
+    private static readonly Problem s_unreadable = new(
+        "file_unreadable", 400, "The file is empty, damaged, or neither CSV nor XLSX. Open it in a spreadsheet and save it as XLSX, without a password.",
+        "Le fichier est vide, abîmé, ou n’est ni un CSV ni un XLSX. Ouvrez-le dans un tableur et enregistrez-le en XLSX, sans mot de passe.");
+
+    private static readonly SemaphoreSlim s_turns = new(2);
+    private (int Lines, long Cells, long Characters) _read;
+
+    // ExcelDataReader asks for Windows-1252 whatever it reads
+    static ImportFile() => Encoding.RegisterProvider(CodePagesEncodingProvider.Instance);
+
+    /// <summary>The visible sheets that have rows, at least one.</summary>
+    /// <exception cref="ProblemException">The file is too large or cannot be read.</exception>
+    public static async Task<Sheet[]> ReadAsync(byte[] content, Charset charset, CancellationToken cancellationToken)
+    {
+        await s_turns.WaitAsync(cancellationToken);
+        try
+        {
+            var sheets = await Task.Run(
+                () => content is [0x50, 0x4B, 3, 4, ..] ? new ImportFile().ReadWorkbook(content) : [new ImportFile().ReadText(content, charset)], cancellationToken);
+            return sheets.Where(sheet => sheet.Rows.Count > 0).ToArray() is [_, ..] filled ? filled : throw new ProblemException(s_unreadable);
+        }
+        catch (Exception failure) when (failure is not (ProblemException or OperationCanceledException))
+        {
+            // the libraries have no common exception for a damaged file
+            throw new ProblemException(s_unreadable);
+        }
+        finally
+        {
+            s_turns.Release();
+        }
+    }
+
+    private List<Sheet> ReadWorkbook(byte[] content)
+    {
+        using (var zip = new ZipArchive(new MemoryStream(content)))
+        {
+            // an entry is never unpacked beyond the length that it declares
+            CheckSize(zip.Entries.All(entry => entry.Length >= 0) && zip.Entries.Sum(entry => entry.Length) <= MaxUnpackedBytes);
+        }
+
+        using var book = ExcelReaderFactory.CreateOpenXmlReader(new MemoryStream(content));
+        var sheets = new List<Sheet>();
+        do
+        {
+            CheckSize(book.ResultsCount <= MaxSheets && book.FieldCount <= MaxColumns);
+            var rows = new List<SheetRow>();
+            for (var line = 1; book.VisibleState == "visible" && book.Read(); line++)
+            {
+                Add(rows, line, Enumerable.Range(0, book.FieldCount).Select(column => TextOf(book, column)));
+            }
+
+            sheets.Add(new(book.Name, rows));
+        }
+        while (book.NextResult());
+
+        return sheets;
+    }
+
+    private static string TextOf(IExcelDataReader book, int column) => book.GetValue(column) switch
+    {
+        null => "",
+        DateTime time => time.ToString(time == time.Date ? "yyyy-MM-dd" : "yyyy-MM-dd HH:mm:ss"),
+        // a format of zeros shows 7 as 007
+        double number => number.ToString(book.GetNumberFormatString(column) is ['0', ..] format && format.All(sign => sign == '0') ? format : "0.##########"),
+        var other => $"{other}",
+    };
+
+    private Sheet ReadText(byte[] content, Charset charset)
+    {
+        var isKnown = charset.TryRead(new(content), out var utf8);
+        var isBinary = utf8.Span.Contains((byte)0) || utf8.Span.StartsWith("%PDF"u8);
+        var text = isKnown && !isBinary ? Encoding.UTF8.GetString(utf8.Span) : throw new ProblemException(isBinary ? s_unreadable : CharsetUnknown);
+        // CsvHelper's own detection wants the delimiter in every line, which title rows do not have
+        var sample = Quoted().Replace(text[..Math.Min(text.Length, 64 << 10)], "").Split('\r', '\n');
+        var delimiter = "\t;,".MaxBy(sign => sample.Count(line => line.Contains(sign, StringComparison.Ordinal)));
+        foreach (var line in text.AsSpan().EnumerateLines())
+        {
+            CheckSize(line.Count(delimiter) < MaxColumns);
+        }
+
+        using var csv = new CsvParser(new StringReader(text), new CsvConfiguration(CultureInfo.InvariantCulture)
+        {
+            Delimiter = $"{delimiter}",
+            IgnoreBlankLines = false,
+            BadDataFound = RefuseOpenQuote,
+        });
+        var rows = new List<SheetRow>();
+        while (csv.Read())
+        {
+            Add(rows, csv.Row, csv.Record!);
+        }
+
+        return new("CSV", rows);
+    }
+
+    /// <summary>A stray quote inside a name is kept; one that is never closed would swallow the rows after it.</summary>
+    private static void RefuseOpenQuote(BadDataFoundArgs bad)
+    {
+        if (bad.Field.AsSpan().ContainsAny('\r', '\n'))
+        {
+            var line = bad.Context.Parser!.Row;
+            throw new ProblemException(s_unreadable, $"A quotation mark in line {line} is not closed. Remove it and choose the file again.")
+            {
+                French = $"Un guillemet de la ligne {line} n’est pas refermé. Retirez-le, puis choisissez de nouveau le fichier.",
+            };
+        }
+    }
+
+    private void Add(List<SheetRow> rows, int line, IEnumerable<string> cells)
+    {
+        ImmutableArray<string> texts = [.. cells.Select(Clean)];
+        if (texts.Any(text => text.Length > 0))
+        {
+            rows.Add(new(line, texts));
+            _read.Cells += texts.Length;
+        }
+
+        // a formatted sheet may end in a million empty rows
+        CheckSize(++_read.Lines <= 2 * Workbook.MaxRows && _read.Cells <= MaxCells && texts.Length <= MaxColumns && rows.Count <= MaxRows + ImportTable.MaxHeaderLine);
+    }
+
+    private string Clean(string cell)
+    {
+        CheckSize(cell.Length <= MaxCellLength && (_read.Characters += cell.Length) <= 2 * MaxBytes);
+        return cell.Length == 0 ? cell : Blanks().Replace(cell, " ").Trim();
+    }
+
+    private static void CheckSize(bool isWithin)
+    {
+        if (!isWithin)
+        {
+            throw new ProblemException(TooLarge);
+        }
+    }
+
+    [GeneratedRegex("\"[^\"]*\"", RegexOptions.NonBacktracking)]
+    private static partial Regex Quoted();
+
+    [GeneratedRegex(@"[\s\p{Cc}\u200B\uFEFF]+", RegexOptions.NonBacktracking)]
+    private static partial Regex Blanks();
+}

@@ -1,0 +1,190 @@
+using AnyAscii;
+using PdfSharp.Drawing;
+using PdfSharp.Fonts;
+using PdfSharp.Pdf;
+using QRCoder;
+
+namespace Actors.Api.Tallying;
+
+/// <summary>A grid of labels in the middle of a sheet. Sizes are millimetres.</summary>
+/// <param name="Gap">The space between two columns.</param>
+/// <param name="IsCut">Whether it is plain paper, which gets lines to cut along.</param>
+internal sealed record LabelFormat(string Name, string English, string French, XSize Paper, XSize Label, int Columns, int Rows, double Gap = 0, bool IsCut = false)
+{
+    public const double PointsPerMillimetre = 72 / 25.4;
+    private const int MaxPerFile = 2_000;
+
+    private static readonly XSize s_a4 = new(210, 297);
+    private static readonly XSize s_letter = new(215.9, 279.4);
+
+    /// <summary>The first is the default.</summary>
+    public static IReadOnlyList<LabelFormat> All { get; } =
+    [
+        new("badge", "Badges 90 × 54 mm, 10 on A4", "Badges 90 × 54 mm, 10 par A4", s_a4, new(90, 54), 2, 5, IsCut: true),
+        new("a6", "Badges A6, 4 on A4", "Badges A6, 4 par A4", s_a4, new(105, 148.5), 2, 2, IsCut: true),
+        new("l7160", "Labels 63.5 × 38.1 mm, 21 on A4 (Avery L7160)", "Étiquettes 63,5 × 38,1 mm, 21 par A4 (Avery L7160)", s_a4, new(63.5, 38.1), 3, 7, 2.54),
+        new("l7163", "Labels 99.1 × 38.1 mm, 14 on A4 (Avery L7163)", "Étiquettes 99,1 × 38,1 mm, 14 par A4 (Avery L7163)", s_a4, new(99.1, 38.1), 2, 7, 2.54),
+        new("l7165", "Labels 99.1 × 67.7 mm, 8 on A4 (Avery L7165)", "Étiquettes 99,1 × 67,7 mm, 8 par A4 (Avery L7165)", s_a4, new(99.1, 67.7), 2, 4, 2.54),
+        new("5163", "Labels 4 × 2 in, 10 on Letter (Avery 5163)", "Étiquettes 4 × 2 po, 10 par page Letter (Avery 5163)", s_letter, new(101.6, 50.8), 2, 5, 4.76),
+        new("roll", "Label printer, 100 × 62 mm", "Imprimante d’étiquettes, 100 × 62 mm", new(100, 62), new(100, 62), 1, 1),
+        new("a4", "One A4 page for each person", "Une page A4 par personne", s_a4, new(148, 210), 1, 1),
+    ];
+
+    public int PerSheet => Columns * Rows;
+
+    public int PerFile => MaxPerFile / PerSheet * PerSheet;
+
+    /// <exception cref="ProblemException">There is no such format.</exception>
+    public static LabelFormat Named(string name) => All.FirstOrDefault(format => format.Name == name)
+        ?? throw new ProblemException(Problem.Invalid, $"'format' is none of {string.Join(", ", All.Select(format => format.Name))}.");
+
+    public int FilesFor(int labels) => (labels + PerFile - 1) / PerFile;
+
+    /// <summary>Where a label of a sheet lies, in points.</summary>
+    public XRect PlaceOf(int index)
+    {
+        var left = ((Paper.Width + Gap - (Columns * (Label.Width + Gap))) / 2) + (index % Columns * (Label.Width + Gap));
+        var top = ((Paper.Height - (Rows * Label.Height)) / 2) + (index / Columns * Label.Height);
+        return new(left * PointsPerMillimetre, top * PointsPerMillimetre, Label.Width * PointsPerMillimetre, Label.Height * PointsPerMillimetre);
+    }
+}
+
+/// <summary>Draws badges and labels into a PDF.</summary>
+internal static class CodeSheets
+{
+    private const int SmallestFont = 5;
+    private const double LineHeight = 1.2;
+
+    /// <summary>One file at a time: PDFsharp's fonts are shared, and scans need the other processors.</summary>
+    private static readonly SemaphoreSlim s_turn = new(1);
+    private static readonly Dictionary<(int Size, bool IsBold), XFont> s_fonts = [];
+
+    static CodeSheets() => GlobalFontSettings.FontResolver = new BundledFonts();
+
+    /// <param name="labels">Null leaves a label blank.</param>
+    public static async Task<byte[]> WriteAsync(string title, LabelFormat format, Holder?[] labels, CancellationToken cancellationToken)
+    {
+        await s_turn.WaitAsync(cancellationToken);
+        try
+        {
+            using var document = new PdfDocument { Info = { Title = title }, Options = { CompressContentStreams = true } };
+            document.ViewerPreferences.Elements.SetName("/PrintScaling", "/None");
+            foreach (var sheet in labels.Chunk(format.PerSheet))
+            {
+                await Task.Run(() => DrawSheet(document.AddPage(), title, format, sheet), cancellationToken);
+            }
+
+            using var file = new MemoryStream();
+            await document.SaveAsync(file);
+            return file.ToArray();
+        }
+        finally
+        {
+            s_turn.Release();
+        }
+    }
+
+    private static void DrawSheet(PdfPage page, string title, LabelFormat format, Holder?[] labels)
+    {
+        (page.Width, page.Height) = (XUnit.FromMillimeter(format.Paper.Width), XUnit.FromMillimeter(format.Paper.Height));
+        var codes = new StringBuilder();
+        using (var graphics = XGraphics.FromPdfPage(page))
+        {
+            foreach (var (index, holder) in labels.Index().Where(label => label.Item is not null))
+            {
+                if (format.IsCut)
+                {
+                    graphics.DrawRectangle(new XPen(XColors.Silver, 0.3), format.PlaceOf(index));
+                }
+
+                AppendCode(codes, holder!.QrText, DrawLabel(graphics, format.PlaceOf(index), title, holder), page.Height.Point);
+            }
+        }
+
+        page.Contents.AppendContent().CreateStream(Encoding.ASCII.GetBytes(codes.ToString()));
+    }
+
+    /// <summary>Draws the texts and returns the square that is left for the QR code: beside them, or below on an upright label.</summary>
+    private static XRect DrawLabel(XGraphics graphics, XRect label, string title, Holder holder)
+    {
+        var unit = Math.Min(label.Width, label.Height) / 16;
+        var isUpright = label.Height > label.Width;
+        var side = isUpright ? 10 * unit : Math.Min(13 * unit, label.Width / 2);
+        var code = isUpright
+            ? new XRect(label.Center.X - (side / 2), label.Bottom - side - (3 * unit), side, side)
+            : new XRect(label.X + (unit / 2), label.Center.Y - (side / 2) - unit, side, side);
+        var words = isUpright
+            ? new XRect(new XPoint(label.X + unit, label.Y + unit), new XPoint(label.Right - unit, code.Y))
+            : new XRect(new XPoint(code.Right, label.Y + unit), new XPoint(label.Right - unit, label.Bottom - unit));
+        var small = unit * (isUpright ? 0.75 : 1);
+        DrawText(graphics, title, Band(0, 0.22), small, isBold: false);
+        DrawText(graphics, holder.Name, Band(0.22, 0.56), 2 * small, isBold: true);
+        DrawText(graphics, holder.Category, Band(0.78, 0.22), small, isBold: false);
+        DrawText(graphics, holder.Code, new(code.X, code.Bottom, side, 1.7 * small), 1.35 * small, isBold: true);
+        return code;
+
+        XRect Band(double top, double height) => new(words.X, words.Y + (top * words.Height), words.Width, height * words.Height);
+    }
+
+    /// <summary>Centres a text in a box, in the largest size at which it fits; what does not fit in the smallest is cut off.</summary>
+    private static void DrawText(XGraphics graphics, string text, XRect box, double largest, bool isBold)
+    {
+        var size = (int)largest;
+        var words = Printable(text, FontOf(size, isBold)).Replace("-", "-\n", StringComparison.Ordinal).Replace(" ", " \n", StringComparison.Ordinal).Split('\n');
+        var lines = Wrap();
+        while (size > SmallestFont && (lines.Count * size * LineHeight > box.Height || !lines.TrueForAll(Fits)))
+        {
+            size--;
+            lines = Wrap();
+        }
+
+        var state = graphics.Save();
+        graphics.IntersectClip(box);
+        var top = Math.Max(box.Y, box.Center.Y - (lines.Count * size * LineHeight / 2));
+        foreach (var (index, line) in lines.Index())
+        {
+            graphics.DrawString(line.Trim(), FontOf(size, isBold), XBrushes.Black, box.Center.X, top + (index * size * LineHeight), XStringFormats.TopCenter);
+        }
+
+        graphics.Restore(state);
+
+        bool Fits(string line) => graphics.MeasureString(line.Trim(), FontOf(size, isBold)).Width <= box.Width;
+
+        List<string> Wrap() => words.Aggregate(new List<string>(), (all, word) => all is [.. var rest, var last] && Fits(last + word) ? [.. rest, last + word] : [.. all, word]);
+    }
+
+    /// <summary>The font has Latin, Greek and Cyrillic letters; others are written in Latin ones.</summary>
+    private static string Printable(string text, XFont font) => string.Concat(ColumnText.Cut(MailMessages.OneLine(text)).EnumerateRunes()
+        .Select(letter => letter.IsBmp && GlyphHelper.GlyphIndexFromCodePoint(letter.Value, font) > 0 ? $"{letter}" : $"{letter}".Transliterate()));
+
+    /// <summary>PDF operators for one path in units of modules, with the quiet zone inside the square. One fill leaves no seams between rows.</summary>
+    private static void AppendCode(StringBuilder content, string text, XRect square, double pageHeight)
+    {
+        using var code = QRCodeGenerator.GenerateQrCode(text, QRCodeGenerator.ECCLevel.Q);
+        var module = square.Width / code.ModuleMatrix.Count;
+        content.Append($"\nq 0 g {module:F4} 0 0 {-module:F4} {square.X:F2} {pageHeight - square.Y:F2} cm\n");
+        foreach (var (y, row) in code.ModuleMatrix.Index())
+        {
+            for (var (x, run) = (0, 0); x < row.Length; run = row[x++] ? run + 1 : 0)
+            {
+                if (run > 0 && !row[x])
+                {
+                    content.Append($"{x - run} {y} {run} 1 re\n");
+                }
+            }
+        }
+
+        content.Append("f Q\n");
+    }
+
+    private static XFont FontOf(int size, bool isBold) => s_fonts.GetValueOrDefault((size, isBold))
+        ?? (s_fonts[(size, isBold)] = new("Liberation Sans", size, isBold ? XFontStyleEx.Bold : XFontStyleEx.Regular, new XPdfFontOptions(PdfFontEncoding.Unicode)));
+
+    /// <summary>Liberation Sans comes with the print page's pdf.js, so that the machine needs no fonts.</summary>
+    private sealed class BundledFonts : IFontResolver
+    {
+        public FontResolverInfo ResolveTypeface(string familyName, bool bold, bool italic) => new(bold ? "LiberationSans-Bold" : "LiberationSans-Regular");
+
+        public byte[] GetFont(string faceName) => File.ReadAllBytes(Path.Combine(StaticPages.Root, "pdfjs", "standard_fonts", $"{faceName}.ttf"));
+    }
+}

@@ -1,0 +1,151 @@
+using Actors.Api.Importing;
+
+namespace Actors.Api.Tallying;
+
+/// <summary>Gives the people of a file their certificates, and finds those who have one already.</summary>
+internal sealed class PeopleImport(
+    IGrainFactory grains, HolderStore holders, CertificateSecrets secrets, CertificateLinks links, PublicOptions organisation, AuditTrail audit)
+{
+    private const int RowsPerStep = 200;
+
+    public static readonly ImportProblem StillValid = new(
+        "cancelled_but_valid", "The ticket is cancelled, but its code is still valid.", "Le billet est annulé, mais son code est encore valable.");
+
+    private static readonly ImportProblem s_revoked = new(
+        TallyProblems.CertificateRevoked.Code, "This person’s code was revoked and stays so.", "Le code de cette personne a été révoqué et le reste.");
+
+    /// <summary>What an import would do now.</summary>
+    public async Task<ImportResult> PreviewAsync(Caller caller, string slug, ImportTable table, CancellationToken cancellationToken)
+    {
+        caller.Needs(Scopes.TallyWrite);
+        return new(table, (await PlanAsync(slug, table, cancellationToken)).ConvertAll(row => row.Result));
+    }
+
+    /// <summary>Goes on when the caller leaves. One that an outage has ended can be repeated.</summary>
+    /// <param name="progress">Is told how many rows are done.</param>
+    public Task<ImportResult> ImportPeopleAsync(Caller caller, string slug, ImportTable table, IProgress<int>? progress = null) =>
+        audit.DoAsync(caller, Scopes.TallyWrite, $"{table.Rows.Count} rows", async () =>
+        {
+            var rows = await PlanAsync(slug, table, CancellationToken.None);
+            var done = 0;
+            foreach (var step in rows.Chunk(RowsPerStep))
+            {
+                await SaveAsync(caller, slug, step);
+                progress?.Report(done += step.Length);
+            }
+
+            return new ImportResult(table, rows.ConvertAll(row => row.Result));
+        }, result => string.Join(", ", result.Counts.Select(count => $"{count.Value} {count.Key}".ToLowerInvariant())));
+
+    private async Task SaveAsync(Caller caller, string slug, PersonRow[] rows)
+    {
+        var changed = rows.Index().Where(row => row.Item.Result.Outcome is ImportOutcome.New or ImportOutcome.Updated)
+            .Select(row => BatchRow.Of(row.Index, row.Item.Id, row.Item.ToBody(), slug));
+        foreach (var (index, code, reason) in (await new BatchImport(grains, links, caller).RunAsync(changed.ToAsyncEnumerable(), CancellationToken.None)).Refused)
+        {
+            rows[index].Result = rows[index].Result.Refuse(code == s_revoked.Code ? s_revoked : new(code, reason, reason));
+        }
+
+        foreach (var row in rows.Where(row => row.Result.Outcome is ImportOutcome.Revoked))
+        {
+            await audit.DoAsync(caller, Scopes.TallyWrite, $"{row.Id}", () => grains.GetCertificateGrain(row.Id).RevokeAsync(slug), action: "Revoke");
+        }
+    }
+
+    private async Task<List<PersonRow>> PlanAsync(string slug, ImportTable table, CancellationToken cancellationToken)
+    {
+        var secret = (Texts.IsSlug(slug) ? await secrets.FindAsync(slug) : null) ?? throw new ProblemException(TallyProblems.CampaignUnknown);
+        var known = await holders.ListAsync(slug, since: null, cancellationToken);
+        var rows = table.Rows.Select(row => new PersonRow(table, row, organisation.Zone)).ToList();
+        var people = WithoutDuplicates(rows);
+        Match(people, known, secret);
+        people.ForEach(row => row.Result = Decide(row, table.Revoke));
+        return rows;
+    }
+
+    /// <summary>Of somebody who cancelled and bought again, the valid row counts.</summary>
+    private static List<PersonRow> WithoutDuplicates(List<PersonRow> rows)
+    {
+        var firsts = new Dictionary<string, PersonRow>();
+        var valid = rows.Where(row => !row.IsCancelled).Select(row => row.Key.Identity).ToHashSet();
+        foreach (var row in rows.Where(row => row.Result.Problem is null).OrderBy(row => row.IsCancelled))
+        {
+            if ((row.IsCancelled && valid.Contains(row.Key.Identity)) || !firsts.TryAdd(row.Key.Identity, row))
+            {
+                row.Result = row.IsCancelled ? row.Result with { Outcome = ImportOutcome.Cancelled } : row.Result.Refuse(SameAs(firsts[row.Key.Identity]));
+            }
+        }
+
+        return [.. firsts.Values];
+    }
+
+    private static ImportProblem SameAs(PersonRow first)
+    {
+        var line = first.Result.Source.Line;
+        return first.Key.Reference.Length > 0
+            ? new("duplicate", $"Same ticket number as in line {line}.", $"Même numéro de billet qu’à la ligne {line}.")
+            : new("duplicate", $"Same person as in line {line}. For two codes, give each a ticket number.",
+                $"Même personne qu’à la ligne {line}. Pour deux codes, donnez à chacun un numéro de billet.");
+    }
+
+    /// <summary>By ticket number; else by address and name; else by name, where only one side has an address. Each certificate goes to one row.</summary>
+    private static void Match(List<PersonRow> rows, IReadOnlyList<Holder> known, CertificateSecret secret)
+    {
+        // a replaced code leaves a revoked certificate with the same key
+        var candidates = known.OrderBy(holder => holder.Revoked)
+            .Select(holder => (Holder: holder, Key: PersonKey.Of(holder.Reference, holder.Email, holder.Name))).DistinctBy(one => one.Key).ToList();
+        var taken = new HashSet<Guid>();
+        var noNumber = candidates.FindAll(one => one.Key.Reference.Length == 0);
+        Pair(rows.Where(row => row.Key.Reference.Length > 0), candidates, key => key.Reference);
+        foreach (var (some, among) in rows.GroupBy(row => row.Key.Reference.Length > 0).Select(group => (group, group.Key ? noNumber : candidates)))
+        {
+            Pair(some.Where(row => row.Key.Name.Length > 0), among, key => $"{key.Email}\n{key.Name}");
+        }
+
+        foreach (var some in rows.Where(row => !row.IsCancelled).GroupBy(row => (HasNumber: row.Key.Reference.Length > 0, HasEmail: row.Key.Email.Length > 0)))
+        {
+            Pair(some, (some.Key.HasNumber ? noNumber : candidates).Where(one => !some.Key.HasEmail || one.Key.Email.Length == 0), key => key.Name);
+        }
+
+        // the uuid follows from the row, so that two imports at once make one certificate, and one whose address was corrected here is found
+        var byId = known.ToDictionary(holder => holder.Id);
+        foreach (var row in rows.Where(row => row.Known is null))
+        {
+            row.Id = Enumerable.Range(0, int.MaxValue).Select(attempt => secret.IdOf($"{attempt}:{row.Key.Identity}")).First(taken.Add);
+            row.Known = byId.GetValueOrDefault(row.Id);
+        }
+
+        void Pair(IEnumerable<PersonRow> some, IEnumerable<(Holder Holder, PersonKey Key)> among, Func<PersonKey, string> keyOf)
+        {
+            var free = among.Where(one => !taken.Contains(one.Holder.Id)).GroupBy(one => keyOf(one.Key), one => one.Holder)
+                .ToDictionary(same => same.Key, same => new Queue<Holder>(same));
+            foreach (var row in some.Where(row => row.Known is null))
+            {
+                if (free.TryGetValue(keyOf(row.Key), out var same) && same.TryDequeue(out var holder))
+                {
+                    (row.Known, row.Id) = (holder, holder.Id);
+                    taken.Add(holder.Id);
+                }
+            }
+        }
+    }
+
+    private static ImportRow Decide(PersonRow row, bool revoke)
+    {
+        var (result, body) = (row.Result, row.ToBody());
+        return row.Known switch
+        {
+            null or { Revoked: true } when row.IsCancelled => result with { Outcome = ImportOutcome.Cancelled },
+            _ when row.IsCancelled => revoke ? result with { Outcome = ImportOutcome.Revoked } : result.Refuse(StillValid),
+            { Revoked: true } => result.Refuse(s_revoked),
+            _ when body.ValidityStart >= body.ValidityEnd =>
+                result.Refuse(new("date_invalid", "The validity ends before it begins.", "La validité se termine avant de commencer.")),
+            _ when !CertificateLimits.Allow(body.Data, body.Metadata) => result.Refuse(new(
+                TallyProblems.CertificateTooLarge.Code, "Too much text for one code. Keep fewer columns.", "Trop de texte pour un code. Conservez moins de colonnes.")),
+            null => result,
+            var known when known.Data.SequenceEqual(body.Data) && known.Metadata.SequenceEqual(body.Metadata)
+                && (known.ValidityStart, known.ValidityEnd) == (body.ValidityStart, body.ValidityEnd) => result with { Outcome = ImportOutcome.Unchanged },
+            _ => result with { Outcome = ImportOutcome.Updated },
+        };
+    }
+}

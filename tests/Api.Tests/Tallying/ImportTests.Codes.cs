@@ -1,0 +1,62 @@
+using Actors.Api.Tallying;
+
+namespace Actors.Api.Tests.Tallying;
+
+public sealed partial class ImportTests
+{
+    public static TheoryData<string> Formats => [.. LabelFormat.All.Select(format => format.Name)];
+
+    [Theory]
+    [MemberData(nameof(Formats))]
+    public async Task PrintCodes_FullSheet_EveryCodeDecodesFromThePicture(string format)
+    {
+        string[] names = ["Zoé Müller", "Marie-Charlotte de La Rochefoucauld-Montbel", "Пётр Чайковский", "Łukasz Dvořák"];
+        await ImportAsync("Name;Ticket #;Category\n" + string.Join('\n', Enumerable.Range(0, LabelFormat.Named(format).PerSheet).Select(i => $"{names[i % 4]};{i};Tarif réduit")));
+
+        var scanned = await (await PrintAsync($"format={format}")).ScanAsync($"codes-{format}");
+
+        Assert.Equal((await PeopleAsync()).Select(person => person.QrText).ToHashSet(), scanned.ToHashSet());
+    }
+
+    [Fact]
+    public async Task PrintCodes_HasNamesAndShortCodesInOrder_WithoutTheRevoked()
+    {
+        await ImportAsync("Name\nПётр Чайковский\nZoé Dvořák\nÉlise Nguyễn\nBob");
+        var people = await PeopleAsync();
+        await _campaign.RevokeAsync($"{people[0].Id}");
+        var zoe = $"The fair Zoé Dvořák {(await _campaign.LinksAsync($"{people[1].Id}")).Code} ";
+
+        Assert.Equal(
+            [$"The fair Élise Nguyen {people[2].Code} ", $"{zoe}The fair Пётр Чайковский {people[3].Code} "], await (await PrintAsync("skip=9")).ReadPagesAsync());
+        Assert.Equal([zoe], await (await PrintAsync($"certificate={people[1].Id}")).ReadPagesAsync());
+    }
+
+    [Theory]
+    [InlineData("format=poster", HttpStatusCode.BadRequest, "invalid")]
+    [InlineData("skip=10", HttpStatusCode.BadRequest, "invalid")]
+    [InlineData("since=soon", HttpStatusCode.BadRequest, "invalid")]
+    [InlineData("since=2200-01-01&skip=1", HttpStatusCode.NotFound, "no_codes")]
+    [InlineData("part=2", HttpStatusCode.NotFound, "no_codes")]
+    [InlineData("certificate=6f9619ff-8b86-d011-b42d-00c04fc964ff", HttpStatusCode.NotFound, "certificate_unknown")]
+    public async Task PrintCodes_BadQuery_IsRefused(string query, HttpStatusCode status, string code)
+    {
+        await _campaign.NewCertificateAsync();
+        using var answer = await _campaign.Staff.GetAsync(Route($"codes.pdf?{query}"), Stop);
+        await answer.ShouldBeProblemAsync(status, code);
+    }
+
+    [Theory]
+    [InlineData("Your code", HttpStatusCode.Conflict, "no_mail_server")]
+    [InlineData("Your code\r\nBcc: eve@example.org", HttpStatusCode.BadRequest, "invalid")]
+    public async Task SendCodes_WithoutMailServerOrWithABadSubject_OrdersNothing(string subject, HttpStatusCode status, string code)
+    {
+        await ImportAsync("Name;Email\nAda;ada@example.org");
+        using var answer = await _campaign.Staff.PostAsJsonAsync(Route("mailing"), new { subject, text = "Hello" }, Stop);
+
+        await answer.ShouldBeProblemAsync(status, code);
+        Assert.Equal(1, (int)(await _campaign.Staff.GetFromJsonAsync<JsonNode>(Route("mailing"), Stop))!["counts"]!["unsent"]!);
+        Assert.Equal(0, (int)(await _campaign.Staff.GetFromJsonAsync<JsonNode>(Route("mails"), Stop))!["total"]!);
+    }
+
+    private async Task<Printout> PrintAsync(string query) => new(await _campaign.Staff.GetByteArrayAsync(Route($"codes.pdf?{query}"), Stop));
+}

@@ -1,0 +1,218 @@
+using System.IO.Compression;
+using ClosedXML.Excel;
+
+namespace Actors.Api.Tests.Tallying;
+
+/// <summary>People from files, and their codes on paper.</summary>
+public sealed partial class ImportTests(TallyApi api) : IClassFixture<TallyApi>, IAsyncLifetime
+{
+    private const string Pretix = """
+        "Order code","Position ID","Status","Email","Product","Attendee name","Attendee name: Given name","Attendee email","Ticket secret"
+        "AB3CD","1","paid","zoe@example.org","Plein","Zoé Müller","Zoé","","11"
+        "AB3CD","2","paid","other@example.org","Plein","Léo Müller","Léo","zoe@example.org","12"
+        "XY7ZW","1","canceled","max@example.org","Plein","Max Roy","Max","","13"
+        """;
+
+    private const string Eventbrite = """
+        Order #,Order Date,First Name,Last Name,Email,Ticket Type,Attendee #,Attendee Status
+        1,2026-11-02 10:00:00+01:00,Zoé,Müller,zoe@example.org,Plein,11,Attending
+        1,2026-11-02 10:00:00+01:00,Léo,Müller,zoe@example.org,Plein,12,Checked In
+        2,2026-11-02 11:00:00+01:00,Max,Roy,max@example.org,Plein,13,Not Attending
+        """;
+
+    private const string HelloAsso = """
+        Participants, gala 2027
+
+        Référence commande;Statut de la commande;Nom participant;Prénom participant;Nom payeur;Email payeur;Numéro de billet;Tarif;Montant tarif
+        1;Validé;Müller;Zoé;Dupont;zoe@example.org;11;Plein;12,50
+        1;Remboursé partiellement;Müller;Léo;Dupont;zoe@example.org;12;Plein;12,50
+        2;Annulé;Roy;Max;Roy;max@example.org;13;Plein;12,50
+        ;;;;;;;;
+        """;
+
+    private const string Weezevent = "N° billet\tTarif\tE-mail acheteur\tNom participant\tPrénom participant\tE-mail participant\tSupprimé\r\n"
+        + "11\tPlein\tzoe@example.org\tMüller\tZoé\t\tNon\r\n12\tPlein\tzoe@example.org\t\"Müller\n\"\tLéo\t\tNon\r\n13\tPlein\tmax@example.org\tRoy\tMax\t\tOui\r\n";
+
+    private TallyCampaign _campaign = null!;
+
+    private static CancellationToken Stop => TestContext.Current.CancellationToken;
+
+    public async ValueTask InitializeAsync() => _campaign = await api.NewCampaignAsync();
+
+    public ValueTask DisposeAsync()
+    {
+        _campaign.Dispose();
+        return ValueTask.CompletedTask;
+    }
+
+    [Theory]
+    [InlineData(Pretix, "utf-8")]
+    [InlineData(Eventbrite, "utf-8")]
+    [InlineData(HelloAsso, "windows-1252")]
+    [InlineData(Weezevent, "utf-16")]
+    public async Task Import_ExportOfAShop_NeedsNoMapping(string file, string charset)
+    {
+        Assert.Equal("2 new, 1 cancelled", await ImportAsync(file, "preview=true", charset));
+        Assert.Empty(await PeopleAsync());
+        Assert.Equal("2 new, 1 cancelled", await ImportAsync(file, charset: charset));
+        Assert.Equal("2 unchanged, 1 cancelled", await ImportAsync(file, charset: charset));
+        Assert.Equal(["Léo Müller|Plein|zoe@example.org|12", "Zoé Müller|Plein|zoe@example.org|11"], (await PeopleAsync()).Select(TextOf));
+    }
+
+    [Fact]
+    public async Task Import_Workbook_FindsTheSheetAndReadsNumbersAndDates()
+    {
+        using var book = new XLWorkbook();
+        book.AddWorksheet("Orders").Cell("A1").InsertData((string[][])[["Name", "Total"], ["A buyer", "25"]]);
+        var sheet = book.AddWorksheet("Tickets");
+        sheet.Cell("A1").Value = "Gala";
+        sheet.Cell("B3").InsertData((object[][])[["Nom", "Code-barres", "Valid until", "Place"], ["Ada", 123456789012345d, new DateTime(2036, 4, 3), 7], ["", 2, "", "=1+1"]]);
+        sheet.Cell("E4").Style.NumberFormat.Format = "000";
+        using var file = new MemoryStream();
+        book.SaveAs(file);
+
+        using var answer = await PostAsync(new ByteArrayContent(file.ToArray()), "keep=5&format=xlsx");
+
+        var ada = Assert.Single(await PeopleAsync());
+        Assert.Equal(("Ada|123456789012345|007", "2036-04-04 00:00"), (TextOf(ada), Local(ada.ValidityEnd)));
+        using var refused = new XLWorkbook(await answer.Content.ReadAsStreamAsync(Stop));
+        Assert.Equal("5|The name is missing.|||2||=1+1", string.Join('|', refused.Worksheet(1).Row(2).Cells(1, 7).Select(cell => cell.GetString())));
+    }
+
+    [Theory]
+    [InlineData("03/04/2036", "dates=dayFirst", "2036-04-04 00:00")]
+    [InlineData("3/4/36 6:30 PM", "dates=monthFirst", "2036-03-04 18:30")]
+    [InlineData("03.04.2036 à 9h30", "dates=dayFirst", "2036-04-03 09:30")]
+    [InlineData("2036-04-03 18:30", "", "2036-04-03 18:30")]
+    [InlineData("03/04/2036", "", null)]
+    [InlineData("13/04/2036", "dates=monthFirst", null)]
+    public async Task Import_Date_IsReadInTheGivenOrderAndNeverGuessed(string date, string query, string? end)
+    {
+        Assert.Equal(end is null ? "1 refused, line 2 date_invalid" : "1 new", await ImportAsync($"Name;Valid until\nAda;{date}", query));
+        Assert.Equal(end, Local((await PeopleAsync()).SingleOrDefault()?.ValidityEnd));
+    }
+
+    [Fact]
+    public async Task Import_WrongRows_AreRefusedByLine() => Assert.Equal(
+        "2 new, 5 refused, line 4 duplicate, line 5 name_missing, line 6 email_invalid, line 7 number_rounded, line 8 too_many_cells",
+        await ImportAsync("Name;Email;Ticket #\nAda;;1\n\nBob;;01\n;;2\nCy;cy at home;3\nDi;;1,23457E+12\nEd;;4;5\nJo \"Jojo\" Roy"));
+
+    [Fact]
+    public async Task Import_AgainWithMoreColumns_KeepsTheCertificateAndWhatTheFileLacks()
+    {
+        await Task.WhenAll(Enumerable.Range(0, 3).Select(_ => ImportAsync("Zoé Roy;12", "columns=name:1&keep=2")));
+        var id = Assert.Single(await PeopleAsync()).Id;
+
+        Assert.Equal("1 updated", await ImportAsync("Name;Email\nZOE ROY;ZOE@example.org"));
+        Assert.Equal("1 new, 1 updated", await ImportAsync("Name;Email;Ticket #\nZoé Roy;zoe@example.org;007\nZoé Roy;zoe@example.org;008"));
+        Assert.Equal("1 updated", await ImportAsync("Name;Ticket #\nAda Roy;7"));
+        Assert.Equal("1 new", await ImportAsync("Name;Email\nAda Roy;namesake@example.org"));
+
+        Assert.Equal("Ada Roy|12|zoe@example.org|7", TextOf((await PeopleAsync()).Single(person => person.Id == id)));
+    }
+
+    [Fact]
+    public async Task Import_AfterRevocations_UpdatesTheReplacementAndRevivesNobody()
+    {
+        await ImportAsync("Name;Ticket #\nAda;1\nBob;2\nCy;");
+        var people = await PeopleAsync();
+        await Task.WhenAll(people[1..].Select(person => _campaign.RevokeAsync($"{person.Id}")));
+        using var replaced = await _campaign.Staff.PostAsync(Route($"certificates/{people[0].Id}/replace"), content: null, Stop);
+        var replacement = (await replaced.ReadJsonAsync())["uuid"];
+
+        Assert.Equal("1 updated, 2 refused, line 3 certificate_revoked, line 4 certificate_revoked", await ImportAsync("Name;Ticket #\nAda King;1\nBob;2\nCy;3"));
+        Assert.Equal([$"{replacement} Ada King"], (await PeopleAsync()).Select(person => $"{person.Id} {person.Name}"));
+    }
+
+    [Fact]
+    public async Task Import_TicketCancelledSince_IsRevokedOnlyWhenAsked()
+    {
+        const string Later = "Name;Status\nAda;refunded\nBob;cancelled\nBob;paid";
+        await ImportAsync("Name\nAda\nBob");
+
+        Assert.Equal("1 unchanged, 1 cancelled, 1 refused, line 2 cancelled_but_valid", await ImportAsync(Later));
+        Assert.Equal("1 unchanged, 1 cancelled, 1 revoked", await ImportAsync(Later, "revoke=true"));
+        Assert.Equal("Bob", Assert.Single(await PeopleAsync()).Name);
+    }
+
+    [Theory]
+    [InlineData("", "", "file_unreadable")]
+    [InlineData("PK\u0003\u0004 no archive", "", "file_unreadable")]
+    [InlineData("Name\n\"Ada\nBob\nCy", "", "file_unreadable")]
+    [InlineData("Name\nИванов", "", "charset_unknown")]
+    [InlineData("Name\nAda", "columns=name:2", "invalid")]
+    [InlineData("Name\nAda", "columns=age:1", "invalid")]
+    [InlineData("Name\nAda", "keep=0", "invalid")]
+    [InlineData("Name\nAda", "sheet=Other", "invalid")]
+    [InlineData("Name\nAda", "dates=7", "invalid")]
+    public async Task Import_BadFileOrQuery_IsRefused(string file, string query, string code)
+    {
+        using var answer = await PostAsync(Answers.Encode(file, "text/csv", "windows-1251"), query);
+        await answer.ShouldBeProblemAsync(HttpStatusCode.BadRequest, code);
+    }
+
+    [Theory]
+    [InlineData("<row/>", 25_000_000)]
+    [InlineData("""<row r="2000000000"><c r="A2000000000"><v>1</v></c></row>""", 1)]
+    [InlineData("""<row r="1"><c r="XFD1"><v>1</v></c></row>""", 1)]
+    public async Task Import_SmallWorkbookThatUnpacksToAHugeOne_IsTooLarge(string row, int times)
+    {
+        using var book = new XLWorkbook();
+        using var file = new MemoryStream();
+        book.AddWorksheet().Workbook.SaveAs(file);
+        await using (var zip = new ZipArchive(file, ZipArchiveMode.Update, leaveOpen: true))
+        {
+            zip.GetEntry("xl/worksheets/sheet1.xml")!.Delete();
+            await using var sheet = new StreamWriter(await zip.CreateEntry("xl/worksheets/sheet1.xml", CompressionLevel.Fastest).OpenAsync(Stop));
+            var rows = string.Concat(Enumerable.Repeat(row, Math.Min(times, 10_000)));
+            await sheet.WriteAsync("""<worksheet xmlns="http://schemas.openxmlformats.org/spreadsheetml/2006/main"><sheetData>""");
+            for (var written = 0; written < times; written += 10_000)
+            {
+                await sheet.WriteAsync(rows);
+            }
+
+            await sheet.WriteAsync("</sheetData></worksheet>");
+        }
+
+        using var answer = await PostAsync(new ByteArrayContent(file.ToArray()), "");
+        await answer.ShouldBeProblemAsync(HttpStatusCode.RequestEntityTooLarge, "too_large");
+    }
+
+    [Fact]
+    public async Task ImportMembers_GoodAndWrongRows_StoresTheGoodOnes()
+    {
+        using var file = Answers.Encode("Nom;N° d’adhérent;N° étudiant\nLefèvre;1\u00a0001;\nRoy;1 001;5\nDurand;;\nPetit;;5", "text/csv", "windows-1252");
+        using var answer = await _campaign.Staff.PostAsync("/api/print/members/import".ToUri(), file, Stop);
+
+        Assert.Equal("2 accepted, 2 refused, line 3 duplicate, line 4 number_missing", await SummaryAsync(answer));
+        Assert.True(await _campaign.Page.GetFromJsonAsync<bool>("/print/is_union_member?surname=lefevre&number=1001&v=1", Stop));
+    }
+
+    private static string TextOf(Holder person) => string.Join('|', person.Data.Concat(person.Metadata).Select(entry => entry.Value));
+
+    private static async Task<string> SummaryAsync(HttpResponseMessage answer)
+    {
+        var report = await answer.ReadJsonAsync();
+        Assert.True(answer.IsSuccessStatusCode, report.ToJsonString());
+        return string.Join(", ", report["counts"]!.AsObject().Select(count => $"{count.Value} {count.Key}")
+            .Concat(report["refused"]!.AsArray().Select(row => $"line {row!["line"]} {row["code"]}")));
+    }
+
+    private string? Local(DateTimeOffset? time) => time is { } known ? $"{api.Services.GetRequiredService<PublicOptions>().Zone.LocalOf(known):yyyy-MM-dd HH:mm}" : null;
+
+    private Uri Route(string path) => $"/api/campaigns/{_campaign.Slug}/{path}".ToUri();
+
+    private Task<HttpResponseMessage> PostAsync(HttpContent file, string query) => _campaign.Staff.PostAsync(Route($"import?{query}"), file, Stop);
+
+    private async Task<string> ImportAsync(string file, string query = "", string charset = "utf-8")
+    {
+        using var answer = await PostAsync(Answers.Encode(file, "text/csv", charset), query);
+        return await SummaryAsync(answer);
+    }
+
+    private async Task<Holder[]> PeopleAsync() =>
+    [
+        .. (await api.Services.GetRequiredService<HolderStore>().ListAsync(_campaign.Slug, since: null, Stop))
+            .Where(person => !person.Revoked).OrderBy(person => person.Name, StringComparer.Ordinal),
+    ];
+}
