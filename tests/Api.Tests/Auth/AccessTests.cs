@@ -167,6 +167,8 @@ public sealed class AccessTests : IAsyncLifetime
         audit.read                GET    /console/audit
         tally.read                GET    /console/campaigns
         tally.read                GET    /console/campaigns/{slug}
+        tally.write               GET    /console/campaigns/{slug}/codes
+        tally.write               GET    /console/campaigns/{slug}/import
         tally.read                GET    /console/campaigns/{slug}/people
         tally.read                GET    /console/campaigns/{slug}/people/{uuid}
         tally.read                GET    /console/campaigns/{slug}/readers
@@ -190,6 +192,7 @@ public sealed class AccessTests : IAsyncLifetime
         permits.read              GET    /console/permits/schedules
         print.file.service        GET    /console/print/files
         print.user.update         GET    /console/print/members
+        admin                     GET    /console/print/members/import
         print.terminal.service    GET    /console/print/terminals
         print.terminal.service    GET    /console/print/terminals/statistics
         admin                     GET    /console/settings

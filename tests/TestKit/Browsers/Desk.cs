@@ -63,6 +63,13 @@ public sealed class Desk : IAsyncDisposable
         await Expect(Dialog.Locator("form")).ToHaveTextAsync(Array.Empty<string>());
     }
 
+    /// <summary>Chooses a file in the page's file field, once Blazor listens to it.</summary>
+    public async Task ChooseFileAsync(string name, byte[] content)
+    {
+        await Page.WaitForFunctionAsync("() => document.querySelector('[type=file]')?._blazorInputFileNextFileId >= 0");
+        await Main.Locator("[type=file]").SetInputFilesAsync(new FilePayload { Name = name, MimeType = "application/octet-stream", Buffer = content });
+    }
+
     /// <summary>Clicks and returns the file that comes.</summary>
     public async Task<byte[]> DownloadAsync(string words, ILocator? within = null)
     {

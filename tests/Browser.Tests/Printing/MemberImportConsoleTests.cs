@@ -1,0 +1,23 @@
+using static Microsoft.Playwright.Assertions;
+
+namespace Actors.Browser.Tests.Printing;
+
+public sealed class MemberImportConsoleTests
+{
+    [Fact]
+    public async Task Task09_ImportMembers_FromACyrillicFile_LetsThemPrint()
+    {
+        var api = await SharedApi.GetAsync();
+        await using var desk = await Desk.OpenAsync(api.BaseAddress, "/console/print/members/import", locale: "fr-FR");
+        await desk.ChooseFileAsync("members.csv", CodePagesEncodingProvider.Instance.GetEncoding(1251)!.GetBytes("Фамилия;Номер\nЧайковский;7730001\nГлинка;"));
+        await Expect(desk.Main).ToContainTextAsync("n’a pas été reconnu");
+        await desk.Field("Jeu de caractères").SelectOptionAsync("Cyrillique");
+        await Expect(desk.Row("ГЛИНКА")).ToContainTextAsync("Il faut un numéro");
+        await desk.ClickAsync("Importer");
+
+        await Expect(desk.Main).ToContainTextAsync("L’import est terminé.");
+        await desk.Page.CheckAppearanceAsync("console-member-import");
+        using var client = api.CreateClient(admin: false);
+        Assert.True(await client.GetFromJsonAsync<bool>("/print/is_union_member?surname=Чайковский&number=7730001&v=1", TestContext.Current.CancellationToken));
+    }
+}

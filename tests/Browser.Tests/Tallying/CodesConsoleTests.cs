@@ -1,0 +1,112 @@
+using static Microsoft.Playwright.Assertions;
+
+namespace Actors.Browser.Tests.Tallying;
+
+public sealed class CodesConsoleTests
+{
+    private const string People = """
+        Gala 2027
+
+        Invité;Prénom;Courriel;N° de billet;Statut;Valable jusqu’au;Place
+        Müller;Zoé;zoe@example.org;1;Validé;03/04/2036;A 12
+        Müller;Léo;zoe@example.org;2;Payé;03/04/2036;A 13
+        Lefèvre;Inès;ines chez elle;3;Validé;03/04/2036;B 1
+        Roy;Max;max@example.org;4;Annulé;03/04/2036;B 2
+        """;
+
+    private static CancellationToken Stop => TestContext.Current.CancellationToken;
+
+    [Fact]
+    public async Task Task02_ImportPeople_MapsPreviewsReturnsRefusedRowsAndUpdates()
+    {
+        var (api, slug) = (await SharedApi.GetAsync(), SharedApi.NewCampaign());
+        using var door = await Door.OpenAsync(api, slug, Stop);
+        await using var desk = await Desk.OpenAsync(api.BaseAddress, $"/console/campaigns/{slug}/codes");
+        await desk.ClickAsync("Import people first.");
+        var file = CodePagesEncodingProvider.Instance.GetEncoding(1252)!.GetBytes(People);
+        await ChooseAndMapAsync("gala.csv", file);
+        await Expect(desk.Row("Inès Lefèvre")).ToContainTextAsync("The mail address is not valid");
+
+        // a browser keeps no file over a reload, but the choices come back with it
+        await desk.Page.ReloadAsync();
+        await desk.ChooseFileAsync("gala.csv", file);
+        await Expect(desk.Row("Zoé Müller")).ToContainTextAsync("2036-04-04 00:00");
+        await desk.Page.CheckAppearanceAsync("console-import");
+        await desk.ClickAsync("Import", desk.Main.Locator("form"));
+        var refused = await desk.DownloadAsync("Download refused rows");
+        await Expect(desk.Value("New")).ToHaveTextAsync("2");
+
+        await desk.ClickAsync("Import another file");
+        await ChooseAndMapAsync("refused-rows.xlsx", refused, "C – Invité");
+        await desk.Field("Email").SelectOptionAsync("(none)");
+        await Expect(desk.Row()).ToContainTextAsync("New");
+        await desk.ClickAsync("Import", desk.Main.Locator("form"));
+
+        await desk.ClickAsync("Import another file");
+        await ChooseAndMapAsync("later.csv", Encoding.UTF8.GetBytes(new StringBuilder(People).Replace("Müller;Zoé", "Roy;Zoé").Replace("Payé", "Remboursé").ToString()));
+        await desk.Field("Revoke the codes of cancelled tickets").CheckAsync();
+        await desk.ClickAsync("Import, and revoke 1");
+        await desk.ClickAsync("Print or send the codes");
+        await Expect(desk.Main).ToContainTextAsync("No mail server is set");
+        var printed = await new Printout(await desk.DownloadAsync("Download PDF")).ReadPagesAsync();
+        Assert.Matches(@"^Concert Inès Lefèvre \S+ Concert Zoé Roy \S+ $", Assert.Single(printed));
+
+        async Task ChooseAndMapAsync(string name, byte[] content, string column = "A – Invité")
+        {
+            await desk.ChooseFileAsync(name, content);
+            await desk.Field("Name or last name").SelectOptionAsync(column);
+            await desk.Field("What comes first in 03/04/2036?").SelectOptionAsync("The day");
+        }
+    }
+
+    [Fact]
+    public async Task Task03_Codes_ArePrintedAndMailedOnce_ThoughTheServerIsKilled()
+    {
+        await using var smtp = await MailServer.StartAsync();
+        string[] settings = ["--Mail:Host=127.0.0.1", $"--Mail:Port={smtp.Port}", "--Mail:Security=none", "--Mail:From=desk@example.org"];
+        await using var api = await ApiProcess.StartAsync(Stop, [.. settings, "--Mail:Enabled=false"]);
+        using var door = await Door.OpenAsync(api, "gala", Stop);
+        var (_, withoutAddress) = await door.AddCertificateAsync("Ada Lovelace", Stop);
+        using var client = api.CreateClient();
+        await ImportAsync("Zoé Müller;Zoe@example.org\nMax Roy;nobody@example.org\nLéo Petit;nobody.else@example.org");
+        await using var desk = await Desk.OpenAsync(api.BaseAddress, "/console/campaigns/gala/codes");
+        await desk.Field("Format").SelectOptionAsync("Label printer, 100 × 62 mm");
+        await Expect(desk.Value("Pages")).ToHaveTextAsync("4");
+        Assert.Equal([withoutAddress], await new Printout(await desk.DownloadAsync("Download PDF")).ScanAsync("console-label"));
+
+        await desk.ClickAsync("Write the mail");
+        await desk.Dialog.GetByText("Send 3 mails").DblClickAsync();
+        await Expect(desk.Main.GetByRole(AriaRole.Progressbar)).ToHaveAttributeAsync("max", "3");
+        await desk.Page.GotoAsync("about:blank");
+        await api.KillAsync();
+        await api.RestartAsync(Stop, settings);
+
+        var mail = await smtp.NextMailAsync();
+        Assert.Equal("Concert: entry code for Zoé Müller", (string?)mail["subject"]);
+        using var guest = api.CreateClient(admin: false);
+        var picture = await guest.GetByteArrayAsync(new Uri(((string)mail["text"]!).Trim().Split('\n')[^1]), Stop);
+        Assert.Equal(picture.Length, (int)mail["attachments"]![0]!["size"]!);
+        await desk.Page.GotoAsync("/console/campaigns/gala/codes");
+        await Expect(desk.Value("Failed")).ToHaveTextAsync("2");
+        await desk.Page.CheckAppearanceAsync("console-codes");
+        await desk.Field("Only failures").CheckAsync();
+        await Expect(desk.Row()).ToHaveCountAsync(2);
+        await desk.ClickAsync("Send again", desk.Row("no such user nobody@example.org"));
+        await desk.Field("Email").FillAsync("max@example.org");
+        await ImportAsync("Inès Lefèvre;ines@example.org");
+        await desk.SubmitAsync();
+        Assert.Equal("max@example.org", (string?)(await smtp.NextMailAsync())["to"]![0]);
+
+        await Expect(desk.Value("Not sent yet")).ToHaveTextAsync("1");
+        await desk.ClickAsync("Write the mail");
+        await desk.ClickAsync("Send 1 mail");
+        Assert.Equal("ines@example.org", (string?)(await smtp.NextMailAsync())["to"]![0]);
+        await Expect(desk.Value("Sent")).ToHaveTextAsync("3");
+
+        async Task ImportAsync(string rows)
+        {
+            using var answer = await client.PostAsync(new Uri("/api/campaigns/gala/import", UriKind.Relative), new StringContent($"Name;Email\n{rows}"), Stop);
+            answer.EnsureSuccessStatusCode();
+        }
+    }
+}
