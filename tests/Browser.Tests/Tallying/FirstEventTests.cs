@@ -1,0 +1,60 @@
+using static Microsoft.Playwright.Assertions;
+
+namespace Actors.Browser.Tests.Tallying;
+
+/// <summary>The whole way of an organiser, by clicking alone.</summary>
+public sealed class FirstEventTests
+{
+    private static CancellationToken Stop => TestContext.Current.CancellationToken;
+
+    [Fact]
+    public async Task EmptyInstallation_FiveHundredPeopleFromAFile_ArePrintedScannedAndListed()
+    {
+        await using var api = await ApiProcess.StartWithoutTokenAsync(Stop);
+        await using var desk = await Desk.OpenAsync(api.BaseAddress, token: null);
+        await desk.Field("Token").FillAsync((await File.ReadAllTextAsync(Path.Combine(api.DataPath, "admin-token"), Stop)).Trim());
+        await desk.ClickAsync("Sign in");
+        await desk.GoAsync("Campaigns");
+        await desk.ClickAsync("New campaign");
+        await desk.Field("Name").FillAsync("Saturday’s conference");
+        await desk.SubmitAsync();
+
+        await desk.ClickAsync("Import");
+        var rows = Enumerable.Range(1, 500).Select(number => $"Müller {number:000};Zoé;zoe{number}@example.org;T-{number}\r\n");
+        await desk.ChooseFileAsync("participants.csv", Encoding.Latin1.GetBytes($"Nom;Prénom;E-mail;N° de billet\r\n{string.Concat(rows)}"));
+        await Expect(desk.Value("New")).ToHaveTextAsync("500");
+        await desk.ClickAsync("Import", desk.Main.Locator("form"));
+        await desk.ClickAsync("Print or send the codes");
+        var badges = new Printout(await desk.DownloadAsync("Download PDF"));
+        Assert.Equal(50, (await badges.ReadPagesAsync()).Length);
+
+        await desk.ClickAsync("Readers");
+        await using var marie = await Phone.CreateAsync("badge.mjpeg");
+        await using var paul = await Phone.CreateAsync("badge.mjpeg");
+        await ScanAsync(desk, marie, "Marie", await badges.PhotographAsync(page: 1, x: 39, y: 37), "Zoé Müller 001");
+        await ScanAsync(desk, paul, "Paul", await badges.PhotographAsync(page: 50, x: 129, y: 253), "Zoé Müller 500");
+
+        await desk.ClickAsync("People");
+        await desk.Field("Status").SelectOptionAsync("came");
+        await Expect(desk.Row().Locator("a")).ToHaveTextAsync(["Zoé Müller 001", "Zoé Müller 500"]);
+        var list = Encoding.UTF8.GetString(await desk.DownloadAsync("Who came (CSV)"));
+        Assert.Matches(@"^.+\n.*Zoé Müller 001.+zoe1@.+\n.*Zoé Müller 500.+zoe500@.+$", list);
+    }
+
+    /// <summary>Makes a reader and opens its link on a phone whose camera sees a printed badge.</summary>
+    private static async Task ScanAsync(Desk desk, Phone phone, string volunteer, byte[] badge, string holder)
+    {
+        await desk.ClickAsync("New reader");
+        await desk.Field("Name").FillAsync(volunteer);
+        await desk.SubmitAsync();
+        var link = new Uri(await desk.Dialog.Locator("code").InnerTextAsync());
+        await desk.ClickAsync("Close");
+
+        await File.WriteAllBytesAsync(phone.FilmPath, badge, Stop);
+        await phone.OpenAsync();
+        var reader = new ReaderPage(phone);
+        await reader.OpenAsync(link);
+        await reader.ExpectTextAsync("#answer-name", holder);
+        await reader.StopCameraAsync();
+    }
+}
