@@ -19,7 +19,7 @@ internal static class Examples
         """;
 
     public const string Changes = """
-        {"err":0,"data":{"cursor":"c1","more":false,"certificates":[{"certificate":"1b4e28ba-2fa1-4d2e-883f-b9a761bde3fb","revoked":false,"version":1795350000,"validityStart":null,"validityEnd":null}]}}
+        {"err":0,"data":{"cursor":"n1","more":false,"certificates":[{"certificate":"1b4e28ba-2fa1-4d2e-883f-b9a761bde3fb","revoked":false,"version":1795350000,"validityStart":null,"validityEnd":null}]}}
         """;
 
     public const string Found = """

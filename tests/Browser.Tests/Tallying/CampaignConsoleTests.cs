@@ -104,14 +104,14 @@ public sealed class CampaignConsoleTests : IAsyncLifetime
         var (north, south) = (await _door.AddReaderAsync("Marie", Token, gate: "Nord"), await _door.AddReaderAsync("Paul", Token, gate: "Sud"));
         var ((ada, _), (grace, _)) = (await _door.AddCertificateAsync("Ada Lovelace", Token), await _door.AddCertificateAsync("Grace Hopper", Token));
         await using var desk = await Desk.OpenAsync(_api.BaseAddress, $"/campaign/{_slug}", locale: "fr-FR");
-        await Expect(desk.Value("Personnes venues")).ToHaveTextAsync("0 sur 2");
+        await Expect(desk.Value("Déjà venus")).ToHaveTextAsync("0 sur 2");
 
         await _door.ScanAsync(north, ada, Token, minutesAgo: 60);
         await _door.ScanAsync(south, ada, Token, minutesAgo: 30);
         await _door.ScanAsync(north, grace, Token);
         await _door.ScanAsync(south, grace, Token, type: "exit");
 
-        await Expect(desk.Value("Personnes venues")).ToHaveTextAsync("2 sur 2");
+        await Expect(desk.Value("Déjà venus")).ToHaveTextAsync("2 sur 2");
         await Expect(desk.Value("À l’intérieur")).ToHaveTextAsync("1 sur 1");
         await Expect(desk.Main).ToContainTextAsync("La capacité est atteinte");
         await Expect(desk.Row("Sud").Locator("td")).ToHaveTextAsync(["Sud", "0", "1"]);
@@ -136,7 +136,7 @@ public sealed class CampaignConsoleTests : IAsyncLifetime
         await Expect(desk.Row().Locator("a")).ToHaveTextAsync(["Grace Hopper"]);
         await desk.Field("Search").FillAsync("muler zoe");
         await desk.ClickAsync("Zoé Müler");
-        await desk.ClickAsync("Correct");
+        await desk.ClickAsync("Edit");
         await desk.Field("Name").FillAsync("Zoé Müller");
         await desk.SubmitAsync();
 
