@@ -9,8 +9,10 @@ namespace Actors.Tallying;
 /// </summary>
 internal sealed class AttendanceIndex(Tables tables, AttendanceStore store)
 {
-    /// <summary>Small, since on SQLite scans wait while a step is written.</summary>
-    private const int StepSize = 200;
+    /// <summary>Rows of the log in a step: on SQLite, scans wait while a step is written.</summary>
+    private const int SmallStep = 25;
+    private const int SmallSteps = 40;
+    private const int LargeStep = 200;
     private const int LockNumber = 10;
 
     private const string PersonTypes =
@@ -32,10 +34,12 @@ internal sealed class AttendanceIndex(Tables tables, AttendanceStore store)
         await turn.WaitAsync(cancellationToken);
         try
         {
-            while (await FindCursorAsync(campaign, end, cancellationToken) is var from && (from.Change < end.Change || from.Place < end.Place))
+            for (var step = 0; await FindCursorAsync(campaign, end, cancellationToken) is var from && (from.Change < end.Change || from.Place < end.Place); step++)
             {
-                var changed = await ReadStepAsync("tally_certificate", "change", campaign, from.Change, end.Change, cancellationToken);
-                var scanned = await ReadStepAsync("tally_event", "id", campaign, from.Place, end.Place, cancellationToken);
+                // a backlog goes in large steps
+                var scans = step < SmallSteps ? SmallStep : LargeStep;
+                var changed = await ReadStepAsync("tally_certificate", "change", LargeStep, campaign, from.Change, end.Change, cancellationToken);
+                var scanned = await ReadStepAsync("tally_event", "id", scans, campaign, from.Place, end.Place, cancellationToken);
                 var people = await store.FindAsync(campaign, changed.Certificates.Union(scanned.Certificates), cancellationToken);
                 await WriteAsync(campaign, people, from, new Cursor(changed.Last, scanned.Last), lateAfter, cancellationToken);
             }
@@ -52,10 +56,10 @@ internal sealed class AttendanceIndex(Tables tables, AttendanceStore store)
         new { campaign }, row => new Cursor(row.GetInt64(0), row.GetInt64(1)), cancellationToken) ?? end with { Change = 0 };
 
     private async Task<(IEnumerable<Guid> Certificates, long Last)> ReadStepAsync(
-        string table, string place, string campaign, long after, long end, CancellationToken cancellationToken)
+        string table, string place, int size, string campaign, long after, long end, CancellationToken cancellationToken)
     {
         var rows = await tables.ListAsync(
-            $"SELECT certificate, {place} FROM {table} WHERE campaign = @campaign AND {place} > @after ORDER BY {place} LIMIT {StepSize}",
+            $"SELECT certificate, {place} FROM {table} WHERE campaign = @campaign AND {place} > @after ORDER BY {place} LIMIT {size}",
             new { campaign, after }, row => (Certificate: row.Uuid(0), Place: row.GetInt64(1)), cancellationToken);
         return (rows.Select(row => row.Certificate), rows is [.., var last] ? last.Place : Math.Max(after, end));
     }
