@@ -158,7 +158,7 @@ internal sealed partial class TerminalGrain
     {
         if (IsConnected)
         {
-            await StoreAsync(await ShowNextAsync(_state));
+            await StoreAsync(await ShowNextAsync(_state with { SeenAt = _connection!.RenewedAt }));
             await PushTokenAsync();
         }
         else

@@ -115,6 +115,23 @@ public sealed class TerminalCodeTests
         Assert.NotEqual(code, (await screen.NextAsync()).Text);
     }
 
+    [Fact]
+    public async Task Terminal_WhoseServerDied_WasLastHeardAtItsLastRenewal()
+    {
+        await using var cluster = await GrainCluster.StartAsync();
+        var (screen, connection) = (new TerminalScreen(), Guid.NewGuid());
+        await ConnectAsync(cluster, screen, connection);
+        cluster.Clock.Advance(TimeSpan.FromSeconds(20));
+        var heard = cluster.Clock.GetUtcNow();
+        await Terminal(cluster).RenewAsync(new(connection, TerminalAbilities.None), cluster.Grains.CreateObjectReference<IPushObserver>(screen));
+        cluster.Clock.Advance(TimeSpan.FromSeconds(10));
+        await screen.NextAsync();
+
+        cluster.Clock.Advance(TimeSpan.FromMinutes(2));
+
+        Assert.Equal(heard, (await Terminal(cluster).GetAsync()).SeenAt);
+    }
+
     private static ITerminalGrain Terminal(GrainCluster cluster) => cluster.Grains.GetTerminalGrain("hall");
 
     private static async Task<string> ConnectAsync(GrainCluster cluster, TerminalScreen screen, Guid? connection = null)
