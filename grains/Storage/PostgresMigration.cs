@@ -125,8 +125,9 @@ internal static class PostgresMigration
         var identity = $"SELECT column_name FROM information_schema.columns WHERE table_name = '{table.Name}' AND is_identity = 'YES'";
         if (target.ExecuteScalar<string>(identity) is { } number)
         {
-            // new rows get numbers after the copied ones
-            target.Execute($"SELECT setval(pg_get_serial_sequence('{table.Name}', '{number}'), (SELECT coalesce(max({number}), 0) + 1 FROM {table.Name}), false)");
+            // new rows get numbers after all that were given out: a new member must not inherit the quota and prints of a deleted one
+            var last = source.ExecuteScalar<long>("SELECT coalesce(max(seq), 0) FROM sqlite_sequence WHERE name = @Name", new { table.Name });
+            target.Execute($"SELECT setval(pg_get_serial_sequence('{table.Name}', '{number}'), {last + 1}, false)");
         }
 
         target.Execute(

@@ -28,6 +28,9 @@ public sealed class PostgresMigrationTests : IDisposable
         await using (var source = Sqlite())
         {
             await FillAsync(source, row);
+            var members = source.GetRequiredService<MemberDirectory>();
+            await members.AddAsync(new("GONE", "1", null), Cancel);
+            await members.DeleteAsync("1", Cancel);
         }
 
         await RunAsync(target);
@@ -46,6 +49,7 @@ public sealed class PostgresMigrationTests : IDisposable
             "SELECT r.ReminderName || ' ' || to_char(r.StartTime AT TIME ZONE 'UTC', 'HH24:MI:SS.US') || ' ' || s.payload FROM reminder r JOIN grain_state s ON s.service = r.ServiceId");
         Assert.Equal("""n 12:00:00.123456 {"Name":"Zoé"}""", await orleans.ExecuteScalarAsync(Cancel));
         Assert.Equal(1, (await moved.GetRequiredService<MailStore>().ReadAsync("mail", Cancel))!.Tries);
+        Assert.Equal(2, await moved.GetRequiredService<MemberDirectory>().AddAsync(new("NEW", "2", null), Cancel));
         await CheckPermitsAsync(moved);
     }
 
