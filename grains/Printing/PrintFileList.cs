@@ -80,7 +80,7 @@ internal sealed class PrintFileList(Tables tables, TimeProvider time)
         tables.ListAsync(
             $"""
             SELECT fact.id, fact.file, fact.member, fact.terminal, fact.at, fact.sheets, refund.id
-            FROM print_fact fact LEFT JOIN print_grant refund ON refund.id = fact.id
+            FROM print_fact fact LEFT JOIN print_grant refund ON refund.member = fact.member AND refund.id = fact.id
             WHERE fact.file IN (SELECT id FROM {tables.Rows("@rows", "id uuid")}) ORDER BY fact.place
             """,
             new { rows = ColumnTypes.Json(files.Select(id => new { id })) },

@@ -66,7 +66,7 @@ internal sealed class PrintQuotaGrain(
     {
         if (sheets < 0 && (await ReadMonthAsync()).Left(_options, Held) < -sheets)
         {
-            return await store.HasGrantAsync(id, CancellationToken.None);
+            return await store.HasGrantAsync(id, Member, CancellationToken.None);
         }
 
         await store.GrantAsync(id, Member, sheets, CancellationToken.None);

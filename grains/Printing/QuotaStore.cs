@@ -24,13 +24,13 @@ internal sealed class QuotaStore(Tables tables, TimeProvider time)
         "INSERT INTO print_limit (member, sheets) VALUES (@member, @sheets) ON CONFLICT (member) DO UPDATE SET sheets = excluded.sheets",
         new { member, sheets }, cancellationToken);
 
-    /// <summary>Adds sheets to the present month, once for each id.</summary>
+    /// <summary>Adds sheets to the present month, once for each member and id.</summary>
     public async Task GrantAsync(Guid id, long member, int sheets, CancellationToken cancellationToken) => await tables.WriteAsync(
-        "INSERT INTO print_grant (id, member, at, sheets) VALUES (@id, @member, @now, @sheets) ON CONFLICT (id) DO NOTHING",
+        "INSERT INTO print_grant (id, member, at, sheets) VALUES (@id, @member, @now, @sheets) ON CONFLICT (member, id) DO NOTHING",
         new { id, member, now = time.GetUtcNow(), sheets }, cancellationToken);
 
-    public ValueTask<bool> HasGrantAsync(Guid id, CancellationToken cancellationToken) =>
-        tables.FindAsync("SELECT 1 FROM print_grant WHERE id = @id", new { id }, _ => true, cancellationToken);
+    public ValueTask<bool> HasGrantAsync(Guid id, long member, CancellationToken cancellationToken) =>
+        tables.FindAsync("SELECT 1 FROM print_grant WHERE member = @member AND id = @id", new { id, member }, _ => true, cancellationToken);
 }
 
 /// <summary>A member's sheets in a month.</summary>

@@ -38,9 +38,11 @@ public abstract class PrintFactsConformance<THarness> : StorageConformance<THarn
         var grant = Guid.NewGuid();
         await quotas.GrantAsync(grant, member: 1, sheets: -3, Cancel);
         await quotas.GrantAsync(grant, member: 1, sheets: -3, Cancel);
+        await quotas.GrantAsync(grant, member: 3, sheets: 5, Cancel);
 
-        Assert.True(await quotas.HasGrantAsync(grant, Cancel));
-        Assert.Equal([new(1, 10, -3, 6), new(3, null, 0, 0)], await quotas.ListAsync([1, 3], paris, Cancel));
+        Assert.True(await quotas.HasGrantAsync(grant, member: 1, Cancel));
+        Assert.False(await quotas.HasGrantAsync(grant, member: 2, Cancel));
+        Assert.Equal([new(1, 10, -3, 6), new(3, null, 5, 0)], await quotas.ListAsync([1, 3], paris, Cancel));
     }
 
     [Fact]

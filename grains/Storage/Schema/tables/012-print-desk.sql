@@ -32,10 +32,9 @@ CREATE TABLE print_limit (
 
 -- Sheets that were given or, if negative, taken; they count in the month of at. A refund has the id of its print.
 CREATE TABLE print_grant (
-  id     $uuid$  NOT NULL PRIMARY KEY,
+  id     $uuid$  NOT NULL,
   member bigint  NOT NULL,
   at     bigint  NOT NULL,
-  sheets integer NOT NULL
+  sheets integer NOT NULL,
+  PRIMARY KEY (member, id)
 );
-
-CREATE INDEX print_grant_member ON print_grant (member, at);
