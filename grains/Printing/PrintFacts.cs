@@ -50,14 +50,25 @@ internal sealed class MemberDirectory(Tables tables)
     public static string LabelOf(PrintOwner member) =>
         $"{member.Surname} …{((member.UnionNumber ?? member.StudentNumber) is { Length: > 4 } number ? number[^2..] : "")}";
 
-    /// <summary>The id of the new member; null when one of the numbers is taken.</summary>
-    public async Task<long?> AddAsync(NewMember member, CancellationToken cancellationToken) => (await tables.WriteAsync(
-        """
-        INSERT INTO print_member (surname, union_number, student_number, search_key) VALUES (@Surname, @UnionNumber, @StudentNumber, @key)
-        ON CONFLICT DO NOTHING RETURNING id
-        """,
-        new { member.Surname, member.UnionNumber, member.StudentNumber, key = SearchKeyOf(member) }, row => row.NumberOrNull(0), cancellationToken))
-        .FirstOrDefault();
+    /// <summary>The id of the new member; null when one of the numbers is taken, or a namesake has it in another spelling.</summary>
+    public async Task<long?> AddAsync(NewMember member, CancellationToken cancellationToken)
+    {
+        foreach (var number in new[] { member.UnionNumber, member.StudentNumber }.OfType<string>())
+        {
+            if (await FindAsync(member.Surname, number, students: true, cancellationToken) is not null)
+            {
+                return null;
+            }
+        }
+
+        return (await tables.WriteAsync(
+            """
+            INSERT INTO print_member (surname, union_number, student_number, search_key) VALUES (@Surname, @UnionNumber, @StudentNumber, @key)
+            ON CONFLICT DO NOTHING RETURNING id
+            """,
+            new { member.Surname, member.UnionNumber, member.StudentNumber, key = SearchKeyOf(member) }, row => row.NumberOrNull(0), cancellationToken))
+            .FirstOrDefault();
+    }
 
     /// <summary>Each has the id of the first member whose number it has: prints refer to ids.</summary>
     public async ValueTask ReplaceAsync(ImmutableArray<NewMember> members, CancellationToken cancellationToken)
@@ -108,14 +119,15 @@ internal sealed class MemberDirectory(Tables tables)
         $"{Columns} WHERE id IN (SELECT id FROM {tables.Rows("@rows", "id bigint")})",
         new { rows = JsonSerializer.Serialize(ids.Select(id => new { id })) }, Read, cancellationToken);
 
-    /// <summary>Members by parts of their surnames and numbers, in the order of their surnames.</summary>
+    /// <summary>Members by parts of their surnames and numbers, whatever their leading zeros, in the order of their surnames.</summary>
     public Task<ListPage<PrintOwner>> SearchAsync(ListQuery query, CancellationToken cancellationToken) => tables.PageAsync(
         new("id, surname, union_number, student_number", "print_member", "search_key, id")
         {
             SearchKey = "search_key",
             Sorts = { ["surname"] = "search_key", ["unionNumber"] = "union_number" },
         },
-        query, parameters: null, Read, cancellationToken);
+        query with { Search = string.Join(' ', (query.Search ?? "").Split(' ').Select(word => KeyOf(word) is [_, ..] key ? key : word)) },
+        parameters: null, Read, cancellationToken);
 
     /// <summary>Makes the members of an earlier version searchable.</summary>
     public async Task FillSearchKeysAsync(CancellationToken cancellationToken)

@@ -12,10 +12,11 @@ public abstract class MemberDirectoryConformance<THarness> : StorageConformance<
         await Members.ReplaceAsync([new("LE FEVRE", "2", null)], Cancel);
         Assert.NotNull(await Members.AddAsync(new("ALEFEVRE", "3", "S-3"), Cancel));
         Assert.Null(await Members.AddAsync(new("OTHER", null, "S-3"), Cancel));
+        Assert.Null(await Members.AddAsync(new("LEFEVRE", "010150", null), Cancel));
         await Members.FillSearchKeysAsync(Cancel);
 
         Assert.Equal(["3", "10 150", "2"], (await Members.SearchAsync(new("lefevre"), Cancel)).Items.Select(member => member.UnionNumber));
-        Assert.Equal("LEFÈVRE", Assert.Single((await Members.SearchAsync(new("10150", Sort: "unionNumber"), Cancel)).Items).Surname);
+        Assert.Equal("LEFÈVRE", Assert.Single((await Members.SearchAsync(new("0010150", Sort: "unionNumber"), Cancel)).Items).Surname);
     }
 
     [Fact]
