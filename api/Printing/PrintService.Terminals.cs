@@ -34,22 +34,28 @@ internal sealed partial class PrintService
     {
         caller.Needs(Scopes.PrintTerminalService);
         var known = (await tokens.ListAsync(cancellationToken)).Where(token => TerminalNames.IsTerminal(token.Scopes)).ToList();
-        return await AskEachAsync(known, async token =>
-        {
-            var state = await grains.GetTerminalGrain(token.Id).GetAsync();
-            return new TerminalBody(token.Id, token.Name, state.IsConnected, state.SeenAt, state.Waiting, [.. state.Jobs.Select(JobBody.Of)], state.Printer);
-        });
+        return await AskEachAsync(known, DescribeTerminalAsync);
     }
+
+    public async Task<TerminalBody> GetTerminalAsync(Caller caller, string terminal, CancellationToken cancellationToken)
+    {
+        caller.Needs(Scopes.PrintTerminalService);
+        return await DescribeTerminalAsync(await GetTerminalTokenAsync(terminal, cancellationToken));
+    }
+
+    /// <summary>Reaches also a job that is not the newest of its file, or whose file is gone.</summary>
+    public Task<bool> CancelTerminalJobAsync(Caller caller, string terminal, Guid job, CancellationToken cancellationToken) =>
+        audit.DoAsync(caller, Scopes.PrintTerminalService, $"{terminal} job {job}", async () =>
+        {
+            await GetTerminalTokenAsync(terminal, cancellationToken);
+            return await grains.GetTerminalGrain(terminal).AbandonAsync(job) ? true : throw new ProblemException(PrintProblems.NoJob);
+        });
 
     /// <summary>Queues a command; it comes to the terminal when that is there.</summary>
     public Task<QueueStatus> CommandAsync(Caller caller, string terminal, TerminalCommand command, CancellationToken cancellationToken) =>
         audit.DoAsync(caller, Scopes.PrintTerminalService, $"{terminal} {command}", async () =>
         {
-            if (!(await names.AllAsync(cancellationToken)).ContainsKey(terminal))
-            {
-                throw new ProblemException(Problem.NotFound, "There is no terminal with this id.");
-            }
-
+            await GetTerminalTokenAsync(terminal, cancellationToken);
             var id = Guid.NewGuid();
             var status = await Retry.UntilAnsweredAsync(_ => grains.GetTerminalGrain(terminal).CommandAsync(id, command), Patience, time, cancellationToken);
             return status is QueueStatus.Full ? throw new ProblemException(PrintProblems.TerminalFull) : status;
@@ -102,11 +108,24 @@ internal sealed partial class PrintService
             sums.Sum(sum => sum.Prints), sums.Sum(sum => sum.Sheets), sums.Length == MaxStatisticsRows);
     }
 
+    private async Task<ApiToken> GetTerminalTokenAsync(string terminal, CancellationToken cancellationToken) =>
+        (await tokens.ListAsync(cancellationToken)).FirstOrDefault(token => token.Id == terminal && TerminalNames.IsTerminal(token.Scopes))
+        ?? throw new ProblemException(Problem.NotFound, "There is no terminal with this id. Look it up in the list of terminals.")
+        {
+            French = "Cette borne n’existe pas ou plus. Consultez la liste des bornes.",
+        };
+
+    private async Task<TerminalBody> DescribeTerminalAsync(ApiToken token)
+    {
+        var state = await grains.GetTerminalGrain(token.Id).GetAsync();
+        var jobs = state.Jobs.Select((job, index) => JobBody.Of(job, isOpen: index < state.OpenJobs));
+        return new(token.Id, token.Name, state.IsConnected, state.SeenAt, state.Waiting, [.. jobs], state.Printer);
+    }
+
     /// <summary>A token that has more scopes than a terminal's is changed by administrators only.</summary>
     private async Task CheckMayChangeAsync(Caller caller, string terminal, CancellationToken cancellationToken)
     {
-        var token = (await tokens.ListAsync(cancellationToken)).FirstOrDefault(token => token.Id == terminal && TerminalNames.IsTerminal(token.Scopes))
-            ?? throw new ProblemException(Problem.NotFound, "There is no terminal with this id.");
+        var token = await GetTerminalTokenAsync(terminal, cancellationToken);
         if (token.Scopes.Length > 1 && !caller.HasScope(Scopes.Admin))
         {
             throw new ProblemException(Problem.MissingScope, "This terminal's token has other uses too. Ask an administrator.")

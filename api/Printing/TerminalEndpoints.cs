@@ -15,6 +15,11 @@ internal static class TerminalEndpoints
             .Produces<CreatedTerminal>(StatusCodes.Status201Created).ProducesValidationProblem();
         terminals.MapGet("", ListAsync).WithName("listTerminals").WithSummary("The terminals, whether they are there, and their jobs of late.")
             .Produces<TerminalList>();
+        terminals.MapGet("{id}", (string id, Caller caller, PrintService print, HttpContext http) => print.GetTerminalAsync(caller, id, http.RequestAborted))
+            .WithName("getTerminal").WithSummary("A terminal and its latest jobs.").ProducesProblem(StatusCodes.Status404NotFound);
+        terminals.MapDelete("{id}/jobs/{jobId}", CancelJobAsync).WithName("cancelTerminalJob")
+            .WithSummary("Cancels a job even if the terminal has it; its sheets are not counted.")
+            .Produces(StatusCodes.Status204NoContent).ProducesProblem(StatusCodes.Status404NotFound);
         terminals.MapPatch("{id}", RenameAsync).WithName("renameTerminal").WithSummary("Renames a terminal.")
             .Produces(StatusCodes.Status204NoContent).ProducesProblem(StatusCodes.Status404NotFound).ProducesValidationProblem();
         terminals.MapDelete("{id}", RemoveAsync).WithName("removeTerminal").WithSummary("Cancels a terminal's jobs and revokes its token.")
@@ -47,6 +52,12 @@ internal static class TerminalEndpoints
 
     private static async Task<TerminalList> ListAsync(Caller caller, PrintService print, CancellationToken cancellationToken) =>
         new(await print.ListTerminalsAsync(caller, cancellationToken));
+
+    private static async Task<IResult> CancelJobAsync(string id, Guid jobId, Caller caller, PrintService print, CancellationToken cancellationToken)
+    {
+        await print.CancelTerminalJobAsync(caller, id, jobId, cancellationToken);
+        return Results.NoContent();
+    }
 
     private static async Task<IResult> RenameAsync(string id, NewTerminal body, Caller caller, PrintService print, CancellationToken cancellationToken)
     {
@@ -135,10 +146,11 @@ public sealed record TerminalBody(
 /// <summary>A job of a terminal.</summary>
 /// <param name="Sheet">At which sheet, when the terminal says so.</param>
 /// <param name="Reason">Why it stands or failed, when the terminal says so.</param>
-public sealed record JobBody(Guid Id, int Files, int Sheets, PrintState State, int? Sheet, string? Reason, DateTimeOffset QueuedAt)
+/// <param name="IsOpen">Whether it has not ended, and can be cancelled.</param>
+public sealed record JobBody(Guid Id, int Files, int Sheets, PrintState State, int? Sheet, string? Reason, DateTimeOffset QueuedAt, bool IsOpen)
 {
-    internal static JobBody Of(PrintJobInfo job) =>
-        new(job.Id, job.Files, job.Sheets, job.Progress.State, job.Progress.Sheet, job.Progress.Reason, job.QueuedAt);
+    internal static JobBody Of(PrintJobInfo job, bool isOpen) =>
+        new(job.Id, job.Files, job.Sheets, job.Progress.State, job.Progress.Sheet, job.Progress.Reason, job.QueuedAt, isOpen);
 }
 
 /// <summary>A command to a terminal.</summary>

@@ -201,9 +201,10 @@ public enum PrintState
 
 /// <summary>A terminal, as others see it.</summary>
 /// <param name="SeenAt">When it was connected last; null for never.</param>
+/// <param name="OpenJobs">How many of the jobs have not ended; they come first.</param>
 [GenerateSerializer, Immutable, Alias("actors.printing.terminal-info")]
 public sealed record TerminalInfo(
-    string Id, bool IsConnected, DateTimeOffset? SeenAt, int Waiting, ImmutableArray<PrintJobInfo> Jobs, PrinterStatus? Printer = null);
+    string Id, bool IsConnected, DateTimeOffset? SeenAt, int Waiting, ImmutableArray<PrintJobInfo> Jobs, PrinterStatus? Printer = null, int OpenJobs = 0);
 
 /// <summary>What a terminal last reported of its printer. It reports only while it prints, and print-api's terminal never does.</summary>
 /// <param name="Problem">Such as paper-out; null when it printed.</param>

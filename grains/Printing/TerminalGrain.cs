@@ -161,7 +161,8 @@ internal sealed partial class TerminalGrain(
         IsConnected ? time.GetUtcNow() : _state.SeenAt,
         _state.Items.Count(item => !item.IsTaken),
         [.. _state.Jobs()],
-        _state.Printer));
+        _state.Printer,
+        _state.Items.Count(item => item.Item.Command is null)));
 
     /// <summary>Queues something to do, for the code that was scanned where it needs one.</summary>
     private async Task<QueueStatus> QueueAsync(TerminalItem item, string? token)

@@ -120,8 +120,10 @@ public sealed class AccessTests : IAsyncLifetime
         print.terminal.service    POST   /api/print/terminals/
         print.terminal.service    POST   /api/print/terminals/pair
         print.terminal.service    DELETE /api/print/terminals/{id}
+        print.terminal.service    GET    /api/print/terminals/{id}
         print.terminal.service    PATCH  /api/print/terminals/{id}
         print.terminal.service    POST   /api/print/terminals/{id}/commands
+        print.terminal.service    DELETE /api/print/terminals/{id}/jobs/{jobId}
         push.manage               GET    /api/push/groups
         push.manage               GET    /api/push/groups/{id}
         push.manage               GET    /api/push/messages
@@ -195,6 +197,7 @@ public sealed class AccessTests : IAsyncLifetime
         admin                     GET    /console/print/members/import
         print.terminal.service    GET    /console/print/terminals
         print.terminal.service    GET    /console/print/terminals/statistics
+        print.terminal.service    GET    /console/print/terminals/{terminalId}/jobs
         admin                     GET    /console/settings
         admin                     GET    /console/settings/tests
         anyone                    GET    /console/sign-in

@@ -62,6 +62,27 @@ public sealed class HelpDeskTests(PrintApi api)
     }
 
     [Fact]
+    public async Task Job_LeftAtAJammedTerminal_IsCancelledAfterItsFileWasPrintedElsewhere()
+    {
+        var (member, _, pin) = await NewMemberWithFileAsync("Moved");
+        await SendAsync(NoContent, "PUT", $"{member}/limit", new { monthlySheets = 4 });
+        var (id, token) = await api.NewTerminalAsync();
+        await using var jammed = await KioskPage.OpenAsync(api.Process, token);
+        var job = (string)(await jammed.PrintAsync(pin))["id"]!;
+        await jammed.AcknowledgeAsync(job);
+        await using var other = await WindowsTerminal.ConnectAsync(api.Process.BaseAddress, (await api.NewTerminalAsync()).Token, Cancel);
+        using var taken = await other.AskAsync(pin, Cancel);
+        Assert.True((bool)(await SendAsync(OK, "GET", $"terminals/{id}"))["jobs"]![0]!["isOpen"]!);
+
+        await SendAsync(NoContent, "DELETE", $"terminals/{id}/jobs/{job}");
+        await jammed.ProgressAsync(job, "done");
+
+        Assert.Equal(2, (int)(await FindAsync("members/search?search=moved"))["left"]!);
+        await SendAsync(NotFound, "DELETE", $"terminals/{id}/jobs/{Guid.NewGuid()}");
+        await SendAsync(NotFound, "DELETE", $"terminals/unknown/jobs/{job}");
+    }
+
+    [Fact]
     public async Task Pin_IsShownOnRequest_AndIsNeitherListedNorLogged()
     {
         var (_, file, pin) = await NewMemberWithFileAsync("Forgetful");
@@ -101,6 +122,8 @@ public sealed class HelpDeskTests(PrintApi api)
         await SendAsync(BadRequest, "PUT", $"{member}/limit", new { monthlySheets = -1 });
         await SendAsync(BadRequest, "POST", $"{member}/grants", new { sheets = int.MinValue });
         await SendAsync(NotFound, "DELETE", "members/by-id/0");
+        await SendAsync(BadRequest, "POST", "members", new { surname = (string?)null, unionNumber = "1" });
+        await SendAsync(BadRequest, "PATCH", "terminals/unknown", new { name = (string?)null });
         await SendAsync(BadRequest, "PATCH", $"terminals/{(await api.NewTerminalAsync()).Id}", new { name = "two\nlines" });
     }
 

@@ -34,7 +34,7 @@ public sealed class SecretsInLogsTests(ApiFactory api) : IClassFixture<ApiFactor
             "/api/tokens/{id}", "/api/users/{id}/tokens", "/api/groups/{id}/members/", "/api/notifications/{id}", "/api/print/terminals/{id}/commands",
             "/bbb/{slug}/meeting/{guid}/links/{id}", "/bbb/{slug}/meeting/{guid}/links/{id}/invitation",
             "/push/notifications/{id}/ack", "/push/notifications/{id}/deliveries", "/push/notifications/{id}/forget", "/push/notifications/{id}/shown",
-            "/api/print/terminals/{id}",
+            "/api/print/terminals/{id}", "/api/print/terminals/{id}/jobs/{jobId}", "/console/print/terminals/{terminalId}/jobs",
             "/api/push/users/{id}", "/api/push/users/{id}/messages", "/api/push/groups/{id}",
             "/push/subscriptions/{id}", "/push/subscriptions/{id}/test",
         ],

@@ -128,8 +128,12 @@ public sealed class PrintConsoleTests : IAsyncLifetime
         await Expect(desk.Row("Lobby")).ToContainTextAsync("online");
         await desk.Page.CheckAppearanceAsync("console-print-terminals");
         await desk.ClickAsync("Jobs", desk.Row("Basement"));
-        await Expect(desk.Dialog).ToContainTextAsync("3 sheets printed");
-        await desk.ClickAsync("Close");
+        await Expect(desk.Row("printed")).ToBeVisibleAsync();
+        await desk.Page.CheckAppearanceAsync("console-print-jobs");
+        await desk.ClickAsync("Cancel print");
+        await desk.SubmitAsync();
+        await Expect(desk.Row("cancelled")).ToBeVisibleAsync();
+        await desk.ClickAsync("All terminals");
 
         await desk.ClickAsync("Rename", desk.Row("Lobby"));
         await desk.Field("Name").FillAsync("East wing");
