@@ -25,8 +25,11 @@ public sealed class NotificationConsoleTests(NotificationConsoleTests.Server ser
 
         await desk.ClickAsync("Write a notification");
         await desk.Field("Title").FillAsync("School closed");
+        await desk.Field("Title").PressAsync("Enter");
+        await Expect(desk.Field("Send it to everybody in Parents 6/B")).ToBeFocusedAsync();
         await desk.Field("Text").FillAsync("Snow: no classes on Monday.");
         await Expect(desk.Main.GetByLabel("Preview").Locator("p")).ToHaveTextAsync(["Snow: no classes on Monday.", "People in this group: 2."]);
+        await desk.Field("Send it to everybody in Parents 6/B").CheckAsync();
         await desk.Page.CheckAppearanceAsync("console-push-write");
         await desk.ClickAsync("Send");
         await Expect(desk.Row()).ToContainTextAsync(["handed over", "no device"]);
