@@ -25,7 +25,8 @@ public sealed class MeetingConsoleTests
 
         using var browser = new HttpClient();
         await browser.GetStringAsync(link, Cancel);
-        await browser.GetStringAsync(new Uri((await desk.Main.GetByText("Join as host").GetAttributeAsync("href"))!), Cancel);
+        await desk.ClickAsync("Join as host");
+        await desk.ClickAsync("Enter the conference");
         await Expect(desk.Main.GetByLabel("Who is in").Locator("p:visible")).ToHaveTextAsync(["Marie Dupont participant", "admin host"]);
         await desk.Page.CheckAppearanceAsync("console-meeting");
         await desk.ClickAsync("All meetings");
@@ -50,6 +51,8 @@ public sealed class MeetingConsoleTests
         await desk.ClickAsync("Remove");
         await desk.SubmitAsync();
         await Expect(desk.Main).ToContainTextAsync("No server yet.");
+        await desk.GoAsync("Security log");
+        await Expect(desk.Row("host admin")).ToContainTextAsync("AddLink /console/meetings/1");
     }
 
     private static async Task AddServerAsync(Desk desk, BbbDouble bbb)
