@@ -41,6 +41,8 @@ internal sealed partial class MeetingGrain
     {
         if (meeting.Closed is null)
         {
+            // finishes the closing if this request does not
+            await this.RegisterOrUpdateReminder(Remind, BetweenTries, BetweenTries);
             // appointments that lie ahead are taken out of the calendars
             var now = time.GetUtcNow();
             var links = _links.Select(link => link.Revoked is null && StartOf(meeting, link) > now ? link.RevokedAt(now) : link);
@@ -53,5 +55,7 @@ internal sealed partial class MeetingGrain
         {
             await NotifyAsync(meeting, link);
         }
+
+        await EndReminderAsync(Remind);
     }
 }

@@ -20,7 +20,7 @@ internal sealed partial class MeetingGrain
             return;
         }
 
-        if (_meeting is { } meeting && new[] { meeting.Updated, meeting.Content.NotAfter, LastTimeRunning }.Max() + _options.KeepFor > time.GetUtcNow())
+        if (_meeting is { } meeting && LastUseOf(meeting) > time.GetUtcNow() - _options.KeepFor)
         {
             foreach (var link in _links.Where(link => link.HasToNotify))
             {
@@ -38,6 +38,10 @@ internal sealed partial class MeetingGrain
         await EndReminderAsync(Remind);
         LogForgotten(Id);
     }
+
+    /// <summary>Past or planned.</summary>
+    private DateTimeOffset? LastUseOf(StoredMeeting meeting) =>
+        meeting.Closed ?? new[] { meeting.Updated, StartOf(meeting), meeting.Content.NotAfter, LastTimeRunning }.Max();
 
     private async Task EndReminderAsync(string name)
     {
@@ -68,7 +72,13 @@ internal sealed partial class MeetingGrain
 
     private async Task RemindAsync()
     {
-        if (_meeting is not { } meeting)
+        if (_meeting is { Closed: not null } closed)
+        {
+            await CloseAsync(closed);
+            return;
+        }
+
+        if (_meeting is not { } meeting || _links.All(link => link.Content.User is null))
         {
             await EndReminderAsync(Remind);
             return;
@@ -93,8 +103,8 @@ internal sealed partial class MeetingGrain
             ? start - _options.RemindBefore
             : null;
 
-    private DateTimeOffset? StartOf(StoredMeeting meeting, StoredLink link) =>
-        new[] { MeetingPlan.Of(meeting.Content.Metadata, organisation.Value.Zone).Start ?? meeting.Content.NotBefore, link.Content.NotBefore }.Max();
+    private DateTimeOffset? StartOf(StoredMeeting meeting, StoredLink? link = null) =>
+        new[] { MeetingPlan.Of(meeting.Content.Metadata, organisation.Value.Zone).Start ?? meeting.Content.NotBefore, link?.Content.NotBefore }.Max();
 
     private async Task<NotificationContent> ContentAsync(StoredMeeting meeting, StoredLink link, DateTimeOffset now)
     {

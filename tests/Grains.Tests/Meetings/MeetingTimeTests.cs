@@ -26,6 +26,33 @@ public sealed class MeetingTimeTests
     }
 
     [Fact]
+    public async Task Meeting_ThatLiesAhead_IsKept()
+    {
+        await using var world = await MeetingWorld.StartAsync(keepFor: TimeSpan.FromHours(1));
+
+        await PassDaysAsync(world, 1);
+
+        Assert.NotNull(await world.Meeting.GetAsync());
+    }
+
+    [Fact]
+    public async Task Close_ThatIsCutShort_CancelsTheInvitationsAMinuteLater()
+    {
+        await using var world = await MeetingWorld.StartAsync();
+        await world.AddAsync(MeetingWorld.Link(email: "marie@example.org"), invites: true);
+        await world.TakeMailsAsync();
+        world.MailFaults.Refuses = true;
+        await Assert.ThrowsAnyAsync<Exception>(() => world.Meeting.EndAsync(closes: true));
+        world.MailFaults.Refuses = false;
+
+        await world.Cluster.ReminderSettledAsync(world.Meeting, "remind");
+        world.PassSeconds(60);
+
+        await world.UntilMailAsync();
+        Assert.Equal(["CANCEL 1"], await world.TakeMailsAsync());
+    }
+
+    [Fact]
     public async Task Close_WhileTheServerIsSilent_IsStored_AndTheListCanBeFilledFromTheState()
     {
         await using var world = await MeetingWorld.StartAsync();
