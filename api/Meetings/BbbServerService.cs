@@ -63,9 +63,10 @@ internal sealed class BbbServerService(
                 throw new ProblemException(Problem.NotFound);
             }
 
+            var test = check.RunAsync(name, server, cancellationToken);
             // brings the list up to date as well
-            grains.GetBbbServerGrain(name).DoubtAsync().Ignore();
-            return await check.RunAsync(name, server, cancellationToken);
+            await grains.GetBbbServerGrain(name).DoubtAsync();
+            return await test;
         });
 
     private static string Describe(string name, BbbServerBody body) =>
