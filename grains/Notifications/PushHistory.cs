@@ -36,13 +36,14 @@ internal sealed class PushHistory(Tables tables)
             row => new MessageReport(ReadMessage(row), row.GetInt64(9), row.GetInt64(10), row.GetInt64(11)), cancellationToken);
     }
 
-    /// <param name="undelivered">Only those for whom no push service took it.</param>
+    /// <param name="undelivered">Only those for whom no push service took it, and who have not read it on the portal.</param>
     public Task<ListPage<PushReceipt>> ListRecipientsAsync(string reference, bool undelivered, ListQuery query, CancellationToken cancellationToken)
     {
         const string Sent = "SELECT 1 FROM push_delivery d WHERE d.notification = n.id AND d.kind = 0 AND d.state = 2";
         var list = Receipts("n.user_id") with
         {
-            Where = "n.message = (SELECT id FROM push_message WHERE reference = @reference)" + (undelivered ? $" AND NOT EXISTS ({Sent})" : ""),
+            Where = "n.message = (SELECT id FROM push_message WHERE reference = @reference)"
+                + (undelivered ? $" AND n.mark = 0 AND NOT EXISTS ({Sent})" : ""),
             SearchText = "n.user_id",
         };
         return ListReceiptsAsync(list, query, new { reference }, cancellationToken);

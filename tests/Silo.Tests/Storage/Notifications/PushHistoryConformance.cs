@@ -30,6 +30,8 @@ public abstract class PushHistoryConformance<THarness> : StorageConformance<THar
         Assert.Equal(cases.Select(one => one.Fate).Order(), received.Devices.Select(device => device.Fate).Order());
         var missed = Assert.Single((await history.ListRecipientsAsync(message.Reference, undelivered: true, new(), Cancel)).Items);
         Assert.Equal([new DeviceFate("Phone", PushFate.DeviceOff)], missed.Devices);
+        await Storage.Service<Tables>().WriteAsync("UPDATE notification SET mark = 1", parameters: null, Cancel);
+        Assert.Empty((await history.ListRecipientsAsync(message.Reference, undelivered: true, new(), Cancel)).Items);
         Assert.Equal(message, Assert.Single(await history.ListScheduledAsync("lin", Sample.Noon.AddHours(-1), Cancel)));
         Assert.Equal([new ListedUser("ada", 1)], (await history.ListUsersAsync(new("AD"), Cancel)).Items);
         Assert.Equal([new ListedGroup("parents", 2)], (await history.ListGroupsAsync(new(Limit: 1), Cancel)).Items);
