@@ -5,6 +5,7 @@ using Actors.Operations;
 using Actors.Permits;
 using Actors.Printing;
 using Actors.Tallying;
+using Actors.Webhooks;
 
 namespace Actors;
 
@@ -81,6 +82,8 @@ public static class GrainKeys
     /// <param name="guesser">Who guesses; null for everybody together.</param>
     public static IAttemptCounterGrain GetAttemptCounterGrain(this IGrainFactory grains, string kind, string? guesser) =>
         grains.GetGrain<IAttemptCounterGrain>(string.Create(CultureInfo.InvariantCulture, $"attempts:{kind}:{guesser?.Sum(static character => character) % Shards ?? Shards}"));
+
+    public static IWebhookGrain GetWebhookGrain(this IGrainFactory grains, string id) => grains.GetGrain<IWebhookGrain>("webhook:" + id);
 
     /// <summary>What a grain's key says after its kind.</summary>
     internal static string GetId(this IAddressable grain)

@@ -33,6 +33,7 @@ internal sealed partial class MeetingGrain
         {
             Take(presence);
             await _watchers.NotifyAsync(new PresencePush(presence));
+            await events.NoteAsync(Id, server, meeting.Content, presence);
         }
     }
 

@@ -1,3 +1,5 @@
+using Actors.Webhooks;
+
 namespace Actors.Meetings;
 
 /// <inheritdoc cref="IMeetingGrain"/>
@@ -8,6 +10,7 @@ internal sealed partial class MeetingGrain(
     MeetingList list,
     MeetingSecrets secrets,
     Invitations invitations,
+    MeetingEvents events,
     IOptions<MeetingOptions> options,
     IOptions<PublicOptions> organisation,
     TimeProvider time,

@@ -1,9 +1,10 @@
 using System.Data.Common;
+using Actors.Webhooks;
 
 namespace Actors.Notifications;
 
 /// <summary>What is to be sent to devices, and what came of it. A delivery is one notification, one device, one kind.</summary>
-internal sealed class DeliveryStore(Tables tables)
+internal sealed class DeliveryStore(Tables tables, TimeProvider time)
 {
     public const string InfoColumns = "notification, user_id, device, state, attempts, last_status, last_attempt, shown_at";
 
@@ -51,9 +52,10 @@ internal sealed class DeliveryStore(Tables tables)
             new { now, limit }, row => new PushQueueKey(row.GetString(0), row.GetInt32(1)), cancellationToken);
 
     /// <summary>Writes what came of some, in one transaction. Only pending and retrying ones change; attempts count one up where <see cref="DeliveryResult.IsAttempt"/>.</summary>
-    public async ValueTask RecordAsync(ImmutableArray<DeliveryResult> results, CancellationToken cancellationToken) =>
+    public async ValueTask RecordAsync(ImmutableArray<DeliveryResult> results, CancellationToken cancellationToken, WebhookEvent[]? events = null) =>
         await tables.WriteAsync(
             $"""
+            {WebhookQueue.Insert(tables, events)}
             UPDATE push_delivery SET state = item.new_state, attempts = attempts + item.attempt, due = item.next,
               last_status = CASE WHEN item.attempt = 1 THEN item.status ELSE last_status END, last_attempt = CASE WHEN item.attempt = 1 THEN item.at ELSE last_attempt END
             FROM {tables.Rows("@results", "id text, to_device text, what smallint, new_state smallint, attempt integer, status integer, at bigint, next bigint")}
@@ -61,6 +63,7 @@ internal sealed class DeliveryStore(Tables tables)
             """,
             new
             {
+                events = ColumnTypes.Json(events),
                 results = JsonSerializer.Serialize(results.Select(result => new
                 {
                     id = result.Notification,
@@ -133,8 +136,16 @@ internal sealed class DeliveryStore(Tables tables)
             parameters: null, row => (row.GetString(0), row.GetString(1), row.GetString(2)), cancellationToken);
 
     /// <summary>A device is subscribed no more: what was not sent yet is gone.</summary>
-    public async ValueTask CancelAsync(string user, string device, CancellationToken cancellationToken) =>
-        await tables.WriteAsync($"UPDATE push_delivery SET state = 5 WHERE user_id = @user AND device = @device AND {Waiting}", new { user, device }, cancellationToken);
+    public async ValueTask CancelAsync(string user, string device, CancellationToken cancellationToken)
+    {
+        const string Unsent = $"user_id = @user AND device = @device AND {Waiting}";
+        WebhookEvent[] events = [.. await tables.ListAsync(
+            $"SELECT notification FROM push_delivery WHERE {Unsent} AND kind = 0", new { user, device },
+            row => WebhookEvent.OfDelivery(row.GetString(0), user, device, DeliveryState.Gone, time.GetUtcNow()), cancellationToken)];
+        await tables.WriteAsync(
+            $"{WebhookQueue.Insert(tables, events)} UPDATE push_delivery SET state = 5 WHERE {Unsent}",
+            new { user, device, events = ColumnTypes.Json(events) }, cancellationToken);
+    }
 
     /// <summary>A device says that it shows a notification; the first time counts. False when there was no such delivery.</summary>
     public async ValueTask<bool> ShownAsync(string notification, string device, DateTimeOffset at, CancellationToken cancellationToken) =>

@@ -1,3 +1,5 @@
+using Actors.Webhooks;
+
 namespace Actors.Notifications;
 
 /// <summary>One delivery, and what follows from the push service's answer.</summary>
@@ -96,7 +98,8 @@ internal sealed partial class PushQueueGrain
         _results = [];
         try
         {
-            await deliveries.RecordAsync([.. results.Select(result => result.Result)], CancellationToken.None);
+            var events = WebhookEvent.OfDeliveries(results.Select(result => (result.Due.Delivery.User, result.Result)));
+            await deliveries.RecordAsync([.. results.Select(result => result.Result)], CancellationToken.None, events);
         }
         catch
         {

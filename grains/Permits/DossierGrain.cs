@@ -1,4 +1,5 @@
 using Actors.Tallying;
+using Actors.Webhooks;
 using Orleans.Storage;
 
 namespace Actors.Permits;
@@ -230,7 +231,7 @@ internal sealed partial class DossierGrain(
             var isWritten = false;
             await this.OrDeactivateAsync(async () => isWritten = next is null
                 ? await dossiers.DeleteAsync(Key, version, CancellationToken.None)
-                : await dossiers.WriteAsync(next, CancellationToken.None));
+                : await dossiers.WriteAsync(next, CancellationToken.None, WebhookEvent.OfAlerts(_dossier, next)));
             _dossier = isWritten ? next : await dossiers.ReadAsync(Key, CancellationToken.None);
             if (isWritten)
             {

@@ -1,6 +1,7 @@
 using System.Data.Common;
 using System.Text.Encodings.Web;
 using System.Text.Json.Serialization;
+using Actors.Webhooks;
 
 namespace Actors.Permits;
 
@@ -44,7 +45,7 @@ internal sealed class DossierStore(Tables tables)
     /// <summary>Writes a dossier, its alerts and its permit in one transaction: alerts and a permit that it has no more are deleted.</summary>
     /// <param name="changed">The dossier; its version is one above the stored one's, 1 when there is none.</param>
     /// <returns>False when another version is stored: then nothing was written.</returns>
-    public async ValueTask<bool> WriteAsync(StoredDossier changed, CancellationToken cancellationToken)
+    public async ValueTask<bool> WriteAsync(StoredDossier changed, CancellationToken cancellationToken, WebhookEvent[]? events = null)
     {
         var (record, permit) = (changed.Record, changed.Permit);
         var alerts = changed.Alerts.Select(alert => new
@@ -67,6 +68,7 @@ internal sealed class DossierStore(Tables tables)
             INSERT INTO permit_alert (key, {s_alertColumns}) SELECT @key, {s_alertColumns} FROM {tables.Rows("@alerts", AlertTypes)} WHERE {Mine};
             DELETE FROM permit WHERE key = @key AND {Mine};
             {(permit is null ? "" : $"INSERT INTO permit (key, number, ends, record) SELECT @key, @number, @permitEnds, @permit WHERE {Mine};")}
+            {WebhookQueue.Insert(tables, events, Mine)}
             SELECT 1 WHERE {Mine}
             """,
             new
@@ -89,6 +91,7 @@ internal sealed class DossierStore(Tables tables)
                 faults = record.Faults.IsEmpty ? null : DossierCodec.Encode(record.Faults),
                 record = DossierCodec.Encode(new Document(record, changed.Certificate)),
                 alerts = JsonSerializer.Serialize(alerts),
+                events = ColumnTypes.Json(events),
                 number = permit?.Number ?? 0,
                 permitEnds = permit?.Ends?.DayNumber,
                 permit = permit is null ? null : DossierCodec.Encode(permit),

@@ -1,4 +1,5 @@
 using System.Data.Common;
+using Actors.Webhooks;
 
 namespace Actors.Printing;
 
@@ -8,13 +9,17 @@ internal sealed class PrintFacts(Tables tables)
     private const string During = "at >= @since AND at < @until";
 
     /// <summary>Adds a print; one that is there already is not added again.</summary>
-    public async ValueTask AddAsync(PrintFact fact, CancellationToken cancellationToken) =>
+    public async ValueTask AddAsync(PrintFact fact, CancellationToken cancellationToken)
+    {
+        WebhookEvent[] events = [WebhookEvent.OfPrint(fact)];
         await tables.WriteAsync(
-            """
+            $"""
+            {WebhookQueue.Insert(tables, events)}
             INSERT INTO print_fact (id, file, member, terminal, at, sheets) VALUES (@Id, @File, @Member, @Terminal, @At, @Sheets)
             ON CONFLICT (id) DO NOTHING
             """,
-            fact, cancellationToken);
+            new { fact.Id, fact.File, fact.Member, fact.Terminal, fact.At, fact.Sheets, events = ColumnTypes.Json(events) }, cancellationToken);
+    }
 
     /// <summary>What was printed in a time, divided; the parts in the order of their keys, those without a key first.</summary>
     /// <param name="until">The first moment after it.</param>

@@ -7,6 +7,7 @@ using Actors.Operations;
 using Actors.Permits;
 using Actors.Printing;
 using Actors.Tallying;
+using Actors.Webhooks;
 using Microsoft.Extensions.Logging.Abstractions;
 using Orleans.Storage;
 
@@ -69,6 +70,10 @@ internal static class StorageServiceCollectionExtensions
         .AddSingleton<MailStore>()
         .AddSingleton<HolderStore>()
         .AddSingleton<CodeMailStore>()
+        .AddSingleton<WebhookStore>()
+        .AddSingleton<WebhookQueue>()
+        .AddSingleton<TallyEvents>()
+        .AddSingleton<MeetingEvents>()
         .AddSingleton<MemberDirectory>()
         .AddSingleton<PrintFacts>()
         .AddSingleton<KeptFiles>()

@@ -4,6 +4,7 @@ using Actors.Notifications;
 using Actors.Permits;
 using Actors.Printing;
 using Actors.Tallying;
+using Actors.Webhooks;
 using Microsoft.Extensions.DependencyInjection.Extensions;
 using Orleans.Dashboard;
 using Orleans.Providers;
@@ -70,6 +71,7 @@ internal static class SiloHosting
         silo.Services.AddMeetings();
         silo.Services.AddNotifications();
         silo.Services.AddPermits();
+        silo.Services.AddWebhooks();
         silo.Services.AddGrainStorage(
             ProviderConstants.DEFAULT_STORAGE_PROVIDER_NAME,
             (services, _) => new OutageStorage(services.GetRequiredKeyedService<IGrainStorage>(AdoNet), services.GetRequiredService<OrleansDatabase>()));
@@ -118,5 +120,6 @@ internal static class SiloSettings
         .Add<MeetingOptions>()
         .Add<PushOptions>()
         .Add<PermitOptions>()
+        .Add<WebhookOptions>()
         .AddFramework("Logging", "Environment", "ContentRoot", "ApplicationName", "ShutdownTimeoutSeconds");
 }

@@ -1,3 +1,5 @@
+using Actors.Webhooks;
+
 namespace Actors.Silo.Tests.Storage.Notifications;
 
 public abstract class DeliveryStoreConformance<THarness> : StorageConformance<THarness>
@@ -85,9 +87,11 @@ public abstract class DeliveryStoreConformance<THarness> : StorageConformance<TH
     public async Task Cancel_EndsWhatWaits()
     {
         await AddAsync(Sample.Delivery("n1", "d1"), Sample.Delivery("n1", "d2"));
+        await Storage.Service<WebhookStore>().AddAsync(new("crm", "CRM", "", WebhookEvent.MessageFailed, "", "", ""), Cancel);
 
         await Deliveries.CancelAsync("ada", "d1", Cancel);
 
+        Assert.Matches("ada.*d1.*gone", Assert.Single(await Storage.Service<WebhookQueue>().ReadWaitingAsync("crm", 9, Cancel)).Body);
         Assert.Equal([DeliveryState.Gone, DeliveryState.Pending], (await Deliveries.ListAsync("n1", 10, Cancel)).Select(delivery => delivery.State));
     }
 

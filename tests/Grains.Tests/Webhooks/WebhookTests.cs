@@ -1,0 +1,181 @@
+using Actors.Grains.Tests.Meetings;
+using Actors.Grains.Tests.Notifications;
+using Actors.Grains.Tests.Tallying;
+using Actors.Webhooks;
+
+namespace Actors.Grains.Tests.Webhooks;
+
+/// <summary>From what grains do to a real receiver, on the test's clock.</summary>
+public sealed class WebhookTests : IAsyncLifetime
+{
+    private const string Hook = "crm";
+
+    private readonly string _secret = WebhookSender.CreateSecret();
+    private readonly ScriptedBbb _bbb = new();
+    private WebhookReceiver _receiver = null!;
+    private TallyWorld _world = null!;
+
+    private static CancellationToken Cancel => TestContext.Current.CancellationToken;
+
+    private IGrainFactory Grains => _world.Cluster.Grains;
+
+    private IServiceProvider Services => _world.Cluster.Services;
+
+    private WebhookStore Hooks => Services.GetRequiredService<WebhookStore>();
+
+    public async ValueTask InitializeAsync()
+    {
+        var servers = new Dictionary<string, BbbServerOptions> { ["visio"] = new() { Url = new Uri("https://bbb.example.org/"), Secret = "s" } };
+        _receiver = await WebhookReceiver.StartAsync();
+        _world = await TallyWorld.StartAsync(options => options.Services = services => services.AddConferences()
+            .AddSingleton(Options.Create(new WebhookOptions { InternalHosts = ["127.0.0.1"] }))
+            .AddSingleton(Options.Create(new MeetingOptions { Servers = servers }))
+            .AddSingleton<IBbbApi>(_bbb)
+            .AddSingleton<IPushSender>(new ScriptedSender { Answer = _ => new(PushAnswerKind.Wrong, 400) }));
+        await Hooks.AddAsync(new(Hook, "CRM", _receiver.Url, string.Join(' ', WebhookEvent.Types), "it@example.org", _secret, "https://example.org"), Cancel);
+    }
+
+    public async ValueTask DisposeAsync()
+    {
+        await _world.DisposeAsync();
+        await _receiver.DisposeAsync();
+    }
+
+    [Fact]
+    public async Task Events_OfScansPrintsAlertsAndMessages_ArriveSignedInOrderAndWithoutKeys()
+    {
+        var (north, south, certificate) = (await _world.NewReaderAsync("North"), await _world.NewReaderAsync("South"), await _world.NewCertificateAsync());
+        await Hooks.SetEnabledAsync(Hook, enabled: false, Cancel);
+        await ScanAsync(north, certificate);
+        await PrintAsync("PIN001", "hall");
+        await ScanAsync(north, certificate);
+        await ScanAsync(south, certificate, offline: true);
+        await ScanAsync(north, certificate, TallyEventType.Exit);
+        await ScanAsync(north, certificate);
+        await SaveDossierWithoutEndAsync();
+        await SaveDossierWithoutEndAsync();
+        await Grains.GetUserGrain("ada").SubscribeDeviceAsync(new(new("https://push.example.org/1", [4], [1], Expires: null), "Chrome", Replaces: null));
+        await NotifyAsync("m1");
+        await Hooks.SetEnabledAsync(Hook, enabled: true, Cancel);
+
+        var entry = await NextAsync("tally.first_entry");
+        Assert.Equal($"fair {certificate} Ada North", $"{entry["campaign"]} {entry["certificate"]} {entry["holder"]!["name"]} {entry["scan"]!["reader"]}");
+        Assert.Equal("""{"terminal":"hall","member":null,"sheets":1}""", (await NextAsync("print.printed")).ToJsonString());
+        var conflict = await NextAsync("tally.conflict");
+        Assert.Equal("North South", $"{conflict["first"]!["reader"]} {conflict["later"]!["reader"]}");
+        Assert.DoesNotMatch($"{north}|{south}|seat", $"{entry}{conflict}");
+        var alert = await NextAsync("alert.opened");
+        Assert.Equal("123-456789 101", $"{alert["dossier"]} {alert["code"]}");
+        var message = await NextAsync("message.failed");
+        Assert.Equal("m1 ada failed", $"{message["message"]} {message["user"]} {message["state"]}");
+        await NotifyAsync($"meeting-{Guid.NewGuid():N}");
+        Assert.Null((await NextAsync("message.failed"))["message"]);
+    }
+
+    [Fact]
+    public async Task Receiver_ThatFailsForADay_IsSwitchedOffWithAMail_AndCatchesUpLater()
+    {
+        _receiver.Status = 500;
+        await PrintAsync("PIN001", "first");
+        await PrintAsync("PIN002", "second");
+        var posts = new List<WebhookPost>();
+        for (var hook = await Hooks.FindAsync(Hook, Cancel); hook!.Enabled;)
+        {
+            var due = hook.RetryAt ?? _world.Now;
+            _world.PassSeconds(Math.Max(0, (due - _world.Now).TotalSeconds - 5));
+            await PassUntilAsync(async () => (hook = await Hooks.FindAsync(Hook, Cancel))!.Failures > posts.Count);
+            posts.Add(await _receiver.NextAsync());
+            Assert.True(long.Parse(posts[^1].Timestamp) >= due.ToUnixTimeSeconds());
+        }
+
+        Assert.Equal(12, posts.Count);
+        Assert.Single(posts.DistinctBy(post => (post.Id, post.Body)));
+        Assert.True(long.Parse(posts[^1].Timestamp) - long.Parse(posts[0].Timestamp) >= TimeSpan.SecondsPerDay);
+        var mail = Assert.Single(await Services.GetRequiredService<MailStore>().ClaimDueAsync(_world.Now, _world.Now, 10, Cancel));
+        Assert.Matches("it@example.org.*switched off: CRM.*https://example.org/console/webhooks/crm", Encoding.UTF8.GetString(mail.Payload));
+
+        _receiver.Status = 200;
+        await ScanAsync(await _world.NewReaderAsync(), await _world.NewCertificateAsync());
+        await PassUntilAsync(async () => await Services.GetRequiredService<WebhookQueue>().CountWaitingAsync(Hook, Cancel) == 3);
+        Assert.Equal(0, _receiver.Unread);
+        await Hooks.SetEnabledAsync(Hook, enabled: true, Cancel);
+
+        Assert.Equal("first", (string?)(await NextAsync("print.printed"))["terminal"]);
+        Assert.Equal("second", (string?)(await NextAsync("print.printed"))["terminal"]);
+        await NextAsync("tally.first_entry");
+    }
+
+    [Fact]
+    public async Task Conference_ThatEnds_IsPosted_AlsoWhenNoSiloRanAtThatTime()
+    {
+        var (id, events) = (Guid.NewGuid(), Services.GetRequiredService<MeetingEvents>());
+        var content = new MeetingContent("visio", "form-1", "RDV", [], [], [], UserFullName: null, AgentFullName: null, "{}", NotBefore: null, NotAfter: null);
+        await Grains.GetMeetingGrain(id).CreateAsync(new(content, "https://example.org"));
+        foreach (var isKilled in (bool[])[true, false])
+        {
+            _bbb.Seat(id, 2);
+            await PassUntilAsync(async () => (await events.ListAsync(Cancel)).Length == 1);
+            Assert.Equal(0, _receiver.Unread);
+
+            if (isKilled)
+            {
+                await _world.Cluster.StopAsync(orderly: false);
+                await _bbb.EndAsync("visio", $"{id}", "", Cancel);
+                await _world.Cluster.StartAgainAsync();
+            }
+            else
+            {
+                await Grains.GetMeetingGrain(id).EndAsync(closes: true);
+            }
+
+            var ended = await NextAsync("meeting.ended");
+            Assert.Equal("visio form-1 RDV", $"{ended["slug"]} {ended["idempotentId"]} {ended["name"]}");
+            Assert.DoesNotMatch($"{id}", $"{ended}");
+        }
+    }
+
+    private async Task ScanAsync(Guid reader, Guid certificate, TallyEventType type = TallyEventType.Seen, bool offline = false)
+    {
+        await _world.ScanAsync(reader, new(Guid.NewGuid(), certificate, _world.Now, offline, type));
+        _world.PassSeconds(1);
+    }
+
+    private async Task PrintAsync(string pin, string terminal)
+    {
+        var file = Grains.GetPrintFileGrain(pin);
+        await file.ReserveAsync(new(Guid.NewGuid(), "a.pdf", Source: "", Member: null, PrintOptions.Default));
+        await file.AcceptAsync(new($"2026-01-01-{pin}.pdf", Pages: 1, Bytes: 3));
+        await file.TakeAsync(terminal);
+        _world.PassSeconds(1);
+    }
+
+    private async Task SaveDossierWithoutEndAsync()
+    {
+        var dossier = new SampleDossier().In("closed", _world.Now).Lasting(new DateOnly(2026, 1, 1), ends: null);
+        var (record, _) = Services.GetRequiredService<DossierReader>().Read(JsonElement.Parse(dossier.ToString()));
+        await Grains.GetDossierGrain(dossier.Key).SaveAsync(record!, isBulk: false);
+        _world.PassSeconds(1);
+    }
+
+    private async Task NotifyAsync(string id)
+    {
+        var content = new NotificationContent(
+            "permits", "Ready", "", Url: null, Icon: null, Image: null, Locale: null, [], Ttl: 604_800, Urgency.Normal, Topic: null, ValidFrom: null, ValidTo: null);
+        await Grains.GetMessageGrain(id).SendAsync(new SendMessage([1], content, "ada", [], Group: null));
+    }
+
+    private async Task<JsonNode> NextAsync(string type)
+    {
+        await PassUntilAsync(() => Task.FromResult(_receiver.Unread > 0));
+        var post = await _receiver.NextAsync();
+        Assert.Equal(type, post.Type);
+        Assert.True(post.IsSignedWith(_secret));
+        return post.Data;
+    }
+
+    private Task PassUntilAsync(Func<Task<bool>> holds) => MeetingWorld.UntilAsync(() =>
+    {
+        _world.PassSeconds(1);
+        return holds();
+    }).WaitAsync(TimeSpan.FromMinutes(1), Cancel);
+}

@@ -1,0 +1,111 @@
+using Actors.Silo.Tests.Storage.Permits;
+using Actors.Silo.Tests.Tallying;
+using Actors.Webhooks;
+
+namespace Actors.Silo.Tests.Storage;
+
+public abstract class WebhookConformance<THarness> : StorageConformance<THarness>
+    where THarness : IStorageHarness, new()
+{
+    private WebhookStore Hooks => Storage.Service<WebhookStore>();
+
+    private WebhookQueue Queue => Storage.Service<WebhookQueue>();
+
+    private DateTimeOffset Now => Storage.Clock.GetUtcNow();
+
+    [Fact]
+    public async Task Fact_QueuesItsEventOnce_ForThoseWhoSubscribed_AndOnlyWhenItIsStored()
+    {
+        var print = new PrintFact(Guid.NewGuid(), Guid.NewGuid(), Member: null, "hall", Now, 1);
+        await Storage.Service<PrintFacts>().AddAsync(print with { Id = Guid.NewGuid() }, Cancel);
+        await AddAsync("prints", WebhookEvent.Printed);
+        await AddAsync("alerts", WebhookEvent.AlertOpened);
+
+        foreach (var code in (AlertCode[])[AlertCode.TooLong, AlertCode.EndMissing])
+        {
+            // the second write of version 1 is refused
+            var dossier = Sample.Case("1-1", alerts: [Sample.Alert("1-1", code)]);
+            await Storage.Service<DossierStore>().WriteAsync(dossier, Cancel, WebhookEvent.OfAlerts(before: null, dossier));
+            await Storage.Service<PrintFacts>().AddAsync(print, Cancel);
+        }
+
+        Assert.Equal(WebhookEvent.OfPrint(print).Body, Assert.Single(await Queue.ReadWaitingAsync("prints", 9, Cancel)).Body);
+        Assert.Contains("\"code\":103", Assert.Single(await Queue.ReadWaitingAsync("alerts", 9, Cancel)).Body, StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public async Task Scans_OfSeveralCampaigns_AreReadInTheOrderOfTheLog_FromTheSubscriptionOn()
+    {
+        var hook = await AddAsync("crm", WebhookEvent.Printed) with { Events = WebhookEvent.FirstEntry };
+        var (end, read) = (0L, "");
+        foreach (var campaign in "xbbbacab")
+        {
+            var row = Rows.Next(campaign: $"{campaign}");
+            end = (await Storage.Service<ITallyLog>().AppendAsync(row with { Answer = row.Answer with { Outcome = ScanOutcome.First } }))!.Value;
+            Assert.True(await Hooks.UpdateAsync(hook, Cancel));
+        }
+
+        while (await Hooks.FindAsync("crm", Cancel) is { TallyCursor: var after } && after < end)
+        {
+            var (events, cursor) = await Storage.Service<TallyEvents>().ReadAsync(after, end, limit: 2, TimeSpan.Zero, Cancel);
+            await Queue.AddAsync("crm", events, cursor, Cancel);
+            read += string.Concat(events.Select(entry => JsonNode.Parse(entry.Body)!["data"]!["campaign"]));
+        }
+
+        Assert.Equal(("bbbacab", 7), (read, await Queue.CountWaitingAsync("crm", Cancel)));
+    }
+
+    [Fact]
+    public async Task Deliveries_AreRecordedSkippedResentAndForgotten()
+    {
+        var failing = await AddAsync("crm", WebhookEvent.Printed) with { Failures = 1, RetryAt = Now };
+        Assert.False(await Hooks.AddAsync(failing with { Id = "namesake" }, Cancel));
+        await Queue.AddAsync("crm", [new("a", WebhookEvent.Test, 1, "{}"), new("b", WebhookEvent.Test, ColumnTypes.Number(Now), "[42]")], 0, Cancel);
+        await Queue.RecordAsync("crm", [new("a", 5, "200"), new("b", 6, "tls")], Cancel);
+        await Hooks.SetFailuresAsync(failing, Cancel);
+        Assert.Equal(failing, Assert.Single(await Hooks.ListAsync(Cancel)));
+        Assert.Equal(["b Waiting tls", "a Delivered 200"], await ListAsync());
+
+        Assert.True(await Queue.SetWaitingAsync("crm", "a", waits: true, Cancel));
+        Assert.True(await Queue.SetWaitingAsync("crm", "b", waits: false, Cancel));
+        Assert.False(await Queue.SetWaitingAsync("crm", "c", waits: true, Cancel));
+        await Hooks.SetFailuresAsync(failing with { Enabled = false, RetryAt = null }, Cancel);
+
+        Assert.True(await Hooks.FindAsync("crm", Cancel) is { Enabled: true, Failures: 0, RetryAt: null });
+        Assert.Equal(["b Skipped tls", "a Waiting 200"], await ListAsync());
+        Assert.Equal(["b Skipped tls"], await ListAsync("42"));
+        Assert.Equal(1, await Queue.DeleteAsync(Now, 9, Cancel));
+        Assert.True(await Hooks.SetEnabledAsync("crm", enabled: false, Cancel) && await Hooks.SetSecretAsync("crm", "new", Cancel));
+        Assert.True(await Hooks.DeleteAsync("crm", Cancel));
+        Assert.Empty(await ListAsync());
+    }
+
+    [Fact]
+    public async Task Conference_ThatRanAndMoved_EndsOnce()
+    {
+        var content = new MeetingContent("visio", "form-1", "RDV", [], [], [], UserFullName: null, AgentFullName: null, "{}", NotBefore: null, NotAfter: null);
+        await AddAsync("crm", WebhookEvent.MeetingEnded);
+
+        foreach (var (second, people) in new[] { 0, 1, 2, 0, 0 }.Index())
+        {
+            await Storage.Service<MeetingEvents>().NoteAsync(Guid.Empty, $"server-{second}", content, new(people > 0, people, 0, Now.AddSeconds(second)));
+        }
+
+        Assert.Equal(Now.AddSeconds(3), Assert.Single(await Queue.ReadWaitingAsync("crm", 9, Cancel)).Time);
+        Assert.Empty(await Storage.Service<MeetingEvents>().ListAsync(Cancel));
+    }
+
+    private async Task<IReadOnlyList<string>> ListAsync(string? search = null) =>
+        (await Queue.ListAsync("crm", new(search), Cancel)).Select(delivery => $"{delivery.Id} {delivery.State} {delivery.Answer}").Items;
+
+    private async Task<Webhook> AddAsync(string id, string events)
+    {
+        var hook = new Webhook(id, id, "https://example.org/in", events, "it@example.org", "secret", "");
+        Assert.True(await Hooks.AddAsync(hook, Cancel));
+        return hook;
+    }
+}
+
+public sealed class SqliteWebhookTests : WebhookConformance<SqliteHarness>;
+
+public sealed class PostgresWebhookTests : WebhookConformance<PostgresHarness>;
