@@ -8,6 +8,7 @@ using Actors.Api.Permits;
 using Actors.Api.Printing;
 using Actors.Api.StaffConsole;
 using Actors.Api.Tallying;
+using Actors.Api.Webhooks;
 using Actors.Silo.Hosting;
 using Actors.Silo.Telemetry;
 using OpenTelemetry.Trace;
@@ -57,6 +58,7 @@ builder.Services.AddPrintingServices();
 builder.Services.AddMeetingsServices();
 builder.Services.AddNotificationsServices();
 builder.Services.AddPermitsServices();
+builder.Services.AddWebhooksServices();
 builder.Services.AddDemo(arguments.Serves());
 builder.Services.AddApiDocs();
 
@@ -99,6 +101,7 @@ return await Runner.RunAsync(arguments, builder, app =>
     app.MapMeetingsEndpoints();
     app.MapNotificationsEndpoints();
     app.MapPermitsEndpoints();
+    app.MapWebhooksEndpoints();
     app.MapDemo();
     app.MapOpenApi();
 });

@@ -149,6 +149,18 @@ public sealed class AccessTests : IAsyncLifetime
         admin                     DELETE /api/tokens/{id}
         push.user                 POST   /api/users/{id}/tokens
         anyone                    GET    /api/v1/apt_validity_check/{ds_id}/{date}
+        admin                     GET    /api/webhooks/
+        admin                     POST   /api/webhooks/
+        admin                     DELETE /api/webhooks/{id}/
+        admin                     GET    /api/webhooks/{id}/
+        admin                     PUT    /api/webhooks/{id}/
+        admin                     GET    /api/webhooks/{id}/deliveries
+        admin                     POST   /api/webhooks/{id}/deliveries/{eventId}/resend
+        admin                     POST   /api/webhooks/{id}/deliveries/{eventId}/skip
+        admin                     POST   /api/webhooks/{id}/disable
+        admin                     POST   /api/webhooks/{id}/enable
+        admin                     POST   /api/webhooks/{id}/secret
+        admin                     POST   /api/webhooks/{id}/test
         token                     GET    /auth/me
         meetings.write            POST   /bbb/{slug}/meeting/
         anyone                    GET    /bbb/{slug}/meeting/{guid}
@@ -205,6 +217,8 @@ public sealed class AccessTests : IAsyncLifetime
         anyone                    POST   /console/sign-out
         console.read              GET    /console/status
         admin                     GET    /console/tokens
+        admin                     GET    /console/webhooks
+        admin                     GET    /console/webhooks/{id}
         anyone                    GET    /demo/bbb/api/join
         anyone                    GET    /demo/bbb/room/{person}
         anyone                    POST   /demo/bbb/room/{person}/end

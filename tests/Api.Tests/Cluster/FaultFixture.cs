@@ -23,7 +23,8 @@ public sealed class FaultFixture : IAsyncLifetime, ICollectionFixture<FaultFixtu
     {
         Bbb = await BbbDouble.StartAsync();
         using var bound = new CancellationTokenSource(Patience);
-        Cluster = await ProcessCluster.StartAsync(Silos, Apis, bound.Token, $"--Bbb:Servers:visio:Url={Bbb.Address}", $"--Bbb:Servers:visio:Secret={Bbb.Secret}", "--Push:AllowPrivateEndpoints=true");
+        Cluster = await ProcessCluster.StartAsync(Silos, Apis, bound.Token, $"--Bbb:Servers:visio:Url={Bbb.Address}", $"--Bbb:Servers:visio:Secret={Bbb.Secret}", "--Push:AllowPrivateEndpoints=true",
+            "--Webhooks:InternalHosts=127.0.0.1");
     }
 
     public async ValueTask DisposeAsync()

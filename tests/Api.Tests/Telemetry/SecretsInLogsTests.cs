@@ -37,6 +37,9 @@ public sealed class SecretsInLogsTests(ApiFactory api) : IClassFixture<ApiFactor
             "/api/print/terminals/{id}", "/api/print/terminals/{id}/jobs/{jobId}", "/console/print/terminals/{terminalId}/jobs",
             "/api/push/users/{id}", "/api/push/users/{id}/messages", "/api/push/groups/{id}",
             "/push/subscriptions/{id}", "/push/subscriptions/{id}/test",
+            "/api/webhooks/{id}/", "/api/webhooks/{id}/disable", "/api/webhooks/{id}/enable", "/api/webhooks/{id}/secret", "/api/webhooks/{id}/test",
+            "/api/webhooks/{id}/deliveries", "/api/webhooks/{id}/deliveries/{eventId}/resend", "/api/webhooks/{id}/deliveries/{eventId}/skip",
+            "/console/webhooks/{id}",
         ],
         StringComparer.Ordinal);
 

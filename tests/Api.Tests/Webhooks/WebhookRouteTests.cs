@@ -1,0 +1,77 @@
+using Actors.Api.Tests.Notifications;
+using Actors.Api.Webhooks;
+
+namespace Actors.Api.Tests.Webhooks;
+
+/// <summary>The server is the one of the notifications' tests, which allows internal push endpoints but no internal webhooks.</summary>
+[Collection(PushCollection.Name)]
+public sealed class WebhookRouteTests(PushApi api)
+{
+    private static readonly WebhookBody s_body = new("CRM", "https://crm.invalid/receivers-key", ["alert.opened"], "it@example.org");
+
+    private static CancellationToken Stop => TestContext.Current.CancellationToken;
+
+    [Theory]
+    [InlineData("http://example.org/")]
+    [InlineData("https://localhost./")]
+    [InlineData("https://169.254.169.254/")]
+    [InlineData("https://2130706433/")]
+    [InlineData("https://[::ffff:10.0.0.1]/")]
+    [InlineData("https://user:password@example.org/")]
+    [InlineData("/etc/passwd")]
+    [InlineData("example.org")]
+    public Task Create_WithAnAddressThatIsNotPublicHttps_IsRefused(string url) =>
+        RefusedAsync(s_body with { Url = url }, HttpStatusCode.BadRequest, "address_refused");
+
+    [Fact]
+    public async Task Create_WithWrongValues_IsRefused()
+    {
+        WebhookBody[] bodies =
+        [
+            s_body with { Name = " " }, s_body with { Name = "a\0" }, s_body with { Email = "nobody" },
+            s_body with { Events = [] }, s_body with { Events = ["%"] }, s_body with { Events = [null!] },
+        ];
+        await Assert.AllAsync(bodies, body => RefusedAsync(body, HttpStatusCode.BadRequest, "invalid"));
+    }
+
+    [Fact]
+    public async Task Webhook_IsManagedOverHttp_AndTheSecurityLogHasNoSecret()
+    {
+        var created = await SendAsync(HttpMethod.Post, "/api/webhooks", s_body);
+        var path = $"/api/webhooks/{created["id"]}";
+        await RefusedAsync(s_body, HttpStatusCode.Conflict, "webhook_exists");
+        Assert.False((bool)(await SendAsync(HttpMethod.Post, $"{path}/disable"))["enabled"]!);
+        var delivery = $"{path}/deliveries/{(await SendAsync(HttpMethod.Post, $"{path}/test"))["next"]!["id"]}";
+        Assert.Equal(1, (int)(await SendAsync(HttpMethod.Post, $"{delivery}/resend"))["waiting"]!);
+        Assert.Equal(0, (int)(await SendAsync(HttpMethod.Post, $"{delivery}/skip"))["waiting"]!);
+        Assert.Equal("webhook_unknown", (string?)(await SendAsync(HttpMethod.Post, $"{delivery}x/skip"))["code"]);
+        Assert.Equal("skipped", (string?)(await SendAsync(HttpMethod.Get, $"{path}/deliveries"))["items"]![0]!["state"]);
+        Assert.Equal(400, (int)(await SendAsync(HttpMethod.Get, $"{path}/deliveries?sort=secret"))["status"]!);
+        Assert.True((bool)(await SendAsync(HttpMethod.Post, $"{path}/enable"))["enabled"]!);
+        Assert.NotEqual($"{created["secret"]}", (await SendAsync(HttpMethod.Post, $"{path}/secret"))["secret"]!.ToString());
+        Assert.Equal("address_refused", (string?)(await SendAsync(HttpMethod.Put, path, s_body with { Url = "https://10.0.0.1/" }))["code"]);
+        await SendAsync(HttpMethod.Put, path, s_body with { Name = "Shop" });
+
+        var (list, log) = (await SendAsync(HttpMethod.Get, "/api/webhooks"), await SendAsync(HttpMethod.Get, "/api/audit/search?search=webhooks"));
+        Assert.Equal("Shop", (string?)list["items"]![0]!["name"]);
+        Assert.DoesNotMatch("whsec_", $"{list}");
+        Assert.Matches("crm.invalid", $"{log}");
+        Assert.DoesNotMatch("whsec_|receivers-key", $"{log}");
+        await SendAsync(HttpMethod.Delete, path);
+        Assert.Equal("webhook_unknown", (string?)(await SendAsync(HttpMethod.Get, path))["code"]);
+    }
+
+    private async Task RefusedAsync(WebhookBody body, HttpStatusCode status, string code)
+    {
+        var problem = await SendAsync(HttpMethod.Post, "/api/webhooks", body);
+        Assert.Equal($"{(int)status} {code}", $"{problem["status"]} {problem["code"]}");
+    }
+
+    private async Task<JsonNode> SendAsync(HttpMethod method, string path, WebhookBody? body = null)
+    {
+        using var client = api.Process.CreateClient();
+        using var request = new HttpRequestMessage(method, path) { Content = body is null ? null : JsonContent.Create(body) };
+        using var answer = await client.SendAsync(request, Stop);
+        return answer.StatusCode is HttpStatusCode.NoContent ? new JsonObject() : await answer.ReadJsonAsync();
+    }
+}

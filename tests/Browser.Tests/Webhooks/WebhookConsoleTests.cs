@@ -1,0 +1,80 @@
+using static Microsoft.Playwright.Assertions;
+
+namespace Actors.Browser.Tests.Webhooks;
+
+public sealed class WebhookConsoleTests
+{
+    private const string Setting = "--Webhooks:InternalHosts=127.0.0.1";
+
+    private static CancellationToken Stop => TestContext.Current.CancellationToken;
+
+    [Fact]
+    public async Task Webhook_IsRegisteredTestedAndRepaired_AndItsEventOutlivesAKill()
+    {
+        await using var receiver = await WebhookReceiver.StartAsync();
+        await using var api = await ApiProcess.StartAsync(Stop, Setting);
+        var (page, secret) = await RegisterAsync(api, receiver);
+
+        receiver.Status = null;
+        using var client = api.CreateClient();
+        var dossier = new SampleDossier().Lasting(new DateOnly(2026, 1, 1), ends: null);
+        using var saved = await client.PutAsJsonAsync($"/api/dossiers/{dossier.Key}", dossier.Json, Stop);
+        saved.EnsureSuccessStatusCode();
+        var unanswered = await receiver.NextAsync();
+        await api.KillAsync();
+        receiver.Status = 401;
+        await api.RestartAsync(Stop, Setting);
+        await using var desk = await Desk.OpenAsync(api.BaseAddress, page, locale: "fr-FR");
+        var repeated = await receiver.NextAsync();
+        Assert.Equal((unanswered.Id, unanswered.Body, "alert.opened"), (repeated.Id, repeated.Body, repeated.Type));
+
+        await Expect(desk.Main).ToContainTextAsync("HTTP 401. Vérifiez l’adresse");
+        await desk.Row("Alerte ouverte").Locator("summary").ClickAsync();
+        await desk.Page.CheckAppearanceAsync("console-webhook");
+        await desk.ClickAsync("Ignorer cet événement");
+        await Expect(desk.Row("Alerte ouverte")).ToContainTextAsync("ignoré");
+        await desk.ClickAsync("Désactiver");
+        await desk.ClickAsync("Renvoyer", desk.Row("Alerte ouverte"));
+        await Expect(desk.Value("En attente")).ToHaveTextAsync("1");
+        await using var other = await WebhookReceiver.StartAsync();
+        await desk.ClickAsync("Modifier");
+        await desk.Field("Adresse").FillAsync(other.Url);
+        await desk.SubmitAsync();
+        await desk.ClickAsync("Remplacer le secret");
+        await desk.SubmitAsync();
+        await desk.ClickAsync("Activer");
+
+        var resent = await other.NextAsync();
+        Assert.Equal(unanswered.Id, resent.Id);
+        Assert.True(resent.IsSignedWith(await desk.Main.Locator(".copyable code").InnerTextAsync()) && !resent.IsSignedWith(secret));
+        await desk.GoAsync("Webhooks");
+        await desk.ClickAsync("Supprimer");
+        await desk.SubmitAsync();
+        await Expect(desk.Main).ToContainTextAsync("Aucun webhook.");
+        await Expect(desk.Notice).ToContainTextAsync("Le webhook est supprimé.");
+    }
+
+    private static async Task<(string Page, string Secret)> RegisterAsync(ApiProcess api, WebhookReceiver receiver)
+    {
+        await using var desk = await Desk.OpenAsync(api.BaseAddress, "/console/webhooks");
+        await desk.ClickAsync("New webhook");
+        await desk.Field("Name").FillAsync("Case management");
+        await desk.Field("Address").FillAsync("https://192.168.1.1/in");
+        await desk.Field("First entry").CheckAsync();
+        await desk.Field("Alert opened").CheckAsync();
+        await desk.Field("Contact mail").FillAsync("it@example.org");
+        await desk.ClickAsync("Save");
+        await Expect(desk.Dialog).ToContainTextAsync("Webhooks:InternalHosts");
+        await desk.Page.CheckAppearanceAsync("console-webhook-new");
+        await desk.Field("Address").FillAsync(receiver.Url);
+        await desk.SubmitAsync();
+        var secret = await desk.Main.Locator("code").InnerTextAsync();
+        await desk.Page.CheckAppearanceAsync("console-webhooks");
+
+        await desk.ClickAsync("Case management");
+        await desk.ClickAsync("Send a test");
+        await Expect(desk.Row("delivered")).ToContainTextAsync("HTTP 204");
+        Assert.True((await receiver.NextAsync()).IsSignedWith(secret));
+        return (desk.Page.Url, secret);
+    }
+}
