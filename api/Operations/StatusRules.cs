@@ -94,6 +94,12 @@ internal static class StatusRules
                     "Elles seront renvoyées. Si cela dure, envoyez une notification d’essai depuis la page Réglages."));
         }
 
+        if (stored.FailingWebhooks > 0)
+        {
+            yield return new(Queues, Warning, new("A webhook cannot deliver its events.", "Un webhook ne peut pas remettre ses événements."),
+                new("Read why on the page Webhooks.", "Lisez pourquoi sur la page Webhooks."));
+        }
+
         if (stored.FailedSchedules.Count > 0)
         {
             yield return new(Queues, Warning, new("A schedule has failed.", "Une tâche planifiée a échoué."),

@@ -1,11 +1,12 @@
 using Actors.Silo.Hosting;
+using Actors.Webhooks;
 
 namespace Actors.Api.Operations;
 
 /// <summary>Whether all is well. Grains and database are asked apart, each within a limit, so that the report comes without them too.</summary>
 internal sealed partial class StatusService(
     IGrainFactory grains, ProcessHeartbeat self, ProcessStore processes, StatusStore store, RunStore runs, ReadinessChecks readiness, DataOptions data,
-    AuditTrail audit, TimeProvider time, ILogger<StatusService> log)
+    WebhookStore hooks, AuditTrail audit, TimeProvider time, ILogger<StatusService> log)
 {
     private static readonly TimeSpan s_patience = TimeSpan.FromSeconds(5);
 
@@ -51,7 +52,7 @@ internal sealed partial class StatusService(
 
         return new StoredStatus(
             await store.ReadSizeAsync(data.FullPath, cancellationToken), await store.ReadMailAsync(cancellationToken), await store.ReadPushAsync(cancellationToken),
-            failed, await store.ReadBackupAsync(cancellationToken));
+            failed, await store.ReadBackupAsync(cancellationToken), (await hooks.ListAsync(cancellationToken)).Count(hook => hook.Failures > 0));
     }
 
     private async Task<T> TryAsync<T>(Func<CancellationToken, Task<T>> ask, T otherwise, CancellationToken cancellationToken)
@@ -86,4 +87,5 @@ internal sealed record StatusReport(DateTimeOffset At, IReadOnlyList<ProcessInfo
 
 /// <summary>The part of the status that is read from the database.</summary>
 /// <param name="FailedSchedules">Those whose last run failed.</param>
-internal sealed record StoredStatus(long DatabaseBytes, QueueInfo Mail, QueueInfo Push, IReadOnlyList<string> FailedSchedules, BackupInfo? LastBackup);
+internal sealed record StoredStatus(
+    long DatabaseBytes, QueueInfo Mail, QueueInfo Push, IReadOnlyList<string> FailedSchedules, BackupInfo? LastBackup, int FailingWebhooks = 0);

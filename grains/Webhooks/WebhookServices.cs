@@ -18,6 +18,7 @@ internal sealed class WebhookOptions : ISettings
     public static string Section => "Webhooks";
 
     /// <summary>Names or IP addresses, as hooks write them, that may be inside the network and may be reached by plain http. Default: none.</summary>
+    [NotSecret]
     public IReadOnlyList<string> InternalHosts { get; set; } = [];
 
     /// <summary>How long events are kept, delivered or not. Default: 30 days.</summary>

@@ -29,6 +29,7 @@ public sealed class WebhookConsoleTests
         Assert.Equal((unanswered.Id, unanswered.Body, "alert.opened"), (repeated.Id, repeated.Body, repeated.Type));
 
         await Expect(desk.Main).ToContainTextAsync("HTTP 401. Vérifiez l’adresse");
+        Assert.Matches("A webhook cannot deliver", await client.GetStringAsync(new Uri("/api/status", UriKind.Relative), Stop));
         await desk.Row("Alerte ouverte").Locator("summary").ClickAsync();
         await desk.Page.CheckAppearanceAsync("console-webhook");
         await desk.ClickAsync("Ignorer cet événement");
