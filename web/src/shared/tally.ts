@@ -24,15 +24,21 @@ type Verdict =
   /** The first scan of this stay; mine when its operator was not answered yet: the same scan, not a second one. */
   | { readonly kind: 'mine' | 'seen'; readonly record: TallyRecord };
 
+const receivedAt = ({ received, time }: TallyRecord): number => received ?? time;
+
 /** The events of one certificate in order, without refused ones and those taken back. */
 function effective(records: readonly TallyRecord[]): TallyRecord[] {
   const undos = records.filter(
     ({ type, refusal, outcome }) => type === 'undo' && !refusal && outcome !== 'unknown',
   );
   const undone = new Set(undos.map(({ related }) => related));
-  const counting = records.filter(
-    ({ refusal, outcome, event_uuid }) => !refusal && !isScanProblem(outcome) && !undone.has(event_uuid),
-  );
+  // when the server takes an entry back nobody is inside, whatever duplicates it had received until then
+  const emptiedAt = Math.max(...undos.filter(({ outcome }) => outcome === 'undone').map(receivedAt));
+  const counting = records
+    .filter(
+      ({ refusal, outcome, event_uuid }) => !refusal && !isScanProblem(outcome) && !undone.has(event_uuid),
+    )
+    .filter((record) => record.outcome !== 'duplicate' || receivedAt(record) > emptiedAt);
   // ties by event uuid: every device orders scans alike
   return counting.sort((a, b) => a.time - b.time || (a.event_uuid < b.event_uuid ? -1 : 1));
 }

@@ -37,6 +37,15 @@ describe('a stay', () => {
     expect(currentVisit([scan, { ...undo, outcome: 'unknown' }])).toEqual([scan]);
   });
 
+  it('ends when its entry is taken back, although the code had been shown twice', () => {
+    const scan = record({ time: 1, received: 1, outcome: 'first' });
+    const again = record({ time: 2, received: 3, outcome: 'duplicate' });
+    const undo = record({ type: 'undo', related: scan.event_uuid, time: 1, received: 4, outcome: 'undone' });
+    expect(judgeLocally([scan, again, undo], north)).toEqual({ kind: 'new' });
+    expect(currentVisit([scan, { ...again, received: 5 }, undo])).toHaveLength(1);
+    expect(currentVisit([scan, again, { ...undo, outcome: 'unchanged' }])).toEqual([again]);
+  });
+
   it('goes on when the exit was taken back, or nobody was inside', () => {
     const scan = record({ time: 1 });
     const exit = record({ type: 'exit', time: 2 });
