@@ -26,7 +26,7 @@ internal sealed class ReaderService(IGrainFactory grains, CampaignStore store, C
             var reader = new ReaderInfo(Checked(slug), "", [], Tally: true, OfflineRoster: false, ValidityStart: null, ValidityEnd: null, FollowsCampaign: true);
             return await CreateAsync(caller, Apply(settings, reader with { Id = id }));
         },
-        static link => $"reader {link.Name} {link.ReaderId}");
+        Describe);
 
     /// <summary>It is logged, since the link opens the reader.</summary>
     public Task<ReaderLink> GetReaderLinkAsync(Caller caller, string slug, string readerId) =>
@@ -57,6 +57,8 @@ internal sealed class ReaderService(IGrainFactory grains, CampaignStore store, C
         return link;
     });
 
+    private static string Describe(ReaderLink link) => $"reader {link.ReaderId} {link.Name}";
+
     private static string Checked(string slug) => Texts.IsSlug(slug) ? slug : throw new ProblemException(TallyProblems.CampaignUnknown);
 
     private static ReaderLink LinkOf(Caller caller, ReaderInfo reader) =>
@@ -75,13 +77,15 @@ internal sealed class ReaderService(IGrainFactory grains, CampaignStore store, C
 
     private ReaderInfo Reopened(ReaderInfo reader) => HasEnded(reader) ? reader with { ValidityEnd = null } : reader;
 
+    /// <param name="readerId">The public id, or the uuid that events and statistics give under this name.</param>
     private Task<ReaderLink> WithReaderAsync(
         Caller caller, string slug, string readerId, Func<ReaderInfo, Task<ReaderLink>> act, [CallerMemberName] string action = "") =>
-        audit.DoAsync(caller, Scopes.TallyWrite, $"reader {readerId}", async () =>
+        audit.DoAsync(caller, Scopes.TallyWrite, slug, async () =>
         {
             var readers = Uuids.TryParse(readerId, out var id) ? await store.ListReadersAsync(Checked(slug), CancellationToken.None) : [];
-            return await act(readers.FirstOrDefault(reader => ReaderRules.PublicId(reader.Id) == id) ?? throw new ProblemException(TallyProblems.ReaderUnknown));
-        }, describe: null, action);
+            var found = readers.FirstOrDefault(reader => reader.Id == id || ReaderRules.PublicId(reader.Id) == id);
+            return await act(found ?? throw new ProblemException(TallyProblems.ReaderUnknown));
+        }, Describe, action);
 
     private async Task<ReaderLink> CreateAsync(Caller caller, ReaderInfo reader) =>
         await grains.GetReaderGrain(reader.Id).GetAsync() is { } known && known.Campaign == reader.Campaign ? LinkOf(caller, known) : await SaveAsync(caller, reader);
