@@ -86,10 +86,10 @@ internal static class AttendanceWords
 
     public static string Status(string status, bool isFrench) => status switch
     {
-        "expected" => isFrench ? "Attendue" : "Expected",
-        AttendanceStore.Came => isFrench ? "Venue" : "Came",
+        "expected" => isFrench ? "Attendu(e)" : "Expected",
+        AttendanceStore.Came => isFrench ? "Venu(e)" : "Came",
         "inside" => isFrench ? "À l’intérieur" : "Inside",
-        "left" => isFrench ? "Sortie" : "Left",
+        "left" => isFrench ? "Sorti(e)" : "Left",
         _ => isFrench ? "Code révoqué" : "Code revoked",
     };
 }

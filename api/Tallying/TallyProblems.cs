@@ -10,8 +10,9 @@ internal static class TallyProblems
     public static readonly Problem ScanUnknown = new("scan_unknown", 404, "This person has no such scan.");
     public static readonly Problem ScanNotLast = new(
         "scan_not_last", 409, "Only a person's last entry or exit can be undone. Undo the later ones first.",
-        "Seule la dernière entrée ou sortie d’une personne peut être annulée. Annulez d’abord les suivantes.");
-    public static readonly Problem CertificateUnknown = new("certificate_unknown", 404, "There is no such certificate.");
+        "Seule la dernière entrée ou sortie d’une personne peut être retirée. Retirez d’abord les suivantes.");
+    public static readonly Problem CertificateUnknown = new(
+        "certificate_unknown", 404, "There is no such certificate.", "Cette personne ne figure pas dans la campagne. Cherchez-la sous « Personnes ».");
     public static readonly Problem CodeUnknown = new("code_unknown", 404, "No certificate has this code.");
     public static readonly Problem ConflictUnknown = new("conflict_unknown", 404, "There is no such conflict.");
     public static readonly Problem ReaderUnknown = new("reader_unknown", 404, "There is no such reader.");
@@ -19,8 +20,12 @@ internal static class TallyProblems
     public static readonly Problem ReaderExpired = new("reader_expired", 403, "This reader's validity has ended.");
     public static readonly Problem ReaderEarly = new("reader_early", 403, "This reader's validity has not begun.");
     public static readonly Problem OtherCampaign = new("other_campaign", 409, "The uuid belongs to another campaign.");
-    public static readonly Problem CertificateRevoked = new("certificate_revoked", 409, "The certificate is revoked and cannot be changed any more.");
-    public static readonly Problem CertificateTooLarge = new("certificate_too_large", 400, "The certificate has more data than a QR code holds, too much metadata, or a name twice.");
+    public static readonly Problem CertificateRevoked = new(
+        "certificate_revoked", 409, "The certificate is revoked and cannot be changed any more.",
+        "Ce code est révoqué. Remplacez-le avant de modifier la personne.");
+    public static readonly Problem CertificateTooLarge = new(
+        "certificate_too_large", 400, "The certificate has more data than a QR code holds, too much metadata, or a name twice.",
+        "Ces informations sont trop longues, ou un champ figure deux fois. Raccourcissez-les.");
     public static readonly Problem TooManyKeys = new("too_many_keys", 409, "A campaign has 16 signing keys at most: all of them are needed to verify what they signed.");
 
     public static Problem? Of(ReaderStatus status) => status switch
