@@ -2,7 +2,7 @@ namespace Actors.Api.Tallying;
 
 /// <summary>What the staff do with a campaign's people: find them, count them, correct their scans, replace their codes.</summary>
 internal sealed class AttendanceService(
-    IGrainFactory grains, AttendanceStore store, AttendanceIndex index, CertificateStore certificates, ITallyLog tallyLog, CertificateSecrets secrets,
+    IGrainFactory grains, AttendanceStore store, AttendanceIndex index, CertificateStore certificates, CertificateSecrets secrets,
     PollCache cache, AuditTrail audit, IOptions<TallyingOptions> options, PublicOptions organisation, TimeProvider time)
 {
     public static IReadOnlyList<string> Filters { get; } = ["expected", AttendanceStore.Came, "inside", "left", "revoked"];
@@ -57,18 +57,27 @@ internal sealed class AttendanceService(
     public async Task<ListPage<ScanLine>> ListScansAsync(Caller caller, string slug, string uuid, ListQuery query, CancellationToken cancellationToken)
     {
         var person = await GetAttendeeAsync(caller, slug, uuid, cancellationToken);
-        var (undone, undoable) = (person.UndoneEvents(), person.Undoable?.EventId);
-        return person.Rows.Where(row => row.Scan.Campaign == slug).Reverse().Page(query, row => $"{row.Scan.ReaderName} {row.Scan.Gate}")
-            .Select(row => new ScanLine(
-                row.Scan.EventId, row.Certificate, row.Scan.Time, row.Scan.ReceivedAt, Names.Of(row.Scan.Type), Names.Of(row.Answer.Outcome),
-                row.Scan.ReaderName, row.Scan.Gate, row.Scan.Offline, undone.Contains(row.Scan.EventId), row.Scan.EventId == undoable));
+        var (undone, moved, undoable) = (person.UndoneEvents(), person.MovedEvents(), person.Undoable?.EventId);
+        return person.Rows.Where(row => row.Scan.Campaign == slug && !IsPartOfMove(row.Scan))
+            .Reverse().Page(query, row => $"{row.Scan.ReaderName} {row.Scan.Gate}").Select(LineOf);
+
+        bool IsPartOfMove(Scan scan) => scan is { Type: TallyEventType.Undo, RelatedEventId: { } entry } && moved.Contains(entry);
+
+        ScanLine LineOf(TallyRow row)
+        {
+            var scan = row.Scan;
+            var (type, reader) = scan is { Type: TallyEventType.Seen, RelatedEventId: not null } ? ("moved", "") : (Names.Of(scan.Type), scan.ReaderName);
+            return new(
+                scan.EventId, row.Certificate, scan.Time, scan.ReceivedAt, type, Names.Of(row.Answer.Outcome),
+                reader, scan.Gate, scan.Offline, undone.Contains(scan.EventId), scan.EventId == undoable);
+        }
     }
 
     /// <summary>Takes back a person's last entry or exit; false if that was done before.</summary>
     public Task<bool> UndoScanAsync(Caller caller, string slug, string uuid, string eventId) => audit.DoAsync(caller, Scopes.TallyWrite, eventId, async () =>
     {
         var person = await FindAsync(slug, uuid, CancellationToken.None);
-        if (!Uuids.TryParse(eventId, out var id) || !person.Rows.Any(row => row.Scan.EventId == id))
+        if (!Uuids.TryParse(eventId, out var id) || person.Rows.FirstOrDefault(row => row.Scan.EventId == id) is not { } target)
         {
             throw new ProblemException(TallyProblems.ScanUnknown);
         }
@@ -78,7 +87,8 @@ internal sealed class AttendanceService(
             return false;
         }
 
-        await UndoAsync(person.Certificate.Id, person.Undoable is { } last && last.EventId == id ? last : throw new ProblemException(TallyProblems.ScanNotLast));
+        await UndoAsync(target.Certificate, person.Undoable?.EventId == id ? target.Scan : throw new ProblemException(TallyProblems.ScanNotLast));
+        await MoveStayAsync(slug, uuid);
         cache.Invalidate(caller);
         return true;
     });
@@ -104,25 +114,33 @@ internal sealed class AttendanceService(
             }
         }
 
-        await MoveStayAsync(id, replacement);
+        await MoveStayAsync(slug, uuid);
         cache.Invalidate(caller);
         return replacement;
     });
 
-    /// <summary>Somebody who is inside stays so, counted once: the new code lets them out, and lets no second person in.</summary>
-    private async Task MoveStayAsync(Guid lost, Guid replacement)
+    /// <summary>Somebody who is inside by an earlier code stays so, counted once: the new code lets them out, and lets no second person in.</summary>
+    private async Task MoveStayAsync(string slug, string uuid)
     {
         // undoing a scan that had displaced another makes that one the first again
         for (var step = 0; step <= VisitState.MaxDisplacements; step++)
         {
-            if ((await certificates.FindAsync(lost)).Visit.First is not { } first || await tallyLog.FindAsync(first.EventId) is not { Scan: var entry })
+            var person = await FindAsync(slug, uuid, CancellationToken.None);
+            var current = person.Certificate.Id;
+            if (person.Certificate.Revoked || person.EntryByEarlierCode is not { Scan: var entry, Certificate: var lost })
             {
                 return;
             }
 
-            if ((await certificates.FindAsync(replacement)).Visit is { First: null, Closed: [] })
+            if ((await certificates.FindAsync(current)).Visit is { First: null, Closed: [] })
             {
-                await grains.GetCertificateGrain(replacement).ScanAsync(entry with { EventId = Guid.NewGuid(), ReceivedAt = time.GetUtcNow() });
+                // two callers at once make one event
+                var id = HashedUuid.Of(Encoding.UTF8.GetBytes($"moved:{entry.EventId}:{current}"));
+                var moved = entry with { EventId = id, RelatedEventId = entry.EventId, ReceivedAt = time.GetUtcNow() };
+                if ((await grains.GetCertificateGrain(current).ScanAsync(moved)).Decision.First is null)
+                {
+                    return;
+                }
             }
 
             await UndoAsync(lost, entry);
@@ -156,7 +174,7 @@ internal sealed class AttendanceService(
 
 /// <summary>A row of the log in a person's history.</summary>
 /// <param name="CertificateId">The person's certificate, or one that it has replaced.</param>
-/// <param name="Type">seen, exit, undo, resolve, refused or revoked.</param>
+/// <param name="Type">seen, exit, undo, resolve, refused, revoked, or moved for an entry that a new code took over.</param>
 /// <param name="ReaderName">Empty for what the staff did.</param>
 /// <param name="CanUndo">Whether it is the last entry or exit that counts.</param>
 public sealed record ScanLine(

@@ -68,7 +68,10 @@ public sealed record CertificateInfo(
 
 /// <summary>A scan as its reader grain hands it to the certificate.</summary>
 /// <param name="EventId">The event's uuid, made by the page.</param>
-/// <param name="RelatedEventId">Of an undo, the event that is taken back, of a resolve the scan that is dealt with; decided before.</param>
+/// <param name="RelatedEventId">
+/// Of an undo, the event that is taken back, of a resolve the scan that is dealt with; decided before.
+/// Of an entry that is moved from a replaced certificate, the original; pages cannot send that.
+/// </param>
 /// <param name="Offset">Server clock minus reader clock at sending, 0 when the page did not tell.</param>
 /// <param name="NotBefore">The reader's last synchronisation that was stored whole, before which no scan counts.</param>
 /// <param name="Offline">Whether the page said that it answered by itself, without the server.</param>

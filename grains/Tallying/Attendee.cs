@@ -35,14 +35,25 @@ internal sealed record Attendee(CertificateInfo Certificate, IReadOnlyList<Tally
         .Select(visit => visit.Closed.FirstOrDefault()?.First ?? visit.First)
         .MinBy(first => first?.Time);
 
-    public string? FirstGate => ScanOf(FirstEntry?.EventId)?.Gate;
+    public string? FirstGate => RowOf(FirstEntry?.EventId)?.Scan.Gate;
 
     /// <summary>The one scan that an undo has an effect on: the entry of somebody inside, else the last exit.</summary>
-    public Scan? Undoable => ScanOf(Visit.First?.EventId ?? Visit.Closed.LastOrDefault()?.ClosedBy);
+    public Scan? Undoable => RowOf(Visit.First?.EventId ?? Visit.Closed.LastOrDefault()?.ClosedBy)?.Scan;
 
-    private VisitState Visit => Rows.LastOrDefault(row => row.Certificate == Certificate.Id && row.Visit is not null)?.Visit ?? new VisitState();
+    /// <summary>The entry of a stay that is still open on a replaced certificate.</summary>
+    public TallyRow? EntryByEarlierCode => Visits.Select(visit => RowOf(visit.First?.EventId)).OfType<TallyRow>()
+        .FirstOrDefault(row => row.Certificate != Certificate.Id);
 
-    public HashSet<Guid?> UndoneEvents() => [.. Rows.Where(row => row.Scan.Type == TallyEventType.Undo).Select(row => row.Scan.RelatedEventId)];
+    /// <summary>The state of each of the person's codes, the newest last.</summary>
+    private IEnumerable<VisitState> Visits => Rows.Where(row => row.Visit is not null).GroupBy(row => row.Certificate, (_, rows) => rows.Last().Visit!);
+
+    private VisitState Visit => Visits.LastOrDefault(visit => visit is not { First: null, Closed: [] }) ?? new VisitState();
+
+    /// <summary>The entries that were moved to a new code.</summary>
+    public HashSet<Guid> MovedEvents() => [.. RelatedTo(TallyEventType.Seen)];
+
+    /// <summary>Without one that counts all the same: a reader's undo of an entry has no effect after an exit.</summary>
+    public HashSet<Guid> UndoneEvents() => [.. RelatedTo(TallyEventType.Undo).Except([.. MovedEvents(), Undoable?.EventId ?? Guid.Empty])];
 
     /// <param name="lateAfter">A duplicate received this long after it was made counts as made offline.</param>
     public IEnumerable<ConflictInfo> OpenConflicts(TimeSpan lateAfter)
@@ -66,5 +77,7 @@ internal sealed record Attendee(CertificateInfo Certificate, IReadOnlyList<Tally
         .Select(key => pairs.FirstOrDefault(pair => key.Equals(pair.Key.Trim(), StringComparison.OrdinalIgnoreCase))?.Value)
         .FirstOrDefault(value => value is not null);
 
-    private Scan? ScanOf(Guid? eventId) => Rows.FirstOrDefault(row => row.Scan.EventId == eventId)?.Scan;
+    private IEnumerable<Guid> RelatedTo(TallyEventType type) => Rows.Where(row => row.Scan.Type == type).Select(row => row.Scan.RelatedEventId).OfType<Guid>();
+
+    private TallyRow? RowOf(Guid? eventId) => Rows.FirstOrDefault(row => row.Scan.EventId == eventId);
 }

@@ -68,9 +68,15 @@ internal sealed class CampaignTally
         };
         _entries += entries;
         _exits += exits;
-        CollectionsMarshal.GetValueRefOrAddDefault(_outcomes, tallied.Outcome, out _)++;
         CountGate(tallied.Gate, entries, exits);
         CountQuarter(tallied, entries, exits);
+        if (tallied is { Type: TallyEventType.Seen, RelatedEventId: not null })
+        {
+            // moved from a replaced certificate: it makes up for the undo there, but nobody scanned anything
+            return;
+        }
+
+        CollectionsMarshal.GetValueRefOrAddDefault(_outcomes, tallied.Outcome, out _)++;
         if (tallied.Type == TallyEventType.Seen)
         {
             _seen++;
@@ -126,8 +132,8 @@ internal sealed class CampaignTally
         var count = _quarters.GetValueOrDefault(start) ?? new QuarterCount(start, 0, 0, 0, 0);
         var refused = tallied.Type != TallyEventType.Undo && tallied.Outcome
             is ScanOutcome.Unknown or ScanOutcome.Foreign or ScanOutcome.Expired or ScanOutcome.Early or ScanOutcome.Revoked or ScanOutcome.Forged;
-        _quarters[start] = new QuarterCount(
-            start, count.Seen + (tallied.Type == TallyEventType.Seen ? 1 : 0), count.Entries + entries, count.Exits + exits, count.Refused + (refused ? 1 : 0));
+        var seen = tallied is { Type: TallyEventType.Seen, RelatedEventId: null } ? 1 : 0;
+        _quarters[start] = new QuarterCount(start, count.Seen + seen, count.Entries + entries, count.Exits + exits, count.Refused + (refused ? 1 : 0));
         DropOldest(_quarters, MaxQuarters);
     }
 

@@ -76,7 +76,7 @@ internal sealed partial class CertificateGrain(
 
     public async Task<ScanAnswer> ScanAsync(Scan scan)
     {
-        if (scan.RelatedEventId is { } related && !await MayReferToAsync(scan, related))
+        if (scan is { Type: not TallyEventType.Seen, RelatedEventId: { } related } && !await MayReferToAsync(scan, related))
         {
             scan = scan with { RelatedEventId = null };
         }

@@ -11,7 +11,9 @@ public sealed partial class CampaignRouteTests
         using var staff = api.CreateClientWith();
         using var made = await staff.PostAsJsonAsync("/api/campaigns", new { name = "Noël à l’école" }, Stop);
         using var again = await staff.PostAsJsonAsync("/api/campaigns", new { name = "NOEL a l'ecole" }, Stop);
+        using var nameless = await staff.PostAsJsonAsync("/api/campaigns", new { name = (string?)null }, Stop);
 
+        Assert.Equal(HttpStatusCode.BadRequest, nameless.StatusCode);
         await again.ShouldBeProblemAsync(HttpStatusCode.Conflict, "campaign_exists");
         Assert.Equal(["noel-a-l-ecole"], Column((await staff.GetFromJsonAsync<JsonNode>("/api/campaigns?search=ecole", Stop))!, "slug"));
     }
@@ -25,6 +27,7 @@ public sealed partial class CampaignRouteTests
     [InlineData("GET", "/certificates/x/scans", "", 404, "certificate_unknown")]
     [InlineData("PUT", "", """{"name":"a","gates":[null]}""", 400, "invalid")]
     [InlineData("POST", "/readers", """{"name":"a","direction":"up"}""", 400, "invalid")]
+    [InlineData("POST", "/readers", """{"name":"a\u0000"}""", 400, "invalid")]
     [InlineData("POST", "/readers/x/end", "", 404, "reader_unknown")]
     public async Task Request_WithAWrongValue_IsRefused(string method, string path, string body, int status, string code)
     {
@@ -65,7 +68,7 @@ public sealed partial class CampaignRouteTests
         await campaign.SyncAsync(reader, new { events = new[] { TallyCampaign.Scan(lost) } });
         var entered = Column(await GetAsync(campaign, "certificates"), "firstEntry");
 
-        var second = await PostAsync(campaign, $"certificates/{lost}/replace");
+        var second = (await Task.WhenAll(Enumerable.Range(0, 4).Select(_ => PostAsync(campaign, $"certificates/{lost}/replace"))))[0];
         Assert.Equal(second.ToJsonString(), (await PostAsync(campaign, $"certificates/{lost}/replace")).ToJsonString());
         var third = await PostAsync(campaign, $"certificates/{second["uuid"]}/replace");
 
@@ -74,7 +77,9 @@ public sealed partial class CampaignRouteTests
         var (code, _) = await campaign.LinksAsync(lost);
         Assert.Equal([$"{third["uuid"]}"], Column(await GetAsync(campaign, $"certificates?status=inside&search={code}"), "uuid"));
         var counts = await GetAsync(campaign, "statistics");
-        Assert.Equal((1, 1), ((int)counts["inside"]!, (int)counts["entries"]!));
+        JsonNode?[] figures = [counts["inside"], counts["entries"], counts["seen"], counts["certificates"], counts["readers"]![0]!["first"]];
+        Assert.All(figures.Append(counts["quarters"]![0]!["seen"]), figure => Assert.Equal(1, (int)figure!));
+        Assert.Equal(["moved", "revoked", "moved", "revoked", "seen"], Column(await GetAsync(campaign, $"certificates/{lost}/scans"), "type"));
         using var onlooker = await api.CreateClientWithScopesAsync("tally.read");
         Assert.Empty(Column((await onlooker.GetFromJsonAsync<JsonNode>($"/api/campaigns/{campaign.Slug}/certificates?search={code}", Stop))!, "uuid"));
     }
@@ -99,6 +104,22 @@ public sealed partial class CampaignRouteTests
     }
 
     [Fact]
+    public async Task UndoScan_OfAnExitWithAReplacedCode_PutsTheNewCodeInside()
+    {
+        using var campaign = await api.NewCampaignAsync();
+        var (certificate, reader, exit) = (await campaign.NewCertificateAsync(), await campaign.NewReaderAsync(), Guid.NewGuid());
+        var events = new[] { TallyCampaign.Scan(certificate), new { certificate, @event = exit, timestamp = TallyCampaign.Now, type = "exit" } };
+        await campaign.SyncAsync(reader, new { events });
+        var replacement = (string)(await PostAsync(campaign, $"certificates/{certificate}/replace"))["uuid"]!;
+
+        using var answer = await campaign.Staff.PostAsync($"/api/campaigns/{campaign.Slug}/certificates/{replacement}/scans/{exit}/undo".ToUri(), content: null, Stop);
+        await campaign.SyncAsync(reader, new { events = new[] { TallyCampaign.Scan(replacement) } });
+
+        Assert.Equal("duplicate", Column(await GetAsync(campaign, $"certificates/{replacement}/scans"), "outcome")[0]);
+        Assert.Equal(1, (int)(await GetAsync(campaign, "statistics"))["inside"]!);
+    }
+
+    [Fact]
     public async Task ReplaceReader_Twice_MakesOne_AndTheLostOneWorksOnlyWhenReopened()
     {
         using var campaign = await api.NewCampaignAsync();
@@ -111,8 +132,12 @@ public sealed partial class CampaignRouteTests
         Assert.Equal(["unused", "ended"], Column(listed, "status"));
         Assert.DoesNotContain(replacement, listed.ToJsonString(), StringComparison.Ordinal);
         await TallyCampaign.ShouldRefuseAsync(await campaign.PostSyncAsync(KeyOf(lost), "{}"), HttpStatusCode.Forbidden, "reader_expired");
-        await PostAsync(campaign, $"readers/{lost["readerId"]}/reopen");
+        await PostAsync(campaign, $"readers/{KeyOf(lost)}/reopen");
         await campaign.SyncAsync(KeyOf(lost), new { unsent = "many" });
+        using var admin = api.CreateClientWith();
+        var log = await admin.GetStringAsync("/api/audit/search?search=reopen".ToUri(), Stop);
+        Assert.Contains("Marie", log, StringComparison.Ordinal);
+        Assert.DoesNotContain(KeyOf(lost), log, StringComparison.Ordinal);
     }
 
     [Fact]
