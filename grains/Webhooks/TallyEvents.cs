@@ -6,6 +6,13 @@ namespace Actors.Webhooks;
 /// <summary>First entries and conflicts of all campaigns, read from the log of scans by a cursor.</summary>
 internal sealed class TallyEvents(Tables tables)
 {
+    /// <summary>The entry was moved from a replaced code, or its holder had left with one.</summary>
+    private static readonly string s_cameBefore = $"""
+        EXISTS (SELECT 1 FROM tally_replacement r CROSS JOIN tally_event earlier
+          WHERE r.replacement = coalesce((SELECT replacement FROM tally_replacement own WHERE own.certificate = e.certificate), e.certificate)
+            AND earlier.certificate = r.certificate AND earlier.id < e.id AND (e.related_event IS NOT NULL OR earlier.outcome = {(int)ScanOutcome.Left}))
+        """;
+
     /// <summary>The events of the rows after a cursor, in the log's order, and the cursor to go on from.</summary>
     /// <param name="end">A place that the log has reached; later rows are left out.</param>
     /// <param name="lateAfter">A duplicate received this long after it was made is a conflict, as in the campaign's list.</param>
@@ -18,7 +25,7 @@ internal sealed class TallyEvents(Tables tables)
                 $"""
                 SELECT id, event_id, campaign, certificate, reader_name, gate, time, outcome, first, displaced, visit,
                   (SELECT data FROM tally_certificate c WHERE c.certificate = e.certificate)
-                FROM tally_event e WHERE campaign = @campaign AND id > @after AND id <= @end AND (outcome = {(int)ScanOutcome.First}
+                FROM tally_event e WHERE campaign = @campaign AND id > @after AND id <= @end AND ((outcome = {(int)ScanOutcome.First} AND NOT {s_cameBefore})
                   OR (outcome = {(int)ScanOutcome.Duplicate} AND (displaced IS NOT NULL OR offline OR received_at - time > @late)))
                 ORDER BY id LIMIT @limit
                 """,

@@ -1,4 +1,5 @@
 using Actors.Silo.Tests.Storage;
+using Actors.Webhooks;
 
 namespace Actors.Silo.Tests.Tallying;
 
@@ -37,6 +38,22 @@ public abstract class AttendanceConformance<THarness> : StorageConformance<THarn
         Assert.Equal((2, 1, 1), (counts.People, counts.Came, Assert.Single(counts.FirstEntries).Count));
         Assert.Equal(["seat"], await Store.ListMetadataNamesAsync("expo", Cancel));
         Assert.Empty(await Store.FindAsync("gala", [zoe], Cancel));
+    }
+
+    [Theory]
+    [InlineData("expected")]
+    [InlineData("inside")]
+    [InlineData("left")]
+    public async Task FirstEntry_OfSomebodyWhoseCodeIsReplaced_IsOneWebhookEvent(string status)
+    {
+        var (lost, replacement) = (await SaveAsync(Guid.NewGuid()), await SaveAsync(Guid.NewGuid()));
+        var entry = status == "expected" ? null : await ScanAsync(lost, TallyEventType.Seen);
+        await ScanAsync(lost, status == "left" ? TallyEventType.Exit : TallyEventType.Resolve);
+        await Store.NoteReplacementAsync(lost, replacement, Cancel);
+        await ScanAsync(replacement, TallyEventType.Seen, status == "inside" ? entry!.EventId : null);
+        await Store.NoteReplacementAsync(replacement, Guid.NewGuid(), Cancel);
+
+        Assert.Single((await Storage.Service<TallyEvents>().ReadAsync(0, long.MaxValue, limit: 9, TimeSpan.Zero, Cancel)).Events);
     }
 
     [Fact]
