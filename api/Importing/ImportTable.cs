@@ -103,8 +103,12 @@ public sealed partial record ImportTable(
         return fields.ToImmutableDictionary(field => field, field => field.Headers.Split(',').Select(name => keys.IndexOf(KeyOf(name)) + 1).FirstOrDefault(taken.Add));
     }
 
-    /// <summary>"N° de billet" and "Numéro billet" are one name, as are "Ticket #" and "Ticket number".</summary>
-    private static string KeyOf(string name) => NameKey.Of(Articles().Replace(NumberSigns().Replace(ColumnText.Cut(name), " no "), ""));
+    /// <summary>"N° de billet" and "Numéro billet" are one name, as are "Ticket #" and "Ticket number", or "Adresse de courriel" and "E-mail".</summary>
+    private static string KeyOf(string name) =>
+        MailWords().Replace(NameKey.Of(Articles().Replace(NumberSigns().Replace(ColumnText.Cut(name), " no "), "")), "EMAIL");
+
+    [GeneratedRegex("(ADRESSE)?(E?MAIL|COURRIEL|ELECTRONIQUE)(ADDRESS)?", RegexOptions.NonBacktracking | RegexOptions.ExplicitCapture)]
+    private static partial Regex MailWords();
 
     [GeneratedRegex(@"#|\bn[°º]|\b(number|num[ée]ro)\b", RegexOptions.NonBacktracking | RegexOptions.ExplicitCapture | RegexOptions.IgnoreCase)]
     private static partial Regex NumberSigns();

@@ -18,37 +18,43 @@ internal sealed class PersonRow
 {
     private static readonly ImportField s_name = new(
         "name", "Name or last name", "Nom",
-        "attendee name, attendee last name, attendee surname, nom participant, full name, nom complet, nom et prénom, prénom et nom, nom prénom, prénom nom, "
+        "attendee name, attendee last name, attendee surname, ticket full name, nom participant, nom adhérent, "
+        + "full name, nom complet, nom et prénom, prénom et nom, nom prénom, prénom nom, "
         + "last name, surname, family name, nom de famille, nom, name, data.name, фио, фамилия, nom acheteur, nom payeur, invoice address name");
 
     private static readonly ImportField s_firstName = new(
-        "firstName", "First name", "Prénom", "attendee first name, prénom participant, first name, given name, prénom, имя, prénom acheteur, prénom payeur");
+        "firstName", "First name", "Prénom",
+        "attendee first name, prénom participant, prénom adhérent, first name, given name, prénom, имя, prénom acheteur, prénom payeur");
 
     private static readonly ImportField s_email = new(
-        "email", "Email", "Courriel",
-        "attendee email, email participant, email, email address, mail, mail address, adresse email, adresse mail, courriel, metadata.email, почта");
+        "email", "Email", "Courriel", "attendee email, ticket email, email participant, email, metadata.email, почта");
 
     private static readonly ImportField s_buyerEmail = new(
-        "buyerEmail", "Otherwise the buyer’s address", "À défaut, courriel de l’acheteur", "buyer email, email acheteur, email payeur, email");
+        "buyerEmail", "Otherwise the buyer’s address", "À défaut, courriel de l’acheteur", "buyer email, order email, email acheteur, email payeur, email");
 
     private static readonly ImportField s_reference = new(
         "reference", "Ticket number", "Numéro de billet",
-        "ticket #, ticket id, n° billet, attendee #, attendee id, barcode #, barcode, code-barres, code barre, ticket secret, secret, reference, metadata.reference");
+        "ticket #, ticket id, n° billet, attendee #, attendee id, barcode #, barcode, code-barres, code barre, "
+        + "ticket reference, ticket secret, secret du billet, secret, reference, metadata.reference");
 
     private static readonly ImportField s_category = new(
-        "category", "Category, shown on the badge", "Catégorie, sur le badge", "ticket type, type de billet, tarif, product, produit, category, catégorie");
+        "category", "Category, shown on the badge", "Catégorie, sur le badge",
+        "ticket type, ticket name, type de billet, tarif, product, produit, category, catégorie");
 
     private static readonly ImportField s_status = new(
         "status", "Order status", "Statut de la commande",
-        "attendee status, statut du billet, statut du participant, order status, statut de la commande, supprimé, annulé, cancelled, canceled, status, statut, état");
+        "attendee status, void status, approval status, supprimé, statut du billet, statut du participant, order status, statut de la commande, "
+        + "annulé, cancelled, canceled, status, statut, état");
 
     private static readonly ImportField s_start = new(
-        "validityStart", "Valid from", "Valable à partir du", "valid from, validity start, valable du, valable à partir du, début de validité", IsDate: true);
+        "validityStart", "Valid from", "Valable à partir du",
+        "valid from, validity start, valable du, valable depuis, valable à partir du, début de validité", IsDate: true);
 
     private static readonly ImportField s_end = new(
         "validityEnd", "Valid until", "Valable jusqu’au", "valid until, valid to, validity end, valable jusqu’au, fin de validité", IsDate: true);
 
-    private static readonly string[] s_cancelled = ["CANCELED", "CANCELLED", "REFUNDED", "EXPIRE", "DELETED", "NOTATTENDING", "ANNULE", "REMBOURSE", "SUPPRIME", "REFUSE"];
+    private static readonly string[] s_cancelled =
+        ["CANCELED", "CANCELLED", "REFUNDED", "EXPIRE", "DELETED", "NOTATTENDING", "VOID", "DECLINED", "ANNULE", "REMBOURSE", "SUPPRIME", "REFUSE"];
 
     private readonly ImportTable _table;
     private readonly string _email;

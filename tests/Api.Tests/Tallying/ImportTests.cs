@@ -13,6 +13,13 @@ public sealed partial class ImportTests(TallyApi api) : IClassFixture<TallyApi>,
         "XY7ZW","1","canceled","max@example.org","Plein","Max Roy","Max","","13"
         """;
 
+    private const string FrenchPretix = """
+        Statut,Courriel,Produit,Nom du participant,Adresse courriel du participant,État,Secret du billet
+        payé,zoe@example.org,Plein,Zoé Müller,,QC,11
+        payé,other@example.org,Plein,Léo Müller,zoe@example.org,QC,12
+        annulé,max@example.org,Plein,Max Roy,,QC,13
+        """;
+
     private const string Eventbrite = """
         Order #,Order Date,First Name,Last Name,Email,Ticket Type,Attendee #,Attendee Status
         1,2026-11-02 10:00:00+01:00,Zoé,Müller,zoe@example.org,Plein,11,Attending
@@ -47,6 +54,7 @@ public sealed partial class ImportTests(TallyApi api) : IClassFixture<TallyApi>,
 
     [Theory]
     [InlineData(Pretix, "utf-8")]
+    [InlineData(FrenchPretix, "utf-8")]
     [InlineData(Eventbrite, "utf-8")]
     [InlineData(HelloAsso, "windows-1252")]
     [InlineData(Weezevent, "utf-16")]
@@ -57,6 +65,17 @@ public sealed partial class ImportTests(TallyApi api) : IClassFixture<TallyApi>,
         Assert.Equal("2 new, 1 cancelled", await ImportAsync(file, charset: charset));
         Assert.Equal("2 unchanged, 1 cancelled", await ImportAsync(file, charset: charset));
         Assert.Equal(["Léo Müller|Plein|zoe@example.org|12", "Zoé Müller|Plein|zoe@example.org|11"], (await PeopleAsync()).Select(TextOf));
+    }
+
+    [Theory]
+    [InlineData("Ticket Full Name,Order Email,Void Status,Ticket Reference\nAda Roy,a@example.org,,A-1\nBob,,voided,A-2", "Ada Roy|a@example.org|A-1")]
+    [InlineData("name,first_name,last_name,approval_status,ticket_name\nAda Roy,Ada,Roy,approved,VIP\nBob Li,Bob,Li,declined,VIP", "Ada Roy|VIP")]
+    [InlineData("Nom adhérent;Prénom adhérent;Nom payeur;Prénom payeur\nRoy;Ada;Li;Bob", "Ada Roy")]
+    [InlineData("Nom participant;Supprimé;Statut du billet\nAda;Non;Payé\nBob;Oui;Payé", "Ada")]
+    public async Task Import_ColumnsOfOtherShops_GiveACodeOnlyToWhoAttends(string file, string person)
+    {
+        await ImportAsync(file);
+        Assert.Equal([person], (await PeopleAsync()).Select(TextOf));
     }
 
     [Fact]
