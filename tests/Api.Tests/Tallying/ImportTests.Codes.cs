@@ -18,6 +18,19 @@ public sealed partial class ImportTests
         Assert.Equal((await PeopleAsync()).Select(person => person.QrText).ToHashSet(), scanned.ToHashSet());
     }
 
+    /// <summary>The corners, in points, follow from the Avery templates of gLabels 3.4.1.</summary>
+    [Theory]
+    [InlineData("l7160", 395.6, 691.9)]
+    [InlineData("l7163", 301.5, 691)]
+    [InlineData("l7165", 301.4, 612.9)]
+    [InlineData("5163", 313.2, 612)]
+    public void LabelFormat_LastLabel_LiesWithinHalfAMillimetreOfTheTemplate(string name, double left, double top)
+    {
+        var format = LabelFormat.Named(name);
+        var label = format.PlaceOf(format.PerSheet - 1);
+        Assert.InRange(double.Hypot(label.X - left, label.Y - top) / LabelFormat.PointsPerMillimetre, 0, 0.5);
+    }
+
     [Fact]
     public async Task PrintCodes_HasNamesAndShortCodesInOrder_WithoutTheRevoked()
     {
