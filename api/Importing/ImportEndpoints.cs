@@ -64,7 +64,8 @@ internal static class ImportEndpoints
         : Results.Ok(new ImportAnswer(
             result.Table.Sheet, result.Table.HeaderLine, result.Table.Headers,
             result.Table.Columns.Where(column => column.Value > 0).OrderBy(column => column.Value).ToDictionary(column => column.Key.Name, column => column.Value),
-            result.Counts, [.. result.Refused.Take(MaxRefused).Select(row => new RefusedLine(row.Source.Line, row.Problem!.Code, row.Problem.English))]));
+            result.Counts, [.. result.Refused.Take(MaxRefused).Select(row => new RefusedLine(row.Source.Line, row.Problem!.Code, row.Problem.English))],
+            [.. result.Warnings.Take(MaxRefused).Select(row => new RefusedLine(row.Source.Line, row.Warning!.Code, row.Warning.English))]));
 }
 
 /// <summary>How to import a file; what is left out is recognised.</summary>
@@ -101,6 +102,7 @@ public sealed class ImportQuery
 /// <param name="Columns">The column of each field that has one, counted from 1.</param>
 /// <param name="Counts">Rows by outcome; one that no row has is left out.</param>
 /// <param name="Refused">The first 1,000 refused rows.</param>
+/// <param name="Warnings">The first 1,000 rows that are imported but should be checked.</param>
 public sealed record ImportAnswer(
     string Sheet, int HeaderLine, IReadOnlyList<string> Headers, IReadOnlyDictionary<string, int> Columns,
-    IReadOnlyDictionary<ImportOutcome, int> Counts, IReadOnlyList<RefusedLine> Refused);
+    IReadOnlyDictionary<ImportOutcome, int> Counts, IReadOnlyList<RefusedLine> Refused, IReadOnlyList<RefusedLine> Warnings);

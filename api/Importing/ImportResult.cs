@@ -20,7 +20,7 @@ public enum ImportOutcome
     Refused,
 }
 
-/// <summary>Why a row is refused, and what to do.</summary>
+/// <summary>Why a row is refused or should be checked, and what to do.</summary>
 /// <param name="Code">What programs compare.</param>
 public sealed record ImportProblem(string Code, string English, string French);
 
@@ -28,6 +28,9 @@ public sealed record ImportProblem(string Code, string English, string French);
 /// <param name="Details">The other values as they were understood.</param>
 public sealed record ImportRow(SheetRow Source, string Name, string Details, ImportOutcome Outcome, ImportProblem? Problem = null)
 {
+    /// <summary>What to check of a row that is not refused.</summary>
+    public ImportProblem? Warning { get; init; }
+
     internal static string Join(params string?[] values) => string.Join(" · ", values.Where(value => !string.IsNullOrEmpty(value)));
 
     internal ImportRow Refuse(ImportProblem? problem) => problem is null ? this : this with { Outcome = ImportOutcome.Refused, Problem = problem };
@@ -39,6 +42,8 @@ public sealed record ImportResult(ImportTable Table, IReadOnlyList<ImportRow> Ro
     public IReadOnlyDictionary<ImportOutcome, int> Counts { get; } = Rows.CountBy(row => row.Outcome).OrderBy(count => count.Key).ToDictionary();
 
     public IReadOnlyList<ImportRow> Refused { get; } = [.. Rows.Where(row => row.Problem is not null)];
+
+    public IReadOnlyList<ImportRow> Warnings { get; } = [.. Rows.Where(row => row.Warning is not null)];
 
     /// <summary>The refused rows with their reasons, to be corrected and imported. XLSX with text cells keeps leading zeros and runs no formula.</summary>
     internal async Task<Stream> WriteRefusedAsync(bool isFrench, CancellationToken cancellationToken)

@@ -14,6 +14,18 @@ internal sealed class PeopleImport(
     private static readonly ImportProblem s_revoked = new(
         TallyProblems.CertificateRevoked.Code, "This person’s code was revoked and stays so.", "Le code de cette personne a été révoqué et le reste.");
 
+    private static readonly ImportProblem s_ambiguous = new(
+        "ambiguous", "Several people could be meant. Give each their own mail address or ticket number, in the file and under People.",
+        "Plusieurs personnes correspondent. Donnez à chacune son propre courriel ou numéro de billet, dans le fichier et sous Personnes.");
+
+    private static readonly ImportProblem s_byName = new(
+        "found_by_name", "Found by the name alone. If this is somebody else, add an initial to the name in the file.",
+        "Personne retrouvée par son seul nom. S’il s’agit d’un homonyme, ajoutez une initiale au nom dans le fichier.");
+
+    private static readonly ImportProblem s_namesake = new(
+        "namesake", "Somebody of this name has a code already. If it is the same person, first correct the address under People.",
+        "Une personne de ce nom a déjà un code. Si c’est la même, corrigez d’abord son courriel sous Personnes.");
+
     /// <summary>What an import would do now.</summary>
     public async Task<ImportResult> PreviewAsync(Caller caller, string slug, ImportTable table, CancellationToken cancellationToken)
     {
@@ -59,7 +71,14 @@ internal sealed class PeopleImport(
         var rows = table.Rows.Select(row => new PersonRow(table, row, organisation.Zone)).ToList();
         var people = WithoutDuplicates(rows);
         Match(people, known, secret);
-        people.ForEach(row => row.Result = Decide(row, table.Revoke));
+        var absent = known.Where(holder => !holder.Revoked).ExceptBy(people.Select(row => row.Id), holder => holder.Id)
+            .Select(holder => NameKey.Of(holder.Name)).ToHashSet();
+        foreach (var row in people.Where(row => row.Result.Problem is null))
+        {
+            row.Result = Decide(row, table.Revoke);
+            row.Result = row.Result with { Warning = WarningOf(row, absent) };
+        }
+
         return rows;
     }
 
@@ -109,25 +128,48 @@ internal sealed class PeopleImport(
 
         // the uuid follows from the row, so that two imports at once make one certificate, and one whose address was corrected here is found
         var byId = known.ToDictionary(holder => holder.Id);
-        foreach (var row in rows.Where(row => row.Known is null))
+        foreach (var row in rows.Where(IsOpen))
         {
             row.Id = Enumerable.Range(0, int.MaxValue).Select(attempt => secret.IdOf($"{attempt}:{row.Key.Identity}")).First(taken.Add);
             row.Known = byId.GetValueOrDefault(row.Id);
         }
 
+        static bool IsOpen(PersonRow row) => row is { Known: null, Result.Problem: null };
+
         void Pair(IEnumerable<PersonRow> some, IEnumerable<(Holder Holder, PersonKey Key)> among, Func<PersonKey, string> keyOf)
         {
             var free = among.Where(one => !taken.Contains(one.Holder.Id)).GroupBy(one => keyOf(one.Key), one => one.Holder)
                 .ToDictionary(same => same.Key, same => new Queue<Holder>(same));
-            foreach (var row in some.Where(row => row.Known is null))
+            var ambiguous = rows.Where(row => row is { Known: null, IsCancelled: false } && free.ContainsKey(keyOf(row.Key)))
+                .Select(row => (Key: keyOf(row.Key), row.Key.Email)).Distinct().CountBy(one => one.Key).Where(count => count.Value > 1).Select(count => count.Key)
+                .Concat(free.Where(one => one.Value.Count(holder => !holder.Revoked) > 1).Select(one => one.Key)).ToHashSet();
+            foreach (var row in some.Where(IsOpen))
             {
-                if (free.TryGetValue(keyOf(row.Key), out var same) && same.TryDequeue(out var holder))
+                if (ambiguous.Contains(keyOf(row.Key)))
+                {
+                    row.Result = row.Result.Refuse(s_ambiguous);
+                }
+                else if (free.TryGetValue(keyOf(row.Key), out var same) && same.TryDequeue(out var holder))
                 {
                     (row.Known, row.Id) = (holder, holder.Id);
                     taken.Add(holder.Id);
                 }
             }
         }
+    }
+
+    /// <param name="absent">The name keys of those who have a valid code and no row.</param>
+    private static ImportProblem? WarningOf(PersonRow row, HashSet<string> absent)
+    {
+        if (row is not { Known: { } known, Result.Outcome: ImportOutcome.Updated or ImportOutcome.Unchanged })
+        {
+            return row is { Result.Outcome: ImportOutcome.New, Key.Reference: "" } && absent.Contains(row.Key.Name) ? s_namesake : null;
+        }
+
+        var old = PersonKey.Of(known.Reference, known.Email, known.Name);
+        return old.Name != row.Key.Name ? new("renamed", $"Takes over the code of {known.Name}.", $"Reprend le code de « {known.Name} ».")
+            : old.Identity != row.Key.Identity && (old.Email.Length == 0 || row.Key.Email.Length == 0) ? s_byName
+            : null;
     }
 
     private static ImportRow Decide(PersonRow row, bool revoke)

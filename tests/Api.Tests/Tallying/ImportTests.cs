@@ -122,12 +122,23 @@ public sealed partial class ImportTests(TallyApi api) : IClassFixture<TallyApi>,
         await Task.WhenAll(Enumerable.Range(0, 3).Select(_ => ImportAsync("Zoé Roy;12", "columns=name:1&keep=2")));
         var id = Assert.Single(await PeopleAsync()).Id;
 
-        Assert.Equal("1 updated", await ImportAsync("Name;Email\nZOE ROY;ZOE@example.org"));
+        Assert.Equal("1 updated, line 2 found_by_name", await ImportAsync("Name;Email\nZOE ROY;ZOE@example.org"));
         Assert.Equal("1 new, 1 updated", await ImportAsync("Name;Email;Ticket #\nZoé Roy;zoe@example.org;007\nZoé Roy;zoe@example.org;008"));
-        Assert.Equal("1 updated", await ImportAsync("Name;Ticket #\nAda Roy;7"));
-        Assert.Equal("1 new", await ImportAsync("Name;Email\nAda Roy;namesake@example.org"));
+        Assert.Equal("1 updated, line 2 renamed", await ImportAsync("Name;Ticket #\nAda Roy;7"));
+        Assert.Equal("1 new, line 2 namesake", await ImportAsync("Name;Email\nAda Roy;namesake@example.org"));
 
         Assert.Equal("Ada Roy|12|zoe@example.org|7", TextOf((await PeopleAsync()).Single(person => person.Id == id)));
+    }
+
+    [Theory]
+    [InlineData("Ada;a@example.org\nAda;b@example.org", "Ada", "1 refused, line 2 ambiguous")]
+    [InlineData("Ada", "Ada;a@example.org\nAda;b@example.org", "2 refused, line 2 ambiguous, line 3 ambiguous")]
+    [InlineData("Ada;;1\nAda;;2", "Ada;;;refunded", "1 refused, line 2 ambiguous")]
+    [InlineData("Ada", "Ada;a@example.org\nAda", "1 new, 1 unchanged")]
+    public async Task Import_Namesakes_AreNotGuessed(string first, string second, string summary)
+    {
+        await ImportAsync($"Name;Email;Ticket #;Status\n{first}");
+        Assert.Equal(summary, await ImportAsync($"Name;Email;Ticket #;Status\n{second}", "revoke=true"));
     }
 
     [Fact]
@@ -139,7 +150,9 @@ public sealed partial class ImportTests(TallyApi api) : IClassFixture<TallyApi>,
         using var replaced = await _campaign.Staff.PostAsync(Route($"certificates/{people[0].Id}/replace"), content: null, Stop);
         var replacement = (await replaced.ReadJsonAsync())["uuid"];
 
-        Assert.Equal("1 updated, 2 refused, line 3 certificate_revoked, line 4 certificate_revoked", await ImportAsync("Name;Ticket #\nAda King;1\nBob;2\nCy;3"));
+        Assert.Equal(
+            "1 updated, 2 refused, line 3 certificate_revoked, line 4 certificate_revoked, line 2 renamed",
+            await ImportAsync("Name;Ticket #\nAda King;1\nBob;2\nCy;3"));
         Assert.Equal([$"{replacement} Ada King"], (await PeopleAsync()).Select(person => $"{person.Id} {person.Name}"));
     }
 
@@ -214,7 +227,7 @@ public sealed partial class ImportTests(TallyApi api) : IClassFixture<TallyApi>,
         var report = await answer.ReadJsonAsync();
         Assert.True(answer.IsSuccessStatusCode, report.ToJsonString());
         return string.Join(", ", report["counts"]!.AsObject().Select(count => $"{count.Value} {count.Key}")
-            .Concat(report["refused"]!.AsArray().Select(row => $"line {row!["line"]} {row["code"]}")));
+            .Concat(report["refused"]!.AsArray().Concat(report["warnings"]!.AsArray()).Select(row => $"line {row!["line"]} {row["code"]}")));
     }
 
     private string? Local(DateTimeOffset? time) => time is { } known ? $"{api.Services.GetRequiredService<PublicOptions>().Zone.LocalOf(known):yyyy-MM-dd HH:mm}" : null;

@@ -44,6 +44,7 @@ public sealed class CodesConsoleTests
 
         await desk.ClickAsync("Import another file");
         await ChooseAndMapAsync("later.csv", Encoding.UTF8.GetBytes(new StringBuilder(People).Replace("Müller;Zoé", "Roy;Zoé").Replace("Payé", "Remboursé").ToString()));
+        await Expect(desk.Row("Zoé Roy")).ToContainTextAsync("Takes over the code of Zoé Müller");
         await desk.Field("Revoke the codes of cancelled tickets").CheckAsync();
         await desk.ClickAsync("Import, and revoke 1");
         await desk.ClickAsync("Print or send the codes");
