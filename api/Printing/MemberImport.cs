@@ -3,14 +3,14 @@ using Actors.Api.Importing;
 namespace Actors.Api.Printing;
 
 /// <summary>Takes members from the rows of a file.</summary>
-internal sealed class MemberImport(PrintService print)
+internal sealed class MemberImport(PrintService print, MemberDirectory directory)
 {
     private static readonly ImportField s_surname = new(
         "surname", "Surname", "Nom de famille", "surname, last name, family name, nom de famille, nom adhérent, фамилия, username, nom, name");
 
     private static readonly ImportField s_union = new(
         "unionNumber", "Union number", "Numéro d’adhérent",
-        "union_number, union #, member #, membership #, card #, n° adhérent, n° membre, n° carte, номер профсоюзного билета, профсоюзный билет, профбилет, #, номер");
+        "union_number, union #, member #, membership #, card #, n° adhérent, n° membre, n° carte, номер профсоюзного билета, профсоюзный билет, профбилет, номер");
 
     private static readonly ImportField s_student = new(
         "studentNumber", "Student number", "Numéro d’étudiant",
@@ -48,8 +48,22 @@ internal sealed class MemberImport(PrintService print)
     public async Task<ImportResult> ImportAsync(Caller caller, ImportTable table)
     {
         var result = Preview(table);
-        await print.PutMembersAsync(caller, [.. result.Rows.Where(row => row.Problem is null).Select(row => MemberOf(table, row.Source))], CancellationToken.None);
+        ImmutableArray<NewMember> members = [.. result.Rows.Where(row => row.Problem is null).Select(row => MemberOf(table, row.Source))];
+        var hasUnion = table.Columns[s_union] > 0;
+        await print.PutMembersAsync(caller, hasUnion && table.Columns[s_student] > 0 ? members : await CompleteAsync(members, hasUnion), CancellationToken.None);
         return result;
+    }
+
+    /// <summary>A known member keeps the number that the file has no column for.</summary>
+    private async Task<ImmutableArray<NewMember>> CompleteAsync(ImmutableArray<NewMember> members, bool hasUnion)
+    {
+        var known = (await directory.SimilarAsync([.. members.Select(member => member.UnionNumber ?? member.StudentNumber!)], CancellationToken.None))
+            .GroupBy(old => KeyOf(old.Surname, hasUnion ? old.UnionNumber : old.StudentNumber)).ToDictionary(same => same.Key, same => same.First());
+        return [.. members.Select(member => known.Remove(KeyOf(member.Surname, member.UnionNumber ?? member.StudentNumber), out var old)
+            ? new NewMember(member.Surname, member.UnionNumber ?? old.UnionNumber, member.StudentNumber ?? old.StudentNumber)
+            : member)];
+
+        static string KeyOf(string surname, string? number) => $"{NameKey.Of(surname)} {MemberDirectory.KeyOf(number)}";
     }
 
     private static NewMember MemberOf(ImportTable table, SheetRow row)

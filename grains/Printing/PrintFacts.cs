@@ -162,7 +162,8 @@ internal sealed class MemberDirectory(Tables tables)
         $"{Columns} WHERE {Key("union_number")} = @key OR {Key("student_number")} = @key OR union_number = @number OR student_number = @number",
         new { number, key = KeyOf(number) }, Read, cancellationToken);
 
-    private ValueTask<ImmutableArray<PrintOwner>> SimilarAsync(string[] numbers, CancellationToken cancellationToken) => tables.ListAsync(
+    /// <summary>The members who have one of these numbers, however it is written.</summary>
+    public ValueTask<ImmutableArray<PrintOwner>> SimilarAsync(string[] numbers, CancellationToken cancellationToken) => tables.ListAsync(
         $"{Columns} WHERE {Key("union_number")} IN {tables.Each("@keys")} OR {Key("student_number")} IN {tables.Each("@keys")} OR {AnyNumber}",
         new { numbers = JsonSerializer.Serialize(numbers), keys = JsonSerializer.Serialize(numbers.Select(KeyOf)) }, Read, cancellationToken);
 
@@ -170,7 +171,7 @@ internal sealed class MemberDirectory(Tables tables)
         ColumnText.Cut($"{NameKey.Of(member.Surname)} {NameKey.Of(member.UnionNumber ?? "")} {NameKey.Of(member.StudentNumber ?? "")}");
 
     /// <summary>A number without blanks, dashes and leading zeros.</summary>
-    private static string? KeyOf(string? number) => number is null ? null : string.Concat(number.Where(character =>
+    public static string? KeyOf(string? number) => number is null ? null : string.Concat(number.Where(character =>
         !char.IsWhiteSpace(character) && char.GetUnicodeCategory(character) is not (UnicodeCategory.DashPunctuation or UnicodeCategory.Format))).TrimStart('0');
 
     /// <summary>The same in SQL, as the indexes have it.</summary>

@@ -217,6 +217,14 @@ public sealed partial class ImportTests(TallyApi api) : IClassFixture<TallyApi>,
         using var answer = await _campaign.Staff.PostAsync("/api/print/members/import".ToUri(), file, Stop);
 
         Assert.Equal("2 accepted, 2 refused, line 3 duplicate, line 4 number_missing", await SummaryAsync(answer));
+
+        // the union number stays, and a column that counts the rows is not taken for it
+        foreach (var text in (string[])["Nom;N° adhérent;N° étudiant\nLefèvre;1001;077", "N°;Nom;N° étudiant\n1;Lefevre;77"])
+        {
+            using var again = await _campaign.Staff.PostAsync("/api/print/members/import".ToUri(), new StringContent(text), Stop);
+            Assert.Equal("1 accepted", await SummaryAsync(again));
+        }
+
         Assert.True(await _campaign.Page.GetFromJsonAsync<bool>("/print/is_union_member?surname=lefevre&number=1001&v=1", Stop));
     }
 
