@@ -14,6 +14,8 @@ internal static class CodeEndpoints
         campaign.MapPost("mailing", (Caller caller, CodeService codes, string slug, SendCodes body) => codes.SendCodesAsync(caller, slug, body))
             .WithName("sendCodes").WithSummary("Mails their codes to all whose address, the metadata 'email', has had none; can be repeated.")
             .ProducesProblem(StatusCodes.Status409Conflict);
+        campaign.MapDelete("mailing", (Caller caller, CodeService codes, string slug) => codes.StopMailingAsync(caller, slug))
+            .WithName("stopMailing").WithSummary("Takes back the mails that have not left; sendCodes orders them again.");
         campaign.MapGet("mails", (Caller caller, CodeService codes, string slug, [AsParameters] ListQuery query, bool? failed, CancellationToken stop) =>
                 codes.ListMailsAsync(caller, slug, query, failed ?? false, stop))
             .WithName("listCodeMails").WithSummary("Each person's latest mail, or the failed ones; sorts by name or state.");
@@ -51,7 +53,7 @@ public sealed record SendCodes(
 /// <param name="Email">The person's address from now on; null for the known one.</param>
 public sealed record ResendCode([property: StringLength(254), RegularExpression(Patterns.Line, ErrorMessage = Patterns.LineWords)] string? Email = null);
 
-/// <summary>How many mails a request has added.</summary>
+/// <summary>How many mails a request has added or taken back.</summary>
 public sealed record MailsOrdered(int Count);
 
 /// <summary>The mailing of a campaign's codes.</summary>

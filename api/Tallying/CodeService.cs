@@ -64,6 +64,13 @@ internal sealed class CodeService(IGrainFactory grains, HolderStore holders, Cod
         return new MailsOrdered(await mails.OrderAsync(slug, people, order.RetryFailed ? [MailState.Failed] : [], CancellationToken.None));
     }, ordered => $"{ordered.Count} mails");
 
+    /// <summary>Takes back the mails that wait; their people count as not written to.</summary>
+    public Task<MailsOrdered> StopMailingAsync(Caller caller, string slug) => audit.DoAsync(caller, Scopes.TallyWrite, slug, async () =>
+    {
+        await FindCampaignAsync(caller, slug);
+        return new MailsOrdered(await mails.StopAsync(slug, CancellationToken.None));
+    });
+
     /// <summary>Writes to one person again, unless a mail to the same address is still under way.</summary>
     public Task<MailsOrdered> ResendCodeAsync(Caller caller, string slug, Guid uuid, ResendCode order) => audit.DoAsync(caller, Scopes.TallyWrite, $"{uuid}", async () =>
     {

@@ -26,6 +26,7 @@ internal sealed record OrderedMail(Holder Holder, string QueueId, string Address
 internal sealed class CodeMailStore(Tables tables)
 {
     private const int Writing = 11;
+    private const int Stopped = -1;
     private const int RowsPerWrite = 1_000;
     private const string Joined = "tally_code_mail m JOIN tally_certificate c ON c.certificate = m.certificate";
     private const string Revise = "UPDATE tally_letter SET revision = revision + 1 WHERE campaign";
@@ -42,7 +43,7 @@ internal sealed class CodeMailStore(Tables tables)
         "SELECT subject, body, site FROM tally_letter WHERE campaign = @campaign", new { campaign },
         row => new CodeLetter(campaign, row.GetString(0), row.GetString(1), row.GetString(2)), cancellationToken);
 
-    /// <summary>Orders a mail for each of these people whose address has had none; how many that were.</summary>
+    /// <summary>Orders a mail for each of these people whose address has had none; how many that were. One that waits for an earlier address is dropped.</summary>
     /// <param name="again">Mails in these states are ordered once more.</param>
     public async Task<int> OrderAsync(string campaign, IEnumerable<Holder> people, MailState[] again, CancellationToken cancellationToken)
     {
@@ -53,11 +54,13 @@ internal sealed class CodeMailStore(Tables tables)
             var ordered = await tables.WriteAsync(
                 $"""
                 {tables.OneAtATime(Writing)} {Revise} = @campaign;
+                DELETE FROM mail WHERE id IN (SELECT m.mail FROM (SELECT certificate, entry FROM {tables.Rows("@rows", Types)}) r
+                  CROSS JOIN tally_code_mail m WHERE m.certificate = r.certificate AND m.entry <> r.entry);
                 INSERT INTO tally_code_mail (campaign, {Tables.NamesOf(Types)})
                 SELECT @campaign, {Tables.NamesOf(Types)} FROM {tables.Rows("@rows", Types)} WHERE true
                 ON CONFLICT (certificate) DO UPDATE SET (mail, name_key, address, entry, state, error)
                   = (excluded.mail, excluded.name_key, excluded.address, excluded.entry, excluded.state, excluded.error)
-                WHERE tally_code_mail.entry <> excluded.entry {string.Concat(again.Select(state => $" OR tally_code_mail.state = {(int)state}"))}
+                WHERE tally_code_mail.entry <> excluded.entry OR tally_code_mail.state IN ({string.Join(", ", again.Select(state => (int)state).Append(Stopped))})
                 RETURNING 1
                 """,
                 new { campaign, rows = ColumnTypes.Json(some.Select(RowOf)) }, _ => true, cancellationToken);
@@ -67,7 +70,30 @@ internal sealed class CodeMailStore(Tables tables)
         return count;
     }
 
-    /// <summary>Ordered mails, as many as leave at most <paramref name="window"/> of them untried in the mail queue.</summary>
+    /// <summary>Takes back the mails that wait; how many. Those that are just being queued or offered to the server still leave.</summary>
+    public async Task<int> StopAsync(string campaign, CancellationToken cancellationToken)
+    {
+        var waiting = await tables.ListAsync(
+            "SELECT certificate FROM tally_code_mail WHERE campaign = @campaign AND state IN (0, 1) ORDER BY state DESC",
+            new { campaign }, row => new { Certificate = row.Uuid(0) }, cancellationToken);
+        var named = $"certificate IN (SELECT certificate FROM {tables.Rows("@rows", "certificate uuid")})";
+        var count = 0;
+        foreach (var some in waiting.Chunk(RowsPerWrite))
+        {
+            var stopped = await tables.WriteAsync(
+                $"""
+                {tables.OneAtATime(Writing)} {Revise} = @campaign;
+                DELETE FROM mail WHERE id IN (SELECT m.mail FROM tally_code_mail m WHERE {named}) AND (tries = 0 OR (state = 1 AND last_error IS NOT NULL));
+                UPDATE tally_code_mail AS m SET state = {Stopped}, error = NULL WHERE {named} AND NOT EXISTS (SELECT 1 FROM mail q WHERE q.id = m.mail) RETURNING 1
+                """,
+                new { campaign, rows = ColumnTypes.Json(some) }, _ => true, cancellationToken);
+            count += stopped.Length;
+        }
+
+        return count;
+    }
+
+    /// <summary>Ordered mails to addresses that are still current, as many as leave at most <paramref name="window"/> of them untried in the mail queue.</summary>
     public async Task<ImmutableArray<OrderedMail>> ListOrderedAsync(int window, CancellationToken cancellationToken)
     {
         var untried = await tables.FindAsync(
@@ -76,7 +102,8 @@ internal sealed class CodeMailStore(Tables tables)
         return await tables.ListAsync(
             $"""
             SELECT {HolderStore.Columns}, m.mail, m.address, l.campaign, l.subject, l.body, l.site
-            FROM {Joined} JOIN tally_letter l ON l.campaign = m.campaign WHERE m.state = 0 AND NOT c.revoked LIMIT @limit
+            FROM {Joined} JOIN tally_letter l ON l.campaign = m.campaign
+            WHERE m.state = 0 AND NOT c.revoked AND replace(c.metadata, m.entry, '') <> c.metadata LIMIT @limit
             """,
             new { limit = Math.Max(0, window - untried) },
             row => new OrderedMail(
@@ -133,7 +160,7 @@ internal sealed class CodeMailStore(Tables tables)
     public Task<ListPage<CodeMail>> ListAsync(string campaign, ListQuery query, bool failed, CancellationToken cancellationToken) => tables.PageAsync(
         new ListSql($"{HolderStore.Columns}, m.address, m.state, m.error", Joined, "m.name_key, m.certificate")
         {
-            Where = $"m.campaign = @campaign AND NOT c.revoked {(failed ? "AND m.error IS NOT NULL" : "")}",
+            Where = $"m.campaign = @campaign AND m.state <> {Stopped} AND NOT c.revoked {(failed ? "AND m.error IS NOT NULL" : "")}",
             SearchKey = "m.name_key",
             SearchText = "m.address",
             Sorts = { ["name"] = "m.name_key", ["state"] = "m.state" },

@@ -56,6 +56,7 @@ public sealed class AccessTests : IAsyncLifetime
         tally.write               POST   /api/campaigns/{slug}/import
         anyone                    GET    /api/campaigns/{slug}/keys
         tally.admin               POST   /api/campaigns/{slug}/keys
+        tally.write               DELETE /api/campaigns/{slug}/mailing
         tally.write               GET    /api/campaigns/{slug}/mailing
         tally.write               POST   /api/campaigns/{slug}/mailing
         tally.write               GET    /api/campaigns/{slug}/mails

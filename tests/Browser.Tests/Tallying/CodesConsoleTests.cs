@@ -76,6 +76,10 @@ public sealed class CodesConsoleTests
         Assert.Equal([withoutAddress], await new Printout(await desk.DownloadAsync("Download PDF")).ScanAsync("console-label"));
 
         await desk.ClickAsync("Write the mail");
+        await desk.SubmitAsync();
+        await desk.ClickAsync("Stop sending");
+        await Expect(desk.Value("Not sent yet")).ToHaveTextAsync("3");
+        await desk.ClickAsync("Write the mail");
         await desk.Dialog.GetByText("Send 3 mails").DblClickAsync();
         await Expect(desk.Main.GetByRole(AriaRole.Progressbar)).ToHaveAttributeAsync("max", "3");
         await desk.Page.GotoAsync("about:blank");

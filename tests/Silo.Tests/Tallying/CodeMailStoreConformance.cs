@@ -52,6 +52,34 @@ public abstract class CodeMailStoreConformance<THarness> : StorageConformance<TH
         Assert.Null(await Holders.FindAsync("gala", zoe, Cancel));
     }
 
+    [Fact]
+    public async Task Mailing_StoppedOrReaddressed_TakesBackWhatWaits()
+    {
+        var (queue, now) = (Storage.Service<MailStore>(), Storage.Clock.GetUtcNow());
+        await Task.WhenAll("abcde".Select(name => SaveAsync($"{name}", $"{name}@example.org")));
+        await Store.SaveLetterAsync(new("expo", "Code", "Hello", "https://example.org"), Cancel);
+        await OrderAsync();
+        var mails = await Store.ListOrderedAsync(window: 5, Cancel);
+        foreach (var (index, mail) in mails[..4].Index())
+        {
+            await queue.EnqueueAsync(mail.QueueId, [1], now.AddSeconds(index), Cancel);
+            await Store.FollowQueueAsync([mail.Holder.Id], Cancel);
+        }
+
+        // the first is being offered to the server, the second is deferred, the third untried
+        await queue.ClaimDueAsync(now.AddMinutes(1), now.AddHours(1), 2, Cancel);
+        await queue.MarkFailedAsync(mails[1].QueueId, "451", now, Cancel);
+        await Task.WhenAll(mails[3..].Select(mail => SaveAsync("Moved", "new@example.org", mail.Holder.Id)));
+        Assert.Empty(await Store.ListOrderedAsync(window: 5, Cancel));
+        Assert.Equal(2, await OrderAsync());
+
+        Assert.Equal((0, 4), (await Store.StopAsync("gala", Cancel), await Store.StopAsync("expo", Cancel)));
+        Assert.Empty(await Store.ListOrderedAsync(window: 5, Cancel));
+        Assert.Empty(await queue.ClaimDueAsync(now.AddMinutes(1), now.AddHours(1), 5, Cancel));
+        Assert.Equal(new(0, Unsent: 4, Queued: 1, 0, 0), await Store.CountAsync("expo", Cancel));
+        Assert.Equal(4, await OrderAsync());
+    }
+
     private async Task<int> OrderAsync(params MailState[] again) => await Store.OrderAsync("expo", await Holders.ListAsync("expo", since: null, Cancel), again, Cancel);
 
     private async Task<Guid> SaveAsync(string name, string email, Guid? id = null, bool revoked = false)

@@ -9,7 +9,7 @@ CREATE TABLE tally_letter (
 );
 
 -- The latest mail with each certificate's code; it outlives its row in the table mail, whose id is in the column mail.
--- state: 0 until it is in that table, then as there. entry: the address as it stood in the JSON of the certificate's metadata.
+-- state: 0 until it is in that table, then as there; -1 if it was stopped. entry: the address as it stood in the JSON of the certificate's metadata.
 CREATE TABLE tally_code_mail (
   certificate $uuid$   NOT NULL PRIMARY KEY,
   campaign    $key$    NOT NULL,
