@@ -1,7 +1,7 @@
 namespace Actors.Api.Tallying;
 
 /// <summary>Hands codes to their holders, on paper and by mail.</summary>
-internal sealed class CodeService(IGrainFactory grains, HolderStore holders, CodeMailStore mails, MailOptions server, AuditTrail audit)
+internal sealed class CodeService(IGrainFactory grains, HolderStore holders, CodeMailStore mails, MailOptions server, BulkLimiter limiter, AuditTrail audit)
 {
     public static readonly Problem NoMailServer = new(
         "no_mail_server", 409, "No mail server is set. Ask your administrator to set Mail:Host and Mail:From, or print the codes.",
@@ -27,6 +27,7 @@ internal sealed class CodeService(IGrainFactory grains, HolderStore holders, Cod
                 throw new ProblemException(Problem.Invalid, $"'part' is not 1 to 100000, or 'skip' is not 0 to {format.PerSheet - 1}.");
             }
 
+            using var turn = order.Certificate is null ? await limiter.EnterAsync(rows: 0, cancellationToken) : null;
             var people = order.Certificate is { } id
                 ? [await FindHolderAsync(slug, id, cancellationToken)]
                 : await holders.ListAsync(slug, order.Since, cancellationToken);

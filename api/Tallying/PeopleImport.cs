@@ -4,7 +4,7 @@ namespace Actors.Api.Tallying;
 
 /// <summary>Gives the people of a file their certificates, and finds those who have one already.</summary>
 internal sealed class PeopleImport(
-    IGrainFactory grains, HolderStore holders, CertificateSecrets secrets, CertificateLinks links, PublicOptions organisation, AuditTrail audit)
+    IGrainFactory grains, HolderStore holders, CertificateSecrets secrets, CertificateLinks links, PublicOptions organisation, BulkLimiter limiter, AuditTrail audit)
 {
     private const int RowsPerStep = 200;
 
@@ -30,6 +30,7 @@ internal sealed class PeopleImport(
     public async Task<ImportResult> PreviewAsync(Caller caller, string slug, ImportTable table, CancellationToken cancellationToken)
     {
         caller.Needs(Scopes.TallyWrite);
+        using var turn = await limiter.EnterAsync(table.Rows.Count, cancellationToken);
         return new(table, (await PlanAsync(slug, table, cancellationToken)).ConvertAll(row => row.Result));
     }
 
@@ -38,6 +39,7 @@ internal sealed class PeopleImport(
     public Task<ImportResult> ImportPeopleAsync(Caller caller, string slug, ImportTable table, IProgress<int>? progress = null) =>
         audit.DoAsync(caller, Scopes.TallyWrite, $"{table.Rows.Count} rows", async () =>
         {
+            using var turn = await limiter.EnterAsync(table.Rows.Count, CancellationToken.None);
             var rows = await PlanAsync(slug, table, CancellationToken.None);
             var done = 0;
             foreach (var step in rows.Chunk(RowsPerStep))

@@ -12,6 +12,7 @@ internal static class TallyingExtensions
         services.AddSingleton(new ErrorShapePath("/qrcode", Envelope.Shape));
         services.TryAddSingleton<CertificateSecrets>();
         services.AddSingleton<CertificateLinks>();
+        services.AddSingleton<BulkLimiter>();
         services.AddSingleton<PeopleImport>();
         services.AddSingleton<CodeService>();
         services.AddHostedService<CodeMailer>();

@@ -71,5 +71,20 @@ public sealed partial class ImportTests
         Assert.Equal(0, (int)(await _campaign.Staff.GetFromJsonAsync<JsonNode>(Route("mails"), Stop))!["total"]!);
     }
 
+    [Fact]
+    public async Task ImportAndPrint_WhileTooManyWait_AreRefused()
+    {
+        var turns = Enumerable.Range(0, 13).Select(_ => api.Services.GetRequiredService<BulkLimiter>().EnterAsync(rows: 0, Stop)).ToList();
+        var answers = await Task.WhenAll(
+            PostAsync(new StringContent("Name\nAda"), ""), PostAsync(new StringContent("Name\nAda"), "preview=true"), _campaign.Staff.GetAsync(Route("codes.pdf"), Stop));
+        foreach (var turn in turns)
+        {
+            (await turn).Dispose();
+        }
+
+        await Task.WhenAll(answers.Select(answer => answer.ShouldBeProblemAsync(HttpStatusCode.ServiceUnavailable, "busy")));
+        Assert.Equal("1 new", await ImportAsync("Name\nAda"));
+    }
+
     private async Task<Printout> PrintAsync(string query) => new(await _campaign.Staff.GetByteArrayAsync(Route($"codes.pdf?{query}"), Stop));
 }
