@@ -179,7 +179,9 @@ public sealed class ProgramTests : IDisposable
         Assert.Contains(links, link => link.Contains("/meeting/", StringComparison.Ordinal));
         foreach (var link in links)
         {
-            using var page = await visitor.GetAsync(link, Stop);
+            // the console leads a browser to its sign-in, and answers 401 to a program
+            using var request = new HttpRequestMessage(HttpMethod.Get, link) { Headers = { { "Accept", "text/html" }, { "Sec-Fetch-Mode", "navigate" } } };
+            using var page = await visitor.SendAsync(request, Stop);
             Assert.True(page.IsSuccessStatusCode, link);
         }
 
