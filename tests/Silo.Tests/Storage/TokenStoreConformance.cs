@@ -91,6 +91,32 @@ public abstract class TokenStoreConformance<THarness> : StorageConformance<THarn
         Assert.Equal(["early", "late"], (await Store.ListAsync(Cancel)).Select(token => token.Id));
     }
 
+    [Fact]
+    public async Task RecordUse_OutOfOrder_KeepsTheLatest()
+    {
+        await Store.InsertAsync(Token("a"), Cancel);
+        await Store.RecordUseAsync("a", Now, "GET /late", Cancel);
+        await Store.RecordUseAsync("a", Now.AddSeconds(-1), "GET /early", Cancel);
+
+        Assert.Equal([(Now, "GET /late")], (await Store.ListAsync(Cancel)).Select(token => (token.UsedAt!.Value, token.UsedFor!)));
+    }
+
+    [Fact]
+    public async Task Session_EndsWithItsToken_OrItsTime()
+    {
+        var sessions = Storage.Service<SessionStore>();
+        await Store.InsertAsync(Token("a"), Cancel);
+        await sessions.InsertAsync(new("1", "a", "Ada", ["admin"], Now.AddHours(1)), [1], Cancel);
+        await sessions.InsertAsync(new("2", "oidc:b", "100% Bob", ["admin"], Now.AddHours(1)), [2], Cancel);
+        Assert.Equal(2, (await sessions.ListAsync(new(Limit: 1), Cancel)).Total);
+        Assert.Equal("2", Assert.Single((await sessions.ListAsync(new("%\0"), Cancel)).Items).Id);
+
+        await Store.RevokeAsync("a", Now, Cancel);
+        Assert.Equal("2", Assert.Single(await sessions.FindValidAsync(["1", "2"], Cancel)));
+        Storage.Clock.Advance(TimeSpan.FromHours(1));
+        Assert.Null(await sessions.FindAsync([2], Cancel));
+    }
+
     private ApiToken Token(string id, params ImmutableArray<string> scopes) =>
         new(id, $"name of {id}", scopes, [.. SHA256.HashData(Encoding.UTF8.GetBytes(id))], Now, RevokedAt: null);
 }

@@ -1,0 +1,34 @@
+using static Microsoft.Playwright.Assertions;
+
+namespace Actors.Browser.Tests.Administration;
+
+public sealed class ClusterConsoleTests
+{
+    [Fact]
+    public async Task Console_WhosePageAndSocketReachDifferentServers_OpensEveryPlace_UntilSignedOutAtTheOther()
+    {
+        await using var cluster = await ProcessCluster.StartAsync(silos: 1, apis: 2, TestContext.Current.CancellationToken);
+        var other = cluster.Apis[1].Process.BaseAddress;
+        await using var desk = await Desk.OpenAsync(cluster.Apis[0].Process.BaseAddress, "/console/sign-in");
+        var fromOther = await desk.Page.APIRequest.GetAsync($"{other}console");
+        await desk.Page.RouteAsync("**/console", route => route.FulfillAsync(new() { Response = fromOther }), new() { Times = 1 });
+        // Chromium takes a page that the test hands it for one from the Internet
+        await desk.Page.Context.GrantPermissionsAsync(["local-network-access"]);
+        var sockets = 0;
+        desk.Page.WebSocket += (_, _) => sockets++;
+        await desk.Page.GotoAsync("/console");
+        await Expect(desk.Main.Locator("a.card")).ToHaveCountAsync(12);
+        Assert.Equal(1, sockets);
+
+        foreach (var place in await desk.Main.Locator("a.card strong").AllTextContentsAsync())
+        {
+            await desk.GoAsync(place);
+            await Expect(desk.Main.Locator("h1")).ToContainTextAsync(place, new() { IgnoreCase = true });
+            await Expect(desk.Main.Locator(".empty, tbody tr, .card, form").First).ToBeVisibleAsync();
+            await Expect(desk.Main.Locator("[aria-busy], [role=alert]")).ToHaveCountAsync(0);
+        }
+
+        await desk.Page.APIRequest.PostAsync($"{other}console/sign-out");
+        await Expect(desk.Main).ToContainTextAsync("Sign in to the console");
+    }
+}
