@@ -56,6 +56,7 @@ internal static class DemoCommand
             "No demo meeting: this server has BigBlueButton servers of its own, or Bbb:Demo is false.");
         Print("A user of a portal, who is notified:", notifications, "No demo device: this server is part of a cluster, or Push:Demo is false.");
         Print("Work permits:", permits);
+        Print("All of it as the staff see it:", [($"{url}/console", "(sign in with the admin token)")]);
     }
 
     /// <summary>Saves a certificate; the path of its QR code.</summary>

@@ -26,6 +26,7 @@ internal sealed class Announcement(
             // nobody can open http://[::]:5080
             .. bindings.Zip(addresses, (binding, address) =>
                 $"Actors is at {(IsEverywhere(binding) ? $"{binding.Scheme}://localhost:{binding.Port} (and every address of this machine)" : address)}"),
+            .. bindings.Take(1).Select(_ => $"Staff sign in at {PublicUrl(bindings)}/console"),
             .. admin is null ? Array.Empty<string>() : [admin],
             .. https.Enabled && bindings.Length > 0 ? TrustLines(bindings) : [],
         ];

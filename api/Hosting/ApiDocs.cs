@@ -38,6 +38,12 @@ internal static class ApiDocs
                 operation.Security = Secured(TokenAuthenticationHandler.SchemeName, scopes);
             }
 
+            // those of a ListQuery are named after its properties
+            foreach (var parameter in operation.Parameters?.OfType<OpenApiParameter>().Where(parameter => parameter.In is ParameterLocation.Query) ?? [])
+            {
+                parameter.Name = JsonNamingPolicy.CamelCase.ConvertName(parameter.Name ?? "");
+            }
+
             if (metadata.OfType<RequiredUser>().Any())
             {
                 operation.Security = Secured(UserScheme, []);
