@@ -15,6 +15,7 @@ Scenario[] scenarios =
     new("tally-growth", "what an event costs when the log holds 1,000, 10,000 and 100,000", _ => TallyGrowth.RunAsync()),
     new("tally-push", "from a scan on one connection to the push on another's, at 10 to 1,000 scans per second, beside a bare hub", PushLatency.RunAsync),
     new("tally-catchup", "catch-up of a reader that missed 10,000 events; growth from 1,000 to 100,000 events", _ => CatchUp.RunAsync()),
+    new("console", "100 scans a second without and with 50 open consoles; memory per console; a table of 100,000 people (argument: rounds with consoles)", OpenConsoles.RunAsync),
     new("answer-on-screen", "from the first camera frame with a code to the answer on the screen (arguments: online or offline; both without)", AnswerOnScreen.RunAsync),
     new("chaos", "the programs while silos are killed, frozen and cut off and the database restarted; ends with 1 when anything was lost or first twice (arguments: --kills N, --seed S)", Chaos.RunAsync),
     new("gossip", "200 readers and 10,000 certificates on 2 silos: from an acknowledgement to the other pages, beside asking every 10 s", _ => GossipBench.RunAsync()),
