@@ -106,7 +106,7 @@ internal sealed partial class AuditTrail(AuditLog audited, AuditOptions options,
     {
         about = Masking.Keys(about);
         var happened = new AuditEvent(
-            $"{caller.Name} ({caller.Id})", caller.Address, caller.Via, caller.Via.Contains(about, StringComparison.Ordinal) ? "" : about,
+            $"{caller.Name} ({caller.Id})", caller.Address, caller.Via, !caller.IsAtConsole && caller.Via.Contains(about, StringComparison.Ordinal) ? "" : about,
             outcome.ToString(CultureInfo.InvariantCulture));
         return outcome < StatusCodes.Status400BadRequest ? AddAsync(happened) : AddProblemAsync(happened);
     }

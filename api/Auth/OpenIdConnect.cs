@@ -74,6 +74,8 @@ internal static class OpenIdConnect
         (oidc.RemoteSignOutPath, oidc.SignedOutCallbackPath) = (PathString.Empty, PathString.Empty);
         oidc.RequireHttpsMetadata = !provider.Authority.IsLoopback;
         oidc.BackchannelTimeout = TimeSpan.FromSeconds(15);
+        // computers at a counter are shared: after a sign-out the provider must not let the next person in unasked
+        oidc.Prompt = "login";
         oidc.MapInboundClaims = false;
         oidc.GetClaimsFromUserInfoEndpoint = true;
         oidc.ClaimActions.MapJsonKey(provider.RoleClaim, provider.RoleClaim);

@@ -48,6 +48,12 @@ internal sealed class SessionService(SessionStore store, AuditTrail audit, Publi
 
     public async Task SignInAsync(HttpContext http, Caller caller)
     {
+        // other tabs may still run on the session that this cookie replaces, and signing out would no longer reach them
+        if (http.Request.Cookies[CookieName(http.Request)] is { } old && await store.FindAsync([.. TokenSecret.Hash(old)], http.RequestAborted) is { } replaced)
+        {
+            await store.DeleteAsync(replaced.Id, http.RequestAborted);
+        }
+
         var secret = TokenSecret.Create();
         var session = new StaffSession(TokenSecret.CreateId(), caller.Id, caller.Name, caller.Scopes, time.GetUtcNow() + s_lifetime);
         await store.InsertAsync(session, [.. TokenSecret.Hash(secret)], http.RequestAborted);

@@ -41,8 +41,8 @@ internal sealed partial class ConsoleState(
     public override async Task OnCircuitOpenedAsync(Circuit circuit, CancellationToken cancellationToken)
     {
         // a page that reconnects does so with the cookie that its browser has by then, which may be somebody else's
-        authentication.AuthenticationStateChanged += state => _ = SetUserAsync(state);
-        await SetUserAsync(authentication.GetAuthenticationStateAsync());
+        authentication.AuthenticationStateChanged += state => _ = EndIfAnotherAsync(state);
+        _user = (await authentication.GetAuthenticationStateAsync()).User;
     }
 
     public override Task OnConnectionUpAsync(Circuit circuit, CancellationToken cancellationToken) => Task.FromResult(_isConnected = true);
@@ -127,7 +127,14 @@ internal sealed partial class ConsoleState(
         _ => "Une valeur n’est pas acceptée. Corrigez-la, puis réessayez.",
     };
 
-    private async Task SetUserAsync(Task<AuthenticationState> state) => _user = (await state).User;
+    private async Task EndIfAnotherAsync(Task<AuthenticationState> state)
+    {
+        if (SessionService.IdOf((await state).User) != SessionService.IdOf(_user))
+        {
+            _user = new();
+            navigation.Refresh(forceReload: true);
+        }
+    }
 
     [LoggerMessage(Level = LogLevel.Error, Message = "The console failed at {Page}, reference {Reference}")]
     private partial void LogFailure(Exception failure, string page, string reference);

@@ -38,6 +38,18 @@ public sealed class SessionTests(ApiFactory api) : IClassFixture<ApiFactory>
         Assert.Equal(401, await StatusAsync(cookie, "GET", "/console"));
     }
 
+    [Fact]
+    public async Task SignIn_Again_EndsTheSessionOfTheReplacedCookie()
+    {
+        var first = await SignInAsync(api);
+        using var client = api.CreateDefaultClient();
+        client.DefaultRequestHeaders.Add("Cookie", first);
+        using var form = new FormUrlEncodedContent([new("token", ApiFactory.AdminToken)]);
+        using var again = await client.PostAsync("/console/sign-in".ToUri(), form, Stop);
+
+        Assert.Equal(401, await StatusAsync(first, "GET", "/console"));
+    }
+
     [Theory]
     [InlineData("/console/audit?x=1", "/console/audit?x=1")]
     [InlineData("//elsewhere.example/console/", "/console")]

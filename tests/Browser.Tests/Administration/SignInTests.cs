@@ -99,5 +99,12 @@ public sealed class SignInTests
             await desk.SubmitAsync();
             await Expect(desk.Row($"Before and without {fault}")).ToContainTextAsync("tally.admin");
         }
+
+        // the page is not handed to whoever signed in while it was cut off
+        var organiser = desk.Page.APIRequest.CreateFormData().Set("token", await desk.Main.Locator("code").InnerTextAsync());
+        network.Refuse();
+        await desk.Page.APIRequest.PostAsync($"{api.BaseAddress}console/sign-in", new() { Form = organiser });
+        network.Heal();
+        await Expect(desk.Main).ToContainTextAsync("Ask whoever gave you the address for access.");
     }
 }
