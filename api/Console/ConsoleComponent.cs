@@ -3,7 +3,7 @@ using Microsoft.AspNetCore.Components;
 namespace Actors.Api.StaffConsole;
 
 /// <summary>The base of every component of the console: the caller, texts in two languages, times and numbers as the user writes them.</summary>
-public abstract class ConsoleComponent : ComponentBase, IDisposable
+public abstract class ConsoleComponent : ComponentBase, IHandleEvent, IDisposable
 {
     private CancellationTokenSource? _closed;
     private bool _isDisposed;
@@ -26,6 +26,15 @@ public abstract class ConsoleComponent : ComponentBase, IDisposable
         GC.SuppressFinalize(this);
     }
 
+    /// <summary>As the base class does, except that it would let a handler that was cancelled or timed out pass for a success.</summary>
+    async Task IHandleEvent.HandleEventAsync(EventCallbackWorkItem item, object? arg)
+    {
+        var handling = item.InvokeAsync(arg);
+        StateHasChanged();
+        await handling;
+        StateHasChanged();
+    }
+
     protected string L(string english, string french) => State.L(english, french);
 
     protected string Number(long number) => number.ToString("N0").Replace(",", L(",", "\u202f"), StringComparison.Ordinal);
@@ -44,6 +53,8 @@ public abstract class ConsoleComponent : ComponentBase, IDisposable
 /// <summary>A page, or a part of one, that shows what changes. Where loading fails, the layout says why and what was loaded before stays.</summary>
 public abstract class LiveComponent : ConsoleComponent
 {
+    private Task _loading = Task.CompletedTask;
+
     /// <summary>Why the last load failed, or null.</summary>
     internal string? LoadProblem { get; private set; }
 
@@ -55,11 +66,8 @@ public abstract class LiveComponent : ConsoleComponent
         GC.SuppressFinalize(this);
     }
 
-    internal virtual async Task RefreshAsync()
-    {
-        Report(await State.TryAsync(LoadAsync));
-        StateHasChanged();
-    }
+    /// <summary>One load at a time, so that an older answer never replaces a newer one.</summary>
+    internal virtual Task RefreshAsync() => _loading = LoadAfterAsync(_loading);
 
     protected sealed override Task OnInitializedAsync()
     {
@@ -77,5 +85,12 @@ public abstract class LiveComponent : ConsoleComponent
             LoadProblem = problem;
             State.Changed?.Invoke();
         }
+    }
+
+    private async Task LoadAfterAsync(Task previous)
+    {
+        await previous;
+        Report(await State.TryAsync(LoadAsync));
+        StateHasChanged();
     }
 }

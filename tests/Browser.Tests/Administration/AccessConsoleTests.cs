@@ -14,6 +14,13 @@ public sealed class AccessConsoleTests
         await desk.ClickAsync("Create");
         await Expect(desk.Dialog).ToContainTextAsync("Tick at least one role.");
         await desk.Field("Reads the security log").CheckAsync();
+        await desk.Dialog.Locator("summary").ClickAsync();
+        await desk.Field("admin").CheckAsync();
+        await Expect(desk.Field("Administers everything")).ToBeCheckedAsync();
+        await desk.Field("Administers everything").UncheckAsync();
+        // what was ticked and taken back is not granted by the draft
+        await desk.Page.ReloadAsync();
+        await Expect(desk.Field("Reads the security log")).ToBeCheckedAsync();
         await desk.Page.CheckAppearanceAsync("console-token-new");
         await desk.SubmitAsync();
         var token = await desk.Main.Locator("code").InnerTextAsync();

@@ -5,6 +5,7 @@ import { sessionData } from '../ui/site-data';
 type Drafts = Record<string, Record<string, string | boolean> | undefined>;
 
 const fields = 'form[data-draft] [name]:not([type=password], [type=file])';
+const sent = '(sent)';
 const restored = new WeakSet<Element>();
 
 const key = (): string => `drafts:${document.querySelector('main')?.dataset['user'] ?? ''}`;
@@ -12,11 +13,22 @@ const read = (): Drafts => JSON.parse(sessionData.getItem(key()) ?? '{}') as Dra
 const write = (drafts: Drafts): boolean => sessionData.setItem(key(), JSON.stringify(drafts));
 const formOf = (field: HTMLInputElement): string => field.form?.dataset['draft'] ?? '';
 
+/** The last edit comes last, since one field may change another. */
 export function saveDraft({ target }: Event): void {
   const field = target as HTMLInputElement;
   if (!field.matches(fields)) return;
   const drafts = read();
-  (drafts[formOf(field)] ??= {})[field.name] = field.type === 'checkbox' ? field.checked : field.value;
+  const others = Object.entries(drafts[formOf(field)] ?? {}).filter(([name]) => name !== field.name);
+  const value = field.type === 'checkbox' ? field.checked : field.value;
+  write({ ...drafts, [formOf(field)]: Object.fromEntries([...others, [field.name, value]]) });
+}
+
+/** If the answer is lost, the form comes back with a warning. */
+export function markSent({ target }: Event): void {
+  const [drafts, form] = [read(), target as HTMLElement];
+  const draft = drafts[form.dataset['draft'] ?? ''];
+  form.removeAttribute('data-sent');
+  if (draft) draft[sent] = true;
   write(drafts);
 }
 
@@ -28,25 +40,41 @@ export function forgetDrafts(): void {
   sessionData.removeItem(key());
 }
 
-/** Fills the fields and opens the dialogs that are new on the page; with `resend`, sends all typed values to the server again. */
+/** Fills the fields that are new on the page; with `resend`, sends all typed values to the server again. */
 export function restoreDrafts(resend = false): void {
   const drafts = read();
   for (const button of document.querySelectorAll<HTMLElement>('[data-opens]')) {
-    if (!restored.has(button) && drafts[button.dataset['opens'] ?? '']) button.click();
-    restored.add(button);
+    // no dialog opens by itself in front of somebody who is typing
+    const isTyping = document.activeElement?.matches('input, textarea, dialog *');
+    if (isNew(button) && drafts[button.dataset['opens'] ?? ''] && !isTyping) button.click();
   }
-  for (const field of document.querySelectorAll<HTMLInputElement>(fields)) {
-    const value = drafts[formOf(field)]?.[field.name];
-    const isNew = !restored.has(field);
-    restored.add(field);
-    if (value === undefined || !(isNew || resend)) continue;
-    if (
-      isNew &&
-      field instanceof HTMLSelectElement &&
-      ![...field.options].some((option) => option.value === value)
-    )
-      continue;
-    if (isNew) Object.assign(field, typeof value === 'boolean' ? { checked: value } : { value });
-    for (const type of ['input', 'change']) field.dispatchEvent(new Event(type, { bubbles: true }));
+  for (const form of document.querySelectorAll<HTMLFormElement>('form[data-draft]')) {
+    const draft = drafts[form.dataset['draft'] ?? ''] ?? {};
+    if (isNew(form) && draft[sent]) form.toggleAttribute('data-sent');
+    const order = Object.keys(draft);
+    const inputs = [...form.querySelectorAll<HTMLInputElement>(fields)];
+    for (const field of inputs.sort((a, b) => order.indexOf(a.name) - order.indexOf(b.name))) {
+      restore(field, draft[field.name], resend);
+    }
   }
+}
+
+function restore(field: HTMLElement, value: string | boolean | undefined, resend: boolean): void {
+  // its option may come later
+  if (
+    value &&
+    field instanceof HTMLSelectElement &&
+    ![...field.options].some((option) => option.value === value)
+  )
+    return;
+  const isFirst = isNew(field);
+  if (value === undefined || !(isFirst || resend)) return;
+  if (isFirst) Object.assign(field, typeof value === 'boolean' ? { checked: value } : { value });
+  for (const type of ['input', 'change']) field.dispatchEvent(new Event(type, { bubbles: true }));
+}
+
+function isNew(element: Element): boolean {
+  const isKnown = restored.has(element);
+  restored.add(element);
+  return !isKnown;
 }

@@ -1,7 +1,7 @@
 // What the console's Razor components (api/Console) cannot do from the server. They call the exports as `staffConsole.…`.
 import { connect } from './connection';
 import './console.css';
-import { forgetDraft, forgetDrafts, restoreDrafts, saveDraft } from './drafts';
+import { forgetDraft, forgetDrafts, markSent, restoreDrafts, saveDraft } from './drafts';
 
 export { forgetDraft };
 
@@ -40,6 +40,13 @@ async function copy(button: Element, text: Element): Promise<void> {
   setTimeout(() => button.classList.remove('copied'), 2000);
 }
 
+/** An action is often over before the second half of a double click. */
+function ignoreSecondClick(event: MouseEvent): void {
+  if (event.detail < 2 || !(event.target as Element).closest('[type=submit], [data-action]')) return;
+  event.preventDefault();
+  event.stopPropagation();
+}
+
 document.addEventListener('click', ({ target }) => {
   const button = (target as Element).closest('button');
   if (!button) return;
@@ -55,6 +62,8 @@ document.addEventListener('click', ({ target }) => {
 
 if ('Blazor' in window) {
   document.addEventListener('input', saveDraft);
+  document.addEventListener('submit', markSent);
+  window.addEventListener('click', ignoreSecondClick, { capture: true });
   new MutationObserver(() => {
     showDialogs();
     restoreDrafts();
