@@ -156,7 +156,7 @@ internal sealed partial class AuditTrail(AuditLog audited, AuditOptions options,
     protected override async Task RunOnceAsync(CancellationToken cancellationToken) =>
         await audited.ForgetAsync(Time.GetUtcNow() - options.Retention, cancellationToken);
 
-    private static string Cut(string text) => text.Length <= MaxLength ? text : text[..MaxLength] + "…";
+    private static string Cut(string text) => ColumnText.Cut(text, MaxLength) + (text.Length > MaxLength ? "…" : "");
 
     private async Task WriteAsync(AuditEvent happened)
     {

@@ -304,10 +304,12 @@ internal static class ColumnText
 {
     public const int MaxLength = 200;
 
-    public static string Cut(string text)
+    public static string Cut(string text) => Cut(text, MaxLength);
+
+    public static string Cut(string text, int maxLength)
     {
         text = text.Replace("\0", "", StringComparison.Ordinal);
-        var length = Math.Min(text.Length, MaxLength);
+        var length = Math.Min(text.Length, maxLength);
         return text[..(length > 0 && length < text.Length && char.IsHighSurrogate(text[length - 1]) ? length - 1 : length)];
     }
 }

@@ -77,6 +77,15 @@ public sealed class SessionTests(ApiFactory api) : IClassFixture<ApiFactory>
         Assert.Contains(words, (string?)(await answer.ReadJsonAsync())["detail"], StringComparison.Ordinal);
     }
 
+    [Fact]
+    public async Task Log_OfATextWithNul_HasItWithout()
+    {
+        var (audit, caller) = (api.Services.GetRequiredService<Api.Auth.AuditTrail>(), new Api.Auth.Caller("1", "Ada", ["admin"]));
+        await audit.AddAsync(caller, 200, "hid\0den");
+
+        Assert.Equal("hidden", Assert.Single((await audit.SearchAsync(caller, new("hidden"), from: null, before: null, refused: false, Stop)).Items).About);
+    }
+
     /// <summary>Signs in with the token of a client, or the administrator's, and returns the cookie.</summary>
     internal static async Task<string> SignInAsync(ApiFactory api, HttpClient? owner = null)
     {
