@@ -8,13 +8,3 @@ export function actionButton(text: string, about: string, act: () => void): HTML
   button.addEventListener('click', act);
   return button;
 }
-
-/** The same for what lies elsewhere, in a tab of its own. */
-export function actionLink(text: string, about: string, url: string): HTMLAnchorElement {
-  const link = create('a', 'button button-quiet', text);
-  link.href = url;
-  link.target = '_blank';
-  link.rel = 'noreferrer';
-  link.setAttribute('aria-label', about);
-  return link;
-}
