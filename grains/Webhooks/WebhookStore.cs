@@ -8,7 +8,8 @@ internal sealed class WebhookStore(Tables tables)
     public const int MaxHooks = 20;
 
     /// <summary>After a change by the staff the hook is tried at once, and an attempt that was under way no longer counts against it.</summary>
-    public const string Restart = "version = version + 1, failures = 0, retry_at = NULL";
+    /// <remarks>One that failures switched off keeps them, and so its warning, until the staff switches it.</remarks>
+    public const string Restart = "version = version + 1, failures = CASE WHEN enabled THEN 0 ELSE failures END, retry_at = NULL";
 
     private const int Adding = 16;
     private const string Select = "SELECT id, name, url, events, email, secret, site, tally_cursor, enabled, version, failures, retry_at FROM webhook";
@@ -36,8 +37,8 @@ internal sealed class WebhookStore(Tables tables)
         """,
         hook, cancellationToken);
 
-    public Task<bool> SetEnabledAsync(string id, bool enabled, CancellationToken cancellationToken) =>
-        ChangeAsync("enabled = @enabled", new { Id = id, enabled }, cancellationToken);
+    public async Task<bool> SetEnabledAsync(string id, bool enabled, CancellationToken cancellationToken) => await tables.WriteAsync(
+        "UPDATE webhook SET enabled = @enabled, version = version + 1, failures = 0, retry_at = NULL WHERE id = @id", new { id, enabled }, cancellationToken) > 0;
 
     public Task<bool> SetSecretAsync(string id, string secret, CancellationToken cancellationToken) =>
         ChangeAsync("secret = @secret", new { Id = id, secret }, cancellationToken);

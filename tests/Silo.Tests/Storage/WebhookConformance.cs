@@ -81,6 +81,21 @@ public abstract class WebhookConformance<THarness> : StorageConformance<THarness
     }
 
     [Fact]
+    public async Task Hook_ThatFailuresSwitchedOff_KeepsThemUntilItIsSwitchedOn()
+    {
+        var hook = await AddAsync("crm", WebhookEvent.Printed);
+        await Queue.AddAsync("crm", [new("a", WebhookEvent.Test, 1, "{}")], 0, Cancel);
+        await Hooks.SetFailuresAsync(hook with { Enabled = false, Failures = 12 }, Cancel);
+
+        await Hooks.UpdateAsync(hook with { Url = "https://example.org/repaired" }, Cancel);
+        await Queue.SetWaitingAsync("crm", "a", waits: true, Cancel);
+        Assert.True(await Hooks.FindAsync("crm", Cancel) is { Enabled: false, Failures: 12 });
+
+        await Hooks.SetEnabledAsync("crm", enabled: true, Cancel);
+        Assert.True(await Hooks.FindAsync("crm", Cancel) is { Enabled: true, Failures: 0 });
+    }
+
+    [Fact]
     public async Task Conference_ThatRanAndMoved_EndsOnce()
     {
         var content = new MeetingContent("visio", "form-1", "RDV", [], [], [], UserFullName: null, AgentFullName: null, "{}", NotBefore: null, NotAfter: null);
