@@ -73,7 +73,8 @@ internal sealed class WebhookService(WebhookStore hooks, WebhookQueue queue, IGr
         {
             var test = WebhookEvent.Of(WebhookEvent.Test, $"{Guid.NewGuid()}", time.GetUtcNow(), new { hook.Name });
             await queue.AddAsync(hook.Id, [test], cursor: 0, cancellationToken);
-            return true;
+            // ends the pause after a failure, which may be hours
+            return await hooks.RestartAsync(hook.Id, cancellationToken);
         },
         cancellationToken);
 

@@ -43,6 +43,9 @@ internal sealed class WebhookStore(Tables tables)
     public Task<bool> SetSecretAsync(string id, string secret, CancellationToken cancellationToken) =>
         ChangeAsync("secret = @secret", new { Id = id, secret }, cancellationToken);
 
+    public async Task<bool> RestartAsync(string id, CancellationToken cancellationToken) =>
+        await tables.WriteAsync($"UPDATE webhook SET {Restart} WHERE id = @id", new { id }, cancellationToken) > 0;
+
     /// <summary>Stores the failures of a hook and whether it is on, unless the staff changed it meanwhile.</summary>
     public async Task SetFailuresAsync(Webhook hook, CancellationToken cancellationToken) => await tables.WriteAsync(
         "UPDATE webhook SET failures = @Failures, retry_at = CAST(@retryAt AS bigint), enabled = @Enabled WHERE id = @Id AND version = @Version",

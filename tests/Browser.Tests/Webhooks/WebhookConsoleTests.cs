@@ -1,3 +1,4 @@
+using Actors.Webhooks;
 using static Microsoft.Playwright.Assertions;
 
 namespace Actors.Browser.Tests.Webhooks;
@@ -72,6 +73,10 @@ public sealed class WebhookConsoleTests
         var secret = await desk.Main.Locator("code").InnerTextAsync();
         await desk.Page.CheckAppearanceAsync("console-webhooks");
 
+        // a test does not wait for the end of a pause
+        await using var storage = new ServiceCollection().AddSqliteStorage(api.DataPath, exclusive: false).BuildServiceProvider();
+        var hooks = storage.GetRequiredService<WebhookStore>();
+        await hooks.SetFailuresAsync((await hooks.ListAsync(Stop))[0] with { Failures = 11, RetryAt = TimeProvider.System.GetUtcNow().AddHours(7) }, Stop);
         await desk.ClickAsync("Case management");
         await desk.ClickAsync("Send a test");
         await Expect(desk.Row("delivered")).ToContainTextAsync("HTTP 204");
