@@ -94,10 +94,16 @@ internal static class StatusRules
                     "Elles seront renvoyées. Si cela dure, envoyez une notification d’essai depuis la page Réglages."));
         }
 
-        if (stored.FailingWebhooks > 0)
+        if (stored.Webhooks.Retrying > 0)
         {
             yield return new(Queues, Warning, new("A webhook cannot deliver its events.", "Un webhook ne peut pas remettre ses événements."),
                 new("Read why on the page Webhooks.", "Lisez pourquoi sur la page Webhooks."));
+        }
+        else if (stored.Webhooks.Overdue > 0)
+        {
+            yield return new(Queues, Warning, new("A webhook’s events are late.", "Les événements d’un webhook sont en retard."),
+                new("Find it on the page Webhooks. If it does not catch up, its receiver has to answer faster.",
+                    "Repérez-le sur la page Webhooks. S’il ne rattrape pas son retard, son destinataire doit répondre plus vite."));
         }
 
         if (stored.FailedSchedules.Count > 0)

@@ -1,12 +1,11 @@
 using Actors.Silo.Hosting;
-using Actors.Webhooks;
 
 namespace Actors.Api.Operations;
 
 /// <summary>Whether all is well. Grains and database are asked apart, each within a limit, so that the report comes without them too.</summary>
 internal sealed partial class StatusService(
     IGrainFactory grains, ProcessHeartbeat self, ProcessStore processes, StatusStore store, RunStore runs, ReadinessChecks readiness, DataOptions data,
-    WebhookStore hooks, AuditTrail audit, TimeProvider time, ILogger<StatusService> log)
+    AuditTrail audit, TimeProvider time, ILogger<StatusService> log)
 {
     private static readonly TimeSpan s_patience = TimeSpan.FromSeconds(5);
 
@@ -52,7 +51,7 @@ internal sealed partial class StatusService(
 
         return new StoredStatus(
             await store.ReadSizeAsync(data.FullPath, cancellationToken), await store.ReadMailAsync(cancellationToken), await store.ReadPushAsync(cancellationToken),
-            failed, await store.ReadBackupAsync(cancellationToken), (await hooks.ListAsync(cancellationToken)).Count(hook => hook.Failures > 0));
+            await store.ReadWebhooksAsync(cancellationToken), failed, await store.ReadBackupAsync(cancellationToken));
     }
 
     private async Task<T> TryAsync<T>(Func<CancellationToken, Task<T>> ask, T otherwise, CancellationToken cancellationToken)
@@ -88,4 +87,4 @@ internal sealed record StatusReport(DateTimeOffset At, IReadOnlyList<ProcessInfo
 /// <summary>The part of the status that is read from the database.</summary>
 /// <param name="FailedSchedules">Those whose last run failed.</param>
 internal sealed record StoredStatus(
-    long DatabaseBytes, QueueInfo Mail, QueueInfo Push, IReadOnlyList<string> FailedSchedules, BackupInfo? LastBackup, int FailingWebhooks = 0);
+    long DatabaseBytes, QueueInfo Mail, QueueInfo Push, QueueInfo Webhooks, IReadOnlyList<string> FailedSchedules, BackupInfo? LastBackup);

@@ -17,6 +17,14 @@ internal sealed class StatusStore(Tables tables, SettingStore settings, TimeProv
     public Task<QueueInfo> ReadPushAsync(CancellationToken cancellationToken) => ReadQueueAsync(
         "SELECT count(*), count(*) FILTER (WHERE state = 1), count(*) FILTER (WHERE due < @overdue), NULL FROM push_delivery WHERE state < 2", cancellationToken);
 
+    /// <summary>Leaves out the hooks that the staff switched off. A failing hook retries one event, so those hooks are counted.</summary>
+    public Task<QueueInfo> ReadWebhooksAsync(CancellationToken cancellationToken) => ReadQueueAsync(
+        """
+        SELECT count(*), (SELECT count(*) FROM webhook WHERE failures > 0), count(*) FILTER (WHERE at < @overdue), NULL
+        FROM webhook_delivery WHERE state = 0 AND hook IN (SELECT id FROM webhook WHERE enabled OR failures > 0)
+        """,
+        cancellationToken);
+
     /// <summary>The size of the shared database, or of the embedded one's files in the data folder.</summary>
     public async Task<long> ReadSizeAsync(string dataPath, CancellationToken cancellationToken) => tables.IsShared
         ? await tables.FindAsync("SELECT pg_database_size(current_database())", parameters: null, row => row.GetInt64(0), cancellationToken)

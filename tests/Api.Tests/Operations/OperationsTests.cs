@@ -35,7 +35,7 @@ public sealed class OperationsTests
     [Fact]
     public void Status_NamesWhatIsWrong_WithARemedy()
     {
-        var stored = new StoredStatus(1_000, new(5, 0, 0, 0), new(5, 0, 0, null), [], new(s_now.AddDays(-1), "ada"));
+        var stored = new StoredStatus(1_000, new(5, 0, 0, 0), new(5, 0, 0, null), new(5, 0, 0, null), [], new(s_now.AddDays(-1), "ada"));
         var well = new StatusReport(s_now, [s_process], GrainsAnswer: true, WriteProblem: null, stored);
         (string Words, StatusReport Status)[] cases =
         [
@@ -48,6 +48,8 @@ public sealed class OperationsTests
             ("nearly full", well with { Stored = stored with { DatabaseBytes = 3_000_000_000 } }),
             ("mails are late", well with { Stored = stored with { Mail = new(1, 0, 1, 0) } }),
             ("notifications are late", well with { Stored = stored with { Push = new(1, 1, 0, null) } }),
+            ("webhook cannot deliver", well with { Stored = stored with { Webhooks = new(1, 1, 1, null) } }),
+            ("events are late", well with { Stored = stored with { Webhooks = new(1, 0, 1, null) } }),
             ("schedule has failed", well with { Stored = stored with { FailedSchedules = [PermitJobs.Checks] } }),
             ("No backup", well with { Stored = stored with { LastBackup = new(s_now.AddDays(-3), "ada") } }),
         ];

@@ -1,3 +1,4 @@
+using Actors.Operations;
 using Actors.Silo.Tests.Storage.Permits;
 using Actors.Silo.Tests.Tallying;
 using Actors.Webhooks;
@@ -90,9 +91,13 @@ public abstract class WebhookConformance<THarness> : StorageConformance<THarness
         await Hooks.UpdateAsync(hook with { Url = "https://example.org/repaired" }, Cancel);
         await Queue.SetWaitingAsync("crm", "a", waits: true, Cancel);
         Assert.True(await Hooks.FindAsync("crm", Cancel) is { Enabled: false, Failures: 12 });
+        Assert.Equal(new(1, 1, 1, null), await Storage.Service<StatusStore>().ReadWebhooksAsync(Cancel));
 
         await Hooks.SetEnabledAsync("crm", enabled: true, Cancel);
         Assert.True(await Hooks.FindAsync("crm", Cancel) is { Enabled: true, Failures: 0 });
+        Assert.Equal(new(1, 0, 1, null), await Storage.Service<StatusStore>().ReadWebhooksAsync(Cancel));
+        await Hooks.SetEnabledAsync("crm", enabled: false, Cancel);
+        Assert.Equal(new(0, 0, 0, null), await Storage.Service<StatusStore>().ReadWebhooksAsync(Cancel));
     }
 
     [Fact]
