@@ -91,7 +91,7 @@ internal sealed class PermitService(
 
     /// <summary>Notes that an alert was handled, a comment, or until when nobody wants to see it.</summary>
     public Task<PermitAlert> ChangeAlertAsync(Caller caller, string key, int code, ChangeAlertBody body) =>
-        audit.DoAsync(caller, Scopes.PermitsWrite, $"{key}/{code}", async () =>
+        audit.DoAsync(caller, Scopes.PermitsWrite, $"{key}/{code}{Describe(body)}", async () =>
         {
             if (body.Comment is { } comment && (comment.Length > MaxComment || comment.Contains('\0', StringComparison.Ordinal)))
             {
@@ -186,6 +186,12 @@ internal sealed class PermitService(
             throw new ProblemException(Problem.Invalid, $"code is one of {string.Join(", ", Enum.GetValues<AlertCode>().Select(known => (int)known))}.");
         }
     }
+
+    /// <summary>For the security log, which does not get a comment's text.</summary>
+    private string Describe(ChangeAlertBody body) => string.Concat(
+        body.Handled switch { true => " handled", false => " not handled", null => "" },
+        body.Comment is null ? "" : " comment",
+        body.SnoozedUntil is not { } until ? "" : until > time.GetUtcNow() ? $" snoozed until {calendar.DayOf(until):yyyy-MM-dd}" : " woken");
 
     private IDossierGrain GrainOf(string key) => DossierReader.IsKey(key) ? grains.GetDossierGrain(key) : throw new ProblemException(PermitProblems.DossierUnknown);
 }

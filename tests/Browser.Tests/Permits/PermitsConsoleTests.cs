@@ -25,6 +25,8 @@ public sealed class PermitsConsoleTests
         await desk.Page.CheckAppearanceAsync("console-permits-problems");
         await ReadReportsAsync(desk);
         await HandleAlertsAsync(desk, office);
+        await desk.GoAsync("Journal de sécurité");
+        await Expect(desk.Row("123-378401/100")).ToContainTextAsync(["woken", "snoozed until", "comment", "handled"]);
 
         await using var reader = await Desk.OpenAsync(office.Api.BaseAddress, "/console/permits", await office.TokenOfAsync("permits.read"));
         await Expect(reader.Row()).ToContainTextAsync(["first day of the permit missing", "more than 12 months"]);
