@@ -64,8 +64,13 @@ internal sealed class BbbServerService(
             }
 
             var test = check.RunAsync(name, server, cancellationToken);
-            // brings the list up to date as well
-            await grains.GetBbbServerGrain(name).DoubtAsync();
+            // brings the list up to date as well; a doubt may be answered from before a change of the settings
+            var grain = grains.GetBbbServerGrain(name);
+            if ((await grain.DoubtAsync()).Answers != (await test).Good)
+            {
+                await grain.RefreshAsync();
+            }
+
             return await test;
         });
 

@@ -33,6 +33,10 @@ public interface IBbbServerGrain : IGrainWithStringKey
     /// <summary>Somebody could not reach the server: it is asked at once. Answers when that is done, with how it does.</summary>
     [Alias("doubt"), AlwaysInterleave]
     Task<BbbServerStatus> DoubtAsync();
+
+    /// <summary>Asks the server with its current settings, however recently it was asked.</summary>
+    [Alias("refresh"), AlwaysInterleave]
+    Task RefreshAsync();
 }
 
 /// <summary>How a server does.</summary>

@@ -90,6 +90,18 @@ internal sealed partial class BbbServerGrain(IBbbApi bbb, BbbServers servers, IO
         return await GetStatusAsync();
     }
 
+    public async Task RefreshAsync()
+    {
+        _interestUntil = time.GetUtcNow() + Interest;
+        if (!_polling.IsCompleted)
+        {
+            // the question under way may have used the former address or secret
+            await PollAsync();
+        }
+
+        await PollAsync();
+    }
+
     private async Task TickAsync(CancellationToken cancellationToken)
     {
         var now = time.GetUtcNow();

@@ -71,6 +71,7 @@ public sealed class MeetingConsoleTests
         await desk.Field("Weight").FillAsync("2.5");
         await desk.SubmitAsync();
         await Expect(desk.Main).ToContainTextAsync("It works: BigBlueButton 3.0.4");
+        Assert.Equal("in service", await desk.Row("bbb-1").Locator(".tag").InnerTextAsync());
         await Expect(desk.Row("bbb-1")).ToContainTextAsync("weight 2.5");
         await desk.Page.CheckAppearanceAsync("console-meeting-servers");
     }
