@@ -66,7 +66,7 @@ internal sealed class NotificationService(
         Caller caller, int hours, CancellationToken cancellationToken)
     {
         caller.Needs(Scopes.ConsoleRead);
-        var waiting = await deliveries.LengthsAsync(MaxWaiting, cancellationToken);
+        var waiting = await deliveries.LengthsAsync(time.GetUtcNow(), MaxWaiting, cancellationToken);
         // the hour that is under way, and so many before it
         return (waiting, await grains.GetPushStatisticsGrain().ReadAsync(time.GetUtcNow() - TimeSpan.FromHours(hours + 1)));
     }

@@ -28,7 +28,8 @@ internal static class ServiceEndpoints
 
 /// <summary>A push service.</summary>
 /// <param name="Service">Its origin.</param>
-/// <param name="Oldest">When the oldest of them was queued, or null.</param>
+/// <param name="Waiting">How many deliveries wait for it, without those held for quiet hours.</param>
+/// <param name="Oldest">Since when the oldest of them waits, or null.</param>
 /// <param name="Sent">How many it took in the hours that were asked for.</param>
 /// <param name="Failed">How often it did not.</param>
 internal sealed record ServiceBody(string Service, long Waiting, DateTimeOffset? Oldest, long Sent, long Failed, IReadOnlyList<AnswerBody> Answers)

@@ -153,11 +153,14 @@ internal sealed class DeliveryStore(Tables tables, TimeProvider time)
             "UPDATE push_delivery SET shown_at = coalesce(shown_at, @at) WHERE notification = @notification AND device = @device AND kind = 0",
             new { notification, device, at }, cancellationToken) == 1;
 
-    /// <summary>How much waits, by push service: for operators.</summary>
-    public ValueTask<ImmutableArray<QueueLength>> LengthsAsync(int limit, CancellationToken cancellationToken) =>
+    /// <summary>How much waits, by push service. What is held for quiet hours counts from their end.</summary>
+    public ValueTask<ImmutableArray<QueueLength>> LengthsAsync(DateTimeOffset now, int limit, CancellationToken cancellationToken) =>
         tables.ListAsync(
-            $"SELECT origin, count(*), min(queued) FROM push_delivery WHERE {Waiting} GROUP BY origin ORDER BY origin LIMIT @limit",
-            new { limit }, row => new QueueLength(row.GetString(0), row.GetInt64(1), row.Time(2)), cancellationToken);
+            $"""
+            SELECT origin, count(*), min(CASE WHEN state = 0 AND due > queued THEN due ELSE queued END) FROM push_delivery
+            WHERE {Waiting} AND (state = 1 OR due <= @now) GROUP BY origin ORDER BY origin LIMIT @limit
+            """,
+            new { now, limit }, row => new QueueLength(row.GetString(0), row.GetInt64(1), row.Time(2)), cancellationToken);
 
     /// <summary>They lie nearly in the order of their times.</summary>
     public ValueTask<int> DeleteAsync(DateTimeOffset before, int limit, CancellationToken cancellationToken) =>

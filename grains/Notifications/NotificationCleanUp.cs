@@ -26,7 +26,7 @@ internal sealed class NotificationCleanUp(
 
         var queues = await deliveries.QueuesAsync(now, MaxFound, cancellationToken);
         await Task.WhenAll(queues.Select(queue => grains.GetPushQueueGrain(queue).WakeAsync())).WaitAsync(cancellationToken);
-        instruments.Queued(await deliveries.LengthsAsync(MaxFound, cancellationToken));
+        instruments.Queued(await deliveries.LengthsAsync(now, MaxFound, cancellationToken));
         await PublishStatisticsAsync(cancellationToken);
         if (now >= _nextDeletion)
         {

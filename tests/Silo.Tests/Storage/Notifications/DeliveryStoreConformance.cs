@@ -43,7 +43,10 @@ public abstract class DeliveryStoreConformance<THarness> : StorageConformance<TH
         Assert.Equal(Sample.Noon.AddMinutes(-1), await Deliveries.NextDueAsync(Sample.Queue, Cancel));
         Assert.Equal(Sample.Noon.AddMinutes(3), await Deliveries.NextDueAsync(third, Cancel));
         Assert.Null(await Deliveries.NextDueAsync(Sample.Queue with { Part = 5 }, Cancel));
-        Assert.Equal([new QueueLength(s_other.Origin, 1, Sample.Noon), new QueueLength(Sample.Queue.Origin, 2, Sample.Noon), new QueueLength(third.Origin, 1, Sample.Noon)], await Deliveries.LengthsAsync(10, Cancel));
+        Assert.Equal(
+            [new QueueLength(s_other.Origin, 1, Sample.Noon), new QueueLength(Sample.Queue.Origin, 2, Sample.Noon)],
+            await Deliveries.LengthsAsync(Sample.Noon, 10, Cancel));
+        Assert.Contains(new QueueLength(third.Origin, 1, Sample.Noon.AddMinutes(3)), await Deliveries.LengthsAsync(Sample.Noon.AddMinutes(4), 10, Cancel));
     }
 
     [Fact]
