@@ -103,9 +103,9 @@ export const words = dictionaries(['ru', 'fr', 'en'], {
   'tell-staff': ['Сообщите сотрудникам.', 'Prévenez le personnel.', 'Please tell the staff.'],
   tray: ['Лоток (имитация)', 'Bac de sortie (simulé)', 'Output tray (simulated)'],
   pair: [
-    'Сотрудникам: откройте {address} и введите этот код',
-    'Personnel : ouvrez {address} et saisissez ce code',
-    'Staff: open {address} and enter this code',
+    'Сотрудникам: откройте {address}, нажмите «Добавить киоск» и введите этот код',
+    'Personnel : ouvrez {address}, choisissez « Ajouter une borne » et saisissez ce code',
+    'Staff: open {address}, choose “Add a kiosk” and enter this code',
   ],
   'pair-offline': [
     'Сервер не отвечает. Повтор через несколько секунд.',
