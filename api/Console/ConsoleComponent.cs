@@ -2,7 +2,7 @@ using Microsoft.AspNetCore.Components;
 
 namespace Actors.Api.StaffConsole;
 
-/// <summary>The base of every component of the console: the caller, texts in two languages, times and numbers as the user writes them.</summary>
+/// <summary>The base of every component of the console: the caller, texts in the user's language, times and numbers as the user writes them.</summary>
 public abstract class ConsoleComponent : ComponentBase, IHandleEvent, IDisposable
 {
     private CancellationTokenSource? _closed;
@@ -35,11 +35,11 @@ public abstract class ConsoleComponent : ComponentBase, IHandleEvent, IDisposabl
         StateHasChanged();
     }
 
-    protected string L(string english, string french) => State.L(english, french);
+    protected virtual string L(string english, string french, string? russian = null) => State.L(english, french, russian);
 
-    protected string Number(long number) => number.ToString("N0").Replace(",", L(",", "\u202f"), StringComparison.Ordinal);
+    protected string Number(long number) => number.ToString("N0").Replace(",", L(",", "\u202f", "\u202f"), StringComparison.Ordinal);
 
-    protected string Day(DateOnly? day) => day?.ToString(State.Language == "en-US" ? "MMM d, yyyy" : L("d MMM yyyy", "dd/MM/yyyy")) ?? "–";
+    protected string Day(DateOnly? day) => day?.ToString(State.Language == "en-US" ? "MMM d, yyyy" : L("d MMM yyyy", "dd/MM/yyyy", "dd.MM.yyyy")) ?? "–";
 
     /// <summary>The time of day in the organisation's zone.</summary>
     protected string Hour(DateTimeOffset time) => Organisation.Zone.LocalOf(time).ToString(State.Language == "en-US" ? "h:mm tt" : "HH:mm");
@@ -48,6 +48,12 @@ public abstract class ConsoleComponent : ComponentBase, IHandleEvent, IDisposabl
     protected string Time(DateTimeOffset? time) => time is { } known
         ? $"{Day(DateOnly.FromDateTime(Organisation.Zone.LocalOf(known))).Replace(' ', '\u00a0')} {Hour(known).Replace(' ', '\u00a0')}"
         : "–";
+}
+
+/// <summary>What surrounds the pages. It stays in the user's language where a page falls back to English.</summary>
+public abstract class ShellComponent : ConsoleComponent
+{
+    protected override string L(string english, string french, string? russian = null) => ConsoleState.TextIn(State.Language, english, french, russian);
 }
 
 /// <summary>A page, or a part of one, that shows what changes. Where loading fails, the layout says why and what was loaded before stays.</summary>

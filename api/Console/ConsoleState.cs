@@ -17,10 +17,15 @@ internal sealed partial class ConsoleState(
     /// <summary>Renders the messages anew.</summary>
     public Action? Changed { get; set; }
 
-    /// <summary>fr, en, or en-US for those who write the month first.</summary>
+    /// <summary>fr, ru, en, or en-US for those who write the month first.</summary>
     public string Language { get; set; } = "fr";
 
     public string Path => new Uri(navigation.Uri).AbsolutePath;
+
+    public bool IsAtPrinting => Path.StartsWith("/console/print/", StringComparison.OrdinalIgnoreCase);
+
+    /// <summary>Only the start page and those of printing have Russian; the others are then in English, their tables and forms included.</summary>
+    public string PageLanguage => Language == "ru" && !IsAtPrinting && Path.TrimEnd('/') != "/console" ? "en" : Language;
 
     public Caller Caller => Caller.Of(_user) with
     {
@@ -38,6 +43,9 @@ internal sealed partial class ConsoleState(
     /// <summary>What came of the last action.</summary>
     public (string Text, bool IsProblem)? Notice { get; private set; }
 
+    public static string TextIn(string language, string english, string french, string? russian) =>
+        language switch { "fr" => french, "ru" => russian ?? english, _ => english };
+
     public override async Task OnCircuitOpenedAsync(Circuit circuit, CancellationToken cancellationToken)
     {
         // a page that reconnects does so with the cookie that its browser has by then, which may be somebody else's
@@ -49,7 +57,10 @@ internal sealed partial class ConsoleState(
 
     public override Task OnConnectionDownAsync(Circuit circuit, CancellationToken cancellationToken) => Task.FromResult(_isConnected = false);
 
-    public string L(string english, string french) => Language == "fr" ? french : english;
+    public string L(string english, string french, string? russian = null) => TextIn(PageLanguage, english, french, russian);
+
+    /// <summary>The lang attribute of a text that falls back to English for lack of Russian, or null.</summary>
+    public string? FallbackOf(string? russian) => Language == "ru" && russian is null ? "en" : null;
 
     public void Notify(string? text, bool isProblem = false)
     {
@@ -101,11 +112,17 @@ internal sealed partial class ConsoleState(
         }
         catch (ProblemException refused)
         {
-            return L(refused.Message, refused.French ?? (refused.Problem.French ?? FrenchOf(refused.Problem.Status)) + (refused.Detail is null ? "" : $" ({refused.Detail})"));
+            return L(
+                refused.Message,
+                refused.French ?? (refused.Problem.French ?? FrenchOf(refused.Problem.Status)) + (refused.Detail is null ? "" : $" ({refused.Detail})"),
+                refused.Russian ?? refused.Problem.Russian);
         }
         catch (Exception failure) when (Outages.Include(failure) || failure is OperationCanceledException)
         {
-            return L("The service does not answer at the moment. Try again shortly.", FrenchOf(StatusCodes.Status503ServiceUnavailable));
+            return L(
+                "The service does not answer at the moment. Try again shortly.",
+                FrenchOf(StatusCodes.Status503ServiceUnavailable),
+                "Сервис сейчас не отвечает. Попробуйте чуть позже.");
         }
         catch (Exception failure)
         {
@@ -113,7 +130,8 @@ internal sealed partial class ConsoleState(
             LogFailure(failure, Caller.Via, reference);
             return L(
                 $"Something went wrong. If it happens again, give your administrator the reference {reference}.",
-                $"Une erreur est survenue. Si elle se répète, donnez la référence {reference} à votre administrateur.");
+                $"Une erreur est survenue. Si elle se répète, donnez la référence {reference} à votre administrateur.",
+                $"Произошла ошибка. Если она повторится, сообщите администратору код {reference}.");
         }
     }
 

@@ -2,10 +2,11 @@ namespace Actors.Api.StaffConsole;
 
 /// <summary>An entry of the menu and of the start page, for those who have the scope of its page.</summary>
 /// <param name="Path">Below /console/.</param>
-internal sealed record MenuEntry(string Path, string Scope, string English, string French, string EnglishHint, string FrenchHint);
+internal sealed record MenuEntry(
+    string Path, string Scope, string English, string French, string EnglishHint, string FrenchHint, string? Russian = null, string? RussianHint = null);
 
 /// <summary>The console's table of contents.</summary>
-internal sealed record MenuGroup(string English, string French, params MenuEntry[] Entries)
+internal sealed record MenuGroup(string English, string French, MenuEntry[] Entries, string? Russian = null)
 {
     private static readonly MenuGroup[] s_all =
     [
@@ -15,12 +16,15 @@ internal sealed record MenuGroup(string English, string French, params MenuEntry
         ]),
         new("Printing", "Impression", [
             new("print/files", Scopes.PrintFileService, "Files", "Fichiers",
-                "Help somebody at a terminal: lost PIN, cancel, refund.", "Aider quelqu’un à une borne : code perdu, annulation, remboursement."),
+                "Help somebody at a terminal: lost PIN, cancel, refund.", "Aider quelqu’un à une borne : code perdu, annulation, remboursement.",
+                "Файлы", "Помочь у терминала: забытый код, отмена печати, возврат листов."),
             new("print/members", Scopes.PrintUserUpdate, "Members", "Membres",
-                "Who may print, and how much.", "Qui peut imprimer, et combien."),
+                "Who may print, and how much.", "Qui peut imprimer, et combien.",
+                "Пользователи", "Кто может печатать и сколько."),
             new("print/terminals", Scopes.PrintTerminalService, "Terminals", "Bornes",
-                "Add, update and reboot them; see which have no paper.", "Les ajouter, les mettre à jour, les redémarrer ; voir où le papier manque."),
-        ]),
+                "Add, update and reboot them; see which have no paper.", "Les ajouter, les mettre à jour, les redémarrer ; voir où le papier manque.",
+                "Терминалы", "Добавить, обновить, перезагрузить; узнать, где нет бумаги."),
+        ], "Печать"),
         new("Counter", "Guichet", [
             new("meetings", Scopes.MeetingsManage, "Meetings", "Réunions",
                 "Invite people to a video meeting and see who is in.", "Inviter à une visioconférence et voir qui est présent."),

@@ -30,15 +30,18 @@ internal sealed partial class ImportFile
 
     public static readonly Problem TooLarge = new(
         "too_large", 413, "The file is too large: at most 32 MB and 100,000 rows. Split it, or remove the columns and sheets that you do not need.",
-        "Le fichier est trop volumineux : 32 Mo et 100 000 lignes au plus. Découpez-le, ou retirez les colonnes et les feuilles inutiles.");
+        "Le fichier est trop volumineux : 32 Mo et 100 000 lignes au plus. Découpez-le, ou retirez les colonnes et les feuilles inutiles.",
+        "Файл слишком велик: допустимо до 32 МБ и 100 000 строк. Разделите его или удалите ненужные столбцы и листы.");
 
     public static readonly Problem CharsetUnknown = new(
         "charset_unknown", 400, "The file’s character set was not recognised. Choose it, or save the file as XLSX or CSV UTF-8.",
-        "Le jeu de caractères du fichier n’a pas été reconnu. Choisissez-le, ou enregistrez le fichier en XLSX ou en CSV UTF-8.");
+        "Le jeu de caractères du fichier n’a pas été reconnu. Choisissez-le, ou enregistrez le fichier en XLSX ou en CSV UTF-8.",
+        "Не удалось определить кодировку файла. Выберите её или сохраните файл как XLSX либо CSV UTF-8.");
 
     private static readonly Problem s_unreadable = new(
         "file_unreadable", 400, "The file is empty, damaged, or neither CSV nor XLSX. Open it in a spreadsheet and save it as XLSX, without a password.",
-        "Le fichier est vide, abîmé, ou n’est ni un CSV ni un XLSX. Ouvrez-le dans un tableur et enregistrez-le en XLSX, sans mot de passe.");
+        "Le fichier est vide, abîmé, ou n’est ni un CSV ni un XLSX. Ouvrez-le dans un tableur et enregistrez-le en XLSX, sans mot de passe.",
+        "Файл пуст, повреждён или не в формате CSV или XLSX. Откройте его в редакторе таблиц и сохраните как XLSX без пароля.");
 
     private static readonly SemaphoreSlim s_turns = new(2);
     private (int Lines, long Cells, long Characters) _read;

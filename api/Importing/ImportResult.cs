@@ -22,7 +22,7 @@ public enum ImportOutcome
 
 /// <summary>Why a row is refused or should be checked, and what to do.</summary>
 /// <param name="Code">What programs compare.</param>
-public sealed record ImportProblem(string Code, string English, string French);
+public sealed record ImportProblem(string Code, string English, string French, string? Russian = null);
 
 /// <summary>A row and what becomes of it.</summary>
 /// <param name="Details">The other values as they were understood.</param>

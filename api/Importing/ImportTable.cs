@@ -5,7 +5,7 @@ namespace Actors.Api.Importing;
 /// <summary>Something that an import takes from a column.</summary>
 /// <param name="Name">Its name in the API.</param>
 /// <param name="Headers">The column names by which it is recognised, separated by commas, the most telling first.</param>
-public sealed record ImportField(string Name, string English, string French, string Headers, bool IsDate = false);
+public sealed record ImportField(string Name, string English, string French, string Headers, bool IsDate = false, string? Russian = null);
 
 /// <summary>How a file writes dates that do not begin with the year.</summary>
 public enum DateOrder

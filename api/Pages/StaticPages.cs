@@ -56,13 +56,13 @@ internal static partial class StaticPages
 internal static class Languages
 {
     /// <summary>The first of the visitor's languages that we speak; French for the others, as those who ask for none are served too.</summary>
-    public static string Choose(string? acceptLanguage)
+    public static string Choose(string? acceptLanguage, bool withRussian = false)
     {
         var wanted = StringWithQualityHeaderValue.TryParseList([acceptLanguage ?? ""], out var given) ? given : [];
         return wanted
             .Where(language => language.Quality is not 0)
             .OrderByDescending(language => language.Quality ?? 1)
             .Select(language => language.Value.ToString().Split('-')[0].ToLowerInvariant())
-            .FirstOrDefault(language => language is "fr" or "en") ?? "fr";
+            .FirstOrDefault(language => language is "fr" or "en" || (withRussian && language is "ru")) ?? "fr";
     }
 }

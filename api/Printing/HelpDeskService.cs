@@ -69,6 +69,7 @@ internal sealed class HelpDeskService(IGrainFactory grains, PrintFileList list, 
             : throw new ProblemException(Problem.NotFound, "This file was deleted or has expired. Its owner has to upload it again.")
             {
                 French = "Ce fichier a été supprimé ou a expiré. Son propriétaire doit le déposer de nouveau.",
+                Russian = "Файл удалён или срок его хранения истёк. Владельцу нужно загрузить его снова.",
             };
     }
 }

@@ -6,15 +6,17 @@ namespace Actors.Api.Printing;
 internal sealed class MemberImport(PrintService print, MemberDirectory directory)
 {
     private static readonly ImportField s_surname = new(
-        "surname", "Surname", "Nom de famille", "surname, last name, family name, nom de famille, nom adhérent, фамилия, username, nom, name");
+        "surname", "Surname", "Nom de famille", "surname, last name, family name, nom de famille, nom adhérent, фамилия, username, nom, name", Russian: "Фамилия");
 
     private static readonly ImportField s_union = new(
         "unionNumber", "Union number", "Numéro d’adhérent",
-        "union_number, union #, member #, membership #, card #, n° adhérent, n° membre, n° carte, номер профсоюзного билета, профсоюзный билет, профбилет, номер");
+        "union_number, union #, member #, membership #, card #, n° adhérent, n° membre, n° carte, номер профсоюзного билета, профсоюзный билет, профбилет, номер",
+        Russian: "Номер профсоюзного билета");
 
     private static readonly ImportField s_student = new(
         "studentNumber", "Student number", "Numéro d’étudiant",
-        "student_number, student #, student id, n° étudiant, matricule, номер студенческого билета, студенческий билет");
+        "student_number, student #, student id, n° étudiant, matricule, номер студенческого билета, студенческий билет",
+        Russian: "Номер студенческого билета");
 
     /// <summary>The first one is required.</summary>
     public static IReadOnlyList<ImportField> Fields { get; } = [s_surname, s_union, s_student];
@@ -28,12 +30,13 @@ internal sealed class MemberImport(PrintService print, MemberDirectory directory
             var (surname, union, student) = MemberOf(table, row);
             var numbers = new (ImportField Field, string Text)[] { (s_union, union ?? ""), (s_student, student ?? "") }.Where(one => one.Text.Length > 0).ToList();
             var problem = table.ProblemOf(row, s_union, s_student) ?? (
-                surname.Length == 0 ? new("name_missing", "The surname is missing.", "Le nom de famille manque.")
-                : numbers.Count == 0 ? new("number_missing", "A union or student number is needed.", "Il faut un numéro d’adhérent ou d’étudiant.")
+                surname.Length == 0 ? new("name_missing", "The surname is missing.", "Le nom de famille manque.", "Не указана фамилия.")
+                : numbers.Count == 0 ? new("number_missing", "A union or student number is needed.", "Il faut un numéro d’adhérent ou d’étudiant.",
+                    "Нужен номер профсоюзного или студенческого билета.")
                 : Fields.Any(field => table.Cell(row, field).Length > ColumnText.MaxLength)
-                    ? new("too_long", "A value has more than 200 characters.", "Une valeur dépasse 200 caractères.")
+                    ? new("too_long", "A value has more than 200 characters.", "Une valeur dépasse 200 caractères.", "Значение длиннее 200 символов.")
                 : numbers.Max(number => lines.GetValueOrDefault(number)) is > 0 and var first
-                    ? new ImportProblem("duplicate", $"Same number as in line {first}.", $"Même numéro qu’à la ligne {first}.")
+                    ? new ImportProblem("duplicate", $"Same number as in line {first}.", $"Même numéro qu’à la ligne {first}.", $"Тот же номер, что в строке {first}.")
                 : null);
             if (problem is null)
             {

@@ -21,7 +21,11 @@ internal sealed partial class PrintService
             var member = new NewMember(MemberEndpoints.Normalize(body.Surname), NumberOrNull(body.UnionNumber), NumberOrNull(body.StudentNumber));
             if (member.Surname.Length == 0 || (member.UnionNumber ?? member.StudentNumber) is null)
             {
-                throw new ProblemException(Problem.Invalid, "Give a surname and at least one number.") { French = "Indiquez un nom et au moins un numéro." };
+                throw new ProblemException(Problem.Invalid, "Give a surname and at least one number.")
+                {
+                    French = "Indiquez un nom et au moins un numéro.",
+                    Russian = "Укажите фамилию и хотя бы один номер.",
+                };
             }
 
             ProblemException.ThrowIfInvalid(body);
@@ -29,6 +33,7 @@ internal sealed partial class PrintService
                 ?? throw new ProblemException(Problem.Conflict, "A member has this number already. Check it, or search the list for it.")
                 {
                     French = "Un membre a déjà ce numéro. Vérifiez-le, ou cherchez-le dans la liste.",
+                    Russian = "Пользователь с таким номером уже есть. Проверьте номер или найдите его в списке.",
                 };
             return (await WithQuotasAsync([new(id, member.Surname, member.UnionNumber, member.StudentNumber)], cancellationToken))[0];
         },
@@ -56,6 +61,7 @@ internal sealed partial class PrintService
                 throw new ProblemException(Problem.Conflict, "This member prints without a limit. Set one first.")
                 {
                     French = "Ce membre imprime sans limite. Fixez-en d’abord une.",
+                    Russian = "Этот пользователь печатает без лимита. Сначала задайте лимит.",
                 };
             }
 
@@ -64,6 +70,7 @@ internal sealed partial class PrintService
                 throw new ProblemException(Problem.Conflict, "The member does not have so many sheets left. Take fewer.")
                 {
                     French = "Il ne reste pas autant de feuilles à ce membre. Retirez-en moins.",
+                    Russian = "У пользователя не осталось столько листов. Спишите меньше.",
                 };
             }
         },
@@ -96,7 +103,11 @@ internal sealed partial class PrintService
         {
             if (member is null)
             {
-                throw new ProblemException(Problem.NotFound, "This member is not in the list any more.") { French = "Ce membre n’est plus dans la liste." };
+                throw new ProblemException(Problem.NotFound, "This member is not in the list any more.")
+                {
+                    French = "Ce membre n’est plus dans la liste.",
+                    Russian = "Этого пользователя больше нет в списке.",
+                };
             }
 
             await act();

@@ -27,6 +27,7 @@ internal sealed partial class PrintService
             : throw new ProblemException(PrintProblems.UnknownPairing, "No kiosk shows this code. Look at its screen again: a code is good for a few minutes.")
             {
                 French = "Aucune borne n’affiche ce code. Regardez de nouveau son écran : un code n’est valable que quelques minutes.",
+                Russian = "Такого кода нет ни на одном киоске. Посмотрите на экран ещё раз: код действует лишь несколько минут.",
             };
     });
 
@@ -88,6 +89,7 @@ internal sealed partial class PrintService
             throw new ProblemException(new(StringComparer.Ordinal) { ["to"] = ["Choose a period that ends after it begins, of ten years at most."] })
             {
                 French = "Choisissez une période dont la fin suit le début, de dix ans au plus.",
+                Russian = "Выберите период не длиннее десяти лет, конец которого не раньше начала.",
             };
         }
 
@@ -113,6 +115,7 @@ internal sealed partial class PrintService
         ?? throw new ProblemException(Problem.NotFound, "There is no terminal with this id. Look it up in the list of terminals.")
         {
             French = "Cette borne n’existe pas ou plus. Consultez la liste des bornes.",
+            Russian = "Такого терминала нет. Откройте список терминалов.",
         };
 
     private async Task<TerminalBody> DescribeTerminalAsync(ApiToken token)
@@ -131,6 +134,7 @@ internal sealed partial class PrintService
             throw new ProblemException(Problem.MissingScope, "This terminal's token has other uses too. Ask an administrator.")
             {
                 French = "Le jeton de cette borne a aussi d’autres usages. Adressez-vous à un administrateur.",
+                Russian = "Токен этого терминала используется и для других целей. Обратитесь к администратору.",
             };
         }
     }
@@ -142,6 +146,7 @@ internal sealed partial class PrintService
             throw new ProblemException(new(StringComparer.Ordinal) { ["name"] = [$"Give a name of 1 to {TokenService.MaxNameLength} characters in one line."] })
             {
                 French = $"Donnez un nom de 1 à {TokenService.MaxNameLength} caractères, sur une ligne.",
+                Russian = $"Введите название в одну строку, от 1 до {TokenService.MaxNameLength} символов.",
             };
         }
     }

@@ -6,7 +6,8 @@ namespace Actors.Api.Problems;
 /// <param name="Code">What programs compare; stable.</param>
 /// <param name="Title">What people read.</param>
 /// <param name="French">The title in the French console, for problems that staff meet there.</param>
-internal sealed record Problem(string Code, int Status, string Title, string? French = null)
+/// <param name="Russian">The same for the pages of printing.</param>
+internal sealed record Problem(string Code, int Status, string Title, string? French = null, string? Russian = null)
 {
     public static readonly Problem Malformed = new("malformed", 400, "The request could not be read.");
     public static readonly Problem Invalid = new("invalid", 400, "The request has values that are not allowed.");
@@ -106,6 +107,9 @@ internal sealed class ProblemException(Problem problem, string? detail = null, p
 
     /// <summary>The detail in the French console.</summary>
     public string? French { get; init; }
+
+    /// <summary>The detail on the Russian pages of printing.</summary>
+    public string? Russian { get; init; }
 
     /// <summary>Checks the validation attributes of a body's own properties: only endpoints have that done for them.</summary>
     public static void ThrowIfInvalid(object body)

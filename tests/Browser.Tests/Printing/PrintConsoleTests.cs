@@ -64,7 +64,7 @@ public sealed class PrintConsoleTests : IAsyncLifetime
     }
 
     [Fact]
-    public async Task Task09_Member_IsAddedAndLookedUp_IsGivenAndLosesSheets_InFrench()
+    public async Task Task09_Member_IsAddedAndLookedUp_IsGivenAndLosesSheets_InFrenchAndRussian()
     {
         await using var kiosk = await ConnectAsync(await PostAsync("/api/print/terminals", new { name = "Cafeteria" }, "token"));
         await using var desk = await Desk.OpenAsync(_site, "/console/print/members", locale: "fr-FR");
@@ -96,7 +96,19 @@ public sealed class PrintConsoleTests : IAsyncLifetime
         await Assert.ThrowsAsync<HubException>(() => PrintAsync(kiosk, pin));
         await desk.Page.CheckAppearanceAsync("console-print-members");
 
-        await desk.ClickAsync("Supprimer");
+        await desk.ClickAsync("Русский", desk.Page.Locator("header"));
+        await Expect(desk.Row("9000017")).ToContainTextAsync("остаток: 2 листа");
+        await desk.Page.CheckAppearanceAsync("console-print-members-ru");
+        await desk.GoAsync("Файлы");
+        await Expect(desk.Row("cv.pdf").First).ToContainTextAsync(new Regex(@"\d\d\.\d\d\.\d{4}", RegexOptions.None, TimeSpan.FromSeconds(1)));
+        await desk.GoAsync("Security log");
+        await Expect(desk.Main).ToHaveAttributeAsync("lang", "en");
+        await Expect(desk.Field("Search")).ToBeVisibleAsync();
+        await using var visitor = await Desk.OpenAsync(_site, token: null, locale: "ru-RU");
+        await Expect(visitor.Main).ToContainTextAsync("Вход в консоль");
+
+        await desk.GoAsync("Пользователи");
+        await desk.ClickAsync("Удалить", desk.Row("9000017"));
         await desk.SubmitAsync();
         Assert.False(await _admin.GetFromJsonAsync<bool>("/print/is_union_member?surname=Nguessan&number=9000017&v=1", Token));
     }
