@@ -25,14 +25,15 @@ internal static class Appearance
             await page.EvaluateAsync(new BundledAxeScriptProvider().GetScript());
         }
 
-        var before = page.ViewportSize!;
+        var (before, folder) = (page.ViewportSize!, Environment.GetEnvironmentVariable("ACTORS_PICTURES"));
         foreach (var scheme in (ColorScheme[])[ColorScheme.Dark, ColorScheme.Light])
         {
             await page.EmulateMediaAsync(new() { ColorScheme = scheme, ReducedMotion = ReducedMotion.Reduce });
-            foreach (var (width, height) in Screens)
+            // the layout is the same in the dark
+            foreach (var (width, height) in folder is null && scheme is ColorScheme.Dark ? [] : Screens)
             {
                 await page.SetViewportSizeAsync(width, height);
-                if (Environment.GetEnvironmentVariable("ACTORS_PICTURES") is { } folder)
+                if (folder is not null)
                 {
                     await page.ScreenshotAsync(new() { Path = Path.Combine(folder, $"{name}-{width}x{height}-{scheme}.png") });
                 }
