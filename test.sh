@@ -57,7 +57,7 @@ run() { # run <test project ...>
     done
 }
 
-projects=("${@:-Unit Silo Grains Api Browser}")
+projects=("${@:-Unit Silo Grains Api Browser Deploy}")
 echo "== testing ${projects[*]}"
 if [ $# = 0 ]; then
     step "web tests" npm --prefix web test --silent -- --reporter=default --reporter=json --outputFile="../$results/web.json"
@@ -70,7 +70,7 @@ if [ $# = 0 ]; then
     run Unit Silo & beside=$!
     run Grains
     wait "$beside"
-    run Api Browser
+    run Api Browser Deploy
     wait
 else
     run "$@"

@@ -1,6 +1,7 @@
 using System.Diagnostics;
+using System.Net.Http.Headers;
 
-namespace Actors.Api.Tests.Cluster;
+namespace Actors.Deploy.Tests;
 
 /// <summary>deploy/local-cluster.sh as an operator types it, on the programs that were built for the tests.</summary>
 public sealed class LocalClusterTests : IAsyncLifetime
