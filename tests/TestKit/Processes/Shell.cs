@@ -10,7 +10,7 @@ public sealed class Shell(string? folder = null)
     public static string Repository { get; } = Path.GetFullPath("../../../..", AppContext.BaseDirectory);
 
     /// <summary>Added to the environment of each command.</summary>
-    public Dictionary<string, string> Variables { get; } = new(StringComparer.Ordinal);
+    public IDictionary<string, string> Variables { get; } = new Dictionary<string, string>(StringComparer.Ordinal);
 
     /// <summary>Returns what the commands printed, errors included.</summary>
     /// <exception cref="InvalidOperationException">One of them failed.</exception>
