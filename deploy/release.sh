@@ -1,0 +1,42 @@
+#!/usr/bin/env bash
+# Makes the files of a release in artifacts/release: an archive for each platform, SHA256SUMS and NOTES.md.
+#   deploy/release.sh              linux-x64 and linux-arm64
+#   deploy/release.sh linux-x64    only this one
+# An archive holds both programs, Actors.Api and Actors.Silo, and needs no .NET where it is unpacked.
+set -euo pipefail
+cd "$(dirname "$0")/.."
+
+fail() { echo "release: $*" >&2; exit 1; }
+
+[ $# -gt 0 ] || set -- linux-x64 linux-arm64
+for platform; do
+    [[ $platform =~ ^linux-(x64|arm64)$ ]] || fail "there is no platform '$platform': linux-x64 or linux-arm64"
+done
+
+version=$(sed -n 's|.*<Version>\(.*\)</Version>.*|\1|p' Directory.Build.props)
+section=$version
+if [[ $version == *-* ]]; then
+    section=Unreleased
+elif [ -e .git ] && [ -n "$(git status --porcelain)" ]; then
+    fail "$version is made from a commit: commit or remove what git status shows"
+fi
+notes=$(awk -v section="$section" '/^## / { inside = $2 == section; next } inside' CHANGELOG.md)
+[ -n "$notes" ] || fail "CHANGELOG.md says nothing under '## $section'"
+
+out=artifacts/release
+rm -rf "$out" && mkdir -p "$out"
+for platform; do
+    name=actors-$version-$platform
+    echo "building $name"
+    dotnet publish api -r "$platform" --self-contained -o "$out/$name" -v q --nologo \
+        -p:ContinuousIntegrationBuild=true -p:RestoreLockedMode=true -p:RunAnalyzers=false
+    rm -f "$out/$name"/Actors.*.xml
+    cp -r LICENSE README.md CHANGELOG.md docs "$out/$name"
+    cp -r --parents deploy/README.md deploy/systemd deploy/kiosk "$out/$name"
+    tar -C "$out" --sort=name --owner=0 --group=0 --numeric-owner --mode=u+w,go-w,a+rX -czf "$out/$name.tar.gz" "$name"
+    rm -r "${out:?}/$name"
+done
+
+echo "$notes" >"$out/NOTES.md"
+cd "$out"
+sha256sum -- *.tar.gz | tee SHA256SUMS
