@@ -31,7 +31,7 @@ public interface IMeetingGrain : IWatchedGrain
     Task<ImmutableArray<LinkInfo>?> GetLinksAsync();
 
     /// <summary>Revokes a link; who is in the conference already stays there. Whoever was invited is told that he is not any more.</summary>
-    [Alias("revoke-link")]
+    [Alias("revoke-link"), AtMostOnce]
     Task<LinkOutcome> RevokeLinkAsync(string id);
 
     /// <summary>Sends a link's invitation once more; asked again within a minute it is the same mail.</summary>

@@ -46,7 +46,7 @@ public interface IGroupGrain : IGrainWithStringKey
     [Alias("add")]
     Task AddAsync(ImmutableArray<string> users);
 
-    [Alias("remove")]
+    [Alias("remove"), AtMostOnce]
     Task<int> RemoveAsync(ImmutableArray<string> users);
 
     /// <summary>Members in the order of their ids.</summary>

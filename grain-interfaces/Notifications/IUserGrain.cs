@@ -19,7 +19,7 @@ public interface IUserGrain : IWatchedGrain
     Task<DeviceOutcome> ChangeDeviceAsync(ChangeDevice command);
 
     /// <summary>Removes a device, or all when null; how many. What was not sent to it yet is gone.</summary>
-    [Alias("remove-device")]
+    [Alias("remove-device"), AtMostOnce]
     Task<int> RemoveDevicesAsync(string? device);
 
     /// <summary>An endpoint has ended or belongs to another user now; a device that has another endpoint by now stays.</summary>
@@ -43,7 +43,7 @@ public interface IUserGrain : IWatchedGrain
     Task DeviceStruckAsync(string device, int status);
 
     /// <summary>Sends a notification to one device, to see whether it arrives.</summary>
-    [Alias("test-device")]
+    [Alias("test-device"), AtMostOnce]
     Task<TestOutcome> TestDeviceAsync(string device, NotificationContent content);
 
     [Alias("preferences")]

@@ -9,11 +9,11 @@ public interface IProbeGrain : IGrainWithStringKey
     Task PingAsync();
 
     /// <summary>Hands a mail to the mail server, once and past the queue.</summary>
-    [Alias("test-mail"), ResponseTimeout("00:00:40")]
+    [Alias("test-mail"), ResponseTimeout("00:00:40"), AtMostOnce]
     Task<Finding> TestMailAsync(string address);
 
     /// <summary>Asks each BigBlueButton server.</summary>
-    [Alias("test-bbb"), ResponseTimeout("00:00:40")]
+    [Alias("test-bbb"), ResponseTimeout("00:00:40"), AtMostOnce]
     Task<ImmutableArray<Finding>> TestBbbAsync();
 }
 

@@ -10,7 +10,7 @@ public interface IDossierGrain : IGrainWithStringKey
     Task<SaveDossierStatus> SaveAsync(Dossier record, bool isBulk);
 
     /// <summary>Forgets the dossier with its alerts and its permit; false when there was none.</summary>
-    [Alias("delete")]
+    [Alias("delete"), AtMostOnce]
     Task<bool> DeleteAsync();
 
     [Alias("get")]

@@ -27,7 +27,7 @@ public interface IScheduleGrain : IGrainWithStringKey
     Task WakeAsync();
 
     /// <summary>Runs now. While it runs already nothing else begins, and the answer is that run.</summary>
-    [Alias("run")]
+    [Alias("run"), AtMostOnce]
     Task<Guid> RunAsync();
 
     [Alias("get")]

@@ -33,7 +33,7 @@ public interface IPrintFileGrain : IGrainWithStringKey
     Task<bool> AddToListAsync();
 
     /// <summary>Forgets the file, its content and its job where that still waits, and frees the pin; false when it was free.</summary>
-    [Alias("delete")]
+    [Alias("delete"), AtMostOnce]
     Task<bool> DeleteAsync();
 
     /// <summary>The same, when the file's time is over; false when it is not, or was there no more.</summary>

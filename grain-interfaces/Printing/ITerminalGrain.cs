@@ -43,11 +43,11 @@ public interface ITerminalGrain : IGrainWithStringKey
     Task<PrintJobInfo?> GetJobAsync(Guid job);
 
     /// <summary>Takes a job back that the terminal does not have yet, with all its files.</summary>
-    [Alias("cancel")]
+    [Alias("cancel"), AtMostOnce]
     Task<CancelStatus> CancelAsync(Guid job);
 
     /// <summary>The same even if the terminal has the job: what it still prints of it is not counted. False when the job has ended otherwise.</summary>
-    [Alias("abandon")]
+    [Alias("abandon"), AtMostOnce]
     Task<bool> AbandonAsync(Guid job);
 
     /// <summary>Abandons all jobs, and queues nothing from now on.</summary>
@@ -265,12 +265,12 @@ public interface IPairingGrain : IGrainWithStringKey
     Task<bool> OpenAsync(string kiosk, DateTimeOffset until);
 
     /// <summary>The staff confirm the kiosk that shows the code; false when none does.</summary>
-    [Alias("confirm")]
+    [Alias("confirm"), AtMostOnce]
     Task<bool> ConfirmAsync(string name);
 
     /// <summary>What the kiosk is to do; a name is given out once, and the code is free then.</summary>
     /// <param name="kiosk">What only the kiosk knows, hashed.</param>
-    [Alias("claim")]
+    [Alias("claim"), AtMostOnce]
     Task<PairingState> ClaimAsync(string kiosk);
 }
 

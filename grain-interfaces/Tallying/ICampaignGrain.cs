@@ -24,7 +24,7 @@ public interface ICampaignGrain : IGrainWithStringKey
     Task<CampaignInfo?> GetAsync();
 
     /// <summary>Makes a new signing key; certificates signed by older keys stay valid, so there is room for 16 only.</summary>
-    [Alias("rotate")]
+    [Alias("rotate"), AtMostOnce]
     Task<RotateKeyOutcome> RotateKeyAsync();
 
     /// <summary>Signs with the newest key (ES256, RFC 9053 §2.1): the text of a QR code, <c>AC1:</c> and base45 of the COSE_Sign1.</summary>

@@ -11,9 +11,6 @@ namespace Actors.Silo.Hosting;
 /// <summary>Where an Orleans process finds the others, and they find it.</summary>
 internal static partial class ClusterHosting
 {
-    /// <summary>How long a server waits for a silo's answer: shorter than pages wait, so that they hear of it.</summary>
-    private static readonly TimeSpan s_patience = TimeSpan.FromSeconds(10);
-
     /// <summary>One silo that takes no calls from outside: no gateway, and who connects to its port is thrown out.</summary>
     public static ISiloBuilder BeAlone(this ISiloBuilder silo) => silo
         .UseLocalhostClustering(FreePort(), serviceId: OrleansDatabase.ServiceId, clusterId: OrleansDatabase.ServiceId)
@@ -72,9 +69,10 @@ internal static partial class ClusterHosting
             connections.ConfigureConnection(outbound => outbound.UseClientTls(certificate.Tls)));
         client.Services.AddSingleton<IClientConnectionRetryFilter, ConnectionPatience>();
         client.Services.AddSingleton<SiloLosses>();
+        client.AddOutgoingGrainCallFilter<CallRetry>();
         client.Services.AddSingleton<IOutgoingGrainCallFilter>(services => services.GetRequiredService<SiloLosses>());
         client.Services.AddSingleton<IClusterConnectionStatusObserver>(services => services.GetRequiredService<SiloLosses>());
-        client.Configure<ClientMessagingOptions>(messaging => messaging.ResponseTimeout = s_patience);
+        client.Configure<ClientMessagingOptions>(messaging => messaging.ResponseTimeout = CallRetry.Patience);
         // The server listens, and says that it is not ready, while there is no silo yet.
         client.Services.Configure<HostOptions>(host => host.ServicesStartConcurrently = true);
         if (redis is not null)

@@ -5,7 +5,7 @@ namespace Actors.Silo.Hosting;
 /// <summary>
 /// Ends calls that a lost silo will never answer. Orleans does so for calls between silos, but lets those of a process that
 /// only calls wait for the whole response timeout. Which silo a call is at, such a process does not know: all that were under way when a silo
-/// was lost have a moment to be answered, and whoever may send one again does so.
+/// was lost have a moment to be answered, then <see cref="CallRetry"/> sends them again.
 /// </summary>
 internal sealed class SiloLosses : IOutgoingGrainCallFilter, IClusterConnectionStatusObserver, IDisposable
 {
@@ -20,6 +20,9 @@ internal sealed class SiloLosses : IOutgoingGrainCallFilter, IClusterConnectionS
     private readonly List<Action> _handlers = [];
     private HashSet<Uri> _silos = [];
     private CancellationTokenSource _underWay = new();
+
+    /// <summary>Whether the cluster's list names any silo that takes calls.</summary>
+    public bool HasSilos => Volatile.Read(ref _silos).Count > 0;
 
     /// <summary>Calls back when grains may have moved to other silos, so that what they held weakly is given to them again; handlers return at once.</summary>
     public void OnChanged(Action handler)

@@ -45,6 +45,23 @@ public sealed class ClusterMeetingTests(FaultFixture fixture)
         await Cluster.UntilWholeAsync(bound.Token);
     }
 
+    [Fact]
+    public async Task Meetings_BeingMadeWhileASiloDies_AreAnsweredAtTheFirstRequest()
+    {
+        using var bound = CancellationTokenSource.CreateLinkedTokenSource(TestContext.Current.CancellationToken);
+        bound.CancelAfter(Patience);
+        using var admin = Cluster.Apis[0].Process.CreateClient(isPatient: false);
+        await Cluster.Silos[1].Process.FreezeAsync();
+
+        var meetings = Task.WhenAll(Enumerable.Range(Meetings, Meetings).Select(number => CreateAsync(admin, number, bound.Token)));
+        await Cluster.Silos[1].Process.KillAsync();
+        await Task.WhenAny(meetings);
+
+        await Cluster.Silos[1].StartAsync(bound.Token);
+        await Cluster.UntilWholeAsync(bound.Token);
+        Assert.All(await meetings, meeting => Assert.Contains((string)meeting["guid"]!, fixture.Bbb.Conferences));
+    }
+
     private Uri AtTheOther(JsonNode link) => new(Cluster.Apis[1].Process.BaseAddress, new Uri((string)link!).AbsolutePath);
 
     private static async Task<JsonNode> CreateAsync(HttpClient admin, int number, CancellationToken cancellationToken)

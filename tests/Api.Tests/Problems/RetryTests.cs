@@ -1,5 +1,3 @@
-using Actors.Api.Problems;
-
 namespace Actors.Api.Tests.Problems;
 
 public sealed class RetryTests

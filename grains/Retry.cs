@@ -1,6 +1,4 @@
-using Microsoft.AspNetCore.Diagnostics;
-
-namespace Actors.Api.Problems;
+namespace Actors;
 
 /// <summary>Repeats commands that carry an id: a lost answer says nothing about whether the command was obeyed.</summary>
 internal static class Retry
@@ -32,29 +30,4 @@ internal static class Retry
 
     /// <summary>Whether it is unknown if the command was obeyed, or it was not, and may be sent again.</summary>
     public static bool IsUnknown(Exception failure) => failure is TimeoutException or OrleansException;
-}
-
-/// <summary>Failures of storage or grains, not of the request: they are told as 503 wherever they end up.</summary>
-internal static class Outages
-{
-    /// <summary>What says nothing of the request: it may be sent again.</summary>
-    public static bool Include(Exception failure) =>
-        failure is (IOException and not BadHttpRequestException) or TimeoutException or OrleansException;
-}
-
-/// <summary>Logs outages, which are expected and answered with 503.</summary>
-internal sealed partial class OutageLog(ILogger<OutageLog> log) : IExceptionHandler
-{
-    public ValueTask<bool> TryHandleAsync(HttpContext httpContext, Exception exception, CancellationToken cancellationToken)
-    {
-        if (Outages.Include(exception))
-        {
-            LogOutage(exception, httpContext.GetEndpoint()?.DisplayName);
-        }
-
-        return ValueTask.FromResult(false);
-    }
-
-    [LoggerMessage(Level = LogLevel.Warning, Message = "{Endpoint} could not be served.")]
-    private partial void LogOutage(Exception failure, string? endpoint);
 }
