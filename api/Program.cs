@@ -1,3 +1,4 @@
+using Actors.Api.Chaos;
 using Actors.Api.Cli;
 using Actors.Api.Demo;
 using Actors.Api.Https;
@@ -26,6 +27,11 @@ if (Arguments.Read(Commands.Root, args, out var code) is not { } arguments)
 if (arguments.Command == Commands.Vapid)
 {
     return ToolCommands.Vapid();
+}
+
+if (arguments.Command == ChaosCommand.Command)
+{
+    return await ChaosCommand.RunAsync(arguments);
 }
 
 // settings are read once; watching their files would mean to be told of every write to a database below the same folder

@@ -47,6 +47,7 @@ internal static class Commands
             {string.Join("\n", KnownSettings.Catalog.Names.Order(StringComparer.Ordinal))}
             """)
         {
+            Chaos.ChaosCommand.Command,
             Demo,
             new Command("token", "token create, token list, token revoke: what programs and staff sign in with") { TokenCreate, TokenList, TokenRevoke },
             Migrate, CheckStatus, RecordBackup, Vapid, Https,

@@ -1,4 +1,5 @@
 using System.Net.WebSockets;
+using Actors.Api.Chaos;
 using Microsoft.AspNetCore.SignalR;
 
 namespace Actors.Bench.Cluster;

@@ -21,9 +21,9 @@ public sealed class ClusterGossipTests(FaultFixture fixture)
     public async Task Readers_ASiloIsKilledWhileEventsArrive_AllKnowEverythingWithoutTheLog()
     {
         using var bound = Bound();
-        var venue = await Venue.OpenAsync(Cluster.Apis[0].Process, _campaign, Readers, bound.Token);
+        var venue = await Venue.OpenAsync(Cluster.Apis[0].Process.BaseAddress, ApiProcess.AdminToken, _campaign, Readers, bound.Token);
         var history = new ScanHistory();
-        await using (var load = ScanLoad.Start(venue, [.. Cluster.Apis.Select(api => api.Process)], history))
+        await using (var load = ScanLoad.Start(venue, [.. Cluster.Apis.Select(api => api.Process.BaseAddress)], history))
         {
             await load.UntilServedAsync(Scans, bound.Token);
             await Cluster.Silos[1].Process.KillAsync();
@@ -53,7 +53,7 @@ public sealed class ClusterGossipTests(FaultFixture fixture)
     /// Hides the log when all know everything without it. What the dead silo had stored and told nobody is in the log
     /// alone: the others look for it there, which takes them a moment.
     /// </summary>
-    private async Task<IAsyncDisposable> HideLogOnceKnownAsync(Venue venue, IReadOnlyList<StoredScan> stored, CancellationToken cancellationToken)
+    private async Task<IAsyncDisposable> HideLogOnceKnownAsync(Venue venue, IReadOnlyList<(Guid Certificate, Guid Event, string Outcome)> stored, CancellationToken cancellationToken)
     {
         while (true)
         {
@@ -79,7 +79,7 @@ public sealed class ClusterGossipTests(FaultFixture fixture)
     }
 
     /// <summary>Ends when every reader, asked by every server, lists every scan; it can do so from memory only.</summary>
-    private async Task AllKnowAsync(Venue venue, IReadOnlyList<StoredScan> stored, CancellationToken cancellationToken)
+    private async Task AllKnowAsync(Venue venue, IReadOnlyList<(Guid Certificate, Guid Event, string Outcome)> stored, CancellationToken cancellationToken)
     {
         var expected = stored.Select(scan => scan.Event).ToHashSet();
         Assert.True(expected.Count >= Readers * Scans * 2, $"{expected.Count} scans");

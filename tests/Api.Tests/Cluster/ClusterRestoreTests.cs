@@ -16,7 +16,7 @@ public sealed class ClusterRestoreTests
         await cluster.Server.BackUpAsync();
         await cluster.Server.StartAgainAsync();
         await cluster.UntilWholeAsync(bound.Token);
-        await Venue.OpenAsync(cluster.Apis[0].Process, "lost", 1, bound.Token);
+        await Venue.OpenAsync(cluster.Apis[0].Process.BaseAddress, ApiProcess.AdminToken, "lost", 1, bound.Token);
         var silo = cluster.Silos[0].Process;
 
         await cluster.Server.StopAsync();
@@ -27,6 +27,6 @@ public sealed class ClusterRestoreTests
         await cluster.Apis[0].Process.KillAsync();
         await cluster.Apis[0].StartAsync(bound.Token);
         await cluster.UntilWholeAsync(bound.Token);
-        await Venue.OpenAsync(cluster.Apis[0].Process, "kept", 1, bound.Token);
+        await Venue.OpenAsync(cluster.Apis[0].Process.BaseAddress, ApiProcess.AdminToken, "kept", 1, bound.Token);
     }
 }

@@ -16,7 +16,8 @@ internal sealed class FaultRun : IAsyncDisposable
     private FaultRun(ProcessCluster cluster, Venue venue, CancellationTokenSource bound)
     {
         (_cluster, _venue, _bound) = (cluster, venue, bound);
-        Load = ScanLoad.Start(venue, [.. cluster.Apis.Select(api => api.Process)], new ScanHistory());
+        Standstill.Begin();
+        Load = ScanLoad.Start(venue, [.. cluster.Apis.Select(api => api.Process.BaseAddress)], new ScanHistory());
     }
 
     /// <summary>The doors at work.</summary>
@@ -28,12 +29,14 @@ internal sealed class FaultRun : IAsyncDisposable
     /// <summary>Ends every wait of the run, lest a fault that is never overcome hangs the tests.</summary>
     public CancellationToken Cancel => _bound.Token;
 
+    private bool StoodStill => Standstill.WasWithin(TimeProvider.System.GetElapsedTime(_started));
+
     /// <summary>Opens the doors; every one of them has been served when this returns.</summary>
     public static async Task<FaultRun> StartAsync(ProcessCluster cluster)
     {
         var bound = CancellationTokenSource.CreateLinkedTokenSource(TestContext.Current.CancellationToken);
         bound.CancelAfter(Patience);
-        var venue = await Venue.OpenAsync(cluster.Apis[0].Process, $"door-{Interlocked.Increment(ref s_runs)}", Doors, bound.Token);
+        var venue = await Venue.OpenAsync(cluster.Apis[0].Process.BaseAddress, ApiProcess.AdminToken, $"door-{Interlocked.Increment(ref s_runs)}", Doors, bound.Token);
         var run = new FaultRun(cluster, venue, bound);
         await run.ServesAsync();
         return run;
@@ -41,7 +44,7 @@ internal sealed class FaultRun : IAsyncDisposable
 
     /// <summary>Ends when every door was served again.</summary>
     /// <param name="by">Only those that ask this server.</param>
-    public Task ServesAsync(ApiProcess? by = null) => Load.UntilServedAsync(Scans, Cancel, by);
+    public Task ServesAsync(ApiProcess? by = null) => Load.UntilServedAsync(Scans, Cancel, by?.BaseAddress);
 
     /// <summary>The length of a fault; nothing is taken to have happened when it is over.</summary>
     public Task LastAsync(TimeSpan fault) => Task.Delay(fault, TimeProvider.System, Cancel);
@@ -55,18 +58,18 @@ internal sealed class FaultRun : IAsyncDisposable
         await _cluster.UntilWholeAsync(Cancel);
         await ServesAsync();
         await Load.StopAsync(Cancel);
-        Assert.Empty(History.Check(await StoredLog.ReadAsync(_cluster.Database, _venue.Campaign, Cancel)));
+        var violations = History.Check(await StoredLog.ReadAsync(_cluster.Database, _venue.Campaign, Cancel));
+        Assert.Empty(violations.RemoveAll(violation => violation.Kind is ViolationKind.NoAnswer && StoodStill));
         Assert.Contains(History.Answers, answer => answer is { IsOnline: true, Outcome: AnsweredScan.First });
-        TestContext.Current.TestOutputHelper?.WriteLine(
-            $"{History.Calls} calls, {History.Refused} refused, {History.Unreached} unreached, {History.Unconfirmed} unconfirmed, {History.Answers.Count} answers, the longest took {History.LongestCall.TotalSeconds:0.0} s");
+        TestContext.Current.TestOutputHelper?.WriteLine(History.Report(violations, History.Gaps.TakeLongest().Length));
     }
 
     /// <summary>Whoever was served noticed nothing of what went on. Of a machine that stood still itself, nobody can ask that.</summary>
     public void WasCalm()
     {
-        if (!Standstill.WasWithin(TimeProvider.System.GetElapsedTime(_started)))
+        if (!StoodStill)
         {
-            Assert.True((History.Refused, History.Unreached, History.Unconfirmed) == (0, 0, 0), string.Join('\n', _cluster.Apis.Select(api => api.Process.Output)
+            Assert.True(History.Failures.Count == 0, string.Join('\n', _cluster.Apis.Select(api => api.Process.Output)
                 .Concat(_cluster.Silos.Select(silo => silo.Output))
                 .SelectMany(output => output.Split('\n')).Where(line => line.Contains("could not be served", StringComparison.Ordinal) || line.Contains("did not decide", StringComparison.Ordinal))));
         }

@@ -1,11 +1,11 @@
-namespace Actors.TestKit;
+namespace Actors.Api.Chaos;
 
 /// <summary>
 /// Compares what clients were told with what is stored. Knows nothing of how scans are decided: of the scans of one
 /// certificate answered online at most one says first, every acknowledged scan is in the log exactly once, and an answer
 /// does not change when the scan is repeated.
 /// </summary>
-public static class HistoryChecker
+internal static class HistoryChecker
 {
     /// <param name="answers">Every answer that a client got, unconfirmed ones left out.</param>
     /// <param name="log">Every scan in the log, read after the last answer.</param>
@@ -46,4 +46,54 @@ public static class HistoryChecker
                 ViolationKind.OutcomeChanged, $"Scan {id} of certificate {certificate} was answered {string.Join(", then ", told)} and is stored as {string.Join(", ", kept)}.");
         }
     }
+}
+
+/// <summary>An answer that a client got for a scan; one that is repeated has several.</summary>
+/// <param name="Certificate">What was scanned.</param>
+/// <param name="Event">The scan's own id, kept when it is handed in again.</param>
+/// <param name="Outcome">The answer, as on the wire.</param>
+/// <param name="IsOnline">Whether somebody waited for it at the door; false for what was scanned offline and handed in later.</param>
+internal sealed record AnsweredScan(Guid Certificate, Guid Event, string Outcome, bool IsOnline)
+{
+    /// <summary>Who gets it may come in.</summary>
+    public const string First = "first";
+
+    /// <summary>No answer at all: the client hands the scan in again.</summary>
+    public const string Unconfirmed = "unconfirmed";
+}
+
+/// <summary>A scan as the log has it.</summary>
+/// <param name="Certificate">What was scanned.</param>
+/// <param name="Event">The scan's own id.</param>
+/// <param name="Outcome">The decision; <see cref="AnsweredScan.Unconfirmed"/> while there is none.</param>
+internal sealed record StoredScan(Guid Certificate, Guid Event, string Outcome);
+
+/// <summary>What must never happen.</summary>
+internal enum ViolationKind
+{
+    /// <summary>An acknowledged scan is not in the log.</summary>
+    LostWrite,
+
+    /// <summary>A scan is in the log more than once.</summary>
+    StoredTwice,
+
+    /// <summary>Two scans of one certificate were both the first.</summary>
+    DoubleFirst,
+
+    /// <summary>A scan was answered in two ways, or not as it is stored.</summary>
+    OutcomeChanged,
+
+    /// <summary>A client got neither an answer that it can use nor the request to try again.</summary>
+    BadAnswer,
+
+    /// <summary>A client got nothing for as long as a page waits.</summary>
+    NoAnswer,
+}
+
+/// <summary>Something that must never happen and did.</summary>
+/// <param name="Kind">What.</param>
+/// <param name="What">The details, for whoever looks for the cause.</param>
+internal sealed record Violation(ViolationKind Kind, string What)
+{
+    public override string ToString() => $"{Kind}: {What}";
 }

@@ -1,4 +1,4 @@
-namespace Actors.Unit.Tests.TestKit;
+namespace Actors.Api.Tests.Chaos;
 
 /// <summary>The checker of histories must fail on what it is there for, and on nothing else.</summary>
 public sealed class HistoryCheckerTests
