@@ -1,0 +1,78 @@
+# shellcheck shell=bash
+# The beginning of the bash session in which Document runs a document's commands.
+exec 2>&1 8>&1 9<&0
+set -Eeuo pipefail
+mkdir -p "${_state:?}"
+_servers=() _command=''
+_server='^([[:alnum:]_]+=("[^"]*"|[^ ]*) +)*(api|silo|dotnet run --project api( --)?)( +--[[:alpha:]][^&|#]*)? *(#.*)?$'
+
+# set -e alone overlooks a failure in "$(…)" that is an argument
+trap ': >"$_state/failed"' ERR
+# The session outlives a failure until the test closes it, so that its processes can still be found and ended.
+trap '_ended $?' EXIT
+_ended() {
+    set +e
+    tail -n 20 "$_state"/*.log >&8 2>/dev/null
+    printf '\nended with code %s: %s\n@@failed\n' "$1" "$_command" >&8
+    cat <&9 >/dev/null
+    _stop
+}
+
+_program() { # _program <name> <dll>
+    [ -f "$2" ] || return 0
+    printf '#!/bin/bash\nexec dotnet %q "$@"\n' "$2" >"$_state/$1"
+    chmod +x "$_state/$1"
+}
+PATH=$_state:$PATH
+
+curl() {
+    local fail=--fail-with-body
+    if [[ " $* " =~ \ (-[a-zA-Z]*f[a-zA-Z]*|--fail)\  ]]; then fail=--fail; fi
+    command curl --no-progress-meter --max-time 120 "$fail" "$@"
+}
+
+_serve() { # as in another terminal: returns when the server says that it has started
+    local log=$_state/server-${#_servers[@]}.log
+    : >"$log"
+    set -m
+    (set +me; trap - ERR; trap : TERM; eval "$1") >>"$log" 2>&1 8>&- 9<&- &
+    set +m
+    _servers+=($!)
+    until grep -qE '^Actors is at | is active\.' "$log"; do
+        kill -0 $! 2>/dev/null
+        sleep 0.1
+    done
+    cat "$log"
+}
+
+_stop() {
+    local i
+    for ((i = ${#_servers[@]} - 1; i >= 0; i--)); do
+        kill -TERM -- "-${_servers[i]}" 2>/dev/null || true
+        wait "${_servers[i]}" || true
+    done
+    _servers=()
+}
+
+_run() { # command by command, since set -e goes on after "false && true"
+    local _line _lines
+    mapfile -t _lines <<<"$1"
+    _command=''
+    for _line in "${_lines[@]}"; do
+        _command+=${_command:+$'\n'}$_line
+        if [[ $_line == *\\ || -n $(bash -n <<<"$_command" 2>&1 || true) ]]; then continue; fi
+        if [[ $_line == *' # fails'* ]]; then
+            if eval "$_command"; then echo 'It should have failed.'; exit 1; fi
+            rm -f "$_state/failed"
+        elif [[ $_command =~ $_server && ! $_command =~ --help|--version ]]; then
+            _serve "$_command"
+        else
+            eval "$_command"
+        fi
+        [ ! -e "$_state/failed" ]
+        _command=''
+    done
+    bash -n <<<"$_command"
+    [ -z "$_command" ]
+    printf '\n@@done\n'
+}
