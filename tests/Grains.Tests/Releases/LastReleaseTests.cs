@@ -1,0 +1,39 @@
+namespace Actors.Grains.Tests.Releases;
+
+/// <summary>The interfaces and stored states of the last release, kept in <c>last-release.txt</c>, still fit. CONTRIBUTING.md says when it is renewed.</summary>
+public sealed class LastReleaseTests
+{
+    [Fact]
+    public void Contracts_OfTheLastRelease_StillFit()
+    {
+        File.WriteAllLines(Path.Combine(Shell.Repository, "artifacts/contracts.txt"), Contracts.Describe().Select(line => $"{line.Key} = {line.Value}"));
+        var released = File.ReadLines(Path.Combine(Shell.Repository, "tests/Grains.Tests/Releases/last-release.txt"))
+            .Select(line => line.Split(" = ", 2)).ToDictionary(line => line[0], line => line[1]);
+
+        var breaks = Contracts.Breaks(new(released, StringComparer.Ordinal)).ToList();
+
+        Assert.Contains("stored campaign", released);
+        Assert.True(breaks.Count == 0, string.Join('\n', breaks));
+    }
+
+    [Theory]
+    [InlineData("call actors.printing.file shred", "() Task", "is gone")]
+    [InlineData("call actors.printing.file take", "(Guid) Task", "was '(Guid) Task'")]
+    [InlineData("call actors.printing.file take", null, "raise the interface's [Version]")]
+    [InlineData("member actors.printing.reserve #1", "Source: String!", "is 'Name: String!'")]
+    [InlineData("member actors.printing.reserve #4", null, "make it nullable")]
+    [InlineData("stored campaign", """{"Title":"Fair","Keys":[]}""", "loses $.Title")]
+    [InlineData("enum Actors.Tallying.ScanOutcome First", "99", "was '99'")]
+    [InlineData("script schema/postgres/001-orleans.sql", "0", "was '0'")]
+    public void Breaks_AReleaseThatHadItOtherwise_IsNamed(string key, string? old, string expected)
+    {
+        var released = Contracts.Describe();
+        released.Remove(key);
+        if (old is not null)
+        {
+            released[key] = old;
+        }
+
+        Assert.Contains(expected, Assert.Single(Contracts.Breaks(released)), StringComparison.Ordinal);
+    }
+}
