@@ -125,10 +125,10 @@ internal sealed class PdfChecker(Process process) : IDisposable
 
     public static PdfChecker Start()
     {
-        // the program itself: as a host of its own, or by the host that runs it
+        // the program itself: by its own executable where it runs so, since .NET may not be installed then
         var program = Path.Combine(AppContext.BaseDirectory, "Actors.Api.dll");
         var host = Path.GetFileNameWithoutExtension(Environment.ProcessPath) is "dotnet" ? Environment.ProcessPath! : "dotnet";
-        var start = File.Exists(program)
+        var start = File.Exists(program) && Path.GetFileName(Environment.ProcessPath) is not ("Actors.Api" or "Actors.Api.exe")
             ? new ProcessStartInfo(host, [program, PdfWorker.Command])
             : new ProcessStartInfo(Environment.ProcessPath!, [PdfWorker.Command]);
         start.RedirectStandardInput = start.RedirectStandardOutput = start.RedirectStandardError = true;
