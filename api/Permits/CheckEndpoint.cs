@@ -14,7 +14,8 @@ internal static class CheckEndpoint
             .Produces<CheckAnswer>().ProducesProblem(StatusCodes.Status429TooManyRequests);
 
     private static async Task<IResult> CheckAsync(
-        HttpContext http, PermitStore permits, GuessLimiter limiter, WorkCalendar calendar, TimeProvider time, string ds_id, string date)
+        HttpContext http, PermitStore permits, GuessLimiter limiter, WorkCalendar calendar, PermitInstruments instruments, TimeProvider time,
+        string ds_id, string date)
     {
         if (ds_id.Length < LeastDigits || !long.TryParse(ds_id, NumberStyles.None, CultureInfo.InvariantCulture, out var number)
             || !DateOnly.TryParseExact(date, "yyyy-MM-dd", CultureInfo.InvariantCulture, DateTimeStyles.None, out var birthDate))
@@ -36,6 +37,7 @@ internal static class CheckEndpoint
         var now = time.GetUtcNow();
         var isValid = guess.Value?.HoldsOn(calendar.DayOf(now)) == true;
         await permits.AddLookupAsync(new PermitLookup(now, number, isValid, asker.Key), http.RequestAborted);
+        instruments.Checks.Count(isValid ? "Valid" : "Invalid");
         return Results.Ok(isValid ? CheckAnswer.Of(guess.Value!) : CheckAnswer.Invalid);
     }
 }

@@ -1,4 +1,5 @@
 using System.Collections.Concurrent;
+using System.Diagnostics.Metrics;
 using System.Net.WebSockets;
 
 namespace Actors.Api.Printing;
@@ -8,7 +9,8 @@ namespace Actors.Api.Printing;
 /// time, and when silos come or go, which moves grains.
 /// </summary>
 internal sealed partial class TerminalConnections(
-    IGrainFactory grains, Renewals renewals, IOptions<PrintingOptions> options, TimeProvider time, ILogger<TerminalConnections> log) : BackgroundService
+    IGrainFactory grains, Renewals renewals, IOptions<PrintingOptions> options, IMeterFactory meters, TimeProvider time, ILogger<TerminalConnections> log)
+    : BackgroundService
 {
     /// <summary>A terminal that prints reads nothing for a while; one that is gone does so for good.</summary>
     private static readonly TimeSpan LongestSilence = TimeSpan.FromMinutes(3);
@@ -85,7 +87,12 @@ internal sealed partial class TerminalConnections(
         await base.StopAsync(cancellationToken);
     }
 
-    protected override Task ExecuteAsync(CancellationToken stoppingToken) => renewals.RunAsync(() => _lines.Values, RenewAsync, stoppingToken);
+    protected override Task ExecuteAsync(CancellationToken stoppingToken)
+    {
+        meters.Create(PrintingInstruments.MeterName)
+            .CreateObservableGauge("actors.printing.terminals", () => _lines.Count, description: "Terminals that are connected to this process.");
+        return renewals.RunAsync(() => _lines.Values, RenewAsync, stoppingToken);
+    }
 
     private async Task RenewAsync(TerminalLine line)
     {

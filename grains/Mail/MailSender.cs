@@ -15,6 +15,8 @@ internal sealed partial class MailSender(MailStore store, MailOptions options, M
 
     protected override async Task ExecuteAsync(CancellationToken stoppingToken)
     {
+        // makes the counters, before anything can fail
+        MailInstruments.Failed.Add(0);
         if (!options.Sends)
         {
             NoServer(logger, options.Enabled ? "No mail server is set (Mail:Host)" : "Mail is switched off (Mail:Enabled)");
@@ -154,7 +156,7 @@ internal static class MailInstruments
 {
     private static readonly Meter Meter = new("Actors.Mail");
 
-    public static readonly Counter<long> Sent = Meter.CreateCounter<long>("actors.mail.sent", "{mail}", "Mails that the server took");
-    public static readonly Counter<long> Deferred = Meter.CreateCounter<long>("actors.mail.deferred", "{mail}", "Tries to be repeated");
-    public static readonly Counter<long> Failed = Meter.CreateCounter<long>("actors.mail.failed", "{mail}", "Mails given up");
+    public static readonly Counter<long> Sent = Meter.CreateCounterAtZero("actors.mail.sent", "Mails that the server took");
+    public static readonly Counter<long> Deferred = Meter.CreateCounterAtZero("actors.mail.deferred", "Tries to be repeated");
+    public static readonly Counter<long> Failed = Meter.CreateCounterAtZero("actors.mail.failed", "Mails given up");
 }

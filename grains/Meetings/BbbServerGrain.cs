@@ -1,7 +1,8 @@
 namespace Actors.Meetings;
 
 /// <inheritdoc cref="IBbbServerGrain"/>
-internal sealed partial class BbbServerGrain(IBbbApi bbb, BbbServers servers, IOptions<MeetingOptions> options, TimeProvider time, ILogger<BbbServerGrain> log)
+internal sealed partial class BbbServerGrain(
+    IBbbApi bbb, BbbServers servers, MeetingInstruments instruments, IOptions<MeetingOptions> options, TimeProvider time, ILogger<BbbServerGrain> log)
     : Grain, IBbbServerGrain
 {
     /// <summary>How long somebody who looked, or a conference that was put there, makes the server be asked often.</summary>
@@ -123,9 +124,11 @@ internal sealed partial class BbbServerGrain(IBbbApi bbb, BbbServers servers, IO
         {
             // a server that was removed has no conferences of ours
             meetings = (await servers.ReadOrLastAsync()).All.ContainsKey(Name) ? await bbb.GetMeetingsAsync(Name, CancellationToken.None) : [];
+            instruments.Polls.Count("Done");
         }
         catch (IOException failure)
         {
+            instruments.Polls.Count("Failed");
             if (_status.Answers)
             {
                 LogSilent(Name, failure.Message);

@@ -11,6 +11,7 @@ internal sealed partial class MeetingGrain(
     MeetingSecrets secrets,
     Invitations invitations,
     MeetingEvents events,
+    MeetingInstruments instruments,
     IOptions<MeetingOptions> options,
     IOptions<PublicOptions> organisation,
     TimeProvider time,
@@ -111,6 +112,7 @@ internal sealed partial class MeetingGrain(
     private async Task<JoinOutcome> EnterAsync(StoredMeeting meeting, JoinMeeting command, string? userId = null, StoredLink? used = null)
     {
         var outcome = await FindConferenceAsync(meeting);
+        instruments.Joins.Count(outcome.Status.ToString());
         if (outcome is not { Status: MeetingStatus.Done, Conference: { } conference })
         {
             return new(outcome.Status, Problem: outcome.Problem);

@@ -6,7 +6,7 @@ internal static class MeetingServiceCollectionExtensions
     public static IServiceCollection AddMeetings(this IServiceCollection services)
     {
         services.TryAddSingleton<BbbServers>();
-        return services.AddHostedService<ServerWatch>();
+        return services.AddSingleton<MeetingInstruments>().AddHostedService<ServerWatch>();
     }
 
     /// <summary>What silos and servers have in common: the servers' API and invitations by mail.</summary>

@@ -6,7 +6,8 @@ namespace Actors.Permits;
 
 /// <summary>A dossier. What it holds is a row, written with its alerts and its permit; the grain is the only one who writes it.</summary>
 internal sealed partial class DossierGrain(
-    DossierStore dossiers, AlertRules rules, WorkCalendar calendar, IPermitMails mails, TimeProvider time, ILogger<DossierGrain> log) : Grain, IDossierGrain
+    DossierStore dossiers, AlertRules rules, WorkCalendar calendar, IPermitMails mails, PermitInstruments instruments, TimeProvider time,
+    ILogger<DossierGrain> log) : Grain, IDossierGrain
 {
     private const int Retries = 3;
     private static readonly TimeSpan CertificateRetry = TimeSpan.FromMinutes(1);
@@ -31,6 +32,7 @@ internal sealed partial class DossierGrain(
                     old?.Alerts ?? [], PermitRules.Of(record)))
                 : old;
         });
+        instruments.Dossiers.Count(status.ToString());
         if (status is SaveDossierStatus.Saved)
         {
             await KeepCertificateAsync();

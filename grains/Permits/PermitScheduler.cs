@@ -42,5 +42,5 @@ internal static class PermitServiceCollectionExtensions
 
     /// <summary>What a front needs as well.</summary>
     public static IServiceCollection AddPermitRules(this IServiceCollection services) =>
-        services.AddSingleton<WorkCalendar>().AddSingleton<Dashboards>().AddSingleton<DossierReader>();
+        services.AddSingleton<WorkCalendar>().AddSingleton<Dashboards>().AddSingleton<DossierReader>().AddSingleton<PermitInstruments>();
 }

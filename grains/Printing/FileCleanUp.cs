@@ -35,5 +35,6 @@ internal sealed partial class FileCleanUp(
 internal static class PrintingServiceCollectionExtensions
 {
     /// <summary>What printing needs in a silo beside its grains.</summary>
-    public static void AddPrinting(this IServiceCollection services) => services.AddHostedService<FileCleanUp>().AddHostedService<PrintBackfill>();
+    public static void AddPrinting(this IServiceCollection services) =>
+        services.AddSingleton<PrintingInstruments>().AddHostedService<FileCleanUp>().AddHostedService<PrintBackfill>();
 }

@@ -3,7 +3,7 @@ namespace Actors.Printing;
 /// <inheritdoc cref="IPrintFileGrain"/>
 internal sealed class PrintFileGrain(
     [PersistentState(PrintFileState.Name)] IPersistentState<PrintFileState> state, IFileStore files, PrintFacts facts,
-    PrintFileList list, IOptions<PrintingOptions> options, TimeProvider time) : Grain, IPrintFileGrain
+    PrintFileList list, PrintingInstruments instruments, IOptions<PrintingOptions> options, TimeProvider time) : Grain, IPrintFileGrain
 {
     /// <summary>How long a terminal that asks again is taken to ask for the same print.</summary>
     private static readonly TimeSpan SamePrint = TimeSpan.FromMinutes(1);
@@ -39,11 +39,17 @@ internal sealed class PrintFileGrain(
 
     public Task<PrintFileInfo?> GetAsync() => Task.FromResult(Live?.Describe(Pin));
 
-    public Task<PrintFileOutcome> AcceptAsync(AcceptPrintContent command) => ChangeAsync(file =>
-        file.StoredName is null ? file with { StoredName = command.StoredName, Pages = command.Pages, Bytes = command.Bytes }
-        // its own answer may have been lost
-        : file.StoredName == command.StoredName ? file
-        : null);
+    public async Task<PrintFileOutcome> AcceptAsync(AcceptPrintContent command)
+    {
+        var wasEmpty = _file?.StoredName is null;
+        var outcome = await ChangeAsync(file =>
+            file.StoredName is null ? file with { StoredName = command.StoredName, Pages = command.Pages, Bytes = command.Bytes }
+            // its own answer may have been lost
+            : file.StoredName == command.StoredName ? file
+            : null);
+        instruments.Uploads.Add(wasEmpty && outcome.Status is PrintFileStatus.Done ? 1 : 0);
+        return outcome;
+    }
 
     public Task<PrintFileOutcome> ChangeAsync(PrintOptionsChange change) => ChangeAsync(file => file with { Options = file.Options.With(change) });
 
@@ -66,6 +72,7 @@ internal sealed class PrintFileGrain(
 
             // counted before it is handed out; when the second write fails the terminal asks again, and that is one too many, not one too few
             await facts.AddAsync(print, CancellationToken.None);
+            instruments.Sheets.Add(print.Sheets);
             await (quota?.ReleaseAsync([print.Id]) ?? Task.CompletedTask);
             await StoreAsync(file with { Terminal = terminal, TakenAt = now });
             await list.SetProgressAsync([FileProgress.Of(print)], CancellationToken.None);

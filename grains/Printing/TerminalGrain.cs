@@ -2,7 +2,7 @@ namespace Actors.Printing;
 
 /// <inheritdoc cref="ITerminalGrain"/>
 internal sealed partial class TerminalGrain(
-    [PersistentState("terminal")] IPersistentState<TerminalState> state, PrintFacts facts,
+    [PersistentState("terminal")] IPersistentState<TerminalState> state, PrintFacts facts, PrintingInstruments instruments,
     PrintFileList list, IOptions<PrintingOptions> options, TimeProvider time, ILogger<TerminalGrain> log) : Grain, ITerminalGrain
 {
     private readonly PrintingOptions _options = options.Value;
@@ -199,8 +199,11 @@ internal sealed partial class TerminalGrain(
         return QueueStatus.Queued;
     }
 
-    private async Task CountAsync(QueuedFile file) =>
+    private async Task CountAsync(QueuedFile file)
+    {
         await facts.AddAsync(new PrintFact(file.Print, file.File, file.Owner, Id, time.GetUtcNow(), file.Sheets), CancellationToken.None);
+        instruments.Sheets.Add(file.Sheets);
+    }
 
     private async Task StoreAsync(TerminalState next)
     {
@@ -211,7 +214,17 @@ internal sealed partial class TerminalGrain(
     private async Task StoreStateAsync(TerminalState next)
     {
         await this.StoreAsync(state, next);
+        if (instruments.Jobs.Enabled)
+        {
+            foreach (var (_, reached) in StatesOf(next).Except(StatesOf(_state)))
+            {
+                instruments.Jobs.Count(reached.ToString());
+            }
+        }
+
         _state = next;
+
+        static IEnumerable<(Guid, PrintState)> StatesOf(TerminalState terminal) => terminal.Jobs().Select(job => (job.Id, job.Progress.State));
     }
 
     private async Task UpdateListAsync()

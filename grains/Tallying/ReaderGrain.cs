@@ -207,7 +207,7 @@ internal sealed partial class ReaderGrain(
     private ScanResult Answer(ScanReport report, ScanAnswer? answer)
     {
         var outcome = answer?.Decision.Outcome ?? ScanOutcome.Unconfirmed;
-        instruments.Scans.Add(1, new KeyValuePair<string, object?>("outcome", outcome));
+        instruments.Scans.Count(outcome.ToString());
         var first = answer is null ? _gossip!.FindFirst(report.CertificateId) : answer.Decision.First;
         return new ScanResult(report.EventId, outcome, first, answer?.Returning ?? false);
     }

@@ -24,10 +24,10 @@ internal sealed class TallyingInstruments
     public TallyingInstruments(IMeterFactory meters)
     {
         var meter = meters.Create("Actors.Tallying");
-        Scans = meter.CreateCounter<long>("actors.tallying.scans", "{scan}", "Scans answered, by outcome.");
-        Conflicts = meter.CreateCounter<long>("actors.tallying.conflicts", "{scan}", "Scans that met another one made offline.");
-        Pushes = meter.CreateCounter<long>("actors.tallying.pushes", "{page}", "Pages of events pushed to readers.");
-        Full = meter.CreateCounter<long>("actors.tallying.full", "{time}", "How often a campaign reached its capacity.");
+        Scans = meter.CreateCounterAtZero("actors.tallying.scans", "Scans answered, by outcome.", Enum.GetNames<ScanOutcome>());
+        Conflicts = meter.CreateCounterAtZero("actors.tallying.conflicts", "Scans that met another one made offline.");
+        Pushes = meter.CreateCounterAtZero("actors.tallying.pushes", "Pages of events pushed to readers.");
+        Full = meter.CreateCounterAtZero("actors.tallying.full", "How often a campaign reached its capacity.");
         SyncSize = meter.CreateHistogram<int>("actors.tallying.sync.size", "{scan}", "Scans in one synchronisation.");
     }
 

@@ -6,7 +6,8 @@ namespace Actors.Webhooks;
 /// <remarks>It holds nothing that is not in the tables: what was posted but not recorded when its process died is posted again.</remarks>
 internal sealed partial class WebhookGrain(
     WebhookStore hooks, WebhookQueue queue, WebhookSender sender, ITallyLog tallyLog, TallyEvents scans, MailQueue mails, IHostApplicationLifetime lifetime,
-    IOptions<WebhookOptions> options, IOptions<TallyingOptions> tallying, TimeProvider time, ILogger<WebhookGrain> log) : Grain, IWebhookGrain
+    IOptions<WebhookOptions> options, IOptions<TallyingOptions> tallying, WebhookInstruments instruments, TimeProvider time, ILogger<WebhookGrain> log)
+    : Grain, IWebhookGrain
 {
     private const int Batch = 200;
     private static readonly TimeSpan s_interval = TimeSpan.FromSeconds(1);
@@ -76,6 +77,7 @@ internal sealed partial class WebhookGrain(
         do
         {
             attempts.Add(await sender.SendAsync(hook, waiting[attempts.Count], _stopping));
+            instruments.Posts.Count(attempts[^1].IsDelivered ? "Done" : "Failed");
         }
         while (attempts[^1].IsDelivered && attempts.Count < waiting.Length && time.GetElapsedTime(began) < s_interval);
 

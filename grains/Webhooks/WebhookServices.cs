@@ -8,6 +8,7 @@ internal static class WebhookServices
     public static IServiceCollection AddWebhooks(this IServiceCollection services)
     {
         services.TryAddSingleton<IPushNetwork, PushNetwork>();
+        services.AddSingleton<WebhookInstruments>();
         return services.AddSingleton<WebhookSender>().AddHostedService<WebhookWatch>().AddHostedService<WebhookRetention>().AddHostedService<ConferenceWatch>();
     }
 }

@@ -1,0 +1,12 @@
+using System.Diagnostics.Metrics;
+
+namespace Actors.Webhooks;
+
+/// <summary>What webhooks measure.</summary>
+internal sealed class WebhookInstruments(IMeterFactory meters)
+{
+    public const string MeterName = "Actors.Webhooks";
+
+    public Counter<long> Posts { get; } = meters.Create(MeterName).CreateCounterAtZero(
+        "actors.webhooks.posts", "Attempts to deliver an event.", "Done", "Failed");
+}
