@@ -12,7 +12,6 @@ using Actors.Api.Tallying;
 using Actors.Api.Webhooks;
 using Actors.Silo.Hosting;
 using Actors.Silo.Telemetry;
-using OpenTelemetry.Trace;
 
 if (args is [PdfWorker.Command])
 {
@@ -48,8 +47,7 @@ if (builder.AddSettings() is { Count: > 0 } problems)
 
 builder.AddLogs(arguments.Command == Commands.Demo ? LogLevel.Warning : LogLevel.Information);
 builder.AddKestrel();
-builder.AddTelemetry(builder.Services.Find<OtlpOptions>());
-builder.Services.ConfigureOpenTelemetryTracerProvider(static traces => traces.AddAspNetCoreInstrumentation());
+builder.AddApiTelemetry();
 builder.AddGrains(arguments.Serves());
 builder.Services.AddFront();
 builder.Services.AddProblems();

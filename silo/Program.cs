@@ -35,7 +35,7 @@ if (connections.Actors is not { } database)
 }
 
 builder.AddLogs();
-builder.AddTelemetry(builder.Services.Find<OtlpOptions>());
+builder.AddTelemetry(ProcessRole.Silo);
 builder.Services.AddActorsStorage(builder.Services.Find<DataOptions>().FullPath, database, exclusive: true);
 builder.AddClusterSilo(builder.Services.Find<ClusterOptions>(), connections.Redis);
 builder.Services.AddConferences().AddPushSending().AddMail();

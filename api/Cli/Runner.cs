@@ -77,9 +77,9 @@ internal static class Runner
                 using var patience = new CancellationTokenSource(s_stopPatience, TimeProvider.System);
                 await app.StopAsync(patience.Token);
             }
-            catch (Exception failure) when (failure is ArgumentNullException or OperationCanceledException or AggregateException)
+            catch (Exception failure) when (failure is ArgumentNullException or InvalidOperationException or OperationCanceledException or AggregateException)
             {
-                // a host that failed before it made its services has nothing to stop; why it failed is said by the caller
+                // a host that failed before it started its services has nothing to stop; why it failed is said by the caller
             }
 
             throw;

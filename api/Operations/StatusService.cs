@@ -12,16 +12,27 @@ internal sealed partial class StatusService(
     public async Task<StatusReport> GetStatusAsync(Caller caller, CancellationToken cancellationToken)
     {
         caller.Needs(Scopes.ConsoleRead);
+        return await ReadStatusAsync(cancellationToken);
+    }
+
+    /// <summary>The same for this process itself, which needs no scope.</summary>
+    public async Task<StatusReport> ReadStatusAsync(CancellationToken cancellationToken)
+    {
         var ping = TryAsync(_ => PingAsync(), otherwise: false, cancellationToken);
         var write = TryAsync(token => readiness.StorageProblemAsync(token).AsTask(), $"no answer within {s_patience.TotalSeconds} s", cancellationToken);
         var stored = TryAsync<StoredStatus?>(async token => await ReadAsync(token), otherwise: null, cancellationToken);
-        return new StatusReport(time.GetUtcNow(), await ListProcessesAsync(caller, cancellationToken), await ping, await write, await stored);
+        return new StatusReport(time.GetUtcNow(), await ReadProcessesAsync(cancellationToken), await ping, await write, await stored);
     }
 
     /// <summary>This process first; it alone while the database does not answer.</summary>
     public async Task<IReadOnlyList<ProcessInfo>> ListProcessesAsync(Caller caller, CancellationToken cancellationToken)
     {
         caller.Needs(Scopes.ConsoleRead);
+        return await ReadProcessesAsync(cancellationToken);
+    }
+
+    private async Task<IReadOnlyList<ProcessInfo>> ReadProcessesAsync(CancellationToken cancellationToken)
+    {
         var others = (await TryAsync(processes.ListAsync, [], cancellationToken)).Where(process => process.Name != ProcessInfo.OwnName);
         return [self.Describe(), .. others.OrderBy(process => process.Role).ThenBy(process => process.Name)];
     }

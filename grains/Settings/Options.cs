@@ -102,6 +102,24 @@ internal sealed class OtlpOptions : ISettings
 
     /// <summary>Headers for the collector, <c>name=value</c> with commas. Default: none.</summary>
     public string? Headers { get; set; }
+
+    /// <summary>The share of requests that are traced. Default: 1, all.</summary>
+    [Range(0.0, 1.0, ErrorMessage = "{0} must be from {1} to {2}")]
+    public double TraceRatio { get; set; } = 1;
+}
+
+/// <summary>Where Prometheus fetches the metrics of this process.</summary>
+internal sealed class PrometheusOptions : ISettings
+{
+    public static string Section => "Prometheus";
+
+    /// <summary>Address and port of /metrics, which asks for no token. Default: none.</summary>
+    [NotSecret]
+    public string? Listen { get; set; }
+
+    public IEnumerable<string> Problems() => Listen is null || (IPEndPoint.TryParse(Listen, out var endpoint) && endpoint.Port != 0)
+        ? []
+        : [$"Prometheus:Listen is '{Listen}', but must be an address of this machine and a port such as 127.0.0.1:9464."];
 }
 
 /// <summary>How telemetry travels.</summary>

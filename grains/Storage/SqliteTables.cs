@@ -51,14 +51,14 @@ internal sealed class SqliteTables : Tables, IDisposable
     public override string OneAtATime(int what) => "";
 
     /// <summary>One row after the other, by a statement that stays prepared: that is much quicker than one that takes JSON apart.</summary>
-    public override ValueTask<RowsPlaced> InsertAsync(PlacedRows rows) => WriteAsync(async connection =>
+    public override ValueTask<RowsPlaced> InsertAsync(PlacedRows rows) => this.TraceAsync("SQL write", InsertText(rows), () => WriteAsync(async connection =>
     {
         await connection.ExecuteAsync(rows.Head.Advance, new { now = rows.Now, count = (long)rows.Values.Count });
         var (end, previous) = await connection.QuerySingleAsync<(long, long)>(rows.Head.Step);
         var insert = Prepared(rows);
         var place = end - rows.Values.Count;
         return new RowsPlaced(previous, end, [.. rows.Values.Select(row => insert.Run(row, ++place))]);
-    }, CancellationToken.None);
+    }, CancellationToken.None));
 
     public void Dispose()
     {
@@ -118,12 +118,14 @@ internal sealed class SqliteTables : Tables, IDisposable
         }
     }
 
+    private static string InsertText(PlacedRows rows) =>
+        $"INSERT INTO {rows.Table} ({rows.Names}) VALUES ({string.Join(", ", Enumerable.Repeat("?", rows.Names.AsSpan().Count(',') + 1))}) {rows.OnConflict}";
+
     private SqliteInsert Prepared(PlacedRows rows)
     {
         if (!_prepared.TryGetValue(rows.Table, out var insert))
         {
-            var values = string.Join(", ", rows.Names.Split(", ").Select(_ => "?"));
-            _prepared[rows.Table] = insert = new SqliteInsert(_writer.Handle!, $"INSERT INTO {rows.Table} ({rows.Names}) VALUES ({values}) {rows.OnConflict}");
+            _prepared[rows.Table] = insert = new SqliteInsert(_writer.Handle!, InsertText(rows));
         }
 
         return insert;

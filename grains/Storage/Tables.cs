@@ -1,5 +1,6 @@
 using System.Data;
 using System.Data.Common;
+using System.Diagnostics;
 using System.Text.Encodings.Web;
 using System.Text.Json.Serialization;
 using System.Threading.Channels;
@@ -61,7 +62,7 @@ internal abstract class Tables(StorageHealth health)
     public virtual void GiveUp(string why) => throw new IOException($"The database was replaced: {why}.");
 
     public ValueTask<ImmutableArray<T>> ListAsync<T>(string sql, object? parameters, Func<DbDataReader, T> read, CancellationToken cancellationToken) =>
-        ReadAsync(connection => RunAsync(connection, sql, parameters, read), cancellationToken);
+        this.TraceAsync("SQL read", sql, () => ReadAsync(connection => RunAsync(connection, sql, parameters, read), cancellationToken));
 
     /// <summary>The first row of a query, or the default value where there is none.</summary>
     public async ValueTask<T?> FindAsync<T>(string sql, object? parameters, Func<DbDataReader, T> read, CancellationToken cancellationToken) =>
@@ -70,11 +71,11 @@ internal abstract class Tables(StorageHealth health)
     /// <summary>Changes rows, durably. Several statements in one text are all or none.</summary>
     /// <returns>How many rows changed.</returns>
     public ValueTask<int> WriteAsync(string sql, object? parameters, CancellationToken cancellationToken) =>
-        WriteAsync(connection => connection.ExecuteAsync(sql, parameters), cancellationToken);
+        this.TraceAsync("SQL write", sql, () => WriteAsync(connection => connection.ExecuteAsync(sql, parameters), cancellationToken));
 
     /// <summary>The same for statements that return rows (<c>RETURNING</c>).</summary>
     public ValueTask<ImmutableArray<T>> WriteAsync<T>(string sql, object? parameters, Func<DbDataReader, T> read, CancellationToken cancellationToken) =>
-        WriteAsync(connection => RunAsync(connection, sql, parameters, read), cancellationToken);
+        this.TraceAsync("SQL write", sql, () => WriteAsync(connection => RunAsync(connection, sql, parameters, read), cancellationToken));
 
     /// <summary>Inserts many rows, durably, all that are not there already.</summary>
     public abstract ValueTask<RowsPlaced> InsertAsync(PlacedRows rows);
@@ -204,7 +205,7 @@ internal sealed class Groups<TItem, TResult> : IDisposable
     /// <summary>Waits for room in the queue, then for the result.</summary>
     public async Task<TResult> AddAsync(TItem item)
     {
-        var waiting = new Waiting(item, new TaskCompletionSource<TResult>(TaskCreationOptions.RunContinuationsAsynchronously));
+        var waiting = new Waiting(item, new TaskCompletionSource<TResult>(TaskCreationOptions.RunContinuationsAsynchronously), Activity.Current);
         await _queue.Writer.WriteAsync(waiting);
         return await waiting.Result.Task;
     }
@@ -235,6 +236,7 @@ internal sealed class Groups<TItem, TResult> : IDisposable
     {
         try
         {
+            StatementSpans.RunFor(group.Select(waiting => waiting.Caller));
             var results = await _run(group.ConvertAll(waiting => waiting.Item));
             for (var i = 0; i < group.Count; i++)
             {
@@ -253,7 +255,7 @@ internal sealed class Groups<TItem, TResult> : IDisposable
         }
     }
 
-    private sealed record Waiting(TItem Item, TaskCompletionSource<TResult> Result);
+    private sealed record Waiting(TItem Item, TaskCompletionSource<TResult> Result, Activity? Caller);
 }
 
 /// <summary>Rows to insert, each of which gets a place in the order of the commits.</summary>

@@ -3,6 +3,7 @@ using Actors.Meetings;
 using Actors.Notifications;
 using Actors.Permits;
 using Actors.Printing;
+using Actors.Silo.Telemetry;
 using Actors.Tallying;
 using Actors.Webhooks;
 using Microsoft.Extensions.DependencyInjection.Extensions;
@@ -42,7 +43,7 @@ internal static class SiloHosting
         builder.Services.AddActorsStorage(builder.Services.Find<DataOptions>().FullPath, connections.Actors, serves);
         if (connections.Actors is null)
         {
-            builder.UseOrleans(silo => silo.BeAlone().AddActorsGrains().AddDashboard(WithoutLogs));
+            builder.UseOrleans(silo => silo.BeAlone().AddTracing().AddActorsGrains().AddDashboard(WithoutLogs));
         }
         else
         {
@@ -54,11 +55,11 @@ internal static class SiloHosting
 
     /// <summary>A silo of the cluster that shares a database and, where there is one, a Redis.</summary>
     public static IHostApplicationBuilder AddClusterSilo(this IHostApplicationBuilder builder, Settings.ClusterOptions cluster, string? redis) =>
-        builder.UseOrleans(silo => silo.JoinCluster(cluster, redis).AddActorsGrains().AddDashboard(WithoutLogs));
+        builder.UseOrleans(silo => silo.JoinCluster(cluster, redis).AddTracing().AddActorsGrains().AddDashboard(WithoutLogs));
 
     /// <summary>A process that calls the grains of a cluster and holds none.</summary>
     public static IHostApplicationBuilder AddClusterClient(this IHostApplicationBuilder builder, Settings.ClusterOptions cluster, string? redis) =>
-        builder.UseOrleansClient(client => client.JoinCluster(cluster, redis).AddDashboard(WithoutLogs).Services.AddExceptionTypes());
+        builder.UseOrleansClient(client => client.AddTracing().JoinCluster(cluster, redis).AddDashboard(WithoutLogs).Services.AddExceptionTypes());
 
     /// <summary>The product's grains, what they need, and where Orleans stores their state and reminders.</summary>
     public static ISiloBuilder AddActorsGrains(this ISiloBuilder silo)
@@ -114,6 +115,7 @@ internal static class SiloSettings
         .Add<ClusterOptions>()
         .Add<MailOptions>()
         .Add<OtlpOptions>()
+        .Add<PrometheusOptions>()
         .Add<TallyingOptions>()
         .Add<PrintingOptions>()
         .Add<PublicOptions>()

@@ -1,6 +1,10 @@
-using System.Diagnostics;
 using System.Reflection;
-using OpenTelemetry;
+using Actors.Meetings;
+using Actors.Operations;
+using Actors.Permits;
+using Actors.Printing;
+using Actors.Tallying;
+using Actors.Webhooks;
 using OpenTelemetry.Exporter;
 using OpenTelemetry.Metrics;
 using OpenTelemetry.Resources;
@@ -8,28 +12,61 @@ using OpenTelemetry.Trace;
 
 namespace Actors.Silo.Telemetry;
 
-/// <summary>Traces and metrics by OTLP: the framework's own and ours (<c>Actors.*</c>), when a collector is named.</summary>
+/// <summary>Metrics for Prometheus, and traces and metrics for an OTLP collector, as far as the settings ask for them.</summary>
 internal static class OpenTelemetryExport
 {
     private static readonly string[] StandardVariables =
         ["OTEL_EXPORTER_OTLP_ENDPOINT", "OTEL_EXPORTER_OTLP_TRACES_ENDPOINT", "OTEL_EXPORTER_OTLP_METRICS_ENDPOINT"];
 
-    public static void AddTelemetry(this IHostApplicationBuilder builder, OtlpOptions otlp)
+    private static readonly Type[] s_instruments =
+        [typeof(TallyingInstruments), typeof(PrintingInstruments), typeof(MeetingInstruments), typeof(PermitInstruments), typeof(WebhookInstruments)];
+
+    /// <summary>Call it before any hosted service is added. False when nobody collects anything: nothing is added then.</summary>
+    public static bool AddTelemetry(this IHostApplicationBuilder builder, ProcessRole role)
     {
-        if (otlp.Endpoint is null && StandardVariables.All(name => string.IsNullOrEmpty(builder.Configuration[name])))
+        var (otlp, listen) = (builder.Services.Find<OtlpOptions>(), builder.Services.Find<PrometheusOptions>().Listen);
+        var hasCollector = otlp.Endpoint is not null || StandardVariables.Any(name => !string.IsNullOrEmpty(builder.Configuration[name]));
+        if (!hasCollector && listen is null)
         {
-            return;
+            return false;
         }
 
-        builder.Services.AddOpenTelemetry()
-            .ConfigureResource(resource => resource.AddService("actors", serviceVersion: ProgramVersion.Text))
-            .WithTracing(traces => traces
-                .AddSource("System.Net.Http", "Actors.*")
-                .AddProcessor(new MaskingProcessor())
-                .AddOtlpExporter(exporter => Apply(otlp, exporter, "v1/traces")))
+        var telemetry = builder.Services.AddOpenTelemetry()
+            .ConfigureResource(resource => resource
+                .AddService("actors", serviceVersion: ProgramVersion.Text, serviceInstanceId: ProcessInfo.OwnName)
+                .AddAttributes([new("role", role.ToString().ToLowerInvariant())])
+                .AddEnvironmentVariableDetector())
             .WithMetrics(metrics => metrics
-                .AddMeter("Microsoft.AspNetCore.*", "System.Net.Http", "System.Runtime", "Actors.*")
-                .AddOtlpExporter((exporter, _) => Apply(otlp, exporter, "v1/metrics")));
+                // not System.Net.Http, whose labels are hosts that strangers name; Orleans has a label for each life of a silo
+                .AddMeter("Microsoft.AspNetCore.*", "System.Runtime", "Microsoft.Orleans", "Actors.*")
+                .AddView(instrument => instrument is { Meter.Name: "Microsoft.Orleans", Name: not "orleans-catalog-activations" } ? MetricStreamConfiguration.Drop : null));
+        builder.Services.AddHostedService(services =>
+        {
+            // in this order: a counter's first 0 is lost while no provider listens
+            services.GetRequiredService<MeterProvider>();
+            Array.ForEach(s_instruments, type => services.GetService(type));
+            return ActivatorUtilities.CreateInstance<ProcessMetrics>(services);
+        });
+        if (listen is not null)
+        {
+            telemetry.WithMetrics(metrics => metrics.AddPrometheusExporter(exporter =>
+            {
+                exporter.ScopeInfoEnabled = false;
+                exporter.ResourceConstantLabels = name => name is "role";
+            }));
+        }
+
+        if (hasCollector)
+        {
+            telemetry.WithMetrics(metrics => metrics.AddOtlpExporter((exporter, _) => Apply(otlp, exporter, "v1/metrics")));
+            telemetry.WithTracing(traces => traces
+                .AddSource("Microsoft.Orleans.Application", "Microsoft.Orleans.Lifecycle", "Microsoft.Orleans.Storage", "System.Net.Http", "Actors.*")
+                .SetSampler(new RequestSampler(otlp.TraceRatio))
+                .AddProcessor(new SpanScrubber())
+                .AddOtlpExporter(exporter => Apply(otlp, exporter, "v1/traces")));
+        }
+
+        return true;
     }
 
     /// <summary>What the settings leave out comes from the standard variables.</summary>
@@ -40,24 +77,6 @@ internal static class OpenTelemetryExport
             exporter.Protocol = otlp.Protocol is OtlpProtocol.Grpc ? OtlpExportProtocol.Grpc : OtlpExportProtocol.HttpProtobuf;
             exporter.Endpoint = otlp.Protocol is OtlpProtocol.Grpc ? endpoint : new Uri($"{endpoint.AbsoluteUri.TrimEnd('/')}/{path}");
             exporter.Headers = otlp.Headers ?? exporter.Headers;
-        }
-    }
-
-    /// <summary>No key leaves the house in a trace.</summary>
-    internal sealed class MaskingProcessor : BaseProcessor<Activity>
-    {
-        public override void OnEnd(Activity data)
-        {
-            data.SetTag("url.query", null);
-            if (data.GetTagItem("url.path") is string path)
-            {
-                data.SetTag("url.path", Masking.Keys(path));
-            }
-
-            if (data.GetTagItem("url.full") is string full)
-            {
-                data.SetTag("url.full", Masking.Host(full));
-            }
         }
     }
 }

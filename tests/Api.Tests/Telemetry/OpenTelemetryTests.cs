@@ -1,38 +1,63 @@
-using Microsoft.AspNetCore.Builder;
-using Microsoft.AspNetCore.Http;
+using System.Diagnostics;
+using Actors.Silo.Telemetry;
+using OpenTelemetry.Metrics;
+using OpenTelemetry.Trace;
 
 namespace Actors.Api.Tests.Telemetry;
 
-public sealed class OpenTelemetryTests
+/// <summary>One process on SQLite; Deploy.Tests has the same for a cluster.</summary>
+public sealed class OpenTelemetryTests(ApiFactory plain) : IClassFixture<ApiFactory>
 {
-    private const string Uuid = "0f8fad5b-d9cb-469f-a165-70867728950e";
+    private static CancellationToken Cancel => TestContext.Current.CancellationToken;
 
     [Fact]
-    public async Task Export_WithACollector_SendsTracesWithoutKeys()
+    public async Task Scans_ThatShareCommits_EachHaveATraceToTheStatement_WithoutKeys()
     {
-        var traces = new TaskCompletionSource<string>(TaskCreationOptions.RunContinuationsAsynchronously);
-        await using var collector = WebApplication.CreateSlimBuilder(["--urls=http://127.0.0.1:0", "--Logging:LogLevel:Default=Warning"]).Build();
-        collector.MapPost("/v1/{kind}", async (string kind, HttpRequest request) =>
+        await using var collector = await TraceCollector.StartAsync();
+        var metrics = $"127.0.0.1:{LoopbackPorts.Next()}";
+        await using var api = await ApiProcess.StartAsync(Cancel, [.. collector.Settings, $"--Prometheus:Listen={metrics}"]);
+        using var client = api.CreateClient();
+        Assert.Matches("actors_tallying_scans_total.*Unconfirmed.* 0", await client.GetStringAsync(new Uri($"http://{metrics}/metrics"), Cancel));
+        Assert.Equal(HttpStatusCode.NotFound, (await client.GetAsync("/metrics?access_token=act_secret".ToUri(), Cancel)).StatusCode);
+        (await client.PutAsJsonAsync("/api/campaigns/secret-party", new { name = "Door" }, Cancel)).EnsureSuccessStatusCode();
+        var people = Enumerable.Range(0, RequestSampler.MaxChildren + 20).Select(_ => new { uuid = Guid.NewGuid(), data = new { name = "Lovelace" } }).ToList();
+        (await client.PostAsJsonAsync("/api/campaigns/secret-party/certificates", people, Cancel)).EnsureSuccessStatusCode();
+
+        await Task.WhenAll(people.Take(12).Select(async person =>
         {
-            using var body = new MemoryStream();
-            await request.Body.CopyToAsync(body, TestContext.Current.CancellationToken);
-            var text = Encoding.Latin1.GetString(body.ToArray());
-            if (kind == "traces" && text.Contains("/qrcode/", StringComparison.Ordinal))
-            {
-                traces.TrySetResult(text);
-            }
-        });
-        await collector.StartAsync(TestContext.Current.CancellationToken);
-        await using var api = await ApiProcess.StartAsync(
-            TestContext.Current.CancellationToken, "--Otlp:Endpoint", collector.Urls.Single(), "--Otlp:Protocol", "httpprotobuf");
-        using var client = api.CreateClient(admin: false);
+            var reader = Guid.NewGuid();
+            (await client.PostAsJsonAsync($"/qrcode/secret-party/save-reader/{reader}", new { name = "Door", tally = true }, Cancel)).EnsureSuccessStatusCode();
+            var scan = new { certificate = person.uuid, @event = Guid.NewGuid(), timestamp = TimeProvider.System.GetUtcNow().ToUnixTimeSeconds() };
+            (await client.PostAsJsonAsync($"/pointage/?uuid={reader}", new { events = new[] { scan } }, Cancel)).EnsureSuccessStatusCode();
+        }));
 
-        await client.GetAsync($"/qrcode/demo/nothing/{Uuid}?access_token=act_secret&uuid={Uuid}".ToUri(), TestContext.Current.CancellationToken);
+        var paths = await collector.WaitForPathsAsync("POST /pointage", "INSERT INTO tally_event", 12, Cancel);
+        Assert.Equal(12, paths.DistinctBy(path => path[^1].Trace).Count());
+        Assert.All(paths, path => Assert.Matches("IReaderGrain.*ICertificateGrain.*SQL write$", string.Join(' ', path.Select(span => span.Name))));
+        Assert.Equal(RequestSampler.MaxChildren, collector.Spans.CountBy(span => span.Parent).Max(children => children.Value));
+        Assert.All(collector.Spans.Where(span => span.Parent is ""), root => Assert.Matches("^(GET$|PUT /|POST /)", root.Name));
+        Assert.All(collector.Spans, span => Assert.DoesNotMatch("[0-9a-f]{8}-?[0-9a-f]{4}-?4[0-9a-f]{3}|secret-party|act_|Lovelace", span.Text));
+    }
 
-        var sent = await traces.Task.WaitAsync(TimeSpan.FromMinutes(1), TestContext.Current.CancellationToken);
-        Assert.Contains("/qrcode/demo/nothing/0f8fad5b", sent, StringComparison.Ordinal);
-        Assert.Contains("http.response.status_code", sent, StringComparison.Ordinal);
-        Assert.DoesNotContain(Uuid, sent, StringComparison.Ordinal);
-        Assert.DoesNotContain("act_secret", sent, StringComparison.Ordinal);
+    [Fact]
+    public void Span_OfAFailure_KeepsNoTextOfIt()
+    {
+        using var span = new Activity("call").SetTag("exception.message", "Ada").SetTag("exception.type", "IOException")
+            .AddException(new IOException("Ada")).SetStatus(ActivityStatusCode.Error, "Ada");
+        using var scrubber = new SpanScrubber();
+
+        scrubber.OnEnd(span);
+
+        Assert.Equal("exception.type", Assert.Single(span.TagObjects).Key);
+        Assert.Empty(Assert.Single(span.Events).Tags);
+        Assert.Equal((ActivityStatusCode.Error, null), (span.Status, span.StatusDescription));
+    }
+
+    [Fact]
+    public void Server_WithoutACollector_HasNothingThatMeasures()
+    {
+        Assert.Null(plain.Services.GetService<TracerProvider>());
+        Assert.Null(plain.Services.GetService<MeterProvider>());
+        Assert.DoesNotContain(plain.Services.GetServices<IOutgoingGrainCallFilter>(), filter => filter.GetType().Name.StartsWith("Activity", StringComparison.Ordinal));
     }
 }
