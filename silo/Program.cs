@@ -39,6 +39,7 @@ builder.AddTelemetry(ProcessRole.Silo);
 builder.Services.AddActorsStorage(builder.Services.Find<DataOptions>().FullPath, database, exclusive: true);
 builder.AddClusterSilo(builder.Services.Find<ClusterOptions>(), connections.Redis);
 builder.Services.AddConferences().AddPushSending().AddMail();
+builder.Services.AddHostedService<MembershipLog>();
 ProcessHeartbeat.Add(builder.Services, ProcessRole.Silo);
 
 try

@@ -1,3 +1,5 @@
+using System.Data.Common;
+using System.Diagnostics;
 using System.Text.RegularExpressions;
 using Microsoft.Extensions.Configuration.Memory;
 using Microsoft.Extensions.Logging.Abstractions;
@@ -13,11 +15,13 @@ internal static class Logs
     {
         ["Logging:LogLevel:Microsoft"] = "Warning",
         ["Logging:LogLevel:Orleans"] = "Warning",
+        ["Logging:LogLevel:Polly"] = "Warning",
+        // Orleans writes under this name about its ring
+        ["Logging:LogLevel:Actors.Silo.Hosting.DatabaseWitness"] = "Warning",
         // who called hears of these; in an outage of the database each call would be told several times over
         ["Logging:LogLevel:Orleans.Grain"] = "Critical",
         ["Logging:LogLevel:Orleans.Storage"] = "Critical",
         ["Logging:LogLevel:Actors.Silo.Hosting.OutageStorage"] = "Critical",
-        ["Logging:LogLevel:Polly"] = "Critical",
         // a note at each start that the garbage collector is not the server's, which is on purpose
         ["Logging:LogLevel:Orleans.Runtime.Silo"] = "Error",
         // its first check takes the machine's start for the last one
@@ -52,18 +56,28 @@ internal sealed class LineFormatter(TimeProvider time) : ConsoleFormatter(Format
 {
     public const string FormatterName = "line";
 
+    private readonly RepeatLimiter _repeats = new(time);
+
     public override void Write<TState>(in LogEntry<TState> logEntry, IExternalScopeProvider? scopeProvider, TextWriter textWriter)
     {
-        if (IsStartFailure(logEntry))
+        if (IsStartFailure(logEntry) || !_repeats.Admit(logEntry, out var note))
         {
             return;
         }
 
-        var reason = logEntry.Exception is not { } exception ? "" : $" | {(logEntry.LogLevel >= LogLevel.Error ? exception.ToString() : Reasons(exception))}";
-        var message = logEntry.Formatter(logEntry.State, logEntry.Exception);
-        var line = $"{time.GetUtcNow():yyyy-MM-dd'T'HH:mm:ss.fff'Z'} {Level(logEntry.LogLevel)} {logEntry.Category}: {message}{reason}";
+        var reason = logEntry.Exception is not { } exception ? "" : $" | {(NeedsStack(logEntry) ? exception.ToString() : Reasons(exception))}";
+        // Orleans and Polly quote stacks in their messages
+        var message = string.Join(' ', logEntry.Formatter(logEntry.State, logEntry.Exception).Split('\n')
+            .Where(part => !part.StartsWith("   at ", StringComparison.Ordinal)));
+        var trace = Activity.Current is { Recorded: true, IsStopped: false } span ? $" trace={span.TraceId}" : "";
+        var line = $"{time.GetUtcNow():yyyy-MM-dd'T'HH:mm:ss.fff'Z'} {Level(logEntry.LogLevel)} {logEntry.Category}: {message}{reason}{note}{trace}";
         textWriter.WriteLine(line.ReplaceLineEndings(" "));
     }
+
+    /// <summary>An error has its stack, unless a library tells of an outage.</summary>
+    private static bool NeedsStack<TState>(in LogEntry<TState> entry) => entry.LogLevel >= LogLevel.Error
+        && !(entry.Category.Split('.')[0] is "Orleans" or "Polly"
+            && entry.Exception is DbException or IOException or TimeoutException or OrleansException or OperationCanceledException or StackExchange.Redis.RedisException);
 
     /// <summary>Host and server log why they cannot start, with a stack; the program says it in one sentence.</summary>
     private static bool IsStartFailure<TState>(in LogEntry<TState> entry) => entry.Category switch
@@ -97,6 +111,42 @@ internal sealed class LineFormatter(TimeProvider time) : ConsoleFormatter(Format
     }
 }
 
+/// <summary>Lets a warning or error through three times a minute: in an outage every call fails alike.</summary>
+internal sealed class RepeatLimiter(TimeProvider time)
+{
+    private const int PerWindow = 3;
+    private static readonly TimeSpan s_window = TimeSpan.FromMinutes(1);
+
+    private readonly Lock _lock = new();
+    private readonly Dictionary<(string Category, LogLevel Level, int Event, Type? Failure), (long Since, int Count)> _seen = [];
+
+    /// <param name="note">What the line should say of those that are left out.</param>
+    public bool Admit<TState>(in LogEntry<TState> entry, out string note)
+    {
+        note = "";
+        // an event that the security log could not store is recorded nowhere else
+        if (entry.LogLevel is not (LogLevel.Warning or LogLevel.Error) || entry.Category is "Actors.Api.Auth.AuditTrail")
+        {
+            return true;
+        }
+
+        var kind = (entry.Category, entry.LogLevel, entry.EventId.Id, entry.Exception?.GetType());
+        lock (_lock)
+        {
+            if (!_seen.TryGetValue(kind, out var seen) || time.GetElapsedTime(seen.Since) >= s_window)
+            {
+                note = seen.Count > PerWindow ? $" ({seen.Count - PerWindow} like this were left out before)" : "";
+                seen = (time.GetTimestamp(), 0);
+            }
+
+            seen.Count++;
+            _seen[kind] = seen;
+            note = seen.Count == PerWindow ? " (more like this are left out for a minute)" : note;
+            return seen.Count <= PerWindow;
+        }
+    }
+}
+
 /// <summary>Any of the console's formats, with keys cut short wherever they stand: in messages, values, scopes or exceptions.</summary>
 internal sealed class MaskedFormatter(ConsoleFormatter inner) : ConsoleFormatter(inner.Name)
 {
@@ -115,12 +165,11 @@ internal static partial class Masking
     /// A path or a line in which each uuid keeps its first 8 digits, enough to find it and too few to use it. Pins and codes are
     /// too short to keep any; they are known by what stands before them.
     /// </summary>
-    public static string Keys(string text) => ShortKey().Replace(Uuid().Replace(text, match => string.Concat(match.ValueSpan[..8], "…")), "${place}…");
+    public static string Keys(string text) => ShortKey().Replace(
+        Uuid().Replace(text, match => match.Groups["trace"].Success ? match.Value : string.Concat(match.ValueSpan[..8], "…")), "${place}…");
 
-    /// <summary>An address that we ask: its host alone, since the path of a push endpoint is what opens it.</summary>
-    public static string Host(string url) => Uri.TryCreate(url, UriKind.Absolute, out var address) ? address.GetLeftPart(UriPartial.Authority) : "";
-
-    [GeneratedRegex("[0-9A-Fa-f]{8}-?(?:[0-9A-Fa-f]{4}-?){3}[0-9A-Fa-f]{12}", RegexOptions.NonBacktracking)]
+    /// <summary>A trace id looks like a uuid, but opens nothing.</summary>
+    [GeneratedRegex("""(?<trace> trace=|TraceId:|"TraceId":")?[0-9A-Fa-f]{8}-?(?:[0-9A-Fa-f]{4}-?){3}[0-9A-Fa-f]{12}""", RegexOptions.NonBacktracking)]
     private static partial Regex Uuid();
 
     [GeneratedRegex("""(?<place>/file/|/print/files/|/static/|/pointage/code/|/pairings/|/print/members/|/join/(?:agent|user|link)/|/ended/|/bbb/room/|/demo/device/|print-file:|qr-token:|pairing:)[0-9A-Za-z_-][^/\s"'?]*|(?<place>/apt_validity_check/)[^\s"'?]*""", RegexOptions.NonBacktracking | RegexOptions.IgnoreCase | RegexOptions.CultureInvariant)]

@@ -1,0 +1,30 @@
+namespace Actors.Silo.Telemetry;
+
+/// <summary>Says when silos come and go. Orleans' warnings tell of failed connections, but not of what came of them.</summary>
+internal sealed partial class MembershipLog(IClusterMembershipService membership, IHostApplicationLifetime lifetime, ILogger<MembershipLog> log) : BackgroundService
+{
+    protected override async Task ExecuteAsync(CancellationToken stoppingToken)
+    {
+        await using var stopping = lifetime.ApplicationStopping.Register(LogStopping);
+        var before = Active(membership.CurrentSnapshot);
+        await foreach (var snapshot in membership.MembershipUpdates.WithCancellation(stoppingToken))
+        {
+            var now = Active(snapshot);
+            foreach (var silo in now.SymmetricExcept(before))
+            {
+                LogChange(silo, now.Contains(silo) ? "joined" : "left", now.Count);
+            }
+
+            before = now;
+        }
+    }
+
+    private static ImmutableHashSet<SiloAddress> Active(ClusterMembershipSnapshot snapshot) =>
+        [.. snapshot.Members.Values.Where(member => member.Status is SiloStatus.Active).Select(member => member.SiloAddress)];
+
+    [LoggerMessage(Level = LogLevel.Information, Message = "Silo {Silo} has {Change} the cluster, which now has {Count}.")]
+    private partial void LogChange(SiloAddress silo, string change, int count);
+
+    [LoggerMessage(Level = LogLevel.Information, Message = "This silo is stopping.")]
+    private partial void LogStopping();
+}

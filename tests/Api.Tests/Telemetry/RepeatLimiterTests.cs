@@ -1,0 +1,33 @@
+using Actors.Api.Auth;
+using Actors.Silo.Telemetry;
+using Microsoft.Extensions.Logging;
+using Microsoft.Extensions.Logging.Abstractions;
+
+namespace Actors.Api.Tests.Telemetry;
+
+public sealed class RepeatLimiterTests
+{
+    private readonly FakeTimeProvider _time = new();
+
+    [Fact]
+    public void Warning_Repeated_IsCountedAndHidesNoOther()
+    {
+        var limiter = new RepeatLimiter(_time);
+
+        Assert.Equal(3, Enumerable.Range(0, 100).Count(call => limiter.Admit(Warning("Polly", 1), out _)));
+        Assert.True(limiter.Admit(Warning("Polly", 2), out _));
+        _time.Advance(TimeSpan.FromMinutes(1));
+        Assert.True(limiter.Admit(Warning("Polly", 1), out var note));
+        Assert.Equal(" (97 like this were left out before)", note);
+    }
+
+    [Fact]
+    public void Event_ThatTheSecurityLogLost_IsNeverLeftOut()
+    {
+        var limiter = new RepeatLimiter(_time);
+
+        Assert.Equal(100, Enumerable.Range(0, 100).Count(call => limiter.Admit(Warning(typeof(AuditTrail).FullName!, 1), out _)));
+    }
+
+    private static LogEntry<string> Warning(string category, int id) => new(LogLevel.Warning, category, id, "", exception: null, (text, _) => text);
+}
