@@ -15,6 +15,7 @@ need chromium-headless-shell chromium-headless-shell
 need firefox-esr firefox-esr
 need haproxy haproxy
 need xvfb-run xvfb xauth
+need promtool prometheus
 need curl curl
 need pdftoppm poppler-utils
 ls /usr/lib/postgresql/*/bin/initdb >/dev/null 2>&1 || missing+=(postgresql)

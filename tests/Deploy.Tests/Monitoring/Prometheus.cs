@@ -1,0 +1,82 @@
+using System.Diagnostics;
+using System.Text.RegularExpressions;
+
+namespace Actors.Deploy.Tests.Monitoring;
+
+/// <summary>A real Prometheus with the files of deploy/monitoring, which scrapes every second.</summary>
+internal sealed partial class Prometheus : IAsyncDisposable
+{
+    private readonly DirectoryInfo _folder = Directory.CreateTempSubdirectory("actors-prometheus-");
+    private readonly HttpClient _client = new() { BaseAddress = new Uri($"http://127.0.0.1:{LoopbackPorts.Next()}/api/v1/") };
+    private readonly Process _process;
+
+    public Prometheus(IEnumerable<string> targets)
+    {
+        File.WriteAllText(Path.Combine(_folder.FullName, "alerts.yml"), Read("alerts.yml"));
+        File.WriteAllText(Path.Combine(_folder.FullName, "prometheus.yml"), Read("prometheus.yml")
+            .Replace("15s", "1s", StringComparison.Ordinal).Replace("\"127.0.0.1:9464\"", string.Join(", ", targets.Select(target => $"'{target}'")), StringComparison.Ordinal));
+        string[] arguments = ["--config.file=prometheus.yml", "--storage.tsdb.path=data", "--log.level=error", $"--web.listen-address={_client.BaseAddress!.Authority}"];
+        _process = Process.Start(new ProcessStartInfo("prometheus", arguments) { WorkingDirectory = _folder.FullName, UseShellExecute = false })!;
+    }
+
+    private static CancellationToken Cancel => TestContext.Current.CancellationToken;
+
+    /// <summary>Ours all have braces, since they name the job.</summary>
+    [GeneratedRegex("""\w+\{((?<label>\w+)[=!~]+"[^"]*"(, ?)?)+\}""", RegexOptions.ExplicitCapture, matchTimeoutMilliseconds: 10_000)]
+    private static partial Regex Selector { get; }
+
+    [GeneratedRegex(@"\b(by|on) \(((?<label>\w+)(, )?)+\)|\{\{( \$labels\.)?(?<label>\w+)", RegexOptions.ExplicitCapture, matchTimeoutMilliseconds: 10_000)]
+    private static partial Regex UsedLabels { get; }
+
+    public static string Read(string file) => File.ReadAllText(Path.Combine(Shell.Repository, "deploy/monitoring", file));
+
+    public async Task<JsonNode> GetAsync(string path) => (await _client.GetFromJsonAsync<JsonNode>(path, Cancel))!["data"]!;
+
+    /// <summary>Waits until each query has a result.</summary>
+    public async Task UntilAsync(params IEnumerable<string> queries)
+    {
+        var left = queries.ToList();
+        for (var round = 0; left.Count > 0; round++)
+        {
+            Assert.True(round < 300, $"No result for:\n{string.Join('\n', left)}");
+            await Task.Delay(TimeSpan.FromMilliseconds(200), TimeProvider.System, Cancel);
+            left = await left.ToAsyncEnumerable().Where(async (query, _) => !await HasResultAsync(query)).ToListAsync(Cancel);
+        }
+    }
+
+    /// <summary>The selectors of a query that no series has ever matched, and the labels of it and its legend that those series lack.</summary>
+    public async Task<List<string>> FindUnknownAsync(string query, string legend)
+    {
+        var unknown = new List<string>();
+        Assert.Matches(Selector, query);
+        foreach (var selector in Selector.Matches(query).AsEnumerable())
+        {
+            var known = (await GetAsync($"labels?match[]={Uri.EscapeDataString(selector.Value)}")).AsArray().Select(label => (string)label!);
+            var used = UsedLabels.Matches(query + legend).Append(selector).SelectMany(match => match.Groups["label"].Captures).Select(label => label.Value);
+            unknown.AddRange(used.Except(known, StringComparer.Ordinal).Select(label => $"{selector} with {label}"));
+        }
+
+        return unknown;
+    }
+
+    public async ValueTask DisposeAsync()
+    {
+        _process.Kill();
+        await _process.WaitForExitAsync(CancellationToken.None);
+        _process.Dispose();
+        _client.Dispose();
+        _folder.Delete(recursive: true);
+    }
+
+    private async Task<bool> HasResultAsync(string query)
+    {
+        try
+        {
+            return (await GetAsync($"query?query={Uri.EscapeDataString(query)}"))["result"]!.AsArray().Count > 0;
+        }
+        catch (HttpRequestException starting) when (starting.StatusCode is null or HttpStatusCode.ServiceUnavailable)
+        {
+            return false;
+        }
+    }
+}
