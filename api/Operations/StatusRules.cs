@@ -10,6 +10,7 @@ internal static class StatusRules
     public const string Queues = "queues";
     public const string Backup = "backup";
 
+    private const int MaxClockSeconds = 5;
     private const long LeastFreeBytes = 1_000_000_000;
     private static readonly TimeSpan s_backupAge = TimeSpan.FromDays(2);
 
@@ -30,6 +31,16 @@ internal static class StatusRules
                     ? new("If this lasts a minute, read the server’s log and restart it.", "Si cela dure une minute, lisez le journal du serveur et redémarrez-le.")
                     : new("Start the silos, and check that this server reaches their port Cluster:Gateway.",
                         "Démarrez les silos, et vérifiez que ce serveur atteint leur port Cluster:Gateway."));
+        }
+
+        // the silent ones too: a process whose clock is behind looks silent
+        foreach (var process in status.Processes.Where(process => Math.Abs(process.ClockAheadSeconds) > MaxClockSeconds))
+        {
+            var (seconds, isAhead) = (Math.Abs(process.ClockAheadSeconds), process.ClockAheadSeconds > 0);
+            yield return new(Processes, Warning,
+                new($"The clock of {process.Name} is {seconds:0} s {(isAhead ? "ahead of" : "behind")} the database’s.",
+                    $"L’horloge de {process.Name} {(isAhead ? "avance" : "retarde")} de {seconds:0} s sur celle de la base de données."),
+                new("Have both machines follow NTP.", "Synchronisez les deux machines par NTP."));
         }
 
         foreach (var process in status.Processes.Except(Running(status)))

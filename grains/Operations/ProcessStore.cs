@@ -16,6 +16,10 @@ internal sealed class ProcessStore(Tables tables)
     public ValueTask<SettingInfo[]?> ReadSettingsAsync(string name, CancellationToken cancellationToken) => tables.FindAsync(
         "SELECT settings FROM cluster_process WHERE name = @name", new { name = ColumnText.Cut(name) }, row => row.Json<SettingInfo[]>(0), cancellationToken);
 
+    /// <summary>The clock of the shared database's machine.</summary>
+    public ValueTask<DateTimeOffset> ReadClockAsync(CancellationToken cancellationToken) =>
+        tables.FindAsync("SELECT clock_timestamp()", parameters: null, row => row.GetFieldValue<DateTimeOffset>(0), cancellationToken);
+
     public async Task<bool> DeleteAsync(string name, CancellationToken cancellationToken) =>
         await tables.WriteAsync("DELETE FROM cluster_process WHERE name = @name", new { name = ColumnText.Cut(name) }, cancellationToken) > 0;
 }
@@ -23,9 +27,10 @@ internal sealed class ProcessStore(Tables tables)
 /// <summary>A process, as it last described itself.</summary>
 /// <param name="Name">Its machine and its process id.</param>
 /// <param name="FreeBytes">On the disk of its data folder; null when it has none.</param>
+/// <param name="ClockAheadSeconds">How far its clock is ahead of the shared database's at least; negative when it is behind.</param>
 internal sealed record ProcessInfo(
     string Name, ProcessRole Role, string Machine, string DataPath, string Version, DateTimeOffset StartedAt, DateTimeOffset SeenAt,
-    long MemoryBytes, long? FreeBytes, bool SendsMail)
+    long MemoryBytes, long? FreeBytes, bool SendsMail, double ClockAheadSeconds = 0)
 {
     /// <summary>How often a process of a cluster describes itself.</summary>
     public static readonly TimeSpan Interval = TimeSpan.FromSeconds(10);

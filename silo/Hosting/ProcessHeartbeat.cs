@@ -11,6 +11,7 @@ internal sealed partial class ProcessHeartbeat(
 {
     private static readonly TimeSpan s_keepSilent = TimeSpan.FromDays(7);
     private DateTimeOffset _startedAt;
+    private double _clockAheadSeconds;
 
     public static void Add(IServiceCollection services, ProcessRole role) => services
         .AddSingleton(provider => ActivatorUtilities.CreateInstance<ProcessHeartbeat>(provider, role))
@@ -18,7 +19,8 @@ internal sealed partial class ProcessHeartbeat(
 
     public ProcessInfo Describe() => new(
         ProcessInfo.OwnName, role, Environment.MachineName, data.FullPath, ProgramVersion.Text, _startedAt, Time.GetUtcNow(), Environment.WorkingSet,
-        Directory.Exists(data.FullPath) ? new DriveInfo(data.FullPath).AvailableFreeSpace : null, role is not ProcessRole.Api && mail.Sends);
+        Directory.Exists(data.FullPath) ? new DriveInfo(data.FullPath).AvailableFreeSpace : null, role is not ProcessRole.Api && mail.Sends,
+        _clockAheadSeconds);
 
     public override Task StartAsync(CancellationToken cancellationToken)
     {
@@ -40,6 +42,9 @@ internal sealed partial class ProcessHeartbeat(
 
     protected override async Task RunOnceAsync(CancellationToken cancellationToken)
     {
+        // the database read its clock between ours, so a slow answer is not taken for a wrong clock
+        var (before, database, after) = (Time.GetUtcNow(), await store.ReadClockAsync(cancellationToken), Time.GetUtcNow());
+        _clockAheadSeconds = database < before ? (before - database).TotalSeconds : Math.Min(0, (after - database).TotalSeconds);
         var self = Describe();
         await store.WriteAsync(self, settings.All, cancellationToken);
         foreach (var gone in (await store.ListAsync(cancellationToken)).Where(other => self.Replaces(other) || self.SeenAt - other.SeenAt > s_keepSilent))

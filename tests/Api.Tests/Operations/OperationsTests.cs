@@ -41,6 +41,8 @@ public sealed class OperationsTests
         [
             ("silo does not answer", well with { GrainsAnswer = false }),
             ("gone silent", well with { Processes = [s_process, s_process with { SeenAt = s_now.AddMinutes(-1), FreeBytes = 0 }] }),
+            ("9 s ahead of", well with { Processes = [s_process with { ClockAheadSeconds = 9 }, s_process with { ClockAheadSeconds = 1 }] }),
+            ("9 s behind", well with { Processes = [s_process with { ClockAheadSeconds = -9 }] }),
             ("different versions", well with { Processes = [s_process, s_process with { Version = "1.1" }] }),
             ("no process sends", well with { Processes = [s_process with { SendsMail = false }] }),
             ("takes no writes", well with { WriteProblem = "full" }),
