@@ -46,6 +46,7 @@ internal static partial class ClusterHosting
                 endpoints.GatewayListeningEndpoint = new IPEndPoint(endpoints.SiloListeningEndpoint.Address, endpoints.GatewayPort);
             }
         });
+        silo.AddStartupTask(CheckClockAsync, ServiceLifecycleStage.RuntimeInitialize + 1);
         silo.AddGrainService<DatabaseWitness>();
         silo.Services.AddSingleton<DatabaseWitnessClient>();
         silo.Services.AddSingleton<DatabaseWatch>();
@@ -100,6 +101,20 @@ internal static partial class ClusterHosting
             services.Remove(listener);
             services.AddKeyedSingleton<IConnectionListenerFactory>(
                 listener.ServiceKey, (provider, _) => ActivatorUtilities.CreateInstance<SocketTransportFactory>(provider));
+        }
+    }
+
+    /// <summary>A silo's generation is the second of its start. Orleans aborts one whose address has had a later generation, without saying why.</summary>
+    private static async Task CheckClockAsync(IServiceProvider services, CancellationToken cancellationToken)
+    {
+        var (table, self) = (services.GetRequiredService<IMembershipTable>(), services.GetRequiredService<ILocalSiloDetails>().SiloAddress);
+        await table.InitializeMembershipTableAsync(tryInitTableVersion: true, cancellationToken);
+        var silos = (await table.ReadAllAsync(cancellationToken)).Members.Select(member => member.Item1.SiloAddress);
+        if (silos.Where(silo => silo.IsSuccessorOf(self)).MaxBy(silo => silo.Generation) is { } later)
+        {
+            throw new InvalidOperationException(
+                $"The clock is {later.Generation - self.Generation} s behind the last start of a silo at {self.Endpoint}. "
+                + "Set it right; if it is right now, wait that long or choose another port in Cluster:Endpoint.");
         }
     }
 
