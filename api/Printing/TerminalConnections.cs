@@ -39,6 +39,7 @@ internal sealed partial class TerminalConnections(
 
             if (outcome.Token is null)
             {
+                LogRefused(line.Terminal);
                 return false;
             }
 
@@ -115,6 +116,9 @@ internal sealed partial class TerminalConnections(
             LogNotReached(failure, line.Terminal);
         }
     }
+
+    [LoggerMessage(Level = LogLevel.Warning, Message = "Terminal {Terminal} is connected already, so a second connection was refused: give each machine its own token.")]
+    private partial void LogRefused(string terminal);
 
     [LoggerMessage(Level = LogLevel.Information, Message = "Terminal {Terminal} is connected.")]
     private partial void LogConnected(string terminal);
