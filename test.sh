@@ -17,6 +17,7 @@ need haproxy haproxy
 need xvfb-run xvfb xauth
 need promtool prometheus
 need curl curl
+need jq jq
 need pdftoppm poppler-utils
 ls /usr/lib/postgresql/*/bin/initdb >/dev/null 2>&1 || missing+=(postgresql)
 

@@ -2,7 +2,7 @@
 // Reads the picture of a certificate's QR code and checks it with libraries that know nothing of this project:
 //   node tests/independent/verify.mjs code.png keys.json
 // keys.json is a JWK set. Prints {"text","keyId","claims"} with the CWT claims by number, or ends with 1 and says why.
-import { readFileSync } from 'node:fs';
+import { readFileSync, realpathSync } from 'node:fs';
 import { pathToFileURL } from 'node:url';
 import { decode as decodeBase45 } from 'base45';
 import cbor from 'cbor';
@@ -63,7 +63,7 @@ function plain(value) {
   return value;
 }
 
-if (process.argv[1] && import.meta.url === pathToFileURL(process.argv[1]).href) {
+if (process.argv[1] && import.meta.url === pathToFileURL(realpathSync(process.argv[1])).href) {
   const [, , picture, keys] = process.argv;
   if (!picture || !keys) throw new Error('usage: verify.mjs code.png keys.json');
   try {
