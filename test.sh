@@ -18,6 +18,7 @@ need xvfb-run xvfb xauth
 need promtool prometheus
 need curl curl
 need jq jq
+need systemd-nspawn systemd-container dbus procps
 need pdftoppm poppler-utils
 ls /usr/lib/postgresql/*/bin/initdb >/dev/null 2>&1 || missing+=(postgresql)
 

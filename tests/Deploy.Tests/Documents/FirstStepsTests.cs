@@ -1,0 +1,42 @@
+namespace Actors.Deploy.Tests.Documents;
+
+/// <summary>What a newcomer types first, on the default ports.</summary>
+public sealed class FirstStepsTests : IDisposable
+{
+    private readonly DirectoryInfo _data = Directory.CreateTempSubdirectory("actors-readme-");
+
+    private static CancellationToken Cancel => TestContext.Current.CancellationToken;
+
+    public void Dispose() => _data.Delete(recursive: true);
+
+    [Fact]
+    public async Task Readme_StartsTheServerTheDemoAndHttps()
+    {
+        await using var readme = new Document("README.md", Shell.Repository) { Variables = { ["Data__Path"] = _data.FullName } };
+
+        Assert.Contains("http://localhost:5080/console", await readme.RunNextAsync("Run it", Cancel), StringComparison.Ordinal);
+        Assert.Contains("The demo campaign is ready", await readme.RunNextAsync("Run it", Cancel), StringComparison.Ordinal);
+        await readme.StopServersAsync(Cancel);
+        await readme.RunSectionAsync("Run it", Cancel);
+
+        await readme.TypeAsync("""
+            curl -o /dev/null http://localhost:5080/ca
+            curl --cacert "$Data__Path/https/ca.crt" https://localhost:5443/healthz
+            api demo | grep 'https://.*:5443/'
+            """, Cancel);
+    }
+
+    [Fact]
+    public async Task OperateGuide_Runs()
+    {
+        var port = LoopbackPorts.Next();
+        await using var guide = new Document("docs/operate/README.md") { Replacements = { ["*:443"] = $"localhost:{port}" } };
+        await guide.RunUntilAsync("https", Cancel);
+        await guide.StopServersAsync(Cancel);
+        await guide.TypeAsync("openssl req -x509 -newkey rsa:2048 -nodes -subj /CN=localhost -keyout key.pem -out cert.pem", Cancel);
+
+        await guide.RunToEndAsync(Cancel);
+
+        await guide.TypeAsync($"curl --cacert cert.pem https://localhost:{port}/healthz", Cancel);
+    }
+}

@@ -1,0 +1,85 @@
+using static Actors.Deploy.Tests.Documents.InstalledMachine;
+
+namespace Actors.Deploy.Tests.Documents;
+
+/// <summary>A server, a silo and PostgreSQL under systemd: each fault is made, then found and mended by the guide's commands.</summary>
+public sealed class InstalledClusterTests(InstalledCluster machine) : IClassFixture<InstalledCluster>
+{
+    private static CancellationToken Cancel => TestContext.Current.CancellationToken;
+
+    [Fact]
+    public async Task DatabaseDown_IsNamed_AndNothingElseRestarts()
+    {
+        const string Processes = "systemctl show actors actors-silo -p MainPID";
+        await using var guide = machine.Open("docs/operate/faults.md");
+        await guide.RunSectionAsync("First look", Cancel);
+        var before = await guide.TypeAsync(Processes, Cancel);
+        await guide.TypeAsync($"systemctl stop 'postgresql@*'\n{Until("[[ $(curl -s $ACTORS/readyz) == *reached* ]]")}", Cancel);
+
+        await guide.RunSectionAsync("Database down", Cancel);
+
+        Assert.Equal(before, await guide.TypeAsync(Processes, Cancel));
+    }
+
+    [Fact]
+    public async Task WrongClock_IsNamed_UntilItIsRight()
+    {
+        await machine.InstallAsync("libfaketime systemd-timesyncd");
+        await using var guide = machine.Open("docs/operate/faults.md");
+        await guide.RunSectionAsync("First look", Cancel);
+        await guide.TypeAsync($$"""
+            printf '%s\n' LD_PRELOAD=$(ls /usr/lib/*/faketime/libfaketimeMT.so.1) FAKETIME{=-2h,_DONT_FAKE_MONOTONIC=1,_FORCE_MONOTONIC_FIX=0} |
+                tee -a /etc/actors{,-silo}/secrets.env
+            systemctl restart actors actors-silo
+            {{Until("journalctl -u actors-silo -o cat | grep '^The clock is .* behind the last start'")}}
+            sed -i s/:11111/:11112/ /etc/actors-silo/secrets.env && systemctl restart actors-silo
+            {{Ready}}
+            {{Until("findings | grep -E 'is (7200|719.) s behind'")}}
+            curl -H "$AUTH" -X PUT $ACTORS/api/campaigns/clock --json '{"name":"Clock"}'
+            CERT={{Guid.NewGuid()}} READER={{Guid.NewGuid()}}
+            curl -H "$AUTH" $ACTORS/qrcode/clock/save-reader/$READER --json '{"enable_tallying":true}'
+            curl -H "$AUTH" $ACTORS/qrcode/clock/save-certificate/$CERT --json '{"data":{"name":"Ada"},"validity_start":"'$(date -Is -d '-1 hour')'"}'
+            """, Cancel);
+        Assert.Equal("early", await ScanAsync());
+
+        await guide.RunNextAsync("Clock wrong", Cancel);
+        await guide.RunNextAsync("Clock wrong", Cancel);
+        // a container cannot set the clock, so this stands for what NTP does
+        await guide.TypeAsync("sed -i /faketime/Id /etc/actors{,-silo}/secrets.env", Cancel);
+        await guide.RunSectionAsync("Clock wrong", Cancel);
+
+        Assert.Equal("first", await ScanAsync());
+        await guide.TypeAsync(Until("! findings | grep clock"), Cancel);
+
+        Task<string> ScanAsync() => guide.TypeAsync($$"""
+            SCAN='{"now":'$EPOCHSECONDS',"since":"","events":[{"certificate":"'$CERT'","event":"{{Guid.NewGuid()}}","timestamp":'$EPOCHSECONDS'}]}'
+            {{Until("curl -s $ACTORS/pointage/?uuid=$READER --json $SCAN | jq -r '.data.outcomes[]?.outcome' | grep -v unconfirmed")}}
+            """, Cancel);
+    }
+
+    [Fact]
+    public async Task SiloWithAWrongPassword_SaysSo_AndJoinsWithTheRightOne()
+    {
+        await using var guide = machine.Open("docs/operate/faults.md");
+        await guide.RunSectionAsync("First look", Cancel);
+        await guide.TypeAsync($"""
+            sed -i s/=right/=wrong/ /etc/actors-silo/secrets.env && systemctl restart actors-silo
+            {Until("[ $(systemctl show actors-silo -P NRestarts) -ge 2 ] && findings | grep 'The silo does not answer'")}
+            """, Cancel);
+
+        await guide.RunNextAsync("Silo keeps restarting", Cancel);
+        await guide.TypeAsync("sed -i s/=wrong/=right/ /etc/actors-silo/secrets.env", Cancel);
+
+        Assert.EndsWith("\n1 active silos", await guide.RunSectionAsync("Silo keeps restarting", Cancel), StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public async Task LeakedCertificate_IsReplaced()
+    {
+        await using var guide = machine.Open("docs/operate/security.md");
+
+        Assert.Contains("DELETE 1", await guide.RunSectionAsync("When the database or a backup leaked", Cancel), StringComparison.Ordinal);
+
+        await guide.TypeAsync(Ready, Cancel);
+    }
+}

@@ -1,0 +1,90 @@
+using System.Diagnostics;
+
+namespace Actors.Deploy.Tests.Documents;
+
+/// <summary>A throwaway container with systemd (machine.sh), in which the release was installed as deploy/README.md says.</summary>
+public class InstalledMachine : IAsyncLifetime
+{
+    public const string Ready =
+        "curl -fs --retry 90 --retry-delay 1 --retry-all-errors localhost:5080/readyz || { journalctl -n 20 -u 'actors*'; false; }";
+
+    private static readonly string s_asRoot = Environment.IsPrivilegedProcess ? "" : "sudo ";
+    private static Task? s_release;
+    private readonly DirectoryInfo _folder = Directory.CreateTempSubdirectory("actors-machine-");
+    private Process? _container;
+    private string? _init;
+    private string _token = "";
+
+    protected static CancellationToken Cancel => TestContext.Current.CancellationToken;
+
+    /// <summary>A command that waits until another one succeeds, and shows the journal if it never does.</summary>
+    public static string Until(string command) =>
+        $"SECONDS=0; until {command}; do [ $SECONDS -lt 90 ] || {{ journalctl -n 20; false; }}; sleep 0.5; done";
+
+    public virtual async ValueTask InitializeAsync()
+    {
+        await (s_release ??= new Shell().RunAsync("deploy/release.sh linux-x64", Cancel));
+        var boot = $"exec {s_asRoot}unshare --mount tests/Deploy.Tests/Documents/machine.sh \"$0\" \"$PWD\" \"$(node -p process.execPath)\"";
+        _container = Process.Start(new ProcessStartInfo("bash", ["-c", boot, _folder.FullName])
+        {
+            WorkingDirectory = Shell.Repository,
+            UseShellExecute = false,
+            RedirectStandardInput = true,
+            RedirectStandardOutput = true,
+            RedirectStandardError = true,
+        })!;
+        _init = await _container.StandardOutput.ReadLineAsync(Cancel)
+            ?? throw new InvalidOperationException($"The container did not boot:\n{await _container.StandardError.ReadToEndAsync(Cancel)}");
+
+        await using var guide = Open("deploy/README.md");
+        await guide.RunSectionAsync("Install", Cancel);
+        await guide.TypeAsync(Until("[ -f /var/lib/actors/admin-token ]"), Cancel);
+        await CreateTokenAsync(guide);
+    }
+
+    /// <summary>Opens a document in root's shell there, in the folder of the release, with an admin token in TOKEN.</summary>
+    public Document Open(string name) => new(name) { Bash = Enter("--all"), Variables = { ["TOKEN"] = _token } };
+
+    /// <summary>Runs apt-get there, with this machine's network.</summary>
+    public Task InstallAsync(string packages) => new Shell().RunAsync(
+        $"{Enter("--mount --pid --ipc --uts --cgroup")} -c 'apt-get update -qq; apt-get install -qq --no-install-recommends {packages}'", Cancel);
+
+    public async ValueTask DisposeAsync()
+    {
+        if (_container is not null)
+        {
+            _container.StandardInput.Close();
+            await _container.WaitForExitAsync(CancellationToken.None);
+            _container.Dispose();
+        }
+
+        _folder.Delete();
+        GC.SuppressFinalize(this);
+    }
+
+    protected async Task CreateTokenAsync(Document guide) => _token = await guide.TypeAsync("api token create --name tests --scope admin", Cancel);
+
+    // without the capability to set the clock, which is this machine's too
+    private string Enter(string namespaces) =>
+        $"{s_asRoot}nsenter --target {_init} {namespaces} setpriv --bounding-set -sys_time env -i -C /mnt/artifacts/release "
+        + "HOME=/root LANG=C.UTF-8 DEBIAN_FRONTEND=noninteractive PATH=/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin bash";
+}
+
+/// <summary>The same with Debian's PostgreSQL and a silo.</summary>
+public sealed class InstalledCluster : InstalledMachine
+{
+    public override async ValueTask InitializeAsync()
+    {
+        await base.InitializeAsync();
+        await using var guide = Open("deploy/README.md");
+        await guide.TypeAsync("""
+            pg_createcluster "$(ls /usr/lib/postgresql | sort -V | tail -n 1)" main
+            systemctl daemon-reload && systemctl start postgresql
+            runuser -u postgres -- psql -c "CREATE USER actors PASSWORD 'right one'" -c 'CREATE DATABASE actors OWNER actors'
+            DATABASE='Host=127.0.0.1;Database=actors;Username=actors;Password=right one' ADDRESS=127.0.0.1
+            """, Cancel);
+        await guide.RunSectionAsync("A silo", Cancel);
+        await guide.TypeAsync(Ready, Cancel);
+        await CreateTokenAsync(guide);
+    }
+}
