@@ -51,6 +51,7 @@ try
         return Exit.Done;
     }
 
+    using var health = builder.Services.Find<ClusterOptions>().HealthPort is { } port ? await new SiloHealth(host.Services).ListenAsync(port) : null;
     await host.RunAsync();
     // not 0 where it stopped for a reason that another start may mend
     return Environment.ExitCode;

@@ -44,7 +44,10 @@ internal sealed class ClusterOptions : ISettings
     [NotSecret]
     public string? Certificate { get; set; }
 
-    /// <summary>Address and port that other processes reach a silo at. Default: this machine alone, a free port.</summary>
+    /// <summary>
+    /// Address and port that other processes reach a silo at; <c>:11111</c> takes the address of this machine's name.
+    /// Default: this machine alone, a free port.
+    /// </summary>
     [NotSecret]
     public string? Endpoint { get; set; }
 
@@ -55,6 +58,13 @@ internal sealed class ClusterOptions : ISettings
     /// <summary>Port at which servers reach a silo, beside that of Cluster:Endpoint. Default: a free one.</summary>
     [Range(1, IPEndPoint.MaxPort, ErrorMessage = "{0} must be a port from {1} to {2}")]
     public int? Gateway { get; set; }
+
+    /// <summary>Port at which a silo answers /healthz and /readyz, on every address. Default: none.</summary>
+    [Range(1, IPEndPoint.MaxPort, ErrorMessage = "{0} must be a port from {1} to {2}")]
+    public int? HealthPort { get; set; }
+
+    /// <summary>Whether a silo runs in a pod, and declares silos dead whose pods are gone. Default: false.</summary>
+    public bool Kubernetes { get; set; }
 
     public IEnumerable<string> Problems()
     {
@@ -67,11 +77,16 @@ internal sealed class ClusterOptions : ISettings
         {
             yield return $"Cluster:Listen is '{Listen}', but must be an address of this machine and a port such as 0.0.0.0:11111.";
         }
+
+        if (Kubernetes && Environment.GetEnvironmentVariable("KUBERNETES_SERVICE_HOST") is null)
+        {
+            yield return "Cluster:Kubernetes is set, but this process does not run in a pod: leave it out.";
+        }
     }
 
     private static bool IsEndpoint(string text) =>
         (IPEndPoint.TryParse(text, out var endpoint) && endpoint.Port != 0)
-        || (text.Split(':') is [{ Length: > 0 } host, var port] && Uri.CheckHostName(host) == UriHostNameType.Dns
+        || (text.Split(':') is [var host, var port] && (host.Length == 0 || Uri.CheckHostName(host) == UriHostNameType.Dns)
             && ushort.TryParse(port, out var number) && number != 0);
 }
 

@@ -23,6 +23,12 @@ internal static partial class ClusterHosting
 
     public static ISiloBuilder JoinCluster(this ISiloBuilder silo, Settings.ClusterOptions options, string? redis)
     {
+        if (options.Kubernetes)
+        {
+            // first, so that our ids win over its ORLEANS_SERVICE_ID and ORLEANS_CLUSTER_ID: stored state is found by the service id
+            silo.UseKubernetesHosting();
+        }
+
         silo.Services.AddCaller(options);
         silo.Services.AddLivenessTimes();
         silo.Services.ListenAlone();
@@ -165,8 +171,9 @@ internal static partial class ClusterHosting
         }
 
         var colon = given.LastIndexOf(':');
-        var addresses = Dns.GetHostAddresses(given[..colon]);
-        var address = addresses.FirstOrDefault(candidate => candidate.AddressFamily is AddressFamily.InterNetwork) ?? addresses[0];
+        var addresses = Dns.GetHostAddresses(colon == 0 ? Dns.GetHostName() : given[..colon]);
+        var address = addresses.OrderBy(candidate => IPAddress.IsLoopback(candidate) || candidate.IsIPv6LinkLocal)
+            .ThenBy(candidate => candidate.AddressFamily is not AddressFamily.InterNetwork).First();
         return new IPEndPoint(address, int.Parse(given.AsSpan(colon + 1), CultureInfo.InvariantCulture));
     }
 

@@ -19,6 +19,7 @@ public sealed class ProgramTests : IDisposable
     [InlineData("ConnectionStrings:Actors is not a connection string of PostgreSQL", "--ConnectionStrings:Actors", "Database=actors")]
     [InlineData("ConnectionStrings:Redis is set, but there is no ConnectionStrings:Actors", "--ConnectionStrings:Redis", "localhost")]
     [InlineData("Cluster:Gateway must be a port", "--Cluster:Gateway", "0")]
+    [InlineData("Cluster:HealthPort must be a port", "--Cluster:HealthPort", "0")]
     [InlineData("ConnectionStrings:Redis is set, but", "--ConnectionStrings:Redis", "localhost")]
     [InlineData("urls has 'nowhere'", "--urls", "nowhere")]
     [InlineData("Proxy:Known has 'x'", "--Proxy:Known", "x")]
