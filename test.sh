@@ -19,6 +19,8 @@ need promtool prometheus
 need curl curl
 need jq jq
 need systemd-nspawn systemd-container dbus procps
+need podman podman runc netavark aardvark-dns iptables catatonit
+need debootstrap debootstrap
 need pdftoppm poppler-utils
 ls /usr/lib/postgresql/*/bin/initdb >/dev/null 2>&1 || missing+=(postgresql)
 

@@ -28,7 +28,8 @@ public sealed class Desk : IAsyncDisposable
     public static async Task<Desk> OpenAsync(Uri site, string path = "/console", string? token = ApiProcess.AdminToken, string locale = "en-GB")
     {
         var browser = await GetBrowserAsync();
-        var context = await browser.NewContextAsync(new() { BaseURL = site.ToString(), Locale = locale, ViewportSize = new() { Width = 1280, Height = 800 } });
+        var context = await browser.NewContextAsync(
+            new() { BaseURL = site.ToString(), IgnoreHTTPSErrors = true, Locale = locale, ViewportSize = new() { Width = 1280, Height = 800 } });
         context.SetDefaultTimeout(Phone.PatienceMs);
         if (token is not null)
         {

@@ -21,9 +21,10 @@ public sealed class WindowsTerminal : IAsyncDisposable
     public bool IsClosedNormally => _socket.CloseStatus is WebSocketCloseStatus.NormalClosure;
 
     /// <summary>Connects, as it does at its start and five seconds after every failure.</summary>
-    public static async Task<WindowsTerminal> ConnectAsync(Uri server, string? token, CancellationToken cancellationToken)
+    /// <param name="handler">For https: one that trusts the server.</param>
+    public static async Task<WindowsTerminal> ConnectAsync(Uri server, string? token, CancellationToken cancellationToken, HttpMessageHandler? handler = null)
     {
-        var http = new HttpClient { BaseAddress = server };
+        var http = new HttpClient(handler ?? new SocketsHttpHandler()) { BaseAddress = server };
         var terminal = new WindowsTerminal(http);
         terminal._socket.Options.KeepAliveInterval = TimeSpan.Zero;
         if (token is not null)
@@ -32,7 +33,8 @@ public sealed class WindowsTerminal : IAsyncDisposable
             terminal._socket.Options.SetRequestHeader("Authorization", token);
         }
 
-        await terminal._socket.ConnectAsync(new UriBuilder(server) { Scheme = "ws", Path = "/print/qr" }.Uri, cancellationToken);
+        var socket = new UriBuilder(server) { Scheme = server.Scheme is "https" ? "wss" : "ws", Path = "/print/qr" }.Uri;
+        await terminal._socket.ConnectAsync(socket, handler is null ? null : http, cancellationToken);
         return terminal;
     }
 

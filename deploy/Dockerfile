@@ -1,0 +1,48 @@
+# The images of a silo and of a server (docs/operate/containers.md). From the root of the repository:
+#   docker build -f deploy/Dockerfile --target silo -t actors-silo .
+#   docker build -f deploy/Dockerfile --target api -t actors-api .
+
+# The base is any Linux with glibc, libstdc++, OpenSSL, CA certificates, tzdata and bash.
+ARG BASE_IMAGE=mcr.microsoft.com/dotnet/runtime-deps:10.0
+ARG SDK_IMAGE=mcr.microsoft.com/dotnet/sdk:10.0
+ARG NODE_IMAGE=docker.io/library/node:22-slim
+
+FROM $NODE_IMAGE AS pages
+WORKDIR /src/web
+COPY web .
+RUN npm ci --no-progress --loglevel=error && npm run build --silent && rm -rf node_modules ~/.npm
+
+FROM $SDK_IMAGE AS build
+WORKDIR /src
+COPY . .
+COPY --from=pages /src/api/wwwroot api/wwwroot
+# The server refers to the silo, so this publishes both programs.
+RUN --mount=type=cache,target=/root/.nuget/packages \
+    dotnet publish api --use-current-runtime --self-contained --disable-build-servers -o /out \
+        -p:BuildWeb=false -p:RestoreLockedMode=true -p:RunAnalyzers=false \
+    && rm -rf artifacts /out/*.xml \
+    && install LICENSE deploy/healthcheck /out \
+    && ln -s Actors.Api /out/api && ln -s Actors.Silo /out/silo \
+    && chmod -R a+rX /out
+
+# Both images have the same layers, so a machine stores and pulls them once.
+FROM $BASE_IMAGE AS programs
+# A tmpfs that is mounted here belongs to root and takes this mode.
+RUN install -d -m 1777 -o 1654 -g 1654 /data
+COPY --from=build /out /opt/actors
+WORKDIR /opt/actors
+USER 1654:1654
+# Without PGGSSENCMODE Npgsql looks for Kerberos, which the base lacks, and prints an error.
+ENV PATH=/opt/actors:$PATH HOME=/tmp Data__Path=/data PGGSSENCMODE=disable
+
+FROM programs AS silo
+ENV Cluster__Endpoint=:11111 Cluster__Gateway=30000 Cluster__HealthPort=8080
+EXPOSE 8080 11111 30000
+HEALTHCHECK --interval=5s --timeout=5s --start-period=3m CMD ["healthcheck"]
+ENTRYPOINT ["silo"]
+
+FROM programs AS api
+ENV ASPNETCORE_HTTP_PORTS=8080
+EXPOSE 8080
+HEALTHCHECK --interval=5s --timeout=5s --start-period=3m CMD ["healthcheck"]
+ENTRYPOINT ["api"]

@@ -1,0 +1,211 @@
+using System.Security.Cryptography.X509Certificates;
+
+namespace Actors.Deploy.Tests.Containers;
+
+/// <summary>The Dockerfile and the compose stack as their guide has them, used through the proxy.</summary>
+public sealed class ComposeTests(Engine engine, ITestOutputHelper output) : IClassFixture<Engine>, IDisposable
+{
+    private const string Compose = "docker compose -f deploy/compose.yaml";
+    private const string Ours = $"$({Compose} ps -aq silo api)";
+    private const string Zone = "Asia/Kathmandu";
+    private static readonly Uri s_site = new("https://localhost");
+
+    private readonly Guid _reader = Guid.NewGuid();
+    private readonly List<Guid> _admitted = [];
+    private HttpClient? _client;
+    private bool _mayProxyFail;
+
+    private static CancellationToken Cancel => TestContext.Current.CancellationToken;
+
+    private HttpClient Client => _client!;
+
+    public void Dispose() => _client?.Dispose();
+
+    /// <summary>One story, since the stack takes minutes to build and start.</summary>
+    [Fact]
+    public async Task Stack_BuiltUsedKilledAndRestored_KeepsEveryScan()
+    {
+        await using var guide = engine.Open("docs/operate/containers.md");
+        guide.Replacements["$(openssl rand -hex 24)"] = $"""'a;b=c, \$d "e" \'f #é'{"\n"}Public__TimeZone={Zone}""";
+        guide.Replacements["5080"] = $"{LoopbackPorts.Next()}";
+        Assert.Contains("write a password", (await engine.Shell.TryAsync($"ACTORS_NAME=localhost {Compose} config", Cancel)).Output, StringComparison.Ordinal);
+
+        await StepAsync("built and started", async () =>
+        {
+            var token = (await guide.RunSectionAsync("Start", Cancel)).Split('\n').Single(line => line.StartsWith("act_", StringComparison.Ordinal));
+            _client = new HttpClient(Trusting()) { BaseAddress = s_site, DefaultRequestHeaders = { Authorization = new("Bearer", token) } };
+        });
+        await StepAsync("confined", CheckContainersAsync);
+        await StepAsync("a scan, a print, badges, the console", UseAsync);
+        await StepAsync("the client's address", CheckAddressAsync);
+        await StepAsync("a silo killed", () => KillAsync("actors-silo-2"));
+        await StepAsync("a server and Redis killed", async () =>
+        {
+            // Debian's Caddy sends no body to a second server: https://github.com/caddyserver/caddy/issues/7546
+            _mayProxyFail = true;
+            await KillAsync("actors-api-1 actors-redis-1");
+            _mayProxyFail = false;
+        });
+        await StepAsync("scaled", async () => Assert.EndsWith("4 active silos", await guide.RunSectionAsync("Look and scale", Cancel), StringComparison.Ordinal));
+        await StepAsync("stopped and started", async () =>
+        {
+            await StopAsync();
+            await engine.RunAsync($"{Compose} up --wait --no-recreate");
+            await ScanAsync();
+        });
+        await StepAsync("all killed, and made anew", async () =>
+        {
+            // the killed silos stay active in the list, and their successors get other addresses
+            await engine.RunAsync($"docker stop --time 0 $({Compose} ps -q)");
+            await guide.RunSectionAsync("Upgrade or stop", Cancel);
+            await ScanAsync();
+            await PrintAsync();
+        });
+        await StepAsync("the server's image alone", async () => Assert.Contains("act_", await guide.RunToEndAsync(Cancel), StringComparison.Ordinal));
+    }
+
+    private async Task CheckContainersAsync()
+    {
+        output.WriteLine(await engine.RunAsync("docker images --format '{{.Repository}} {{.Size}}' | grep -E 'actors-|/base'"));
+        Assert.Equal(Enumerable.Repeat("healthy", 5), await engine.InspectAsync(Ours, "{{.State.Health.Status}}"));
+        Assert.Equal("actors-proxy-1", await engine.RunAsync("docker ps --format '{{.Names}} {{.Ports}}' | grep -e '->' | cut -d' ' -f1"));
+        foreach (var program in new[] { "silo", "api" })
+        {
+            var inside = await engine.RunAsync($"docker exec actors-{program}-1 bash -c 'id -u; grep CapBnd /proc/1/status; ! touch /opt/actors/x'");
+            Assert.Contains("1654\n", inside, StringComparison.Ordinal);
+            Assert.Contains("CapBnd:\t0000000000000000", inside, StringComparison.Ordinal);
+            Assert.Contains("Read-only file system", inside, StringComparison.Ordinal);
+        }
+
+        Assert.Equal("a;b=c, $d \"e\" 'f #é", await engine.RunAsync("docker exec actors-silo-1 printenv PGPASSWORD"));
+        Assert.DoesNotContain("libgssapi", await engine.RunAsync($"{Compose} logs silo api"), StringComparison.Ordinal);
+        var connections = await engine.RunAsync("docker exec actors-postgres-1 psql -U actors -Atc 'SHOW max_connections'");
+        Assert.True(int.Parse(connections, CultureInfo.InvariantCulture) > (8 * 18) + (4 * 10), connections);
+    }
+
+    private async Task UseAsync()
+    {
+        await PostAsync("/api/campaigns", new { name = "Fair" });
+        await PostAsync($"/qrcode/fair/save-reader/{_reader}", new { name = "Door", tally = true });
+        await ScanAsync();
+        await PrintAsync();
+        await File.WriteAllBytesAsync(Path.Combine(engine.Clone, "badges.pdf"), await Client.GetByteArrayAsync("/api/campaigns/fair/codes.pdf", Cancel), Cancel);
+        Assert.Contains("Zoé", await engine.RunAsync("pdftotext badges.pdf -"), StringComparison.Ordinal);
+        // a process that lacks the zone does not start
+        Assert.Contains(Zone, await Client.GetStringAsync("/api/settings?search=Public", Cancel), StringComparison.Ordinal);
+        await using var desk = await Desk.OpenAsync(s_site, "/console/campaigns", Client.DefaultRequestHeaders.Authorization!.Parameter);
+        await desk.Row("Fair").WaitForAsync();
+    }
+
+    /// <summary>A wrong guess counts against its sender: not against the proxy, nor an address that he made up.</summary>
+    private async Task CheckAddressAsync()
+    {
+        var route = (await engine.InspectAsync("actors-proxy-1", "{{range .NetworkSettings.Networks}}{{.Gateway}}{{end}}"))[0];
+        await engine.RunAsync("curl -s --cacert deploy/root.crt -H 'Authorization: Bearer act_wrong' -H 'X-Forwarded-For: 203.0.113.7' https://localhost/api/tokens");
+
+        var log = (await Client.GetFromJsonAsync<JsonNode>("/api/audit", Cancel))!["events"]!.AsArray();
+        Assert.Equal(route, (string?)log.Last(line => (string?)line!["outcome"] == "wrong")!["address"]);
+    }
+
+    private async Task KillAsync(string containers)
+    {
+        // not through the engine, which would take it for the operator's wish and not start them again
+        var killed = await engine.InspectAsync(containers, "{{.State.Pid}}");
+        await engine.RunAsync($"kill -9 {string.Join(' ', killed)}");
+
+        await ScanAsync();
+        await PrintAsync();
+        await engine.UntilAsync($"docker exec {containers.Split(' ')[0]} healthcheck");
+        Assert.Empty(killed.Append("0").Intersect(await engine.InspectAsync(containers, "{{.State.Pid}}")));
+        await engine.UntilAsync("docker exec actors-silo-1 silo status | grep -x '3 active silos'");
+    }
+
+    private async Task StopAsync()
+    {
+        await engine.RunAsync($"{Compose} stop api silo");
+
+        Assert.Equal(Enumerable.Repeat("0", 6), await engine.InspectAsync(Ours, "{{.State.ExitCode}}"));
+        Assert.Contains("\n0 active silos", await engine.RunAsync($"{Compose} run --rm -T --no-deps silo status"), StringComparison.Ordinal);
+        using var unanswered = await Client.GetAsync($"/pointage/configuration?uuid={_reader}", Cancel);
+        var log = await engine.RunAsync($"{Compose} logs proxy");
+        Assert.Contains("http.log.error", log, StringComparison.Ordinal);
+        Assert.DoesNotContain($"{_reader}", log, StringComparison.Ordinal);
+    }
+
+    /// <summary>All who came before are duplicates, and ten new ones, enough to be on each silo, are first.</summary>
+    private async Task ScanAsync()
+    {
+        await engine.UntilAsync($"curl --cacert deploy/root.crt {s_site}healthz");
+        foreach (var certificate in _admitted)
+        {
+            Assert.Equal("duplicate", await ScanAsync(certificate));
+        }
+
+        foreach (var certificate in Enumerable.Range(0, 10).Select(_ => Guid.NewGuid()))
+        {
+            await PostAsync($"/qrcode/fair/save-certificate/{certificate}", new { data = new { name = "Zoé" } });
+            Assert.Equal("first", await ScanAsync(certificate));
+            _admitted.Add(certificate);
+        }
+    }
+
+    private async Task<string?> ScanAsync(Guid certificate)
+    {
+        var scan = new { certificate, @event = Guid.NewGuid(), timestamp = TimeProvider.System.GetUtcNow().ToUnixTimeMilliseconds() / 1000.0 };
+        string? outcome = null;
+        await Engine.UntilAsync("a confirmed scan", async () =>
+        {
+            var answer = await PostAsync($"/pointage/?uuid={_reader}", new { events = new[] { scan }, limit = 1 });
+            outcome = (string?)answer["data"]!["outcomes"]![$"{scan.@event}"]!["outcome"];
+            return outcome != "unconfirmed";
+        });
+        return outcome;
+    }
+
+    private async Task PrintAsync()
+    {
+        var content = PdfBuilder.OfLength(5_000_000);
+        await PostAsync("/print/is_union_member", new { users = new[] { new { username = "Ada", union_number = "1815", student_number = (string?)null } } });
+        var pin = (string?)(await PostAsync("/print/file", new { surname = "Ada", number = "1815", filename = "a.pdf" }))["pin"];
+        using var part = new ByteArrayContent(content) { Headers = { ContentType = new("application/pdf") } };
+        using var form = new MultipartFormDataContent { { part, "file", "a.pdf" } };
+        await PostAsync($"/print/file/{pin}", form);
+        var token = (string?)(await PostAsync("/api/print/terminals", new { name = "Hall" }))["token"];
+        await using var terminal = await WindowsTerminal.ConnectAsync(s_site, token, Cancel, Trusting());
+        var code = (string?)(await terminal.ReadUntilAsync("qr_token", Cancel))["qr_token"];
+        Assert.StartsWith($"{s_site}print#qr=", code, StringComparison.Ordinal);
+
+        await PostAsync("/print/qr", new { qr_token = code, files = new[] { pin } });
+
+        Assert.Equal(content, Assert.Single(await terminal.FetchAsync(await terminal.ReadUntilAsync("files", Cancel), Cancel)));
+    }
+
+    /// <summary>Repeated while a server asks for that.</summary>
+    private async Task<JsonNode> PostAsync(string path, object body)
+    {
+        var text = "";
+        await Engine.UntilAsync(path, async () =>
+        {
+            using var answer = await Client.PostAsync(path, body as HttpContent ?? JsonContent.Create(body), Cancel);
+            text = await answer.Content.ReadAsStringAsync(Cancel);
+            var mayRepeat = answer.Headers.RetryAfter is not null || (_mayProxyFail && answer.StatusCode is HttpStatusCode.BadGateway);
+            Assert.True(answer.IsSuccessStatusCode || mayRepeat, $"{path}: {answer.StatusCode} {text}");
+            return answer.IsSuccessStatusCode;
+        });
+        return JsonNode.Parse(text)!;
+    }
+
+    private SocketsHttpHandler Trusting()
+    {
+        var policy = new X509ChainPolicy { TrustMode = X509ChainTrustMode.CustomRootTrust, RevocationMode = X509RevocationMode.NoCheck };
+        policy.CustomTrustStore.ImportFromPemFile(Path.Combine(engine.Clone, "deploy/root.crt"));
+        return new SocketsHttpHandler { SslOptions = { CertificateChainPolicy = policy }, PooledConnectionIdleTimeout = TimeSpan.FromSeconds(2) };
+    }
+
+    private async Task StepAsync(string name, Func<Task> step)
+    {
+        var began = TimeProvider.System.GetTimestamp();
+        await step();
+        output.WriteLine($"{name}: {TimeProvider.System.GetElapsedTime(began).TotalSeconds:0} s");
+    }
+}

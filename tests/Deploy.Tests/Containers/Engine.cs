@@ -1,0 +1,62 @@
+namespace Actors.Deploy.Tests.Containers;
+
+/// <summary>The container engine of <c>engine.sh</c>, and a copy of the repository in which documents may write their files.</summary>
+public sealed class Engine : IAsyncLifetime
+{
+    private const string Script = "tests/Deploy.Tests/Containers/engine.sh";
+    private static readonly TimeSpan s_patience = TimeSpan.FromMinutes(3);
+
+    public Engine() => Shell = new Shell(Clone);
+
+    public string Clone { get; } = Directory.CreateTempSubdirectory("actors-containers-").FullName;
+
+    /// <summary>In the copy; <c>docker</c> reaches this engine.</summary>
+    public Shell Shell { get; }
+
+    private static CancellationToken Cancel => TestContext.Current.CancellationToken;
+
+    public static async Task UntilAsync(string what, Func<Task<bool>> isSo)
+    {
+        var began = TimeProvider.System.GetTimestamp();
+        while (!await isSo())
+        {
+            Assert.True(TimeProvider.System.GetElapsedTime(began) < s_patience, $"Waited in vain for: {what}");
+            await Task.Delay(TimeSpan.FromSeconds(1), TimeProvider.System, Cancel);
+        }
+    }
+
+    public async ValueTask InitializeAsync()
+    {
+        await new Shell().RunAsync($"git ls-files -zco --exclude-standard | tar -c --null --ignore-failed-read -T - | tar -xC '{Clone}'", Cancel);
+        foreach (var variable in (await new Shell().RunAsync($"{Script} start", Cancel)).Split('\n').Select(line => line.Split('=', 2)))
+        {
+            Shell.Variables[variable[0]] = variable[1];
+        }
+    }
+
+    public async ValueTask DisposeAsync()
+    {
+        await new Shell().RunAsync($"{Script} stop", CancellationToken.None);
+        Directory.Delete(Clone, recursive: true);
+    }
+
+    public Document Open(string name)
+    {
+        var document = new Document(name, Clone);
+        foreach (var variable in Shell.Variables)
+        {
+            document.Variables.Add(variable);
+        }
+
+        return document;
+    }
+
+    public Task<string> RunAsync(string commands) => Shell.RunAsync(commands, Cancel);
+
+    /// <summary>Repeats commands until they succeed.</summary>
+    public Task UntilAsync(string commands) => UntilAsync(commands, async () => (await Shell.TryAsync(commands, Cancel)).Code == 0);
+
+    /// <summary>One line for each container.</summary>
+    public async Task<string[]> InspectAsync(string containers, string format) =>
+        (await RunAsync($"docker container inspect --format '{format}' {containers}")).Split('\n');
+}

@@ -1,0 +1,127 @@
+#!/usr/bin/env bash
+# A container engine for the tests, which needs no image registry: Podman behind Docker's API, with storage of its own.
+#   engine.sh start   makes the base images, starts the engine and prints the variables by which `docker` reaches it
+#   engine.sh stop    stops it and removes containers, volumes and networks; their logs and the images stay in artifacts/containers
+set -euo pipefail
+here=$(cd "$(dirname "$0")" && pwd)
+dir=$(realpath -m "$here/../../../artifacts/containers")
+run=/run/actors-tests-$(cksum <<<"$dir" | cut -d' ' -f1) # the path of a socket must be short
+variables=(
+    PATH="$dir/bin:$dir/tools/bin:$PATH" DOCKER_HOST="unix://$run/engine.sock" DOCKER_BUILDKIT=0
+    CONTAINERS_CONF="$dir/containers.conf" CONTAINERS_STORAGE_CONF="$dir/storage.conf" BUILDAH_ISOLATION=chroot BUILDAH_FORMAT=docker
+    BASE_IMAGE=localhost/base SDK_IMAGE=localhost/tools NODE_IMAGE=localhost/tools
+    POSTGRES_IMAGE=localhost/postgres REDIS_IMAGE=localhost/redis PROXY_IMAGE=localhost/proxy
+)
+export "${variables[@]}"
+
+fail() { echo "$1" >&2; exit 1; }
+
+configure() {
+    mkdir -p "$dir"/{bin,logs,networks,tmp} "$run"
+    # overlay needs the kernel's support, and cannot lie on itself
+    local driver=vfs
+    if grep -qw overlay /proc/filesystems && [ "$(stat -fc %T "$dir")" != overlayfs ]; then driver=overlay; fi
+    cat >"$CONTAINERS_STORAGE_CONF" <<END
+[storage]
+driver = "$driver"
+graphroot = "$dir/storage"
+runroot = "$run/storage"
+[storage.options.overlay]
+skip_mount_home = "true"
+END
+    cat >"$CONTAINERS_CONF" <<END
+[engine]
+runtime = "runc"
+cgroup_manager = "cgroupfs"
+events_logger = "file"
+tmp_dir = "$run/tmp"
+image_copy_tmp_dir = "$dir/tmp"
+[containers]
+default_ulimits = ["nofile=4096:4096", "nproc=4096:4096"]
+[network]
+network_backend = "netavark"
+network_config_dir = "$dir/networks"
+END
+    install /dev/stdin "$dir/bin/docker" <<'END'
+#!/bin/bash
+case $1 in
+    compose) exec docker-compose "${@:2}" ;;
+    build) exec podman build --build-arg={BASE,SDK,NODE}_IMAGE "${@:2}" ;;
+    *) exec podman "$@" ;;
+esac
+END
+}
+
+install_tools() { # Debian has neither a present Compose nor Kubernetes' server
+    local needed=(docker-compose etcd kube-apiserver kube-controller-manager kubectl)
+    hash "${needed[@]}" 2>/dev/null && return
+    hash micromamba 2>/dev/null || fail "Install ${needed[*]}, or micromamba, by which the tests install them."
+    micromamba create -qy -p "$dir/tools" -c conda-forge docker-compose etcd kubernetes-client kubernetes-server
+}
+
+make_images() {
+    if ! podman image exists base; then
+        rm -rf "$dir/debian"
+        debootstrap --variant=minbase --include=ca-certificates,libssl3,tzdata bookworm "$dir/debian"
+        tar -C "$dir/debian" -c --exclude=./{dev,usr/share/{doc,info,locale},var/cache/apt,var/lib/apt/lists}/* . |
+            podman import --change 'ENV PATH=/usr/local/bin:/usr/sbin:/usr/bin' - localhost/base
+        rm -rf "$dir/debian"
+    fi
+
+    local sdk node recipe target
+    sdk=$(dirname "$(realpath "$(command -v dotnet)")")
+    node=$(dirname "$(node -p process.execPath)")
+    recipe=$(cat "$here"/{Dockerfile,start-postgres} <(dotnet --list-sdks; node --version) | cksum)
+    [ "$recipe" != "$(cat "$dir/recipe" 2>/dev/null)" ] || return 0
+    mkdir -p "$dir/context"
+    cp "$here"/{Dockerfile,start-postgres} "$dir/context"
+    tar -cf "$dir/context/tools.tar" "$sdk" "$node"/{node,npm} "$(realpath "$node/../lib/node_modules/npm")" /etc/ssl/certs/ca-certificates.crt
+    for target in tools proxy redis postgres; do
+        podman build --build-arg TOOLS_PATH="$sdk:$node" --target $target -t $target "$dir/context"
+    done
+    rm -r "$dir/context"
+    echo "$recipe" >"$dir/recipe"
+}
+
+# Podman leaves health checks to systemd, which may not run here.
+check_health() {
+    while sleep 2; do
+        podman ps -q --filter health=starting --filter health=unhealthy | xargs -rn1 podman healthcheck run || true
+    done
+}
+
+stop() {
+    [ ! -f "$run/pids" ] || xargs kill <"$run/pids" || true
+    rm -f "$run"/{pids,engine.sock}
+    local name
+    for name in $(podman ps --all --format '{{.Names}}' | tac); do
+        podman logs "$name" >"$dir/logs/$name.log" 2>&1 || true
+        podman rm --force --depend --ignore --time 0 "$name"
+    done
+    podman volume prune --force
+    podman network prune --force
+    podman image prune --force --filter until=24h
+}
+
+start() {
+    [ "$(id -u)" = 0 ] || fail "The tests of the containers need root."
+    configure
+    install_tools
+    stop
+    make_images
+    podman system service --time 0 "$DOCKER_HOST" &
+    echo $! >"$run/pids"
+    check_health >/dev/null &
+    echo $! >>"$run/pids"
+    curl -fsS --retry 20 --retry-delay 1 --retry-all-errors --unix-socket "$run/engine.sock" http://engine/_ping
+}
+
+case ${1:-} in
+    start)
+        mkdir -p "$dir"
+        "$0" start-logged >"$dir/engine.log" 2>&1 || fail "$(tail -n 30 "$dir/engine.log")"
+        printf '%s\n' "${variables[@]}" ;;
+    start-logged) start ;;
+    stop) stop ;;
+    *) fail "usage: $0 start|stop" ;;
+esac
