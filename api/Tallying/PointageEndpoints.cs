@@ -167,6 +167,9 @@ internal sealed class TallySync(IGrainFactory grains, TimeProvider time)
 {
     private const int ScansPerCall = 1_000;
 
+    /// <summary>The scans of one certificate are stored one after the other: on a slow disk a thousand commits outlast the deadline.</summary>
+    private const int ScansPerCertificate = 100;
+
     /// <summary>Together shorter than the page waits, so that it hears of a failure.</summary>
     private static readonly TimeSpan Deadline = TimeSpan.FromSeconds(10);
 
@@ -177,7 +180,7 @@ internal sealed class TallySync(IGrainFactory grains, TimeProvider time)
         for (var rest = request.Scans; ;)
         {
             // parts of one post are parts of one synchronisation; the last one asks for the list
-            var part = rest.Length > ScansPerCall ? rest[..ScansPerCall] : rest;
+            var part = FirstPart(rest);
             rest = rest[part.Length..];
             var list = rest.IsEmpty && request.Limit > 0 ? new ListEvents(request.After, request.Limit) : null;
             var command = new SyncScans(part, request.ReaderNow, request.More || !rest.IsEmpty, list, request.Unsent + rest.Length);
@@ -196,5 +199,17 @@ internal sealed class TallySync(IGrainFactory grains, TimeProvider time)
 
             return outcome with { Results = results.DrainToImmutable() };
         }
+    }
+
+    /// <summary>As many of the first scans as one call decides in time.</summary>
+    internal static ImmutableArray<ScanReport> FirstPart(ImmutableArray<ScanReport> scans)
+    {
+        if (scans.Length <= ScansPerCertificate)
+        {
+            return scans;
+        }
+
+        var counts = new Dictionary<Guid, int>();
+        return [.. scans.Take(ScansPerCall).TakeWhile(scan => (counts[scan.CertificateId] = counts.GetValueOrDefault(scan.CertificateId) + 1) <= ScansPerCertificate)];
     }
 }

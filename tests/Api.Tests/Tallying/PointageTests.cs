@@ -96,14 +96,29 @@ public sealed class PointageTests(TallyApi api) : IClassFixture<TallyApi>
         Assert.All(answer["events"]!.AsArray(), e => Assert.True((double)e!["timestamp"]! <= TallyCampaign.Now + 1));
     }
 
+    [Theory]
+    [InlineData(1, 100)]
+    [InlineData(4, 400)]
+    [InlineData(50, 1_000)]
+    public void FirstPart_OfManyScans_HasAHundredOfOneCertificateAtMost(int certificates, int expected)
+    {
+        var ids = Enumerable.Range(0, certificates).Select(_ => Guid.NewGuid()).ToList();
+        var scans = Enumerable.Range(0, 2_000).Select(i => new ScanReport(EventId: Guid.NewGuid(), CertificateId: ids[i % certificates], ReaderTime: default));
+
+        Assert.Equal(expected, Api.Tallying.TallySync.FirstPart([.. scans]).Length);
+    }
+
     [Fact]
     public async Task Sync_TenThousandEvents_ComeBackInPages()
     {
         using var campaign = await api.NewCampaignAsync();
-        var (certificate, reader, other) = (await campaign.NewCertificateAsync(), await campaign.NewReaderAsync(), await campaign.NewReaderAsync());
+        var (reader, other) = (await campaign.NewReaderAsync(), await campaign.NewReaderAsync());
+        var certificates = await Task.WhenAll(Enumerable.Range(0, 50).Select(_ => campaign.NewCertificateAsync()));
         var ids = Enumerable.Range(0, 10_000).Select(_ => Guid.NewGuid().ToString()).ToList();
+        // it begins with a code that lay before the camera for long
+        var events = ids.Select((id, i) => TallyCampaign.Scan(certificates[i < 250 ? 0 : i % certificates.Length], id, at: 1_000)).ToArray();
 
-        var answer = await campaign.SyncAsync(reader, new { events = ids.Select(id => TallyCampaign.Scan(certificate, id, at: 1_000)).ToArray(), limit = 1 });
+        var answer = await campaign.SyncAsync(reader, new { events, limit = 1 });
         Assert.Equal(10_000, answer["outcomes"]!.AsObject().Count);
         Assert.True((bool)answer["more"]!);
         Assert.Single(answer["events"]!.AsArray());
