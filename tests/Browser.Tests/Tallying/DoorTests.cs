@@ -81,14 +81,20 @@ public sealed class DoorTests : IAsyncLifetime
         var (_, code) = await _door.AddCertificateAsync("Ada Lovelace", Token, validAround: TimeSpan.FromHours(1));
         await _phone.OpenAsync(cameras: 0);
         await Page.AddInitScriptAsync("if (!sessionStorage.corrected) { const now = Date.now; Date.now = () => now() - 3 * 3_600_000; }");
-        await _reader.OpenAsync(_address);
-        await _phone.Browser.SetOfflineAsync(true);
+        // the browser's offline mode lets the service worker and a connecting websocket through
+        using var network = TcpRelay.Start(new IPEndPoint(IPAddress.Loopback, _address.Port));
+        var address = new UriBuilder(_address) { Port = network.Endpoint.Port }.Uri;
+        await _reader.OpenAsync(address);
+        await _reader.WaitUntilInstalledAsync();
+        await _reader.WaitUntilSynchronisedAsync();
+        network.Refuse();
         await _reader.ScanAsync(code, "first");
         await Page.EvaluateAsync("sessionStorage.corrected = true");
         await Page.GotoAsync("about:blank");
+        Assert.Empty(await _door.ReadEventsAsync(Token));
 
-        await _phone.Browser.SetOfflineAsync(false);
-        await _reader.OpenAsync(_address);
+        network.Heal();
+        await _reader.OpenAsync(address);
         await ReconnectAsync();
 
         var scan = Assert.Single(await _door.ReadEventsAsync(Token));

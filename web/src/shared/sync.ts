@@ -48,7 +48,7 @@ export async function syncReader(db: ActorsDb, reader: StoredReader): Promise<Sy
 /** The same without the lock, for a database that no other tab or worker sees. */
 export async function exchangeAll(db: ActorsDb, reader: StoredReader): Promise<SyncResult> {
   const retimed = await retime(db, reader.uuid);
-  if (retimed.kind === 'offline') return retimed;
+  if (retimed.kind === 'offline' || retimed.kind === 'unknown') return retimed;
   const tried = new Set<string>();
   let size = batchSize;
   let unconfirmed = 0;

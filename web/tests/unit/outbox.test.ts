@@ -53,6 +53,16 @@ describe('the outbox', () => {
     expect(door.log[0]?.outcome).toBe('first');
   });
 
+  it('holds a scan of an earlier clock back while the server does not tell its time', async () => {
+    await db.add('pointage', record({ clockOrigin: 1 }));
+    const server = fetch;
+    vi.stubGlobal('fetch', (url: string, init?: RequestInit) =>
+      url.includes('/configuration') ? Promise.resolve(new Response('', { status: 503 })) : server(url, init),
+    );
+    expect((await syncReader(db, reader)).kind).toBe('unknown');
+    expect(network.posts).toEqual([]);
+  });
+
   it('keeps everything while offline, at 5xx, and at answers that are none', async () => {
     await scan('a');
     const portal = { status: 200 };
