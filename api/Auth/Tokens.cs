@@ -217,6 +217,16 @@ internal sealed class AdminToken(TokenService tokens, DataOptions data, AdminOpt
     public const string Name = "admin";
     private const string FileName = "admin-token";
 
+    /// <summary>After a restore: removes the file of a token that the restored database does not know.</summary>
+    public static async Task ForgetUnknownAsync(DataOptions data, TokenStore store)
+    {
+        var path = Path.Combine(data.FullPath, FileName);
+        if (File.Exists(path) && await store.FindByHashAsync(TokenSecret.Hash((await File.ReadAllTextAsync(path)).Trim()).AsMemory(), CancellationToken.None) is null)
+        {
+            File.Delete(path);
+        }
+    }
+
     /// <summary>What to tell the person who started the server, or null when there is nothing new.</summary>
     public async Task<string?> EnsureAsync(CancellationToken cancellationToken)
     {

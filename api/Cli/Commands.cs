@@ -14,7 +14,6 @@ internal static class Commands
         AllowMultipleArgumentsPerToken = true,
     };
 
-    public static readonly Option<string> To = new("--to") { Description = "\"Host=…;Database=…;Username=…;Password=…\"", Required = true };
     public static readonly Argument<string> Id = new("id") { Description = "of the token, see token list" };
 
     public static readonly Option<bool> Https = new("--https")
@@ -27,9 +26,8 @@ internal static class Commands
     public static readonly Command TokenCreate = new("create", "prints a new token") { Name, Scope };
     public static readonly Command TokenList = new("list", "the tokens, without their secrets");
     public static readonly Command TokenRevoke = new("revoke", "ends a token") { Id };
-    public static readonly Command Migrate = new("migrate", "copies the embedded database into an empty PostgreSQL (stop the server first)") { To };
     public static readonly Command CheckStatus = new("check-status", "tries the BigBlueButton servers of the settings: address, secret, clock");
-    public static readonly Command RecordBackup = new("record-backup", "tells the status page that a backup was just made (it makes none)");
+    public static readonly Command RecordBackup = new("record-backup", "tells the status page of a backup that was made by other means, such as pg_dump");
     public static readonly Command Vapid = new("vapid", "prints a new key pair for web push, as settings");
 
     public static RootCommand Root { get; } = Create();
@@ -50,7 +48,7 @@ internal static class Commands
             Chaos.ChaosCommand.Command,
             Demo,
             new Command("token", "token create, token list, token revoke: what programs and staff sign in with") { TokenCreate, TokenList, TokenRevoke },
-            Migrate, CheckStatus, RecordBackup, Vapid, Https,
+            BackupCommands.Backup, BackupCommands.Restore, CheckStatus, RecordBackup, Vapid, Https,
         };
         root.SetAction(static _ => Exit.Done);
         return root;

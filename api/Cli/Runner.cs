@@ -16,9 +16,14 @@ internal static class Runner
         try
         {
             MakeFolder(data);
+            if (arguments.Command == BackupCommands.Backup || arguments.Command == BackupCommands.Restore)
+            {
+                return await BackupCommands.RunAsync(arguments.Parsed, builder.Services);
+            }
+
             if (!arguments.Serves())
             {
-                return await ToolCommands.RunAsync(arguments.Parsed, data, builder.Build);
+                return await ToolCommands.RunAsync(arguments.Parsed, builder.Build);
             }
 
             if (arguments.Command == Commands.Demo && await RunningServer.FindAsync(data, CancellationToken.None) is { } running)

@@ -2,19 +2,12 @@ using System.CommandLine;
 
 namespace Actors.Api.Cli;
 
-/// <summary>The commands that need no running server: tokens, in the data folder itself; the move to PostgreSQL; keys and checks.</summary>
+/// <summary>The commands that need no running server: tokens, in the data folder itself; keys and checks.</summary>
 internal static class ToolCommands
 {
-    public static async Task<int> RunAsync(ParseResult parsed, DataOptions data, Func<WebApplication> build)
+    public static async Task<int> RunAsync(ParseResult parsed, Func<WebApplication> build)
     {
         var command = parsed.CommandResult.Command;
-        if (command == Commands.Migrate)
-        {
-            await PostgresMigration.RunAsync(data.FullPath, parsed.GetRequiredValue(Commands.To), Console.WriteLine, CancellationToken.None);
-            Console.WriteLine("All is there. Start the processes with ConnectionStrings:Actors; keep the folder until you are content.");
-            return Exit.Done;
-        }
-
         var scopes = (parsed.GetValue(Commands.Scope) ?? []).SelectMany(text => text.Split([',', ' '], StringSplitOptions.RemoveEmptyEntries)).ToArray();
         if (command == Commands.TokenCreate && ProblemOf(parsed.GetRequiredValue(Commands.Name), scopes) is { } problem)
         {
@@ -31,15 +24,15 @@ internal static class ToolCommands
         if (command == Commands.TokenCreate)
         {
             var (token, secret) = await tokens.CreateAsync(parsed.GetRequiredValue(Commands.Name), scopes, CancellationToken.None);
-            await audit.AddAsync(Here("token create", TokenService.Describe(token), "done"));
+            await audit.AddAsync(Here("token create", TokenService.Describe(token)));
             Console.WriteLine(secret);
             return Exit.Done;
         }
 
         if (command == Commands.RecordBackup)
         {
-            await app.Services.GetRequiredService<StatusStore>().RecordBackupAsync($"{Environment.UserName}@{Environment.MachineName}", CancellationToken.None);
-            await audit.AddAsync(Here(command.Name, "", "done"));
+            await RecordBackupAsync(app.Services);
+            await audit.AddAsync(Here(command.Name, ""));
             return Exit.Done;
         }
 
@@ -55,7 +48,7 @@ internal static class ToolCommands
 
         var id = parsed.GetRequiredValue(Commands.Id);
         var revoked = await tokens.RevokeAsync(id, CancellationToken.None);
-        await audit.AddAsync(Here("token revoke", id, revoked ? "done" : "unknown"));
+        await audit.AddAsync(Here("token revoke", id, revoked ? StatusCodes.Status200OK : StatusCodes.Status404NotFound));
         return revoked ? Exit.Done : Exit.With(Exit.Failed, $"No token in force has the id '{id}' (see 'token list').");
     }
 
@@ -71,15 +64,19 @@ internal static class ToolCommands
         return Exit.Done;
     }
 
+    public static Task RecordBackupAsync(IServiceProvider stores) =>
+        stores.GetRequiredService<StatusStore>().RecordBackupAsync($"{Environment.UserName}@{Environment.MachineName}", CancellationToken.None);
+
+    /// <summary>A line of the security log for what a command did.</summary>
+    public static AuditEvent Here(string what, string about, int status = StatusCodes.Status200OK) =>
+        new($"{Environment.UserName} at the server's machine", "", what, about, $"{status}");
+
     private static string? ProblemOf(string name, string[] scopes) =>
         !TokenService.IsName(name) ? $"A token's name has 1 to {TokenService.MaxNameLength} characters in one line."
         : scopes.Length == 0 ? $"A token needs a scope: --scope with one or more of {string.Join(", ", Scopes.All)}."
         : Array.Find(scopes, scope => !Scopes.IsKnown(scope)) is { } unknown
             ? $"There is no scope '{unknown}'. The scopes are: {string.Join(", ", Scopes.All)}."
         : null;
-
-    private static AuditEvent Here(string what, string about, string outcome) =>
-        new($"{Environment.UserName} at the server's machine", "", what, about, outcome);
 
     private static int Print(ImmutableArray<ServerCheck> results)
     {

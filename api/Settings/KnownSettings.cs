@@ -9,6 +9,7 @@ internal static class KnownSettings
     public static SettingsCatalog Catalog { get; } = SiloSettings.Create()
         .Add<AdminOptions>()
         .Add<AuditOptions>()
+        .Add<BackupOptions>()
         .Add<OidcOptions>()
         .Add<ProxyOptions>()
         .Add<CorsOptions>()

@@ -36,6 +36,19 @@ internal static class OwnerFile
         return new FileStream(path, options);
     }
 
+    /// <summary>Null while another process holds it. The system lets go of it when the process ends, however it ends.</summary>
+    public static FileStream? TryLock(string path)
+    {
+        try
+        {
+            return Open(path, FileShare.None);
+        }
+        catch (IOException taken) when (taken.GetType() == typeof(IOException) && File.Exists(path))
+        {
+            return null;
+        }
+    }
+
     public static void Write(string path, string text) => Write(path, Encoding.UTF8.GetBytes(text));
 
     public static void Write(string path, byte[] content)
@@ -87,6 +100,8 @@ internal static class FileFlush
 /// <summary>Contents as files of one folder: of this process, or one that all processes reach.</summary>
 internal sealed class FolderFileStore(string folder) : IFileStore
 {
+    /// <summary>In the data folder, unless a setting names another folder.</summary>
+    public const string DefaultName = "files";
     private const int MaxName = 200;
 
     /// <summary>What is in the spool for so long is of an upload that ended otherwise.</summary>

@@ -96,6 +96,7 @@ internal sealed record PostgresOptions
 /// <summary>Opens pools of connections: the server is checked and the schema brought up to date before anything else is asked of it.</summary>
 internal static partial class PostgresSetup
 {
+    public const string ApplicationName = "actors";
     private const int OldestMajor = 15;
     private static readonly TimeSpan s_pause = TimeSpan.FromSeconds(1);
 
@@ -154,7 +155,7 @@ internal static partial class PostgresSetup
         settings.Enlist = false;
         settings.IncludeErrorDetail = false;
         settings.PersistSecurityInfo = false;
-        settings.ApplicationName ??= "actors";
+        settings.ApplicationName ??= ApplicationName;
 
         // By SET and not by startup options, which poolers refuse. The transaction of a frozen process must not hold its rows.
         // The rows of a batch are found by their keys, never by scanning: a plan made while a table was empty must not stay when

@@ -1,3 +1,4 @@
+using System.Data.Common;
 using Dapper;
 using DbUp;
 using DbUp.Builder;
@@ -60,6 +61,11 @@ internal static class Schema
             turn.Execute($"SELECT pg_advisory_unlock({Acts}); RESET lock_timeout; RESET statement_timeout");
         }
     }
+
+    /// <summary>Whether the tables are those of this program, neither older nor newer. Changes nothing.</summary>
+    public static bool IsCurrent(DbConnection connection) =>
+        connection.Query<string>($"SELECT scriptname FROM schemaversions WHERE scriptname LIKE '{Tables}/%'").ToHashSet(StringComparer.Ordinal)
+            .SetEquals(Scripts(Tables).Select(script => script.Name));
 
     private static void Check(string connectionString, string file)
     {

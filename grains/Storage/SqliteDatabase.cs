@@ -11,17 +11,27 @@ namespace Actors.Storage;
 /// </summary>
 internal sealed class SqliteDatabase : IDisposable
 {
+    public const string TablesName = "actors.db";
+    public const string StateName = "state.db";
+
+    /// <summary>A file that is there while a restore exchanges the others.</summary>
+    public const string RestoringName = "restore.incomplete";
+    private const string PidName = "actors.pid";
+
     private readonly string _tablesFile;
     private readonly string _pidFile;
     private readonly FileStream? _lock;
 
     private SqliteDatabase(string folder, bool exclusive)
     {
-        _tablesFile = Path.Combine(folder, "actors.db");
-        _pidFile = Path.Combine(folder, "actors.pid");
-        StateFile = Path.Combine(folder, "state.db");
-        _lock = exclusive ? Lock(folder, _pidFile) : null;
+        _tablesFile = Path.Combine(folder, TablesName);
+        _pidFile = Path.Combine(folder, PidName);
+        StateFile = Path.Combine(folder, StateName);
+        _lock = exclusive ? Lock(folder) : null;
     }
+
+    /// <summary>Both databases with their write-ahead logs.</summary>
+    public static ImmutableArray<string> FileNames { get; } = [.. new[] { TablesName, StateName }.SelectMany(name => (string[])[name, $"{name}-wal", $"{name}-shm"])];
 
     /// <summary>Of the tables, for Microsoft.Data.Sqlite.</summary>
     public string TablesConnection => Connection(_tablesFile);
@@ -36,6 +46,7 @@ internal sealed class SqliteDatabase : IDisposable
         var database = new SqliteDatabase(OwnerFile.MakeFolder(Path.GetFullPath(dataPath)), exclusive);
         try
         {
+            ThrowIfHalfRestored(dataPath);
             if (exclusive)
             {
                 // beside the lock, because a locked file cannot be read by the process that is refused
@@ -71,24 +82,24 @@ internal sealed class SqliteDatabase : IDisposable
         }
     }
 
-    private static FileStream Lock(string folder, string pidFile)
+    /// <summary>The lock of the one process that serves from a folder.</summary>
+    /// <exception cref="DataFolderInUseException">Another one has it.</exception>
+    public static FileStream Lock(string folder) => OwnerFile.TryLock(Path.Combine(folder, "actors.lock")) ?? throw new DataFolderInUseException(
+        folder, Path.Combine(folder, PidName) is var file && File.Exists(file) && int.TryParse(File.ReadAllText(file), out var pid) ? pid : null);
+
+    public static void ThrowIfHalfRestored(string folder)
     {
-        try
+        if (File.Exists(Path.Combine(folder, RestoringName)))
         {
-            // the system lets go of it when the process ends, however it ends
-            return OwnerFile.Open(Path.Combine(folder, "actors.lock"), FileShare.None);
-        }
-        catch (IOException taken) when (taken.GetType() == typeof(IOException))
-        {
-            throw new DataFolderInUseException(folder, File.Exists(pidFile) && int.TryParse(File.ReadAllText(pidFile), out var pid) ? pid : null, taken);
+            throw new InvalidDataException($"A restore into {folder} has not ended. Run it again.");
         }
     }
 }
 
 /// <summary>Another process serves from this data folder.</summary>
 /// <param name="processId">The process that holds it, when it told.</param>
-internal sealed class DataFolderInUseException(string path, int? processId, Exception inner) : IOException(
-    $"The data folder {path} is in use by {(processId is { } pid ? $"process {pid}" : "another process")}. One process at a time can serve from it.", inner)
+internal sealed class DataFolderInUseException(string path, int? processId) : IOException(
+    $"The data folder {path} is in use by {(processId is { } pid ? $"process {pid}" : "another process")}. One process at a time can serve from it.")
 {
     public int? ProcessId => processId;
 }

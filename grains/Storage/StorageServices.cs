@@ -26,7 +26,7 @@ internal static class StorageServiceCollectionExtensions
             .AddSingleton<OrleansDatabase>(provider => new SqliteState(provider.GetRequiredService<SqliteDatabase>().StateFile))
             .AddSingleton<Tables>(provider => new SqliteTables(
                 provider.GetRequiredService<SqliteDatabase>().TablesConnection, new StorageHealth(provider.GetService<ILogger<StorageHealth>>())))
-            .AddStores(_ => new FolderFileStore(Path.Combine(dataPath, PostgresMigration.FilesFolder)));
+            .AddStores(_ => new FolderFileStore(Path.Combine(dataPath, FolderFileStore.DefaultName)));
     }
 
     /// <summary>A PostgreSQL database that all processes of a cluster share, opened when the first of its stores is asked for.</summary>

@@ -16,16 +16,12 @@ public sealed class RestoredBackupTests
         var isNumber = !question.Contains('"' + "CURSOR", StringComparison.Ordinal);
 
         var kept = await ScanAsync(client, reader, certificates[0]);
-        await server.KillAsync();
-        var backup = Directory.CreateTempSubdirectory("actors-backup-");
-        Copy(server.DataPath, backup.FullName);
-        await server.RestartAsync(Cancel);
+        await RunAsync(server, "backup - >evening.backup");
         await ScanAsync(client, reader, certificates[1]);
         var cursor = (await SyncAsync(client, reader, isNumber ? """{"events":[],"since":1}""" : """{"events":[],"since":""}"""))["timestamp"]!.ToString();
 
         await server.KillAsync();
-        Copy(backup.FullName, server.DataPath);
-        backup.Delete(recursive: true);
+        Assert.StartsWith("Restored and compared", await RunAsync(server, "restore - --replace <evening.backup"), StringComparison.Ordinal);
         await server.RestartAsync(Cancel);
         var later = (await SyncAsync(client, reader, question.Replace("CURSOR", cursor, StringComparison.Ordinal)))["events"]!.AsArray().Select(e => (string)e!["event"]!).ToList();
         var next = await ScanAsync(client, reader, certificates[2]);
@@ -64,16 +60,6 @@ public sealed class RestoredBackupTests
         return await TallyCampaign.DataAsync(answer);
     }
 
-    private static void Copy(string from, string to)
-    {
-        foreach (var file in Directory.EnumerateFiles(to, "*.db*"))
-        {
-            File.Delete(file);
-        }
-
-        foreach (var file in Directory.EnumerateFiles(from, "*.db*"))
-        {
-            File.Copy(file, Path.Combine(to, Path.GetFileName(file)));
-        }
-    }
+    private static Task<string> RunAsync(ApiProcess server, string command) =>
+        new Shell(server.DataPath) { Variables = { ["Data__Path"] = server.DataPath } }.RunAsync($"dotnet '{Programs.PathOf(Programs.Api)}' {command}", Cancel);
 }

@@ -71,7 +71,7 @@ public sealed class OperationsConsoleTests(OperationsConsoleTests.Site site) : I
         await desk.Main.Locator("summary").ClickAsync();
         await desk.Page.CheckAppearanceAsync("console-status");
 
-        using var script = Process.Start("dotnet", [Path.Combine(site.Api.ProgramPath, "Actors.Api.dll"), "record-backup", $"--Data:Path={site.Api.DataPath}"]);
+        using var script = Process.Start("dotnet", [Path.Combine(site.Api.ProgramPath, "Actors.Api.dll"), "backup", Path.Combine(site.Api.DataPath, "nightly.backup"), $"--Data:Path={site.Api.DataPath}"]);
         await script.WaitForExitAsync(Stop);
         await mails.MarkSentAsync("late", Stop);
         await desk.ClickAsync("Oublier");

@@ -1,0 +1,203 @@
+using System.Buffers.Binary;
+using System.Data.Common;
+using Dapper;
+using Microsoft.Data.Sqlite;
+using Npgsql;
+
+namespace Actors.Storage;
+
+/// <summary>Copies all tables between the embedded database and PostgreSQL, then reads each back and compares its rows.</summary>
+/// <param name="embedded">The tables' file, with that of the grains attached as <c>orleans</c>.</param>
+/// <param name="shared">Of the same schema, in a transaction.</param>
+internal sealed class TableCopy(SqliteConnection embedded, NpgsqlConnection shared)
+{
+    /// <summary>Has rows from the start.</summary>
+    private const string Heads = "log_head";
+
+    /// <summary>Tables that each database has for itself.</summary>
+    private static readonly string[] s_own = ["schemaversions", "orleansquery", "probe", "sqlite_sequence", "sqlite_stat1", "sqlite_stat4"];
+
+    private readonly List<Table> _tables = [.. shared.Query<(string Table, string Name, string Type, bool IsIdentity)>(
+            "SELECT table_name, column_name, data_type, is_identity = 'YES' FROM information_schema.columns "
+            + "WHERE table_schema = current_schema() AND table_name = ANY(@names) ORDER BY table_name, ordinal_position",
+            new { names = NamesIn(embedded) })
+        .GroupBy(column => column.Table)
+        .Select(table => new Table(table.Key, [.. table.Select(column => (column.Name, column.Type))], table.FirstOrDefault(column => column.IsIdentity).Name))];
+
+    /// <summary>The tables that hold data.</summary>
+    public static string[] NamesIn(SqliteConnection embedded) => [.. embedded
+        .Query<string>("SELECT lower(name) FROM main.sqlite_schema WHERE type = 'table' UNION SELECT lower(name) FROM orleans.sqlite_schema WHERE type = 'table'")
+        .Except(s_own, StringComparer.Ordinal)];
+
+    public bool IsSharedEmpty() => _tables.TrueForAll(table => table.Name == Heads || !shared.ExecuteScalar<bool>($"SELECT EXISTS (SELECT 1 FROM {table.Name})"));
+
+    /// <summary>Replaces the rows of PostgreSQL.</summary>
+    /// <exception cref="InvalidDataException">What arrived is not what was sent.</exception>
+    public void ToShared(CancellationToken cancellationToken)
+    {
+        foreach (var table in _tables)
+        {
+            shared.Execute($"TRUNCATE {table.Name}");
+            using var sent = new RowHash();
+            using (var import = shared.BeginBinaryImport($"COPY {table.Name} ({table.ColumnList}) FROM STDIN (FORMAT binary)"))
+            {
+                foreach (var values in table.Read(embedded, cancellationToken))
+                {
+                    sent.Add(values);
+                    import.StartRow();
+                    for (var i = 0; i < values.Length; i++)
+                    {
+                        import.Write(values[i], table.Columns[i].Type);
+                    }
+                }
+
+                import.Complete();
+            }
+
+            Compare(table, sent, shared, cancellationToken);
+            if (table.Identity is not null)
+            {
+                // New rows get numbers after all that were given out: a new member must not inherit the quota and prints of a deleted
+                // one. It is never lowered, since a rollback does not undo setval.
+                var last = embedded.ExecuteScalar<long>("SELECT coalesce(max(seq), 0) FROM sqlite_sequence WHERE name = @Name", new { table.Name });
+                shared.Execute($"SELECT setval('{SequenceOf(table)}', {Math.Max(last, LastNumberOf(table)) + 1}, false)");
+            }
+
+            shared.Execute($"ANALYZE {table.Name}");
+        }
+    }
+
+    /// <summary>Replaces the rows of the embedded database.</summary>
+    /// <exception cref="InvalidDataException">What arrived is not what was sent.</exception>
+    public void ToEmbedded(CancellationToken cancellationToken)
+    {
+        using var transaction = embedded.BeginTransaction();
+        foreach (var table in _tables)
+        {
+            embedded.Execute($"DELETE FROM {table.Name}");
+            using var sent = new RowHash();
+            using var insert = embedded.CreateCommand();
+            var parameters = table.Columns.Select((_, i) => insert.Parameters.AddWithValue($"@p{i}", DBNull.Value)).ToList();
+            insert.CommandText = $"INSERT INTO {table.Name} ({table.ColumnList}) VALUES ({string.Join(", ", parameters.Select(parameter => parameter.ParameterName))})";
+            foreach (var values in table.Read(shared, cancellationToken))
+            {
+                sent.Add(values);
+                for (var i = 0; i < values.Length; i++)
+                {
+                    parameters[i].Value = values[i] is Guid uuid ? uuid.ToByteArray(bigEndian: true) : values[i] ?? DBNull.Value;
+                }
+
+                insert.ExecuteNonQuery();
+            }
+
+            Compare(table, sent, embedded, cancellationToken);
+            if (table.Identity is not null)
+            {
+                embedded.Execute(
+                    "DELETE FROM sqlite_sequence WHERE name = @Name; INSERT INTO sqlite_sequence VALUES (@Name, @last)", new { table.Name, last = LastNumberOf(table) });
+            }
+        }
+
+        transaction.Commit();
+    }
+
+    private static void Compare(Table table, RowHash sent, DbConnection target, CancellationToken cancellationToken)
+    {
+        using var there = new RowHash();
+        foreach (var row in table.Read(target, cancellationToken))
+        {
+            there.Add(row);
+        }
+
+        if (sent.Rows != there.Rows || sent.Sum != there.Sum)
+        {
+            throw new InvalidDataException($"The copy of the table {table.Name} differs: {sent.Rows} rows were written, {there.Rows} are read back. Nothing was kept.");
+        }
+    }
+
+    private string SequenceOf(Table table) => shared.ExecuteScalar<string>("SELECT pg_get_serial_sequence(@Name, @Identity)", new { table.Name, table.Identity })!;
+
+    private long LastNumberOf(Table table) => shared.ExecuteScalar<long>($"SELECT last_value - CASE WHEN is_called THEN 0 ELSE 1 END FROM {SequenceOf(table)}");
+
+    /// <summary>A value of the embedded database as it is to be in the shared one, which keeps microseconds.</summary>
+    private static object Convert(object value, string type)
+    {
+        switch (type)
+        {
+            case "boolean":
+                return (long)value != 0;
+            case "smallint":
+                return (short)(long)value;
+            case "integer":
+                return (int)(long)value;
+            case "uuid":
+                return new Guid((byte[])value, bigEndian: true);
+            case "timestamp with time zone":
+                var time = DateTime.Parse((string)value, CultureInfo.InvariantCulture, DateTimeStyles.AssumeUniversal | DateTimeStyles.AdjustToUniversal);
+                return time.AddTicks(-time.Ticks % TimeSpan.TicksPerMicrosecond);
+            default:
+                return value;
+        }
+    }
+
+    /// <param name="Columns">Its columns and their types, as PostgreSQL calls them.</param>
+    /// <param name="Identity">The column that the database numbers, or null.</param>
+    private sealed record Table(string Name, IReadOnlyList<(string Name, string Type)> Columns, string? Identity)
+    {
+        public string ColumnList => string.Join(", ", Columns.Select(column => column.Name));
+
+        /// <summary>The values of each row in PostgreSQL's types, good until the next is asked for.</summary>
+        public IEnumerable<object?[]> Read(DbConnection connection, CancellationToken cancellationToken)
+        {
+            using var rows = connection.ExecuteReader($"SELECT {ColumnList} FROM {Name}");
+            var values = new object?[Columns.Count];
+            while (rows.Read())
+            {
+                cancellationToken.ThrowIfCancellationRequested();
+                for (var i = 0; i < values.Length; i++)
+                {
+                    values[i] = rows.IsDBNull(i) ? null : connection is SqliteConnection ? Convert(rows.GetValue(i), Columns[i].Type) : rows.GetValue(i);
+                }
+
+                yield return values;
+            }
+        }
+    }
+
+    /// <summary>How many rows, and a sum of their hashes that does not depend on their order.</summary>
+    private sealed class RowHash : IDisposable
+    {
+        private readonly IncrementalHash _hash = IncrementalHash.CreateHash(HashAlgorithmName.SHA256);
+
+        public long Rows { get; private set; }
+
+        public UInt128 Sum { get; private set; }
+
+        public void Dispose() => _hash.Dispose();
+
+        public void Add(object?[] row)
+        {
+            Span<byte> header = stackalloc byte[5];
+            foreach (var value in row)
+            {
+                var (kind, bytes) = value switch
+                {
+                    null => ('0', []),
+                    string text => ('t', Encoding.UTF8.GetBytes(text)),
+                    byte[] content => ('b', content),
+                    Guid uuid => ('u', uuid.ToByteArray(bigEndian: true)),
+                    DateTime time => ('d', BitConverter.GetBytes(time.Ticks)),
+                    _ => ('n', Encoding.ASCII.GetBytes($"{System.Convert.ToInt64(value, CultureInfo.InvariantCulture)}")),
+                };
+                // with its length, so that two values cannot be read as other two
+                header[0] = (byte)kind;
+                BinaryPrimitives.WriteInt32BigEndian(header[1..], bytes.Length);
+                _hash.AppendData(header);
+                _hash.AppendData(bytes);
+            }
+
+            Sum += BinaryPrimitives.ReadUInt128BigEndian(_hash.GetHashAndReset());
+            Rows++;
+        }
+    }
+}
