@@ -1,12 +1,26 @@
 #!/usr/bin/env bash
 # Installs what the tests need, builds everything, runs every test (.NET, web, browser) and prints one line of totals.
-#   ./test.sh               all of it
-#   ./test.sh Unit Silo     only these test projects (no web tests, no format check)
+#   ./test.sh               all but the slow tests of a deployment; those too when what they cover has changed
+#   ./test.sh all           with the slow ones
+#   ./test.sh Unit Silo     only these test projects, slow tests included (no web tests, no format check)
 set -euo pipefail
 cd "$(dirname "$0")"
 
 results=artifacts/test-results
 rm -rf "$results" && mkdir -p "$results"
+
+# What the slow tests cover, and what that was when they last passed.
+covered=$(git ls-files -zco --exclude-standard deploy grain-interfaces grains/Storage/Schema tests/last-release | LC_ALL=C sort -z |
+    xargs -0 sha256sum 2>/dev/null | sha256sum | cut -d' ' -f1 || true)
+passed=tests/Deploy.Tests/passed
+slow=1
+if [ "$*" = all ]; then
+    shift
+elif [ $# = 0 ] && [ "$covered" = "$(cat $passed 2>/dev/null)" ]; then
+    slow=""
+elif [ $# = 0 ]; then
+    echo "deploy/, a contract or the schema has changed since the slow tests passed: they run too"
+fi
 
 missing=()
 need() { command -v "$1" >/dev/null || missing+=("${@:2}"); } # need <command> <Debian package ...>
@@ -18,10 +32,14 @@ need xvfb-run xvfb xauth
 need promtool prometheus
 need curl curl
 need jq jq
-need systemd-nspawn systemd-container dbus procps
-need podman podman runc netavark aardvark-dns iptables catatonit
-need debootstrap debootstrap
+need gpg gpg gpg-agent
 need pdftoppm poppler-utils
+if [ -n "$slow" ]; then
+    need systemd-nspawn systemd-container dbus procps
+    need podman podman runc netavark aardvark-dns iptables catatonit
+    need debootstrap debootstrap
+    need socat socat
+fi
 ls /usr/lib/postgresql/*/bin/initdb >/dev/null 2>&1 || missing+=(postgresql)
 
 install_missing() {
@@ -56,9 +74,10 @@ wait "$installing"
 export DOTNET_TC_CallCountThreshold=2000 DOTNET_EnableWriteXorExecute=0
 
 run() { # run <test project ...>
+    local filter=(); [ -n "$slow" ] || filter=(--filter 'Speed!=Slow')
     for name; do
-        step "$name tests" dotnet test "tests/$name.Tests" --no-build \
-            --logger "console;verbosity=minimal" --logger "trx;LogFileName=$name.trx" --results-directory "$results" --blame-hang-timeout 10m -v q
+        step "$name tests" dotnet test "artifacts/bin/Actors.$name.Tests/debug/Actors.$name.Tests.dll" "${filter[@]}" \
+            --logger "console;verbosity=minimal" --logger "trx;LogFileName=$name.trx" --results-directory "$results" --blame-hang-timeout 20m
     done
 }
 
@@ -77,6 +96,8 @@ if [ $# = 0 ]; then
     wait "$beside"
     run Api Browser Deploy
     wait
+    [ -z "$slow" ] || step "every command of the guides ran" awk '/NOT RUN/ { print; missed = 1 } END { exit missed }' "$results/executed-commands.md"
+    [ -z "$slow" ] || [ -s "$results/failed-steps" ] || echo "$covered" >$passed
 else
     run "$@"
 fi

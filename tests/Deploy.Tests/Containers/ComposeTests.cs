@@ -3,6 +3,7 @@ using System.Security.Cryptography.X509Certificates;
 namespace Actors.Deploy.Tests.Containers;
 
 /// <summary>The Dockerfile and the compose stack as their guide has them, used through the proxy.</summary>
+[Trait(Slow.Trait, Slow.Value)]
 public sealed class ComposeTests(Engine engine, ITestOutputHelper output) : IClassFixture<Engine>, IDisposable
 {
     private const string Compose = "docker compose -f deploy/compose.yaml";
@@ -52,6 +53,14 @@ public sealed class ComposeTests(Engine engine, ITestOutputHelper output) : ICla
             await StopAsync();
             await engine.RunAsync($"{Compose} up --wait --no-recreate");
             await ScanAsync();
+        });
+        await StepAsync("backed up and restored", async () =>
+        {
+            await guide.RunNextAsync("Backup and restore", Cancel);
+            await PostAsync("/api/campaigns", new { name = "Later" });
+            await guide.RunSectionAsync("Backup and restore", Cancel);
+            await ScanAsync();
+            Assert.DoesNotContain("Later", await Client.GetStringAsync("/api/campaigns", Cancel), StringComparison.Ordinal);
         });
         await StepAsync("all killed, and made anew", async () =>
         {
