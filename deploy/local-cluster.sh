@@ -4,11 +4,14 @@
 #   deploy/local-cluster.sh status     its processes, and the silos as the database knows them
 #   deploy/local-cluster.sh kill N     kill -9 of silo N
 #   deploy/local-cluster.sh scale N    silos 1 to N run: starts those that are missing, stops those above
+#   deploy/local-cluster.sh upgrade    replaces the silos, then the servers, one at a time, by the programs as they are now
+#   deploy/local-cluster.sh api ...    a command of the server on this cluster's database, such as backup FILE
+#   deploy/local-cluster.sh stop       stops all but the database, as for a restore
 #   deploy/local-cluster.sh down       stops everything; the data stay for the next up
 # CLUSTER_DIR      the folder of everything (default ./local-cluster)
 # CLUSTER_PORT     the load balancer's port (default 5080, or a free one where that is taken)
 # CLUSTER_REDIS=1  silos and servers find each other in a Redis, which is started too, instead of in PostgreSQL
-# CLUSTER_SILO, CLUSTER_API  programs already built (Actors.Silo.dll, Actors.Api.dll); without them they are built first
+# CLUSTER_SILO, CLUSTER_API  programs already built (Actors.Silo.dll, Actors.Api.dll); without them the first up and each upgrade build them
 set -euo pipefail
 
 repository=$(cd "$(dirname "$0")/.." && pwd)
@@ -102,12 +105,21 @@ secret_of() { # secret_of <name>: made once, for the owner's eyes
     cat "$file"
 }
 
-programs() {
-    silo=${CLUSTER_SILO:-$dir/programs/silo/Actors.Silo.dll} api=${CLUSTER_API:-$dir/programs/api/Actors.Api.dll}
-    [ -z "${CLUSTER_SILO:-}" ] && { dotnet publish "$repository/silo" -c Release -p:PublishReadyToRun=false -v q --nologo -o "$dir/programs/silo"; }
-    [ -z "${CLUSTER_API:-}" ] && { dotnet publish "$repository/api" -c Release -p:PublishReadyToRun=false -v q --nologo -o "$dir/programs/api"; }
+programs() { # into a new folder each time: running processes go on loading files from theirs
+    local built=$dir/programs/$EPOCHSECONDS
+    silo=${CLUSTER_SILO:-$built/Actors.Silo.dll} api=${CLUSTER_API:-$built/Actors.Api.dll}
+    if [ -z "${CLUSTER_SILO:-}" ] || [ -z "${CLUSTER_API:-}" ]; then
+        echo "building the programs"
+        dotnet publish "$repository/api" -p:PublishReadyToRun=false -p:RunAnalyzers=false -v q --nologo -o "$built"
+    fi
     { [ -f "$silo" ] && [ -f "$api" ]; } || fail "there is no program $silo or $api"
-    printf 'silo=%q api=%q\n' "$silo" "$api" >"$run/programs"
+    printf 'silo=%q api=%q\n' "$(realpath "$silo")" "$(realpath "$api")" >"$run/programs"
+    . "$run/programs"
+}
+
+forget_programs() { # those that were built here and run no more
+    local folder
+    for folder in "$dir"/programs/*/; do [[ $silo$api == *"$folder"* ]] || rm -rf "$folder"; done
 }
 
 connection() {
@@ -161,6 +173,7 @@ start_balancer() {
     pid_of balancer >/dev/null && return
     {
         echo "global"
+        echo "  stats socket '$run/balancer.sock' mode 600 level admin"
         echo "defaults"
         echo "  mode http"
         echo "  timeout connect 2s"
@@ -181,6 +194,16 @@ start_balancer() {
         for i in $(seq $servers); do echo "  server api-$i 127.0.0.1:$(port_of "api-$i") check inter 1s fall 2 rise 1"; done
     } >"$dir/balancer.cfg"
     start balancer haproxy -db -f "$dir/balancer.cfg"
+}
+
+balancer() { socat - "UNIX-CONNECT:$run/balancer.sock" <<<"$*"; }
+
+until_balancer_says() { # until_balancer_says <server> <pattern of "requests under way,status">
+    for _ in $(seq $((patience * 10))); do
+        balancer show stat | cut -d, -f2,5,18 | grep -E "^$1,$2" >/dev/null && return
+        sleep 0.1
+    done
+    fail "the load balancer does not report $1 as $2"
 }
 
 numbers() { # the silos that were ever started, in order
@@ -211,8 +234,9 @@ up() {
     mkdir -p "$run" "$log" "$dir/data"
     need curl curl
     need haproxy haproxy
+    need socat socat
     [ -n "$(postgres_program initdb)" ] || need initdb postgresql
-    programs
+    if [ -s "$run/programs" ] && [ -z "${CLUSTER_SILO:-}${CLUSTER_API:-}" ]; then . "$run/programs"; else programs; fi
     start_postgres
     if [ -n "${CLUSTER_REDIS:-}" ]; then start_redis; else rm -f "$run/redis.port"; fi
     connection
@@ -221,7 +245,7 @@ up() {
     for i in $(seq $servers); do until_answers "api-$i" "http://127.0.0.1:$(port_of "api-$i")/readyz"; done
     start_balancer
     until_answers "the load balancer" "http://127.0.0.1:$(port_of balancer)/readyz"
-    until_active "$(for i in $(numbers); do pid_of "silo-$i"; done | wc -l)"
+    until_active "$(running_silos | wc -l)"
     ready
 }
 
@@ -229,13 +253,63 @@ ready() { echo "READY http://127.0.0.1:$(port_of balancer) $(secret_of admin-tok
 
 scale() {
     [[ ${1:-} =~ ^[1-9][0-9]?$ ]] || fail "scale needs a number of silos from 1 to 99"
-    pid_of balancer >/dev/null || fail "no cluster runs in $dir: run up first"
-    . "$run/programs"
-    connection
-    for i in $(seq "$1"); do start_silo "$i"; done
+    running
+    for i in $(seq "$1"); do add_silo "$i"; done
     for i in $(numbers); do if [ "$i" -gt "$1" ]; then stop "silo-$i"; fi; done
     until_active "$1"
     ready
+}
+
+running() {
+    pid_of balancer >/dev/null || fail "no cluster runs in $dir: run up first"
+    . "$run/programs"
+    connection
+}
+
+running_silos() { local i; for i in $(numbers); do ! pid_of "silo-$i" >/dev/null || echo "$i"; done; }
+
+add_silo() { # returns when it has joined
+    pid_of "silo-$1" >/dev/null && return
+    start_silo "$1"
+    until_active "$(running_silos | wc -l)"
+}
+
+upgrade() {
+    running
+    programs
+    # A spare silo joins first: even a cluster of one goes on serving, and programs that do not start replace nothing.
+    local silos spare
+    silos=$(running_silos)
+    spare=$(($(tail -n 1 <<<"$silos") + 1))
+    add_silo $spare
+    for i in $silos; do
+        stop "silo-$i"
+        add_silo "$i"
+        echo "silo-$i is replaced"
+    done
+    stop "silo-$spare"
+    rm "$run/silo-$spare.port"
+    for i in $(seq $servers); do
+        balancer "set server servers/api-$i state drain" >/dev/null
+        # open websockets never end by themselves: their pages dial again
+        (patience=5 until_balancer_says "api-$i" 0,) 2>/dev/null || true
+        stop "api-$i"
+        start_server "$i"
+        until_answers "api-$i" "http://127.0.0.1:$(port_of "api-$i")/readyz"
+        balancer "set server servers/api-$i state ready" >/dev/null
+        until_balancer_says "api-$i" '[0-9]+,UP'
+        echo "api-$i is replaced"
+    done
+    forget_programs
+    ready
+}
+
+api_command() {
+    [ -s "$run/programs" ] || fail "there is no cluster in $dir: run up first"
+    [ $# -gt 0 ] || fail "api needs a command (see api --help)"
+    . "$run/programs"
+    connection
+    Data__Path=$dir/data/api-1 dotnet "$api" "$@"
 }
 
 kill_silo() {
@@ -245,8 +319,11 @@ kill_silo() {
     rm -f "$run/silo-$1.pid"
 }
 
+stop_programs() { stop balancer $(seq -f api-%g $servers) $(for i in $(numbers 2>/dev/null); do echo "silo-$i"; done); }
+
 down() {
-    stop balancer $(for i in $(seq $servers); do echo "api-$i"; done) $(for i in $(numbers 2>/dev/null); do echo "silo-$i"; done) redis
+    stop_programs
+    stop redis
     local ctl; ctl=$(postgres_program pg_ctl)
     if [ -f "$dir/postgres/PG_VERSION" ] && as_postgres "$ctl" status -D "$dir/postgres" >/dev/null; then
         as_postgres "$ctl" stop -D "$dir/postgres" -m fast -w >>"$log/postgres.log" 2>&1
@@ -258,7 +335,10 @@ case "${1:-}" in
     status) status ;;
     kill) kill_silo "${2:-}" ;;
     scale) scale "${2:-}" ;;
+    upgrade) upgrade ;;
+    api) shift; api_command "$@" ;;
+    stop) stop_programs ;;
     down) down ;;
     supervise) shift; supervise "$@" ;;
-    *) sed -n '2,11s/^# \{0,1\}//p' "$0"; [ "${1:-}" = help ] || exit 2 ;;
+    *) sed -n '2,14s/^# \{0,1\}//p' "$0"; [ "${1:-}" = help ] || exit 2 ;;
 esac

@@ -1,0 +1,96 @@
+namespace Actors.Deploy.Tests.Documents;
+
+/// <summary>docs/operate/cluster.md: a cluster is upgraded from the last release, broken, scaled and restored while doors scan.</summary>
+[Trait(Slow.Trait, Slow.Value)]
+public sealed class ClusterGuideTests
+{
+    private const string Guide = "docs/operate/cluster.md";
+
+    private static CancellationToken Cancel => TestContext.Current.CancellationToken;
+
+    [Fact]
+    public async Task Programs_StartedByHand_FindEachOther()
+    {
+        await using var database = await PostgresServer.StartAsync();
+        var port = LoopbackPorts.Next();
+        await using var guide = new Document(Guide)
+        {
+            Replacements =
+            {
+                ["Host=db;Database=actors;Username=actors;Password=…;SSL Mode=VerifyFull"] = await database.CreateDatabaseAsync(),
+                ["10.0.0.7:11111"] = $"127.0.0.1:{LoopbackPorts.Next()}",
+                ["30000"] = $"{LoopbackPorts.Next()}",
+                ["0.0.0.0:5080"] = $"127.0.0.1:{port}",
+            },
+        };
+
+        Assert.EndsWith("\n1 active silos", await guide.RunUntilAsync("On one machine", Cancel), StringComparison.Ordinal);
+
+        await guide.TypeAsync($"curl --retry 60 --retry-delay 1 http://127.0.0.1:{port}/readyz", Cancel);
+    }
+
+    /// <summary>One story, since a cluster takes long to start. The reports are kept in artifacts/test-results.</summary>
+    [Fact]
+    public async Task Cluster_UpgradedBrokenScaledAndRestored_LosesNothing()
+    {
+        var release = await BuildLastReleaseAsync();
+        var folder = Directory.CreateTempSubdirectory("actors-cluster-").FullName;
+        await using var guide = new Document(Guide, Shell.Repository)
+        {
+            Replacements = { ["/var/tmp/actors"] = folder },
+            Variables = { ["CLUSTER_API"] = $"{release}/Actors.Api.dll", ["CLUSTER_SILO"] = $"{release}/Actors.Silo.dll" },
+        };
+        try
+        {
+            // PostgreSQL, which is not run as root, has to get in
+            await guide.TypeAsync($"chmod go+x {folder}", Cancel);
+            Assert.Contains("\n3 active silos", await guide.RunSectionAsync("On one machine", Cancel), StringComparison.Ordinal);
+            var old = Assert.Single(await VersionsAsync(guide));
+
+            (guide.Variables["CLUSTER_API"], guide.Variables["CLUSTER_SILO"]) = (Programs.PathOf(Programs.Api), Programs.PathOf(Programs.Silo));
+            await ReportAsync(guide, "Upgrade", "upgrade");
+            Assert.NotEqual(old, Assert.Single(await VersionsAsync(guide)));
+
+            await ReportAsync(guide, "Prove it", "chaos");
+            await ReportAsync(guide, "Scale", "scale");
+
+            const string Campaigns = """curl -H "Authorization: Bearer $ACTORS_TOKEN" --retry 20 $URL/api/campaigns | grep -o '"slug":"[^"]*"' | sort""";
+            var before = await guide.TypeAsync(Campaigns, Cancel);
+            await guide.RunSectionAsync("Restore", Cancel);
+            Assert.Equal(3, before.Split('\n').Length);
+            Assert.Equal(before, await guide.TypeAsync(Campaigns, Cancel));
+            await guide.RunSectionAsync("Stop", Cancel);
+        }
+        finally
+        {
+            await new Shell { Variables = { ["CLUSTER_DIR"] = folder } }.RunAsync(
+                $"deploy/local-cluster.sh down; cp -rT {folder}/log artifacts/test-results/cluster-log; rm -rf {folder}", CancellationToken.None);
+        }
+    }
+
+    private static async Task<string[]> VersionsAsync(Document guide) =>
+        (await guide.TypeAsync("""curl -H "Authorization: Bearer $ACTORS_TOKEN" $URL/api/status | jq -r '.processes[].version' | sort -u""", Cancel)).Split('\n');
+
+    private static async Task ReportAsync(Document guide, string section, string name) => await File.WriteAllTextAsync(
+        Path.Combine(Shell.Repository, $"artifacts/test-results/{name}-report.txt"), await guide.RunSectionAsync(section, Cancel), Cancel);
+
+    /// <summary>From the commit that <c>tests/last-release</c> names, without its pages; returns the folder of its programs.</summary>
+    private static async Task<string> BuildLastReleaseAsync()
+    {
+        var commit = (await File.ReadAllTextAsync(Path.Combine(Shell.Repository, "tests/last-release"), Cancel)).Trim();
+        var programs = Path.Combine(Shell.Repository, "artifacts/releases", commit);
+        await new Shell().RunAsync(
+            $$"""
+            mkdir -p artifacts/test-results artifacts/releases
+            [ ! -d {{programs}} ] || exit 0
+            source=$(mktemp -d)
+            trap 'rm -rf "$source"' EXIT
+            git archive {{commit}} | tar -xC "$source"
+            dotnet build "$source/api" -v q --disable-build-servers -p:BuildWeb=false -p:RunAnalyzers=false -p:EnforceCodeStyleInBuild=false
+            mkdir -p "$source/artifacts/bin/Actors.Api/debug/wwwroot"
+            mv "$source/artifacts/bin/Actors.Api/debug" {{programs}}
+            """,
+            Cancel);
+        return programs;
+    }
+}
