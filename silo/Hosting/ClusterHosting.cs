@@ -153,8 +153,14 @@ internal static partial class ClusterHosting
             membership.DeathVoteExpirationTimeout = TimeSpan.FromSeconds(30);
             membership.DefunctSiloExpiration = TimeSpan.FromDays(1);
         });
-        // where a grain is, a silo asks another: when the answer is lost with a connection, all callers of the grain wait
-        services.Configure<SiloMessagingOptions>(messaging => messaging.SystemResponseTimeout = TimeSpan.FromSeconds(5));
+        services.Configure<SiloMessagingOptions>(messaging =>
+        {
+            // where a grain is, a silo asks another: when the answer is lost with a connection, all callers of the grain wait
+            messaging.SystemResponseTimeout = TimeSpan.FromSeconds(5);
+            // Until a silo forgets a server whose connection broke (by default one to two minutes), it keeps all answers for it,
+            // also those to calls that came through other silos; and the server dials again only where it has something to send.
+            messaging.ClientDropTimeout = TimeSpan.FromSeconds(1);
+        });
     }
 
     /// <summary>Orleans knows silos by address only.</summary>

@@ -39,6 +39,30 @@ public sealed class ClusterCalmTests(FaultFixture fixture)
     }
 
     [Fact]
+    public async Task Api_ThatLostOneGateway_IsAnsweredByTheGrainsOfThatSiloThroughAnother()
+    {
+        var api = Cluster.Apis[1].Process;
+        using var client = api.CreateClient();
+        await AskEverySiloAsync();
+
+        Cluster.Silos[0].Gateway.Refuse(api.Id);
+        try
+        {
+            await AskEverySiloAsync();
+        }
+        finally
+        {
+            Cluster.Silos[0].Gateway.Heal();
+        }
+
+        Task AskEverySiloAsync() => Task.WhenAll(Enumerable.Range(0, 30).Select(async i =>
+        {
+            using var answer = await client.GetAsync($"/api/campaigns/nobody-{i}".ToUri(), TestContext.Current.CancellationToken);
+            Assert.Equal(HttpStatusCode.NotFound, answer.StatusCode);
+        }));
+    }
+
+    [Fact]
     public async Task Silos_RestartedOneAfterTheOther_NoCallFails()
     {
         await using var run = await FaultRun.StartAsync(Cluster);
