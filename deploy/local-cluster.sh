@@ -4,7 +4,7 @@
 #   deploy/local-cluster.sh status     its processes, and the silos as the database knows them
 #   deploy/local-cluster.sh kill N     kill -9 of silo N
 #   deploy/local-cluster.sh scale N    silos 1 to N run: starts those that are missing, stops those above
-#   deploy/local-cluster.sh upgrade    replaces the silos, then the servers, one at a time, by the programs as they are now
+#   deploy/local-cluster.sh upgrade    replaces the silos, then the servers (or --servers-first), one at a time, by the programs as they are now
 #   deploy/local-cluster.sh api ...    a command of the server on this cluster's database, such as backup FILE
 #   deploy/local-cluster.sh stop       stops all but the database, as for a restore
 #   deploy/local-cluster.sh down       stops everything; the data stay for the next up
@@ -275,8 +275,15 @@ add_silo() { # returns when it has joined
 }
 
 upgrade() {
+    [[ ${1:-} =~ ^(--servers-first)?$ ]] || fail "upgrade has no option $1"
     running
     programs
+    if [ -n "${1:-}" ]; then replace_servers; replace_silos; else replace_silos; replace_servers; fi
+    forget_programs
+    ready
+}
+
+replace_silos() {
     # A spare silo joins first: even a cluster of one goes on serving, and programs that do not start replace nothing.
     local silos spare
     silos=$(running_silos)
@@ -289,6 +296,9 @@ upgrade() {
     done
     stop "silo-$spare"
     rm "$run/silo-$spare.port"
+}
+
+replace_servers() {
     for i in $(seq $servers); do
         balancer "set server servers/api-$i state drain" >/dev/null
         # open websockets never end by themselves: their pages dial again
@@ -300,8 +310,6 @@ upgrade() {
         until_balancer_says "api-$i" '[0-9]+,UP'
         echo "api-$i is replaced"
     done
-    forget_programs
-    ready
 }
 
 api_command() {
@@ -335,7 +343,7 @@ case "${1:-}" in
     status) status ;;
     kill) kill_silo "${2:-}" ;;
     scale) scale "${2:-}" ;;
-    upgrade) upgrade ;;
+    upgrade) upgrade "${2:-}" ;;
     api) shift; api_command "$@" ;;
     stop) stop_programs ;;
     down) down ;;
