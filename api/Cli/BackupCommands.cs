@@ -47,21 +47,28 @@ internal static class BackupCommands
             : passphrase is null ? $"Backed up: {summary}.\nIt holds the signing keys and is not encrypted: guard it, or set Backup:Passphrase."
             : $"Backed up and encrypted: {summary}.");
 
+        if (contents.MissingUploads > 0)
+        {
+            await Console.Error.WriteLineAsync($"It lacks {contents.MissingUploads:N0} uploads that wait to be printed. A backup needs the server's STATIC_FOLDER, if that is set.");
+        }
+
         await using var stores = new ServiceCollection().AddActorsStorage(data.FullPath, database, exclusive: false).BuildServiceProvider();
-        await (isBackup ? ToolCommands.RecordBackupAsync(stores) : AdminToken.ForgetUnknownAsync(data, stores.GetRequiredService<TokenStore>()));
+        await ToolCommands.RecordBackupAsync(stores, contents.MadeAt);
+        await (isBackup ? Task.CompletedTask : AdminToken.ForgetUnknownAsync(data, stores.GetRequiredService<TokenStore>()));
         await stores.GetRequiredService<AuditLog>().AddAsync(ToolCommands.Here(parsed.CommandResult.Command.Name, summary));
         return Exit.Done;
 
-        // a second signal ends the process at once
+        // a second signal ends the process at once; so does the first where a pipe may keep it waiting
         void Stop(PosixSignalContext signal)
         {
-            signal.Cancel = !stop.IsCancellationRequested;
+            signal.Cancel = !stop.IsCancellationRequested && file != Pipe;
             stop.Cancel();
         }
     }
 
     private static string? ProblemOf(string file, bool isBackup) =>
         file == Pipe ? (isBackup ? Console.IsOutputRedirected : Console.IsInputRedirected) ? null : "A backup is not for a terminal: name a file, or redirect it (docker: -T)."
+        : file.StartsWith('-') ? $"There is no option {file} here. See --help."
         : !isBackup ? File.Exists(file) ? null : $"There is no file '{file}'."
         : Path.Exists(file) ? $"'{file}' exists already. Name a new file."
         : file.Length == 0 || !Directory.Exists(Path.GetDirectoryName(Path.GetFullPath(file))) ? $"There is no folder for the file '{file}'."

@@ -64,8 +64,8 @@ internal static class ToolCommands
         return Exit.Done;
     }
 
-    public static Task RecordBackupAsync(IServiceProvider stores) =>
-        stores.GetRequiredService<StatusStore>().RecordBackupAsync($"{Environment.UserName}@{Environment.MachineName}", CancellationToken.None);
+    public static Task RecordBackupAsync(IServiceProvider stores, DateTimeOffset? madeAt = null) =>
+        stores.GetRequiredService<StatusStore>().RecordBackupAsync($"{Environment.UserName}@{Environment.MachineName}", CancellationToken.None, madeAt);
 
     /// <summary>A line of the security log for what a command did.</summary>
     public static AuditEvent Here(string what, string about, int status = StatusCodes.Status200OK) =>

@@ -33,9 +33,9 @@ internal sealed class StatusStore(Tables tables, SettingStore settings, TimeProv
     public async Task<BackupInfo?> ReadBackupAsync(CancellationToken cancellationToken) =>
         await settings.ReadAsync(Backup, cancellationToken) is { } json ? JsonSerializer.Deserialize<BackupInfo>(json) : null;
 
-    public async Task<BackupInfo> RecordBackupAsync(string by, CancellationToken cancellationToken)
+    public async Task<BackupInfo> RecordBackupAsync(string by, CancellationToken cancellationToken, DateTimeOffset? madeAt = null)
     {
-        var backup = new BackupInfo(time.GetUtcNow(), by);
+        var backup = new BackupInfo(madeAt ?? time.GetUtcNow(), by);
         await tables.WriteAsync(
             "INSERT INTO setting (name, value) VALUES (@Backup, @value) ON CONFLICT (name) DO UPDATE SET value = excluded.value",
             new { Backup, value = JsonSerializer.SerializeToUtf8Bytes(backup) }, cancellationToken);
@@ -54,5 +54,5 @@ internal sealed class StatusStore(Tables tables, SettingStore settings, TimeProv
 /// <param name="Failed">Given up within the last day; null where that is not counted.</param>
 internal sealed record QueueInfo(long Waiting, long Retrying, long Overdue, long? Failed);
 
-/// <summary>When somebody said that a backup was made, and who. The server has not seen the copy.</summary>
+/// <summary>When the last backup was made, and by whom.</summary>
 internal sealed record BackupInfo(DateTimeOffset At, string By);

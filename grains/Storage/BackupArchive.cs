@@ -80,7 +80,8 @@ internal static partial class BackupArchive
         }
         catch (PgpDataValidationException wrong)
         {
-            throw new InvalidDataException("The backup is encrypted: set Backup:Passphrase to the passphrase with which it was made.", wrong);
+            throw new InvalidDataException(
+                passphrase is null ? "The backup is encrypted: set Backup:Passphrase." : "Backup:Passphrase is not the one with which this backup was made.", wrong);
         }
         catch (Exception failure) when (failure is InvalidDataException or EndOfStreamException or PgpException or JsonException or FormatException
             or OverflowException or NotSupportedException or ArgumentException || (failure is IOException && failure.Source?.StartsWith("BouncyCastle", StringComparison.Ordinal) is true))

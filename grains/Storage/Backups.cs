@@ -20,7 +20,8 @@ internal sealed class BackupOptions : ISettings
 }
 
 /// <summary>What a backup holds.</summary>
-internal sealed record BackupContents(DateTimeOffset MadeAt, long Rows, long Uploads);
+/// <param name="MissingUploads">How many more files wait to be printed than there are uploads.</param>
+internal sealed record BackupContents(DateTimeOffset MadeAt, long Rows, long Uploads, long MissingUploads);
 
 /// <summary>
 /// Backs an installation up while it serves, and restores it. A backup is a data folder, whichever database it was made of, so
@@ -97,6 +98,12 @@ internal sealed class Backups(string dataPath, string? connectionString, string?
         using (var copy = OpenWork())
         {
             contents = Count(copy, manifest.MadeAt);
+            if (_uploads is not null)
+            {
+                // first, since their disk may be another and full; without their rows they disturb nothing
+                await MoveAsync(WorkUploads, _uploads, NamesIn(WorkUploads));
+            }
+
             if (connectionString is not null)
             {
                 FillShared(copy, replace, cancellationToken);
@@ -116,11 +123,6 @@ internal sealed class Backups(string dataPath, string? connectionString, string?
         var keys = NamesIn(Path.Combine(_work, Https));
         await MoveAsync(Path.Combine(dataPath, Https), Path.Combine(aside, Https), keys);
         await MoveAsync(Path.Combine(_work, Https), Path.Combine(dataPath, Https), keys);
-        if (_uploads is not null)
-        {
-            await MoveAsync(WorkUploads, _uploads, NamesIn(WorkUploads));
-        }
-
         File.Delete(marker);
         FileFlush.Folder(dataPath);
         return contents;
@@ -151,6 +153,11 @@ internal sealed class Backups(string dataPath, string? connectionString, string?
         {
             var (source, target) = (Path.Combine(from, name), Path.Combine(OwnerFile.MakeFolder(to), name));
             var hash = BackupArchive.Hash(source);
+            if (File.Exists(target) && BackupArchive.Hash(target) == hash)
+            {
+                continue;
+            }
+
             File.Move(source, target, overwrite: true);
             await FileFlush.FileAsync(target);
             if (BackupArchive.Hash(target) != hash)
@@ -192,6 +199,10 @@ internal sealed class Backups(string dataPath, string? connectionString, string?
         {
             return await work();
         }
+        catch (SqliteException failure)
+        {
+            throw new IOException($"A database in {dataPath} is damaged, or there is no room for its copy ({failure.Message.TrimEnd('.')}).", failure);
+        }
         catch (NpgsqlException failure)
         {
             throw PostgresFailure.ToIOException(failure);
@@ -210,10 +221,13 @@ internal sealed class Backups(string dataPath, string? connectionString, string?
         return connection;
     }
 
-    private BackupContents Count(SqliteConnection copy, DateTimeOffset madeAt) => new(
-        madeAt,
-        TableCopy.NamesIn(copy).Where(table => table is not ("print_content" or "print_chunk")).Sum(table => copy.ExecuteScalar<long>($"SELECT count(*) FROM {table}")),
-        copy.ExecuteScalar<long>("SELECT count(*) FROM print_content") + NamesIn(WorkUploads).Count);
+    private BackupContents Count(SqliteConnection copy, DateTimeOffset madeAt)
+    {
+        var rows = TableCopy.NamesIn(copy).Where(table => table is not ("print_content" or "print_chunk")).Sum(table => copy.ExecuteScalar<long>($"SELECT count(*) FROM {table}"));
+        var uploads = copy.ExecuteScalar<long>("SELECT count(*) FROM print_content") + NamesIn(WorkUploads).Count;
+        var waiting = copy.ExecuteScalar<long>("SELECT count(*) FROM print_file WHERE expires_at > @at", new { at = ColumnTypes.Number(madeAt) });
+        return new(madeAt, rows, uploads, Math.Max(0, waiting - uploads));
+    }
 
     private void CopyEmbedded()
     {
@@ -227,6 +241,8 @@ internal sealed class Backups(string dataPath, string? connectionString, string?
         using var state = Open(dataPath, SqliteDatabase.StateName);
         using var watcher = Open(dataPath, SqliteDatabase.StateName);
         CheckVersion(tables);
+        // an emptied file passes every check of SQLite's own
+        state.ExecuteScalar("SELECT 1 FROM grain_state LIMIT 1");
 
         // Each file keeps the moment of its first read. They are one moment when nothing was committed to the first in between.
         const string BeginReading = "BEGIN; SELECT count(*) FROM sqlite_schema";

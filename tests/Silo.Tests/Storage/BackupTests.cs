@@ -208,13 +208,12 @@ public sealed class BackupTests : IDisposable
     public async Task Restore_BrokenOffAmongItsFiles_StopsTheServer_UntilItIsRepeated()
     {
         var (backup, target) = (await SampleAsync(), await PlaceAsync(false));
-        // the uploads, which come last, find their folder's name taken
-        var obstacle = Path.Combine(OwnerFile.MakeFolder(target.Folder), "files");
-        await File.WriteAllTextAsync(obstacle, "", Cancel);
+        // the second database finds its name taken
+        var obstacle = Directory.CreateDirectory(Path.Combine(target.Folder, "state.db"));
         await Assert.ThrowsAsync<IOException>(() => target.RestoreAsync(backup));
         Assert.Contains("Run it again", Assert.Throws<InvalidDataException>(() => SqliteDatabase.Open(target.Folder)).Message, StringComparison.Ordinal);
 
-        File.Delete(obstacle);
+        obstacle.Delete();
         await target.RestoreAsync(backup);
 
         await using var restored = target.Open();
@@ -233,6 +232,36 @@ public sealed class BackupTests : IDisposable
         await serving.GetRequiredService<Tables>().WriteAsync("DELETE FROM schemaversions WHERE scriptname LIKE 'tables/015%'", parameters: null, Cancel);
 
         Assert.Contains("another version", (await Assert.ThrowsAsync<InvalidDataException>(() => source.BackUpAsync())).Message, StringComparison.Ordinal);
+    }
+
+    [Theory]
+    [InlineData(false)]
+    [InlineData(true)]
+    public async Task Restore_WhoseUploadsCannotBeWritten_LeavesTheDatabaseEmpty(bool isPostgres)
+    {
+        var (backup, target) = (await SampleAsync(), await PlaceAsync(isPostgres));
+
+        await Assert.ThrowsAnyAsync<IOException>(() =>
+            new Backups(target.Folder, target.Database, "/dev/null/files", passphrase: null, TimeProvider.System).RestoreAsync(new MemoryStream(backup), replace: false, Cancel));
+
+        await target.RestoreAsync(backup, replace: false);
+    }
+
+    [Fact]
+    public async Task Backup_WithoutTheFolderOfTheUploadsOrWithAnEmptiedState_SaysSo()
+    {
+        var source = await PlaceAsync(false);
+        await using (var serving = source.Open())
+        {
+            var file = new PrintFileInfo(Guid.NewGuid(), "PIN", "a", null, PrintOptions.Default, "a.pdf", 1, 1, s_now.AddYears(100), null, null, null);
+            await serving.GetRequiredService<PrintFileList>().PutAsync(file, s_now, Cancel);
+        }
+
+        var contents = await new Backups(source.Folder, connectionString: null, uploadFolder: null, passphrase: null, TimeProvider.System).WriteAsync(Stream.Null, Cancel);
+        Assert.Equal(1, contents.MissingUploads);
+
+        await File.WriteAllBytesAsync(Path.Combine(source.Folder, "state.db"), [], Cancel);
+        Assert.Contains("damaged", (await Assert.ThrowsAsync<IOException>(() => source.BackUpAsync())).Message, StringComparison.Ordinal);
     }
 
     private static SqliteConnection Connect(Place place)
