@@ -34,11 +34,22 @@ need curl curl
 need jq jq
 need gpg gpg gpg-agent
 need pdftoppm poppler-utils
+need socat socat
+need bwrap bubblewrap
+need vips libvips-tools
+need img2pdf img2pdf
+need gs ghostscript
+for part in writer:sw calc:sc impress:sd; do [ -e "/usr/lib/libreoffice/program/lib${part#*:}lo.so" ] || missing+=("libreoffice-${part%:*}-nogui"); done
+need /usr/lib/cups/filter/rastertopdf cups-filters-core-drivers
+need /usr/sbin/cupsd cups-daemon
+need /usr/lib/cups/filter/gziptoany cups-core-drivers
+need lp cups-client
+need ipptool cups-ipp-utils
+need /usr/sbin/dovecot dovecot-imapd
 if [ -n "$slow" ]; then
     need systemd-nspawn systemd-container dbus procps
     need podman podman runc netavark aardvark-dns iptables catatonit
     need debootstrap debootstrap
-    need socat socat
 fi
 ls /usr/lib/postgresql/*/bin/initdb >/dev/null 2>&1 || missing+=(postgresql)
 

@@ -10,18 +10,19 @@ internal static class HealthEndpoints
             http.Response.Headers.CacheControl = "no-store";
             return Results.Ok(new Liveness("ok"));
         }).WithTags("Health").WithName("health").WithSummary("Always ok while the process lives.").Produces<Liveness>();
-        app.MapGet("/readyz", async (ReadinessChecks checks, HttpContext http, CancellationToken cancellationToken) =>
+        app.MapGet("/readyz", async (ReadinessChecks checks, Printing.DocumentConverter converter, HttpContext http, CancellationToken cancellationToken) =>
         {
             http.Response.Headers.CacheControl = "no-store";
             var (storage, grains) = (await checks.StorageProblemAsync(cancellationToken), await checks.GrainsProblemAsync(cancellationToken));
             ReadinessResult[] results = [new("storage", storage is null, storage), new("grains", grains is null, grains)];
+            var printable = await converter.DescribeAsync();
             if (Array.TrueForAll(results, result => result.Ok))
             {
-                return Results.Ok(new Readiness("ready", results));
+                return Results.Ok(new Readiness("ready", results, printable));
             }
 
             http.Response.Headers.RetryAfter = ProblemServices.RetryAfterSeconds;
-            return Results.Json(new Readiness("unready", results), statusCode: StatusCodes.Status503ServiceUnavailable);
+            return Results.Json(new Readiness("unready", results, printable), statusCode: StatusCodes.Status503ServiceUnavailable);
         }).WithTags("Health").WithName("ready").WithSummary("Whether storage takes writes and grains answer.")
             .Produces<Readiness>().Produces<Readiness>(StatusCodes.Status503ServiceUnavailable);
     }
@@ -88,7 +89,8 @@ internal sealed partial class ReadinessChecks(
 internal sealed record Liveness(string Status);
 
 /// <summary>Whether the process can do its work.</summary>
-internal sealed record Readiness(string Status, IReadOnlyList<ReadinessResult> Checks);
+/// <param name="Printing">What it can print; a missing converter makes no process unready.</param>
+internal sealed record Readiness(string Status, IReadOnlyList<ReadinessResult> Checks, Printing.PrintableFormats Printing);
 
 /// <summary>One of the things it needs.</summary>
 internal sealed record ReadinessResult(string Name, bool Ok, string? Reason);

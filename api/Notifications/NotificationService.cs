@@ -15,6 +15,11 @@ internal sealed class NotificationService(
     public async Task<UserTokenBody> CreateUserTokenAsync(Caller caller, string user, CancellationToken cancellationToken)
     {
         caller.Needs(Scopes.PushUser);
+        if (PersonalPrinter.IsUser(user))
+        {
+            throw new ProblemException(Problem.Invalid, $"Ids that begin with '{PersonalPrinter.UserPrefix}' are those of personal printers.");
+        }
+
         var expires = time.GetUtcNow() + options.Value.UserTokenLifetime;
         return new UserTokenBody(await tokens.ForUserAsync(user, expires, cancellationToken), expires);
     }

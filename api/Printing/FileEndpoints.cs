@@ -6,7 +6,6 @@ namespace Actors.Api.Printing;
 internal static class FileEndpoints
 {
     private const int MaxBodyBytes = 64 << 10;
-    private const int MaxDraws = 64;
     private const int MaxPrinted = 10;
     private const int BufferBytes = 64 << 10;
 
@@ -43,8 +42,7 @@ internal static class FileEndpoints
 
     public static IResult Answer(PrintFileInfo file) => SnakeJson.Of(new { file.Pin, file.Options });
 
-    private static async Task<IResult> RegisterAsync(
-        HttpContext http, MemberLookup members, UploadQuota quota, IGrainFactory grains, TimeProvider time, IOptions<PrintingOptions> options)
+    private static async Task<IResult> RegisterAsync(HttpContext http, MemberLookup members, FileIntake intake)
     {
         var body = await PrintBodies.ReadAsync<FileBody>(http, MaxBodyBytes);
         var hasOwner = body.Surname is not null && body.Number is not null;
@@ -65,21 +63,8 @@ internal static class FileEndpoints
         }
 
         var command = new ReservePrintFile(Guid.NewGuid(), body.Filename!, body.Source, owner, PrintOptions.Default.With(body.ToChange()));
-        if (await quota.BeginAsync(http, command.Id, owner) is { } tooMuch)
-        {
-            return tooMuch;
-        }
-
-        for (var draw = 0; draw < MaxDraws; draw++)
-        {
-            var file = grains.GetPrintFileGrain(RandomNumberGenerator.GetString(options.Value.PinSymbols, options.Value.PinLength));
-            if (await Retry.UntilAnsweredAsync(_ => file.ReserveAsync(command), PrintService.Patience, time, http.RequestAborted) is { } reserved)
-            {
-                return Answer(reserved);
-            }
-        }
-
-        return PrintProblems.NoPinFree.ToResult();
+        var (file, refused) = await intake.ReserveAsync(command, UploadQuota.AddressOf(http), http.RequestAborted);
+        return refused?.ToResult() ?? Answer(file!);
     }
 
     private static async Task<IResult> GetAsync(HttpContext http, IGrainFactory grains, string pin)
@@ -97,16 +82,15 @@ internal static class FileEndpoints
     {
         var change = await PrintBodies.ReadAsync<OptionsBody>(http, MaxBodyBytes);
         var outcome = await grains.GetPrintFileGrain(pin).ChangeAsync(change.ToChange());
-        return outcome.Status is PrintFileStatus.Done ? Answer(outcome.File!) : PrintProblems.Of(outcome.Status, pin, options.Value);
+        return outcome.Status is PrintFileStatus.Done ? Answer(outcome.File!) : PrintProblems.Of(outcome.Status, pin, options.Value).ToResult();
     }
 
     private static async Task<IResult> DeleteAsync(
-        HttpContext http, MemberLookup members, UploadQuota quota, IGrainFactory grains, string pin, string? surname, string? number)
+        HttpContext http, MemberLookup members, FileIntake intake, IGrainFactory grains, string pin, string? surname, string? number)
     {
-        var grain = grains.GetPrintFileGrain(pin);
-        if (await grain.GetAsync() is not { } file)
+        if (await grains.GetPrintFileGrain(pin).GetAsync() is not { } file)
         {
-            return PrintProblems.PinUnknown(pin);
+            return PrintProblems.PinUnknown(pin).ToResult();
         }
 
         var (wait, owner, _) = surname is null || number is null ? default : await members.FindAsync(http, surname, number);
@@ -120,8 +104,7 @@ internal static class FileEndpoints
             return PrintProblems.NotTheOwner.ToResult();
         }
 
-        await grain.DeleteAsync();
-        await quota.ForgetAsync(file.Id);
+        await intake.RemoveAsync(file);
         return Done();
     }
 

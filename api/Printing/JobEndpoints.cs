@@ -5,7 +5,7 @@ internal static class JobEndpoints
 {
     public static void MapJobs(this IEndpointRouteBuilder api)
     {
-        api.MapGet("/configuration", Configuration).WithName("printConfiguration").WithSummary("Where printing is, and its limits.")
+        api.MapGet("/configuration", ConfigurationAsync).WithName("printConfiguration").WithSummary("Where printing is, and its limits.")
             .Produces<PrintConfiguration>();
         api.MapPost("/claims", (NewTerminalClaim body, HttpContext http, TerminalCodes codes) => codes.ClaimAsync(http, body.QrToken))
             .WithName("claimTerminal").WithSummary("Exchanges the code on a terminal's screen for one that is good for ten minutes.")
@@ -13,17 +13,22 @@ internal static class JobEndpoints
         var files = api.MapGroup("/files/{pin}").AddEndpointFilter<PinGuessFilter>()
             .ProducesProblem(StatusCodes.Status404NotFound).ProducesProblem(StatusCodes.Status429TooManyRequests);
         files.MapGet("", GetAsync).WithName("getPrintFile").WithSummary("A file by its pin, and where its newest job is.").Produces<PrintFileBody>();
+        files.MapPut("document", UploadEndpoint.ConvertAsync).WithName("convertFile")
+            .WithSummary("Gives the file its content, once: the body, of any format of the configuration, as a PDF on A4. With fill a photo is cropped to the page.")
+            .ExpectLongBodies().WithMetadata(new Microsoft.AspNetCore.Mvc.DisableRequestSizeLimitAttribute()).Produces(StatusCodes.Status204NoContent)
+            .ProducesProblem(StatusCodes.Status413PayloadTooLarge).ProducesProblem(StatusCodes.Status415UnsupportedMediaType)
+            .ProducesProblem(StatusCodes.Status416RangeNotSatisfiable);
         files.MapDelete("job", CancelAsync).WithName("cancelPrint")
             .WithSummary("Takes the file's job back, with the other files in it, while the terminal does not have it.")
             .Produces(StatusCodes.Status204NoContent).ProducesProblem(StatusCodes.Status409Conflict);
     }
 
-    private static IResult Configuration(HttpRequest request, TerminalCodes codes, IOptions<PrintingOptions> options)
+    private static async Task<IResult> ConfigurationAsync(HttpRequest request, TerminalCodes codes, DocumentConverter converter, IOptions<PrintingOptions> options)
     {
         var print = options.Value;
         return Results.Ok(new PrintConfiguration(
             print.Prefix, print.MaxSize, print.MaxPageCount, print.StorageTime, print.PinLength, print.PinSymbols,
-            codes.PrefixOf(request), print.QrTokenLength));
+            codes.PrefixOf(request), print.QrTokenLength, (await converter.DescribeAsync()).Formats));
     }
 
     private static async Task<IResult> GetAsync(HttpContext http, IGrainFactory grains, TerminalNames names, string pin)
@@ -70,8 +75,10 @@ internal static class JobEndpoints
 /// <param name="MaxSize">Largest file in bytes.</param>
 /// <param name="MaxSheets">Sheets of one file at most.</param>
 /// <param name="QrTokenPrefix">What stands before a QR token.</param>
+/// <param name="Formats">What can be printed: pdf, and what the server can convert, such as jpeg and docx.</param>
 public sealed record PrintConfiguration(
-    string Prefix, long MaxSize, int MaxSheets, int StorageHours, int PinLength, string PinSymbols, string QrTokenPrefix, int QrTokenLength);
+    string Prefix, long MaxSize, int MaxSheets, int StorageHours, int PinLength, string PinSymbols, string QrTokenPrefix, int QrTokenLength,
+    ImmutableArray<string> Formats);
 
 /// <summary>A file to print.</summary>
 /// <param name="Name">What its owner calls it.</param>

@@ -36,6 +36,8 @@ internal static class MemberEndpoints
         var member = api.MapGroup("/members/by-id/{memberId}").ProducesProblem(StatusCodes.Status404NotFound);
         member.MapDelete("", RemoveAsync).RequireScope(Scopes.PrintUserDelete).WithName("removeMember").WithSummary("Forgets one member.")
             .Produces(StatusCodes.Status204NoContent);
+        member.MapDelete("printers", EndPrintersAsync).RequireScope(Scopes.PrintUserUpdate).WithName("endMemberPrinters")
+            .WithSummary("Ends all personal printer addresses of a member.").Produces(StatusCodes.Status204NoContent);
         member.MapPut("limit", SetLimitAsync).RequireScope(Scopes.PrintUserUpdate).WithName("setMemberLimit")
             .WithSummary("Sets a member's own sheets a month.").Produces(StatusCodes.Status204NoContent).ProducesValidationProblem();
         member.MapPost("grants", GrantAsync).RequireScope(Scopes.PrintUserUpdate).WithName("grantSheets")
@@ -101,6 +103,12 @@ internal static class MemberEndpoints
     private static async Task<IResult> RemoveAsync(long memberId, Caller caller, PrintService print, CancellationToken cancellationToken)
     {
         await print.RemoveMemberAsync(caller, memberId, cancellationToken);
+        return Results.NoContent();
+    }
+
+    private static async Task<IResult> EndPrintersAsync(long memberId, Caller caller, PrintService print, CancellationToken cancellationToken)
+    {
+        await print.EndMemberPrintersAsync(caller, memberId, cancellationToken);
         return Results.NoContent();
     }
 

@@ -99,7 +99,7 @@ internal sealed class FileBody : OptionsBody
     }
 
     /// <summary>As somebody may see it: without what moves the cursor, and not too long. The end of a name tells its type, so the beginning goes.</summary>
-    private static string Clean(string text, int max)
+    public static string Clean(string text, int max)
     {
         var kept = string.Concat(text.Where(character => !char.IsControl(character)));
         var start = Math.Max(0, kept.Length - max);

@@ -37,6 +37,14 @@ internal static class PrintProblems
     public static readonly Problem Corrupted = Of("file_corrupted", 415, "File is corrupted", "Файл повреждён");
     public static readonly Problem Truncated = Of(
         "file_truncated", 415, "File is corrupted: its end is missing, download it again", "Файл повреждён: он скачан не до конца, скачайте его заново");
+    public static readonly Problem FormatUnknown = Of("file_format", 415, "This kind of file cannot be printed", "Такие файлы не печатаются");
+    public static readonly Problem NotConverted = Of(
+        "file_not_converted", 415, "The file cannot be converted: it is damaged, has a password, or is too complex. Send it as a PDF.",
+        "Файл не удалось преобразовать: он повреждён, защищён паролем или слишком сложен. Отправьте его в формате PDF.");
+    public static readonly Problem UnknownPrinter = Of(
+        "printer_unknown", 404, "This printer address was ended, or never was one. Make a new one on the print page.", "Такого адреса принтера нет");
+    public static readonly Problem TooManyPrinters = Of(
+        "printers_too_many", 409, "This member has too many printer addresses. End one, or ask the staff to end all.", "Слишком много адресов принтера");
     public static readonly Problem NotUploaded = Of("file_absent", 415, "File has not been uploaded yet", "Файл не загружен");
     public static readonly Problem TooLarge = Of("file_too_large", 413, "Content too large", "Размер файла превышает максимально допустимый");
     public static readonly Problem TooManySheets = Of("file_too_long", 413, "Content too large", "Количество запрошенных страниц превышает допустимое число");
@@ -74,16 +82,17 @@ internal static class PrintProblems
         return Results.Problem(details);
     }
 
-    public static IResult PinUnknown(string pin) => UnknownPin.ToResult(pin.Length == 0 ? null : $"Pin {pin} not found");
+    public static PrintAnswer PinUnknown(string pin) => new(UnknownPin, pin.Length == 0 ? null : $"Pin {pin} not found");
 
     public static PrintAnswer FilesMissing(int count) => new(FilesUnknown, $"{count} file(s) not found");
 
-    public static IResult Of(PrintFileStatus status, string pin, PrintingOptions options) => status switch
+    public static PrintAnswer Of(PrintFileStatus status, string pin, PrintingOptions options) => status switch
     {
         PrintFileStatus.Unknown => PinUnknown(pin),
-        PrintFileStatus.AlreadyUploaded => AlreadyUploaded.ToResult(),
-        PrintFileStatus.NoSuchPage => NoSuchPage.ToResult(),
-        PrintFileStatus.TooManySheets => TooManySheets.ToResult(
+        PrintFileStatus.AlreadyUploaded => new(AlreadyUploaded),
+        PrintFileStatus.NoSuchPage => new(NoSuchPage),
+        PrintFileStatus.TooManySheets => new(
+            TooManySheets,
             $"Content too large, count of page: {options.MaxPageCount} is allowed",
             $"Количество запрошенных страниц превышает допустимое число: {options.MaxPageCount}"),
         _ => throw new ArgumentOutOfRangeException(nameof(status), status, message: null),
@@ -95,8 +104,8 @@ internal static class PrintProblems
         $"{limit} sheets a month are allowed{(left is null ? "" : $", {left} are left")}",
         $"В месяц разрешено листов: {limit}{(left is null ? "" : $", осталось: {left}")}");
 
-    public static IResult SizeExceeded(PrintingOptions options) => TooLarge.ToResult(
-        $"Content too large, {options.MaxSize} bytes allowed", $"Размер файла превышает максимально допустимый: {options.MaxSize}");
+    public static PrintAnswer SizeExceeded(PrintingOptions options) => new(
+        TooLarge, $"Content too large, {options.MaxSize} bytes allowed", $"Размер файла превышает максимально допустимый: {options.MaxSize}");
 
     public static IResult TypeRefused(PrintingOptions options, string? type) => UnsupportedType.ToResult(
         $"Only {string.Join(", ", options.ContentTypes)} files allowed, but {type ?? "nothing"} was recieved",

@@ -42,6 +42,10 @@ internal sealed partial class PrintService
     public Task RemoveMemberAsync(Caller caller, long id, CancellationToken cancellationToken) =>
         WithMemberAsync(caller, Scopes.PrintUserDelete, id, change: "", () => members.DeleteAsync(id, cancellationToken).AsTask(), cancellationToken);
 
+    /// <summary>Ends all personal printer addresses of a member, as when a device was lost.</summary>
+    public Task EndMemberPrintersAsync(Caller caller, long id, CancellationToken cancellationToken) =>
+        WithMemberAsync(caller, Scopes.PrintUserUpdate, id, change: "", () => printers.DeleteAllAsync(id, cancellationToken), cancellationToken);
+
     public Task SetMemberLimitAsync(Caller caller, long id, MemberLimit body, CancellationToken cancellationToken) => WithMemberAsync(
         caller, Scopes.PrintUserUpdate, id, body.MonthlySheets is null ? ": the general limit" : $": {body.MonthlySheets} sheets a month",
         () =>

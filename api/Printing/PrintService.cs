@@ -3,7 +3,7 @@ namespace Actors.Api.Printing;
 /// <summary>Has a terminal print files, by its QR token or for its own people, and do what the staff say.</summary>
 internal sealed partial class PrintService(
     IGrainFactory grains, TokenService tokens, TerminalNames names, MemberDirectory members, PrintFacts facts, AuditTrail audit, TimeProvider time,
-    QuotaStore quotas, PublicOptions organisation, IOptions<PrintingOptions> options)
+    QuotaStore quotas, PrinterStore printers, PublicOptions organisation, IOptions<PrintingOptions> options)
 {
     /// <summary>How long a command is repeated that gets no answer.</summary>
     public static readonly TimeSpan Patience = TimeSpan.FromSeconds(10);
@@ -194,7 +194,7 @@ internal sealed class PinGuessFilter(PinLimiter limiter, RecentPins recent, IGra
             { Value: true } => await next(context),
             // of a look-up the words are those of several files
             _ when HttpMethods.IsGet(http.Request.Method) => PrintProblems.FilesMissing(1).ToResult(),
-            _ => PrintProblems.PinUnknown(PinLimiter.IsPossible(pin) ? pin : ""),
+            _ => PrintProblems.PinUnknown(PinLimiter.IsPossible(pin) ? pin : "").ToResult(),
         };
     }
 

@@ -23,6 +23,15 @@ internal static class PrintingExtensions
         services.AddSingleton<PrintService>();
         services.AddSingleton<HelpDeskService>();
         services.AddSingleton<UploadQuota>();
+        services.AddSingleton<DocumentConverter>();
+        services.AddSingleton<FileIntake>();
+        services.AddSingleton<PrinterService>();
+        services.AddSingleton<IppPrinter>();
+        if (services.Find<MailboxOptions>().Host is not null)
+        {
+            services.AddHostedService<PrintMailbox>();
+        }
+
         services.AddSingleton<TerminalConnections>();
         services.AddHostedService(provider => provider.GetRequiredService<TerminalConnections>());
     }
@@ -56,8 +65,10 @@ internal static class PrintingExtensions
         api.MapTerminals();
         api.MapPairings();
         api.MapJobs();
+        api.MapPrinters();
         api.MapHelpDesk();
         api.MapPrintStatistics();
+        app.MapIpp();
         app.MapMe();
         app.MapPrintPages();
         app.MapHub<TerminalsHub>("/hubs/terminals", hub => hub.AllowStatefulReconnects = false).RequireScope(Scopes.PrintQrTaskGet);

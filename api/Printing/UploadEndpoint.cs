@@ -3,20 +3,35 @@ using Microsoft.Net.Http.Headers;
 
 namespace Actors.Api.Printing;
 
-/// <summary>Receives a content: to the spool, checked, stored under a name of its own, then given to the file. Never held whole in memory.</summary>
+/// <summary>Receives a file's content into the spool, never whole in memory, and hands it to <see cref="FileIntake"/>.</summary>
 internal static class UploadEndpoint
 {
-    /// <summary>In the name of a content, which nobody can guess.</summary>
-    private const int RandomSymbols = 128;
+    /// <summary>print-api's route: a PDF as a multipart body.</summary>
+    public static Task<IResult> UploadAsync(HttpContext http, IGrainFactory grains, FileIntake intake, IOptions<PrintingOptions> options, string pin) =>
+        AcceptAsync(http, grains, intake, pin, conversion: null, async spool => (await UploadReader.ReceiveAsync(http, () => UploadReader.Create(spool), options.Value)).Problem);
 
-    public static async Task<IResult> UploadAsync(
-        HttpContext http, IGrainFactory grains, IFileStore store, UploadQuota quota, PdfCheckers checkers, TimeProvider time,
-        IOptions<PrintingOptions> options, string pin)
-    {
-        var grain = grains.GetPrintFileGrain(pin);
-        if (await grain.GetAsync() is not { } file)
+    /// <summary>The body is a file of any format that can be converted.</summary>
+    public static Task<IResult> ConvertAsync(HttpContext http, IGrainFactory grains, FileIntake intake, IOptions<PrintingOptions> options, string pin, bool fill = false) =>
+        AcceptAsync(http, grains, intake, pin, new PrintTicket(PrintOptions.Default, Fill: fill), async spool =>
         {
-            return PrintProblems.PinUnknown(pin);
+            try
+            {
+                var length = await UploadReader.CopyAsync(http.Request.Body, () => UploadReader.Create(spool), options.Value.MaxSize, http.RequestAborted);
+                return length is null ? PrintProblems.SizeExceeded(options.Value).ToResult() : length == 0 ? PrintProblems.NothingReceived.ToResult() : null;
+            }
+            catch (InvalidDataException)
+            {
+                return PrintProblems.NothingReceived.ToResult();
+            }
+        });
+
+    /// <param name="receive">Writes the body to a path; a problem when it is not taken.</param>
+    private static async Task<IResult> AcceptAsync(
+        HttpContext http, IGrainFactory grains, FileIntake intake, string pin, PrintTicket? conversion, Func<string, Task<IResult?>> receive)
+    {
+        if (await grains.GetPrintFileGrain(pin).GetAsync() is not { } file)
+        {
+            return PrintProblems.PinUnknown(pin).ToResult();
         }
 
         if (file.IsUploaded)
@@ -24,54 +39,20 @@ internal static class UploadEndpoint
             return PrintProblems.AlreadyUploaded.ToResult();
         }
 
-        var spool = Path.Combine(store.Spool, $"{Guid.NewGuid():N}.part");
+        var spool = intake.NewSpool();
         try
         {
-            var (length, problem) = await UploadReader.ReceiveAsync(http, () => Open(spool), options.Value);
-            if (problem is not null)
+            return await receive(spool) ?? await intake.AcceptAsync(file, spool, conversion, UploadQuota.AddressOf(http), http.RequestAborted) switch
             {
-                return problem;
-            }
-
-            var check = await checkers.CountPagesAsync(spool, PersonOf(http, file), http.RequestAborted);
-            if (check.Pages is not { } pages)
-            {
-                return (check.IsTruncated ? PrintProblems.Truncated : PrintProblems.Corrupted).ToResult();
-            }
-
-            // asked before it is stored, so that what cannot be accepted is not; asked again when it is
-            var status = PageRanges.Judge(pages, file.Options, options.Value.MaxPageCount);
-            if (status is not PrintFileStatus.Done)
-            {
-                return PrintProblems.Of(status, pin, options.Value);
-            }
-
-            return await quota.StoreAsync(http, file, length, async () =>
-            {
-                var random = RandomNumberGenerator.GetString(options.Value.PinSymbols, RandomSymbols);
-                var name = $"{time.GetUtcNow().UtcDateTime:yyyy-MM-dd}-{random}.{FileBody.ExtensionOf(file.Name) ?? "pdf"}";
-                await store.SaveAsync(name, spool, http.RequestAborted);
-                var command = new AcceptPrintContent(name, pages, length);
-                var outcome = await Retry.UntilAnsweredAsync(_ => grain.AcceptAsync(command), PrintService.Patience, time, CancellationToken.None);
-                if (outcome.Status is PrintFileStatus.Done)
-                {
-                    return (true, FileEndpoints.Answer(outcome.File!));
-                }
-
-                await store.DeleteAsync(name, CancellationToken.None);
-                return (false, PrintProblems.Of(outcome.Status, pin, options.Value));
-            });
+                { Refused: { } refused } => refused.ToResult(),
+                var taken => conversion is null ? FileEndpoints.Answer(taken.File!) : Results.NoContent(),
+            };
         }
         finally
         {
             File.Delete(spool);
         }
     }
-
-    private static FileStream Open(string path) => new(path, FileMode.CreateNew, FileAccess.Write, FileShare.None, bufferSize: 0, FileOptions.Asynchronous);
-
-    private static string? PersonOf(HttpContext http, PrintFileInfo file) =>
-        file.Owner is { } owner ? $"member {owner.Id}" : UploadQuota.AddressOf(http);
 }
 
 /// <summary>Takes the field <c>file</c> out of a multipart body (RFC 7578) and writes it to a stream as it comes.</summary>
@@ -140,7 +121,7 @@ internal static class UploadReader
             received = await CopyAsync(section.Body, open, options.MaxSize, http.RequestAborted);
             if (received is null)
             {
-                return (0, PrintProblems.SizeExceeded(options));
+                return (0, PrintProblems.SizeExceeded(options).ToResult());
             }
         }
 
@@ -156,8 +137,11 @@ internal static class UploadReader
         MediaTypeHeaderValue.TryParse(contentType, out var type)
         && options.ContentTypes.Any(allowed => type.MediaType.Equals(allowed, StringComparison.OrdinalIgnoreCase));
 
+    public static FileStream Create(string path) => new(path, FileMode.CreateNew, FileAccess.Write, FileShare.None, bufferSize: 0, FileOptions.Asynchronous);
+
     /// <summary>How many bytes there were; null for too many.</summary>
-    private static async Task<long?> CopyAsync(Stream body, Func<Stream> open, long max, CancellationToken cancellationToken)
+    /// <exception cref="InvalidDataException">The body is broken.</exception>
+    public static async Task<long?> CopyAsync(Stream body, Func<Stream> open, long max, CancellationToken cancellationToken)
     {
         await using var spool = open();
         var buffer = new byte[BufferBytes];
@@ -188,69 +172,5 @@ internal static class UploadReader
         {
             throw new InvalidDataException("The multipart body is broken.", broken);
         }
-    }
-}
-
-/// <summary>
-/// How many files, and how many bytes, a member and an address may have here at once. What comes to nothing counts for a while
-/// only, so that nobody is locked out by what failed, or by what others began in his name; where a process ends amid an upload,
-/// that counts until the file's time is over.
-/// </summary>
-internal sealed class UploadQuota(KeptFiles kept, IOptions<PrintingOptions> options, TimeProvider time)
-{
-    private static readonly TimeSpan s_while = TimeSpan.FromMinutes(15);
-
-    /// <summary>The address that files count for; null for a program that sends for everybody.</summary>
-    public static string? AddressOf(HttpContext http) =>
-        Caller.HasScope(http.User, Scopes.PrintFileSend) ? null : GuessLimiter.Network(http.Connection.RemoteIpAddress);
-
-    /// <summary>Notes a file to come; the problem when there are too many.</summary>
-    public async Task<IResult?> BeginAsync(HttpContext http, Guid file, PrintOwner? owner)
-    {
-        var sum = await KeepAsync(http, file, file, owner, bytes: 0, time.GetUtcNow() + s_while);
-        return sum is null || (sum.MemberFiles <= options.Value.MemberFiles && sum.AddressFiles <= options.Value.AddressFiles) ? null : await RefuseAsync(file);
-    }
-
-    /// <summary>Has a content stored, for which there must be room.</summary>
-    /// <param name="store">Stores it: whether that is done, and the answer.</param>
-    public async Task<IResult> StoreAsync(HttpContext http, PrintFileInfo file, long bytes, Func<Task<(bool IsStored, IResult Answer)>> store)
-    {
-        // under an id of its own: another upload of the same file may be under way
-        var upload = Guid.NewGuid();
-        var sum = await KeepAsync(http, upload, file.Id, file.Owner, bytes, file.ExpiresAt);
-        if (sum is not null && (sum.MemberBytes > options.Value.MemberBytes || sum.AddressBytes > options.Value.AddressBytes))
-        {
-            return await RefuseAsync(upload);
-        }
-
-        var isStored = false;
-        try
-        {
-            (isStored, var answer) = await store();
-            return answer;
-        }
-        finally
-        {
-            if (!isStored && sum is not null)
-            {
-                await kept.ForgetAsync(upload, CancellationToken.None);
-            }
-        }
-    }
-
-    /// <summary>The file is there no more.</summary>
-    public ValueTask ForgetAsync(Guid file) => kept.ForgetAsync(file, CancellationToken.None);
-
-    /// <summary>What member and address have with it; null where neither counts, as when a program sends for everybody.</summary>
-    private async ValueTask<KeptSum?> KeepAsync(HttpContext http, Guid id, Guid file, PrintOwner? owner, long bytes, DateTimeOffset until)
-    {
-        var address = AddressOf(http);
-        return owner is null && address is null ? null : await kept.KeepAsync(new KeptFile(id, file, owner?.Id, address, bytes, until), CancellationToken.None);
-    }
-
-    private async Task<IResult> RefuseAsync(Guid id)
-    {
-        await kept.ForgetAsync(id, CancellationToken.None);
-        return PrintProblems.TooMuchKept.ToResult();
     }
 }

@@ -10,6 +10,7 @@ internal static class KnownSettings
         .Add<AdminOptions>()
         .Add<AuditOptions>()
         .Add<BackupOptions>()
+        .Add<Printing.MailboxOptions>()
         .Add<OidcOptions>()
         .Add<ProxyOptions>()
         .Add<CorsOptions>()

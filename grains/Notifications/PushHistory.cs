@@ -126,8 +126,10 @@ internal sealed class PushHistory(Tables tables)
     private static ListedMessage ReadMessage(DbDataReader row)
     {
         var content = ContentCodec.Decode(row.Bytes(1));
+        // a pin opens its file
+        var body = Printing.PersonalPrinter.IsUser(row.TextOrNull(4)) ? "" : content.Body;
         return new(
-            ReferenceOf(row.GetString(0)), content.Origin, content.Summary, content.Body, content.Urgency is Urgency.High, row.Time(2), row.Time(3),
+            ReferenceOf(row.GetString(0)), content.Origin, content.Summary, body, content.Urgency is Urgency.High, row.Time(2), row.Time(3),
             row.TextOrNull(4), row.TextOrNull(5), row.GetInt32(6), row.GetInt32(7), row.GetBoolean(8));
     }
 }

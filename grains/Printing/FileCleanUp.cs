@@ -6,7 +6,7 @@ namespace Actors.Printing;
 /// finds nothing.
 /// </summary>
 internal sealed partial class FileCleanUp(
-    StoredFiles stored, IFileStore files, IGrainFactory grains, IOptions<PrintingOptions> options, TimeProvider time,
+    StoredFiles stored, IFileStore files, PrinterStore printers, IGrainFactory grains, IOptions<PrintingOptions> options, TimeProvider time,
     ILogger<FileCleanUp> log) : PeriodicService(TimeSpan.FromHours(1), time, log, first: TimeSpan.FromMinutes(1))
 {
     private const int AtOnce = 16;
@@ -16,6 +16,7 @@ internal sealed partial class FileCleanUp(
         // a pin may be taken for as long, and its content given at the very end of it
         var age = 2 * TimeSpan.FromHours(options.Value.StorageTime);
         var counts = await Task.WhenAll(ExpireAsync(), DeleteAsync());
+        await printers.ForgetAsync(Time.GetUtcNow().AddHours(-options.Value.StorageTime), cancellationToken);
         if (counts.Sum() > 0)
         {
             LogDeleted(Log, counts[0], counts[1]);

@@ -38,6 +38,14 @@ internal sealed record PageRanges(string Text, long Count, int Last)
         return new PageRanges(text, count, last);
     }
 
+    /// <summary>Ranges without the pages after the last; null when none is left.</summary>
+    /// <param name="text">As <see cref="Text"/> has it.</param>
+    public static string? Within(string text, int pages) => text.Length == 0 ? text
+        : text.Split(',').Select(range => range.Split('-').Select(number => ParseNumber(number)!.Value).ToList()).Where(range => range[0] <= pages)
+            .Select(range => Math.Min(range[^1], pages) is var last && last > range[0] ? $"{range[0]}-{last}" : $"{range[0]}").ToList() is [_, ..] left
+            ? string.Join(',', left)
+            : null;
+
     public static long Sheets(int pages, PrintOptions options)
     {
         var asked = Parse(options.Pages) is { Count: > 0 } ranges ? ranges.Count : pages;

@@ -119,8 +119,21 @@ internal sealed class PrintingOptions : ISettings
     [Range(1, 1_000)]
     public int MaxWaiting { get; set; } = 50;
 
+    /// <summary>What print dialogs, notifications and mails call the counter. Default: Counter.</summary>
+    [StringLength(60, MinimumLength = 1), NotSecret]
+    public string PrinterName { get; set; } = "Counter";
+
+    /// <summary>Where <c>convert.sh --listen</c> is: a socket's path, or host:port. Default: none, each file gets a box by bubblewrap.</summary>
+    [NotSecret]
+    public string? Converter { get; set; }
+
     public IEnumerable<string> Problems()
     {
+        if (Converter is not (null or ['/', ..] and { Length: < 100 }) && !(Uri.TryCreate($"tcp://{Converter}", UriKind.Absolute, out var address) && address.Port > 0))
+        {
+            yield return $"Print:Converter is '{Converter}', but must be the path of a socket, or a host and a port such as converter:7000.";
+        }
+
         if (ContentTypes.Any(type => !type.Contains('/', StringComparison.Ordinal)))
         {
             yield return "Print:CONTENT_TYPES has what is no type of content, such as application/pdf.";

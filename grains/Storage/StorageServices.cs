@@ -80,6 +80,8 @@ internal static class StorageServiceCollectionExtensions
         .AddSingleton<StoredFiles>()
         .AddSingleton<PrintFileList>()
         .AddSingleton<QuotaStore>()
+        .AddSingleton<PrinterStore>()
+        .AddSingleton<Leases>()
         .AddSingleton<MessageStore>()
         .AddSingleton<NotificationStore>()
         .AddSingleton<PushHistory>()

@@ -172,6 +172,6 @@ internal static partial class Masking
     [GeneratedRegex("""(?<trace> trace=|TraceId:|"TraceId":")?[0-9A-Fa-f]{8}-?(?:[0-9A-Fa-f]{4}-?){3}[0-9A-Fa-f]{12}""", RegexOptions.NonBacktracking)]
     private static partial Regex Uuid();
 
-    [GeneratedRegex("""(?<place>/file/|/print/files/|/static/|/pointage/code/|/pairings/|/print/members/|/join/(?:agent|user|link)/|/ended/|/bbb/room/|/demo/device/|print-file:|qr-token:|pairing:)[0-9A-Za-z_-][^/\s"'?]*|(?<place>/apt_validity_check/)[^\s"'?]*""", RegexOptions.NonBacktracking | RegexOptions.IgnoreCase | RegexOptions.CultureInvariant)]
+    [GeneratedRegex("""(?<place>/file/|/print/files/|/static/|/pointage/code/|/pairings/|/print/members/|/print/printers/|/ipp/print/|/join/(?:agent|user|link)/|/ended/|/bbb/room/|/demo/device/|print-file:|qr-token:|pairing:)[0-9A-Za-z_-][^/\s"'?]*|(?<place>/apt_validity_check/)[^\s"'?]*""", RegexOptions.NonBacktracking | RegexOptions.IgnoreCase | RegexOptions.CultureInvariant)]
     private static partial Regex ShortKey();
 }

@@ -1,9 +1,10 @@
 import type { Plugin } from 'vite';
+import { acceptedTypes, allFormats } from '../src/print/formats.ts';
 
 const names = { ru: 'Печать', fr: 'Impression', en: 'Print' };
 const colour = '#0b3f46';
 
-/** What makes an app of the page of those who print, to which phones share PDF files; one for each of its languages. */
+/** What makes an app of the page of those who print, to which phones share files; one for each of its languages. */
 export function printManifests(): Plugin {
   return {
     name: 'actors-print-manifests',
@@ -41,7 +42,7 @@ function manifest(language: string, name: string): object {
       action: '/print/share',
       method: 'POST',
       enctype: 'multipart/form-data',
-      params: { files: [{ name: 'file', accept: ['application/pdf', '.pdf'] }] },
+      params: { files: [{ name: 'file', accept: acceptedTypes(allFormats) }] },
     },
   };
 }

@@ -13,7 +13,7 @@ const budgets = new Map([
   ['meeting.html', 9_800],
   ['notifications.html', 17_700],
   ['permit.html', 10_900],
-  ['print.html', 27_000],
+  ['print.html', 33_400],
   ['reader.html', 46_500],
   ['terminal.html', 27_500],
   ['sw.js', 7_700],

@@ -105,17 +105,25 @@ public sealed class AccessTests : IAsyncLifetime
         print.file.service        POST   /api/print/desk/files/{fileId}/pin
         print.file.service        PUT    /api/print/desk/files/{fileId}/refunds/{printId}
         anyone                    GET    /api/print/files/{pin}/
+        anyone                    PUT    /api/print/files/{pin}/document
         anyone                    DELETE /api/print/files/{pin}/job
         print.user.update         GET    /api/print/members
         print.user.create         POST   /api/print/members
         print.user.delete         DELETE /api/print/members/by-id/{memberId}/
         print.user.update         POST   /api/print/members/by-id/{memberId}/grants
         print.user.update         PUT    /api/print/members/by-id/{memberId}/limit
+        print.user.update         DELETE /api/print/members/by-id/{memberId}/printers
         admin                     POST   /api/print/members/import
         print.user.update         GET    /api/print/members/search
         print.user.delete         DELETE /api/print/members/{number}
         anyone                    POST   /api/print/pairings
         anyone                    GET    /api/print/pairings/{id}
+        anyone                    POST   /api/print/printers
+        anyone                    DELETE /api/print/printers/{secret}/
+        anyone                    GET    /api/print/printers/{secret}/
+        anyone                    GET    /api/print/printers/{secret}/printer.mobileconfig
+        anyone                    GET    /api/print/printers/{secret}/qr.svg
+        anyone                    POST   /api/print/printers/{secret}/tokens
         print.terminal.service    GET    /api/print/statistics
         print.terminal.service    GET    /api/print/terminals/
         print.terminal.service    POST   /api/print/terminals/
@@ -226,6 +234,9 @@ public sealed class AccessTests : IAsyncLifetime
         anyone                    POST   /demo/bbb/room/{person}/leave
         anyone                    GET    /demo/device/{id}
         anyone                    GET    /healthz
+        anyone                    GET    /ipp/print/{key}/
+        anyone                    POST   /ipp/print/{key}/
+        anyone                    POST   /ipp/print/{key}/{job:int}
         anyone                    GET    /meeting/{guid}
         anyone                    GET    /notifications
         anyone                    GET    /openapi/{documentName}.json

@@ -24,6 +24,7 @@ public sealed class HowToTests(HowToServer server) : IClassFixture<HowToServer>
     {
         await using var guide = Open("docs/how-to/printing.md");
         await File.WriteAllBytesAsync(Path.Combine(guide.Folder, "a.pdf"), PdfBuilder.Pages(2), Cancel);
+        File.Copy(Printing.Samples.PathOf("photo.jpg"), Path.Combine(guide.Folder, "photo.jpg"));
         await guide.RunNextAsync("For programs", Cancel);
         await using var terminal = await WindowsTerminal.ConnectAsync(server.Api.BaseAddress, await guide.TypeAsync("echo $TERMINAL", Cancel), Cancel);
         guide.Variables["CODE"] = $"{(await terminal.ReadUntilAsync("qr_token", Cancel))["qr_token"]}".Split("#qr=")[1];

@@ -67,6 +67,14 @@ public sealed class PrintApi : IAsyncLifetime
         return pin;
     }
 
+    /// <summary>A file as its page sees it, and its content as terminals get it.</summary>
+    public async Task<(JsonNode File, byte[] Content)> FetchAsync(string pin)
+    {
+        var file = (await Anyone.GetFromJsonAsync<JsonNode>($"/api/print/files/{pin}", Cancel))!;
+        Assert.EndsWith(".pdf", (string?)file["storedName"], StringComparison.Ordinal);
+        return (file, await Anyone.GetByteArrayAsync($"/print/static/{file["storedName"]}", Cancel));
+    }
+
     /// <summary>A terminal's id and token.</summary>
     public async Task<(string Id, string Token)> NewTerminalAsync()
     {

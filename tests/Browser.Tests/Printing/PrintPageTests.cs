@@ -77,8 +77,8 @@ public sealed class PrintPageTests
         await Expect(page.Pins).ToHaveCountAsync(1);
         await Expect(page.Pins.First).Not.ToBeEmptyAsync();
 
-        await page.ChooseAsync(("letter.docx", "PK"u8.ToArray()));
-        await page.ExpectFirstAsync(".problem", "Only PDF files");
+        await page.ChooseAsync(("letter.doc", "PK"u8.ToArray()));
+        await page.ExpectFirstAsync(".problem", "Only PDF, JPEG, PNG");
         await page.ChooseAsync(("locked.pdf", PdfBuilder.Encrypted()));
         await page.ExpectFirstAsync(".problem", "damaged or has a password");
         await page.ChooseAsync(("broken.pdf", "%PDF-1.4 no"u8.ToArray()));

@@ -1,6 +1,7 @@
 import type { Job } from '../printing/jobs';
 import type { PrintOptions } from '../printing/pages';
 import { ask, readProblem, type Answer, type Refused } from '../ui/ask';
+import { formatNames } from './formats';
 import type { TextKey } from './texts';
 
 /** What the server says of a file. */
@@ -72,12 +73,16 @@ export class PrintApi {
     }
   }
 
-  /** fetch tells nothing of how much was sent, XMLHttpRequest does. */
+  /**
+   * fetch tells nothing of how much was sent, XMLHttpRequest does.
+   * @param conversion null for a PDF
+   */
   upload(
     pin: string,
     file: File,
     onProgress: (part: number) => void,
     signal: AbortSignal,
+    conversion: { readonly fill: boolean } | null,
   ): Promise<Answer<unknown>> {
     return new Promise((resolve) => {
       const request = new XMLHttpRequest();
@@ -93,15 +98,16 @@ export class PrintApi {
         else resolve(readProblem(status, responseText, request.getResponseHeader('retry-after')));
       });
       signal.addEventListener('abort', () => request.abort());
-      request.open('POST', this.address(`${this.prefix}/file`, pin));
-      request.send(form);
+      if (conversion) request.open('PUT', this.address('/api/print/files', pin, '/document', conversion));
+      else request.open('POST', this.address(`${this.prefix}/file`, pin));
+      request.send(conversion ? file : form);
     });
   }
 
-  private address(route: string, pin: string, rest = ''): string {
+  private address(route: string, pin: string, rest = '', more: object = {}): string {
     const surname = this.surname();
-    const query = surname === undefined ? '' : `?${new URLSearchParams({ surname }).toString()}`;
-    return `${route}/${encodeURIComponent(pin)}${rest}${query}`;
+    const query = new URLSearchParams({ ...more, ...(surname === undefined ? {} : { surname }) }).toString();
+    return `${route}/${encodeURIComponent(pin)}${rest}${query && '?'}${query}`;
   }
 }
 
@@ -112,7 +118,7 @@ const toContract = ({ pages, copies, twoSided }: PrintOptions): object => ({
 });
 
 /** What the person was about to do. */
-export type Deed = 'register' | 'upload' | 'change' | 'print' | 'cancel' | 'remove';
+export type Deed = 'register' | 'upload' | 'change' | 'print' | 'cancel' | 'remove' | 'printer';
 
 /** What is wrong, and what to do. */
 export interface Problem {
@@ -123,11 +129,22 @@ export interface Problem {
 interface Limits {
   readonly maxSize: number;
   readonly maxSheets: number;
+  readonly formats: readonly string[];
 }
 
 export const problem = (key: TextKey, values: Problem['values'] = {}): Problem => ({ key, values });
 
 export const megabytes = (bytes: number): number => Math.floor(bytes / 1024 / 1024);
+
+export const limitValues = ({ maxSize, maxSheets, formats }: Limits): Problem['values'] => ({
+  size: megabytes(maxSize),
+  sheets: maxSheets,
+  formats: formatNames(formats),
+});
+
+/** Why a document that was printed or mailed has no pin. */
+export const problemOfCode = (code: string, limits: Limits): Problem =>
+  problem(keys[code] ?? 'not-converted', { ...limitValues(limits), pages: '?' });
 
 /** Null when nothing is wrong. @param pages how many the file has, 0 while nobody knows */
 export function problemOf(deed: Deed, answer: Answer<unknown>, limits: Limits, pages = 0): Problem | null {
@@ -141,8 +158,7 @@ export function problemOf(deed: Deed, answer: Answer<unknown>, limits: Limits, p
     key === 'wait' && seconds >= 100 ? 'wait-long' : key === 'quota' && left ? 'quota-left' : key,
     {
       status: answer.status,
-      size: megabytes(limits.maxSize),
-      sheets: limits.maxSheets,
+      ...limitValues(limits),
       pages: pages || '?',
       seconds,
       minutes: Math.ceil(seconds / 60),
@@ -151,8 +167,16 @@ export function problemOf(deed: Deed, answer: Answer<unknown>, limits: Limits, p
   );
 }
 
-/** By the status, and where it matters by what was asked before it. */
+/** By the problem's code; else by the status, and where it matters by what was asked before it. */
 const keys: Readonly<Record<string, TextKey>> = {
+  file_format: 'wrong-format',
+  file_not_converted: 'not-converted',
+  file_too_large: 'too-large',
+  file_too_long: 'too-many-sheets',
+  files_too_many: 'too-much-kept',
+  page_unknown: 'beyond',
+  printer_unknown: 'printer-gone',
+  printers_too_many: 'printers-too-many',
   'print 400': 'qr-unknown',
   403: 'not-yours',
   'register 403': 'not-a-member',
@@ -163,7 +187,7 @@ const keys: Readonly<Record<string, TextKey>> = {
   'cancel 409': 'job-taken',
   413: 'too-large',
   'change 413': 'too-many-sheets',
-  415: 'not-pdf',
+  415: 'wrong-format',
   'print 415': 'not-uploaded',
   416: 'beyond',
   422: 'pages-form',
@@ -174,13 +198,13 @@ const keys: Readonly<Record<string, TextKey>> = {
   'print 503': 'terminal-full',
 };
 
-function keyOf(deed: Deed, { status, message }: Refused): TextKey {
+function keyOf(deed: Deed, { status, code, message }: Refused): TextKey {
   // an upload's refusals differ by their words alone
   if (message.includes('too many files')) return 'too-much-kept';
   if (deed === 'upload' && message.includes('count of page')) return 'too-many-sheets';
   if (deed === 'upload' && message.includes('end is missing')) return 'truncated';
   if (deed === 'upload' && message.includes('orrupted')) return 'corrupted';
-  return keys[`${deed} ${status}`] ?? keys[status] ?? 'failed';
+  return keys[code] ?? keys[`${deed} ${status}`] ?? keys[status] ?? 'failed';
 }
 
 /** A lost answer and another try: the content is there all the same. */

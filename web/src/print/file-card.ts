@@ -2,6 +2,7 @@ import type { Job } from '../printing/jobs';
 import { reasonWords } from '../printing/reasons';
 import { byId, setText } from '../ui/dom';
 import { translate } from '../ui/page-texts';
+import { isPhoto } from './formats';
 import { Preview } from './preview';
 import type { SentFile } from './sent-file';
 import type { PrintTexts } from './texts';
@@ -31,6 +32,8 @@ export class FileCard {
   private readonly twoSided: HTMLInputElement;
   private readonly preview: Preview;
   private isCopied = false;
+  /** The content whose proof was unfolded. */
+  private proved: string | null = null;
 
   constructor(
     readonly file: SentFile,
@@ -47,6 +50,12 @@ export class FileCard {
       share: () => this.share(),
       'take-back': () => file.takeBack(),
       again: onRetry,
+      approve: () => this.approve(),
+      refit: () => {
+        this.part<HTMLDetailsElement>('details').open = false;
+        file.refit(!file.fill);
+        onRetry();
+      },
       stop: () => file.stop(),
       remove: () => this.remove(),
     };
@@ -76,8 +85,8 @@ export class FileCard {
 
   show(): void {
     const { file, texts } = this;
-    const { phase, job, problem } = file;
-    const isReady = phase === 'ready';
+    const { phase, job, problem, isProof } = file;
+    const isReady = phase === 'ready' && !isProof;
     const isSending = phase === 'sending' || phase === 'checking';
     const select = this.part<HTMLInputElement>('[name=select]');
     select.checked = file.isSelected;
@@ -94,18 +103,25 @@ export class FileCard {
     this.say('.problem', problem ? texts.text(problem.key, problem.values) : '');
     this.say('.expiry', isReady ? this.expiryWords() : '');
     this.say('[name=copy]', texts.text(this.isCopied ? 'copied' : 'copy'));
+    this.say('[name=refit]', texts.text(file.fill ? 'fit' : 'fill'));
     const shown = {
+      refit: isPhoto(file.format),
       select: isReady,
       copy: isReady && 'clipboard' in navigator,
       share: isReady && 'share' in navigator,
       'take-back': job?.state === 'queued',
       again: file.canTryAgain,
       stop: isSending || phase === 'waiting',
-      remove: isReady || phase === 'refused',
-      options: file.pin !== null && (isReady || file.canTryAgain),
+      remove: phase === 'ready' || phase === 'refused',
+      options: file.pin !== null && (isReady || file.canTryAgain || (isProof && file.storedName !== null)),
     };
     for (const [name, isShown] of Object.entries(shown)) this.part(`[name=${name}]`).hidden = !isShown;
     bar.hidden = !isSending;
+    this.element.classList.toggle('is-proof', isProof);
+    if (isProof && file.storedName !== null && file.storedName !== this.proved) {
+      this.proved = file.storedName;
+      this.part<HTMLDetailsElement>('details').open = true;
+    }
     this.showOptions();
   }
 
@@ -113,6 +129,12 @@ export class FileCard {
   close(): void {
     this.preview.close();
     this.element.remove();
+  }
+
+  private approve(): void {
+    this.part<HTMLDetailsElement>('details').open = false;
+    this.file.approve();
+    this.part('[name=select]').focus();
   }
 
   private showOptions(): void {
@@ -139,7 +161,9 @@ export class FileCard {
   }
 
   private phaseWords(): string {
-    const { phase, progress } = this.file;
+    const { phase, progress, isProof, format } = this.file;
+    if (isProof) return this.texts.text('proof');
+    if (phase === 'checking' && format !== 'pdf') return this.texts.text('converting');
     if (phase === 'waiting' || phase === 'checking') return this.texts.text(phase);
     const part = new Intl.NumberFormat(this.texts.language, { style: 'percent' }).format(progress);
     return phase === 'sending' ? this.texts.text('sending', { part }) : '';
@@ -178,7 +202,7 @@ export class FileCard {
   }
 
   private remove(): void {
-    if (this.file.phase !== 'ready') this.file.stop();
+    if (this.file.phase !== 'ready' || this.file.isProof) this.file.stop();
     else if (window.confirm(this.texts.text('remove-sure', { name: this.file.name })))
       void this.file.remove();
   }

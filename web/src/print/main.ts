@@ -5,11 +5,13 @@ import { insist } from '../ui/ask';
 import { byId, create, setText } from '../ui/dom';
 import { whenInstallable } from '../ui/installable';
 import { PageTexts, showPage } from '../ui/page-texts';
-import { megabytes, PrintApi, problem, problemOf, type Owner, type Problem } from './api';
+import { limitValues, PrintApi, problem, problemOf, type Owner, type Problem } from './api';
 import { claimTerminal, currentClaim, setClaim } from './claim';
 import { FileCard } from './file-card';
+import { acceptedTypes } from './formats';
 import { forgetAll, myFiles, rememberedOwner, rememberOwner } from './my-files';
 import { linkedCode, PrintDialog } from './print-dialog';
+import { PrinterPanel } from './printer';
 import { SentFile, type PrintService } from './sent-file';
 import { words, type TextKey } from './texts';
 
@@ -23,6 +25,7 @@ let cards: readonly FileCard[] = [];
 /** Files go one after the other, so that the first is there soon. */
 let sending: Promise<void> = Promise.resolve();
 let claimTimer = 0;
+let printer: PrinterPanel | null = null;
 
 const field = (id: string) => byId<HTMLInputElement>(id);
 
@@ -30,10 +33,8 @@ function show(): void {
   byId('owner').hidden = owner !== null;
   byId('known-owner').hidden = owner === null;
   if (owner) setText(byId('owner-name'), `${owner.surname} · ${owner.number}`);
-  if (limits) {
-    const values = { size: megabytes(limits.maxSize), sheets: limits.maxSheets };
-    setText(byId('limits'), texts.text('limits', values));
-  }
+  if (limits) setText(byId('limits'), texts.text('limits', limitValues(limits)));
+  printer?.show();
   showClaim();
   for (const card of cards) card.show();
   showSelection();
@@ -116,7 +117,7 @@ function addCard(file: SentFile, isNew: boolean): void {
 }
 
 /** What was remembered is wrong, or there is none. */
-function askOwner(why: 'not-a-member' | 'owner-missing'): void {
+function askOwner(why: TextKey): void {
   if (owner) [field('surname').value, field('number').value] = [owner.surname, owner.number];
   owner = null;
   setText(byId('owner-problem'), texts.text(why));
@@ -184,6 +185,7 @@ async function printNow(service: PrintService, dialog: PrintDialog): Promise<voi
 function listen(service: PrintService): void {
   const dialog = new PrintDialog(service.limits.qrTokenPrefix, texts, (code) => print(service, code));
   const picker = field('picker');
+  picker.accept = acceptedTypes(service.limits.formats).join();
   picker.disabled = false;
   picker.addEventListener('change', () => {
     accept(service, [...(picker.files ?? [])]);
@@ -225,6 +227,24 @@ async function refreshAll(): Promise<void> {
   for (const { file } of cards) await file.refresh();
 }
 
+function printerOf(service: PrintService): PrinterPanel {
+  return new PrinterPanel(
+    {
+      ...service,
+      askOwner: (why) => {
+        askOwner(why);
+        field('surname').focus();
+      },
+      add: (pin, name) => {
+        const file = SentFile.remembered(service, { pin, name, expiresAt: null });
+        addCard(file, true);
+        void file.refresh();
+      },
+    },
+    texts,
+  );
+}
+
 async function begin(): Promise<void> {
   limits = await insist<PrintConfiguration>('/api/print/configuration', askAgainMs, (isAnswered) =>
     setText(byId('page-problem'), isAnswered ? '' : texts.text('no-configuration')),
@@ -233,6 +253,8 @@ async function begin(): Promise<void> {
   listen(service);
   void followLink(service);
   for (const file of myFiles(Date.now())) addCard(SentFile.remembered(service, file), false);
+  printer = printerOf(service);
+  void printer.refresh();
   show();
   // where site data is blocked caches fail, and nothing can have been shared
   accept(service, await takeShared().catch(() => []));

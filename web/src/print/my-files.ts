@@ -11,6 +11,7 @@ export interface MyFile {
 
 const filesKey = 'actors.print.files';
 const ownerKey = 'actors.print.owner';
+const printerKey = 'actors.print.printer';
 const maxFiles = 50;
 
 /** The newest first, without those that the server has forgotten. */
@@ -41,10 +42,22 @@ export function rememberOwner(owner: Owner): boolean {
   return write(ownerKey, owner);
 }
 
+/** The secret of the personal printer. */
+export function rememberedPrinter(): string | null {
+  const secret = read(printerKey);
+  return typeof secret === 'string' ? secret : null;
+}
+
+/** False where the browser stores nothing. */
+export function rememberPrinter(secret: string | null): boolean {
+  return write(printerKey, secret);
+}
+
 /** Forgets who printed here and what. */
 export function forgetAll(): void {
   localData.removeItem(ownerKey);
   localData.removeItem(filesKey);
+  localData.removeItem(printerKey);
 }
 
 function read(key: string): unknown {

@@ -6,7 +6,7 @@ import type { SentFile } from './sent-file';
 import type { PrintTexts } from './texts';
 
 const shownAtOnce = 12;
-const dotsPerInch = 22;
+const [thumbnailDpi, proofDpi] = [22, 40];
 
 /** One file is open at a time: they share the library's worker. */
 let last: Promise<void> = Promise.resolve();
@@ -51,7 +51,7 @@ export class Preview {
     const { texts } = this;
     const count = this.pdf?.numPages ?? 0;
     setText(this.help, texts.text(this.hasFailed ? 'preview-failed' : 'preview-help'));
-    this.help.hidden = !this.hasFailed && count === 0;
+    this.help.hidden = !this.hasFailed && count < 2;
     this.earlier.hidden = this.first === 1;
     this.later.hidden = this.first + shownAtOnce > count;
     const chosen = this.chosen(count);
@@ -74,6 +74,7 @@ export class Preview {
     }
     this.show();
     await this.draw();
+    if (this.file.isProof) this.grid.closest('li')?.scrollIntoView({ block: 'start' });
   }
 
   private async unload(): Promise<void> {
@@ -99,6 +100,7 @@ export class Preview {
     for (const [i, thumbnail] of thumbnails.entries()) {
       if (this.pdf !== pdf || this.first !== first) return;
       try {
+        const dotsPerInch = this.file.isProof ? proofDpi : thumbnailDpi;
         const { canvas } = await renderPage(pdf, first + i, dotsPerInch * Math.min(2, devicePixelRatio));
         thumbnail.prepend(canvas);
       } catch {

@@ -3,7 +3,7 @@ import { pageNumbers, sheetCount, type PrintOptions } from '../printing/pages';
 import type { Answer } from '../ui/ask';
 import {
   isUploadedAlready,
-  megabytes,
+  limitValues,
   problem,
   problemOf,
   type Deed,
@@ -12,6 +12,7 @@ import {
   type PrintFile,
   type Problem,
 } from './api';
+import { formatOf } from './formats';
 import { forgetFile, rememberFile, type MyFile } from './my-files';
 
 /** What all files of the page share. */
@@ -60,9 +61,14 @@ export class SentFile {
   job: Job | null = null;
   expiresAt: number | null = null;
   isSelected = false;
+  /** What the server made of it is shown, and its pin when the person has approved that. */
+  isProof = false;
+  /** Whether a photo fills the page. */
+  fill = false;
+  /** The name of its content on the server. */
+  storedName: string | null = null;
   onChange: () => void = () => undefined;
   private pages = 0;
-  private storedName: string | null = null;
   private saved: PrintOptions = this.options;
   private timer: ReturnType<typeof setTimeout> | undefined;
   private transfer = new AbortController();
@@ -78,11 +84,19 @@ export class SentFile {
     this.phase = file ? 'waiting' : 'ready';
   }
 
-  static remembered(service: PrintService, { pin, name, expiresAt }: MyFile): SentFile {
+  static remembered(
+    service: PrintService,
+    { pin, name, expiresAt }: Omit<MyFile, 'expiresAt'> & { expiresAt: number | null },
+  ): SentFile {
     const file = new SentFile(service, name, null, pin);
     file.expiresAt = expiresAt;
     file.isRemembered = true;
     return file;
+  }
+
+  /** Null for what was sent before, or cannot be printed. */
+  get format(): string | null {
+    return this.file && formatOf(this.file, this.service.limits.formats);
   }
 
   get canTryAgain(): boolean {
@@ -124,26 +138,40 @@ export class SentFile {
       this.file,
       (part) => this.progressed(part),
       signal,
+      this.format === 'pdf' ? null : { fill: this.fill },
     );
     if (signal.aborted) return;
     if (answer.kind !== 'ok' && !isUploadedAlready(answer))
       return this.become('refused', this.problemOf('upload', answer));
-    this.isSelected = true;
+    this.isProof = this.format !== 'pdf';
+    this.isSelected = !this.isProof;
     this.become('ready');
     await this.refresh();
+  }
+
+  approve(): void {
+    [this.isProof, this.isSelected] = [false, true];
+    this.onChange();
+  }
+
+  /** Gives the pin back, so that the photo can be sent again: a file has one content. */
+  refit(fill: boolean): void {
+    this.release();
+    [this.fill, this.isProof, this.isRemembered] = [fill, false, false];
+    [this.pin, this.storedName, this.progress] = [null, null, 0];
+    this.become('waiting');
   }
 
   /** The person does not want it any more; its pin is given back. */
   stop(): void {
     this.transfer.abort();
-    const owner = this.service.owner();
-    if (this.pin !== null && owner) void this.service.api.remove(this.pin, owner);
+    this.release();
     this.end();
   }
 
-  /** Its bytes: of the device where it was chosen, else the server's. */
+  /** Its bytes: of the device where a PDF was chosen, else the server's. */
   async content(): Promise<Uint8Array | null> {
-    if (this.file) return new Uint8Array(await this.file.arrayBuffer());
+    if (this.file && this.format === 'pdf') return new Uint8Array(await this.file.arrayBuffer());
     return this.storedName === null ? null : this.service.api.content(this.storedName);
   }
 
@@ -168,9 +196,9 @@ export class SentFile {
   async refresh(): Promise<void> {
     clearTimeout(this.timer);
     if (this.pin === null || this.phase !== 'ready') return;
-    const { saved } = this;
-    const answer = await this.service.api.find(this.pin);
-    if (this.isRemoved()) return;
+    const { saved, pin } = this;
+    const answer = await this.service.api.find(pin);
+    if (this.isRemoved() || pin !== this.pin) return;
     if (answer.kind === 'ok') this.accept(answer.value, saved);
     else if (answer.kind === 'refused' && answer.status === 404) return this.gone(this.pin);
     this.onChange();
@@ -229,6 +257,14 @@ export class SentFile {
     else this.end();
   }
 
+  private release(): void {
+    clearTimeout(this.timer);
+    const owner = this.service.owner();
+    if (this.pin === null) return;
+    if (owner) void this.service.api.remove(this.pin, owner);
+    forgetFile(this.pin, Date.now());
+  }
+
   private end(): void {
     clearTimeout(this.timer);
     if (this.pin !== null) forgetFile(this.pin, Date.now());
@@ -240,10 +276,10 @@ export class SentFile {
   }
 
   private unfit(file: File): Problem | null {
-    const { maxSize } = this.service.limits;
-    if (file.type !== 'application/pdf' && !/\.pdf$/i.test(file.name)) return problem('not-pdf');
-    if (file.size > maxSize) return problem('too-large', { size: megabytes(maxSize) });
-    return file.size === 0 ? problem('corrupted') : this.fault;
+    const { limits } = this.service;
+    if (this.format === null) return problem('wrong-format', limitValues(limits));
+    if (file.size > limits.maxSize) return problem('too-large', limitValues(limits));
+    return file.size === 0 ? problem(this.format === 'pdf' ? 'corrupted' : 'not-converted') : this.fault;
   }
 
   private progressed(part: number): void {

@@ -26,4 +26,6 @@ export interface PrintConfiguration {
   readonly pinSymbols: string;
   readonly qrTokenPrefix: string;
   readonly qrTokenLength: number;
+  /** pdf, and what the server converts. */
+  readonly formats: readonly string[];
 }

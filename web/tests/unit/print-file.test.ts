@@ -87,7 +87,11 @@ beforeEach(() => {
   owner = { surname: 'Ivanov', number: '1' };
   service = {
     api: server as unknown as PrintApi,
-    limits: { maxSize: 1000, maxSheets: 20 } as PrintConfiguration,
+    limits: {
+      maxSize: 1000,
+      maxSheets: 20,
+      formats: ['pdf', 'jpeg'] as readonly string[],
+    } as PrintConfiguration,
     owner: () => owner,
     welcome: rememberOwner,
     isHidden: () => false,
@@ -121,7 +125,7 @@ describe('a file that is sent', () => {
     for (const [file, key] of [
       [pdf(1001), 'too-large'],
       [pdf(0), 'corrupted'],
-      [new File(['x'], 'a.docx'), 'not-pdf'],
+      [new File(['x'], 'a.docx'), 'wrong-format'],
     ] as const) {
       const sent = chosen(file);
       await sent.send();

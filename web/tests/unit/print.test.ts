@@ -61,7 +61,7 @@ describe('the code of a terminal', () => {
 });
 
 describe('a refusal', () => {
-  const limits = { maxSize: 26_214_400, maxSheets: 50 };
+  const limits = { maxSize: 26_214_400, maxSheets: 50, formats: ['pdf'] };
   const refused = (status: number, message = '', wait: number | null = null) =>
     ({ kind: 'refused', status, code: '', message, wait }) as const;
 
@@ -71,7 +71,7 @@ describe('a refusal', () => {
     ['upload', 413, 'Content too large, 26214400 bytes allowed', 'too-large'],
     ['upload', 413, 'Content too large, count of page: 50 is allowed', 'too-many-sheets'],
     ['upload', 415, 'File is corrupted', 'corrupted'],
-    ['upload', 415, 'Only application/pdf files allowed, but text/plain was recieved', 'not-pdf'],
+    ['upload', 415, 'Only application/pdf files allowed, but text/plain was recieved', 'wrong-format'],
     ['upload', 416, '', 'beyond'],
     ['upload', 404, '', 'pin-gone'],
     ['change', 413, '', 'too-many-sheets'],

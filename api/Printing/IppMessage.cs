@@ -1,0 +1,161 @@
+using System.Buffers.Binary;
+
+namespace Actors.Api.Printing;
+
+/// <summary>The tags of RFC 8010, 3.5: those below <see cref="Unsupported"/> begin groups, the others values.</summary>
+internal enum IppTag : byte
+{
+    Operation = 0x01,
+    Job = 0x02,
+    End = 0x03,
+    Printer = 0x04,
+    UnsupportedGroup = 0x05,
+    Unsupported = 0x10,
+    Unknown = 0x12,
+    NoValue = 0x13,
+    Integer = 0x21,
+    Boolean = 0x22,
+    Enum = 0x23,
+    Octets = 0x30,
+    DateTime = 0x31,
+    Resolution = 0x32,
+    Range = 0x33,
+    Collection = 0x34,
+    TextWithLanguage = 0x35,
+    NameWithLanguage = 0x36,
+    EndCollection = 0x37,
+    Text = 0x41,
+    Name = 0x42,
+    Keyword = 0x44,
+    Uri = 0x45,
+    Charset = 0x47,
+    Language = 0x48,
+    MediaType = 0x49,
+    MemberName = 0x4a,
+}
+
+/// <summary>An attribute; each value is an int, a bool, a string, a pair of ints (a range), a time, bytes, or attributes (a collection).</summary>
+internal sealed record IppValues(IppTag Tag, string Name, params IReadOnlyList<object> Values);
+
+/// <summary>A request or response of the Internet Printing Protocol (RFC 8010).</summary>
+/// <param name="Code">A request's operation, a response's status.</param>
+internal sealed record IppMessage(ushort Version, ushort Code, int Id, List<(IppTag Tag, List<IppValues> Attributes)> Groups)
+{
+    public const string ContentType = "application/ipp";
+    private const int MaxBytes = 64 << 10;
+
+    /// <summary>Reads up to the first byte of the document. Collections are passed over: none changes what is printed here.</summary>
+    /// <exception cref="InvalidDataException">It is malformed or too long.</exception>
+    /// <exception cref="EndOfStreamException">It is incomplete.</exception>
+    public static async Task<IppMessage> ReadAsync(Stream body, CancellationToken cancellationToken)
+    {
+        var left = MaxBytes;
+        var head = await TakeAsync(8);
+        var message = new IppMessage(
+            BinaryPrimitives.ReadUInt16BigEndian(head), BinaryPrimitives.ReadUInt16BigEndian(head.AsSpan(2)), BinaryPrimitives.ReadInt32BigEndian(head.AsSpan(4)), []);
+        var (values, depth) = (new List<object>(), 0);
+        while ((IppTag)(await TakeAsync(1))[0] is not IppTag.End and var tag)
+        {
+            if (tag < IppTag.Unsupported)
+            {
+                message.Groups.Add((tag, []));
+                continue;
+            }
+
+            var (name, bytes) = (Encoding.UTF8.GetString(await TakeSizedAsync()), await TakeSizedAsync());
+            if (depth == 0 && name.Length > 0)
+            {
+                values = [];
+                (message.Groups is [.., var group] ? group.Attributes : throw new InvalidDataException("An attribute is in no group.")).Add(new(tag, name, values));
+            }
+
+            if (depth == 0)
+            {
+                values.Add(Decode(tag, bytes));
+            }
+
+            depth += tag switch { IppTag.Collection => 1, IppTag.EndCollection => -1, _ => 0 };
+        }
+
+        return message;
+
+        async Task<byte[]> TakeSizedAsync() => await TakeAsync(BinaryPrimitives.ReadUInt16BigEndian(await TakeAsync(2)));
+
+        async Task<byte[]> TakeAsync(int count)
+        {
+            left -= count;
+            var bytes = left >= 0 ? new byte[count] : throw new InvalidDataException("The attributes are too long.");
+            await body.ReadExactlyAsync(bytes, cancellationToken);
+            return bytes;
+        }
+    }
+
+    /// <summary>The values of an attribute, in whichever group, that are of this type.</summary>
+    public IEnumerable<T> All<T>(string name) =>
+        Groups.SelectMany(group => group.Attributes).FirstOrDefault(attribute => attribute.Name == name)?.Values.OfType<T>() ?? [];
+
+    public string? Text(string name) => All<string>(name).FirstOrDefault();
+
+    public int? Number(string name) => All<int?>(name).FirstOrDefault();
+
+    public bool? Flag(string name) => All<bool?>(name).FirstOrDefault();
+
+    public byte[] Write()
+    {
+        List<byte> bytes = [.. Short(Version), .. Short(Code), .. Int(Id)];
+        foreach (var (tag, attributes) in Groups)
+        {
+            bytes.Add((byte)tag);
+            attributes.ForEach(attribute => Write(bytes, attribute, attribute.Name));
+        }
+
+        return [.. bytes, (byte)IppTag.End];
+    }
+
+    private static object Decode(IppTag tag, byte[] bytes) => (tag, bytes) switch
+    {
+        (IppTag.Integer or IppTag.Enum, { Length: 4 }) => BinaryPrimitives.ReadInt32BigEndian(bytes),
+        (IppTag.Boolean, [var flag]) => flag != 0,
+        (IppTag.Range, { Length: 8 }) => (BinaryPrimitives.ReadInt32BigEndian(bytes), BinaryPrimitives.ReadInt32BigEndian(bytes.AsSpan(4))),
+        (IppTag.TextWithLanguage or IppTag.NameWithLanguage, [0, var language, ..]) when bytes.Length >= language + 4 => Encoding.UTF8.GetString(bytes.AsSpan(language + 4)),
+        ( >= IppTag.Text, _) => Encoding.UTF8.GetString(bytes),
+        _ => bytes,
+    };
+
+    /// <summary>Only an attribute's first value has its name.</summary>
+    private static void Write(List<byte> bytes, IppValues attribute, string name)
+    {
+        foreach (var (index, value) in attribute.Values.Index())
+        {
+            Write(bytes, attribute.Tag, index == 0 ? name : "", value);
+            if (value is IppValues[] members)
+            {
+                foreach (var member in members)
+                {
+                    Write(bytes, IppTag.MemberName, "", member.Name);
+                    Write(bytes, member, "");
+                }
+
+                Write(bytes, IppTag.EndCollection, "", "");
+            }
+        }
+    }
+
+    private static void Write(List<byte> bytes, IppTag tag, string name, object value)
+    {
+        var content = value switch
+        {
+            int number => Int(number),
+            bool flag => [flag ? (byte)1 : (byte)0],
+            (int from, int to) => [.. Int(from), .. Int(to)],
+            DateTimeOffset { UtcDateTime: var at } => [.. Short(at.Year), (byte)at.Month, (byte)at.Day, (byte)at.Hour, (byte)at.Minute, (byte)at.Second, 0, (byte)'+', 0, 0],
+            string text => Encoding.UTF8.GetBytes(text),
+            _ => value as byte[] ?? [],
+        };
+        bytes.AddRange([(byte)tag, .. Short(name.Length), .. Encoding.ASCII.GetBytes(name), .. Short(content.Length), .. content]);
+    }
+
+    private static byte[] Short(int number) => [(byte)(number >> 8), (byte)number];
+
+    private static byte[] Int(int number) => [.. Short(number >> 16), .. Short(number)];
+}

@@ -1,0 +1,265 @@
+using System.IO.Compression;
+
+namespace Actors.Api.Printing;
+
+/// <summary>
+/// A personal printer as print dialogs know printers: IPP Everywhere (RFC 8011, PWG 5100.14). The key in its address is the only
+/// credential, and shows that address's jobs alone. A job is completed when it waits as a file; no answer has its pin.
+/// </summary>
+internal sealed partial class IppPrinter(
+    PrinterService printers, PrinterStore store, DocumentConverter converter, PublicAddress address, TimeProvider time, IOptions<PrintingOptions> options,
+    ILogger<IppPrinter> log)
+{
+    /// <summary>A name is 255 bytes at most (RFC 8011, 5.1.3).</summary>
+    private const int MaxNameBytes = 255;
+
+    private static readonly string[] s_jobStatus = ["job-id", "job-uri", "job-state", "job-state-reasons", "job-state-message"];
+
+    /// <summary>RFC 8011, 5.4.15; PWG 5100.11 and 5100.13.</summary>
+    internal enum Operation
+    {
+        PrintJob = 0x02,
+        ValidateJob = 0x04,
+        CreateJob = 0x05,
+        SendDocument = 0x06,
+        CancelJob = 0x08,
+        GetJobAttributes = 0x09,
+        GetJobs = 0x0a,
+        GetPrinterAttributes = 0x0b,
+        CancelMyJobs = 0x39,
+        CloseJob = 0x3b,
+        IdentifyPrinter = 0x3c,
+    }
+
+    /// <summary>RFC 8011, appendix B.</summary>
+    private enum Status : ushort
+    {
+        Ok = 0,
+        OkSubstituted = 0x001,
+        BadRequest = 0x400,
+        NotPossible = 0x404,
+        NotFound = 0x406,
+        FormatNotSupported = 0x40a,
+        ValuesNotSupported = 0x40b,
+        CompressionNotSupported = 0x40f,
+        OperationNotSupported = 0x501,
+        VersionNotSupported = 0x503,
+        Busy = 0x507,
+        MultipleDocumentsNotSupported = 0x509,
+    }
+
+    public async Task<IResult> AnswerAsync(HttpContext http, string key)
+    {
+        if (await printers.FindByKeyAsync(key, http.RequestAborted) is not { } printer)
+        {
+            return PrintProblems.UnknownPrinter.ToResult();
+        }
+
+        IppMessage request;
+        try
+        {
+            request = await IppMessage.ReadAsync(http.Request.Body, http.RequestAborted);
+        }
+        catch (Exception malformed) when (malformed is InvalidDataException or EndOfStreamException)
+        {
+            return Problem.Malformed.ToResult("This is the address of a printer: add it in the print dialog.");
+        }
+
+        var isKnown = request.Version >> 8 is 1 or 2;
+        var call = new Call(http, printer, PrinterService.AddressOf(address.Of(http.Request), key), request, []);
+        Status status;
+        try
+        {
+            status = isKnown ? await AnswerAsync(call) : Status.VersionNotSupported;
+        }
+        catch (Exception outage) when (Outages.Include(outage) && !http.RequestAborted.IsCancellationRequested)
+        {
+            // clients send such a job again by themselves
+            LogBusy(outage);
+            status = Status.Busy;
+        }
+
+        List<IppValues> head = [new(IppTag.Charset, "attributes-charset", "utf-8"), new(IppTag.Language, "attributes-natural-language", "en")];
+        var answer = new IppMessage(isKnown ? request.Version : (ushort)0x0101, (ushort)status, request.Id, [(IppTag.Operation, head), .. call.Answer]);
+        return Results.Bytes(answer.Write(), IppMessage.ContentType);
+    }
+
+    private static string NameOf(string? text, string missing)
+    {
+        var name = FileBody.Clean(text ?? "", MaxNameBytes).Trim();
+        while (Encoding.UTF8.GetByteCount(name) > MaxNameBytes)
+        {
+            name = FileBody.Clean(name, name.Length - 1);
+        }
+
+        return name.Length > 0 ? name : missing;
+    }
+
+    private static List<IppValues> Wanted(IEnumerable<IppValues> attributes, IEnumerable<string> requested, string group)
+    {
+        var names = requested.DefaultIfEmpty("all").ToHashSet(StringComparer.Ordinal);
+        // media-col-database is given only to those who name it (PWG 5100.7)
+        return [.. attributes.Where(attribute => names.Contains(attribute.Name)
+            || (attribute.Name != "media-col-database" && names.Overlaps(["all", IppDescription.IsTemplate(attribute.Name) ? "job-template" : group])))];
+    }
+
+    private async Task<Status> AnswerAsync(Call call)
+    {
+        var (request, cancel) = (call.Request, call.Http.RequestAborted);
+        var uri = request.Text("printer-uri") ?? request.Text("job-uri");
+        if (uri is null || request is not { Id: > 0, Groups: [(IppTag.Operation, [{ Name: "attributes-charset" }, { Name: "attributes-natural-language" }, ..]), ..] })
+        {
+            return Status.BadRequest;
+        }
+
+        var printable = await converter.DescribeAsync();
+        var operation = (Operation)request.Code;
+        if (operation is not Operation.GetPrinterAttributes && request.Text("document-format") is { } format && !IppDescription.FormatsOf(printable).Contains(format))
+        {
+            return Status.FormatNotSupported;
+        }
+
+        if (request.Text("compression") is not (null or "none" or "gzip"))
+        {
+            return Status.CompressionNotSupported;
+        }
+
+        switch (operation)
+        {
+            case Operation.GetPrinterAttributes:
+                var all = IppDescription.OfPrinter(call.Printer.Printer, call.Uri, address.Of(call.Http.Request), printable, options.Value, time.GetUtcNow());
+                call.Answer.Add((IppTag.Printer, Wanted(all, call.Requested, "printer-description")));
+                return Status.Ok;
+            case Operation.IdentifyPrinter:
+                return Status.Ok;
+            case Operation.ValidateJob or Operation.CreateJob or Operation.PrintJob:
+                return await CreateAsync(call, operation);
+            case Operation.GetJobs or Operation.CancelMyJobs:
+                return await AnswerForJobsAsync(call, operation);
+            case Operation.SendDocument or Operation.CloseJob or Operation.CancelJob or Operation.GetJobAttributes:
+                var id = request.Number("job-id") ?? (int.TryParse(uri.AsSpan(uri.LastIndexOf('/') + 1), out var number) ? number : 0);
+                return await store.FindJobAsync(call.Printer.Id, id, cancel) is { } job ? await AnswerForJobAsync(call, operation, job) : Status.NotFound;
+            default:
+                return Status.OperationNotSupported;
+        }
+    }
+
+    private async Task<Status> CreateAsync(Call call, Operation operation)
+    {
+        var request = call.Request;
+        var (copies, sides) = (request.Number("copies") ?? 1, request.Text("sides"));
+        var pages = PageRanges.Parse(string.Join(',', request.All<(int From, int To)>("page-ranges").Select(range => $"{range.From}-{range.To}")));
+        if (pages is null || copies < 1 || copies > options.Value.MaxPageCount)
+        {
+            call.Answer.Add((IppTag.UnsupportedGroup, [new(IppTag.Unsupported, pages is null ? "page-ranges" : "copies", "")]));
+            return Status.ValuesNotSupported;
+        }
+
+        if (sides is "two-sided-short-edge")
+        {
+            // terminals turn sheets over their long edge
+            call.Answer.Add((IppTag.UnsupportedGroup, [new(IppTag.Keyword, "sides", sides)]));
+        }
+
+        var accepted = call.Answer.Count == 0 ? Status.Ok : Status.OkSubstituted;
+        if (operation is Operation.ValidateJob)
+        {
+            return accepted;
+        }
+
+        var ticket = new PrintTicket(
+            new PrintOptions(pages.Text, copies, sides is not (null or "one-sided")), request.Text("print-color-mode") is "monochrome", request.Text("print-scaling") is "fill");
+        var job = await store.AddJobAsync(
+            call.Printer.Id, Guid.NewGuid(), NameOf(request.Text("job-name") ?? request.Text("document-name"), "Untitled"), call.User, ticket, call.Http.RequestAborted);
+        if (operation is Operation.PrintJob)
+        {
+            job = await ReceiveAsync(call, job);
+        }
+
+        Describe(call, job, s_jobStatus);
+        return accepted;
+    }
+
+    private async Task<Status> AnswerForJobAsync(Call call, Operation operation, PrinterJob job)
+    {
+        switch (operation)
+        {
+            case Operation.GetJobAttributes:
+                Describe(call, job, call.Requested);
+                return Status.Ok;
+            case Operation.CancelJob:
+                return !job.HasEnded && await store.AdvanceAsync(job, PrinterJobState.Canceled) ? Status.Ok : Status.NotPossible;
+            case Operation.SendDocument when call.Request.Flag("last-document") is null:
+                return Status.BadRequest;
+            case Operation.SendDocument when job.State is PrinterJobState.Pending && await store.AdvanceAsync(job, PrinterJobState.Processing):
+                job = await ReceiveAsync(call, job);
+                break;
+            case Operation.SendDocument when job.State is not PrinterJobState.Completed:
+                return Status.NotPossible;
+            // a client may end its job by an empty last document
+            case Operation.SendDocument when await call.Http.Request.Body.ReadAsync(new byte[1], call.Http.RequestAborted) > 0:
+                return Status.MultipleDocumentsNotSupported;
+            case Operation.CloseJob when job.State is PrinterJobState.Pending && await store.AdvanceAsync(job, PrinterJobState.Aborted):
+                job = job with { State = PrinterJobState.Aborted };
+                break;
+        }
+
+        Describe(call, job, s_jobStatus);
+        return Status.Ok;
+    }
+
+    private async Task<Status> AnswerForJobsAsync(Call call, Operation operation)
+    {
+        var request = call.Request;
+        var ids = request.All<int>("job-ids").ToList();
+        var isMine = operation is Operation.CancelMyJobs || request.Flag("my-jobs") is true;
+        var which = operation is Operation.GetJobs ? request.Text("which-jobs") ?? (ids.Count > 0 ? "all" : null) : null;
+        var jobs = (await store.ListJobsAsync(call.Printer.Id, call.Http.RequestAborted))
+            .Where(job => (which is "all" || job.HasEnded == (which is "completed")) && (!isMine || job.User == call.User) && (ids.Count == 0 || ids.Contains(job.Id)))
+            .Take(request.Number("limit") ?? int.MaxValue);
+        foreach (var job in jobs)
+        {
+            if (operation is Operation.GetJobs)
+            {
+                Describe(call, job, call.Requested.Any() ? call.Requested : ["job-id", "job-uri"]);
+            }
+            else
+            {
+                await store.AdvanceAsync(job, PrinterJobState.Canceled);
+            }
+        }
+
+        return Status.Ok;
+    }
+
+    /// <summary>Whatever ends the request ends the job.</summary>
+    private async Task<PrinterJob> ReceiveAsync(Call call, PrinterJob job)
+    {
+        var body = call.Http.Request.Body;
+        await using var unpacked = call.Request.Text("compression") is "gzip" ? new GZipStream(body, CompressionMode.Decompress, leaveOpen: true) : null;
+        try
+        {
+            return await printers.ReceiveAsync(call.Printer, job, "ipp", unpacked ?? body, UploadQuota.AddressOf(call.Http), call.Http.RequestAborted);
+        }
+        catch
+        {
+            await store.AdvanceAsync(job, PrinterJobState.Aborted);
+            throw;
+        }
+    }
+
+    private void Describe(Call call, PrinterJob job, IEnumerable<string> requested) =>
+        call.Answer.Add((IppTag.Job, Wanted(IppDescription.OfJob(job, call.Uri, options.Value, time.GetUtcNow()), requested, "job-description")));
+
+    [LoggerMessage(Level = LogLevel.Warning, Message = "A personal printer could not be served.")]
+    private partial void LogBusy(Exception failure);
+
+    /// <summary>A request, and the groups of its answer.</summary>
+    private sealed record Call(HttpContext Http, OwnedPrinter Printer, string Uri, IppMessage Request, List<(IppTag Tag, List<IppValues> Attributes)> Answer)
+    {
+        /// <summary>What the client calls its user; it proves nothing.</summary>
+        public string User => NameOf(Request.Text("requesting-user-name"), "anonymous");
+
+        public IEnumerable<string> Requested => Request.All<string>("requested-attributes");
+    }
+}

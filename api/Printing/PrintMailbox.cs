@@ -1,0 +1,192 @@
+using System.Text.RegularExpressions;
+using MailKit;
+using MailKit.Net.Imap;
+using MailKit.Search;
+using MailKit.Security;
+using MimeKit;
+using MimeKit.Cryptography;
+
+namespace Actors.Api.Printing;
+
+/// <summary>The mailbox to which members send what they want to print. Without a host nothing is read.</summary>
+internal sealed class MailboxOptions : ISettings
+{
+    public static string Section => "Mailbox";
+
+    /// <summary>The IMAP server. Default: none.</summary>
+    [NotSecret]
+    public string? Host { get; set; }
+
+    /// <summary>Its port: TLS from the first byte at 993, else by STARTTLS, which only this machine may lack. Default: 993.</summary>
+    [Range(1, 65535, ErrorMessage = "{0} must be a port, {1} to {2}")]
+    public int Port { get; set; } = 993;
+
+    /// <summary>The address to which members write. Default: none.</summary>
+    [NotSecret]
+    public string? Address { get; set; }
+
+    /// <summary>The account. Default: the address.</summary>
+    public string? User { get; set; }
+
+    /// <summary>Its password. Default: none.</summary>
+    public string? Password { get; set; }
+
+    /// <summary>The name with which the provider begins its Authentication-Results, such as mx.google.com. Default: none.</summary>
+    [NotSecret]
+    public string? AuthServId { get; set; }
+
+    /// <summary>How often the mailbox is read. Default: 00:00:20.</summary>
+    [Range(typeof(TimeSpan), "00:00:01", "01:00:00", ErrorMessage = "{0} must be {1} to {2}")]
+    public TimeSpan Interval { get; set; } = TimeSpan.FromSeconds(20);
+
+    public IEnumerable<string> Problems()
+    {
+        if (Host is not null && (Address is null || Password is null || AuthServId is null))
+        {
+            yield return "With Mailbox:Host, set Mailbox:Address, Mailbox:Password and Mailbox:AuthServId.";
+        }
+
+        if (Address is not null && !MailAddresses.IsValid(Address))
+        {
+            yield return $"Mailbox:Address is '{Address}', which is no mail address.";
+        }
+    }
+}
+
+/// <summary>
+/// Makes files of the attachments that members mail, and answers with their pins. A member's mail is deleted once that answer is queued;
+/// read again before that, it makes no second file and no second answer. All other mail is marked as read, and never answered.
+/// </summary>
+internal sealed partial class PrintMailbox(
+    MailboxOptions mailbox, PrinterService printers, PrinterStore store, MailQueue mails, Leases leases, IOptions<PrintingOptions> options, TimeProvider time,
+    ILogger<PrintMailbox> log) : PeriodicService(mailbox.Interval, time, log)
+{
+    /// <summary>Stands before a printer's code in a subject.</summary>
+    public const string CodeWord = "Print";
+    private const int MailsPerRound = 50;
+    private const int MaxAttachments = 10;
+
+    /// <summary>A smaller picture that a mail's HTML shows is taken for a logo.</summary>
+    private const int LogoBytes = 100_000;
+    private const int TimeoutMilliseconds = 60_000;
+
+    private static readonly TimeSpan s_lease = TimeSpan.FromMinutes(2);
+
+    [GeneratedRegex(@"\b(?<code>[a-z2-9]{20})\b", RegexOptions.NonBacktracking)]
+    private static partial Regex Code { get; }
+
+    /// <summary>
+    /// The sender's address in lower case, if a person sent it and the provider vouches for it; else null. Only the topmost
+    /// Authentication-Results is the provider's: anybody can write those below (RFC 8601, 5).
+    /// </summary>
+    public static string? SenderOf(HeaderList headers, string authServId)
+    {
+        var isAutomatic = headers[HeaderId.AutoSubmitted]?.Trim().StartsWith("no", StringComparison.OrdinalIgnoreCase) is false
+            || headers[HeaderId.Precedence]?.Trim().ToUpperInvariant() is "BULK" or "LIST" or "JUNK" or "AUTO_REPLY"
+            || headers[HeaderId.ReturnPath]?.Trim() is "<>" || headers.Contains(HeaderId.ListId) || headers.Contains("X-Autoreply");
+        return !isAutomatic
+            && headers.Where(header => header.Id is HeaderId.From).ToList() is [var from]
+            && InternetAddressList.TryParse(from.RawValue, out var senders) && senders is [MailboxAddress sender] && MailAddresses.IsValid(sender.Address)
+            && headers.FirstOrDefault(header => header.Id is HeaderId.AuthenticationResults) is { } topmost
+            && AuthenticationResults.TryParse(topmost.RawValue, out var results) && IsSame(results.AuthenticationServiceIdentifier, authServId)
+            && results.Results.Where(result => IsSame(result.Method, "dmarc")).ToList() is [var dmarc] && IsSame(dmarc.Result, "pass")
+            && dmarc.Properties.Any(property => IsSame(property.PropertyType, "header") && IsSame(property.Property, "from") && IsSame(property.Value, sender.Domain))
+                ? sender.Address.ToLowerInvariant()
+                : null;
+
+        static bool IsSame(string? one, string other) => string.Equals(one, other, StringComparison.OrdinalIgnoreCase);
+    }
+
+    protected override async Task RunOnceAsync(CancellationToken cancellationToken)
+    {
+        if (!await leases.TakeAsync(MailboxOptions.Section, s_lease, cancellationToken))
+        {
+            return;
+        }
+
+        using var client = new ImapClient { Timeout = TimeoutMilliseconds, CheckCertificateRevocation = false };
+        var security = mailbox.Host is "localhost" or "127.0.0.1" or "::1" && mailbox.Port != 993 ? SecureSocketOptions.None
+            : mailbox.Port == 993 ? SecureSocketOptions.SslOnConnect
+            : SecureSocketOptions.StartTls;
+        await client.ConnectAsync(mailbox.Host!, mailbox.Port, security, cancellationToken);
+        await client.AuthenticateAsync(mailbox.User ?? mailbox.Address!, mailbox.Password!, cancellationToken);
+        var inbox = client.Inbox!;
+        await inbox.OpenAsync(FolderAccess.ReadWrite, cancellationToken);
+        foreach (var id in (await inbox.SearchAsync(SearchQuery.NotSeen.And(SearchQuery.NotDeleted), cancellationToken)).Take(MailsPerRound))
+        {
+            try
+            {
+                var isMembers = await ReadAsync(inbox, id, cancellationToken);
+                await inbox.AddFlagsAsync(id, isMembers ? MessageFlags.Deleted : MessageFlags.Seen, silent: true, cancellationToken);
+                await (isMembers ? inbox.ExpungeAsync([id], cancellationToken) : Task.CompletedTask);
+            }
+            catch (Exception failure) when (failure is not OutOfMemoryException && client.IsConnected && !cancellationToken.IsCancellationRequested)
+            {
+                // one mail does not hold up the others; after an outage it is read again
+                LogMailFailed(Log, failure, id.Id);
+                await (Outages.Include(failure) ? Task.CompletedTask : inbox.AddFlagsAsync(id, MessageFlags.Seen, silent: true, cancellationToken));
+            }
+
+            await leases.TakeAsync(MailboxOptions.Section, s_lease, cancellationToken);
+        }
+
+        await client.DisconnectAsync(quit: true, cancellationToken);
+    }
+
+    private static List<MimePart> AttachmentsOf(MimeMessage message) => [.. message.BodyParts.OfType<MimePart>().Where(part =>
+        part is { FileName: not null, Content: not null } && !part.ContentType.MediaSubtype.EndsWith("-signature", StringComparison.OrdinalIgnoreCase)
+        && !(part is { ContentId: { } shown, Content.Stream.Length: < LogoBytes } && message.HtmlBody?.Contains($"cid:{shown}", StringComparison.Ordinal) is true))];
+
+    /// <summary>Whether it was a member's.</summary>
+    private async Task<bool> ReadAsync(IMailFolder inbox, UniqueId id, CancellationToken cancellationToken)
+    {
+        if (await inbox.FetchAsync([id], MessageSummaryItems.Headers | MessageSummaryItems.Size, cancellationToken) is not [{ Headers: { } headers, Size: var size }, ..]
+            || SenderOf(headers, mailbox.AuthServId!) is not { } sender)
+        {
+            return false;
+        }
+
+        var code = Code.Match(headers[HeaderId.Subject] ?? "") is { Success: true } found ? found.Value : null;
+        if (await printers.FindByMailAsync(sender, code, cancellationToken) is not ({ } printer, var isNew))
+        {
+            return false;
+        }
+
+        var (language, limits) = (printer.Printer.Language, options.Value);
+        var mark = $"{printer.Id} {inbox.UidValidity} {id.Id} {headers[HeaderId.MessageId]}";
+        // in base64 a file is a third larger
+        using var message = size <= 2 * limits.MaxSize ? await inbox.GetMessageAsync(id, cancellationToken) : null;
+        var attachments = message is null ? [] : AttachmentsOf(message);
+        var lines = new List<string>();
+        foreach (var (index, part) in attachments.Take(MaxAttachments).Index())
+        {
+            var job = await store.AddJobAsync(
+                printer.Id, HashedUuid.Of(Encoding.UTF8.GetBytes($"{mark} {index}")), FileBody.Clean(part.FileName!, ColumnText.MaxLength), "mail",
+                new PrintTicket(PrintOptions.Default), cancellationToken);
+            await using var content = part.Content!.Open();
+            job = job.HasEnded || job.Pin is not null ? job : await printers.ReceiveAsync(printer, job, "mail", content, address: null, cancellationToken);
+            lines.Add(PrinterTexts.Outcome(job, language, limits));
+        }
+
+        var surname = printer.Owner.Surname;
+        string?[] notes =
+        [
+            isNew ? PrinterTexts.In(
+                language, $"Files that you send from this address are now kept for {surname}.", $"Les fichiers envoyés depuis cette adresse sont désormais gardés pour {surname}.",
+                $"Файлы с этого адреса теперь сохраняются для пользователя {surname}.") : null,
+            message is null ? PrinterTexts.Why(PrintProblems.TooLarge.Code, language, limits)
+            : attachments.Count is 0 or > MaxAttachments ? PrinterTexts.In(
+                language, $"Attach what you want to print: up to {MaxAttachments} files a mail.", $"Joignez ce que vous voulez imprimer : jusqu’à {MaxAttachments} fichiers par courriel.",
+                $"Приложите то, что нужно напечатать: до {MaxAttachments} файлов в письме.")
+            : null,
+        ];
+        var answer = new OutgoingMail(
+            $"print-{HashedUuid.Of(Encoding.UTF8.GetBytes(mark))}", [new(sender)], $"{limits.PrinterName}: {PrinterTexts.In(language, "your files", "vos fichiers", "ваши файлы")}",
+            string.Join("\n\n", lines.Concat(notes.OfType<string>())));
+        await mails.EnqueueAsync(answer with { ReplyTo = MailAddresses.Parse(mailbox.Address!) }, cancellationToken);
+        return true;
+    }
+
+    [LoggerMessage(Level = LogLevel.Warning, Message = "Mail {Uid} of the print mailbox could not be taken.")]
+    private static partial void LogMailFailed(ILogger logger, Exception failure, uint uid);
+}

@@ -1,0 +1,128 @@
+using System.Xml.Linq;
+using Actors.Api.Notifications;
+using Actors.Api.Tallying;
+using Microsoft.AspNetCore.Mvc;
+
+namespace Actors.Api.Printing;
+
+/// <summary>Personal printers: what the member's page asks by a printer's secret, and what print dialogs ask by its key.</summary>
+internal static class PrinterEndpoints
+{
+    public static void MapPrinters(this IEndpointRouteBuilder api)
+    {
+        api.MapPost("/printers", CreateAsync).WithName("createPrinter").WithSummary("Makes a personal printer address for a member; its secret is shown once.")
+            .Produces<PrinterSecret>(StatusCodes.Status201Created).ProducesValidationProblem().ProducesProblem(StatusCodes.Status403Forbidden)
+            .ProducesProblem(StatusCodes.Status409Conflict).ProducesProblem(StatusCodes.Status429TooManyRequests);
+        var printer = api.MapGroup("/printers/{secret}").ProducesProblem(StatusCodes.Status404NotFound);
+        printer.MapGet("", GetAsync).WithName("getPrinter").WithSummary("Its address, and the pins of what was sent to it.");
+        printer.MapGet("qr.svg", DrawAsync).WithName("getPrinterCode").WithSummary("A QR code that opens the member's page on another device.")
+            .Produces(StatusCodes.Status200OK, contentType: "image/svg+xml");
+        printer.MapGet("printer.mobileconfig", ProfileAsync).WithName("getPrinterProfile").WithSummary("A profile that adds it to an iPhone or iPad.")
+            .Produces(StatusCodes.Status200OK, contentType: "application/x-apple-aspen-config");
+        printer.MapPost("tokens", TokenAsync).WithName("createPrinterUserToken").WithSummary("A user's token for the notifications of its pins.");
+        printer.MapDelete("", DeleteAsync).WithName("deletePrinter").WithSummary("Ends the address; its files stay.").Produces(StatusCodes.Status204NoContent);
+    }
+
+    public static void MapIpp(this IEndpointRouteBuilder app)
+    {
+        var ipp = app.MapGroup(PrinterService.Path + "/{key}").ExcludeFromDescription();
+        ipp.MapGet("", () => Results.Redirect("/print"));
+        foreach (var path in (string[])["", "{job:int}"])
+        {
+            // the printer limits a document's size itself, after unpacking it
+            ipp.MapPost(path, (HttpContext http, IppPrinter printer, string key) => printer.AnswerAsync(http, key))
+                .ExpectLongBodies().WithMetadata(new DisableRequestSizeLimitAttribute());
+        }
+    }
+
+    private static async Task<IResult> CreateAsync(NewPrinter body, HttpContext http, MemberLookup members, PrinterService printers) =>
+        await members.FindAsync(http, body.Surname, body.Number) switch
+        {
+            { Wait: { } wait } => http.TooManyAttempts(wait),
+            { Value: { } owner } => Results.Created((string?)null, new PrinterSecret(await printers.CreateAsync(owner, body.Language, http.RequestAborted))),
+            _ => PrintProblems.NotAMember.ToResult(),
+        };
+
+    private static async Task<PrinterBody> GetAsync(
+        string secret, HttpContext http, PrinterService printers, PrinterStore store, PublicAddress address, MailboxOptions mailbox, IOptions<PrintingOptions> options)
+    {
+        var (printer, owner) = await OpenAsync(secret, http, printers);
+        var jobs = (await store.ListJobsAsync(printer.Id, http.RequestAborted)).Where(job => job.Pin is not null || job.Problem is not null);
+        return new(
+            options.Value.PrinterName, owner.Surname, PrinterService.AddressOf(address.Of(http.Request), PrinterService.KeyOf(secret)),
+            mailbox.Host is null ? null : new(mailbox.Address!, $"{PrintMailbox.CodeWord} {PrinterService.MailCodeOf(secret)}", printer.Mail),
+            [.. jobs.Select(job => new PrinterJobBody(job.Id, job.Name, job.CreatedAt, job.Pin, job.Problem))]);
+    }
+
+    private static async Task<IResult> DrawAsync(string secret, HttpContext http, PrinterService printers, PublicAddress address)
+    {
+        await OpenAsync(secret, http, printers);
+        return Results.Text(QrImage.ToSvg($"{address.Of(http.Request)}/print#printer={secret}", label: null), "image/svg+xml");
+    }
+
+    /// <summary>iOS has no field for a printer's address: https://developer.apple.com/documentation/devicemanagement/airprint.</summary>
+    private static async Task<IResult> ProfileAsync(string secret, HttpContext http, PrinterService printers, PublicAddress address, IOptions<PrintingOptions> options)
+    {
+        var (printer, site) = (await OpenAsync(secret, http, printers), new Uri(address.Of(http.Request)));
+        var destination = Dictionary(
+            ("IPAddress", site.IdnHost), ("Port", site.Port), ("ResourcePath", $"{PrinterService.Path}/{PrinterService.KeyOf(secret)}"), ("ForceTLS", site.Scheme is "https"));
+        var profile = Payload("Configuration", "PayloadContent", Payload("com.apple.airprint", "AirPrint", destination));
+        var list = new XElement("plist", new XAttribute("version", "1.0"), profile);
+        return Results.File(Encoding.UTF8.GetBytes($"<?xml version=\"1.0\" encoding=\"UTF-8\"?>\n{list}"), "application/x-apple-aspen-config", "printer.mobileconfig");
+
+        XElement Payload(string type, string key, XElement only)
+        {
+            var id = HashedUuid.Of(Encoding.ASCII.GetBytes(type + printer.Id));
+            return Dictionary(
+                ("PayloadType", type), ("PayloadVersion", 1), ("PayloadIdentifier", $"actors.printer.{id}"), ("PayloadUUID", $"{id}"),
+                ("PayloadDisplayName", options.Value.PrinterName), (key, new XElement("array", only)));
+        }
+
+        static XElement Dictionary(params (string Key, object Value)[] entries) => new("dict", entries.SelectMany(entry => (XElement[])
+        [
+            new("key", entry.Key),
+            entry.Value switch { XElement element => element, bool flag => new(flag ? "true" : "false"), int number => new("integer", number), var text => new("string", text) },
+        ]));
+    }
+
+    private static async Task<UserTokenBody> TokenAsync(string secret, HttpContext http, PrinterService printers) =>
+        await printers.CreateUserTokenAsync(await OpenAsync(secret, http, printers), http.RequestAborted);
+
+    private static async Task<IResult> DeleteAsync(string secret, HttpContext http, PrinterService printers, PrinterStore store)
+    {
+        await store.DeleteAsync((await OpenAsync(secret, http, printers)).Id, http.RequestAborted);
+        return Results.NoContent();
+    }
+
+    private static Task<OwnedPrinter> OpenAsync(string secret, HttpContext http, PrinterService printers)
+    {
+        http.Response.Headers.CacheControl = "no-store";
+        return printers.OpenAsync(secret, http.RequestAborted);
+    }
+}
+
+/// <summary>A member who wants a personal printer.</summary>
+/// <param name="Language">Of its notifications and mails.</param>
+public sealed record NewPrinter(
+    [property: Required, StringLength(MemberEndpoints.MaxText)] string Surname,
+    [property: Required, StringLength(MemberEndpoints.MaxText)] string Number,
+    [property: AllowedValues("en", "fr", "ru")] string Language = "en");
+
+/// <summary>What opens a personal printer's page.</summary>
+public sealed record PrinterSecret(string Secret);
+
+/// <summary>A personal printer.</summary>
+/// <param name="Name">What print dialogs call it.</param>
+/// <param name="Address">What is added there; whoever has it prints in the member's name, and sees the names of his jobs.</param>
+/// <param name="Mail">Null where the operator has set no mailbox.</param>
+/// <param name="Jobs">Those that wait or were refused, the newest first.</param>
+public sealed record PrinterBody(string Name, string Surname, string Address, PrinterMail? Mail, ImmutableArray<PrinterJobBody> Jobs);
+
+/// <summary>Printing by mail.</summary>
+/// <param name="Subject">Of a mail whose sender's address is to be taken from then on.</param>
+/// <param name="From">The address that was confirmed so, or null.</param>
+public sealed record PrinterMail(string To, string Subject, string? From);
+
+/// <summary>A document that was sent to a personal printer.</summary>
+/// <param name="Problem">Why it has no pin: a problem's code.</param>
+public sealed record PrinterJobBody(int Id, string Name, DateTimeOffset At, string? Pin, string? Problem);

@@ -1,0 +1,162 @@
+using Actors.Api.Notifications;
+
+namespace Actors.Api.Printing;
+
+/// <summary>A personal printer whose member may print.</summary>
+internal sealed record OwnedPrinter(PersonalPrinter Printer, PrintOwner Owner)
+{
+    public string Id => Printer.Id;
+}
+
+/// <summary>
+/// Personal printers. A surname and a number, which colleagues know, make a new one and open no other. Its <em>secret</em> stays on
+/// the member's page and shows the pins; the <em>key</em> in its address and the <em>code</em> for mails are hashes of it, and only send.
+/// </summary>
+internal sealed class PrinterService(
+    PrinterStore store, MemberDirectory members, FileIntake intake, UserTokens tokens, IGrainFactory grains, TimeProvider time,
+    IOptions<PrintingOptions> options, IOptions<PushOptions> push)
+{
+    public const string Path = "/ipp/print";
+
+    /// <summary>Of 32 symbols: 100 bits.</summary>
+    public const int KeyLength = 20;
+    private const string Symbols = "abcdefghijkmnpqrstuvwxyz23456789";
+
+    public static string KeyOf(string secret) => Derive("key", secret);
+
+    public static string MailCodeOf(string secret) => Derive("mail", secret);
+
+    /// <summary>With its port, since that of IPP would be 631.</summary>
+    public static string AddressOf(string site, string key)
+    {
+        var server = new Uri(site);
+        return $"{(server.Scheme is "https" ? "ipps" : "ipp")}://{server.Host}:{server.Port}{Path}/{key}";
+    }
+
+    /// <summary>Makes a printer and returns its secret.</summary>
+    /// <exception cref="ProblemException">The member has too many.</exception>
+    public async Task<string> CreateAsync(PrintOwner owner, string language, CancellationToken cancellationToken)
+    {
+        var secret = RandomNumberGenerator.GetString(Symbols, KeyLength + 6);
+        var printer = new PersonalPrinter(Hash(KeyOf(secret)), owner.Id, owner.Surname, language, Mail: null);
+        return await store.AddAsync(printer, Hash(MailCodeOf(secret)), cancellationToken) ? secret : throw new ProblemException(PrintProblems.TooManyPrinters);
+    }
+
+    /// <exception cref="ProblemException">There is none.</exception>
+    public async Task<OwnedPrinter> OpenAsync(string secret, CancellationToken cancellationToken) =>
+        await FindByKeyAsync(KeyOf(secret), cancellationToken) ?? throw new ProblemException(PrintProblems.UnknownPrinter);
+
+    public async Task<OwnedPrinter?> FindByKeyAsync(string key, CancellationToken cancellationToken) =>
+        await WithOwnerAsync(await store.FindAsync(Hash(key), cancellationToken), cancellationToken);
+
+    /// <summary>The printer that takes mail from this address; a code of a member's page makes it that one first.</summary>
+    /// <param name="mail">In lower case, and proved to be the sender's.</param>
+    public async Task<(OwnedPrinter? Printer, bool IsNew)> FindByMailAsync(string mail, string? code, CancellationToken cancellationToken)
+    {
+        if (code is not null && await WithOwnerAsync(await store.FindByMailCodeAsync(Hash(code), cancellationToken), cancellationToken) is { } named)
+        {
+            await store.SetMailAsync(named.Id, mail, cancellationToken);
+            return (named, true);
+        }
+
+        return (await WithOwnerAsync(await store.FindByMailAsync(mail, cancellationToken), cancellationToken), false);
+    }
+
+    /// <summary>Opens the page of notifications for this printer's.</summary>
+    public async Task<UserTokenBody> CreateUserTokenAsync(OwnedPrinter printer, CancellationToken cancellationToken)
+    {
+        var expires = time.GetUtcNow() + push.Value.UserTokenLifetime;
+        return new(await tokens.ForUserAsync(printer.Printer.User, expires, cancellationToken), expires);
+    }
+
+    /// <summary>Makes a file of a job's document, ends the job and notifies the member. After an exception the job is as it was.</summary>
+    /// <param name="address">Where it comes from, for the quota; null for a mail.</param>
+    public async Task<PrinterJob> ReceiveAsync(OwnedPrinter printer, PrinterJob job, string source, Stream document, string? address, CancellationToken cancellationToken)
+    {
+        var spool = intake.NewSpool();
+        Intake taken;
+        try
+        {
+            taken = await UploadReader.CopyAsync(document, () => UploadReader.Create(spool), FileIntake.RasterFactor * options.Value.MaxSize, cancellationToken) is null
+                ? Intake.Of(PrintProblems.TooLarge)
+                : await intake.AddAsync(printer.Owner, job, source, spool, address, cancellationToken);
+        }
+        catch (InvalidDataException)
+        {
+            taken = Intake.Of(PrintProblems.Corrupted);
+        }
+        finally
+        {
+            File.Delete(spool);
+        }
+
+        var (state, problem) = (taken.File is null ? PrinterJobState.Aborted : PrinterJobState.Completed, taken.Refused?.Problem!.Code);
+        if (!await store.AdvanceAsync(job, state, problem))
+        {
+            await (taken.File is null ? Task.CompletedTask : intake.RemoveAsync(taken.File));
+            return job with { State = PrinterJobState.Canceled };
+        }
+
+        job = job with { State = state, Problem = problem, Pin = taken.File?.Pin, EndedAt = time.GetUtcNow() };
+        await NotifyAsync(printer.Printer, job);
+        return job;
+    }
+
+    private static string Hash(string text) => Convert.ToHexStringLower(SHA256.HashData(Encoding.UTF8.GetBytes(text)));
+
+    private static string Derive(string purpose, string secret) =>
+        string.Concat(SHA256.HashData(Encoding.UTF8.GetBytes($"{purpose} {secret}")).Take(KeyLength).Select(value => Symbols[value % Symbols.Length]));
+
+    private async Task<OwnedPrinter?> WithOwnerAsync(PersonalPrinter? printer, CancellationToken cancellationToken) =>
+        printer is not null && await members.ListAsync([printer.Member], cancellationToken) is [var owner]
+        && NameKey.AreSame(owner.Surname, printer.Surname) && (owner.UnionNumber is not null || options.Value.AllowStudentNumber)
+            ? new(printer, owner)
+            : null;
+
+    private async Task NotifyAsync(PersonalPrinter printer, PrinterJob job)
+    {
+        var content = new NotificationContent(
+            options.Value.PrinterName, PrinterTexts.Title(job, printer.Language), PrinterTexts.Outcome(job, printer.Language, options.Value), "/print",
+            Icon: null, Image: null, printer.Language, [], Ttl: 86_400, Urgency.Normal, Topic: null, ValidFrom: null, time.GetUtcNow().AddHours(options.Value.StorageTime));
+        // under an id that nobody can ask for: whoever may send notifications reads them by their ids
+        var message = grains.GetMessageGrain(RandomNumberGenerator.GetString(Symbols, 32));
+        // the file is kept, and the page shows its pin: a failure here must not make the client send it again
+        await ((Task)message.SendAsync(new([.. job.File.ToByteArray()], content, printer.User, [], Group: null))).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+    }
+}
+
+/// <summary>What a member is told of his jobs, by notification, by mail and on his page.</summary>
+internal static class PrinterTexts
+{
+    public static string Title(PrinterJob job, string language) => job.State is PrinterJobState.Completed
+        ? In(language, "Ready to print", "Prêt à imprimer", "Готово к печати")
+        : In(language, "Cannot be printed", "Impression impossible", "Печать невозможна");
+
+    public static string Outcome(PrinterJob job, string language, PrintingOptions options) => job.Pin is { } pin
+        ? In(language, $"PIN {pin}: {job.Name}", $"PIN {pin} : {job.Name}", $"ПИН-код {pin}: {job.Name}")
+        : $"{job.Name}{(language is "fr" ? " :" : ":")} {Why(job.Problem, language, options)}";
+
+    /// <param name="problem">A problem's code, or null when the document did not arrive whole.</param>
+    public static string Why(string? problem, string language, PrintingOptions options) => problem switch
+    {
+        _ when problem == PrintProblems.FormatUnknown.Code => In(
+            language, "This kind of file cannot be printed. Send it as a PDF.", "Ce type de fichier ne s’imprime pas. Envoyez-le en PDF.",
+            "Такие файлы не печатаются. Отправьте его в формате PDF."),
+        _ when problem == PrintProblems.TooLarge.Code => In(
+            language, $"It is larger than {options.MaxSize >> 20} MB. Send it in parts.", $"Il dépasse {options.MaxSize >> 20} Mo. Envoyez-le en plusieurs parties.",
+            $"Файл больше {options.MaxSize >> 20} МБ. Отправьте его по частям."),
+        _ when problem == PrintProblems.TooManySheets.Code => In(
+            language, $"That is more than {options.MaxPageCount} sheets. Print fewer pages or copies.",
+            $"Cela fait plus de {options.MaxPageCount} feuilles. Imprimez moins de pages ou de copies.", $"Это больше {options.MaxPageCount} листов. Выберите меньше страниц или копий."),
+        _ when problem == PrintProblems.NoSuchPage.Code => In(
+            language, "It does not have the pages that were chosen.", "Il n’a pas les pages choisies.", "В нём нет выбранных страниц."),
+        _ when problem == PrintProblems.TooMuchKept.Code => In(
+            language, "You have too many files here. Delete some.", "Vous avez trop de fichiers ici. Supprimez-en.", "У вас здесь слишком много файлов. Удалите ненужные."),
+        null => In(language, "It was not received. Send it again.", "Il n’a pas été reçu. Renvoyez-le.", "Файл не получен. Отправьте его ещё раз."),
+        _ => In(
+            language, "It cannot be opened: it is damaged or has a password.", "Il ne s’ouvre pas : il est abîmé ou protégé par un mot de passe.",
+            "Файл не открывается: он повреждён или защищён паролем."),
+    };
+
+    public static string In(string language, string english, string french, string russian) => language switch { "fr" => french, "ru" => russian, _ => english };
+}

@@ -1,0 +1,114 @@
+#!/bin/bash
+# Turns one file into a PDF on A4 (DocumentConverter.cs is the other end). Files are hostile until proved otherwise, so it runs in a box:
+#   convert.sh --box             in one that bubblewrap makes for this file
+#   convert.sh --listen ADDRESS  in a container or service without network, for one file after the other; a socket's path, or a port
+# Request: the line "FORMAT BYTES fit|fill color|gray", then the file. Answer: the line "BYTES", then the PDF; 0 bytes when it failed.
+# The format "list" is answered with the names of those that the installed programs can do.
+set -u
+self=$(realpath "$0") work=/tmp/actors-convert
+seconds=45 memory=$((2 << 30)) file_bytes=$((256 << 20))
+raster=/usr/lib/cups/filter/rastertopdf
+
+has() { command -v "$@" >/dev/null; }
+has_office() { has soffice && has pdftocairo && [ -e "$(dirname "$(realpath "$(command -v soffice)")")/lib$1lo.so" ]; }
+
+list() {
+    if has vips && has img2pdf; then echo jpeg png webp heic; fi
+    if has_office sw; then echo docx odt rtf txt; fi
+    if has_office sc; then echo xlsx ods; fi
+    if has_office sd; then echo pptx odp; fi
+    if has $raster && has pdftocairo; then echo pwg urf; fi
+    if has gs; then echo gray; fi
+}
+
+photo() { # 300 dpi, turned as its EXIF says, without the place where it was taken
+    local layout=(--fit into --border 5mm)
+    [ "$1" = fit ] || layout=(--fit fill)
+    vips thumbnail in 'photo.jpg[Q=88,background=255,strip]' 3508 --size down --export-profile srgb &&
+        img2pdf --pagesize A4 --auto-orient "${layout[@]}" -o out.pdf photo.jpg
+}
+
+on_a4() { pdftocairo -pdf -paper A4 -expand "$1" out.pdf; }
+
+office() { # by the filter of the format that was recognised, whatever else LibreOffice might take it for
+    mkdir -p profile/user
+    cat >profile/user/registrymodifications.xcu <<'END'
+<oor:items xmlns:oor="http://openoffice.org/2001/registry">
+<item oor:path="/org.openoffice.Office.Common/Security/Scripting">
+<prop oor:name="DisableMacrosExecution"><value>true</value></prop>
+<prop oor:name="BlockUntrustedRefererLinks"><value>true</value></prop>
+</item>
+<item oor:path="/org.openoffice.Setup/L10N"><prop oor:name="ooSetupSystemLocale"><value>en-GB</value></prop></item>
+</oor:items>
+END
+    soffice "-env:UserInstallation=file://$work/profile" --headless --norestore --infilter="$1" --convert-to pdf --outdir made in &&
+        on_a4 made/in.pdf
+}
+
+convert() {
+    case $1 in
+        pdf) mv in out.pdf ;;
+        jpeg | png | webp | heic) photo "$2" ;;
+        docx) office 'MS Word 2007 XML' ;;
+        odt) office writer8 ;;
+        rtf) office 'Rich Text Format' ;;
+        txt) office 'Text (encoded):UTF8' ;;
+        xlsx) office 'Calc MS Excel 2007 XML' ;;
+        ods) office calc8 ;;
+        pptx) office 'Impress MS PowerPoint 2007 XML' ;;
+        odp) office impress8 ;;
+        pwg | urf) $raster 1 counter document 1 '' in >raster.pdf && on_a4 raster.pdf ;;
+        *) false ;;
+    esac || return
+    [ "$3" = color ] || { gs -q -dSAFER -dBATCH -dNOPAUSE -dAutoRotatePages=/None -sDEVICE=pdfwrite -sColorConversionStrategy=Gray -o gray.pdf out.pdf && mv gray.pdf out.pdf; }
+}
+
+answer() {
+    local format bytes layout colors
+    read -r -t 30 format bytes layout colors || return 0
+    mkdir $work && cd $work || return
+    if [ "$format" = list ]; then
+        list >out.pdf
+    else
+        timeout 60 head -c "$bytes" >in || return
+        env -i PATH=/usr/bin:/bin HOME=$work TMPDIR=$work LC_ALL=C.UTF-8 VIPS_BLOCK_UNTRUSTED=1 VIPS_CONCURRENCY=2 MALLOC_ARENA_MAX=2 \
+            timeout -s KILL $seconds prlimit --as=$memory --fsize=$file_bytes --core=0 bash "$self" --convert "$format" "$layout" "$colors" \
+            </dev/null >/dev/null 2>&1 || rm -f out.pdf
+    fi
+    [ -f out.pdf ] || : >out.pdf
+    stat -c %s out.pdf && timeout 60 cat out.pdf
+}
+
+strangers() { # the processes of this user, but for this one, its parent and a container's first
+    local process
+    found=()
+    for process in /proc/[0-9]*; do
+        [[ ! -O $process || " 1 $$ $PPID " == *" ${process#/proc/} "* ]] || found+=("${process#/proc/}")
+    done
+}
+
+clean() { # what one file left must not meet the next
+    strangers
+    [ ${#found[@]} = 0 ] || kill -KILL "${found[@]}" 2>/dev/null
+    cd / && chmod -Rf u+rwx $work
+    rm -rf $work
+}
+
+case ${1:-} in
+    --box)
+        exec bwrap --unshare-all --unshare-user --uid 65534 --gid 65534 --hostname box --cap-drop ALL --die-with-parent --new-session --clearenv \
+            --ro-bind /usr /usr --tmpfs /usr/local --remount-ro /usr/local --symlink usr/lib /lib --symlink usr/lib64 /lib64 --symlink usr/bin /bin \
+            --ro-bind-try /etc/fonts{,} --ro-bind-try /etc/libreoffice{,} --ro-bind-try /etc/alternatives{,} --ro-bind-try /etc/ghostscript{,} \
+            --ro-bind-try /var/cache/fontconfig{,} --ro-bind-try /var/lib/ghostscript{,} --ro-bind "$self" /convert.sh \
+            --proc /proc --dev /dev --remount-ro /dev --size $((2 * file_bytes)) --tmpfs /tmp --remount-ro / --chdir / --setenv PATH /usr/bin \
+            bash /convert.sh --answer ;;
+    --listen)
+        strangers
+        [ "$(id -u)" != 0 ] && [ ${#found[@]} = 0 ] || { echo "--listen needs a user of its own, whose other processes it ends after each file." >&2; exit 2; }
+        [[ $2 == /* ]] && address="UNIX-LISTEN:$2,unlink-early,mode=666" || address="TCP-LISTEN:$2,reuseaddr"
+        exec socat "$address,fork,max-children=1,backlog=64" "EXEC:bash $self --connection,nofork" ;;
+    --connection) clean; answer; clean ;;
+    --answer) answer ;;
+    --convert) convert "${@:2}" ;;
+    *) sed -n '2,6s/^# //p' "$self"; exit 2 ;;
+esac

@@ -1,0 +1,199 @@
+using System.IO.Compression;
+using System.IO.Hashing;
+using System.Net.Sockets;
+
+namespace Actors.Api.Tests.Printing;
+
+/// <summary>Photos and office files, by the real programs in their box.</summary>
+public sealed class ConversionTests(PrintApi api) : IClassFixture<PrintApi>, IDisposable
+{
+    private const double Alike = 3;
+    private readonly Samples _samples = new();
+
+    private static CancellationToken Cancel => TestContext.Current.CancellationToken;
+
+    public void Dispose() => _samples.Dispose();
+
+    [Theory]
+    [InlineData("photo.jpg")]
+    [InlineData("photo.png")]
+    [InlineData("photo.heic")]
+    [InlineData("photo.webp")]
+    [InlineData("letter.docx")]
+    [InlineData("letter.odt")]
+    [InlineData("letter.rtf")]
+    [InlineData("notes.txt")]
+    [InlineData("table.xlsx")]
+    [InlineData("table.ods")]
+    [InlineData("slides.pptx")]
+    [InlineData("slides.odp")]
+    public async Task Sample_OfEachKind_IsUprightOnA4_AndLooksAsExpected(string name)
+    {
+        var pdf = await ConvertAsync(name, Samples.Read(name));
+
+        Assert.InRange(await _samples.DistanceAsync(pdf, name), 0, Alike);
+        Assert.True(await _samples.DistanceAsync(pdf, name.StartsWith("letter", StringComparison.Ordinal) ? "table.ods" : "letter.odt") > Alike);
+        Assert.Contains("(A4)", await _samples.RunAsync("pdfinfo made.pdf"), StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public async Task Photo_ThatShallFill_HasNoMargin_WhateverItsName()
+    {
+        var pdf = await ConvertAsync("photo.docx", Samples.Read("photo.jpg"), "?fill=true");
+
+        Assert.InRange(await _samples.DistanceAsync(pdf, "photo.jpg.fill"), 0, Alike);
+        Assert.True(await _samples.DistanceAsync(pdf, "photo.jpg") > Alike);
+    }
+
+    [Theory]
+    [InlineData("windows-1252", "Chère Zoé")]
+    [InlineData("windows-1251", "Привет, Иванов")]
+    [InlineData("utf-16", "<html><b>Zoé Привет</b>")]
+    public async Task Text_OfOtherPrograms_IsPrintedAsWritten(string charset, string text)
+    {
+        using var saved = Answers.Encode(text, "text/plain", charset);
+
+        var pdf = await ConvertAsync("a.txt", await saved.ReadAsByteArrayAsync(Cancel));
+
+        Assert.Equal(text, Assert.Single(await new Printout(pdf).ReadPagesAsync()).Trim());
+    }
+
+    [Fact]
+    public async Task Document_ThatLinksToTheServersFilesAndNetwork_GetsNeither()
+    {
+        using var inside = new TcpListener(IPAddress.Loopback, 0);
+        inside.Start();
+        await _samples.WriteAsync("secret.txt", "the-secret"u8.ToArray());
+        var links = ((string[])[$"file://{Samples.PathOf("photo.png")}", $"http://{inside.LocalEndpoint}/a.png"]).Select(link =>
+            $"""<text:p><draw:frame svg:width="9cm" svg:height="9cm"><draw:image xlink:href="{link}" xlink:type="simple" xlink:actuate="onLoad"/></draw:frame></text:p>""");
+        var hostile = Letter($"""
+            <text:p>harmless</text:p>{string.Concat(links)}
+            <text:section text:name="s"><text:section-source xlink:href="file://{_samples.Folder}/secret.txt" text:filter-name="Text"/><text:p/></text:section>
+            """);
+
+        var pdf = await ConvertAsync("a.odt", hostile);
+
+        var text = string.Concat(await new Printout(pdf).ReadPagesAsync());
+        Assert.Contains("harmless", text, StringComparison.Ordinal);
+        Assert.DoesNotContain("the-secret", text, StringComparison.Ordinal);
+        Assert.True(await _samples.DistanceAsync(pdf, "letter.odt") < 15, "the photo is on the page");
+        Assert.False(inside.Pending());
+    }
+
+    /// <summary>As if a document had taken a converter over.</summary>
+    [Fact]
+    public async Task Box_SeenFromInside_HasNoSecretsNoNetworkAndLimits()
+    {
+        var seen = await InBoxAsync("""
+            { ls -A / /etc; cat /proc/*/environ /proc/net/dev; hostname; grep CapEff /proc/self/status; ulimit -v; touch /usr/x /x /dev/x; } >out.pdf 2>\&1; exit 0
+            """);
+
+        Assert.DoesNotMatch(@"(?m)^(home|root|opt|passwd|hosts)$|^ *(?!lo:)\w+: +\d+ +\d+", seen);
+        Assert.Contains("box\nCapEff:\t0000000000000000\n2097152\n", seen, StringComparison.Ordinal);
+        Assert.Equal(3, seen.Split("Read-only file system").Length - 1);
+        Assert.Equal("0", await InBoxAsync("echo begun >out.pdf; sleep 1000"));
+        Assert.Equal("0", await InBoxAsync(@"head -c 300M /dev/zero >out.pdf || exit 1"));
+    }
+
+    [Fact]
+    public async Task File_ThatIsNotWhatItSays_OrBroken_OrHuge_IsRefused_AndItsPinStaysFree()
+    {
+        // 60,000 by 60,000 pixels, interlaced, so that all of them must be in memory
+        var huge = Samples.Read("photo.png");
+        ((byte[])[0, 0, 0xEA, 0x60, 0, 0, 0xEA, 0x60, 8, 2, 0, 0, 1]).CopyTo(huge, 16);
+        Crc32.Hash(huge.AsSpan(12, 17)).Reverse().ToArray().CopyTo(huge, 29);
+        var pin = await api.RegisterAsync(filename: "photo.jpg");
+
+        foreach (var (content, status, code) in ((byte[], int, string)[])
+        [
+            ("""<svg xmlns="http://www.w3.org/2000/svg"><image href="file:///etc/passwd"/></svg>"""u8.ToArray(), 415, "file_format"),
+            ("%!PS\n(%pipe%id) (w) file"u8.ToArray(), 415, "file_format"),
+            (Samples.Read("letter.docx")[..2_000], 415, "file_format"),
+            ([0xFF, 0xD8, 0xFF, .. "push graphic-context"u8], 415, "file_not_converted"),
+            (huge, 415, "file_not_converted"),
+            (Letter("<text:p>never closed"), 415, "file_not_converted"),
+            (PdfBuilder.Encrypted(), 415, "file_corrupted"),
+            (new byte[1_000_001], 413, "file_too_large"),
+        ])
+        {
+            using var refused = await PutAsync(pin, content);
+            await refused.ShouldBeProblemAsync((HttpStatusCode)status, code);
+        }
+
+        using var taken = await PutAsync(pin, Samples.Read("photo.jpg"));
+        Assert.Equal(HttpStatusCode.NoContent, taken.StatusCode);
+    }
+
+    [Fact]
+    public async Task ContractsUpload_OfAPhoto_IsRefusedAsBefore()
+    {
+        using var answer = await api.UploadAsync(await api.RegisterAsync(), Samples.Read("photo.jpg"));
+
+        await PrintApi.IsErrorAsync(answer, HttpStatusCode.UnsupportedMediaType, "File is corrupted");
+    }
+
+    [Fact]
+    public async Task Server_WhoseConverterLacksLibreOffice_SaysWhatItTakes()
+    {
+        var port = LoopbackPorts.Next();
+        await _samples.RunAsync($"sed 's/^has_office() .*/has_office() {{ false; }}/' '{Script}' >convert.sh");
+        using var converter = System.Diagnostics.Process.Start("socat", [$"TCP-LISTEN:{port},bind=127.0.0.1,fork", $"EXEC:bash {_samples.Folder}/convert.sh --box,nofork"]);
+        try
+        {
+            await _samples.RunAsync($"socat -u /dev/null TCP:127.0.0.1:{port},retry=100,interval=0.1");
+            await using var server = new ApiFactory { Settings = { ["Print:Converter"] = $"localhost:{port}" } };
+            using var client = server.CreateClientWith();
+            using var registered = await client.PostAsJsonAsync("/print/file".ToUri(), new { filename = "a" }, Cancel);
+            var document = $"/api/print/files/{(await registered.ReadJsonAsync())["pin"]}/document".ToUri();
+
+            using var refused = await client.PutAsync(document, new ByteArrayContent(Samples.Read("letter.docx")), Cancel);
+            using var taken = await client.PutAsync(document, new ByteArrayContent(Samples.Read("photo.jpg")), Cancel);
+
+            Assert.EndsWith("pdf, jpeg, png, heic, webp.", (string?)(await refused.ShouldBeProblemAsync(HttpStatusCode.UnsupportedMediaType, "file_format"))["detail"], StringComparison.Ordinal);
+            Assert.Equal(HttpStatusCode.NoContent, taken.StatusCode);
+            var printing = (await client.GetFromJsonAsync<JsonNode>("/readyz", Cancel))!["printing"]!;
+            Assert.Equal("""["LibreOffice Writer","LibreOffice Calc","LibreOffice Impress"]""", printing["missing"]!.ToJsonString());
+            Assert.Equal(printing["formats"]!.ToJsonString(), (await client.GetFromJsonAsync<JsonNode>("/api/print/configuration", Cancel))!["formats"]!.ToJsonString());
+        }
+        finally
+        {
+            converter.Kill();
+        }
+    }
+
+    private static string Script => Path.Combine(Shell.Repository, "api/Printing/convert.sh");
+
+    /// <summary>The sample letter with another body.</summary>
+    private static byte[] Letter(string body)
+    {
+        using var file = new MemoryStream();
+        file.Write(Samples.Read("letter.odt"));
+        using (var archive = new ZipArchive(file, ZipArchiveMode.Update, leaveOpen: true))
+        {
+            using var content = archive.GetEntry("content.xml")!.Open();
+            var text = new StreamReader(content).ReadToEnd();
+            content.SetLength(0);
+            content.Write(Encoding.UTF8.GetBytes($"{text[..text.IndexOf("<office:body>", StringComparison.Ordinal)]}<office:body><office:text>{body}</office:text></office:body></office:document-content>"));
+        }
+
+        return file.ToArray();
+    }
+
+    /// <summary>The answer of the script with commands in the place of a conversion, and three seconds for them.</summary>
+    private Task<string> InBoxAsync(string commands) => _samples.RunAsync($"""
+        sed 's/^seconds=45/seconds=3/; s#^    --convert).*#--convert) {commands} ;;#' '{Script}' >convert.sh
+        echo 'pdf 0 fit color' | env -i PATH=/usr/bin bash convert.sh --box 2>/dev/null
+        """);
+
+    private Task<HttpResponseMessage> PutAsync(string pin, byte[] content, string query = "") =>
+        api.Anyone.PutAsync($"/api/print/files/{pin}/document{query}".ToUri(), new ByteArrayContent(content), Cancel);
+
+    /// <summary>What a terminal gets.</summary>
+    private async Task<byte[]> ConvertAsync(string name, byte[] content, string query = "")
+    {
+        var pin = await api.RegisterAsync(filename: name);
+        using var answer = await PutAsync(pin, content, query);
+        Assert.True(answer.IsSuccessStatusCode, await answer.Content.ReadAsStringAsync(Cancel));
+        return (await api.FetchAsync(pin)).Content;
+    }
+}

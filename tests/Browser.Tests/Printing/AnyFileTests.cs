@@ -1,0 +1,92 @@
+using static Microsoft.Playwright.Assertions;
+
+namespace Actors.Browser.Tests.Printing;
+
+/// <summary>The upload page with files that are no PDF, and with a personal printer.</summary>
+public sealed class AnyFileTests
+{
+    /// <summary>The colours at the top and the bottom of the preview, a fiftieth and a tenth of its height from the edge.</summary>
+    private const string Colours = """
+        canvas => [0.02, 0.1, 0.9].map(part => {
+          const [red, green, blue] = canvas.getContext('2d').getImageData(canvas.width * 0.6, canvas.height * part, 1, 1).data;
+          return red > 240 && blue > 240 ? 'white' : blue > green ? 'sky' : 'grass';
+        }).join()
+        """;
+
+    private static CancellationToken Token => TestContext.Current.CancellationToken;
+
+    [Fact]
+    public async Task TurnedPhotoAndTable_AreShownAsTheyWillBePrinted_BeforeTheirPins()
+    {
+        await using var api = await PrintHall.StartAsync();
+        await PrintHall.PrepareAsync(api);
+        await using var phone = await Phone.CreateAsync();
+        var page = await PrintPage.OpenAsync(phone, api);
+        var proof = phone.Page.Locator(".is-proof canvas");
+        await page.FillOwnerAsync("Ivanov", "1015000");
+
+        await page.ChooseAsync(Sample("photo.jpg"));
+        Assert.Equal("white,sky,grass", await proof.EvaluateAsync<string>(Colours));
+        await Expect(page.Pins).ToHaveCountAsync(0);
+        await phone.Page.CheckAppearanceAsync("print-photo");
+        await phone.Page.GetByRole(AriaRole.Button, new() { Name = "Fill the page" }).ClickAsync();
+        await phone.Page.GetByRole(AriaRole.Button, new() { Name = "Whole photo" }).WaitForAsync();
+        await phone.Page.WaitForFunctionAsync($"() => [...document.querySelectorAll('.is-proof canvas')].some(canvas => ({Colours})(canvas) === 'sky,sky,grass')");
+        await phone.Page.GetByRole(AriaRole.Button, new() { Name = "Get the PIN" }).ClickAsync();
+        await Expect(page.Pins).ToHaveCountAsync(1);
+
+        await page.ChooseAsync(Sample("table.xlsx"));
+        await proof.WaitForAsync();
+        await phone.Page.CheckAppearanceAsync("print-table");
+        await phone.Page.GetByRole(AriaRole.Button, new() { Name = "Get the PIN" }).ClickAsync();
+        await page.ExpectAsync("#selection-words", "Files: 2");
+
+        await page.ChooseAsync(("broken.jpg", [0xFF, 0xD8, 0xFF, 0]));
+        await page.ExpectFirstAsync(".problem", "Save it as PDF");
+        using var staff = api.CreateClient();
+        Assert.Equal(2, (int)(await staff.GetFromJsonAsync<JsonNode>("/api/print/desk/files", Token))!["total"]!);
+    }
+
+    [Fact]
+    public async Task Printer_AddedByItsAddress_BringsItsPinToThePage_AndToThePhoneThatScannedIt()
+    {
+        await using var api = await PrintHall.StartAsync();
+        await PrintHall.PrepareAsync(api);
+        await using var phone = await Phone.CreateAsync();
+        var page = await PrintPage.OpenAsync(phone, api);
+        phone.Page.Dialog += (_, dialog) => _ = dialog.AcceptAsync();
+        await phone.Page.GetByText("Print from any program").ClickAsync();
+        await phone.Page.Locator("#printer-create").ClickAsync();
+        await page.ExpectAsync("#owner-problem", "first");
+        await page.FillOwnerAsync("Ivanov", "1015000");
+        await phone.Page.Locator("#printer-create").ClickAsync();
+        await page.ExpectAsync("#printer-owner", "IVANOV");
+        var address = await phone.Page.Locator("#printer-address").InnerTextAsync();
+        var secret = (await phone.Page.Locator("#printer-code").GetAttributeAsync("src"))!.Split('/')[^2];
+        await phone.Page.Locator("#printer").EvaluateAsync("panel => panel.scrollIntoView()");
+        await phone.Page.CheckAppearanceAsync("print-printer");
+
+        await PrintAsync("photo.jpg");
+        await Expect(page.Pins).ToHaveCountAsync(1);
+        var pin = await page.Pins.InnerTextAsync();
+        await PrintAsync("make.sh");
+        await page.ExpectAsync("#printer-refused", "files can be printed here");
+
+        await phone.Page.Locator("#forget").ClickAsync();
+        await Expect(phone.Page.Locator("#owner")).ToBeVisibleAsync();
+        await Expect(page.Pins).ToHaveCountAsync(0);
+        await phone.Page.GotoAsync(new Uri(api.BaseAddress, $"/print#printer={secret}").ToString());
+        await Expect(page.Pins).ToHaveTextAsync(pin);
+        await phone.Page.Locator("#printer-notify").ClickAsync();
+        await page.ExpectAsync("main", $"PIN {pin}");
+
+        await phone.Page.GoBackAsync();
+        await phone.Page.Locator("#printer:not([hidden])").EvaluateAsync("panel => panel.open = true");
+        await phone.Page.Locator("#printer-end").ClickAsync();
+        await Expect(phone.Page.Locator("#printer-create")).ToBeVisibleAsync();
+
+        Task PrintAsync(string sample) => new Shell().RunAsync($"ipptool -f tests/samples/{sample} -d filetype=application/octet-stream {address} print-job.test", Token);
+    }
+
+    private static (string Name, byte[] Content) Sample(string name) => (name, File.ReadAllBytes(Path.Combine(Shell.Repository, "tests/samples", name)));
+}

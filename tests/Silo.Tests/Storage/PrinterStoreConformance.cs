@@ -1,0 +1,91 @@
+namespace Actors.Silo.Tests.Storage;
+
+public abstract class PrinterStoreConformance<THarness> : StorageConformance<THarness>
+    where THarness : IStorageHarness, new()
+{
+    private static readonly PrintTicket s_ticket = new(PrintOptions.Default, Gray: true);
+
+    private PrinterStore Printers => Storage.Service<PrinterStore>();
+
+    [Fact]
+    public async Task Add_BeyondTheLimit_DisplacesTheOldestUnusedOne_AndNoneInUse()
+    {
+        for (var number = 0; number <= PrinterStore.MaxPrinters; number++)
+        {
+            Assert.True(await AddAsync($"p{number}"));
+            await (number == 1 ? Task.CompletedTask : AddJobAsync($"p{number}", Guid.NewGuid()));
+            Storage.Clock.Advance(TimeSpan.FromSeconds(1));
+        }
+
+        Assert.Null(await Printers.FindAsync("p1", Cancel));
+        Assert.NotNull(await Printers.FindAsync("p0", Cancel));
+        Assert.False(await AddAsync("one more"));
+        Assert.True(await AddAsync("another member's", member: 8));
+    }
+
+    [Fact]
+    public async Task Mail_GivenToASecondPrinter_LeavesTheFirst()
+    {
+        await AddAsync("first");
+        await AddAsync("second");
+
+        await Printers.SetMailAsync("first", "ann@example.org", Cancel);
+        await Printers.SetMailAsync((await Printers.FindByMailCodeAsync("code of second", Cancel))!.Id, "ann@example.org", Cancel);
+
+        Assert.Equal("second", (await Printers.FindByMailAsync("ann@example.org", Cancel))!.Id);
+        Assert.Null((await Printers.FindAsync("first", Cancel))!.Mail);
+    }
+
+    [Fact]
+    public async Task Job_AddedTwice_IsOne_EndsOnce_AndIsFoundOnlyThroughItsPrinter()
+    {
+        var file = Guid.NewGuid();
+        var job = await AddJobAsync("ann", file);
+
+        Assert.Equal(job.Id, (await AddJobAsync("ann", file)).Id);
+        Assert.True(await Printers.AdvanceAsync(job, PrinterJobState.Processing));
+        Assert.True(await Printers.AdvanceAsync(job, PrinterJobState.Canceled));
+        Assert.False(await Printers.AdvanceAsync(job, PrinterJobState.Completed));
+
+        Assert.Null(await Printers.FindJobAsync("bob", job.Id, Cancel));
+        var ended = Assert.Single(await Printers.ListJobsAsync("ann", Cancel));
+        Assert.Equal((PrinterJobState.Canceled, Storage.Clock.GetUtcNow(), true), (ended.State, ended.EndedAt, ended.Ticket.Gray));
+    }
+
+    [Fact]
+    public async Task Job_LeftByItsClient_IsAborted_AndForgottenWithThePrinterOfNoMember()
+    {
+        await AddAsync("ann");
+        var job = await AddJobAsync("ann", Guid.NewGuid());
+        Storage.Clock.Advance(PrinterStore.JobPatience);
+        Assert.Equal(PrinterJobState.Aborted, (await Printers.FindJobAsync("ann", job.Id, Cancel))!.State);
+
+        await Printers.ForgetAsync(Storage.Clock.GetUtcNow(), Cancel);
+
+        Assert.Empty(await Printers.ListJobsAsync("ann", Cancel));
+        Assert.Null(await Printers.FindAsync("ann", Cancel));
+    }
+
+    private Task<bool> AddAsync(string id, long member = 7) => Printers.AddAsync(new(id, member, "MARTIN", "fr", Mail: null), $"code of {id}", Cancel);
+
+    private Task<PrinterJob> AddJobAsync(string printer, Guid file) => Printers.AddJobAsync(printer, file, "Essay", "ann", s_ticket, Cancel);
+}
+
+public sealed class SqlitePrinterStoreTests : PrinterStoreConformance<SqliteHarness>;
+
+public sealed class PostgresPrinterStoreTests : PrinterStoreConformance<PostgresHarness>
+{
+    [Fact]
+    public async Task Lease_IsOneProcesses_UntilItIsNotRenewed()
+    {
+        var (one, other, minute) = (Storage.Service<Leases>(), Storage.Another<Leases>(), TimeSpan.FromMinutes(1));
+
+        Assert.True(await one.TakeAsync("mailbox", minute, Cancel));
+        Assert.False(await other.TakeAsync("mailbox", minute, Cancel));
+        Assert.True(await one.TakeAsync("mailbox", minute, Cancel));
+        Storage.Clock.Advance(2 * minute);
+
+        Assert.True(await other.TakeAsync("mailbox", minute, Cancel));
+        Assert.False(await one.TakeAsync("mailbox", minute, Cancel));
+    }
+}
