@@ -67,7 +67,8 @@ internal sealed partial class DocumentConverter(IOptions<PrintingOptions> option
             try
             {
                 await using var file = new FileStream(path, FileMode.Open, FileAccess.ReadWrite, FileShare.None, bufferSize: 0, FileOptions.Asynchronous);
-                return await AskAsync($"{format} {file.Length} {(ticket.Fill ? "fill" : "fit")} {(ticket.Gray ? "gray" : "color")}", file, options.Value.MaxSize, both.Token);
+                // a converter goes on when the client has left, so the turn is kept until it has answered
+                return await AskAsync($"{format} {file.Length} {(ticket.Fill ? "fill" : "fit")} {(ticket.Gray ? "gray" : "color")}", file, options.Value.MaxSize, timeout.Token);
             }
             finally
             {

@@ -26,7 +26,7 @@ internal static class DocumentFormats
     /// <summary>The format, or null. Only plain text, which has no signature, needs its name.</summary>
     public static string? Of(string path, string name)
     {
-        using var file = File.OpenRead(path);
+        using var file = new Glimpse(path);
         var buffer = new byte[HeadBytes];
         var head = Encoding.Latin1.GetString(buffer, 0, file.ReadAtLeast(buffer, HeadBytes, throwOnEndOfStream: false));
         return head switch
@@ -86,5 +86,15 @@ internal static class DocumentFormats
             // no archive that an office program would open
             return null;
         }
+    }
+
+    /// <summary>Gives 2 MiB of a file, from anywhere in it. ZipArchive holds an archive's whole directory in memory, and that is some 20,000 entries.</summary>
+    private sealed class Glimpse(string path) : FileStream(path, FileMode.Open, FileAccess.Read)
+    {
+        private long _left = 2 << 20;
+
+        // in a derived FileStream the overload for spans ends here too
+        public override int Read(byte[] buffer, int offset, int count) =>
+            (_left -= count) < 0 ? throw new InvalidDataException("The archive has too many entries.") : base.Read(buffer, offset, count);
     }
 }

@@ -70,7 +70,8 @@ internal sealed partial class PrintMailbox(
     private const int LogoBytes = 100_000;
     private const int TimeoutMilliseconds = 60_000;
 
-    private static readonly TimeSpan s_lease = TimeSpan.FromMinutes(2);
+    /// <summary>Longer than one attachment can take.</summary>
+    private static readonly TimeSpan s_lease = TimeSpan.FromMinutes(5);
 
     [GeneratedRegex(@"\b(?<code>[a-z2-9]{20})\b", RegexOptions.NonBacktracking)]
     private static partial Regex Code { get; }
@@ -127,7 +128,7 @@ internal sealed partial class PrintMailbox(
                 await (Outages.Include(failure) ? Task.CompletedTask : inbox.AddFlagsAsync(id, MessageFlags.Seen, silent: true, cancellationToken));
             }
 
-            await leases.TakeAsync(MailboxOptions.Section, s_lease, cancellationToken);
+            await RenewAsync(cancellationToken);
         }
 
         await client.DisconnectAsync(quit: true, cancellationToken);
@@ -136,6 +137,14 @@ internal sealed partial class PrintMailbox(
     private static List<MimePart> AttachmentsOf(MimeMessage message) => [.. message.BodyParts.OfType<MimePart>().Where(part =>
         part is { FileName: not null, Content: not null } && !part.ContentType.MediaSubtype.EndsWith("-signature", StringComparison.OrdinalIgnoreCase)
         && !(part is { ContentId: { } shown, Content.Stream.Length: < LogoBytes } && message.HtmlBody?.Contains($"cid:{shown}", StringComparison.Ordinal) is true))];
+
+    private async Task RenewAsync(CancellationToken cancellationToken)
+    {
+        if (!await leases.TakeAsync(MailboxOptions.Section, s_lease, cancellationToken))
+        {
+            throw new TimeoutException("Another server has taken the mailbox over.");
+        }
+    }
 
     /// <summary>Whether it was a member's.</summary>
     private async Task<bool> ReadAsync(IMailFolder inbox, UniqueId id, CancellationToken cancellationToken)
@@ -160,6 +169,7 @@ internal sealed partial class PrintMailbox(
         var lines = new List<string>();
         foreach (var (index, part) in attachments.Take(MaxAttachments).Index())
         {
+            await RenewAsync(cancellationToken);
             var job = await store.AddJobAsync(
                 printer.Id, HashedUuid.Of(Encoding.UTF8.GetBytes($"{mark} {index}")), FileBody.Clean(part.FileName!, ColumnText.MaxLength), "mail",
                 new PrintTicket(PrintOptions.Default), cancellationToken);

@@ -1,3 +1,4 @@
+using System.Threading.RateLimiting;
 using Actors.Api.Notifications;
 
 namespace Actors.Api.Printing;
@@ -14,13 +15,17 @@ internal sealed record OwnedPrinter(PersonalPrinter Printer, PrintOwner Owner)
 /// </summary>
 internal sealed class PrinterService(
     PrinterStore store, MemberDirectory members, FileIntake intake, UserTokens tokens, IGrainFactory grains, TimeProvider time,
-    IOptions<PrintingOptions> options, IOptions<PushOptions> push)
+    IOptions<PrintingOptions> options, IOptions<PushOptions> push) : IDisposable
 {
     public const string Path = "/ipp/print";
 
     /// <summary>Of 32 symbols: 100 bits.</summary>
     public const int KeyLength = 20;
     private const string Symbols = "abcdefghijkmnpqrstuvwxyz23456789";
+
+    /// <summary>By member. A few compressed bytes fill a spool, so only two of his documents are on the disk at once.</summary>
+    private readonly PartitionedRateLimiter<long> _spools = PartitionedRateLimiter.Create<long, long>(member =>
+        RateLimitPartition.GetConcurrencyLimiter(member, static _ => new ConcurrencyLimiterOptions { PermitLimit = 2 }));
 
     public static string KeyOf(string secret) => Derive("key", secret);
 
@@ -73,7 +78,8 @@ internal sealed class PrinterService(
     /// <param name="address">Where it comes from, for the quota; null for a mail.</param>
     public async Task<PrinterJob> ReceiveAsync(OwnedPrinter printer, PrinterJob job, string source, Stream document, string? address, CancellationToken cancellationToken)
     {
-        var spool = intake.NewSpool();
+        using var room = _spools.AttemptAcquire(printer.Owner.Id);
+        var spool = room.IsAcquired ? intake.NewSpool() : throw new TimeoutException("Two documents of this member are being received.");
         Intake taken;
         try
         {
@@ -101,6 +107,8 @@ internal sealed class PrinterService(
         await NotifyAsync(printer.Printer, job);
         return job;
     }
+
+    public void Dispose() => _spools.Dispose();
 
     private static string Hash(string text) => Convert.ToHexStringLower(SHA256.HashData(Encoding.UTF8.GetBytes(text)));
 

@@ -95,8 +95,8 @@ clean() { # what one file left must not meet the next
 }
 
 case ${1:-} in
-    --box)
-        exec bwrap --unshare-all --unshare-user --uid 65534 --gid 65534 --hostname box --cap-drop ALL --die-with-parent --new-session --clearenv \
+    --box) # no exec: --die-with-parent means the parent's thread, and a server's threads come and go
+        bwrap --unshare-all --unshare-user --uid 65534 --gid 65534 --hostname box --cap-drop ALL --die-with-parent --new-session --clearenv \
             --ro-bind /usr /usr --tmpfs /usr/local --remount-ro /usr/local --symlink usr/lib /lib --symlink usr/lib64 /lib64 --symlink usr/bin /bin \
             --ro-bind-try /etc/fonts{,} --ro-bind-try /etc/libreoffice{,} --ro-bind-try /etc/alternatives{,} --ro-bind-try /etc/ghostscript{,} \
             --ro-bind-try /var/cache/fontconfig{,} --ro-bind-try /var/lib/ghostscript{,} --ro-bind "$self" /convert.sh \

@@ -124,6 +124,48 @@ public sealed class ConversionTests(PrintApi api) : IClassFixture<PrintApi>, IDi
         Assert.Equal(HttpStatusCode.NoContent, taken.StatusCode);
     }
 
+    [Theory]
+    [InlineData(1_000, "docx")]
+    [InlineData(60_000, null)]
+    public void Archive_WhoseDirectoryWouldFillTheServersMemory_IsNotRead(int entries, string? format)
+    {
+        var path = Path.Combine(_samples.Folder, "a.docx");
+        using (var archive = ZipFile.Open(path, ZipArchiveMode.Create))
+        {
+            for (var number = 0; number < entries; number++)
+            {
+                archive.CreateEntry($"word/{number}");
+            }
+        }
+
+        Assert.Equal(format, Api.Printing.DocumentFormats.Of(path, "a.docx"));
+    }
+
+    [Fact]
+    public async Task Box_WhoseStartingThreadEnds_GoesOn()
+    {
+        System.Diagnostics.Process box = null!;
+        var thread = new Thread(() =>
+        {
+            box = System.Diagnostics.Process.Start(new System.Diagnostics.ProcessStartInfo("bash", [Script, "--box"])
+            {
+                UseShellExecute = false,
+                RedirectStandardInput = true,
+                RedirectStandardOutput = true,
+            })!;
+            // more than a pipe holds: when it is written, the box is reading
+            box.StandardInput.Write($"pdf 200001 fit color\n{new string('a', 200_000)}");
+        });
+        thread.Start();
+        thread.Join();
+
+        using (box)
+        {
+            await box.StandardInput.WriteAsync('a');
+            Assert.StartsWith("200001\na", await box.StandardOutput.ReadToEndAsync(Cancel), StringComparison.Ordinal);
+        }
+    }
+
     [Fact]
     public async Task ContractsUpload_OfAPhoto_IsRefusedAsBefore()
     {

@@ -212,6 +212,35 @@ public sealed class IppTests(PrintApi api) : IClassFixture<PrintApi>, IDisposabl
         await stranger.ShouldBeProblemAsync(HttpStatusCode.Forbidden, "member_none");
     }
 
+    [Fact]
+    public async Task Documents_OfOneMemberThatNeverEnd_AreSpooledTwoAtATime()
+    {
+        var printer = await NewPrinterAsync();
+        var address = new Uri(printer.Address);
+        using System.Net.Sockets.TcpClient one = new(address.Host, address.Port), two = new(address.Host, address.Port), three = new(address.Host, address.Port);
+        byte[] begun =
+        [
+            .. Encoding.ASCII.GetBytes($"POST {address.AbsolutePath} HTTP/1.1\r\nHost: {address.Authority}\r\nContent-Length: 900000\r\n\r\n"),
+            .. Request(printer, IppPrinter.Operation.PrintJob, []), .. new byte[50_000],
+        ];
+
+        await await Task.WhenAny(((System.Net.Sockets.TcpClient[])[one, two, three]).Select(async client =>
+        {
+            await client.GetStream().WriteAsync(begun, Cancel);
+            await client.GetStream().ReadExactlyAsync(new byte[1], Cancel);
+        }));
+
+        Assert.Equal(0x507, (await AskAsync(printer, IppPrinter.Operation.PrintJob, PdfBuilder.Pages(1))).Code);
+        await PrintAsync(await NewPrinterAsync(), PdfBuilder.Pages(1));
+    }
+
+    private static byte[] Request(Printer printer, IppPrinter.Operation operation, IppValues[] attributes)
+    {
+        List<IppValues> all =
+            [new(IppTag.Charset, "attributes-charset", "utf-8"), new(IppTag.Language, "attributes-natural-language", "en"), new(IppTag.Uri, "printer-uri", printer.Address), .. attributes];
+        return [.. new IppMessage(0x0200, (ushort)operation, 1, [(IppTag.Operation, all)]).Write()];
+    }
+
     /// <summary>Of a new member, unless one is named.</summary>
     private async Task<Printer> NewPrinterAsync(string language = "en", (long Id, string Number)? member = null)
     {
@@ -238,9 +267,7 @@ public sealed class IppTests(PrintApi api) : IClassFixture<PrintApi>, IDisposabl
 
     private async Task<IppMessage> AskAsync(Printer printer, IppPrinter.Operation operation, byte[] document, params IppValues[] attributes)
     {
-        List<IppValues> all =
-            [new(IppTag.Charset, "attributes-charset", "utf-8"), new(IppTag.Language, "attributes-natural-language", "en"), new(IppTag.Uri, "printer-uri", printer.Address), .. attributes];
-        using var request = new ByteArrayContent([.. new IppMessage(0x0200, (ushort)operation, 1, [(IppTag.Operation, all)]).Write(), .. document]);
+        using var request = new ByteArrayContent([.. Request(printer, operation, attributes), .. document]);
         using var answer = await api.Anyone.PostAsync(new Uri(printer.Address).AbsolutePath.ToUri(), request, Cancel);
         return await IppMessage.ReadAsync(await answer.EnsureSuccessStatusCode().Content.ReadAsStreamAsync(Cancel), Cancel);
     }
