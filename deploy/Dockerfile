@@ -1,11 +1,28 @@
-# The images of a silo and of a server (docs/operate/containers.md). From the root of the repository:
+# The images of a silo, a server and the converter of documents (docs/operate/containers.md). From the root of the repository:
 #   docker build -f deploy/Dockerfile --target silo -t actors-silo .
 #   docker build -f deploy/Dockerfile --target api -t actors-api .
+#   docker build -f deploy/Dockerfile --target converter -t actors-converter .
 
 # The base is any Linux with glibc, libstdc++, OpenSSL, CA certificates, tzdata and bash.
 ARG BASE_IMAGE=mcr.microsoft.com/dotnet/runtime-deps:10.0
 ARG SDK_IMAGE=mcr.microsoft.com/dotnet/sdk:10.0
 ARG NODE_IMAGE=docker.io/library/node:22-slim
+ARG DEBIAN_IMAGE=docker.io/library/debian:12-slim
+
+# Opens what strangers send: run it without a network. Its argument is a socket's path, or a port.
+FROM $DEBIAN_IMAGE AS converter
+# Liberation, Carlito and Caladea have the measures of Microsoft's fonts, so that pages break where they did.
+RUN mkdir -p /usr/share/man/man1 && apt-get update -qq && DEBIAN_FRONTEND=noninteractive apt-get install -y -qq --no-install-recommends \
+        tini socat libvips-tools img2pdf poppler-utils ghostscript cups-filters-core-drivers \
+        libreoffice-writer-nogui libreoffice-calc-nogui libreoffice-impress-nogui \
+        fonts-dejavu-core fonts-liberation2 fonts-crosextra-carlito fonts-crosextra-caladea >/dev/null \
+    && rm -rf /var/lib/apt/lists/* /var/cache/apt && install -d -o 1655 -g 1655 /converter
+COPY api/Printing/convert.sh /
+RUN chmod a+r /convert.sh
+USER 1655:1655
+# as the first process socat would count the orphans of a killed conversion as its connections, and begin the next one too early
+ENTRYPOINT ["tini", "--", "bash", "/convert.sh", "--listen"]
+CMD ["/converter/socket"]
 
 FROM $NODE_IMAGE AS pages
 WORKDIR /src/web

@@ -14,7 +14,7 @@ x-service: &service
 x-build: &build
   context: ..
   dockerfile: deploy/Dockerfile
-  args: [BASE_IMAGE, SDK_IMAGE, NODE_IMAGE]
+  args: [BASE_IMAGE, SDK_IMAGE, NODE_IMAGE, DEBIAN_IMAGE]
 
 x-program: &program
   <<: *service
@@ -27,6 +27,7 @@ x-program: &program
     PGPASSWORD: &password ${ACTORS_PASSWORD:?write a password for the database into deploy/.env}
     ConnectionStrings__Redis: "!/redis/redis.sock"
     Public__Url: https://${ACTORS_NAME:?write the host name of this server into deploy/.env}
+    Print__Converter: /converter/socket
     # the engine chooses the proxy's address; the proxy drops the X-Forwarded headers of clients
     Proxy__Known: 10.0.0.0/8,172.16.0.0/12,192.168.0.0/16
   volumes: ["redis:/redis:ro"]
@@ -53,7 +54,9 @@ services:
     build: { <<: *build, target: api }
     deploy: { replicas: 2 }
     networks: [front, back]
+    volumes: ["redis:/redis:ro", "converter:/converter:ro"]
     depends_on:
+      converter: { condition: service_started }
       silo: { condition: service_healthy }
 
   silo:
@@ -65,6 +68,18 @@ services:
     depends_on:
       postgres: { condition: service_healthy }
       redis: { condition: service_healthy }
+
+  # Turns photos and office files into PDF. It has no network and no settings; servers reach it by a socket in its volume.
+  converter:
+    <<: *service
+    image: actors-converter
+    pull_policy: never
+    build: { <<: *build, target: converter }
+    network_mode: none
+    mem_limit: 2g
+    pids_limit: 128
+    volumes: ["converter:/converter"]
+    tmpfs: ["/tmp:size=512m,mode=1777"]
 
   postgres:
     <<: *service
@@ -103,6 +118,7 @@ networks:
 
 volumes:
   certificates:
+  converter:
   postgres:
   postgres-socket:
   redis:

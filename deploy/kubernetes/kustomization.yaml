@@ -7,8 +7,10 @@ resources:
   - silo.yaml
   - api.yaml
   - network.yaml
+  - converter.yaml
 # The settings of both programs. Its name gets a hash, so a change replaces the pods.
 configMapGenerator:
   - name: settings
     literals:
       - Public__Url=https://counter.example.org
+      - Print__Converter=converter:7000

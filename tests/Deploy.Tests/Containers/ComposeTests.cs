@@ -38,6 +38,7 @@ public sealed class ComposeTests(Engine engine, ITestOutputHelper output) : ICla
         });
         await StepAsync("confined", CheckContainersAsync);
         await StepAsync("a scan, a print, badges, the console", UseAsync);
+        await StepAsync("a table and a photo, converted", ConvertAsync);
         await StepAsync("the client's address", CheckAddressAsync);
         await StepAsync("a silo killed", () => KillAsync("actors-silo-2"));
         await StepAsync("a server and Redis killed", async () =>
@@ -104,6 +105,21 @@ public sealed class ComposeTests(Engine engine, ITestOutputHelper output) : ICla
         Assert.Contains(Zone, await Client.GetStringAsync("/api/settings?search=Public", Cancel), StringComparison.Ordinal);
         await using var desk = await Desk.OpenAsync(s_site, "/console/campaigns", Client.DefaultRequestHeaders.Authorization!.Parameter);
         await desk.Row("Fair").WaitForAsync();
+    }
+
+    private async Task ConvertAsync()
+    {
+        foreach (var name in (string[])["table.xlsx", "photo.heic"])
+        {
+            var pin = (string?)(await PostAsync("/print/file", new { filename = name }))["pin"];
+            using var content = new ByteArrayContent(await File.ReadAllBytesAsync(Path.Combine(engine.Clone, "tests/samples", name), Cancel));
+            using var answer = await Client.PutAsync($"/api/print/files/{pin}/document", content, Cancel);
+            Assert.True(answer.IsSuccessStatusCode, await answer.Content.ReadAsStringAsync(Cancel));
+        }
+
+        var inside = await engine.RunAsync("docker exec actors-converter-1 bash -c 'env; ls /sys/class/net'");
+        Assert.DoesNotMatch("PASSWORD|eth0", inside);
+        Assert.Empty((await Client.GetFromJsonAsync<JsonNode>("/readyz", Cancel))!["printing"]!["missing"]!.AsArray());
     }
 
     /// <summary>A wrong guess counts against its sender: not against the proxy, nor an address that he made up.</summary>

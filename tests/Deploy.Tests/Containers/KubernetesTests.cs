@@ -75,6 +75,7 @@ public sealed class KubernetesTests(Engine engine) : IClassFixture<Engine>
 
         var ingress = (await GetAsync<V1Namespace>("namespace default")).Metadata;
         var parties = new Dictionary<string, V1ObjectMeta> { ["ingress"] = ingress, ["api"] = api.Metadata, ["silo"] = silo.Metadata };
+        parties["converter"] = (await GetAsync<V1Deployment>("deployment converter")).Spec.Template.Metadata;
         var admitted =
             from policy in (await GetAsync<V1NetworkPolicyList>("networkpolicies")).Items
             from target in parties
@@ -84,7 +85,7 @@ public sealed class KubernetesTests(Engine engine) : IClassFixture<Engine>
             where entry.FromProperty.Any(peer => Selects((peer.PodSelector ?? peer.NamespaceSelector).MatchLabels, source.Value))
             from port in entry.Ports
             select $"{source.Key} > {target.Key}:{port.Port.Value}";
-        Assert.Equal([$"ingress > api:{served}", $"silo > silo:{PortOf(silo, "silo")}", $"api > silo:{PortOf(silo, "gateway")}"], admitted);
+        Assert.Equal([$"ingress > api:{served}", "api > converter:7000", $"silo > silo:{PortOf(silo, "silo")}", $"api > silo:{PortOf(silo, "gateway")}"], admitted);
     }
 
     /// <summary>The first silo is healthy: only Kubernetes can tell the second that its pod is gone.</summary>

@@ -9,7 +9,7 @@ run=/run/actors-tests-$(cksum <<<"$dir" | cut -d' ' -f1) # the path of a socket 
 variables=(
     PATH="$dir/bin:$dir/tools/bin:$PATH" DOCKER_HOST="unix://$run/engine.sock" DOCKER_BUILDKIT=0
     CONTAINERS_CONF="$dir/containers.conf" CONTAINERS_STORAGE_CONF="$dir/storage.conf" BUILDAH_ISOLATION=chroot BUILDAH_FORMAT=docker
-    BASE_IMAGE=localhost/base SDK_IMAGE=localhost/tools NODE_IMAGE=localhost/tools
+    BASE_IMAGE=localhost/base DEBIAN_IMAGE=localhost/base SDK_IMAGE=localhost/tools NODE_IMAGE=localhost/tools
     POSTGRES_IMAGE=localhost/postgres REDIS_IMAGE=localhost/redis PROXY_IMAGE=localhost/proxy
 )
 export "${variables[@]}"
@@ -46,7 +46,7 @@ END
 #!/bin/bash
 case $1 in
     compose) exec docker-compose "${@:2}" ;;
-    build) exec podman build --build-arg={BASE,SDK,NODE}_IMAGE "${@:2}" ;;
+    build) exec podman build --build-arg={BASE,SDK,NODE,DEBIAN}_IMAGE "${@:2}" ;;
     *) exec podman "$@" ;;
 esac
 END

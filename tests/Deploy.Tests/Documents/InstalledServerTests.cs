@@ -23,6 +23,26 @@ public sealed class InstalledServerTests(InstalledMachine machine) : IClassFixtu
     }
 
     [Fact]
+    public async Task Converter_AsAService_ConvertsAndSeesNothingOfTheMachine()
+    {
+        await using var guide = machine.Open("deploy/README.md");
+        await machine.InstallAsync("--download-only fonts-liberation2 fonts-crosextra-carlito fonts-crosextra-caladea");
+        await guide.RunSectionAsync("Photos and office files", Cancel);
+
+        await guide.TypeAsync($$"""
+            {{Ready}}
+            for name in letter.docx photo.heic; do
+                PIN=$(curl -H "Authorization: Bearer $TOKEN" localhost:5080/print/file --json '{"filename":"a"}' | jq -r .pin)
+                curl -T /mnt/tests/samples/$name localhost:5080/api/print/files/$PIN/document
+            done
+            BOX=/proc/$(systemctl show actors-convert -P MainPID)
+            ls $BOX/root/etc/passwd # fails
+            ls $BOX/root/var/lib/private # fails
+            [ $(readlink $BOX/ns/net) != $(readlink /proc/1/ns/net) ]
+            """, Cancel);
+    }
+
+    [Fact]
     public async Task LostToken_IsReplacedAndRevoked()
     {
         await using var guide = machine.Open("docs/operate/faults.md");
