@@ -59,6 +59,10 @@ public sealed class ClusterGuideTests
             await guide.RunSectionAsync("Restore", Cancel);
             Assert.Equal(3, before.Split('\n').Length);
             Assert.Equal(before, await guide.TypeAsync(Campaigns, Cancel));
+
+            // with programs that the script builds itself, as it does for a reader of the guide
+            await guide.TypeAsync("CLUSTER_API= CLUSTER_SILO= deploy/local-cluster.sh upgrade", Cancel);
+            Assert.Equal(before, await guide.TypeAsync(Campaigns, Cancel));
             await guide.RunSectionAsync("Stop", Cancel);
         }
         finally
