@@ -10,8 +10,7 @@ public sealed class AlarmFixture : IAsyncLifetime
     private const int Silos = 3;
     private static readonly TimeSpan Patience = TimeSpan.FromMinutes(6);
 
-    private string _connectionString = "";
-    private SiloProcess[] _silos = [];
+    private SupervisedSilo[] _silos = [];
     private IHost _client = null!;
 
     /// <summary>The database's server.</summary>
@@ -21,24 +20,21 @@ public sealed class AlarmFixture : IAsyncLifetime
     public IGrainFactory Grains => _client.Services.GetRequiredService<IGrainFactory>();
 
     /// <summary>One of the silos.</summary>
-    public SiloProcess Silo => _silos[0];
+    public SiloProcess Silo => _silos[0].Process;
 
     public async ValueTask InitializeAsync()
     {
         using var bound = new CancellationTokenSource(Patience);
         Server = await PostgresServer.StartAsync();
-        _connectionString = await Server.CreateDatabaseAsync("alarms");
-        _silos = await Task.WhenAll(Enumerable.Range(0, Silos).Select(_ => SiloProcess.StartProgramAsync(Program, _connectionString, bound.Token)));
-        _client = AlarmHost.Build(["--ConnectionStrings:Actors", _connectionString, "--Logging:LogLevel:Default", "None"], holdsGrains: false);
+        var database = await Server.CreateDatabaseAsync("alarms");
+        _silos = [.. Enumerable.Range(0, Silos).Select(_ => new SupervisedSilo(cancel => SiloProcess.StartProgramAsync(Program, database, cancel)))];
+        await Task.WhenAll(_silos.Select(silo => silo.StartAsync(bound.Token)));
+        _client = AlarmHost.Build(["--ConnectionStrings:Actors", database, "--Logging:LogLevel:Default", "None"], holdsGrains: false);
         await _client.StartAsync(bound.Token);
     }
 
     /// <summary>Starts another in the stead of the silo that was killed.</summary>
-    public async Task ReplaceAsync(CancellationToken cancellationToken)
-    {
-        await _silos[0].DisposeAsync();
-        _silos[0] = await SiloProcess.StartProgramAsync(Program, _connectionString, cancellationToken);
-    }
+    public Task ReplaceAsync(CancellationToken cancellationToken) => _silos[0].StartAsync(cancellationToken);
 
     public async ValueTask DisposeAsync()
     {

@@ -13,6 +13,7 @@ public sealed class SecretsInLogsTests(ApiFactory api) : IClassFixture<ApiFactor
         ["code"] = "7K2M9QXD",
         ["key"] = "pX2v0cVdTnq1m4i3sZ8yQw",
         ["token"] = "qY3w1dWeUor2n5j4tA9zRx",
+        ["secret"] = "m4k7xq2vd9hs3bw8ncz5rt6yfp",
         ["person"] = "b1946ac92492d2347c6235b4d2611184",
         ["filename"] = "2026-12-18-K3JH5G7F8D9S0A1Q2W3E4R5T6Y7U8I9O.pdf",
         ["ds_id"] = "87654321",
@@ -22,7 +23,7 @@ public sealed class SecretsInLogsTests(ApiFactory api) : IClassFixture<ApiFactor
     };
 
     /// <summary>What opens nothing and is known to many.</summary>
-    private static readonly HashSet<string> s_public = new(["slug", "eventId", "fileId", "memberId", "printId", "readerId", "campaign", "year", "month", "group", "template", "documentName", "reference", "name", "*grainName", "*path", "**path", "*address", "page"], StringComparer.Ordinal);
+    private static readonly HashSet<string> s_public = new(["slug", "eventId", "fileId", "job", "memberId", "printId", "readerId", "campaign", "year", "month", "group", "template", "documentName", "reference", "name", "*grainName", "*path", "**path", "*address", "page"], StringComparer.Ordinal);
 
     /// <summary>Routes whose parameter of a name above is a public one.</summary>
     private static readonly HashSet<string> s_exceptions = new(
