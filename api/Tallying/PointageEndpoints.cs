@@ -184,7 +184,7 @@ internal sealed class TallySync(IGrainFactory grains, TimeProvider time)
             rest = rest[part.Length..];
             var list = rest.IsEmpty && request.Limit > 0 ? new ListEvents(request.After, request.Limit) : null;
             var command = new SyncScans(part, request.ReaderNow, request.More || !rest.IsEmpty, list, request.Unsent + rest.Length);
-            var outcome = await Retry.UntilAnsweredAsync(_ => reader.SyncAsync(command), Deadline, time, cancellationToken);
+            var outcome = await SyncAsync(reader, command, cancellationToken);
             results.AddRange(outcome.Results);
             if (!rest.IsEmpty && outcome.Status == ReaderStatus.Usable)
             {
@@ -211,5 +211,18 @@ internal sealed class TallySync(IGrainFactory grains, TimeProvider time)
 
         var counts = new Dictionary<Guid, int>();
         return [.. scans.Take(ScansPerCall).TakeWhile(scan => (counts[scan.CertificateId] = counts.GetValueOrDefault(scan.CertificateId) + 1) <= ScansPerCertificate)];
+    }
+
+    /// <summary>
+    /// Asks a second time when a certificate was too slow: a silo that has just started can take longer over its first scans than a
+    /// reader's grain waits for them.
+    /// </summary>
+    private async Task<SyncOutcome> SyncAsync(IReaderGrain reader, SyncScans command, CancellationToken cancellationToken)
+    {
+        var began = time.GetTimestamp();
+        var outcome = await AskAsync();
+        return outcome.Results.Any(static result => result.Outcome == ScanOutcome.Unconfirmed) && time.GetElapsedTime(began) < Deadline / 2 ? await AskAsync() : outcome;
+
+        Task<SyncOutcome> AskAsync() => Retry.UntilAnsweredAsync(_ => reader.SyncAsync(command), Deadline - time.GetElapsedTime(began), time, cancellationToken);
     }
 }

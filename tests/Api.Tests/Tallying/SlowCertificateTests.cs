@@ -1,0 +1,41 @@
+using Microsoft.Data.Sqlite;
+
+namespace Actors.Api.Tests.Tallying;
+
+public sealed class SlowCertificateTests
+{
+    private static CancellationToken Cancel => TestContext.Current.CancellationToken;
+
+    /// <summary>A locked database stands for a silo that has just started.</summary>
+    [Fact]
+    public async Task Scan_DecidedOnlyAfterItsReadersGrainGaveUp_IsAnsweredInTheSameRequest()
+    {
+        await using var server = await ApiProcess.StartAsync(Cancel, "--Tally:CallTimeout", "00:00:03");
+        using var client = server.CreateClient();
+        var (reader, certificate) = (Guid.NewGuid(), Guid.NewGuid().ToString());
+        (await client.PutAsJsonAsync("/api/campaigns/fair", new { name = "Fair" }, Cancel)).EnsureSuccessStatusCode().Dispose();
+        await PostAsync($"/qrcode/fair/save-reader/{reader}", new { enable_tallying = true });
+        await PostAsync($"/qrcode/fair/save-certificate/{certificate}", new { data = new { name = "Ada" } });
+        Assert.Equal("first", await ScanAsync());
+
+        Task<string?> scanning;
+        await using (var database = new SqliteConnection($"Data Source={Path.Combine(server.DataPath, "actors.db")};Pooling=false"))
+        {
+            await database.OpenAsync(Cancel);
+            await using var writing = await database.BeginTransactionAsync(Cancel);
+            scanning = ScanAsync();
+            while (!scanning.IsCompleted && !server.Output.Contains("did not decide", StringComparison.Ordinal))
+            {
+                await Task.Delay(TimeSpan.FromMilliseconds(10), TimeProvider.System, Cancel);
+            }
+        }
+
+        Assert.Equal("duplicate", await scanning);
+        Assert.Contains("did not decide", server.Output, StringComparison.Ordinal);
+
+        async Task<JsonNode> PostAsync(string path, object body) => await TallyCampaign.DataAsync(await client.PostAsJsonAsync(path, body, Cancel));
+
+        async Task<string?> ScanAsync() =>
+            (string?)(await PostAsync($"/pointage/?uuid={reader}", new { events = new[] { TallyCampaign.Scan(certificate) } }))["outcomes"]!.AsObject().Single().Value!["outcome"];
+    }
+}
