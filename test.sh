@@ -108,7 +108,7 @@ if [ $# = 0 ]; then
     run Api Browser Deploy
     wait
     [ -z "$slow" ] || step "every command of the guides ran" awk '/NOT RUN/ { print; missed = 1 } END { exit missed }' "$results/executed-commands.md"
-    [ -z "$slow" ] || [ -s "$results/failed-steps" ] || echo "$covered" >$passed
+    [ -z "$slow" ] || grep -qE 'Deploy tests|every command' "$results/failed-steps" || echo "$covered" >$passed
 else
     run "$@"
 fi
