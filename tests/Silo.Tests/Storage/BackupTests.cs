@@ -90,6 +90,7 @@ public sealed class BackupTests : IDisposable
         await FillAsync(serving, Rows.Next());
         var (tables, orleans) = (serving.GetRequiredService<Tables>(), serving.GetRequiredService<OrleansDatabase>().Source);
         using var enough = CancellationTokenSource.CreateLinkedTokenSource(Cancel);
+        var begun = new TaskCompletionSource(TaskCreationOptions.RunContinuationsAsynchronously);
         var writing = Task.Run(async () =>
         {
             await using var state = await orleans.OpenConnectionAsync(Cancel);
@@ -97,9 +98,11 @@ public sealed class BackupTests : IDisposable
             {
                 await tables.WriteAsync("UPDATE mail SET tries = tries + 1", parameters: null, Cancel);
                 await state.ExecuteAsync("UPDATE grain_state SET version = version + 1");
+                begun.TrySetResult();
             }
         }, Cancel);
 
+        await await Task.WhenAny(begun.Task, writing);
         var backup = await source.BackUpAsync();
         await enough.CancelAsync();
         await writing;
@@ -108,7 +111,7 @@ public sealed class BackupTests : IDisposable
         await target.RestoreAsync(backup);
         using var copy = Connect(target);
         var (mail, state) = await copy.QuerySingleAsync<(long, long)>("SELECT tries, version FROM mail, grain_state");
-        Assert.True(state > 1, "nothing was written meanwhile");
+        Assert.True(state > 1, "the backup lacks what was written before it began");
         Assert.InRange(mail - state, 0, 1);
     }
 
