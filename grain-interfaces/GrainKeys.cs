@@ -23,6 +23,9 @@ public static class GrainKeys
     /// <summary>The directory of a campaign's readers.</summary>
     public static IReaderDirectoryGrain GetReaderDirectoryGrain(this IGrainFactory grains, string slug) => grains.GetGrain<IReaderDirectoryGrain>("campaign:" + slug);
 
+    /// <summary>The directory of a campaign's phones.</summary>
+    public static IPeerDirectoryGrain GetPeerDirectoryGrain(this IGrainFactory grains, string slug) => grains.GetGrain<IPeerDirectoryGrain>("campaign:" + slug);
+
     public static ICertificateGrain GetCertificateGrain(this IGrainFactory grains, Guid id) => grains.GetGrainQuickly<ICertificateGrain>($"certificate:{id:N}");
 
     public static IProbeGrain GetProbeGrain(this IGrainFactory grains, Guid id) => grains.GetGrain<IProbeGrain>($"probe:{id:N}");

@@ -30,6 +30,20 @@ internal static class Examples
         {"err":0,"data":{"readers":[{"reader":"3f2504e0-4f89-41d3-9a0c-0305e82c3301","reader_name":"South door","contact":1795350000.125}]}}
         """;
 
+    public const string PeerReport = """
+        {"key":"MFkwEwYHKoZIzj0CAQYIKoZIzj0DAQcDQgAEYP7UuiVanTHJYet0xjVtaMBJuJI7Yfps5mliLmDyn7Z5A/4QCLi8maQa6elWKLxk8vGyDC1+n1F3o8KU1EYimQ==",
+        "calls":[{"phone":"7c9e6679-7425-80de-944b-e07fc1f90ae7","code":"AL1:…"}]}
+        """;
+
+    public const string PeerNews = """
+        {"err":0,"data":{"pass":{"text":"…","signature":"…"},"passKey":"MFkw…","revocations":{"text":"…","signature":"…"},
+        "phones":["7c9e6679-7425-80de-944b-e07fc1f90ae7"],"calls":[{"phone":"7c9e6679-7425-80de-944b-e07fc1f90ae7","code":"AL1:…","answers":"AL1:…"}]}}
+        """;
+
+    public const string Relay = """{"passes":[{"text":"…","signature":"…"}],"scans":[{"text":"…","signature":"…"}]}""";
+
+    public const string Relayed = """{"err":0,"data":{"outcomes":{"11111111-1111-4111-8111-111111111111":"first"}}}""";
+
     public const string Metadata = """{"err":0,"data":{"seat":"A2"}}""";
 
     public const string SaveCertificate = """

@@ -31,6 +31,7 @@ internal static class PointageEndpoints
             .WithExample(answer: Examples.Found).WithName("readerCode").WithSummary("The certificate of a typed short code.");
         pages.MapGet("/qrcode/{campaign}/read-metadata/{reader}", MetadataAsync)
             .WithExample(answer: Examples.Metadata).WithName("readMetadata").WithSummary("Of a certificate's metadata, what this reader may read.");
+        pages.MapPeers();
     }
 
     private static async Task<IResult> SyncAsync(HttpContext http, TallySync sync, string? uuid)
@@ -183,7 +184,7 @@ internal sealed class TallySync(IGrainFactory grains, TimeProvider time)
             var part = FirstPart(rest);
             rest = rest[part.Length..];
             var list = rest.IsEmpty && request.Limit > 0 ? new ListEvents(request.After, request.Limit) : null;
-            var command = new SyncScans(part, request.ReaderNow, request.More || !rest.IsEmpty, list, request.Unsent + rest.Length);
+            var command = new SyncScans(part, request.ReaderNow, request.More || !rest.IsEmpty, list, request.Unsent + rest.Length, request.Relayed);
             var outcome = await SyncAsync(reader, command, cancellationToken);
             results.AddRange(outcome.Results);
             if (!rest.IsEmpty && outcome.Status == ReaderStatus.Usable)

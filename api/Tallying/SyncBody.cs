@@ -10,8 +10,9 @@ namespace Actors.Api.Tallying;
 /// <param name="Limit">Events it wants at most; 0 for no list.</param>
 /// <param name="More">Whether its next request belongs to the same synchronisation.</param>
 /// <param name="Unsent">How many scans it holds beside these, when it told.</param>
+/// <param name="Relayed">Whether another reader's phone brings them.</param>
 internal sealed record SyncRequest(
-    ImmutableArray<ScanReport> Scans, long After, bool NumericCursor, DateTimeOffset? ReaderNow, int Limit, bool More, int? Unsent = null)
+    ImmutableArray<ScanReport> Scans, long After, bool NumericCursor, DateTimeOffset? ReaderNow, int Limit, bool More, int? Unsent = null, bool Relayed = false)
 {
     /// <summary>Scans in one request at most.</summary>
     public const int MaxScans = 10_000;

@@ -17,6 +17,7 @@ internal static class TallyingExtensions
         services.AddSingleton<CodeService>();
         services.AddHostedService<CodeMailer>();
         services.AddSingleton<TallySync>();
+        services.AddSingleton<PeerService>();
         services.AddSingleton<PollCache>();
         services.AddSingleton<AttendanceService>();
         services.AddSingleton<ReaderService>();

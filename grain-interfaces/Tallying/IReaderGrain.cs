@@ -90,8 +90,10 @@ public enum ReaderStatus
 /// <param name="More">Whether another call follows that is part of the same synchronisation.</param>
 /// <param name="List">What the page asks for in the same breath, or null.</param>
 /// <param name="Unsent">How many scans the page holds beside these, when it told.</param>
+/// <param name="Relayed">Whether another reader's phone brings them: that says nothing of this reader's page, or of what it still holds.</param>
 [GenerateSerializer, Immutable, Alias("actors.tallying.sync-scans")]
-public sealed record SyncScans(ImmutableArray<ScanReport> Events, DateTimeOffset? ReaderNow, bool More = false, ListEvents? List = null, int? Unsent = null);
+public sealed record SyncScans(
+    ImmutableArray<ScanReport> Events, DateTimeOffset? ReaderNow, bool More = false, ListEvents? List = null, int? Unsent = null, bool Relayed = false);
 
 /// <summary>Asks for events of the whole campaign after a place in its log, in order.</summary>
 /// <param name="After">A cursor, 0 for the last 24 hours.</param>

@@ -40,6 +40,15 @@ internal sealed class CertificateSecret(ImmutableArray<byte> secret)
     /// <summary>The uuid of an imported person: the same each time, and telling nothing of who it is.</summary>
     public Guid IdOf(string person) => HashedUuid.Of(HMACSHA256.HashData(secret.AsSpan(), Encoding.UTF8.GetBytes($"person:{person}")));
 
+    /// <summary>The key that signs the passes of phones. It signs no certificate, and stays when those keys are rotated.</summary>
+    public ECDsa CreatePassKey()
+    {
+        var scalar = Hash("pass", Guid.Empty);
+        // below the order of the curve
+        scalar[0] &= 0x7F;
+        return ECDsa.Create(new ECParameters { Curve = ECCurve.NamedCurves.nistP256, D = scalar });
+    }
+
     private byte[] Hash(string use, Guid certificate) => HMACSHA256.HashData(secret.AsSpan(), Encoding.UTF8.GetBytes($"{use}:{certificate:D}"));
 }
 

@@ -83,20 +83,24 @@ internal sealed partial class ReaderGrain(
         }
 
         instruments.SyncSize.Record(command.Events.Length);
-        _gossip!.Saw(new ReaderContact(Id, _reader!.Name, now, _unsent));
-        var answers = await DecideAsync(_reader, command, now);
+        if (!command.Relayed)
+        {
+            _gossip!.Saw(new ReaderContact(Id, _reader!.Name, now, _unsent));
+        }
+
+        var answers = await DecideAsync(_reader!, command, now);
         if (command.Unsent is { } others)
         {
             // the page also keeps what was not decided
             _unsent = others + command.Events.Count(report => !answers.ContainsKey((report.EventId, report.CertificateId)));
-            _gossip.Saw(new ReaderContact(Id, _reader.Name, time.GetUtcNow(), _unsent));
+            _gossip!.Saw(new ReaderContact(Id, _reader!.Name, time.GetUtcNow(), _unsent));
         }
 
         return new(
             status,
             [.. command.Events.Select(report => Answer(report, answers.GetValueOrDefault((report.EventId, report.CertificateId))))],
-            _gossip.Counters,
-            command.List is { } list ? await ReadAsync(_reader, list) : null);
+            _gossip!.Counters,
+            command.List is { } list ? await ReadAsync(_reader!, list) : null);
     }
 
     public async Task<Guid> WatchAsync(IPushObserver observer, Guid known)
@@ -182,11 +186,15 @@ internal sealed partial class ReaderGrain(
             _floor.Recall(await tallyLog.FindSyncAsync(Id));
         }
 
-        var (offset, notBefore) = (TimeCorrection.Offset(now, command.ReaderNow), _floor.Begin(now));
+        var (offset, notBefore) = (TimeCorrection.Offset(now, command.ReaderNow), command.Relayed ? _floor.Last : _floor.Begin(now));
         var scans = command.Events.DistinctBy(report => (report.EventId, report.CertificateId))
             .Select(report => ReceivedScan.Of(reader, report, now, offset, notBefore)).ToList();
         var answers = await new CertificateService(GrainFactory, tallyLog, time, options.Value, log).DecideAsync(scans);
-        _floor.End(now, command.More, isWhole: answers.Count == scans.Count);
+        if (!command.Relayed)
+        {
+            _floor.End(now, command.More, isWhole: answers.Count == scans.Count);
+        }
+
         if (scans.Count > 0 && _floor.Last - _noted >= BetweenNotes)
         {
             // for the next activation, which may find it that much too early

@@ -9,6 +9,10 @@ internal sealed class TallyingOptions : ISettings
     [Range(typeof(TimeSpan), "00:01:00", "365.00:00:00")]
     public TimeSpan RecentWindow { get; set; } = TimeSpan.FromHours(24);
 
+    /// <summary>How long a phone may link with others after it last reached the server. Default: 12 hours.</summary>
+    [Range(typeof(TimeSpan), "00:01:00", "7.00:00:00")]
+    public TimeSpan PassLifetime { get; set; } = TimeSpan.FromHours(12);
+
     /// <summary>Certificates that one synchronisation asks at the same time. Default: 64.</summary>
     [Range(1, 1_000)]
     public int FanOut { get; set; } = 64;

@@ -247,7 +247,9 @@ public sealed class AccessTests : IAsyncLifetime
         reader                    GET    /pointage/certificates
         own reader                GET    /pointage/code/{code}
         reader                    GET    /pointage/configuration
+        reader                    POST   /pointage/peers
         reader                    GET    /pointage/readers
+        reader                    POST   /pointage/relay
         anyone                    GET    /print
         print.terminal.service    POST   /print/admin/reboot
         print.terminal.service    POST   /print/admin/update

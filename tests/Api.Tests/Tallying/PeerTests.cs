@@ -1,0 +1,215 @@
+using System.Security.Cryptography;
+
+namespace Actors.Api.Tests.Tallying;
+
+public sealed class PeerTests(TallyApi api) : IClassFixture<TallyApi>
+{
+    private static CancellationToken Cancel => TestContext.Current.CancellationToken;
+
+    [Fact]
+    public async Task Pass_OfAPhone_IsSignedForHoursAndTellsNoSecret()
+    {
+        using var campaign = await api.NewCampaignAsync();
+        using var phone = await Peer.OpenAsync(campaign, "Nord");
+
+        var news = await phone.ReportAsync();
+
+        using var key = ECDsa.Create();
+        key.ImportSubjectPublicKeyInfo(Convert.FromBase64String((string)news["passKey"]!), out _);
+        Assert.True(key.VerifyData(
+            Encoding.UTF8.GetBytes((string)news["pass"]!["text"]!), Convert.FromBase64String((string)news["pass"]!["signature"]!), HashAlgorithmName.SHA256));
+        var pass = Said(news["pass"]!);
+        Assert.Equal(("Nord", await campaign.PublicIdAsync(phone.Reader)), ((string?)pass["name"], (string?)pass["reader"]));
+        Assert.Equal(12 * 3600, (decimal)pass["expires"]! - (decimal)pass["issued"]!);
+        Assert.DoesNotContain(phone.Reader, news.ToJsonString(), StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public async Task Pass_ForAnothersKey_IsOfAnotherPhoneAndEndsWithItsReader()
+    {
+        using var campaign = await api.NewCampaignAsync();
+        using var phone = await Peer.OpenAsync(campaign, "Nord");
+        var end = (long)TallyCampaign.Now + 600;
+        var thief = await campaign.NewReaderAsync(new { enable_tallying = true, validity_end = DateTimeOffset.FromUnixTimeSeconds(end) });
+
+        var pass = Said((await TallyCampaign.DataAsync(await PostAsync(campaign, "peers", thief, new { key = phone.PublicKey })))["pass"]!);
+
+        Assert.NotEqual(phone.Id, (string?)pass["phone"]);
+        Assert.Equal(end, (decimal)pass["expires"]!);
+    }
+
+    [Fact]
+    public async Task Call_ToAPhone_ReachesItOnceAndOnlyInItsCampaign()
+    {
+        using var campaign = await api.NewCampaignAsync();
+        using var other = await api.NewCampaignAsync();
+        using var north = await Peer.OpenAsync(campaign, "Nord");
+        using var south = await Peer.OpenAsync(campaign, "Sud");
+        using var stranger = await Peer.OpenAsync(other, "Ailleurs");
+
+        Assert.Empty((await stranger.ReportAsync(new { phone = south.Id, code = "strange" }))["phones"]!.AsArray());
+        var news = await north.ReportAsync(new { phone = south.Id, code = "mine", answers = "yours" });
+
+        Assert.Equal(south.Id, (string?)Assert.Single(news["phones"]!.AsArray()));
+        Assert.Equal($$"""[{"phone":"{{north.Id}}","code":"mine","answers":"yours"}]""", (await south.ReportAsync())["calls"]!.ToJsonString());
+        Assert.Empty((await south.ReportAsync())["calls"]!.AsArray());
+    }
+
+    [Theory]
+    [InlineData("peers", """{}""")]
+    [InlineData("peers", """{"key":"no base64"}""")]
+    [InlineData("peers", """{"key":"AAAA"}""")]
+    [InlineData("peers", """{"key":"P384"}""")]
+    [InlineData("peers", """{"key":"P256","calls":[null]}""")]
+    [InlineData("peers", """{"key":"P256","calls":[{"phone":"x","code":"c"}]}""")]
+    [InlineData("peers", """{"key":"P256","calls":[{"phone":"7c9e6679-7425-80de-944b-e07fc1f90ae7","code":"LONG"}]}""")]
+    [InlineData("relay", """{"passes":[]}""")]
+    [InlineData("relay", """{"passes":[{"text":null,"signature":""}],"scans":[]}""")]
+    [InlineData("relay", """{"passes":[],"scans":[MANY null]}""")]
+    public async Task Body_ThatIsWrong_IsRefused(string route, string body)
+    {
+        using var campaign = await api.NewCampaignAsync();
+        using var p256 = ECDsa.Create(ECCurve.NamedCurves.nistP256);
+        using var p384 = ECDsa.Create(ECCurve.NamedCurves.nistP384);
+        var json = new StringBuilder(body).Replace("LONG", new string('c', 601)).Replace("MANY", string.Concat(Enumerable.Repeat("null,", 500)))
+            .Replace("P256", Convert.ToBase64String(p256.ExportSubjectPublicKeyInfo())).Replace("P384", Convert.ToBase64String(p384.ExportSubjectPublicKeyInfo()));
+
+        var answer = await campaign.Page.PostAsync($"/pointage/{route}?uuid={await campaign.NewReaderAsync()}".ToUri(), TallyCampaign.Json(json.ToString()), Cancel);
+
+        await TallyCampaign.ShouldRefuseAsync(answer, HttpStatusCode.BadRequest, "invalid");
+    }
+
+    [Fact]
+    public async Task Relay_ScansOfTwoDoors_CountOnceInTheirOrderAndTheirReadersNames()
+    {
+        using var campaign = await api.NewCampaignAsync();
+        using var north = await Peer.OpenAsync(campaign, "Nord");
+        using var south = await Peer.OpenAsync(campaign, "Sud");
+        using var carrier = await Peer.OpenAsync(campaign, "Est");
+        var (ada, now) = (await campaign.NewCertificateAsync(), TallyCampaign.Now);
+        JsonNode[] scans = [north.Sign(ada, now - 10), south.Sign(ada, now - 20, "exit"), north.Sign(ada, now - 30)];
+
+        var outcomes = await carrier.RelayAsync([south.Pass, north.Pass], scans);
+
+        Assert.Equal(["first", "left", "first"], scans.Select(scan => (string?)outcomes[EventOf(scan)]));
+        Assert.Equal(outcomes.ToJsonString(), (await south.RelayAsync([south.Pass, north.Pass], scans)).ToJsonString());
+        var log = (await campaign.SyncAsync(north.Reader, new { events = new[] { TallyCampaign.Scan(ada, EventOf(scans[0]), now - 10) } }))["events"]!.AsArray();
+        Assert.Equal(["Nord", "Sud", "Nord"], log.Select(row => (string?)row!["reader_name"]));
+        Assert.Equal(now - 30, (double)log[0]!["timestamp"]!, precision: 2);
+
+        // being relayed is no sign of life
+        var contacts = await UntilAsync(
+            async () => (await campaign.Page.GetFromJsonAsync<JsonNode>($"/pointage/readers?uuid={north.Reader}", Cancel))!.ToJsonString(), "Nord");
+        Assert.DoesNotContain("Sud", contacts, StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public async Task Relay_WhatNoPassVouchesFor_IsLeftOutAndHoldsUpNothing()
+    {
+        using var campaign = await api.NewCampaignAsync();
+        using var other = await api.NewCampaignAsync();
+        using var north = await Peer.OpenAsync(campaign, "Nord");
+        using var forger = await Peer.OpenAsync(campaign, "Faux");
+        using var stranger = await Peer.OpenAsync(other, "Ailleurs");
+        var (ada, now) = (await campaign.NewCertificateAsync(), TallyCampaign.Now);
+        var (genuine, changed, ownPass) = (north.Sign(ada, now - 5), north.Sign(ada, now - 9), Said(north.Pass));
+        changed["text"] = ((string)changed["text"]!).Replace("seen", "exit", StringComparison.Ordinal);
+        (ownPass["key"], ownPass["expires"]) = (forger.PublicKey, now + 1e6);
+
+        var outcomes = await forger.RelayAsync(
+            [forger.Sign(ownPass), north.Pass, forger.Pass, stranger.Pass, (await forger.ReportAsync())["revocations"], null],
+            [
+                forger.Sign(ada, now - 9, phone: north.Id), changed, stranger.Sign(ada, now - 9), north.Sign(ada, now + 13 * 3600),
+                north.Sign(ada, now - 9, kind: "head"), north.Sign(new JsonArray()), new JsonObject { ["text"] = "{", ["signature"] = "?" }, null, genuine,
+            ]);
+
+        Assert.Equal($$"""{"{{EventOf(genuine)}}":"first"}""", outcomes.ToJsonString());
+        Assert.Single((await campaign.SyncAsync(north.Reader, new { }))["events"]!.AsArray());
+    }
+
+    [Fact]
+    public async Task Reader_ThatWasEnded_GetsNoPassIsNamedToOthersAndItsScansWait()
+    {
+        using var campaign = await api.NewCampaignAsync();
+        using var lost = await Peer.OpenAsync(campaign, "Perdu");
+        using var carrier = await Peer.OpenAsync(campaign, "Nord");
+        var (id, scan) = (await campaign.PublicIdAsync(lost.Reader), lost.Sign(await campaign.NewCertificateAsync(), TallyCampaign.Now));
+
+        (await campaign.Staff.PostAsync($"/api/campaigns/{campaign.Slug}/readers/{id}/end".ToUri(), content: null, Cancel)).EnsureSuccessStatusCode().Dispose();
+
+        await TallyCampaign.ShouldRefuseAsync(await PostAsync(campaign, "peers", lost.Reader, new { key = lost.PublicKey }), HttpStatusCode.Forbidden, "reader_expired");
+        Assert.Equal("reader_ended", (string?)(await carrier.RelayAsync([lost.Pass], [scan]))[EventOf(scan)]);
+        Assert.Equal($"[\"{id}\"]", await UntilAsync(async () => Said((await carrier.ReportAsync())["revocations"]!)["readers"]!.ToJsonString(), id));
+
+        (await campaign.Staff.PostAsync($"/api/campaigns/{campaign.Slug}/readers/{id}/reopen".ToUri(), content: null, Cancel)).EnsureSuccessStatusCode().Dispose();
+        Assert.Equal("first", (string?)(await carrier.RelayAsync([lost.Pass], [scan]))[EventOf(scan)]);
+    }
+
+    [Theory]
+    [InlineData("peers")]
+    [InlineData("relay")]
+    public async Task Reader_ThatOnlyVerifies_TakesNoPart(string route)
+    {
+        using var campaign = await api.NewCampaignAsync();
+        var reader = await campaign.NewReaderAsync(new { enable_tallying = false });
+
+        await TallyCampaign.ShouldRefuseAsync(await PostAsync(campaign, route, reader, new { }), HttpStatusCode.Forbidden, "reader_not_tallying");
+    }
+
+    private static async Task<string> UntilAsync(Func<Task<string>> ask, string part)
+    {
+        using var patience = CancellationTokenSource.CreateLinkedTokenSource(Cancel);
+        patience.CancelAfter(TimeSpan.FromMinutes(2));
+        string answer;
+        while (!(answer = await ask()).Contains(part, StringComparison.Ordinal))
+        {
+            await Task.Delay(TimeSpan.FromMilliseconds(250), TimeProvider.System, patience.Token);
+        }
+
+        return answer;
+    }
+
+    private static JsonNode Said(JsonNode signed) => JsonNode.Parse((string)signed["text"]!)!;
+
+    private static string EventOf(JsonNode scan) => (string)Said(scan)["event"]!;
+
+    private static Task<HttpResponseMessage> PostAsync(TallyCampaign campaign, string route, string reader, object body) =>
+        campaign.Page.PostAsJsonAsync($"/pointage/{route}?uuid={reader}".ToUri(), body, Cancel);
+
+    /// <summary>A phone with a reader of its own, a key and a pass.</summary>
+    private sealed class Peer(TallyCampaign campaign, string reader) : IDisposable
+    {
+        private readonly ECDsa _key = ECDsa.Create(ECCurve.NamedCurves.nistP256);
+
+        public string Reader => reader;
+
+        public string PublicKey => Convert.ToBase64String(_key.ExportSubjectPublicKeyInfo());
+
+        public JsonNode Pass { get; private set; } = null!;
+
+        public string Id => (string)Said(Pass)["phone"]!;
+
+        public static async Task<Peer> OpenAsync(TallyCampaign campaign, string name)
+        {
+            var peer = new Peer(campaign, await campaign.NewReaderAsync(new { name, enable_tallying = true }));
+            peer.Pass = (await peer.ReportAsync())["pass"]!;
+            return peer;
+        }
+
+        public async Task<JsonNode> ReportAsync(params object[] calls) => await TallyCampaign.DataAsync(await PostAsync(campaign, "peers", reader, new { key = PublicKey, calls }));
+
+        public async Task<JsonNode> RelayAsync(JsonNode?[] passes, JsonNode?[] scans) =>
+            (await TallyCampaign.DataAsync(await PostAsync(campaign, "relay", reader, new { passes, scans })))["outcomes"]!;
+
+        public JsonObject Sign(string certificate, double timestamp, string type = "seen", string? phone = null, string kind = "scan") =>
+            Sign(JsonSerializer.SerializeToNode(new { kind, phone = phone ?? Id, @event = Guid.NewGuid(), certificate, timestamp, type, offline = true })!);
+
+        public JsonObject Sign(JsonNode value) => new()
+        {
+            ["text"] = value.ToJsonString(),
+            ["signature"] = Convert.ToBase64String(_key.SignData(Encoding.UTF8.GetBytes(value.ToJsonString()), HashAlgorithmName.SHA256)),
+        };
+
+        public void Dispose() => _key.Dispose();
+    }
+}
