@@ -16,7 +16,7 @@ const budgets = new Map([
   ['print.html', 33_400],
   ['reader.html', 46_500],
   ['terminal.html', 27_500],
-  ['sw.js', 7_700],
+  ['sw.js', 8_800],
 ]);
 /** For a page that has no line above. */
 const otherPage = 25_000;

@@ -51,8 +51,8 @@ export const words = dictionaries(['fr', 'en'], {
   'counter.about': ['environ {number}', 'about {number}'],
   'counter.age': ['{text} (autres portes : {ago})', '{text} (other doors: {ago})'],
   'counter.estimate': [
-    'Estimation : le dernier compte du serveur, plus les scans faits ici depuis. Ceux des autres portes manquent.',
-    'An estimate: the server’s last count, plus the scans made here since. Those of other doors are missing.',
+    'Estimation : le dernier compte du serveur, plus les scans faits depuis, ici et aux portes reliées. Ceux des autres portes manquent.',
+    'An estimate: the server’s last count, plus the scans made since, here and at connected doors. Those of other doors are missing.',
   ],
   'counter.title': ['Présents et portes', 'Inside, and the gates'],
   'counter.totals': ['Entrées : {entries} · sorties : {exits}', 'Entries: {entries} · exits: {exits}'],
@@ -66,6 +66,94 @@ export const words = dictionaries(['fr', 'en'], {
     'No other reader has been heard of yet.',
   ],
   'counter.close': ['Fermer', 'Close'],
+  'doors.title': ['Autres portes', 'Other doors'],
+  'doors.text': [
+    'Les téléphones reliés se disent qui ils ont vu, même sans internet. Gardez cette page ouverte et l’écran allumé.',
+    'Connected phones tell each other whom they saw, even without internet. Keep this page open and the screen on.',
+  ],
+  'doors.advice': [
+    'Pas d’internet. Reliez ce téléphone à l’autre porte, pour que personne n’entre deux fois.',
+    'No internet. Connect with the other door, so that nobody gets in twice.',
+  ],
+  'doors.advice-alone': [
+    'Pas d’internet. S’il y a une autre porte, reliez-y ce téléphone : personne n’entrera deux fois.',
+    'No internet. If there is another door, connect with it, so that nobody gets in twice.',
+  ],
+  'doors.connect': ['Relier', 'Connect'],
+  'doors.linked': ['Relié à {name}', 'Connected with {name}'],
+  'doors.broken': [
+    '{name} : hors de portée ({ago}). Reconnexion…',
+    '{name}: out of reach ({ago}). Reconnecting…',
+  ],
+  'doors.relayed': ['{name} : par relais, {ago}', '{name}: relayed, {ago}'],
+  'doors.server': ['{name} : en ligne', '{name}: online'],
+  'doors.silent': ['{name} : dernières nouvelles {ago}', '{name}: last heard {ago}'],
+  'doors.more.one': ['et {count} autre', 'and {count} more'],
+  'doors.more.other': ['et {count} autres', 'and {count} more'],
+  'doors.long.linked': [
+    'Relié directement : ses scans arrivent aussitôt, même sans internet.',
+    'Connected directly: its scans arrive at once, even without internet.',
+  ],
+  'doors.long.broken': [
+    'Hors de portée ; dernières nouvelles {ago}. Si cela dure, reliez les téléphones à nouveau.',
+    'Out of reach; last heard {ago}. If it lasts, connect the phones again.',
+  ],
+  'doors.long.relayed': [
+    'Ses scans arrivent par un autre téléphone ; dernières nouvelles {ago}.',
+    'Its scans come through another phone; last heard {ago}.',
+  ],
+  'doors.long.server': [
+    'Ses scans arrivent par internet seulement ; dernières nouvelles {ago}.',
+    'Its scans come over the internet only; last heard {ago}.',
+  ],
+  'doors.long.silent': [
+    'Dernières nouvelles {ago}. Ses scans depuis ne sont pas connus ici.',
+    'Last heard {ago}. Its scans since then are not known here.',
+  ],
+  'pairing.title': ['Relier un téléphone', 'Connect a phone'],
+  'pairing.code': ['QR code à faire scanner par l’autre téléphone', 'QR code for the other phone to scan'],
+  'pairing.starting': ['Un instant…', 'One moment…'],
+  'pairing.scan': [
+    'Faites scanner ce code par l’autre téléphone, et scannez le sien. Les deux doivent être sur le même Wi-Fi.',
+    'Let the other phone scan this code, and scan its code. Both must be on the same Wi-Fi.',
+  ],
+  'pairing.again': [
+    'Faites d’abord scanner ce code par l’autre téléphone, puis scannez le sien à nouveau.',
+    'Let the other phone scan this code first, then scan its code again.',
+  ],
+  'pairing.scanned': [
+    'Son code est lu. Faites-lui scanner celui-ci, si ce n’est pas déjà fait.',
+    'Its code is read. Let it scan this one, if it has not yet.',
+  ],
+  'pairing.unreachable': [
+    'Les deux ont scanné ? Alors ces téléphones ne peuvent pas se joindre. Activez le partage de connexion sur l’un, connectez-y l’autre, puis réessayez.',
+    'Have both scanned? Then these phones can’t reach each other. Turn on the hotspot on one, join it with the other, and try again.',
+  ],
+  'pairing.no-network': [
+    'Ce téléphone n’est sur aucun Wi-Fi. Rejoignez celui de l’autre et réessayez. S’il partage sa connexion, scannez quand même.',
+    'This phone is on no Wi-Fi. Join the other’s and try again. If it is the hotspot, scan all the same.',
+  ],
+  'pairing.done': ['Relié à {name}', 'Connected with {name}'],
+  'pairing.stranger': [
+    'L’autre téléphone n’est pas un lecteur de cet événement. Aucun scan n’a été échangé.',
+    'The other phone is not a reader of this event. No scan was shared.',
+  ],
+  'pairing.ended': [
+    'Le lecteur de l’autre téléphone est arrêté, ou sans internet depuis trop longtemps. Aucun scan n’a été échangé.',
+    'The other phone’s reader was ended, or has been without internet for too long. No scan was shared.',
+  ],
+  'pairing.refused': [
+    'L’autre téléphone refuse ce lecteur. Retrouvez internet un instant, ou demandez à l’organisateur.',
+    'The other phone refuses this reader. Get online for a moment, or ask the organiser.',
+  ],
+  'pairing.no-pass': [
+    'Ce téléphone est sans internet depuis trop longtemps pour être relié. Retrouvez internet un instant, puis réessayez.',
+    'This phone has been without internet for too long to be connected. Get online for a moment, then try again.',
+  ],
+  'pairing.failed': [
+    'La liaison a échoué. Réessayez sur les deux téléphones.',
+    'The connection failed. Try again on both phones.',
+  ],
   'kiosk.lock': ['Verrouiller en borne', 'Lock as a kiosk'],
   'kiosk.unlock': ['Déverrouiller', 'Unlock'],
   'kiosk.text': [
@@ -133,6 +221,7 @@ export const words = dictionaries(['fr', 'en'], {
   'answer.refused': ['Refusé', 'Refused'],
   'answer.unconfirmed': ['Non confirmé', 'Not confirmed'],
   'answer.local-mark': ['Hors ligne : vérifié ici seulement', 'Offline: checked here only'],
+  'answer.linked-mark': ['Hors ligne : vérifié avec {names}', 'Offline: checked with {names}'],
   'answer.local-note': [
     'Scan enregistré, envoyé dès le retour du réseau.',
     'Scan saved, sent as soon as the network is back.',

@@ -24,6 +24,8 @@ export class AnswerView {
   constructor(
     /** What a yes has to say beside itself. */
     private readonly warning: () => string,
+    /** The names of the doors with which this phone is linked. */
+    private readonly linked: () => readonly string[],
     onDismissed: () => void,
     onUndo: (event: string) => void,
   ) {
@@ -62,10 +64,14 @@ export class AnswerView {
       certificate: certificate?.certificate ?? '',
     });
     useIcon(byId('answer-use'), tone);
-    const word = isLocal ? (`answer.${answer.tone}-local` as const) : (`answer.${tone}` as const);
+    const linked = this.linked();
+    const isAlone = isLocal && linked.length === 0;
+    const word = isAlone ? (`answer.${answer.tone}-local` as const) : (`answer.${tone}` as const);
     const isBack = tone === 'first' && answer.returning;
     setText(byId('answer-word'), translator.text(isBack ? 'answer.returning' : word));
-    setText(byId('answer-mark'), isLocal ? translator.text('answer.local-mark') : '');
+    const names = linked.slice(0, 3).join(', ') + (linked.length > 3 ? '…' : '');
+    const mark = translator.text(isAlone ? 'answer.local-mark' : 'answer.linked-mark', { names });
+    setText(byId('answer-mark'), isLocal ? mark : '');
     byId('answer-reason').replaceChildren(...reasons(answer, now).map((line) => create('p', '', line)));
     const { name, entries } = splitData(certificate?.data);
     const nameless = certificate ? translator.text('answer.nameless', { id: shortId(certificate) }) : '';

@@ -1,6 +1,7 @@
 import { byId } from '../ui/dom';
 import { requestBackgroundSync } from '../ui/worker';
 import { AnswerView, isEvent, LastScan } from './answer-view';
+import type { DoorsView } from './doors-view';
 import { signal, unlockSound } from './feedback';
 import { ScanService, type Answer } from './judge';
 import { Kiosk } from './kiosk';
@@ -22,17 +23,21 @@ const recordedProblems: readonly string[] = ['forged', 'foreign', 'expired', 'ea
 export class Controller {
   private readonly answers = new AnswerView(
     () => this.counter.warning(),
+    () => this.doors?.linked ?? [],
     () => this.render(),
     (event) => void this.undo(event),
   );
   private readonly lastScan = new LastScan((event) => void this.undo(event));
-  private readonly stage = new Stage((text) => this.scans.submit(text));
+  private readonly stage = new Stage((text) => this.read(text));
   private readonly kiosk: Kiosk;
   private readonly scans: ScanService;
   private readonly statusBar: StatusBar;
   private readonly counter: CounterView;
   private readonly reviews: ReviewList;
   private readonly search: SearchPanel;
+  private readonly selectTab: ReturnType<typeof listenToTabs>;
+  /** Loaded after the rest: the first scan does not wait for it. */
+  private doors: DoorsView | null = null;
   private snapshot: Snapshot | null = null;
   private isRefreshing = false;
   private refreshAgain = false;
@@ -49,7 +54,7 @@ export class Controller {
     this.reviews = new ReviewList(session);
     this.search = new SearchPanel(session, (certificate) => this.scans.submit(certificate));
     listenToCodes(session, (certificate) => this.scans.submit(certificate));
-    const selectTab = listenToTabs((mode) => {
+    this.selectTab = listenToTabs((mode) => {
       if (mode === 'scan') this.stage.resume();
       else this.stage.pause();
       if (mode === 'code') byId('code').focus();
@@ -58,19 +63,21 @@ export class Controller {
     this.kiosk = new Kiosk((isLocked) => {
       this.answers.isKiosk = isLocked;
       byId<HTMLButtonElement>('counter').disabled = isLocked;
+      byId<HTMLButtonElement>('doors-list').disabled = isLocked;
       if (!isLocked) return;
-      selectTab('scan');
+      this.doors?.pairing.close();
+      this.selectTab('scan');
       for (const dialog of document.querySelectorAll('dialog')) dialog.close();
     });
     listenToWedge((text) => {
       // a reader that has expired or was refused is closed for hand scanners too
       if (byId('app').hidden) return;
       unlockSound();
-      this.scans.submit(text);
+      this.read(text);
     });
     document.addEventListener('visibilitychange', () => this.visibilityChanged());
-    self.addEventListener('online', () => session.wake());
-    self.addEventListener('offline', () => session.wake());
+    self.addEventListener('online', () => this.wake());
+    self.addEventListener('offline', () => this.wake());
     document.addEventListener('pointerdown', unlockSound, { once: true });
     self.setInterval(() => void session.checkClock().then(() => this.render()), tickMs);
   }
@@ -79,6 +86,7 @@ export class Controller {
     this.stage.render();
     await this.refresh();
     this.session.start();
+    void this.loadDoors();
     await checkEviction();
     await this.stage.startIfAllowed();
   }
@@ -91,6 +99,7 @@ export class Controller {
 
   /** Counts what changed in the database and shows it. */
   async refresh(): Promise<void> {
+    this.doors?.peers.share();
     if (this.isRefreshing) {
       this.refreshAgain = true;
       return;
@@ -127,7 +136,35 @@ export class Controller {
   /** At the next second. */
   render(): void {
     this.statusBar.render(this.snapshot);
-    this.counter.render(this.snapshot?.counters ?? null);
+    this.doors?.render(this.snapshot?.cursor.lastSync ?? null);
+    this.counter.render(this.snapshot?.counters ?? null, this.doors?.knownAt ?? null);
+  }
+
+  private async loadDoors(): Promise<void> {
+    try {
+      const { DoorsView } = await import('./doors-view');
+      this.doors ??= new DoorsView(
+        this.session,
+        this.stage,
+        () => this.render(),
+        () => this.selectTab('scan'),
+      );
+      await this.doors.peers.wake();
+    } catch (error) {
+      // the network went during the first opening: it is tried again when that is back
+      console.warn(error);
+    }
+  }
+
+  private wake(): void {
+    this.session.wake();
+    void this.loadDoors();
+  }
+
+  /** A certificate, or the code of a phone that wants to link; at a kiosk no stranger may ask for that. */
+  private read(text: string): void {
+    if (!text.startsWith('AL1:')) this.scans.submit(text);
+    else if (!this.answers.isKiosk) void this.doors?.pairing.take(text);
   }
 
   private visibilityChanged(): void {
@@ -136,7 +173,7 @@ export class Controller {
       if (this.snapshot && this.snapshot.pending > 0) void requestBackgroundSync();
       return;
     }
-    this.session.wake();
+    this.wake();
     this.stage.resume();
   }
 

@@ -10,6 +10,7 @@ import {
   type TallyRecord,
 } from '../shared/database';
 import { Live } from '../shared/hub';
+import { hasScansToRelay } from '../shared/relay';
 import { otherReaders, review, type OtherReader, type ReviewItem } from '../shared/review';
 import {
   fetchByCode,
@@ -33,9 +34,11 @@ import {
 } from '../shared/sync';
 import {
   applyPush,
+  awaitsRelay,
   countPending,
   loadCounters,
   loadCursor,
+  peerInsideChange,
   pendingOf,
   pruneScans,
   recordOutcome,
@@ -138,12 +141,13 @@ export class Session {
 
   async snapshot() {
     const db = await openDatabase();
-    const [cursor, pending, counters] = await Promise.all([
+    const [cursor, pending, counters, heard] = await Promise.all([
       loadCursor(db, this.reader.uuid),
       pendingOf(db, this.reader.uuid),
       loadCounters(db, this.reader.campaign.slug),
+      peerInsideChange(db, this.reader.campaign.slug),
     ]);
-    const inside = Math.max(0, (counters?.inside ?? 0) + unsentInsideChange(pending));
+    const inside = Math.max(0, (counters?.inside ?? 0) + unsentInsideChange(pending) + heard);
     return { cursor, pending: pending.length, counters: counters && { ...counters, inside } };
   }
 
@@ -154,10 +158,23 @@ export class Session {
 
   /** Reads every scan of the campaign: not for each change. */
   async otherReaders(): Promise<OtherReader[]> {
-    const contacts = await (await openDatabase()).get('meta', this.contactsKey);
-    return otherReaders(await this.records(), (contacts ?? []) as readonly ReaderContact[], (id) =>
-      isOwn(this.reader, id),
-    );
+    return otherReaders(await this.records(), await this.contacts(), (id) => isOwn(this.reader, id));
+  }
+
+  /** When the server last heard of each reader, as it last said. */
+  async contacts(): Promise<readonly ReaderContact[]> {
+    return ((await (await openDatabase()).get('meta', this.contactsKey)) ?? []) as readonly ReaderContact[];
+  }
+
+  /** Brings the server what other phones could not. */
+  async relay(): Promise<void> {
+    if (await hasScansToRelay(await openDatabase(), this.reader)) this.loop.request();
+  }
+
+  /** The database changed: this page and others look again. */
+  changed(): void {
+    announceChange();
+    this.onChange();
   }
 
   /** Asks the server when it last heard of the other readers; false when it does not say now. */
@@ -241,7 +258,7 @@ export class Session {
   }
 
   private async askServer(db: ActorsDb, record: TallyRecord): Promise<Asked> {
-    if (this.link.isKnownToBeDown) return { kind: 'offline' };
+    if (this.link.isKnownToBeDown || (await awaitsRelay(db, record))) return { kind: 'offline' };
     // a scan that overtakes older ones must say that they follow, and only HTTP can
     const overtakes = (await countPending(db, this.reader.uuid)) > 1;
     const answer = overtakes ? null : await this.askHub(record);
@@ -312,11 +329,6 @@ export class Session {
     if (result) this.link.note(result.kind);
     if (result?.kind === 'refused') void this.refreshConfiguration();
     if (result?.kind === 'synced') announceChange();
-    this.onChange();
-  }
-
-  private changed(): void {
-    announceChange();
     this.onChange();
   }
 

@@ -54,6 +54,10 @@ export class Stage {
     await this.attempt(() => this.camera.start());
   }
 
+  async startUnlessOn(): Promise<void> {
+    if (!this.camera.isOn) await this.start();
+  }
+
   stop(): void {
     this.loop?.stop();
     this.camera.stop();

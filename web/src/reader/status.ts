@@ -100,7 +100,8 @@ export class CounterView {
     byId('counter-close').addEventListener('click', () => this.dialog.close());
   }
 
-  render(counters: KnownCounters | null): void {
+  /** @param doorsKnownAt until when all other doors are known, where links between phones have a part in it */
+  render(counters: KnownCounters | null, doorsKnownAt: number | null): void {
     this.counters = counters;
     this.button.hidden =
       counters === null || (counters.limit === null && counters.entries + counters.inside === 0);
@@ -108,7 +109,8 @@ export class CounterView {
     const age = Math.max(0, this.session.now - counters.heardAt);
     this.isEstimate = this.session.link.link !== 'online' || age > freshSeconds;
     this.button.dataset.estimate = String(this.isEstimate);
-    setText(byId('counter-text'), insideText(counters, this.isEstimate ? age : null));
+    const doorsAge = Math.min(age, Math.max(0, this.session.now - (doorsKnownAt ?? 0)));
+    setText(byId('counter-text'), insideText(counters, this.isEstimate ? doorsAge : null));
     const isFull = counters.limit !== null && counters.inside >= counters.limit;
     this.button.dataset.full = String(isFull);
     if (isFull && !this.isFull) {

@@ -38,6 +38,40 @@ export interface TallyRecord {
   readonly related?: string | undefined;
   /** Of a refused code, why. */
   readonly reason?: string;
+  /** Of an own event, its reader, until it is signed for other phones. */
+  readonly unshared?: string | undefined;
+  /** Of an event heard from another phone, by how much it changes the number inside, until the server has told of it. */
+  readonly peerChange?: number | undefined;
+  /** Of such an event, that the server lacks it: later scans of its certificate are not sent before it. */
+  readonly awaited?: boolean | undefined;
+}
+
+/** A JSON text, and its signature in base64: ECDSA with P-256 and SHA-256. */
+export interface Signed {
+  readonly text: string;
+  readonly signature: string;
+}
+
+/** A scan as its phone signed it, kept to be passed on. */
+export interface PeerScan {
+  readonly phone: string;
+  readonly number: number;
+  readonly campaign: string;
+  readonly event: string;
+  readonly time: number;
+  readonly signed: Signed;
+  /** From when on it is to be handed to the server; missing when the server has it. */
+  readonly due: number | undefined;
+}
+
+/** A phone of a campaign, this one included, and how far its scans are here. */
+export interface StoredPhone {
+  readonly phone: string;
+  readonly campaign: string;
+  readonly pass: Signed;
+  readonly count: number;
+  readonly last: number;
+  readonly knownAt: number;
 }
 
 /** What a reader's scans are; its operator chooses where it says both. */
@@ -102,8 +136,12 @@ interface ActorsSchema extends DBSchema {
       outbox: [string, number];
       settled: [number, number];
       campaign: string;
+      unshared: string;
+      peerChange: [string, number];
     };
   };
+  peerScans: { key: [string, number]; value: PeerScan; indexes: { due: [string, number]; time: number } };
+  phones: { key: string; value: StoredPhone; indexes: { campaign: string } };
   readers: { key: string; value: StoredReader };
   cursors: { key: string; value: StoredCursor };
   certificates: { key: string; value: StoredCertificate; indexes: { campaign: string; code: string } };
@@ -136,6 +174,14 @@ const steps: readonly ((db: ActorsDb, tx: Upgrade) => void)[] = [
   },
   (_db, tx) => {
     tx.objectStore('pointage').createIndex('settled', ['sent', 'time']);
+  },
+  (db, tx) => {
+    tx.objectStore('pointage').createIndex('unshared', 'unshared');
+    tx.objectStore('pointage').createIndex('peerChange', ['campaign', 'peerChange']);
+    const scans = db.createObjectStore('peerScans', { keyPath: ['phone', 'number'] });
+    scans.createIndex('due', ['campaign', 'due']);
+    scans.createIndex('time', 'time');
+    db.createObjectStore('phones', { keyPath: 'phone' }).createIndex('campaign', 'campaign');
   },
 ];
 

@@ -1,6 +1,6 @@
 import { origin } from './clock';
 import type { SigningKey } from './certificate';
-import type { StoredCertificate, StoredReader, TallyRecord } from './database';
+import type { Signed, StoredCertificate, StoredReader, TallyRecord } from './database';
 
 /** Refusals and outages are values; only bugs throw. */
 export type Reply<T> = { readonly kind: 'ok'; readonly value: T } | Failure;
@@ -88,6 +88,24 @@ export interface SyncOptions {
   readonly timeoutMs?: number;
 }
 
+/** A link code on its way between two phones. */
+export interface PeerCall {
+  /** To the server, whom it is for; from the server, who sent it. */
+  readonly phone: string;
+  readonly code: string;
+  /** The code that it answers. */
+  readonly answers?: string | null | undefined;
+}
+
+export interface PeerNews {
+  readonly pass: Signed;
+  readonly passKey: string;
+  readonly revocations: Signed;
+  /** Whom this phone may call, the most promising first. */
+  readonly phones: readonly string[];
+  readonly calls: readonly PeerCall[];
+}
+
 const defaultTimeoutMs = 15_000;
 /** Somebody at the door waits for it. */
 const quickMs = 5_000;
@@ -151,13 +169,41 @@ export async function postSync(
     more: more || undefined,
     unsent,
   };
-  return ask(`/pointage/?uuid=${reader}`, parseSyncAnswer, timeoutMs, {
-    method: 'POST',
-    headers: { 'content-type': 'application/json' },
-    body: JSON.stringify(body),
-    keepalive: events.length > 0 && events.length <= 50,
-  });
+  const keepalive = events.length > 0 && events.length <= 50;
+  return ask(`/pointage/?uuid=${reader}`, parseSyncAnswer, timeoutMs, { ...post(body), keepalive });
 }
+
+/** @param key this phone's public key, for which it gets a pass */
+export const postPeers = (
+  reader: string,
+  key: string,
+  calls: readonly PeerCall[],
+): Promise<Reply<PeerNews>> =>
+  ask(
+    `/pointage/peers?uuid=${reader}`,
+    (data) => (isJson(data) && isJson(data.pass) ? (data as Json & PeerNews) : null),
+    defaultTimeoutMs,
+    post({ key, calls }),
+  );
+
+/** The outcomes by event, of those that the server found genuine. */
+export const postRelay = (
+  reader: string,
+  passes: readonly Signed[],
+  scans: readonly Signed[],
+): Promise<Reply<Record<string, string>>> =>
+  ask(
+    `/pointage/relay?uuid=${reader}`,
+    (data) => (isJson(data) ? textMap(data.outcomes) : null),
+    defaultTimeoutMs,
+    post({ passes, scans }),
+  );
+
+const post = (body: object): RequestInit => ({
+  method: 'POST',
+  headers: { 'content-type': 'application/json' },
+  body: JSON.stringify(body),
+});
 
 async function ask<T>(
   url: string,
@@ -192,7 +238,7 @@ async function ask<T>(
   return { kind: 'unknown', retryAfterSeconds: Number.isFinite(retryAfter) ? retryAfter : null };
 }
 
-type Json = Readonly<Record<string, unknown>>;
+export type Json = Readonly<Record<string, unknown>>;
 
 export const isJson = (value: unknown): value is Json =>
   typeof value === 'object' && value !== null && !Array.isArray(value);

@@ -1,5 +1,6 @@
 import { isCurrentOrigin } from './clock';
 import type { ActorsDb, StoredReader, TallyRecord } from './database';
+import { hasScansToRelay, relayScans, settleOwnScans } from './relay';
 import {
   fetchCertificates,
   fetchConfiguration,
@@ -12,6 +13,7 @@ import {
 import {
   applyCertificates,
   applySync,
+  awaitsRelay,
   countPending,
   loadCursor,
   pendingOf,
@@ -49,13 +51,21 @@ export async function syncReader(db: ActorsDb, reader: StoredReader): Promise<Sy
 export async function exchangeAll(db: ActorsDb, reader: StoredReader): Promise<SyncResult> {
   const retimed = await retime(db, reader.uuid);
   if (retimed.kind === 'offline' || retimed.kind === 'unknown') return retimed;
+  const relayed = await relay(db, reader);
+  if (relayed.kind === 'offline' || relayed.kind === 'unknown') return relayed;
   const tried = new Set<string>();
   let size = batchSize;
   let unconfirmed = 0;
   for (let round = 0; round < maxRounds; round++) {
     const pending = await pendingOf(db, reader.uuid, tried.size + size + 1);
     const untried = pending.filter(({ event_uuid }) => !tried.has(event_uuid));
-    const batch = await withTargets(db, untried.slice(0, size));
+    const next = untried.slice(0, size);
+    const isHeld = await Promise.all(next.map((record) => awaitsRelay(db, record)));
+    for (const { event_uuid } of next.filter((_, index) => isHeld[index])) tried.add(event_uuid);
+    const batch = await withTargets(
+      db,
+      next.filter((_, index) => !isHeld[index]),
+    );
     const more = untried.length > size;
     const reply = await exchange(db, reader, batch, { limit: batchSize, more });
     if (reply.kind === 'refused' && [400, 413, 422].includes(reply.status)) {
@@ -76,7 +86,22 @@ export async function exchangeAll(db: ActorsDb, reader: StoredReader): Promise<S
     unconfirmed += outcomes.filter(({ outcome }) => outcome === 'unconfirmed').length;
     if (!reply.value.more && !more) break;
   }
+  await settleOwnScans(db, reader);
   return { kind: 'synced', unconfirmed };
+}
+
+/** Reads the log first: what another phone has brought already is not sent again. */
+async function relay(db: ActorsDb, reader: StoredReader): Promise<Reply<unknown>> {
+  if (!(await hasScansToRelay(db, reader))) return { kind: 'ok', value: null };
+  const read = await readLog(db, reader);
+  return read.kind === 'ok' && (await relayScans(db, reader)) ? readLog(db, reader) : read;
+}
+
+async function readLog(db: ActorsDb, reader: StoredReader): Promise<Reply<unknown>> {
+  for (let round = 1; ; round++) {
+    const reply = await exchange(db, reader, [], { limit: batchSize, more: true });
+    if (reply.kind !== 'ok' || !reply.value.more || round === maxRounds) return reply;
+  }
 }
 
 /** The clock may have been set while no page watched it: scans whose true time is certain move with it. */

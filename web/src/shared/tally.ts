@@ -119,9 +119,22 @@ export async function recordRefused(
   await db.add('pointage', { ...createRecord(reader, 'refused', certificate), reason });
 }
 
-function withInsideChange(record: TallyRecord, known: readonly TallyRecord[]): TallyRecord {
+/** By how much an event changes the number inside, given the other events of its certificate. */
+export function insideChange(record: TallyRecord, known: readonly TallyRecord[]): number {
   const inside = (records: readonly TallyRecord[]) => Math.sign(currentVisit(records).length);
-  return { ...record, insideChange: inside([...known, record]) - inside(known) };
+  return inside([...known, record]) - inside(known);
+}
+
+const withInsideChange = (record: TallyRecord, known: readonly TallyRecord[]): TallyRecord => ({
+  ...record,
+  insideChange: insideChange(record, known),
+});
+
+/** What the server's number lacks of other doors: what only their phones have told. */
+export async function peerInsideChange(db: ActorsDb, campaign: string): Promise<number> {
+  const index = db.transaction('pointage').store.index('peerChange');
+  const [entered, left] = await Promise.all([index.count([campaign, 1]), index.count([campaign, -1])]);
+  return entered - left;
 }
 
 /** What the server's number lacks: whom this device let in or out by itself, and what it took back. */
@@ -146,6 +159,7 @@ function createRecord(reader: StoredReader, type: string, certificate: string): 
     campaign: reader.campaign.slug,
     type,
     own: true,
+    unshared: type === 'refused' ? undefined : reader.uuid,
   };
 }
 
@@ -242,6 +256,27 @@ export async function applyPush(db: ActorsDb, reader: StoredReader, message: unk
   return message.more !== true;
 }
 
+type Subject = Pick<TallyRecord, 'certificate_uuid' | 'type'>;
+
+/** Phones hear the uuid of a scan before the server does: whoever uses it for another event must not make the scan vanish. */
+export const isDisplacedBy = (known: Subject, other: Subject): boolean =>
+  (known.type === 'seen' || known.type === 'exit') &&
+  (known.certificate_uuid !== other.certificate_uuid || known.type !== other.type);
+
+const withNewId = (record: TallyRecord): TallyRecord => ({
+  ...record,
+  event_uuid: crypto.randomUUID(),
+  awaited: undefined,
+  peerChange: undefined,
+  ...(record.own ? { sent: 0, outcome: undefined } : {}),
+});
+
+/** Whether the server lacks an earlier event of this certificate at another door: an exit must not overtake its entry. */
+export async function awaitsRelay(db: ActorsDb, { certificate_uuid, time }: TallyRecord): Promise<boolean> {
+  const others = await db.getAllFromIndex('pointage', 'certificate_uuid', certificate_uuid);
+  return others.some((other) => other.awaited && other.time < time);
+}
+
 interface TallyStore {
   get(event: string): Promise<TallyRecord | undefined>;
   put(record: TallyRecord): Promise<unknown>;
@@ -250,11 +285,22 @@ interface TallyStore {
 /** Of an event that this device knows, the server only corrects the time and says the outcome. */
 async function learn(tally: TallyStore, reader: StoredReader, events: readonly LoggedEvent[]): Promise<void> {
   for (const event of events) {
-    const known = await tally.get(event.event_uuid);
+    let known = await tally.get(event.event_uuid);
+    if (known && isDisplacedBy(known, event)) {
+      await tally.put(withNewId(known));
+      known = undefined;
+    }
     const { time, received = known?.received, outcome } = event;
     await tally.put(
       known
-        ? { ...known, time, received, ...(outcome ? { outcome, sent: 1 } : {}) }
+        ? {
+            ...known,
+            time,
+            received,
+            peerChange: undefined,
+            awaited: undefined,
+            ...(outcome ? { outcome, sent: 1 } : {}),
+          }
         : { ...event, campaign: reader.campaign.slug },
     );
   }

@@ -1,5 +1,6 @@
 import { announceChange, outboxTag, parseReaderPath, skipWaiting } from '../shared/bridge';
 import { listReaders, openDatabase } from '../shared/database';
+import { hasScansToRelay } from '../shared/relay';
 import { syncReader } from '../shared/sync';
 import { countPending } from '../shared/tally';
 import { listenToPushes, type RoutedInstallEvent, type SyncEvent } from './push';
@@ -82,7 +83,8 @@ async function sendPending({ failIfPending = false } = {}): Promise<void> {
   const db = await openDatabase();
   let left = 0;
   for (const reader of await listReaders()) {
-    if (!reader.tally || (await countPending(db, reader.uuid)) === 0) continue;
+    if (!reader.tally) continue;
+    if ((await countPending(db, reader.uuid)) === 0 && !(await hasScansToRelay(db, reader))) continue;
     const result = await syncReader(db, reader);
     if (result.kind === 'synced') announceChange();
     // what the server refuses is not sent sooner by asking again

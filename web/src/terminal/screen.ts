@@ -1,11 +1,8 @@
-import { create as encode } from 'qrcode';
 import { byId, setText } from '../ui/dom';
+import { qrPicture } from '../ui/qr-picture';
 import type { KioskJob, QrToken, Report } from './hub';
 import type { TerminalTexts } from './texts';
 
-const namespace = 'http://www.w3.org/2000/svg';
-/** Modules of white around the code. */
-const quiet = 4;
 /** After this a code that stays on the screen would be refused. */
 const graceMs = 3_000;
 const longestMs = 600_000;
@@ -47,34 +44,6 @@ export class QrView {
 
 /** `AB1 2CD`, as people read it over to their phones. */
 export const inThrees = (text: string): string => text.match(/.{1,3}/g)?.join(' ') ?? '';
-
-function qrPicture(text: string): SVGElement {
-  const { modules } = encode(text, { errorCorrectionLevel: 'M' });
-  const side = modules.size + 2 * quiet;
-  const svg = document.createElementNS(namespace, 'svg');
-  svg.setAttribute('viewBox', `0 0 ${side} ${side}`);
-  svg.setAttribute('class', 'qr-picture');
-  svg.setAttribute('shape-rendering', 'crispEdges');
-  const path = document.createElementNS(namespace, 'path');
-  const dark = modulePath(modules.size, (row, column) => modules.get(row, column) === 1);
-  path.setAttribute('d', dark);
-  svg.append(path);
-  return svg;
-}
-
-/** One rectangle for each run of dark modules in a row. */
-export function modulePath(size: number, isDark: (row: number, column: number) => boolean): string {
-  let path = '';
-  for (let row = 0; row < size; row++) {
-    for (let column = 0; column < size; column++) {
-      if (!isDark(row, column)) continue;
-      const from = column;
-      while (column < size && isDark(row, column)) column++;
-      path += `M${from + quiet} ${row + quiet}h${column - from}v1h${from - column}z`;
-    }
-  }
-  return path;
-}
 
 /** What is being printed, and for a while what was. */
 export class StatusView {

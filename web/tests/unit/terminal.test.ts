@@ -5,7 +5,8 @@ import { PinEntry } from '../../src/terminal/pin';
 import { batchesOf, PrintFailure, sheetsOf, sidesOf } from '../../src/terminal/printer';
 import { PrinterWatch, reasonOf } from '../../src/terminal/printer-watch';
 import { JobQueue, PrintedJobs, type QueueDoor } from '../../src/terminal/queue';
-import { inThrees, modulePath } from '../../src/terminal/screen';
+import { inThrees } from '../../src/terminal/screen';
+import { modulePath } from '../../src/ui/qr-picture';
 import { TerminalTexts } from '../../src/terminal/texts';
 
 const job = (id: string): KioskJob => ({

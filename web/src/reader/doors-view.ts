@@ -1,0 +1,103 @@
+import type { Door } from '../peers/doors';
+import { byId, create, setText } from '../ui/dom';
+import { translator } from './messages';
+import { Pairing } from './pairing';
+import { Peers } from './peers';
+import type { Session } from './session';
+import type { Stage } from './stage';
+
+/** The rest is one touch away. */
+const doorsInSight = 3;
+
+/** With whom this phone is connected and how old its knowledge of each door is: always in sight; touched, in whole sentences. */
+export class DoorsView {
+  readonly peers: Peers;
+  readonly pairing: Pairing;
+  private readonly dialog = byId<HTMLDialogElement>('doors-dialog');
+  private doors: readonly Door[] = [];
+  private lastSync: number | null = null;
+  private shown = '';
+
+  constructor(
+    private readonly session: Session,
+    stage: Stage,
+    onChange: () => void,
+    showCamera: () => void,
+  ) {
+    this.peers = new Peers(session, onChange);
+    this.pairing = new Pairing(this.peers, stage, showCamera);
+    byId('doors-list').addEventListener('click', () => {
+      this.dialog.showModal();
+      this.render(this.lastSync);
+    });
+    byId('doors-close').addEventListener('click', () => this.dialog.close());
+    for (const id of ['doors-connect', 'doors-add']) {
+      byId(id).addEventListener('click', () => {
+        this.dialog.close();
+        void this.pairing.open();
+      });
+    }
+  }
+
+  /** The doors with which this phone is linked now, directly. */
+  get linked(): string[] {
+    return this.doors.filter(({ way }) => way === 'linked').map(({ name }) => name);
+  }
+
+  /** Until when every other door is known, where links have a part in it. */
+  get knownAt(): number | null {
+    if (!this.doors.some(({ way }) => way !== 'server' && way !== 'silent')) return null;
+    return Math.min(...this.doors.map((door) => door.knownAt));
+  }
+
+  render(lastSync: number | null): void {
+    this.lastSync = lastSync;
+    const doors = (this.doors = this.peers.doors(lastSync));
+    const { canLink } = this.peers;
+    const isOffline = this.session.link.link !== 'online';
+    const isCutOff = doors.some(({ way }) => way === 'broken' || way === 'silent');
+    const isAlone = canLink && isOffline && doors.every(({ way }) => way === 'silent');
+    const root = byId('doors');
+    root.hidden = !this.session.reader.tally || (doors.length === 0 && !isAlone);
+    root.dataset.trouble = String(isOffline && isCutOff);
+    byId('doors-connect').hidden = !isAlone && !(canLink && isOffline && isCutOff);
+    byId('doors-add').hidden = !canLink;
+    byId('doors-advice').hidden = !isAlone;
+    setText(byId('doors-advice'), translator.text(doors.length > 0 ? 'doors.advice' : 'doors.advice-alone'));
+    const lines = doors
+      .slice(0, doorsInSight)
+      .map((door) => ({ way: door.way, text: this.describe(door, 'doors') }));
+    const more = doors.length - lines.length;
+    const shown = JSON.stringify([lines, more, translator.language]);
+    if (shown !== this.shown) {
+      this.shown = shown;
+      byId('doors-lines').replaceChildren(
+        ...lines.map(({ way, text }) => marked(create('span', 'door', text), way)),
+        ...(more > 0 ? [create('span', '', translator.plural('doors.more', more))] : []),
+      );
+    }
+    if (this.dialog.open) this.renderDialog();
+    this.pairing.render();
+  }
+
+  private renderDialog(): void {
+    const rows = this.doors.flatMap((door) => [
+      create('dt', '', door.name),
+      marked(create('dd', 'door', this.describe(door, 'doors.long')), door.way),
+    ]);
+    byId('doors-rows').replaceChildren(...rows);
+    setText(byId('doors-text'), translator.text(rows.length > 0 ? 'doors.text' : 'counter.reader-none'));
+  }
+
+  private describe(door: Door, texts: 'doors' | 'doors.long'): string {
+    return translator.text(`${texts}.${door.way}`, {
+      name: door.name,
+      ago: translator.ago(Math.max(0, this.session.now - door.knownAt)),
+    });
+  }
+}
+
+function marked(element: HTMLElement, way: Door['way']): HTMLElement {
+  element.dataset.way = way;
+  return element;
+}

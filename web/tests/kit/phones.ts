@@ -1,0 +1,127 @@
+import { IDBFactory } from 'fake-indexeddb';
+import { vi } from 'vitest';
+import { Gossip, type Refusal } from '../../src/peers/gossip';
+import { Ledger } from '../../src/peers/ledger';
+import { createKey, sign } from '../../src/peers/signed';
+import type { ActorsDb, Direction, StoredReader, TallyRecord } from '../../src/shared/database';
+import { recordScan, updateRecord } from '../../src/shared/tally';
+import { storedReader } from './readers';
+
+export const passSeconds = 12 * 3600;
+
+/** Signs as the server does; `PeerTests` hold the server to the same shapes. */
+export class PassOffice {
+  readonly key = createKey();
+
+  async revocations(readers: readonly string[], issued = Date.now() / 1000) {
+    return sign((await this.key).privateKey, 'revocations', { readers, issued });
+  }
+
+  async news({ id, reader, ledger, now }: Pick<TestPhone, 'id' | 'reader' | 'ledger' | 'now'>) {
+    const { privateKey, publicKey } = await this.key;
+    const pass = {
+      phone: id,
+      reader: reader.id,
+      name: reader.name,
+      key: ledger.publicKey,
+      issued: now,
+      expires: now + passSeconds,
+    };
+    const revocations = await this.revocations([], 0);
+    return {
+      pass: await sign(privateKey, 'pass', pass),
+      passKey: publicKey,
+      revocations,
+      phones: [],
+      calls: [],
+    };
+  }
+}
+
+/** A phone's database, ledger and gossip, with a function in place of each data channel. */
+export class TestPhone {
+  readonly id = crypto.randomUUID();
+  readonly gossips: Gossip[] = [];
+  /** All that it sent. */
+  readonly said: string[] = [];
+  readonly ended: (Refusal | null)[] = [];
+  ledger!: Ledger;
+
+  private constructor(
+    readonly reader: StoredReader,
+    readonly db: ActorsDb,
+  ) {}
+
+  static async open(name: string, office: PassOffice): Promise<TestPhone> {
+    vi.resetModules();
+    vi.stubGlobal('indexedDB', new IDBFactory());
+    const { openDatabase } = await import('../../src/shared/database');
+    const reader = { ...storedReader(crypto.randomUUID(), name), id: crypto.randomUUID() };
+    const phone = new TestPhone(reader, await openDatabase());
+    await phone.restart();
+    await phone.ledger.acceptNews(await office.news(phone));
+    return phone;
+  }
+
+  get now(): number {
+    return Date.now() / 1000;
+  }
+
+  async restart(): Promise<void> {
+    this.gossips.length = 0;
+    this.ledger = await Ledger.open(this, () => Promise.resolve(this.db));
+  }
+
+  async scan(
+    certificate: string = crypto.randomUUID(),
+    direction: Direction = 'entry',
+  ): Promise<TallyRecord> {
+    const { record } = await recordScan(this.db, this.reader, certificate, direction);
+    await updateRecord(this.db, record.event_uuid, { answer: 'local' });
+    await this.share();
+    return record;
+  }
+
+  async share(): Promise<void> {
+    await this.ledger.seal();
+    for (const gossip of this.gossips) gossip.shareScans();
+  }
+
+  /** The names of the readers whose scans it holds, one for each. */
+  async heard(): Promise<string[]> {
+    return (await this.db.getAll('pointage'))
+      .flatMap(({ own, reader_name }) => (own ? [] : reader_name))
+      .sort();
+  }
+
+  /** One end of a link. */
+  attach(own: string, other: string, send: (text: string) => void): Gossip {
+    const gossip = new Gossip(this.ledger, {
+      fingerprints: { own, other },
+      send: (text) => {
+        this.said.push(text);
+        setTimeout(() => send(text));
+      },
+      onJoined: () => {},
+      onEnded: (refusal) => this.ended.push(refusal),
+      onNews: (kind) =>
+        this.gossips.forEach((each) => (kind === 'scans' ? each.shareScans() : each.shareDoors())),
+      onSpares: () => {},
+    });
+    this.gossips.push(gossip);
+    return gossip;
+  }
+
+  /** Resolves when both have joined, or both have ended it. */
+  async link(other: TestPhone): Promise<void> {
+    const [one, two] = [crypto.randomUUID(), crypto.randomUUID()];
+    const ended = this.ended.length + other.ended.length;
+    const here: Gossip = this.attach(one, two, (text) => there.receive(text));
+    const there = other.attach(two, one, (text) => here.receive(text));
+    await until(
+      () => (here.isJoined && there.isJoined) || this.ended.length + other.ended.length === ended + 2,
+    );
+  }
+}
+
+export const until = (condition: () => unknown) => vi.waitUntil(condition, { timeout: 60_000, interval: 5 });

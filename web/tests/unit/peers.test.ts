@@ -1,0 +1,450 @@
+import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
+import {
+  answerOf,
+  codeOfDescription,
+  formatCode,
+  formatShown,
+  mayShareNetwork,
+  pairingStep,
+  parseCode,
+  type LinkCode,
+} from '../../src/peers/code';
+import { listDoors } from '../../src/peers/doors';
+import { hasScansToRelay, relayScans } from '../../src/shared/relay';
+import { syncReader } from '../../src/shared/sync';
+import {
+  applyPush,
+  pendingOf,
+  judgeLocally,
+  peerInsideChange,
+  recordRefused,
+  recordUndo,
+} from '../../src/shared/tally';
+import { PassOffice, passSeconds, TestPhone, until } from '../kit/phones';
+
+vi.setConfig({ testTimeout: 120_000 });
+
+let office: PassOffice;
+let a: TestPhone, b: TestPhone, c: TestPhone;
+
+beforeEach(async () => {
+  office = new PassOffice();
+  a = await TestPhone.open('A', office);
+  b = await TestPhone.open('B', office);
+  c = await TestPhone.open('C', office);
+});
+
+afterEach(() => {
+  vi.useRealTimers();
+  vi.unstubAllGlobals();
+});
+
+const passTime = (seconds: number) => vi.setSystemTime(Date.now() + seconds * 1000);
+const hears = (phone: TestPhone, names: string) =>
+  until(async () => (await phone.heard()).join('') === names);
+const logOf = async (phone: TestPhone, at: TestPhone) =>
+  (await at.ledger.acceptPass(phone.ledger.own!.signedPass))!;
+const scansOf = async ({ ledger }: TestPhone) =>
+  (await ledger.read(ledger.own!, 0, 1_000)).map(({ signed }) => signed);
+const verdict = async (phone: TestPhone, certificate: string) =>
+  judgeLocally(await phone.db.getAllFromIndex('pointage', 'certificate_uuid', certificate), phone.reader.uuid)
+    .kind;
+
+const scanBy = (signer: TestPhone, change: object = {}) =>
+  signer.ledger.sign('scan', {
+    phone: signer.id,
+    number: 1,
+    after: 0,
+    event: crypto.randomUUID(),
+    certificate: crypto.randomUUID(),
+    timestamp: signer.now,
+    type: 'seen',
+    offline: true,
+    ...change,
+  });
+
+describe('gossip', () => {
+  it('makes up more than one message holds, and goes on after a restart with the next number', async () => {
+    for (let count = 0; count < 205; count++) await a.scan();
+    await a.link(b);
+    await hears(b, 'A'.repeat(205));
+    await Promise.all([a.restart(), b.restart()]);
+    await a.scan();
+    await a.link(b);
+    await hears(b, 'A'.repeat(206));
+    expect(JSON.parse(a.said.at(-1)!)).toMatchObject({ first: 206, scans: [{}] });
+  });
+
+  it('counts each scan once in a ring, and keeps every link of it at work', async () => {
+    const d = await TestPhone.open('D', office);
+    for (const [one, other] of [
+      [a, b],
+      [a, c],
+      [b, c],
+      [c, d],
+    ] as const)
+      await one.link(other);
+    await a.scan();
+    await hears(d, 'A');
+    await until(() => [...b.said, ...c.said].filter((text) => text.includes('"got"')).length >= 3);
+    // without its own link to A, C depends on B
+    a.gossips.pop();
+    await a.scan();
+    await hears(d, 'AA');
+    expect(await peerInsideChange(c.db, 'fete')).toBe(2);
+  });
+
+  it('tells nothing but scans: no holder, no key of a reader, no refused code', async () => {
+    const certificate = crypto.randomUUID();
+    await a.db.put('certificates', { certificate, data: { name: 'Ada' } } as never);
+    await recordRefused(a.db, a.reader, crypto.randomUUID(), 'expired');
+    await a.scan(certificate);
+    await a.link(b);
+    await hears(b, 'A');
+    const [scan, ...others] = await scansOf(a);
+    expect(others).toEqual([]);
+    expect(Object.keys(JSON.parse(scan!.text) as object).join()).toBe(
+      'kind,phone,number,after,event,certificate,timestamp,type,offline',
+    );
+    expect(a.said.join()).not.toMatch(new RegExp(`"Ada|${a.reader.uuid}`));
+  });
+
+  it('stops counting a scan beside the server once that has told of it', async () => {
+    const { event_uuid: event, certificate_uuid: certificate, time: timestamp } = await a.scan();
+    await a.link(b);
+    await hears(b, 'A');
+    expect(await peerInsideChange(b.db, 'fete')).toBe(1);
+    await applyPush(b.db, b.reader, { events: [{ event, certificate, timestamp, outcome: 'first' }] });
+    expect(await peerInsideChange(b.db, 'fete')).toBe(0);
+  });
+
+  it.each([
+    '{',
+    'null',
+    '{"kind":"scans"}',
+    '{"kind":"heads","heads":7}',
+    'x'.repeat(300_000),
+    new ArrayBuffer(1),
+  ])('ends a link over which nonsense comes (%#)', async (data) => {
+    vi.spyOn(console, 'warn').mockImplementation(() => {});
+    await a.link(b);
+    b.gossips[0]!.receive(data);
+    await until(() => b.ended.length > 0);
+    expect(b.ended).toEqual([null]);
+  });
+});
+
+describe('passes', () => {
+  it('refuses a phone of another campaign before anything else is said', async () => {
+    await a.scan();
+    await a.link(await TestPhone.open('S', new PassOffice()));
+    expect(a.ended).toEqual(['stranger']);
+    expect(a.said.map((text) => (JSON.parse(text) as { kind: string }).kind)).toEqual(['hello', 'refused']);
+  });
+
+  it('refuses a greeting that was copied from another connection', async () => {
+    await a.link(b);
+    c.attach('c', 'thief', () => {}).receive(a.said[0]);
+    await until(() => c.ended.length > 0);
+    expect(c.ended).toEqual(['stranger']);
+  });
+
+  it('ends a link when a pass runs out, and makes it again with a new one', async () => {
+    await a.link(b);
+    passTime(passSeconds - 60);
+    await a.ledger.acceptNews(await office.news(a));
+    passTime(61);
+    await a.scan();
+    await until(() => b.ended.length > 0);
+    await a.link(b);
+    expect(a.ended).toEqual(['ended', 'ended']);
+    expect(await b.heard()).toEqual([]);
+    await b.ledger.acceptNews(await office.news(b));
+    await a.link(b);
+    await hears(b, 'A');
+  });
+
+  it('passes a revocation on, keeps it over a restart, and takes no older or forged list', async () => {
+    await a.link(b);
+    await b.link(c);
+    await a.ledger.acceptRevocations(await office.revocations([c.reader.id!]));
+    a.gossips[0]!.shareDoors();
+    await until(() => c.ended.length > 0);
+    await b.ledger.acceptRevocations(await office.revocations([], b.now - 60));
+    await b.ledger.acceptRevocations(await c.ledger.sign('revocations', { readers: [], issued: b.now + 60 }));
+    await b.restart();
+    await b.link(c);
+    expect(b.ended).toEqual(['ended', 'ended']);
+    expect(await b.ledger.acceptScans(await logOf(c, b), 1, [await scanBy(c)])).toBe(0);
+  });
+});
+
+describe('the room for passes', () => {
+  it('accepts a reopened reader by the newer list that it brings', async () => {
+    await a.ledger.acceptRevocations(await office.revocations([b.reader.id!], a.now - 60));
+    await b.ledger.acceptRevocations(await office.revocations([]));
+    await a.link(b);
+    expect(a.ended).toEqual([]);
+  });
+
+  it('is not filled by one reader, nor by a revoked one', async () => {
+    await a.ledger.acceptRevocations(await office.revocations([c.reader.id!]));
+    for (let count = 0; count < 60; count++) {
+      for (const { reader, ledger, now } of [b, c])
+        await a.ledger.acceptPass((await office.news({ id: crypto.randomUUID(), reader, ledger, now })).pass);
+    }
+    expect(a.ledger.logs.size).toBe(1 + 50);
+  });
+});
+
+describe('signed scans', () => {
+  it("takes none in another phone's name, and none that was changed", async () => {
+    const [log, genuine] = [await logOf(a, c), await scanBy(a)];
+    const wrong = [
+      await scanBy(b, { phone: a.id }),
+      await scanBy(a, { phone: b.id }),
+      { ...genuine, text: genuine.text.replace('seen', 'exit') },
+      await scanBy(a, { certificate: '<b>' }),
+      await scanBy(a, { type: 'revoked' }),
+      await scanBy(a, { number: 1.5 }),
+      await scanBy(a, { padding: 'x'.repeat(500) }),
+      await scanBy(a, { kind: 'head' }),
+      null,
+    ];
+    for (const scan of wrong) expect(await c.ledger.acceptScans(log, 1, [scan])).toBe(0);
+    expect(await c.ledger.acceptScans(log, 1, [genuine])).toBe(1);
+  });
+
+  it("lets a reader take back its own scan, and neither take back nor replace another's", async () => {
+    const { event_uuid: event, certificate_uuid: certificate } = await a.scan();
+    await a.link(c);
+    await hears(c, 'A');
+    const attacks = [
+      await scanBy(b, { type: 'undo', related: event, certificate }),
+      await scanBy(b, { number: 2, event }),
+    ];
+    await c.ledger.acceptScans(await logOf(b, c), 1, attacks);
+    expect(await verdict(c, certificate)).toBe('seen');
+    await recordUndo(a.db, a.reader, event);
+    await a.share();
+    await hears(c, 'AAB');
+    expect(await verdict(c, certificate)).toBe('new');
+  });
+
+  it('keeps a scan whose uuid another reader has used first', async () => {
+    const { event_uuid: event, certificate_uuid: certificate } = await a.scan();
+    await c.ledger.acceptScans(await logOf(b, c), 1, [await scanBy(b, { event })]);
+    await a.link(c);
+    await hears(c, 'AB');
+    expect(await verdict(c, certificate)).toBe('seen');
+    const events = [{ event, certificate: crypto.randomUUID(), timestamp: a.now, outcome: 'unknown' }];
+    await applyPush(a.db, a.reader, { events });
+    const [again] = await pendingOf(a.db, a.reader.uuid);
+    expect(again).toMatchObject({ certificate_uuid: certificate });
+    expect(again!.event_uuid).not.toBe(event);
+  });
+
+  it('goes on after a scan that was made with a clock far ahead', async () => {
+    const log = await logOf(a, c);
+    expect(
+      await c.ledger.acceptScans(log, 1, [
+        await scanBy(a, { timestamp: a.now + 2e5 }),
+        await scanBy(a, { number: 2 }),
+      ]),
+    ).toBe(2);
+    await c.ledger.acceptHead(log, await a.ledger.sign('head', { phone: a.id, count: 2, time: a.now + 2e5 }));
+    expect(log.head).toBeNull();
+  });
+
+  it('lets no phone in between hide a scan and call the door known', async () => {
+    await a.scan();
+    await a.scan();
+    await a.ledger.signHead();
+    const [log, scans] = [await logOf(a, c), await scansOf(a)];
+    expect(await c.ledger.acceptScans(log, 1, scans.slice(1))).toBe(0);
+    await c.ledger.acceptHead(log, a.ledger.own!.head!.signed);
+    await c.ledger.acceptHead(log, await b.ledger.sign('head', { phone: a.id, count: 0, time: a.now + 1 }));
+    expect(log.knownAt).toBe(0);
+    await c.ledger.acceptScans(log, 1, scans);
+    expect(log.knownAt).toBe(a.ledger.own!.head!.time);
+  });
+
+  it('forgets after a day what the server has, and a newcomer begins after that', async () => {
+    await a.ledger.acceptScans(await logOf(c, a), 1, [await scanBy(c)]);
+    await a.ledger.acceptScans(await logOf(b, a), 1, [await scanBy(b)]);
+    await a.scan();
+    for (const { id } of [a, b])
+      await a.db.put('peerScans', { ...(await a.db.get('peerScans', [id, 1]))!, due: undefined });
+    passTime(40 * 3600);
+    await a.ledger.acceptNews(await office.news(a));
+    await a.ledger.prune();
+    expect(await a.db.getAllKeys('peerScans')).toEqual([[c.id, 1]]);
+    expect([...a.ledger.logs.keys()]).toEqual([a.id, c.id]);
+    await a.scan();
+    const d = await TestPhone.open('D', office);
+    await a.link(d);
+    await hears(d, 'A');
+  });
+});
+
+describe('relaying', () => {
+  it('holds an exit back until the server has the entry at the other door', async () => {
+    const { event_uuid: event, certificate_uuid: certificate } = await a.scan();
+    await a.link(b);
+    await hears(b, 'A');
+    passTime(1);
+    await b.scan(certificate, 'exit');
+    await b.scan();
+    const sent: string[] = [];
+    const log: object[] = [];
+    let relays = 0;
+    vi.stubGlobal('fetch', (url: string, { body }: { body: string }) => {
+      const { events = [] } = JSON.parse(body) as { events?: { type: string; event: string }[] };
+      const isRelay = url.includes('relay');
+      if (isRelay && relays++ === 0) return Promise.resolve(new Response('', { status: 503 }));
+      if (isRelay) log.push({ event, certificate, timestamp: 1, outcome: 'first' });
+      sent.push(...(isRelay ? ['relay'] : events.map(({ type }) => type)));
+      const outcomes = isRelay
+        ? { [event]: 'first' }
+        : Object.fromEntries(events.map((each) => [each.event, { outcome: 'first' }]));
+      return Promise.resolve(Response.json({ err: 0, data: { timestamp: 'p', events: log, outcomes } }));
+    });
+    await syncReader(b.db, b.reader);
+    await syncReader(b.db, b.reader);
+    expect(sent).toEqual(['seen', 'relay', 'exit']);
+  });
+
+  it('also brings what a phone claims that the server has, when the log does not show it', async () => {
+    await b.ledger.acceptScans(await logOf(a, b), 1, [await scanBy(a, { offline: false })]);
+    expect(await hasScansToRelay(b.db, b.reader)).toBe(false);
+    passTime(121);
+    expect(await hasScansToRelay(b.db, b.reader)).toBe(true);
+  });
+
+  it('sends what the log lacks once, and keeps what an ended reader scanned for later', async () => {
+    const [logged, taken, waiting] = [await a.scan(), await a.scan(), await a.scan()];
+    expect(await hasScansToRelay(a.db, a.reader)).toBe(false);
+    await a.link(b);
+    await hears(b, 'AAA');
+    const event = {
+      event: logged.event_uuid,
+      certificate: logged.certificate_uuid,
+      timestamp: 1,
+      outcome: 'first',
+    };
+    await applyPush(b.db, b.reader, { events: [event] });
+    const counts: number[] = [];
+    vi.stubGlobal('fetch', (_url: string, { body }: { body: string }) => {
+      counts.push((JSON.parse(body) as { scans: [] }).scans.length);
+      const outcomes = { [taken.event_uuid]: 'first', [waiting.event_uuid]: 'reader_ended' };
+      return Promise.resolve(
+        counts.length === 1
+          ? new Response('', { status: 503 })
+          : Response.json({ err: 0, data: { outcomes } }),
+      );
+    });
+    for (const seconds of [0, 0, 0, 601]) {
+      passTime(seconds);
+      await relayScans(b.db, b.reader);
+    }
+    expect(counts).toEqual([2, 2, 1]);
+  });
+});
+
+describe('link codes', () => {
+  const candidate = (host: string, transport = 'udp') =>
+    `a=candidate:1 1 ${transport} 1 ${host} 5000 typ host`;
+  const fingerprint = `a=fingerprint:sha-256 ${Array<string>(32).fill('A7').join(':')}`;
+  const codeAt = (...hosts: string[]) =>
+    codeOfDescription(
+      [
+        fingerprint,
+        'a=ice-ufrag:abcd',
+        `a=ice-pwd:${'p'.repeat(24)}`,
+        candidate('10.9.9.9', 'tcp'),
+        ...hosts.map((host) => candidate(host)),
+      ].join('\r\n'),
+    );
+
+  it("has a Wi-Fi's addresses first, three at most, and comes back as it went", () => {
+    const code = codeAt('2A01:db8::1', '100.64.0.1', '10.0.0.2', '192.168.1.20');
+    expect(code.addresses.map(({ host }) => host)).toEqual(['192.168.1.20', '10.0.0.2', '100.64.0.1']);
+    for (const each of [code, codeAt(), codeAt('fd00::1', `${crypto.randomUUID()}.local`)])
+      expect(parseCode(formatCode(each))).toEqual(each);
+    expect(answerOf(code, code)).toContain(fingerprint);
+  });
+
+  it.each(['\r\na=x', '\n', ' evil.example 53', ' 10.0.0.1 70000', ' 10.0.0.1', ' 10.0.0.1 1'.repeat(3)])(
+    'refuses one that ends with %j',
+    (end) => {
+      expect(parseCode(formatCode(codeAt('10.0.0.2')) + end)).toBeNull();
+    },
+  );
+
+  it('leads to a link whatever two people have scanned and begun anew before', () => {
+    let made = 0;
+    const fresh = () => ({
+      code: { ...codeAt(), fingerprint: String(made++).padEnd(43, 'x') },
+      other: null as LinkCode | null,
+    });
+    for (let history = 0; history < 4 ** 5; history++) {
+      const phones = [fresh(), fresh()];
+      const scan = (who: number) => {
+        const shown = phones[1 - who]!;
+        const step = pairingStep(formatShown(shown.code, shown.other), phones[who]!);
+        if (step?.renew) phones[who] = fresh();
+        if (step?.meet) phones[who]!.other = step.code;
+      };
+      for (const act of [...history.toString(4).padStart(5, '0')].map(Number)) {
+        if (act < 2) scan(act);
+        else phones[act - 2] = fresh();
+      }
+      for (const who of [0, 1, 0]) scan(who);
+      expect(phones.map(({ other }) => other)).toEqual([phones[1]!.code, phones[0]!.code]);
+    }
+  });
+
+  it('does not take a mobile network for the Wi-Fi', () => {
+    const other = codeAt('192.168.1.20');
+    const codes = [codeAt('192.168.1.7'), codeAt('10.20.0.1'), codeAt()];
+    expect(codes.map((code) => mayShareNetwork(code, other))).toEqual([true, false, false]);
+  });
+});
+
+describe('the list of doors', () => {
+  const now = 100_000;
+  const phone = (name: string, age: number, link: 'up' | 'down' | null = null) => ({
+    reader: name,
+    name,
+    knownAt: now - age,
+    link,
+  });
+  const contact = (name: string, age: number) => ({ reader: name, name, contact: now - age });
+  const list = (...given: Parameters<typeof listDoors>) =>
+    listDoors(...given).map(({ name, way, knownAt }) => `${name} ${way} ${now - knownAt}`);
+
+  it('has the least known first, and nothing of another day', () => {
+    const phones = [
+      phone('B', 5, 'up'),
+      phone('C', 30),
+      phone('D', 300),
+      phone('E', 9, 'down'),
+      phone('F', 90_000),
+    ];
+    const doors = list(phones, [contact('D', 200), contact('G', 1)], {
+      now,
+      lastSync: now - 250,
+      isOnline: false,
+    });
+    expect(doors).toEqual(['D silent 250', 'G silent 250', 'E broken 9', 'C relayed 30', 'B linked 5']);
+  });
+
+  it('calls no door relayed without a link, and none online that the server has not heard of', () => {
+    const doors = list([phone('C', 30)], [contact('D', 10), contact('E', 600)], {
+      now,
+      lastSync: now - 5,
+      isOnline: true,
+    });
+    expect(doors).toEqual(['C silent 30', 'E silent 600', 'D server 10']);
+  });
+});
