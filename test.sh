@@ -35,6 +35,7 @@ need jq jq
 need gpg gpg gpg-agent
 need pdftoppm poppler-utils
 need socat socat
+need ss iproute2
 need bwrap bubblewrap
 need vips libvips-tools
 need img2pdf img2pdf

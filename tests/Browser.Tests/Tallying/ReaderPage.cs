@@ -31,18 +31,7 @@ public sealed class ReaderPage(Phone phone)
     }
 
     /// <summary>What a plugged-in scanner types, faster than any person.</summary>
-    public Task ScanByWedgeAsync(string code) => Page.EvaluateAsync(
-        """
-        typed => {
-          // as the system stamps real ones, however slow this loop is
-          [...typed, 'Enter'].forEach((key, i) => {
-            const stroke = new KeyboardEvent('keydown', { key, bubbles: true, cancelable: true });
-            Object.defineProperty(stroke, 'timeStamp', { value: 1_000 + i });
-            document.activeElement?.dispatchEvent(stroke);
-          });
-        }
-        """,
-        code);
+    public Task ScanByWedgeAsync(string code) => Page.EvaluateAsync(Phone.TypeAsScanner, code);
 
     /// <summary>Scans, waits for an answer of this tone, and puts it away unless it has gone by itself.</summary>
     public async Task ScanAsync(string code, string tone)

@@ -7,6 +7,17 @@ namespace Actors.TestKit;
 /// <remarks>It gets pushes from whatever service its settings name; Chromium's is built in, and on the internet.</remarks>
 public sealed partial class Firefox : IAsyncDisposable
 {
+    private const string CommonSettings = """
+        user_pref("remote.active-protocols", 1);
+        user_pref("intl.accept_languages", "en-GB");
+        """;
+
+    private const string CameraSettings = """
+        user_pref("media.navigator.streams.fake", true);
+        user_pref("media.navigator.permission.disabled", true);
+        user_pref("permissions.default.camera", 1);
+        """;
+
     private static readonly TimeSpan Patience = TimeSpan.FromMinutes(2);
     private static readonly TimeSpan Pause = TimeSpan.FromMilliseconds(50);
 
@@ -15,10 +26,10 @@ public sealed partial class Firefox : IAsyncDisposable
     private BiDiConnection _connection = null!;
     private string _page = "";
 
-    private Firefox(int pushPort)
+    private Firefox(string program, int port, string settings)
     {
-        File.WriteAllText(Path.Combine(_profile, "user.js"), Settings(pushPort));
-        _process = Process.Start(new ProcessStartInfo(ProgramPath, ["--headless", "--no-remote", "--remote-allow-system-access", "--remote-debugging-port=0", "--profile", _profile])
+        File.WriteAllText(Path.Combine(_profile, "user.js"), $"{CommonSettings}\n{settings}");
+        _process = Process.Start(new ProcessStartInfo(program, ["--headless", "--no-remote", "--remote-allow-system-access", $"--remote-debugging-port={port}", "--profile", _profile])
         {
             UseShellExecute = false,
             RedirectStandardError = true,
@@ -34,9 +45,22 @@ public sealed partial class Firefox : IAsyncDisposable
     /// <summary>Starts one.</summary>
     /// <param name="pushPort">The port of its push service on 127.0.0.1.</param>
     /// <param name="cancellationToken">Ends the wait.</param>
-    public static async Task<Firefox> StartAsync(int pushPort, CancellationToken cancellationToken)
+    public static Task<Firefox> StartAsync(int pushPort, CancellationToken cancellationToken) =>
+        ConnectAsync(new Firefox(ProgramPath, port: 0, PushSettings(pushPort)), cancellationToken);
+
+    /// <summary>Starts one as a phone in a Wi-Fi, whose owner has allowed the camera.</summary>
+    public static async Task<Firefox> StartOnAsync(WifiHost host)
     {
-        var firefox = new Firefox(pushPort);
+        var port = LoopbackPorts.Next();
+        await host.ExposeAsync(port);
+        var firefox = await ConnectAsync(new Firefox(await host.WrapAsync(ProgramPath), port, CameraSettings), CancellationToken.None);
+        await firefox._connection.AskAsync(
+            "browsingContext.setViewport", new JsonObject { ["context"] = firefox._page, ["viewport"] = new JsonObject { ["width"] = 360, ["height"] = 740 } });
+        return firefox;
+    }
+
+    private static async Task<Firefox> ConnectAsync(Firefox firefox, CancellationToken cancellationToken)
+    {
         try
         {
             var address = new TaskCompletionSource<string>();
@@ -133,15 +157,13 @@ public sealed partial class Firefox : IAsyncDisposable
         Directory.Delete(_profile, recursive: true);
     }
 
-    private static string Settings(int pushPort) => $"""
+    private static string PushSettings(int pushPort) => $"""
         user_pref("dom.push.serverURL", "ws://127.0.0.1:{pushPort.ToString(CultureInfo.InvariantCulture)}/");
         user_pref("dom.push.testing.allowInsecureServerURL", true);
         user_pref("dom.push.connection.enabled", true);
         user_pref("dom.push.retryBaseInterval", 500);
         user_pref("alerts.useSystemBackend", false);
         user_pref("dom.webnotifications.actions.enabled", true);
-        user_pref("remote.active-protocols", 1);
-        user_pref("intl.accept_languages", "en-GB");
         user_pref("dom.disable_open_during_load", false);
         """;
 

@@ -22,6 +22,13 @@ public sealed class Door(ApiProcess api, string campaign) : IDisposable
         return new Uri(reader.GetProperty("url").GetString()!);
     }
 
+    /// <summary>Ends the reader at an address, as the staff do for a lost phone.</summary>
+    public async Task EndReaderAsync(Uri reader, CancellationToken cancellationToken)
+    {
+        using var answer = await _client.PostAsync(new Uri($"/api/campaigns/{campaign}/readers/{reader.Segments[^1]}/end", UriKind.Relative), null, cancellationToken);
+        answer.EnsureSuccessStatusCode();
+    }
+
     /// <summary>Makes a certificate and returns its uuid and the text of its QR code.</summary>
     public async Task<(string Id, string QrText)> AddCertificateAsync(string holder, CancellationToken cancellationToken, TimeSpan? validAround = null)
     {

@@ -8,6 +8,18 @@ public sealed class Phone : IAsyncDisposable
     /// <summary>How long a test waits for what it does on a page and what it expects of one: a busy machine is no failure.</summary>
     public static readonly float PatienceMs = 1_000 * float.Parse(Environment.GetEnvironmentVariable("ACTORS_PATIENCE") ?? "120");
 
+    /// <summary>A function for the page: types a text as a plugged-in scanner does, faster than any person.</summary>
+    public const string TypeAsScanner = """
+        typed => {
+          // as the system stamps real ones, however slow this loop is
+          [...typed, 'Enter'].forEach((key, i) => {
+            const stroke = new KeyboardEvent('keydown', { key, bubbles: true, cancelable: true });
+            Object.defineProperty(stroke, 'timeStamp', { value: 1_000 + i });
+            document.activeElement?.dispatchEvent(stroke);
+          });
+        }
+        """;
+
     /// <summary>
     /// The address bar's hidden pages and a spare renderer cost each start a second of a processor. The argument replaces Playwright's
     /// own, whose features are in the second line.
@@ -20,11 +32,12 @@ public sealed class Phone : IAsyncDisposable
 
     private readonly string _profile = Directory.CreateTempSubdirectory("actors-phone-").FullName;
     private readonly IPlaywright _playwright;
+    private readonly string? _inWifi;
     private IBrowserContext? _browser;
 
-    private Phone(IPlaywright playwright, string film)
+    private Phone(IPlaywright playwright, string film, string? inWifi)
     {
-        _playwright = playwright;
+        (_playwright, _inWifi) = (playwright, inWifi);
         FilmPath = Path.Combine(_profile, film);
     }
 
@@ -43,10 +56,11 @@ public sealed class Phone : IAsyncDisposable
     /// <summary>Where the film lies that the camera plays; the ending names its format (.y4m or .mjpeg).</summary>
     public string FilmPath { get; }
 
-    public static async Task<Phone> CreateAsync(string film = "film.y4m")
+    /// <param name="host">Its place in a Wi-Fi. Without one it cannot reach other phones, as in a mobile network.</param>
+    public static async Task<Phone> CreateAsync(string film = "film.y4m", WifiHost? host = null)
     {
         Assertions.SetDefaultExpectTimeout(PatienceMs);
-        return new(await GetDriverAsync(), film);
+        return new(await GetDriverAsync(), film, host is null ? null : await host.WrapAsync(ChromiumPath));
     }
 
     /// <summary>One driver for all browsers; it closes them when this process ends.</summary>
@@ -70,9 +84,10 @@ public sealed class Phone : IAsyncDisposable
     {
         // a film makes one camera of however many
         string[] film = cameras == 1 ? [$"--use-file-for-fake-video-capture={FilmPath}"] : [];
+        string[] apart = _inWifi is null ? ["--webrtc-ip-handling-policy=disable_non_proxied_udp"] : [];
         _browser = await _playwright.Chromium.LaunchPersistentContextAsync(Path.Combine(_profile, "chromium"), new()
         {
-            ExecutablePath = ChromiumPath,
+            ExecutablePath = _inWifi ?? ChromiumPath,
             Headless = true,
             Timeout = PatienceMs,
             ViewportSize = new() { Width = 360, Height = 740 },
@@ -83,7 +98,7 @@ public sealed class Phone : IAsyncDisposable
             [
                 "--no-sandbox", "--disable-gpu", "--disable-quic", "--no-first-run", "--disable-background-networking",
                 "--disable-component-update", "--disable-sync", "--use-fake-ui-for-media-stream", UnusedFeatures,
-                $"--use-fake-device-for-media-stream=device-count={cameras}", .. film,
+                $"--use-fake-device-for-media-stream=device-count={cameras}", .. film, .. apart,
             ],
         });
         Browser.SetDefaultTimeout(PatienceMs);
