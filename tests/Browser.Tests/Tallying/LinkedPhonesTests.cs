@@ -36,11 +36,14 @@ public sealed class LinkedPhonesTests : IAsyncLifetime
         await Task.WhenAll(a.ExpectAsync("doors", "Connected with Door B"), c.ExpectAsync("doors", "Connected with Door B"));
         await a.PictureAsync("links-1-online");
 
-        await _api.KillAsync();
+        // first the server falls silent, as behind a router that has lost its uplink
+        await a.ExpectAsync("doors", "Door C");
+        await _api.FreezeAsync();
         DoorPhone[] doors = [a, b, c];
         for (var door = 0; door < doors.Length; door++)
         {
             Assert.StartsWith("first", await doors[door].ScanAsync(guests[door], $"links-2-first-{door}"), StringComparison.Ordinal);
+            await _api.KillAsync();
             await Task.WhenAll(doors.Select(phone => phone.ExpectAsync("counter", $"Inside: about {door + 1} ")));
             foreach (var other in doors.Where(phone => phone != doors[door]))
             {
@@ -124,6 +127,7 @@ public sealed class LinkedPhonesTests : IAsyncLifetime
         await a.PictureAsync("hand-6-break");
         // longer than browsers keep a connection that nobody answers (RFC 7675)
         await Task.Delay(TimeSpan.FromSeconds(35), TimeProvider.System, Token);
+        await a.ExpectAsync("doors", "Connect with the other door");
         await b.Host.SetOutOfReachAsync(isOut: false);
         await ExpectKnownAsync(a, guests[1], "Door B", inside: 2);
 

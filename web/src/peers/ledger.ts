@@ -72,8 +72,8 @@ export const maxPhones = 500;
 /** The server gives a pass for any key: one reader must not take all the room. */
 const maxPhonesOfReader = 50;
 const maxScanLength = 500;
-/** A scan that has no answer for so long was made by a page that ended before it gave one. */
-const answerSeconds = 10;
+/** Other doors must not wait as long as a silent server lets this one wait; a little less than the session's timer. */
+const answerSeconds = 0.2;
 /** A little less than scans are kept, since clocks differ. */
 const gapSeconds = keptSeconds - 3600;
 const confirmSeconds = 120;

@@ -99,7 +99,7 @@ export class Controller {
 
   /** Counts what changed in the database and shows it. */
   async refresh(): Promise<void> {
-    this.doors?.peers.share();
+    this.doors?.share();
     if (this.isRefreshing) {
       this.refreshAgain = true;
       return;

@@ -8,6 +8,7 @@ import type { Stage } from './stage';
 
 /** The rest is one touch away. */
 const doorsInSight = 3;
+const atWorkSeconds = 600;
 
 /** With whom this phone is connected and how old its knowledge of each door is: always in sight; touched, in whole sentences. */
 export class DoorsView {
@@ -25,6 +26,7 @@ export class DoorsView {
     showCamera: () => void,
   ) {
     this.peers = new Peers(session, onChange);
+    session.doors = this;
     this.pairing = new Pairing(this.peers, stage, showCamera);
     byId('doors-list').addEventListener('click', () => {
       this.dialog.showModal();
@@ -44,10 +46,22 @@ export class DoorsView {
     return this.doors.filter(({ way }) => way === 'linked').map(({ name }) => name);
   }
 
+  /** Whether links reach every door that was at work in the last minutes. */
+  get areAllHeard(): boolean {
+    const doors = this.peers.doors(this.lastSync);
+    const isMissing = ({ way, knownAt }: Door) =>
+      way !== 'linked' && way !== 'relayed' && knownAt > this.session.now - atWorkSeconds;
+    return doors.some(({ way }) => way === 'linked') && !doors.some(isMissing);
+  }
+
   /** Until when every other door is known, where links have a part in it. */
   get knownAt(): number | null {
     if (!this.doors.some(({ way }) => way !== 'server' && way !== 'silent')) return null;
     return Math.min(...this.doors.map((door) => door.knownAt));
+  }
+
+  share(): void {
+    this.peers.share();
   }
 
   render(lastSync: number | null): void {
@@ -59,6 +73,7 @@ export class DoorsView {
     const isAlone = canLink && isOffline && doors.every(({ way }) => way === 'silent');
     const root = byId('doors');
     root.hidden = !this.session.reader.tally || (doors.length === 0 && !isAlone);
+    root.dataset.linked = String(this.linked.length > 0);
     root.dataset.trouble = String(isOffline && isCutOff);
     byId('doors-connect').hidden = !isAlone && !(canLink && isOffline && isCutOff);
     byId('doors-add').hidden = !canLink;

@@ -10,7 +10,7 @@ import {
   type TallyRecord,
 } from '../shared/database';
 import type { EventOutcome, ScanProblem } from '../shared/server';
-import { recordScan, rememberCertificate, updateRecord } from '../shared/tally';
+import { recordScan, rememberCertificate, updateRecord, yieldToEarlier } from '../shared/tally';
 import type { AnswerView } from './answer-view';
 import type { Session } from './session';
 
@@ -104,14 +104,13 @@ export class Judge {
     try {
       const db = await this.database();
       const { kind, record } = await recordScan(db, reader, about.certificate.certificate, direction);
-      if (kind === 'seen') {
-        const { time, reader_name: readerName, sent } = record;
-        const first = { time, readerName, mine: isOwn(reader, record.reader), pending: sent === 0 };
-        return { tone: 'seen', first, ...about };
-      }
+      if (kind === 'seen') return answerSeen(record, reader, about);
       const ownScanAt = kind === 'mine' ? record.time : null;
       const event = { event: record.event_uuid, ownScanAt, returning: record.returning ?? false, ...about };
       const asked = knownOutcome(record) ?? (await this.session.ask(record));
+      const earlier =
+        kind === 'new' && asked.kind === 'offline' ? await yieldToEarlier(db, reader, record) : null;
+      if (earlier) return answerSeen(earlier, reader, about);
       const answer =
         asked.kind === 'decided'
           ? answerFromServer(event, asked.outcome, reader)
@@ -145,6 +144,15 @@ export class Judge {
 export function knownOutcome({ sent, outcome, first, returning = false }: TallyRecord): Asked | null {
   if (sent === 0 || !outcome) return null;
   return { kind: 'decided', outcome: { outcome, first: first ?? null, returning } };
+}
+
+function answerSeen(record: TallyRecord, reader: StoredReader, about: About): Answer {
+  const { time, reader_name: readerName, sent } = record;
+  return {
+    tone: 'seen',
+    first: { time, readerName, mine: isOwn(reader, record.reader), pending: sent === 0 },
+    ...about,
+  };
 }
 
 function answerFromServer(event: Scan, decision: EventOutcome, reader: StoredReader): Answer {

@@ -1,5 +1,6 @@
 import { listDoors, type Door } from '../peers/doors';
 import { Ledger } from '../peers/ledger';
+import type { Link } from '../peers/link';
 import { Mesh } from '../peers/mesh';
 import { Rendezvous } from '../peers/rendezvous';
 import { onAnnounced } from '../shared/bridge';
@@ -8,6 +9,8 @@ import type { ReaderContact } from '../shared/server';
 import type { Session } from './session';
 import { isInMemory } from './storage';
 
+/** The phones go on trying, but people are asked to connect them again: after a router's restart nothing else helps. */
+const mendingMs = 20_000;
 const contactsEveryMs = 25_000;
 const pruneEveryMs = 3_600_000;
 /** Of phones that are online and hear the same scan, one hands it in and the others find it in the log. */
@@ -73,11 +76,12 @@ export class Peers {
   doors(lastSync: number | null): Door[] {
     const { reader, now, link } = this.session;
     const { ledger, joined = [] } = this.mesh ?? {};
+    const isMending = ({ downSince }: Link) => performance.now() - (downSince ?? Infinity) < mendingMs;
     const phones = [...(ledger?.logs.values() ?? [])]
       .filter((log) => log !== ledger?.own)
       .map((log) => {
         const links = joined.filter(({ peer }) => peer === log);
-        const state = links.some(({ isUp }) => isUp) ? 'up' : links.length > 0 ? 'down' : null;
+        const state = links.some(({ isUp }) => isUp) ? 'up' : links.some(isMending) ? 'down' : null;
         // over a link that works and has caught up, a scan comes at once
         const isLive = state === 'up' && log.count >= (log.head?.count ?? 0);
         return { ...log.pass, knownAt: isLive ? now : log.knownAt, link: state } as const;

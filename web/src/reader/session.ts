@@ -60,6 +60,8 @@ export type CodeProblem = 'invalid' | 'not-found' | 'offline' | 'limited';
 // a connection that died unnoticed must not cost much: the same event by HTTP is the same scan
 const hubTimeoutMs = 800;
 const httpTimeoutMs = 2_000;
+/** Other doors hear of a scan with its answer, or after so long without one. */
+const shareAfterMs = 250;
 const certificatesEveryMs = 60_000;
 const pruneEveryMs = 3_600_000;
 
@@ -72,6 +74,8 @@ export class Session {
   chosen: Direction = 'entry';
   /** Why the server does not let this reader work, since it last said so. */
   problem: Extract<Failure, { kind: 'refused' }> | null = null;
+  /** Its links with other phones, once they are loaded. */
+  doors: { share(): void; readonly areAllHeard: boolean } | null = null;
   private readonly hub: Live;
   private readonly clock = new ClockWatch();
   /** Jumps forward that were taken for sleep since the server last gave its time. */
@@ -249,7 +253,8 @@ export class Session {
   /** The decision on one scan, stored: by the live connection, else by HTTP, else not now. */
   async ask(record: TallyRecord): Promise<Asked> {
     const db = await openDatabase();
-    const asked = await this.askServer(db, record);
+    const slow = self.setTimeout(() => this.doors?.share(), shareAfterMs);
+    const asked = await this.askServer(db, record).finally(() => self.clearTimeout(slow));
     announceChange();
     if (asked.kind === 'decided') return asked;
     // a synchronisation beside the question may have brought the answer
@@ -270,6 +275,8 @@ export class Session {
     const reply = await syncOne(db, this.reader, record, httpTimeoutMs);
     if (reply.kind !== 'refused') this.link.note(reply.kind);
     if (reply.kind === 'offline') return reply;
+    // a router without its uplink: what the server could have said of other doors, their phones have said
+    if (reply.kind === 'unknown' && this.doors?.areAllHeard) return { kind: 'offline' };
     const outcome = reply.kind === 'ok' ? reply.value.outcomes.get(record.event_uuid) : undefined;
     return outcome ? { kind: 'decided', outcome } : { kind: 'unknown' };
   }

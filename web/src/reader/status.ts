@@ -46,7 +46,7 @@ export class StatusBar {
 
   private renderSync(lastSync: number | null, isSyncing: boolean): void {
     const age = lastSync === null ? null : Math.max(0, this.session.now - lastSync);
-    const isStale = age === null || age > staleSeconds;
+    const isStale = age === null || (age > staleSeconds && !this.session.doors?.areAllHeard);
     this.root.dataset.stale = String(isStale && !isSyncing);
     byId('sync').setAttribute('aria-busy', String(isSyncing));
     byId('sync').title = translator.text('sync.now');

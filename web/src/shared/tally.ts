@@ -102,6 +102,21 @@ export async function recordUndo(db: ActorsDb, reader: StoredReader, event: stri
   await tx.done;
 }
 
+/** Another door's earlier scan that was heard of while this one waited for its answer; this one is then taken back. */
+export async function yieldToEarlier(
+  db: ActorsDb,
+  reader: StoredReader,
+  scan: TallyRecord,
+): Promise<TallyRecord | null> {
+  const [first] = currentVisit(
+    await db.getAllFromIndex('pointage', 'certificate_uuid', scan.certificate_uuid),
+  );
+  if (scan.type !== 'seen' || !first || first.own || first.time > scan.time) return null;
+  await updateRecord(db, scan.event_uuid, { answer: 'seen' });
+  await recordUndo(db, reader, scan.event_uuid);
+  return first;
+}
+
 /** Stores that a person has dealt with a scan; one that the server never took was kept only until then. */
 export async function recordResolve(db: ActorsDb, reader: StoredReader, scan: TallyRecord): Promise<void> {
   const { certificate_uuid: certificate, event_uuid: related } = scan;
@@ -137,10 +152,10 @@ export async function peerInsideChange(db: ActorsDb, campaign: string): Promise<
   return entered - left;
 }
 
-/** What the server's number lacks: whom this device let in or out by itself, and what it took back. */
+/** What the server's number lacks: whom this device let in or out by itself or left to another door, and what it took back. */
 export const unsentInsideChange = (pending: readonly TallyRecord[]): number =>
   pending
-    .filter(({ answer, type }) => answer === 'local' || type === 'undo')
+    .filter(({ answer, type }) => answer === 'local' || answer === 'seen' || type === 'undo')
     .reduce((sum, { insideChange = 0 }) => sum + insideChange, 0);
 
 function createRecord(reader: StoredReader, type: string, certificate: string): TallyRecord {
@@ -297,6 +312,7 @@ async function learn(tally: TallyStore, reader: StoredReader, events: readonly L
             ...known,
             time,
             received,
+            offline: event.offline ?? false,
             peerChange: undefined,
             awaited: undefined,
             ...(outcome ? { outcome, sent: 1 } : {}),

@@ -11,9 +11,13 @@ import {
 } from '../../src/peers/code';
 import { listDoors } from '../../src/peers/doors';
 import { hasScansToRelay, relayScans } from '../../src/shared/relay';
+import { review } from '../../src/shared/review';
 import { syncReader } from '../../src/shared/sync';
 import {
   applyPush,
+  recordScan,
+  unsentInsideChange,
+  yieldToEarlier,
   pendingOf,
   judgeLocally,
   peerInsideChange,
@@ -92,6 +96,25 @@ describe('gossip', () => {
     await a.scan();
     await hears(d, 'AA');
     expect(await peerInsideChange(c.db, 'fete')).toBe(2);
+  });
+
+  it('lets one door of two say yes to a code that both hold while the server is silent', async () => {
+    const certificate = crypto.randomUUID();
+    const { record: first } = await recordScan(a.db, a.reader, certificate);
+    passTime(0.1);
+    const { record: second } = await recordScan(b.db, b.reader, certificate);
+    passTime(0.25);
+    await a.link(b);
+    await Promise.all([a.share(), b.share()]);
+    await Promise.all([hears(a, 'B'), hears(b, 'A')]);
+    expect(await yieldToEarlier(a.db, a.reader, first)).toBeNull();
+    expect(await yieldToEarlier(b.db, b.reader, second)).toMatchObject({ reader_name: 'A' });
+    await b.share();
+    await hears(a, 'BB');
+    for (const { db } of [a, b]) expect(review(await db.getAll('pointage'))).toEqual([]);
+    expect(
+      unsentInsideChange(await pendingOf(b.db, b.reader.uuid)) + (await peerInsideChange(b.db, 'fete')),
+    ).toBe(1);
   });
 
   it('tells nothing but scans: no holder, no key of a reader, no refused code', async () => {
