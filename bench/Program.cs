@@ -17,6 +17,7 @@ Scenario[] scenarios =
     new("tally-catchup", "catch-up of a reader that missed 10,000 events; growth from 1,000 to 100,000 events", _ => CatchUp.RunAsync()),
     new("console", "100 scans a second without and with 50 open consoles; memory per console; a table of 100,000 people (argument: rounds with consoles)", OpenConsoles.RunAsync),
     new("answer-on-screen", "from the first camera frame with a code to the answer on the screen (arguments: online or offline; both without)", AnswerOnScreen.RunAsync),
+    new("phones", "three phones in network namespaces without a server: from a scan at one door to the answer at another, beside the way over the server; a link at rest; 10,000 events made up (needs root)", _ => LinkedPhones.RunAsync()),
     new("chaos", "the programs while silos are killed, frozen and cut off and the database restarted; ends with 1 when anything was lost or first twice (arguments: --kills N, --seed S)", Chaos.RunAsync),
     new("gossip", "200 readers and 10,000 certificates on 2 silos: from an acknowledgement to the other pages, beside asking every 10 s", _ => GossipBench.RunAsync()),
     new("gossip-wire", "bytes between two silos per event, counted by relays; processor time of 1,000 connected pages at which nothing happens", _ => GossipWire.RunAsync()),

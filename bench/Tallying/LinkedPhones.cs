@@ -1,0 +1,156 @@
+namespace Actors.Bench.Tallying;
+
+/// <summary>Three phones in Chromium, each in a network namespace: first with the server and no links, then in a chain A–B–C without it.</summary>
+internal static class LinkedPhones
+{
+    private const int Rounds = 30;
+    private const int Missed = 10_000;
+    private static readonly TimeSpan Rest = TimeSpan.FromMinutes(1);
+
+    public static async Task RunAsync()
+    {
+        await using var api = await ApiProcess.StartAsync(CancellationToken.None);
+        using var door = await Door.OpenAsync(api, "bench", CancellationToken.None);
+        await using var wifi = await Wifi.OpenAsync(api);
+        var guests = new Queue<(string Id, string QrText)>();
+        while (guests.Count < 3 * Rounds)
+        {
+            guests.Enqueue(await door.AddCertificateAsync($"Guest {guests.Count}", CancellationToken.None));
+        }
+
+        await using var a = await OpenAsync("A");
+        await using var b = await OpenAsync("B");
+        await using var c = await OpenAsync("C");
+        Console.WriteLine($"From a scan at A until the same code, scanned at another door as soon as that has it, is answered \"already seen\"; {Rounds} each.");
+        Console.WriteLine($"  baseline, over the server:  {await MeasureScansAsync(a, b, guests)}");
+
+        await api.KillAsync();
+        // reopened, they have no calls left that could become links
+        await Task.WhenAll(a.RestartAsync(), b.RestartAsync(), c.RestartAsync());
+        var alone = await MeasureRestAsync(a);
+        await b.Host.IsolateAsync(isIsolated: false);
+        await LinkAsync(a, b, "A", "B");
+        await LinkAsync(c, b, "C", "B");
+        var linked = await MeasureRestAsync(a);
+        Console.WriteLine($"  at B, over one link:        {await MeasureScansAsync(a, b, guests)}");
+        Console.WriteLine($"  at C, through B:            {await MeasureScansAsync(a, c, guests)}");
+
+        Console.WriteLine("A minute at rest, the camera off: what A sends, and the processor time of its whole browser.");
+        Console.WriteLine($"  baseline, without a link:   {alone}");
+        Console.WriteLine($"  with one link:              {linked}");
+
+        await MeasureCatchUpAsync(a, b, c);
+        await a.Chromium!.CloseAsync();
+        await b.Chromium!.CloseAsync();
+        await api.RestartAsync(CancellationToken.None);
+        await c.TouchAsync("sync");
+        Console.WriteLine($"  C hands them to the server and reads them back:  {await TimeAsync(c, "=== 0"):0.0} s");
+
+        var began = Stopwatch.GetTimestamp();
+        await using var late = await OpenAsync("D");
+        await late.UntilAsync($"await {Count("store.count()")} >= {Missed}");
+        Console.WriteLine($"  baseline, a new phone opens and gets them from the server:  {Stopwatch.GetElapsedTime(began).TotalSeconds:0.0} s");
+
+        async Task<DoorPhone> OpenAsync(string name)
+        {
+            var host = await wifi.AddHostAsync();
+            await host.IsolateAsync();
+            return await DoorPhone.OpenAsync(host, await door.AddReaderAsync(name, CancellationToken.None));
+        }
+    }
+
+    private static async Task LinkAsync(DoorPhone one, DoorPhone other, string oneName, string otherName)
+    {
+        await one.PairWithAsync(other);
+        await Task.WhenAll(one.ExpectAsync("doors", $"Connected with {otherName}"), other.ExpectAsync("doors", $"Connected with {oneName}"));
+    }
+
+    private static async Task<string> MeasureScansAsync(DoorPhone first, DoorPhone second, Queue<(string Id, string QrText)> guests)
+    {
+        var times = new List<double>();
+        for (var round = 0; round < Rounds; round++)
+        {
+            var (id, code) = guests.Dequeue();
+            var scan = $"({Phone.TypeAsScanner})({JsonSerializer.Serialize(code)})";
+            await second.RunAsync($$"""
+                void (self.answered = new Promise((resolve, reject) => {
+                  const changes = new BroadcastChannel('actors'), answer = document.getElementById('answer');
+                  changes.onmessage = async () => {
+                    if (!await {{Count($"store.index('certificate_uuid').count('{id}')")}} || !changes.onmessage) return;
+                    changes.onmessage = null;
+                    new MutationObserver((_, shown) => {
+                      shown.disconnect();
+                      answer.dataset.tone === 'seen' ? resolve(Date.now()) : reject(new Error('let in twice'));
+                      answer.close();
+                    }).observe(answer, { attributeFilter: ['open'] });
+                    {{scan}};
+                  };
+                }))
+                """);
+            var began = await first.RunAsync($"[Date.now(), {scan}][0]");
+            times.Add(double.Parse(await second.RunAsync("answered"), CultureInfo.InvariantCulture) - double.Parse(began, CultureInfo.InvariantCulture));
+            await first.TouchAsync("answer-dismiss");
+            await Task.Delay(TimeSpan.FromMilliseconds(500), TimeProvider.System);
+        }
+
+        var samples = Samples.Of(times);
+        return $"p50 {samples.Percentile(0.5):0} ms, p95 {samples.Percentile(0.95):0} ms";
+    }
+
+    private static async Task<string> MeasureRestAsync(DoorPhone phone)
+    {
+        await Task.Delay(Rest / 2, TimeProvider.System);
+        await phone.RunAsync("""
+            (self.realSend ??= RTCDataChannel.prototype.send), (self.messages = 0),
+            (RTCDataChannel.prototype.send = function (text) { messages++; realSend.call(this, text); })
+            """);
+        var processes = (await phone.Host.ListProcessesAsync()).Where(id => File.ReadAllText($"/proc/{id}/comm").StartsWith("chrom", StringComparison.Ordinal)).ToList();
+        var (used, sent) = (Used(), await phone.Host.ReadSentAsync());
+        await Task.Delay(Rest, TimeProvider.System);
+        var (packets, bytes) = await phone.Host.ReadSentAsync();
+        return $"{await phone.RunAsync("messages")} messages, {packets - sent.Packets} packets, {(bytes - sent.Bytes) / 1000d:0.0} kB, {Used() - used:0} ms";
+
+        double Used() => processes.Sum(id => ProcessUsage.Of(id).Processor.TotalMilliseconds);
+    }
+
+    /// <summary>A's scans are written into its database as the page writes them; it signs and sends them by itself.</summary>
+    private static async Task MeasureCatchUpAsync(DoorPhone a, DoorPhone b, DoorPhone c)
+    {
+        await a.Host.SetOutOfReachAsync(isOut: true);
+        await b.ExpectAsync("doors", "A: out of reach");
+        await a.RunAsync($$"""
+            new Promise(resolve => indexedDB.open('actors').onsuccess = ({ target }) => {
+              const tx = target.result.transaction('pointage', 'readwrite'), store = tx.objectStore('pointage');
+              store.index('outbox').get([location.pathname.split('/').pop(), 0]).onsuccess = ({ target: { result: like } }) => {
+                for (let i = 0; i < {{Missed}}; i++) store.add({ ...like, event_uuid: crypto.randomUUID(), certificate_uuid: crypto.randomUUID(), unshared: like.reader });
+              };
+              tx.oncomplete = () => resolve(new BroadcastChannel('actors').postMessage('events'));
+            })
+            """);
+        await a.UntilAsync($"await {Count("store.index('unshared').count()")} === 0");
+        await a.Host.SetOutOfReachAsync(isOut: false);
+        await b.ExpectAsync("doors", "Connected with A");
+        var seconds = await Task.WhenAll(TimeAsync(b, $">= {Missed}"), TimeAsync(c, $">= {Missed}"));
+        Console.WriteLine($"{Missed} scans of A made up after a break, each one verified and stored.");
+        Console.WriteLine($"  from the link's return until B has them: {seconds[0]:0.0} s; until C has them, too: {seconds[1]:0.0} s");
+    }
+
+    /// <summary>Seconds until the number of scans that a phone knows from phones alone is so.</summary>
+    private static async Task<double> TimeAsync(DoorPhone phone, string condition)
+    {
+        var began = Stopwatch.GetTimestamp();
+        while (await phone.RunAsync($"await {Count("store.index('peerChange').count()")} {condition}") != "true")
+        {
+            await Task.Delay(TimeSpan.FromMilliseconds(500), TimeProvider.System);
+        }
+
+        return Stopwatch.GetElapsedTime(began).TotalSeconds;
+    }
+
+    private static string Count(string request) => $$"""
+        new Promise(resolve => indexedDB.open('actors').onsuccess = ({ target: { result: db } }) => {
+          const store = db.transaction('pointage').objectStore('pointage');
+          {{request}}.onsuccess = ({ target }) => (db.close(), resolve(target.result));
+        })
+        """;
+}
