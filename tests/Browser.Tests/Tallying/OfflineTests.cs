@@ -56,6 +56,22 @@ public sealed class OfflineTests
     }
 
     [Fact]
+    public async Task FirstOpening_ThatLosesAFile_StillGetsReadyToWorkOffline()
+    {
+        await using var api = await ApiProcess.StartAsync(Token);
+        using var door = await Door.OpenAsync(api, "concert", Token);
+        await using var phone = await Phone.CreateAsync();
+        await phone.OpenAsync(cameras: 0);
+        // only the worker asks for this one
+        await phone.Browser.RouteAsync("**/index.html", route => route.AbortAsync(), new() { Times = 1 });
+
+        await new ReaderPage(phone).OpenAsync(await door.AddReaderAsync("Porte nord", Token));
+
+        await phone.Page.WaitForFunctionAsync("() => navigator.serviceWorker.controller !== null");
+        Assert.Contains(phone.Diary, line => line.Contains("/index.html net::ERR_FAILED", StringComparison.Ordinal));
+    }
+
+    [Fact]
     public async Task TypedCode_WithoutANetwork_IsToldToNeedOne()
     {
         await using var api = await ApiProcess.StartAsync(Token);

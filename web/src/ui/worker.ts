@@ -7,6 +7,7 @@ export interface WorkerHandlers {
 }
 
 const updateCheckMs = 3_600_000;
+const reinstallMs = 10_000;
 
 export async function registerWorker(
   handlers: WorkerHandlers,
@@ -16,15 +17,30 @@ export async function registerWorker(
   const container = navigator.serviceWorker;
   let isControlled = container.controller !== null;
   let isAgreed = false;
+  let current: ServiceWorkerRegistration;
+  let timer = 0;
   const offer = (worker: ServiceWorker) =>
     handlers.onUpdate(() => {
       isAgreed = true;
       worker.postMessage(skipWaiting);
     });
-  const watch = (worker: ServiceWorker | null) =>
+  const watch = (worker: ServiceWorker | null): void =>
     worker?.addEventListener('statechange', () => {
       if (worker.state === 'installed' && isControlled) offer(worker);
+      // one file that did not arrive fails the first installation, and browsers try again only at the next visit
+      if (worker.state === 'redundant' && !isControlled) reinstall();
     });
+  const register = () => container.register('/sw.js', { scope: '/', updateViaCache: 'none' });
+  const follow = (registration: ServiceWorkerRegistration) => {
+    current = registration;
+    registration.addEventListener('updatefound', onUpdateFound);
+    onUpdateFound();
+  };
+  const onUpdateFound = () => watch(current.installing);
+  const reinstall = () => {
+    self.clearTimeout(timer);
+    timer = self.setTimeout(() => void register().then(follow, reinstall), reinstallMs);
+  };
   container.addEventListener('controllerchange', () => {
     if (isAgreed) reload();
     // another tab agreed; here somebody may be scanning
@@ -32,12 +48,11 @@ export async function registerWorker(
     else handlers.onOfflineReady();
     isControlled = true;
   });
-  const registration = await container.register('/sw.js', { scope: '/', updateViaCache: 'none' });
+  const registration = await register();
   if (registration.waiting && isControlled) offer(registration.waiting);
-  registration.addEventListener('updatefound', () => watch(registration.installing));
-  watch(registration.installing);
+  follow(registration);
   // offline it fails, and the next check will find the new version
-  self.setInterval(() => void registration.update().catch(() => {}), updateCheckMs);
+  self.setInterval(() => void current.update().catch(() => {}), updateCheckMs);
 }
 
 /** Has the worker send the outbox when the network is back, page open or not, where browsers can. */
