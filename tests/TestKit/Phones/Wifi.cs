@@ -38,6 +38,8 @@ public sealed class Wifi : IAsyncDisposable
             ip netns add {host.Name}
             ip -n {host.Name} link set lo up
             ip -n {_name} link add port{number} master air up type veth peer name wlan0 netns {host.Name}
+            # an IPv6 address would come seconds later, and Chromium ends its requests when addresses change
+            ip -n {host.Name} link set wlan0 addrgenmode none
             """);
         await host.JoinAsync(10 + number);
         await RelayAsync(from: host.Name, to: null, _serverPort);
