@@ -132,6 +132,7 @@ internal sealed record GuessKind(string Name, params string[] Scopes)
     public static readonly GuessKind Tokens = new("tokens");
     public static readonly GuessKind UserTokens = new("user-tokens", Auth.Scopes.PushUser);
     public static readonly GuessKind Readers = new("readers", Auth.Scopes.TallyRead, Auth.Scopes.TallyWrite);
+    public static readonly GuessKind Campaigns = new("campaigns", Auth.Scopes.TallyRead, Auth.Scopes.TallyWrite);
     /// <summary>Short codes of certificates, typed at a reader.</summary>
     public static readonly GuessKind Codes = new("codes", Auth.Scopes.TallyRead, Auth.Scopes.TallyWrite);
     public static readonly GuessKind Pins = new("pins", Auth.Scopes.PrintFileSend);

@@ -22,7 +22,7 @@ internal static class CampaignEndpoints
         campaigns.MapGet("", GetAsync).RequireScope(Scopes.TallyRead)
             .WithName("getCampaign").WithSummary("A campaign.")
             .Produces<CampaignAnswer>().ProducesProblem(StatusCodes.Status404NotFound);
-        campaigns.MapGet("keys", KeysAsync)
+        campaigns.MapGet("keys", KeysAsync).LimitAttempts(GuessKind.Campaigns, TallyProblems.CampaignUnknown)
             .WithName("campaignKeys").WithSummary("The public signing keys as a JWK set; for anyone.")
             .WithExample(answer: """{"keys":[{"kty":"EC","crv":"P-256","kid":"ugpsPf-Oa44","x":"…","y":"…"}]}""")
             .Produces(StatusCodes.Status200OK).ProducesProblem(StatusCodes.Status404NotFound);

@@ -15,7 +15,7 @@ internal sealed partial class MeetingGrain(
     IOptions<MeetingOptions> options,
     IOptions<PublicOptions> organisation,
     TimeProvider time,
-    ILogger<MeetingGrain> log) : Grain, IMeetingGrain, IRemindable
+    ILogger<MeetingGrain> log) : Grain, IMeetingGrain, IRemindable, IMayBeEmpty
 {
     private const string UserPurpose = "join-user";
     private const string AgentPurpose = "join-agent";
@@ -30,6 +30,8 @@ internal sealed partial class MeetingGrain(
     private StoredMeeting? _meeting;
 
     private Guid Id => Guid.Parse(this.GetId());
+
+    bool IMayBeEmpty.IsEmpty => _meeting is null;
 
     public override Task OnActivateAsync(CancellationToken cancellationToken)
     {

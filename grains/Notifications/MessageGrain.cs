@@ -13,7 +13,7 @@ internal sealed partial class MessageGrain(
     DeliveryStore deliveries,
     IOptions<PushOptions> options,
     TimeProvider time,
-    ILogger<MessageGrain> log) : Grain, IMessageGrain
+    ILogger<MessageGrain> log) : Grain, IMessageGrain, IMayBeEmpty
 {
     private const int BatchSize = 512;
 
@@ -22,6 +22,8 @@ internal sealed partial class MessageGrain(
     private bool _isTelling;
 
     private string Id => this.GetId();
+
+    bool IMayBeEmpty.IsEmpty => !_isTelling;
 
     public async Task<SendStatus> SendAsync(SendMessage command)
     {

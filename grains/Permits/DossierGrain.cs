@@ -7,7 +7,7 @@ namespace Actors.Permits;
 /// <summary>A dossier. What it holds is a row, written with its alerts and its permit; the grain is the only one who writes it.</summary>
 internal sealed partial class DossierGrain(
     DossierStore dossiers, AlertRules rules, WorkCalendar calendar, IPermitMails mails, PermitInstruments instruments, TimeProvider time,
-    ILogger<DossierGrain> log) : Grain, IDossierGrain
+    ILogger<DossierGrain> log) : Grain, IDossierGrain, IMayBeEmpty
 {
     private const int Retries = 3;
     private static readonly TimeSpan CertificateRetry = TimeSpan.FromMinutes(1);
@@ -15,6 +15,8 @@ internal sealed partial class DossierGrain(
     private StoredDossier? _dossier;
 
     private string Key => this.GetId();
+
+    bool IMayBeEmpty.IsEmpty => _dossier is null;
 
     public override async Task OnActivateAsync(CancellationToken cancellationToken) => _dossier = await dossiers.ReadAsync(Key, cancellationToken);
 

@@ -2,12 +2,14 @@ namespace Actors.Printing;
 
 /// <inheritdoc cref="IPairingGrain"/>
 internal sealed class PairingGrain(
-    [PersistentState("pairing")] IPersistentState<PairedKiosk> state, TimeProvider time) : Grain, IPairingGrain, IRemindable
+    [PersistentState("pairing")] IPersistentState<PairedKiosk> state, TimeProvider time) : Grain, IPairingGrain, IRemindable, IMayBeEmpty
 {
     private const string Expiry = "expiry";
     private static readonly TimeSpan ExpiryRetry = TimeSpan.FromHours(1);
 
     private PairedKiosk? Live => state.RecordExists && state.State.Until > time.GetUtcNow() ? state.State : null;
+
+    bool IMayBeEmpty.IsEmpty => !state.RecordExists;
 
     public async Task<bool> OpenAsync(string kiosk, DateTimeOffset until)
     {

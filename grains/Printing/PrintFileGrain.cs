@@ -3,7 +3,7 @@ namespace Actors.Printing;
 /// <inheritdoc cref="IPrintFileGrain"/>
 internal sealed class PrintFileGrain(
     [PersistentState(PrintFileState.Name)] IPersistentState<PrintFileState> state, IFileStore files, PrintFacts facts,
-    PrintFileList list, PrintingInstruments instruments, IOptions<PrintingOptions> options, TimeProvider time) : Grain, IPrintFileGrain
+    PrintFileList list, PrintingInstruments instruments, IOptions<PrintingOptions> options, TimeProvider time) : Grain, IPrintFileGrain, IMayBeEmpty
 {
     /// <summary>How long a terminal that asks again is taken to ask for the same print.</summary>
     private static readonly TimeSpan SamePrint = TimeSpan.FromMinutes(1);
@@ -16,6 +16,8 @@ internal sealed class PrintFileGrain(
     private string Pin => this.GetId();
 
     private StoredPrintFile? Live => _file is { } file && file.ExpiresAt > time.GetUtcNow() ? file : null;
+
+    bool IMayBeEmpty.IsEmpty => _file is null;
 
     public override Task OnActivateAsync(CancellationToken cancellationToken)
     {

@@ -276,9 +276,11 @@ internal sealed record TerminalConnection(Guid Id, IPushObserver Observer)
 
 /// <inheritdoc cref="IQrTokenGrain"/>
 internal sealed class QrTokenGrain(
-    [PersistentState("qr-token")] IPersistentState<QrTokenState> state, TimeProvider time) : Grain, IQrTokenGrain
+    [PersistentState("qr-token")] IPersistentState<QrTokenState> state, TimeProvider time) : Grain, IQrTokenGrain, IMayBeEmpty
 {
     private QrTokenState? Live => state.RecordExists && state.State.Until > time.GetUtcNow() ? state.State : null;
+
+    bool IMayBeEmpty.IsEmpty => !state.RecordExists;
 
     public async Task<bool> BindAsync(string terminal, DateTimeOffset until)
     {

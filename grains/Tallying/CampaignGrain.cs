@@ -9,7 +9,7 @@ internal sealed partial class CampaignGrain(
     TimeProvider time,
     IOptions<TallyingOptions> options,
     TallyingInstruments instruments,
-    ILogger<CampaignGrain> log) : Grain, ICampaignGrain
+    ILogger<CampaignGrain> log) : Grain, ICampaignGrain, IMayBeEmpty
 {
     private const int MaxConflictsOfCertificate = 1_000;
 
@@ -23,6 +23,8 @@ internal sealed partial class CampaignGrain(
     private bool _wasFull;
 
     private string Slug => this.GetId();
+
+    bool IMayBeEmpty.IsEmpty => _current is null;
 
     public override Task OnActivateAsync(CancellationToken cancellationToken)
     {

@@ -7,13 +7,15 @@ namespace Actors.Tallying;
 /// sent twice, a second activation, an answer lost at the commit), it goes on from its newest row and decides again.
 /// </summary>
 internal sealed partial class CertificateGrain(
-    CertificateStore store, ITallyLog tallyLog, CertificateSecrets secrets, TimeProvider time, ILogger<CertificateGrain> log) : Grain, ICertificateGrain
+    CertificateStore store, ITallyLog tallyLog, CertificateSecrets secrets, TimeProvider time, ILogger<CertificateGrain> log) : Grain, ICertificateGrain, IMayBeEmpty
 {
     private const int MaxAttempts = 5;
 
     private StoredCertificate _known = null!;
 
     private Guid Id => Guid.ParseExact(this.GetId(), "N");
+
+    bool IMayBeEmpty.IsEmpty => _known.State is null;
 
     public override async Task OnActivateAsync(CancellationToken cancellationToken) => _known = await store.FindAsync(Id);
 

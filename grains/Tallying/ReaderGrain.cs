@@ -8,7 +8,7 @@ internal sealed partial class ReaderGrain(
     TimeProvider time,
     IOptions<TallyingOptions> options,
     TallyingInstruments instruments,
-    ILogger<ReaderGrain> log) : Grain, IReaderGrain
+    ILogger<ReaderGrain> log) : Grain, IReaderGrain, IMayBeEmpty
 {
     /// <summary>Scans in one call at most.</summary>
     private const int MaxScans = 1_000;
@@ -31,6 +31,8 @@ internal sealed partial class ReaderGrain(
     private int? _unsent;
 
     private Guid Id => Guid.ParseExact(this.GetId(), "N");
+
+    bool IMayBeEmpty.IsEmpty => _reader is null;
 
     public override Task OnActivateAsync(CancellationToken cancellationToken)
     {

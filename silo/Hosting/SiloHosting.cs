@@ -67,6 +67,7 @@ internal static class SiloHosting
         silo.Services.TryAddSingleton(TimeProvider.System);
         silo.Services.TryAddSingleton<SiloLosses>();
         silo.Services.AddExceptionTypes();
+        silo.AddIncomingGrainCallFilter<EmptyActivationLimiter>();
         silo.Services.AddTallying();
         silo.Services.AddPrinting();
         silo.Services.AddMeetings();

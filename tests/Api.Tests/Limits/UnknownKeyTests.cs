@@ -1,0 +1,63 @@
+using Actors.Api.Tests.Tallying;
+
+namespace Actors.Api.Tests.Limits;
+
+/// <summary>Requests for things that do not exist must not leave a grain activation each.</summary>
+public sealed class UnknownKeyTests(UnknownKeyTests.UnlimitedApi api) : IClassFixture<UnknownKeyTests.UnlimitedApi>
+{
+    private const int Requests = 400;
+
+    private static CancellationToken Stop => TestContext.Current.CancellationToken;
+
+    /// <summary>In the path, {0} is a new uuid, {1} a new code of six symbols and {2} a counter.</summary>
+    [Theory]
+    [InlineData("/pointage/configuration?uuid={0}", false)]
+    [InlineData("/hubs/readers?reader={0}", false)]
+    [InlineData("/api/campaigns/c{0}/keys", false)]
+    [InlineData("/qrcode/c{0}/get-qrcode/{0}?key=x", false)]
+    [InlineData("/api/meetings/{0}", false)]
+    [InlineData("/api/print/pairings/AA{1}secret", false)]
+    [InlineData("/api/print/files/{1}", true)]
+    [InlineData("/qrcode/fair/get-certificate/{0}", true)]
+    [InlineData("/api/dossiers/1-{2}", true)]
+    [InlineData("/api/notifications/{1}", true)]
+    public async Task Get_ManyUnknownKeys_LeaveFewActivations(string path, bool needsToken)
+    {
+        using var client = needsToken ? api.CreateClientWith() : api.CreateClient();
+        var management = api.Services.GetRequiredService<IGrainFactory>().GetGrain<IManagementGrain>(0);
+        var before = await management.GetTotalActivationCount(Stop);
+
+        for (var i = 1; i <= Requests; i++)
+        {
+            var code = new string(Random.Shared.GetItems("ACDEFHJKMNPRTVWXY".AsSpan(), 6));
+            var address = string.Format(CultureInfo.InvariantCulture, path, Guid.NewGuid(), code, i);
+            using var answer = await client.GetAsync(address.ToUri(), Stop);
+            Assert.Contains((int)answer.StatusCode, (int[])[401, 404]);
+        }
+
+        Assert.InRange(await management.GetTotalActivationCount(Stop) - before, int.MinValue, Requests / 2);
+    }
+
+    [Fact]
+    public async Task Keys_TooManyUnknownCampaigns_AreRefusedWhileKnownOnesAreServed()
+    {
+        await using var limited = new TallyApi();
+        limited.Settings["Limits:Misses"] = "3";
+        using var campaign = await limited.NewCampaignAsync();
+        var statuses = new List<int>();
+
+        foreach (var slug in (string[])["a1", "a2", "a3", "a4", "a5", campaign.Slug])
+        {
+            using var answer = await campaign.Page.GetAsync($"/api/campaigns/{slug}/keys".ToUri(), Stop);
+            statuses.Add((int)answer.StatusCode);
+        }
+
+        Assert.Equal((404, 429, 200), (statuses[0], statuses[^2], statuses[^1]));
+    }
+
+    /// <summary>Stands for an attacker with many addresses, whom the failed-attempt limiter does not stop.</summary>
+    public sealed class UnlimitedApi : ApiFactory
+    {
+        public UnlimitedApi() => Settings["Limits:Misses"] = "1000000";
+    }
+}
