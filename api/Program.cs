@@ -86,11 +86,12 @@ return await Runner.RunAsync(arguments, builder, app =>
     app.UsePrintingOrigins();
     app.UseMeetingsOrigins();
     app.UsePermitsOrigins();
+    app.UseBodyBudget();
+    app.UseBodyTimes();
     app.UseAuthentication();
     app.UseAuthorization();
     app.UseUsers();
     app.UseKnownEncodings();
-    app.UseBodyTimes();
 
     app.MapPage("/", "index.html");
     app.MapTrust();

@@ -1,5 +1,6 @@
 using Actors.Api.Https;
 using Microsoft.AspNetCore.Server.Kestrel.Core;
+using Microsoft.AspNetCore.Server.Kestrel.Transport.Sockets;
 
 namespace Actors.Api.Hosting;
 
@@ -7,6 +8,16 @@ namespace Actors.Api.Hosting;
 internal static class Addresses
 {
     public const int DefaultPort = 5080;
+
+    /// <summary>
+    /// What a connection buffers while its request is not being read. The default of 1 MiB would add up over many
+    /// connections, outside the <see cref="BodyBudget"/>.
+    /// </summary>
+    private const int ReadAheadBytes = 64 << 10;
+
+    /// <summary>The same for HTTP/2, where it also limits an upload to this much per round trip.</summary>
+    private const int Http2WindowBytes = 256 << 10;
+
     private static readonly string[] OtherKeys = ["http_ports", "https_ports", "Kestrel:Endpoints"];
 
     /// <summary>Settles the addresses; with <c>--https</c> one for https is added. Says what is wrong with those given.</summary>
@@ -50,10 +61,13 @@ internal static class Addresses
         builder.WebHost.UseKestrelHttpsConfiguration();
         // a request that has not ended by then is cut: whoever stops a process kills it after some 10 to 30 seconds
         builder.Services.Configure<HostOptions>(host => host.ShutdownTimeout = TimeSpan.FromSeconds(5));
+        builder.Services.Configure<SocketTransportOptions>(sockets => sockets.MaxReadBufferSize = ReadAheadBytes);
         builder.Services.AddOptions<KestrelServerOptions>().Configure<LimitsOptions, HttpsOptions>((kestrel, limits, https) =>
         {
             kestrel.AddServerHeader = false;
             kestrel.Limits.MaxRequestBodySize = limits.BodyBytes;
+            kestrel.Limits.Http2.InitialConnectionWindowSize = Http2WindowBytes;
+            kestrel.Limits.Http2.InitialStreamWindowSize = Http2WindowBytes / 2;
             kestrel.Limits.MaxRequestHeadersTotalSize = 16 << 10;
             kestrel.Limits.RequestHeadersTimeout = TimeSpan.FromSeconds(15);
             // a body that trickles for ever ends here

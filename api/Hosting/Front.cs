@@ -50,6 +50,7 @@ internal static partial class Front
         });
         services.AddHsts(hsts => hsts.MaxAge = TimeSpan.FromDays(365));
         services.AddCors();
+        services.AddSingleton<BodyBudget>();
         services.AddSingleton<PublicAddress>();
         services.AddSingleton<ReadinessChecks>();
         services.AddSingleton(provider =>

@@ -24,6 +24,7 @@ internal static class HubExtensions
             hubs.AddFilter<HubFailures>();
             hubs.AddFilter<HubCredentials>();
         });
+        services.AddSingleton(typeof(HubConnectionHandler<>), typeof(BudgetedHubConnectionHandler<>));
         services.AddSingleton(typeof(HubLifetimeManager<>), typeof(HubLifetimes<>));
         services.Replace(ServiceDescriptor.Singleton<IHubProtocol, CodedHubProtocol>());
     }

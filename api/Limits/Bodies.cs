@@ -33,7 +33,7 @@ internal static class Bodies
         s_zoned.GetOrAdd((options, zone), static key => new(key.Options) { TypeInfoResolver = TimeConverter.In(key.Zone, key.Options.TypeInfoResolver!) });
 
     /// <summary>Reads a body and hands it over; the bytes are gone once <paramref name="use"/> returns.</summary>
-    /// <exception cref="ProblemException">It is too large, or does not end.</exception>
+    /// <exception cref="ProblemException">It is too large, does not end, or does not fit the <see cref="BodyBudget"/>.</exception>
     public static async Task<T> ReadAsync<T>(HttpContext http, int maxBytes, Func<ReadOnlySequence<byte>, T> use)
     {
         if (http.Request.ContentLength > maxBytes)
@@ -41,6 +41,7 @@ internal static class Bodies
             throw new ProblemException(Problem.TooLarge);
         }
 
+        http.HoldBodyBytes(http.Request.ContentLength ?? 0);
         var reader = http.Request.BodyReader;
         var result = await FillAsync(http, reader, maxBytes);
         try
@@ -100,6 +101,7 @@ internal static class Bodies
         // most bodies are there with their headers: they need neither a wait nor a clock
         if (reader.TryRead(out var result))
         {
+            Charge(http, reader, result);
             if (IsEnough(result, maxBytes))
             {
                 return result;
@@ -111,12 +113,31 @@ internal static class Bodies
         using var timeout = new CancellationTokenSource(BodyTimes.Of(http.Request.ContentLength), http.RequestServices.GetRequiredService<TimeProvider>());
         // a cancelled token would leave the server's own read under way; a client that goes away ends it by itself
         await using var cut = timeout.Token.UnsafeRegister(static pending => ((PipeReader)pending!).CancelPendingRead(), reader);
-        while (!IsEnough(result = await reader.ReadAsync(), maxBytes))
+        while (true)
         {
+            result = await reader.ReadAsync();
+            Charge(http, reader, result);
+            if (IsEnough(result, maxBytes))
+            {
+                return result;
+            }
+
             reader.AdvanceTo(result.Buffer.Start, result.Buffer.End);
         }
+    }
 
-        return result;
+    /// <summary>Charges a body without a declared length as it arrives. A refused body is released at once.</summary>
+    private static void Charge(HttpContext http, PipeReader reader, ReadResult result)
+    {
+        try
+        {
+            http.HoldBodyBytes(http.Request.ContentLength ?? result.Buffer.Length);
+        }
+        catch (ProblemException)
+        {
+            reader.AdvanceTo(result.Buffer.End);
+            throw;
+        }
     }
 
     private static bool IsEnough(ReadResult result, int maxBytes) =>
@@ -142,11 +163,14 @@ internal static class Lines
 {
     private const int ChunkBytes = 64 << 10;
 
+    /// <param name="hold">Called with the size of the line buffer before it grows.</param>
     /// <returns>The lines that are not blank; the text of each is good until the next is asked for.</returns>
-    public static async IAsyncEnumerable<BodyLine> ReadAsync(Stream body, int maxBytes, [EnumeratorCancellation] CancellationToken cancellationToken)
+    public static async IAsyncEnumerable<BodyLine> ReadAsync(
+        Stream body, int maxBytes, Action<long>? hold, [EnumeratorCancellation] CancellationToken cancellationToken)
     {
         var (line, isTooLong) = (1, false);
         var text = new ArrayBufferWriter<byte>();
+        var longest = 0;
         var chunk = new byte[ChunkBytes];
         while (await body.ReadAsync(chunk, cancellationToken) is > 0 and var count)
         {
@@ -157,6 +181,8 @@ internal static class Lines
                 isTooLong |= text.WrittenCount + part.Length > maxBytes;
                 if (!isTooLong)
                 {
+                    longest = Math.Max(longest, text.WrittenCount + part.Length);
+                    hold?.Invoke(longest);
                     text.Write(part.Span);
                 }
 

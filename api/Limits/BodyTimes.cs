@@ -18,34 +18,41 @@ internal static class BodyTimes
     public static TimeSpan Of(long? length) =>
         length is { } bytes ? TimeSpan.FromSeconds(Math.Min(Least.TotalSeconds + (bytes / (double)BytesPerSecond), Most.TotalSeconds)) : Least;
 
-    /// <summary>Bodies here are long even if they do not say so.</summary>
+    /// <summary>
+    /// Marks a route that streams its body. The body gets the longest timeout if it declares no length, and the route
+    /// itself charges what it keeps in memory to the <see cref="BodyBudget"/>.
+    /// </summary>
     public static TBuilder ExpectLongBodies<TBuilder>(this TBuilder builder)
         where TBuilder : IEndpointConventionBuilder => builder.WithMetadata(new LongBodies());
 
     public static TBuilder TimesBodiesItself<TBuilder>(this TBuilder builder)
         where TBuilder : IEndpointConventionBuilder => builder.WithMetadata(new OwnTimes());
 
-    /// <summary>Cuts bodies that do not end in time; the answer is 408. Needs the route.</summary>
+    /// <summary>
+    /// Answers 408 to bodies that do not end in time, and charges buffered bodies to the <see cref="BodyBudget"/>.
+    /// Must come after routing and before authentication, whose handlers read forms.
+    /// </summary>
     public static void UseBodyTimes(this IApplicationBuilder app) => app.Use(async (context, next) =>
     {
         var route = context.GetEndpoint()?.Metadata;
-        if (route is null || route.GetMetadata<OwnTimes>() is not null || !HasBody(context))
+        if (route?.GetMetadata<OwnTimes>() is not null || !HasBody(context))
         {
             await next(context);
             return;
         }
 
         var length = context.Request.ContentLength;
-        var allowed = length is null && route.GetMetadata<LongBodies>() is not null ? Most : Of(length);
+        var isStreamed = route?.GetMetadata<LongBodies>() is not null;
+        var allowed = length is null && isStreamed ? Most : Of(length);
         using var deadline = new CancellationTokenSource(allowed, context.RequestServices.GetRequiredService<TimeProvider>());
-        await using var body = new TimedBody(context.Request.BodyReader, context.Response, deadline.Token);
+        await using var body = new TimedBody(context.Request.BodyReader, context, isBuffered: !isStreamed, deadline.Token);
         await using var cut = deadline.Token.UnsafeRegister(static timed => ((TimedBody)timed!).Cut(), body);
         context.Request.Body = body;
         await next(context);
     });
 
     /// <summary>The stream of a websocket is no body: it lasts as long as the connection.</summary>
-    private static bool HasBody(HttpContext context) =>
+    public static bool HasBody(HttpContext context) =>
         context.Features.Get<IHttpRequestBodyDetectionFeature>() is { CanHaveBody: true }
         && context.Features.Get<IHttpExtendedConnectFeature>() is not { IsExtendedConnect: true };
 
@@ -58,8 +65,10 @@ internal static class BodyTimes
 /// A request's body until a deadline. A read is ended by way of the reader: a cancelled token would leave the server's
 /// own read under way.
 /// </summary>
-internal sealed class TimedBody(PipeReader reader, HttpResponse response, CancellationToken deadline) : ReadStream
+internal sealed class TimedBody(PipeReader reader, HttpContext http, bool isBuffered, CancellationToken deadline)
+    : ReadStream
 {
+    private long _received;
     private volatile bool _ended;
 
     /// <summary>Ends a read that is under way; a reader that has come to its end belongs to the connection's next request.</summary>
@@ -77,10 +86,10 @@ internal sealed class TimedBody(PipeReader reader, HttpResponse response, Cancel
         if (result.IsCanceled && deadline.IsCancellationRequested)
         {
             reader.AdvanceTo(result.Buffer.Start);
-            if (!response.HasStarted)
+            if (!http.Response.HasStarted)
             {
                 // nothing more can be read from this connection
-                response.Headers.Connection = "close";
+                http.Response.Headers.Connection = "close";
             }
 
             throw new BadHttpRequestException("The body did not end in time.", StatusCodes.Status408RequestTimeout);
@@ -91,6 +100,12 @@ internal sealed class TimedBody(PipeReader reader, HttpResponse response, Cancel
         part.CopyTo(buffer.Span);
         reader.AdvanceTo(part.End);
         _ended = result.IsCompleted && count == result.Buffer.Length;
+        if (isBuffered)
+        {
+            _received += count;
+            http.HoldBodyBytes(http.Request.ContentLength ?? _received);
+        }
+
         return count;
     }
 }

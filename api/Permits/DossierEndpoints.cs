@@ -122,7 +122,7 @@ internal static class DossierEndpoints
         {
             var charset = Bodies.CharsetOf(http);
             await using var body = await charset.OpenAsync(http.Request.Body, http.RequestAborted);
-            await foreach (var line in Lines.ReadAsync(body, MaxBytes, http.RequestAborted))
+            await foreach (var line in Lines.ReadAsync(body, MaxBytes, http.HoldBodyBytes, http.RequestAborted))
             {
                 var (record, problem) = line.IsTooLong ? (null, $"The line is longer than {MaxBytes >> 20} MiB.")
                     : charset.TryToUtf8(line.Text, out var text) ? Read(text, reader)

@@ -29,6 +29,7 @@ internal static class BatchEndpoint
         try
         {
             var charset = Bodies.CharsetOf(http);
+            http.HoldBodyBytes(Math.Min(http.Request.ContentLength ?? MaxBytes, BatchRow.MaxBytes));
             await using var body = await charset.OpenAsync(http.Request.Body, either.Token);
             var rows = http.Request.ContentType?.Split(';')[0].Trim().ToLowerInvariant() switch
             {

@@ -16,6 +16,9 @@ internal sealed record BatchRow(int Line, Guid Id, SaveCertificate? Command, str
     /// <summary>From this row on the body cannot be read; it is the last.</summary>
     public const string Malformed = "malformed";
 
+    /// <summary>The most that is buffered to find the end of a row. Valid rows are far shorter.</summary>
+    public const int MaxBytes = 1 << 20;
+
     public static BatchRow Bad(int line, string wrong, string code = "invalid") => new(line, default, Command: null, wrong, code);
 
     public static BatchRow Of(int line, Guid id, CertificateBody body, string campaign) => new(line, id, body.ToCommand(campaign), Bodies.WrongOf(body));
@@ -31,7 +34,9 @@ internal sealed class JsonRows(string campaign, TimeZoneInfo zone, Charset chars
 
     public async IAsyncEnumerable<BatchRow> ReadAsync(Stream body, [EnumeratorCancellation] CancellationToken cancellationToken)
     {
-        await using var items = JsonSerializer.DeserializeAsyncEnumerable<JsonElement>(body, s_array, cancellationToken).GetAsyncEnumerator(cancellationToken);
+        await using var limited = new RecordLimitStream(body, BatchRow.MaxBytes);
+        await using var items = JsonSerializer.DeserializeAsyncEnumerable<JsonElement>(limited, s_array, cancellationToken)
+            .GetAsyncEnumerator(cancellationToken);
         for (var line = 1; ; line++)
         {
             BatchRow row;
@@ -42,11 +47,16 @@ internal sealed class JsonRows(string campaign, TimeZoneInfo zone, Charset chars
                     yield break;
                 }
 
+                limited.EndRecord();
                 row = ReadLine(new BodyLine(line, JsonMarshal.GetRawUtf8Value(items.Current).ToArray(), IsTooLong: false));
             }
             catch (JsonException)
             {
                 row = BatchRow.Bad(line, "Here or soon after the body stops being JSON.", BatchRow.Malformed);
+            }
+            catch (RecordTooLongException tooLong)
+            {
+                row = BatchRow.Bad(line, tooLong.Message, BatchRow.Malformed);
             }
 
             yield return row;
@@ -60,7 +70,7 @@ internal sealed class JsonRows(string campaign, TimeZoneInfo zone, Charset chars
     /// <summary>A line that is no object does not spoil the others.</summary>
     public async IAsyncEnumerable<BatchRow> ReadLinesAsync(Stream body, [EnumeratorCancellation] CancellationToken cancellationToken)
     {
-        await foreach (var line in Lines.ReadAsync(body, MaxLineBytes, cancellationToken))
+        await foreach (var line in Lines.ReadAsync(body, MaxLineBytes, hold: null, cancellationToken))
         {
             yield return line.IsTooLong ? BatchRow.Bad(line.Number, $"The line is longer than {MaxLineBytes} bytes.") : ReadLine(line);
         }
@@ -131,14 +141,16 @@ internal sealed class CsvRows(string campaign, TimeZoneInfo zone, Charset charse
 
     public async IAsyncEnumerable<BatchRow> ReadAsync(Stream body, [EnumeratorCancellation] CancellationToken cancellationToken)
     {
+        await using var limited = new RecordLimitStream(body, BatchRow.MaxBytes);
         // Latin-1 keeps the bytes as they are; fields are decoded one by one, so that a wrong one spoils its line alone
-        using var text = new StreamReader(body, Encoding.Latin1, detectEncodingFromByteOrderMarks: false, leaveOpen: true);
+        using var text = new StreamReader(limited, Encoding.Latin1, detectEncodingFromByteOrderMarks: false, leaveOpen: true);
         using var csv = new CsvParser(text, s_format, leaveOpen: true);
         string[]? header = null;
         while (true)
         {
             cancellationToken.ThrowIfCancellationRequested();
             var (fields, broken) = await NextAsync(csv);
+            limited.EndRecord();
             var isReadable = fields is null || TryDecode(fields);
             if (header is null)
             {
@@ -176,6 +188,10 @@ internal sealed class CsvRows(string campaign, TimeZoneInfo zone, Charset charse
         catch (MaxFieldSizeException)
         {
             return (null, $"From here on the body is no CSV: a field of more than {MaxFieldLength} characters.");
+        }
+        catch (RecordTooLongException tooLong)
+        {
+            return (null, tooLong.Message);
         }
         catch (BadDataException)
         {

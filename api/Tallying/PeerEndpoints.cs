@@ -22,7 +22,7 @@ internal static class PeerEndpoints
 
     private static async Task<IResult> ReportAsync(HttpContext http, PeerService peers, string? uuid)
     {
-        var (reader, problem) = await peers.OpenAsync(uuid);
+        var (reader, problem) = await peers.OpenAsync(http, uuid);
         return reader is null
             ? problem!.ToResult()
             : Envelope.Of(await peers.ReportAsync(reader, await Bodies.BindAsync<PeerBody>(http, MaxReportBytes), GuessLimiter.Network(http.Connection.RemoteIpAddress)));
@@ -30,7 +30,7 @@ internal static class PeerEndpoints
 
     private static async Task<IResult> RelayAsync(HttpContext http, PeerService peers, string? uuid)
     {
-        var (reader, problem) = await peers.OpenAsync(uuid);
+        var (reader, problem) = await peers.OpenAsync(http, uuid);
         return reader is null
             ? problem!.ToResult()
             : Envelope.Of(new { Outcomes = await peers.RelayAsync(reader, await Bodies.BindAsync<RelayBody>(http, MaxRelayBytes), http.RequestAborted) });

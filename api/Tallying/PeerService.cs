@@ -7,9 +7,14 @@ internal sealed class PeerService(
     private const int MaxCodeLength = 600;
 
     /// <summary>The reader, when it may tally now, or why it may not.</summary>
-    public async Task<(ReaderInfo? Reader, Problem? Problem)> OpenAsync(string? uuid)
+    public async Task<(ReaderInfo? Reader, Problem? Problem)> OpenAsync(HttpContext http, string? uuid)
     {
         var (reader, problem) = await grains.OpenReaderAsync(uuid, time);
+        if (reader is not null)
+        {
+            BodyLease.ChargeToReader(http, reader.Id);
+        }
+
         return reader is { Tally: false } ? (null, TallyProblems.ReaderNotTallying) : (reader, problem);
     }
 

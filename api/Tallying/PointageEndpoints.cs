@@ -1,4 +1,5 @@
 using Microsoft.AspNetCore.Mvc;
+using Microsoft.Extensions.Caching.Memory;
 
 namespace Actors.Api.Tallying;
 
@@ -41,6 +42,12 @@ internal static class PointageEndpoints
             return TallyProblems.ReaderUnknown.ToResult();
         }
 
+        if (await sync.AuthorizeAsync(reader, http.RequestAborted) is { } refused)
+        {
+            return refused.ToResult();
+        }
+
+        BodyLease.ChargeToReader(http, reader);
         var request = await Bodies.ReadAsync(http, Bodies.MaxSyncBytes, static body =>
             SyncBody.TryParse(body, out var read, out var error) ? read : throw new ProblemException(Problem.Invalid, error));
         var outcome = await sync.RunAsync(reader, request, http.RequestAborted);
@@ -164,7 +171,7 @@ internal static class ReaderConfiguration
 }
 
 /// <summary>One synchronisation of a page, however it came: hands in its scans and lists what others saw.</summary>
-internal sealed class TallySync(IGrainFactory grains, TimeProvider time)
+internal sealed class TallySync(IGrainFactory grains, TimeProvider time) : IDisposable
 {
     private const int ScansPerCall = 1_000;
 
@@ -173,6 +180,38 @@ internal sealed class TallySync(IGrainFactory grains, TimeProvider time)
 
     /// <summary>Together shorter than the page waits, so that it hears of a failure.</summary>
     private static readonly TimeSpan Deadline = TimeSpan.FromSeconds(10);
+
+    private static readonly MemoryCacheEntryOptions s_authorization = new()
+    {
+        AbsoluteExpirationRelativeToNow = TimeSpan.FromSeconds(5),
+        Size = 1,
+    };
+
+    private readonly MemoryCache _authorized = new(new MemoryCacheOptions { SizeLimit = 100_000 });
+
+    public void Dispose() => _authorized.Dispose();
+
+    /// <summary>Decides whether a reader's body is worth reading. Returns null if so, otherwise the refusal.</summary>
+    /// <remarks>
+    /// A positive answer is cached to save a grain call per scan. <see cref="RunAsync"/> checks the reader again.
+    /// </remarks>
+    public async ValueTask<Problem?> AuthorizeAsync(Guid readerId, CancellationToken cancellationToken)
+    {
+        if (_authorized.TryGetValue(readerId, out _))
+        {
+            return null;
+        }
+
+        var grain = grains.GetReaderGrain(readerId);
+        var reader = await Retry.UntilAnsweredAsync(_ => grain.GetAsync(), Deadline, time, cancellationToken);
+        var problem = TallyProblems.Of(ReaderRules.MayTally(reader, time.GetUtcNow()));
+        if (problem is null)
+        {
+            _authorized.Set(readerId, true, s_authorization);
+        }
+
+        return problem;
+    }
 
     public async Task<SyncOutcome> RunAsync(Guid readerId, SyncRequest request, CancellationToken cancellationToken)
     {

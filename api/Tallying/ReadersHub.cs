@@ -70,10 +70,11 @@ internal sealed class ReadersHub(TallySync sync, PushGroups groups, IGrainFactor
         var next = endpoint.RequestDelegate!;
         endpoint.RequestDelegate = async http =>
         {
-            var (_, problem) = await http.RequestServices.GetRequiredService<IGrainFactory>()
+            var (reader, problem) = await http.RequestServices.GetRequiredService<IGrainFactory>()
                 .OpenReaderAsync(http.Request.Query["reader"], http.RequestServices.GetRequiredService<TimeProvider>());
             if (problem is null)
             {
+                BodyLease.ChargeToReader(http, reader!.Id);
                 await next(http);
                 return;
             }

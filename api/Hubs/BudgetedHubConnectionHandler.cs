@@ -1,0 +1,81 @@
+using System.IO.Pipelines;
+using Microsoft.AspNetCore.Connections;
+using Microsoft.AspNetCore.Http.Connections;
+
+namespace Actors.Api.Hubs;
+
+/// <summary>
+/// Charges a hub connection's unfinished handshake or message to the <see cref="BodyBudget"/>. SignalR limits the
+/// size of each message, but not the sum over all connections.
+/// </summary>
+internal sealed class BudgetedHubConnectionHandler<THub>(
+    BodyBudget budget,
+    HubLifetimeManager<THub> lifetimeManager,
+    IHubProtocolResolver protocolResolver,
+    IOptions<HubOptions> globalHubOptions,
+    IOptions<HubOptions<THub>> hubOptions,
+    ILoggerFactory loggerFactory,
+    IUserIdProvider userIdProvider,
+    IServiceScopeFactory scopeFactory)
+    : HubConnectionHandler<THub>(
+        lifetimeManager, protocolResolver, globalHubOptions, hubOptions, loggerFactory, userIdProvider, scopeFactory)
+    where THub : Hub
+{
+    public override async Task OnConnectedAsync(ConnectionContext connection)
+    {
+        using var lease = new BodyLease(budget, connection.GetHttpContext()!);
+        var transport = connection.Transport;
+        connection.Transport = new DuplexPipe(new BudgetedReader(transport.Input, lease), transport.Output);
+        await base.OnConnectedAsync(connection);
+    }
+
+    private sealed record DuplexPipe(PipeReader Input, PipeWriter Output) : IDuplexPipe;
+
+    private sealed class BudgetedReader(PipeReader input, BodyLease lease) : PipeReader
+    {
+        private ReadResult _last;
+
+        public override async ValueTask<ReadResult> ReadAsync(CancellationToken cancellationToken = default) =>
+            Charge(await input.ReadAsync(cancellationToken));
+
+        public override bool TryRead(out ReadResult result)
+        {
+            if (!input.TryRead(out result))
+            {
+                return false;
+            }
+
+            result = Charge(result);
+            return true;
+        }
+
+        public override void AdvanceTo(SequencePosition consumed) => AdvanceTo(consumed, consumed);
+
+        public override void AdvanceTo(SequencePosition consumed, SequencePosition examined)
+        {
+            lease.Hold(_last.Buffer.Slice(consumed).Length);
+            input.AdvanceTo(consumed, examined);
+        }
+
+        public override void CancelPendingRead() => input.CancelPendingRead();
+
+        public override void Complete(Exception? exception = null) => input.Complete(exception);
+
+        private ReadResult Charge(ReadResult result)
+        {
+            try
+            {
+                lease.Hold(result.Buffer.Length);
+            }
+            catch (ProblemException refused)
+            {
+                // SignalR closes the connection and sends the message of a HubException as the reason.
+                input.AdvanceTo(result.Buffer.End);
+                throw HubProblems.Refuse(refused.Problem, refused.Detail);
+            }
+
+            _last = result;
+            return result;
+        }
+    }
+}

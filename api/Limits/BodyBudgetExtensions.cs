@@ -1,0 +1,25 @@
+namespace Actors.Api.Limits;
+
+/// <summary>Connects requests to the <see cref="BodyBudget"/>.</summary>
+internal static class BodyBudgetExtensions
+{
+    /// <summary>Gives each request a lease until it is answered, because the parsed body lives that long.</summary>
+    public static void UseBodyBudget(this IApplicationBuilder app)
+    {
+        var budget = app.ApplicationServices.GetRequiredService<BodyBudget>();
+        app.Use((http, next) => MayExceedFreeBytes(http) ? InvokeWithLeaseAsync(http, next, budget) : next(http));
+    }
+
+    /// <inheritdoc cref="BodyLease.Hold"/>
+    public static void HoldBodyBytes(this HttpContext http, long bytes) => http.Features.Get<BodyLease>()?.Hold(bytes);
+
+    private static bool MayExceedFreeBytes(HttpContext http) =>
+        http.Request.ContentLength is null or > BodyBudget.FreeBytes && BodyTimes.HasBody(http);
+
+    private static async Task InvokeWithLeaseAsync(HttpContext http, RequestDelegate next, BodyBudget budget)
+    {
+        using var lease = new BodyLease(budget, http);
+        http.Features.Set(lease);
+        await next(http);
+    }
+}

@@ -1,0 +1,227 @@
+using System.Net.WebSockets;
+using Actors.Api.Tests.Tallying;
+
+namespace Actors.Api.Tests.Limits;
+
+/// <summary>Bodies and hub messages that never end must not exhaust the server's memory.</summary>
+public sealed class UnfinishedBodyTests(UnfinishedBodyTests.Server server)
+    : IClassFixture<UnfinishedBodyTests.Server>, IDisposable
+{
+    private const int MiB = 1 << 20;
+
+    private static readonly TimeSpan s_timeout = TimeSpan.FromMinutes(2);
+
+    private readonly List<UnfinishedRequest> _requests = [];
+    private readonly List<ClientWebSocket> _sockets = [];
+
+    private static CancellationToken Stop => TestContext.Current.CancellationToken;
+
+    public void Dispose()
+    {
+        _requests.ForEach(request => request.Dispose());
+        _sockets.ForEach(socket => socket.Dispose());
+    }
+
+    [Theory]
+    [InlineData("/pointage/?uuid={0}", 8 * MiB)]
+    [InlineData("/pointage/?uuid={0}", 1_000)]
+    [InlineData("/qrcode/fair/tally/{0}", null)]
+    public async Task Sync_UnknownReader_IsRefusedBeforeTheBodyEnds(string path, int? declaredBytes)
+    {
+        await StartAsync(string.Format(CultureInfo.InvariantCulture, path, Guid.NewGuid()), declaredBytes, 10);
+
+        Assert.Equal([HttpStatusCode.NotFound], await FirstAnswersAsync(1));
+    }
+
+    [Fact]
+    public async Task Sync_EndedReader_IsRefusedBeforeTheBodyEnds()
+    {
+        var reader = await server.CreateReaderAsync(validityEnd: "2020-01-01T00:00:00Z");
+
+        await StartAsync($"/pointage/?uuid={reader}", 8 * MiB, 10);
+
+        Assert.Equal([HttpStatusCode.Forbidden], await FirstAnswersAsync(1));
+    }
+
+    [Theory]
+    [InlineData("/api/print/claims", 3 * MiB, 10)]
+    [InlineData("/api/print/printers", null, MiB)]
+    public async Task Post_LargeBodyWithoutCredential_IsRefusedBeforeItEnds(string path, int? declared, int sent)
+    {
+        await StartAsync(path, declared, sent);
+
+        Assert.Equal([HttpStatusCode.RequestEntityTooLarge], await FirstAnswersAsync(1));
+    }
+
+    [Theory]
+    [InlineData(8 * MiB, 10)]
+    [InlineData(null, 7 * MiB)]
+    public async Task Sync_OneReaderOverItsShare_IsRefusedWhileOthersAreServed(int? declaredBytes, int sentBytes)
+    {
+        var greedy = await server.CreateReaderAsync();
+        var honest = await server.CreateReaderAsync();
+
+        for (var i = 0; i < 12; i++)
+        {
+            await StartAsync($"/pointage/?uuid={greedy}", declaredBytes, sentBytes);
+        }
+
+        AssertUnavailable(await FirstAnswersAsync(3));
+        Assert.Equal(HttpStatusCode.OK, await SyncAsync(honest, 7 * MiB, retries: false));
+
+        _requests.ForEach(request => request.Dispose());
+        Assert.Equal(HttpStatusCode.OK, await SyncAsync(greedy, 7 * MiB, retries: true));
+    }
+
+    [Fact]
+    public async Task Post_ManyCallersOverTheBudget_AreRefusedWhileScansAreServed()
+    {
+        var honest = await server.CreateReaderAsync();
+
+        // Five callers that each stay within their share ask for 320 MiB together, of which 256 MiB fit.
+        for (var caller = 0; caller < 4; caller++)
+        {
+            var reader = await server.CreateReaderAsync();
+            for (var i = 0; i < 8; i++)
+            {
+                await StartAsync($"/pointage/?uuid={reader}", 8 * MiB, 32 << 10);
+            }
+        }
+
+        for (var i = 0; i < 8; i++)
+        {
+            await StartAsync("/api/notifications", 8 * MiB, 32 << 10, ApiProcess.AdminToken);
+        }
+
+        AssertUnavailable(await FirstAnswersAsync(8));
+        Assert.Equal(HttpStatusCode.OK, await SyncAsync(honest, padding: 0, retries: false));
+
+        _requests.ForEach(request => request.Dispose());
+        Assert.Equal(HttpStatusCode.OK, await SyncAsync(honest, 7 * MiB, retries: true));
+    }
+
+    [Fact]
+    public async Task Hub_UnfinishedMessagesOverTheShare_CloseTheirConnections()
+    {
+        var reader = await server.CreateReaderAsync();
+        var closings = new List<Task<string>>();
+
+        for (var i = 0; i < 80; i++)
+        {
+            var socket = await ConnectAsync($"/hubs/readers?reader={reader}");
+            await SendAsync(socket, """{"protocol":"json","version":1}""" + '\u001e');
+            closings.Add(ReadErrorAsync(socket));
+            await SendAsync(socket, new string(' ', 1_000_000));
+        }
+
+        var first = await Task.WhenAny(closings).WaitAsync(s_timeout, Stop);
+        Assert.Contains("unavailable: ", await first, StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public async Task Hub_LongHandshakeWithoutCredential_IsRefused()
+    {
+        var socket = await ConnectAsync("/hubs/meetings");
+        var closing = ReadErrorAsync(socket);
+
+        await SendAsync(socket, new string(' ', 300 << 10));
+
+        Assert.Contains("too_large: ", await closing, StringComparison.Ordinal);
+    }
+
+    [Theory]
+    [InlineData("application/json", "[{},{\"data\":[", "0,")]
+    [InlineData("text/csv", "data.name\nAda\n", ",,")]
+    public async Task Batch_RowThatNeverEnds_EndsTheBatchAtThatRow(string type, string start, string filler)
+    {
+        using var staff = server.Api.CreateClient();
+        using var body = TallyCampaign.Json(start + string.Concat(Enumerable.Repeat(filler, 2 * MiB)), type);
+
+        using var answer = await staff.PostAsync("/api/campaigns/fair/certificates".ToUri(), body, Stop);
+
+        var report = await answer.ReadJsonAsync();
+        Assert.False((bool)report["complete"]!);
+        Assert.Contains("longer than", (string?)report["refused"]!.AsArray()[^1]!["reason"], StringComparison.Ordinal);
+    }
+
+    private static void AssertUnavailable(List<HttpStatusCode> answers) =>
+        Assert.All(answers, status => Assert.Equal(HttpStatusCode.ServiceUnavailable, status));
+
+    private static async Task SendAsync(ClientWebSocket socket, string text)
+    {
+        try
+        {
+            await socket.SendAsync(Encoding.UTF8.GetBytes(text), WebSocketMessageType.Text, endOfMessage: true, Stop);
+        }
+        catch (WebSocketException)
+        {
+            // The server has closed the connection. ReadErrorAsync returns its reason.
+        }
+    }
+
+    /// <summary>Returns the first message that reports an error, or an empty string if the socket closes.</summary>
+    private static async Task<string> ReadErrorAsync(ClientWebSocket socket)
+    {
+        var buffer = new byte[4_096];
+        while (true)
+        {
+            var received = await socket.ReceiveAsync(buffer, Stop);
+            var text = Encoding.UTF8.GetString(buffer, 0, received.Count);
+            if (received.MessageType == WebSocketMessageType.Close || text.Contains("\"error\"", StringComparison.Ordinal))
+            {
+                return text;
+            }
+        }
+    }
+
+    private async Task<ClientWebSocket> ConnectAsync(string path)
+    {
+        var socket = new ClientWebSocket();
+        _sockets.Add(socket);
+        await socket.ConnectAsync(new Uri($"ws://{server.Api.BaseAddress.Authority}{path}"), Stop);
+        return socket;
+    }
+
+    private async Task StartAsync(string path, int? declaredBytes, int sentBytes, string? token = null) => _requests.Add(
+        await UnfinishedRequest.StartAsync(new Uri(server.Api.BaseAddress, path), declaredBytes, sentBytes, token));
+
+    private async Task<List<HttpStatusCode>> FirstAnswersAsync(int count) =>
+        await Task.WhenEach(_requests.Select(request => request.Status))
+            .Take(count)
+            .Select((Task<HttpStatusCode> answer, CancellationToken _) => new ValueTask<HttpStatusCode>(answer))
+            .ToListAsync(Stop)
+            .AsTask()
+            .WaitAsync(s_timeout, Stop);
+
+    private async Task<HttpStatusCode> SyncAsync(string reader, int padding, bool retries)
+    {
+        using var page = server.Api.CreateClient(admin: false, isPatient: retries);
+        using var body = TallyCampaign.Json(new string(' ', padding) + """{"events":[]}""");
+        using var answer = await page.PostAsync($"/pointage/?uuid={reader}".ToUri(), body, Stop);
+        return answer.StatusCode;
+    }
+
+    /// <summary>A process of its own, because these tests use up its budget.</summary>
+    public sealed class Server : IAsyncLifetime
+    {
+        public ApiProcess Api { get; private set; } = null!;
+
+        public async ValueTask InitializeAsync()
+        {
+            Api = await ApiProcess.StartAsync(Stop);
+            using var staff = Api.CreateClient();
+            using var answer = await staff.PutAsJsonAsync("/api/campaigns/fair".ToUri(), new { name = "Fair" }, Stop);
+            answer.EnsureSuccessStatusCode();
+        }
+
+        public async Task<string> CreateReaderAsync(string? validityEnd = null)
+        {
+            using var staff = Api.CreateClient();
+            var reader = new { name = "Door", enable_tallying = true, validity_end = validityEnd };
+            var answer = await staff.PostAsJsonAsync("/qrcode/fair/save-reader".ToUri(), reader, Stop);
+            return (string)(await TallyCampaign.DataAsync(answer))["uuid"]!;
+        }
+
+        public ValueTask DisposeAsync() => Api.DisposeAsync();
+    }
+}
