@@ -26,7 +26,9 @@ internal static class ImportEndpoints
     private static async Task<IResult> ImportPeopleAsync(HttpContext http, Caller caller, PeopleImport people, string slug, [AsParameters] ImportQuery query)
     {
         var table = await ReadAsync(http, query, PersonRow.Fields);
-        var running = query.Preview is true ? people.PreviewAsync(caller, slug, table, http.RequestAborted) : people.ImportPeopleAsync(caller, slug, table);
+        var running = query.Preview is true
+            ? people.PreviewAsync(caller, slug, table, http.RequestAborted)
+            : people.ImportPeopleAsync(caller, slug, table, progress: null, http.RequestAborted);
         return await AnswerAsync(http, query, await running);
     }
 

@@ -1,4 +1,3 @@
-using System.IO.Compression;
 using System.Text.RegularExpressions;
 using CsvHelper;
 using CsvHelper.Configuration;
@@ -18,15 +17,23 @@ public sealed record SheetRow(int Line, ImmutableArray<string> Cells)
 public sealed record Sheet(string Name, IReadOnlyList<SheetRow> Rows);
 
 /// <summary>Reads CSV and XLSX files, told apart by their content, into texts of one line each.</summary>
-internal sealed partial class ImportFile
+internal sealed partial class ImportFile(CancellationToken cancellationToken)
 {
     public const int MaxBytes = 32 << 20;
     public const int MaxRows = 100_000;
-    private const int MaxUnpackedBytes = 128 << 20;
-    private const int MaxSheets = 30;
+    private const int MaxRowBytes = 4 << 20;
     private const int MaxColumns = 1_024;
     private const int MaxCellLength = 32_767;
     private const int MaxCells = 6_000_000;
+
+    /// <summary>Rows of a sheet up to its last value, empty ones included.</summary>
+    private const int MaxLines = 2 * MaxRows;
+
+    /// <summary>Cell positions that are visited in all sheets together, empty ones included.</summary>
+    private const int MaxPositions = 5 * MaxCells;
+
+    /// <summary>ExcelDataReader clears all formatted columns for each row. This many cost as much as one visit.</summary>
+    private const int FormattedColumnsPerPosition = 64;
 
     public static readonly Problem TooLarge = new(
         "too_large", 413, "The file is too large: at most 32 MB and 100,000 rows. Split it, or remove the columns and sheets that you do not need.",
@@ -43,7 +50,11 @@ internal sealed partial class ImportFile
         "Le fichier est vide, abîmé, ou n’est ni un CSV ni un XLSX. Ouvrez-le dans un tableur et enregistrez-le en XLSX, sans mot de passe.",
         "Файл пуст, повреждён или не в формате CSV или XLSX. Откройте его в редакторе таблиц и сохраните как XLSX без пароля.");
 
+    /// <summary>A last resort for files that stay within all limits and are slow all the same.</summary>
+    private static readonly TimeSpan s_timeout = TimeSpan.FromMinutes(2);
+
     private static readonly SemaphoreSlim s_turns = new(2);
+    private long _positions;
     private (int Lines, long Cells, long Characters) _read;
 
     // ExcelDataReader asks for Windows-1252 whatever it reads
@@ -56,14 +67,18 @@ internal sealed partial class ImportFile
         await s_turns.WaitAsync(cancellationToken);
         try
         {
-            var sheets = await Task.Run(
-                () => content is [0x50, 0x4B, 3, 4, ..] ? new ImportFile().ReadWorkbook(content) : [new ImportFile().ReadText(content, charset)], cancellationToken);
+            using var timeout = CancellationTokenSource.CreateLinkedTokenSource(cancellationToken);
+            timeout.CancelAfter(s_timeout);
+            var sheets = await Task.Run(() => new ImportFile(timeout.Token).Read(content, charset), cancellationToken);
             return sheets.Where(sheet => sheet.Rows.Count > 0).ToArray() is [_, ..] filled ? filled : throw new ProblemException(s_unreadable);
         }
-        catch (Exception failure) when (failure is not (ProblemException or OperationCanceledException))
+        catch (Exception failure) when (failure is not ProblemException)
         {
-            // the libraries have no common exception for a damaged file
-            throw new ProblemException(s_unreadable);
+            cancellationToken.ThrowIfCancellationRequested();
+
+            // The libraries have no common exception for a damaged file.
+            var isTooLarge = failure is OperationCanceledException or RecordTooLongException;
+            throw new ProblemException(isTooLarge ? TooLarge : s_unreadable);
         }
         finally
         {
@@ -71,30 +86,58 @@ internal sealed partial class ImportFile
         }
     }
 
+    private List<Sheet> Read(byte[] content, Charset charset) =>
+        content is [0x50, 0x4B, 3, 4, ..] ? ReadWorkbook(content) : [ReadText(content, charset)];
+
     private List<Sheet> ReadWorkbook(byte[] content)
     {
-        using (var zip = new ZipArchive(new MemoryStream(content)))
-        {
-            // an entry is never unpacked beyond the length that it declares
-            CheckSize(zip.Entries.All(entry => entry.Length >= 0) && zip.Entries.Sum(entry => entry.Length) <= MaxUnpackedBytes);
-        }
-
-        using var book = ExcelReaderFactory.CreateOpenXmlReader(new MemoryStream(content));
+        using var file = new CancellableStream(content, cancellationToken);
+        var scan = WorkbookScan.Run(file);
+        using var book = ExcelReaderFactory.CreateOpenXmlReader(file);
         var sheets = new List<Sheet>();
         do
         {
-            CheckSize(book.ResultsCount <= MaxSheets && book.FieldCount <= MaxColumns);
-            var rows = new List<SheetRow>();
-            for (var line = 1; book.VisibleState == "visible" && book.Read(); line++)
+            if (book.VisibleState == "visible")
             {
-                Add(rows, line, Enumerable.Range(0, book.FieldCount).Select(column => TextOf(book, column)));
+                sheets.Add(ReadSheet(book, scan));
             }
-
-            sheets.Add(new(book.Name, rows));
         }
         while (book.NextResult());
 
         return sheets;
+    }
+
+    private Sheet ReadSheet(IExcelDataReader book, WorkbookScan scan)
+    {
+        var lastRow = Math.Min(book.RowCount, scan.LastRow);
+        var lastColumn = Math.Min(book.FieldCount, scan.LastColumn);
+        _positions += lastRow * (lastColumn + (book.FieldCount / FormattedColumnsPerPosition));
+        if (lastRow > MaxLines || lastColumn > MaxColumns || _positions > MaxPositions)
+        {
+            throw SheetTooLarge(book.Name, lastRow, ImportTable.LetterOf(lastColumn));
+        }
+
+        var rows = new List<SheetRow>();
+        for (var line = 1; line <= lastRow && book.Read(); line++)
+        {
+            Add(rows, line, Enumerable.Range(0, lastColumn).Select(column => TextOf(book, column)));
+        }
+
+        return new(book.Name, rows);
+    }
+
+    private static ProblemException SheetTooLarge(string sheet, long row, string column)
+    {
+        var name = ColumnText.Cut(sheet);
+        var english = $"The sheet “{name}” extends to row {row} and column {column}, which is too large. "
+            + "Delete any cells outside the table, or copy the table into a new workbook.";
+        return new ProblemException(TooLarge, english)
+        {
+            French = $"La feuille « {name} » s’étend jusqu’à la ligne {row} et la colonne {column} : elle est trop grande. "
+                + "Supprimez les cellules hors du tableau, ou copiez le tableau dans un nouveau classeur.",
+            Russian = $"Лист «{name}» слишком велик: он доходит до строки {row} и столбца {column}. "
+                + "Удалите ячейки вне таблицы или скопируйте таблицу в новую книгу.",
+        };
     }
 
     private static string TextOf(IExcelDataReader book, int column) => book.GetValue(column) switch
@@ -119,16 +162,26 @@ internal sealed partial class ImportFile
             CheckSize(line.Count(delimiter) < MaxColumns);
         }
 
-        using var csv = new CsvParser(new StringReader(text), new CsvConfiguration(CultureInfo.InvariantCulture)
+        using var limited = new RecordLimitStream(new MemoryStream(utf8.ToArray()), MaxRowBytes);
+        using var csv = new CsvParser(new StreamReader(limited), new CsvConfiguration(CultureInfo.InvariantCulture)
         {
             Delimiter = $"{delimiter}",
             IgnoreBlankLines = false,
             BadDataFound = RefuseOpenQuote,
         });
         var rows = new List<SheetRow>();
-        while (csv.Read())
+        try
         {
-            Add(rows, csv.Row, csv.Record!);
+            while (csv.Read())
+            {
+                limited.EndRecord();
+                Add(rows, csv.Row, csv.Record!);
+            }
+        }
+        catch (RecordTooLongException) when (csv.RawRow > csv.Row)
+        {
+            // The row spans several lines, so it is inside quotation marks.
+            throw OpenQuote(csv.Row);
         }
 
         return new("CSV", rows);
@@ -139,16 +192,19 @@ internal sealed partial class ImportFile
     {
         if (bad.Field.AsSpan().ContainsAny('\r', '\n'))
         {
-            var line = bad.Context.Parser!.Row;
-            throw new ProblemException(s_unreadable, $"A quotation mark in line {line} is not closed. Remove it and choose the file again.")
-            {
-                French = $"Un guillemet de la ligne {line} n’est pas refermé. Retirez-le, puis choisissez de nouveau le fichier.",
-            };
+            throw OpenQuote(bad.Context.Parser!.Row);
         }
     }
 
+    private static ProblemException OpenQuote(int line) =>
+        new(s_unreadable, $"A quotation mark in line {line} is not closed. Remove it and choose the file again.")
+        {
+            French = $"Un guillemet de la ligne {line} n’est pas refermé. Retirez-le, puis choisissez de nouveau le fichier.",
+        };
+
     private void Add(List<SheetRow> rows, int line, IEnumerable<string> cells)
     {
+        cancellationToken.ThrowIfCancellationRequested();
         ImmutableArray<string> texts = [.. cells.Select(Clean)];
         if (texts.Any(text => text.Length > 0))
         {
@@ -166,7 +222,8 @@ internal sealed partial class ImportFile
         return cell.Length == 0 ? cell : Blanks().Replace(cell, " ").Trim();
     }
 
-    private static void CheckSize(bool isWithin)
+    /// <exception cref="ProblemException">A limit is exceeded.</exception>
+    public static void CheckSize(bool isWithin)
     {
         if (!isWithin)
         {
@@ -179,4 +236,16 @@ internal sealed partial class ImportFile
 
     [GeneratedRegex(@"[\s\p{Cc}\u200B\uFEFF]+", RegexOptions.NonBacktracking)]
     private static partial Regex Blanks();
+
+    /// <summary>Makes ExcelDataReader cancellable: it parses a whole sheet before it returns the first row.</summary>
+    private sealed class CancellableStream(byte[] content, CancellationToken cancellationToken)
+        : MemoryStream(content, writable: false)
+    {
+        // In a derived class, MemoryStream routes reads into spans through this overload.
+        public override int Read(byte[] buffer, int offset, int count)
+        {
+            cancellationToken.ThrowIfCancellationRequested();
+            return base.Read(buffer, offset, count);
+        }
+    }
 }

@@ -34,13 +34,18 @@ internal sealed class PeopleImport(
         return new(table, (await PlanAsync(slug, table, cancellationToken)).ConvertAll(row => row.Result));
     }
 
-    /// <summary>Goes on when the caller leaves. One that an outage has ended can be repeated.</summary>
-    /// <param name="progress">Is told how many rows are done.</param>
-    public Task<ImportResult> ImportPeopleAsync(Caller caller, string slug, ImportTable table, IProgress<int>? progress = null) =>
+    /// <summary>Imports the rows. An import that an outage has ended can be repeated.</summary>
+    /// <param name="progress">Receives the number of rows that are done.</param>
+    /// <param name="cancellationToken">
+    /// Cancels waiting and planning. Once the first row is written the import runs to its end, so that a closed tab
+    /// does not leave half of a file imported.
+    /// </param>
+    public Task<ImportResult> ImportPeopleAsync(
+        Caller caller, string slug, ImportTable table, IProgress<int>? progress, CancellationToken cancellationToken) =>
         audit.DoAsync(caller, Scopes.TallyWrite, $"{table.Rows.Count} rows", async () =>
         {
-            using var turn = await limiter.EnterAsync(table.Rows.Count, CancellationToken.None);
-            var rows = await PlanAsync(slug, table, CancellationToken.None);
+            using var turn = await limiter.EnterAsync(table.Rows.Count, cancellationToken);
+            var rows = await PlanAsync(slug, table, cancellationToken);
             var done = 0;
             foreach (var step in rows.Chunk(RowsPerStep))
             {

@@ -1,4 +1,3 @@
-using System.IO.Compression;
 using ClosedXML.Excel;
 
 namespace Actors.Api.Tests.Tallying;
@@ -181,33 +180,6 @@ public sealed partial class ImportTests(TallyApi api) : IClassFixture<TallyApi>,
     {
         using var answer = await PostAsync(Answers.Encode(file, "text/csv", "windows-1251"), query);
         await answer.ShouldBeProblemAsync(HttpStatusCode.BadRequest, code);
-    }
-
-    [Theory]
-    [InlineData("<row/>", 25_000_000)]
-    [InlineData("""<row r="2000000000"><c r="A2000000000"><v>1</v></c></row>""", 1)]
-    [InlineData("""<row r="1"><c r="XFD1"><v>1</v></c></row>""", 1)]
-    public async Task Import_SmallWorkbookThatUnpacksToAHugeOne_IsTooLarge(string row, int times)
-    {
-        using var book = new XLWorkbook();
-        using var file = new MemoryStream();
-        book.AddWorksheet().Workbook.SaveAs(file);
-        await using (var zip = new ZipArchive(file, ZipArchiveMode.Update, leaveOpen: true))
-        {
-            zip.GetEntry("xl/worksheets/sheet1.xml")!.Delete();
-            await using var sheet = new StreamWriter(await zip.CreateEntry("xl/worksheets/sheet1.xml", CompressionLevel.Fastest).OpenAsync(Stop));
-            var rows = string.Concat(Enumerable.Repeat(row, Math.Min(times, 10_000)));
-            await sheet.WriteAsync("""<worksheet xmlns="http://schemas.openxmlformats.org/spreadsheetml/2006/main"><sheetData>""");
-            for (var written = 0; written < times; written += 10_000)
-            {
-                await sheet.WriteAsync(rows);
-            }
-
-            await sheet.WriteAsync("</sheetData></worksheet>");
-        }
-
-        using var answer = await PostAsync(new ByteArrayContent(file.ToArray()), "");
-        await answer.ShouldBeProblemAsync(HttpStatusCode.RequestEntityTooLarge, "too_large");
     }
 
     [Fact]

@@ -1,0 +1,168 @@
+using System.IO.Compression;
+using System.Xml;
+
+namespace Actors.Api.Importing;
+
+/// <summary>
+/// A streaming pass over an XLSX file before ExcelDataReader opens it. The library has no limits of its own, and it
+/// returns every position between A1 and the last formatted cell. This pass refuses what would exhaust its time or
+/// memory, and finds where the values end.
+/// </summary>
+internal sealed class WorkbookScan
+{
+    private const int MaxUnpackedBytes = 128 << 20;
+    private const int MaxSheets = 30;
+
+    /// <summary>The last column of a worksheet, XFD (ECMA-376).</summary>
+    private const int MaxColumn = 16_384;
+
+    /// <summary>Apache POI uses the same ratio to detect zip bombs. Real workbooks stay below 30.</summary>
+    private const int MaxCompressionRatio = 100;
+    private const int BytesExemptFromRatio = 4 << 20;
+    private const int MaxNodeBytes = 1 << 20;
+    private const int MaxDepth = 64;
+
+    /// <summary>The library joins the runs of a formatted text in quadratic time.</summary>
+    private const int MaxRunsPerText = 1_000;
+
+    /// <summary>Styles, column widths and merged ranges, all of which the library keeps in memory.</summary>
+    private const int MaxFormats = 500_000;
+
+    private int _sheets;
+    private int _formats;
+    private int _runs;
+    private long _row;
+    private int _column;
+    private int _cellsInRow;
+
+    private WorkbookScan()
+    {
+    }
+
+    /// <summary>The last row that has a value in any sheet, counted from 1.</summary>
+    public long LastRow { get; private set; }
+
+    /// <summary>The last column that has a value in any sheet, counted from 1.</summary>
+    public int LastColumn { get; private set; }
+
+    /// <exception cref="ProblemException">The workbook exceeds a limit.</exception>
+    /// <exception cref="RecordTooLongException">A single XML node exceeds its limit.</exception>
+    /// <exception cref="InvalidDataException">The file is not a zip archive.</exception>
+    public static WorkbookScan Run(Stream file)
+    {
+        using var zip = new ZipArchive(file, ZipArchiveMode.Read, leaveOpen: true);
+        var allowedBytes = Math.Clamp(file.Length * MaxCompressionRatio, BytesExemptFromRatio, MaxUnpackedBytes);
+
+        // An entry is never unpacked beyond the length that it declares.
+        ImportFile.CheckSize(zip.Entries.All(entry => entry.Length is >= 0 and <= MaxUnpackedBytes));
+        ImportFile.CheckSize(zip.Entries.Sum(entry => entry.Length) <= allowedBytes);
+
+        // A relationship can point to a part of any name, so parts are recognised by their content.
+        var scan = new WorkbookScan();
+        foreach (var entry in zip.Entries)
+        {
+            scan.ScanPart(entry);
+        }
+
+        return scan;
+    }
+
+    private void ScanPart(ZipArchiveEntry entry)
+    {
+        _row = 0;
+        try
+        {
+            using var content = entry.Open();
+            using var limited = new RecordLimitStream(content, MaxNodeBytes);
+            using var xml = XmlReader.Create(limited);
+            xml.MoveToContent();
+            if (xml.LocalName is not ("workbook" or "worksheet" or "sst" or "styleSheet" or "Relationships"))
+            {
+                // The library does not read comments, charts, pivot caches and the like.
+                return;
+            }
+
+            while (xml.Read())
+            {
+                limited.EndRecord();
+                if (xml.NodeType == XmlNodeType.Element)
+                {
+                    ScanElement(xml);
+                }
+            }
+        }
+        catch (XmlException)
+        {
+            // An image, for example. If the library needs this part, it fails at the same position.
+        }
+    }
+
+    private void ScanElement(XmlReader xml)
+    {
+        ImportFile.CheckSize(xml.Depth <= MaxDepth);
+        switch (xml.LocalName)
+        {
+            case "sheet":
+                ImportFile.CheckSize(++_sheets <= MaxSheets);
+                break;
+            case "xf" or "numFmt" or "col" or "mergeCell":
+                ImportFile.CheckSize(++_formats <= MaxFormats);
+                break;
+            case "si":
+                _runs = 0;
+                break;
+            case "t" when IsSpreadsheetElement(xml):
+                ImportFile.CheckSize(++_runs <= MaxRunsPerText);
+                break;
+            case "row" when IsInSheetData(xml, depth: 2):
+                StartRow(xml.GetAttribute("r"));
+                break;
+            case "c" when IsInSheetData(xml, depth: 3):
+                StartCell(xml.GetAttribute("r"));
+                break;
+            case "v" or "is" when IsInSheetData(xml, depth: 4):
+                _runs = 0;
+                LastRow = Math.Max(LastRow, _row);
+                LastColumn = Math.Max(LastColumn, _column);
+                break;
+        }
+    }
+
+    private static bool IsSpreadsheetElement(XmlReader xml) =>
+        xml.NamespaceURI == "http://schemas.openxmlformats.org/spreadsheetml/2006/main";
+
+    private static bool IsInSheetData(XmlReader xml, int depth) => xml.Depth == depth && IsSpreadsheetElement(xml);
+
+    /// <summary>Like the library, takes a row without a number or out of order to be the next one.</summary>
+    private void StartRow(string? reference)
+    {
+        var number = int.TryParse(reference, CultureInfo.InvariantCulture, out var parsed) ? parsed : 0;
+        _row = Math.Max(number, _row + 1);
+        _column = 0;
+        _cellsInRow = 0;
+    }
+
+    private void StartCell(string? reference)
+    {
+        _column = ColumnOf(reference) ?? _column + 1;
+        ImportFile.CheckSize(_column <= MaxColumn && ++_cellsInRow <= MaxColumn);
+    }
+
+    /// <summary>Returns 28 for "AB7", or null if the text is not a cell reference.</summary>
+    private static int? ColumnOf(ReadOnlySpan<char> reference)
+    {
+        var letters = reference.IndexOfAnyExceptInRange('A', 'Z');
+        if (letters <= 0 || !int.TryParse(reference[letters..], NumberStyles.None, CultureInfo.InvariantCulture, out _))
+        {
+            return null;
+        }
+
+        var column = 0;
+        foreach (var letter in reference[..letters])
+        {
+            column = Math.Min((column * 26) + (letter - 'A' + 1), MaxColumn + 1);
+        }
+
+        return column;
+    }
+}

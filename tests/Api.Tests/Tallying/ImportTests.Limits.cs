@@ -1,0 +1,113 @@
+using System.IO.Compression;
+using Actors.Api.Importing;
+using Actors.Api.Tests.Printing;
+using ClosedXML.Excel;
+
+namespace Actors.Api.Tests.Tallying;
+
+/// <summary>Small files that would take much time or memory to read.</summary>
+public sealed partial class ImportTests
+{
+    private const string SheetPart = "xl/worksheets/sheet1.xml";
+    private const string Namespace = "xmlns=\"http://schemas.openxmlformats.org/spreadsheetml/2006/main\"";
+    private const string HeaderRow = """<row><c t="inlineStr"><is><t>Name</t></is></c></row>""";
+    private const string AdaRow = """<row><c t="inlineStr"><is><t>Ada</t></is></c></row>""";
+
+    [Fact]
+    public async Task Import_OneCellInTheLastRow_IsRefusedAndSaysWhere()
+    {
+        using var answer = await PostAsync(new ByteArrayContent(Samples.Read("import/far-cell.xlsx")), "");
+
+        var problem = await answer.ShouldBeProblemAsync(HttpStatusCode.RequestEntityTooLarge, "too_large");
+        Assert.Contains("row 1048576 and column AMJ", (string?)problem["detail"], StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public async Task Import_FormattedOutToTheLastColumn_IsImported()
+    {
+        using var answer = await PostAsync(new ByteArrayContent(Samples.Read("import/format-to-xfd.xlsx")), "");
+
+        Assert.Equal("1 new", await SummaryAsync(answer));
+    }
+
+    [Fact]
+    public async Task Import_FormattedOutToTheLastCell_IsImported()
+    {
+        const string LastRow = """<row r="1048576"><c r="XFD1048576" s="0"/></row>""";
+
+        using var answer = await PostAsync(await WorkbookAsync(SheetPart, SheetOf(HeaderRow + AdaRow + LastRow)), "");
+
+        Assert.Equal("1 new", await SummaryAsync(answer));
+    }
+
+    [Theory]
+    [InlineData("", "<row/>", 25_000_000, "")]
+    [InlineData("", """<row r="2000000000"><c r="A2000000000"><v>1</v></c></row>""", 1, "")]
+    [InlineData("", """<row r="1"><c r="XFD1"><v>1</v></c></row>""", 1, "")]
+    [InlineData("", """<row r="99999"><c r="AMJ99999"><v>1</v></c></row>""", 1, "")]
+    [InlineData("", """<row><c r="ZZZZZZ1"/><c r="A1"><v>1</v></c></row>""", 1, "")]
+    [InlineData("<row>", """<c r="A1"/>""", 100_000, "</row>")]
+    [InlineData("""<row><c t="inlineStr"><is>""", "<r><t>a</t></r>", 20_000, "</is></c></row>")]
+    [InlineData("<row><x a='", "a", 3_000_000, "'/></row>")]
+    public async Task Import_SmallWorkbookWithAHugeSheet_IsTooLarge(string start, string part, int times, string end)
+    {
+        var rows = HeaderRow + AdaRow + start + new StringBuilder().Insert(0, part, times) + end;
+
+        using var answer = await PostAsync(await WorkbookAsync(SheetPart, SheetOf(rows)), "");
+
+        await answer.ShouldBeProblemAsync(HttpStatusCode.RequestEntityTooLarge, "too_large");
+    }
+
+    [Fact]
+    public async Task Import_SmallWorkbookWithMillionsOfStyles_IsTooLarge()
+    {
+        var formats = new StringBuilder().Insert(0, "<xf/>", 2_000_000);
+        var styles = $"<styleSheet {Namespace}><cellXfs>{formats}</cellXfs></styleSheet>";
+
+        using var answer = await PostAsync(await WorkbookAsync("xl/styles.xml", styles), "");
+
+        await answer.ShouldBeProblemAsync(HttpStatusCode.RequestEntityTooLarge, "too_large");
+    }
+
+    [Fact]
+    public async Task Read_CallerLeavesWhileTheFileIsParsed_Stops()
+    {
+        using var caller = new CancellationTokenSource();
+        var charset = new Charset(new SignallingEncoding(caller.Cancel));
+
+        await Assert.ThrowsAnyAsync<OperationCanceledException>(
+            () => ImportFile.ReadAsync(Encoding.Latin1.GetBytes("Name\nZoé"), charset, caller.Token));
+    }
+
+    private static string SheetOf(string rows) => $"<worksheet {Namespace}><sheetData>{rows}</sheetData></worksheet>";
+
+    /// <summary>A workbook with one person, in which one part is replaced.</summary>
+    private static async Task<ByteArrayContent> WorkbookAsync(string part, string xml)
+    {
+        using var book = new XLWorkbook();
+        using var file = new MemoryStream();
+        book.AddWorksheet().FirstCell().InsertData((string[])["Name", "Ada"]);
+        book.SaveAs(file);
+        await using (var zip = new ZipArchive(file, ZipArchiveMode.Update, leaveOpen: true))
+        {
+            zip.GetEntry(part)!.Delete();
+            await using var writer = new StreamWriter(await zip.CreateEntry(part).OpenAsync(Stop));
+            await writer.WriteAsync(xml);
+        }
+
+        return new ByteArrayContent(file.ToArray());
+    }
+
+    /// <summary>Reports that a file is being decoded, which is the first step of parsing it.</summary>
+    private sealed class SignallingEncoding(Action decoding) : ASCIIEncoding
+    {
+        public override bool IsSingleByte
+        {
+            get
+            {
+                decoding();
+                return true;
+            }
+        }
+    }
+}
