@@ -6,7 +6,10 @@ namespace Actors.Api.Tallying;
 /// <param name="Name">The reader's name.</param>
 /// <param name="Key">The phone's public key, with which it signs its scans.</param>
 /// <param name="Issued">Seconds since the Unix epoch, as <paramref name="Expires"/>.</param>
-internal sealed record Pass(string Kind, Guid Phone, Guid Reader, string Name, string Key, decimal Issued, decimal Expires)
+/// <param name="Direction">The reader's direction when the pass was issued; other phones enforce it.</param>
+internal sealed record Pass(
+    string Kind, Guid Phone, Guid Reader, string Name, string Key, decimal Issued, decimal Expires,
+    string? Direction = null)
 {
     public const string OwnKind = "pass";
 

@@ -34,8 +34,11 @@ internal sealed class PeerService(
         var now = time.GetUtcNow();
         var expires = reader.ValidityEnd < now + options.Value.PassLifetime ? reader.ValidityEnd.Value : now + options.Value.PassLifetime;
         using var key = await PassKeyAsync(reader);
+        var pass = new Pass(
+            Pass.OwnKind, phone, readerId, reader.Name, body.Key, Times.ToSeconds(now), Times.ToSeconds(expires),
+            Names.Of(reader.Direction));
         return new(
-            Signed.Of(new Pass(Pass.OwnKind, phone, readerId, reader.Name, body.Key, Times.ToSeconds(now), Times.ToSeconds(expires)), key),
+            Signed.Of(pass, key),
             Convert.ToBase64String(key.ExportSubjectPublicKeyInfo()),
             Signed.Of(new Revocations("revocations", news.Revoked, Times.ToSeconds(now)), key),
             news.Phones,

@@ -3,6 +3,8 @@ namespace Actors.Api.Tallying;
 /// <summary>Writes what pages are answered and sent, over HTTP and the hub.</summary>
 internal static class SyncAnswer
 {
+    private const string WrongDirection = "direction";
+
     /// <summary>Writes the members of an answer to a synchronisation into an object.</summary>
     /// <param name="self">The reader that is told.</param>
     public static void WriteMembers(Utf8JsonWriter json, SyncOutcome answer, Guid self, string cursorName, bool numericCursor)
@@ -49,6 +51,11 @@ internal static class SyncAnswer
         {
             json.WriteBoolean("returning", true);
         }
+
+        if (result.WrongDirection)
+        {
+            json.WriteString("reason", WrongDirection);
+        }
     }
 
     /// <summary>Writes events as a member.</summary>
@@ -67,6 +74,11 @@ internal static class SyncAnswer
             json.WriteNumber("received", Times.ToSeconds(tallied.ReceivedAt));
             json.WriteString("type", Names.Of(tallied.Type));
             json.WriteString("outcome", Names.Of(tallied.Outcome));
+            if (DirectionRules.IsRefusal(tallied.Type, tallied.Outcome))
+            {
+                json.WriteString("reason", WrongDirection);
+            }
+
             if (tallied.Offline)
             {
                 json.WriteBoolean("offline", true);

@@ -76,17 +76,20 @@ public sealed record CertificateInfo(
 /// <param name="NotBefore">The reader's last synchronisation that was stored whole, before which no scan counts.</param>
 /// <param name="Offline">Whether the page said that it answered by itself, without the server.</param>
 /// <param name="Gate">The reader's gate at that time, when it had one.</param>
+/// <param name="EntryOnly">Whether the reader's direction is entry when the scan is received. Not stored.</param>
 [GenerateSerializer, Immutable, Alias("actors.tallying.scan")]
 public sealed record Scan(
     Guid EventId, Guid ReaderId, string ReaderName, string Campaign, DateTimeOffset Time, TallyEventType Type = TallyEventType.Seen, Guid? RelatedEventId = null,
     DateTimeOffset ReaderTime = default, TimeSpan Offset = default, DateTimeOffset ReceivedAt = default, DateTimeOffset? NotBefore = null,
-    bool Offline = false, string? Gate = null);
+    bool Offline = false, string? Gate = null, bool EntryOnly = false);
 
 /// <summary>A certificate's answer to a scan.</summary>
 /// <param name="Place">The scan's place in the campaign's log, when this call stored it; null when it was there already.</param>
 /// <param name="Returning">Whether it lets in somebody who had left.</param>
+/// <param name="WrongDirection">Whether it was refused because the reader's direction did not allow it.</param>
 [GenerateSerializer, Immutable, Alias("actors.tallying.scan-answer")]
-public sealed record ScanAnswer(ScanDecision Decision, long? Place, bool Returning = false);
+public sealed record ScanAnswer(
+    ScanDecision Decision, long? Place, bool Returning = false, bool WrongDirection = false);
 
 /// <summary>A certificate's decision on a scan.</summary>
 /// <param name="Outcome">The decision; it never changes.</param>
@@ -122,7 +125,10 @@ public enum ScanOutcome
     /// <summary>An exit: the bearer was inside and left.</summary>
     Left = 8,
 
-    /// <summary>An exit of somebody who was not inside.</summary>
+    /// <summary>
+    /// An exit of somebody who was not inside. In a <see cref="TallyEventType.Refused"/> row, a scan against its
+    /// reader's direction.
+    /// </summary>
     Absent = 9,
 
     /// <summary>An undo that took an entry back: the next scan is a first again.</summary>
@@ -185,7 +191,10 @@ public enum TallyEventType
     /// <summary>A wrong scan is taken back; it stays in the log.</summary>
     Undo = 4,
 
-    /// <summary>A code was shown that the page refused by itself: forged, foreign, expired, early or revoked.</summary>
+    /// <summary>
+    /// A code was shown that the page refused by itself: forged, foreign, expired, early or revoked. Also an entry or
+    /// exit against its reader's direction.
+    /// </summary>
     Refused = 5,
 
     /// <summary>The certificate was revoked. In no list: readers learn it from the certificates' changes.</summary>

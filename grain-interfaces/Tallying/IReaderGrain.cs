@@ -45,11 +45,21 @@ public interface IReaderGrain : IWatchedGrain
 /// <param name="Gate">The gate that it belongs to, 1 to 100 characters, or null.</param>
 /// <param name="Id">Its uuid, which its grain fills in.</param>
 /// <param name="FollowsCampaign">Whether it sees all that the campaign's <see cref="DoorSettings"/> allow, in place of rights of its own.</param>
+/// <param name="PastDirections">
+/// Its earlier directions, the oldest first; set by its grain. Null if it was last saved by a version that did not
+/// enforce directions.
+/// </param>
 [GenerateSerializer, Immutable, Alias("actors.tallying.reader-info")]
 public sealed record ReaderInfo(
     string Campaign, string Name, ImmutableArray<string> ReadableMetadata, bool Tally, bool OfflineRoster,
     DateTimeOffset? ValidityStart, DateTimeOffset? ValidityEnd, string? Gate = null, ReaderDirection Direction = ReaderDirection.Entry,
-    [property: JsonIgnore] Guid Id = default, bool FollowsCampaign = false);
+    [property: JsonIgnore] Guid Id = default, bool FollowsCampaign = false,
+    PastDirection[]? PastDirections = null);
+
+/// <summary>A direction that a reader had before it was changed.</summary>
+/// <param name="Until">The time of the change.</param>
+[GenerateSerializer, Immutable, Alias("actors.tallying.past-direction")]
+public sealed record PastDirection(ReaderDirection Direction, DateTimeOffset Until);
 
 /// <summary>What a reader's scans are. Numbers are stored: never renumber.</summary>
 [GenerateSerializer, Alias("actors.tallying.reader-direction")]
@@ -121,8 +131,10 @@ public sealed record SyncOutcome(ReaderStatus Status, ImmutableArray<ScanResult>
 /// <param name="Outcome">The decision, or <see cref="ScanOutcome.Unconfirmed"/>: keep it and ask again.</param>
 /// <param name="First">The scan that counts as the first of this stay, when there is one.</param>
 /// <param name="Returning">Whether it lets in somebody who had left.</param>
+/// <param name="WrongDirection">Whether it was refused because the reader's direction did not allow it.</param>
 [GenerateSerializer, Immutable, Alias("actors.tallying.scan-result")]
-public sealed record ScanResult(Guid EventId, ScanOutcome Outcome, FirstScan? First, bool Returning = false);
+public sealed record ScanResult(
+    Guid EventId, ScanOutcome Outcome, FirstScan? First, bool Returning = false, bool WrongDirection = false);
 
 /// <summary>A scan that met one of another reader, made while one of the two was offline.</summary>
 /// <param name="First">The scan that counts as the first: the other reader's, or this one.</param>

@@ -18,9 +18,31 @@ internal sealed class CampaignStore(OrleansDatabase database, Tables tables)
         .Select(row => new CampaignLine(row.Id, row.State.Name, row.State.Capacity, row.State.Keys[0].CreatedAt))
         .OrderByDescending(campaign => campaign.CreatedAt);
 
-    public async Task<IEnumerable<ReaderInfo>> ListReadersAsync(string campaign, CancellationToken cancellationToken) =>
-        (await ReadStatesAsync<ReaderInfo>("reader", $"%\"{campaign}\"%", cancellationToken))
-        .Where(row => row.State.Campaign == campaign).Select(row => row.State with { Id = Guid.ParseExact(row.Id, "N") });
+    public async Task<IEnumerable<ReaderInfo>> ListReadersAsync(string campaign, CancellationToken cancellationToken)
+    {
+        var readers = (await ReadStatesAsync<ReaderInfo>("reader", $"%\"{campaign}\"%", cancellationToken))
+            .Where(row => row.State.Campaign == campaign)
+            .Select(row => row.State with { Id = Guid.ParseExact(row.Id, "N") });
+        return await UpgradeReadersAsync(campaign, [.. readers], cancellationToken);
+    }
+
+    /// <summary>Makes entry readers "both" if they posted exits before directions were enforced.</summary>
+    /// <param name="readers">Readers of the campaign as they are stored, with their ids.</param>
+    public async Task<List<ReaderInfo>> UpgradeReadersAsync(
+        string campaign, List<ReaderInfo> readers, CancellationToken cancellationToken)
+    {
+        if (!readers.Exists(DirectionRules.IsLegacyEntryReader))
+        {
+            return readers;
+        }
+
+        var withExits = await tables.ListAsync(
+            "SELECT reader FROM tally_exit_reader WHERE campaign = @campaign",
+            new { campaign }, row => row.Uuid(0), cancellationToken);
+        return readers.ConvertAll(reader => DirectionRules.IsLegacyEntryReader(reader) && withExits.Contains(reader.Id)
+            ? reader with { Direction = ReaderDirection.Both }
+            : reader);
+    }
 
     /// <summary>Keeps those that are not older than the stored ones.</summary>
     public async Task SaveContactsAsync(string campaign, IEnumerable<ReaderContact> contacts) => await tables.WriteAsync(

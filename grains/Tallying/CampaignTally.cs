@@ -132,6 +132,7 @@ internal sealed class CampaignTally
         var count = _quarters.GetValueOrDefault(start) ?? new QuarterCount(start, 0, 0, 0, 0);
         var refused = tallied.Type != TallyEventType.Undo && tallied.Outcome
             is ScanOutcome.Unknown or ScanOutcome.Foreign or ScanOutcome.Expired or ScanOutcome.Early or ScanOutcome.Revoked or ScanOutcome.Forged;
+        refused |= DirectionRules.IsRefusal(tallied.Type, tallied.Outcome);
         var seen = tallied is { Type: TallyEventType.Seen, RelatedEventId: null } ? 1 : 0;
         _quarters[start] = new QuarterCount(start, count.Seen + seen, count.Entries + entries, count.Exits + exits, count.Refused + (refused ? 1 : 0));
         DropOldest(_quarters, MaxQuarters);

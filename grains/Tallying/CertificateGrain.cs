@@ -85,6 +85,12 @@ internal sealed partial class CertificateGrain(
 
         for (var attempt = 0; attempt < MaxAttempts; attempt++)
         {
+            if (VisitRules.ExceedsUndoLimit(_known.Visit, scan))
+            {
+                // Without its target, no reader of the log takes the undo for an effective one.
+                scan = scan with { RelatedEventId = null };
+            }
+
             var decision = await DecideAsync(scan);
             if (await AppendAsync(scan, decision.Answer, decision.Next ?? _known.Visit) is { } place)
             {

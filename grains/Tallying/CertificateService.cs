@@ -74,7 +74,21 @@ internal sealed partial class CertificateService(IGrainFactory grains, ITallyLog
     private async Task<ScanAnswer> KeepAsync(ReceivedScan received)
     {
         var decision = new ScanDecision(received.Problem, First: null, Displaced: null);
-        return new ScanAnswer(decision, await tallyLog.AppendAsync(new TallyRow(received.Certificate, Number: null, received.Scan, decision, Visit: null)));
+        var row = new TallyRow(received.Certificate, Number: null, received.Scan, decision, Visit: null);
+        var place = await tallyLog.AppendAsync(row);
+        var wrongDirection = DirectionRules.IsRefusal(received.Scan.Type, received.Problem);
+        if (wrongDirection && place is null)
+        {
+            // A retry can be corrected to a later time than the original, which keeps its answer.
+            var original = await tallyLog.FindAsync(received.Scan.EventId);
+            if (original is { Number: not null } && original.Certificate == received.Certificate)
+            {
+                var returning = VisitRules.IsReturn(original.Answer, original.Visit);
+                return new ScanAnswer(original.Answer, Place: null, returning);
+            }
+        }
+
+        return new ScanAnswer(decision, place, WrongDirection: wrongDirection);
     }
 
     [LoggerMessage(Level = LogLevel.Warning, Message = "Certificate {Certificate} did not decide event {EventId}; its page hands it in again.")]
@@ -88,13 +102,18 @@ internal sealed record ReceivedScan(Guid Certificate, Scan Scan, ScanOutcome Pro
     /// <summary>What tells it from others: a faulty page may use an event's uuid twice.</summary>
     public (Guid Event, Guid Certificate) Key => (Scan.EventId, Certificate);
 
-    public static ReceivedScan Of(ReaderInfo reader, ScanReport report, DateTimeOffset now, TimeSpan offset, DateTimeOffset? notBefore) => new(
-        report.CertificateId,
-        new Scan(
+    public static ReceivedScan Of(
+        ReaderInfo reader, ScanReport report, DateTimeOffset now, TimeSpan offset, DateTimeOffset? notBefore)
+    {
+        var scan = new Scan(
             report.EventId, reader.Id, reader.Name, reader.Campaign,
             TimeCorrection.ToMicroseconds(TimeCorrection.Correct(report.ReaderTime, offset, now, notBefore)),
-            report.Type, report.RelatedEventId, TimeCorrection.ToMicroseconds(report.ReaderTime), offset, now, notBefore, report.Offline, reader.Gate),
-        report.Problem);
+            report.Type, report.RelatedEventId, TimeCorrection.ToMicroseconds(report.ReaderTime), offset, now,
+            notBefore, report.Offline, reader.Gate, EntryOnly: reader.Direction == ReaderDirection.Entry);
+        return DirectionRules.Allows(reader, scan.Type, scan.Time)
+            ? new(report.CertificateId, scan, report.Problem)
+            : new(report.CertificateId, scan with { Type = TallyEventType.Refused }, DirectionRules.Refusal);
+    }
 }
 
 /// <summary>

@@ -4,6 +4,7 @@ namespace Actors.Tallying;
 internal sealed partial class ReaderGrain(
     [PersistentState("reader")] IPersistentState<ReaderInfo> state,
     ITallyLog tallyLog,
+    CampaignStore campaigns,
     GossipService gossip,
     TimeProvider time,
     IOptions<TallyingOptions> options,
@@ -34,14 +35,14 @@ internal sealed partial class ReaderGrain(
 
     bool IMayBeEmpty.IsEmpty => _reader is null;
 
-    public override Task OnActivateAsync(CancellationToken cancellationToken)
+    public override async Task OnActivateAsync(CancellationToken cancellationToken)
     {
         if (state.RecordExists)
         {
-            Use(state.State);
+            var stored = state.State with { Id = Id };
+            var upgraded = await campaigns.UpgradeReadersAsync(stored.Campaign, [stored], cancellationToken);
+            Use(upgraded[0]);
         }
-
-        return Task.CompletedTask;
     }
 
     public override Task OnDeactivateAsync(DeactivationReason reason, CancellationToken cancellationToken)
@@ -64,6 +65,11 @@ internal sealed partial class ReaderGrain(
             return SaveReaderStatus.UnknownCampaign;
         }
 
+        var now = TimeCorrection.ToMicroseconds(time.GetUtcNow());
+        reader = reader with
+        {
+            PastDirections = DirectionRules.HistoryAfterSave(_reader, reader.Direction, now),
+        };
         await this.StoreAsync(state, reader);
         Use(reader);
         await _watchers.NotifyAsync(new ConfigurationPush());
@@ -219,7 +225,8 @@ internal sealed partial class ReaderGrain(
         var outcome = answer?.Decision.Outcome ?? ScanOutcome.Unconfirmed;
         instruments.Scans.Count(outcome.ToString());
         var first = answer is null ? _gossip!.FindFirst(report.CertificateId) : answer.Decision.First;
-        return new ScanResult(report.EventId, outcome, first, answer?.Returning ?? false);
+        var returning = answer?.Returning ?? false;
+        return new ScanResult(report.EventId, outcome, first, returning, answer?.WrongDirection ?? false);
     }
 
     /// <summary>The other readers' grains are told by one call each and not waited for; the log says it, too.</summary>

@@ -1,8 +1,13 @@
+using System.Text.Json.Serialization;
+
 namespace Actors.Tallying;
 
 /// <summary>Which scan of a certificate is the first of a stay, and when a stay ends: pure functions of what is stored.</summary>
 internal static class VisitRules
 {
+    /// <summary>An undo frees a certificate as an exit does, so entry readers get only enough for mistakes.</summary>
+    private const int MaxEntryReaderUndos = 2;
+
     /// <summary>Decides a scan, an exit, an undo or a resolve.</summary>
     /// <param name="certificate">What the certificate says, or null when there is none.</param>
     public static VisitDecision Decide(CertificateInfo? certificate, VisitState visit, Scan scan)
@@ -16,6 +21,8 @@ internal static class VisitRules
         {
             _ when certificate is null => Same(ScanOutcome.Unknown),
             _ when certificate.Campaign != scan.Campaign => Same(ScanOutcome.Foreign),
+            // an exit that is dated to before its reader became an entry reader must not end a later entry
+            TallyEventType.Exit when scan.EntryOnly && scan.Time < visit.LatestDisplacedAt => Same(ScanOutcome.Absent),
             TallyEventType.Exit => Leave(visit, scan),
             TallyEventType.Undo => Undo(visit, scan),
             TallyEventType.Resolve => Same(scan.RelatedEventId is null ? ScanOutcome.Unknown : ScanOutcome.Resolved),
@@ -30,6 +37,12 @@ internal static class VisitRules
 
     /// <summary>Whether a decision lets in somebody who had left, by the state that is stored with it.</summary>
     public static bool IsReturn(ScanDecision decision, VisitState? visit) => decision.Outcome == ScanOutcome.First && visit?.Closed.Count > 0;
+
+    /// <summary>Whether this is an entry reader's undo that would change the state once too often.</summary>
+    public static bool ExceedsUndoLimit(VisitState visit, Scan scan) =>
+        scan is { Type: TallyEventType.Undo, EntryOnly: true }
+        && visit.EntryReaderUndos >= MaxEntryReaderUndos
+        && Undo(visit, scan).Next is not null;
 
     private static VisitDecision Same(ScanOutcome outcome, FirstScan? first = null) => new(new ScanDecision(outcome, first, Displaced: null), Next: null);
 
@@ -53,6 +66,7 @@ internal static class VisitRules
             : new(new ScanDecision(ScanOutcome.Duplicate, candidate, first), visit with
             {
                 First = candidate,
+                LatestDisplacedAt = visit.LatestDisplacedAt > first.Time ? visit.LatestDisplacedAt : first.Time,
                 Displacements = [.. visit.Displacements.TakeLast(VisitState.MaxDisplacements - 1), new Displacement(scan.EventId, first)],
             });
     }
@@ -78,7 +92,7 @@ internal static class VisitRules
         if (visit.Displacements.Exists(displacement => displacement.Displaced.EventId == target))
         {
             // it had lost its place; now it does not get it back either
-            return Answer(visit with { Displacements = visit.Displacements.FindAll(other => other.Displaced.EventId != target) }, ScanOutcome.Unchanged);
+            return Answer(visit with { Displacements = WithoutDisplaced(visit, target) }, ScanOutcome.Unchanged);
         }
 
         if (visit.First is { } first)
@@ -95,7 +109,24 @@ internal static class VisitRules
 
         VisitDecision Answer(VisitState next, ScanOutcome outcome) => new(
             new ScanDecision(outcome, next.First, Displaced: null),
-            next with { Undone = [.. next.Undone.TakeLast(VisitState.MaxPast - 1), new UndoAnswer(undo.EventId, outcome)] });
+            next with
+            {
+                Undone = [.. next.Undone.TakeLast(VisitState.MaxPast - 1), new UndoAnswer(undo.EventId, outcome)],
+                EntryReaderUndos = next.EntryReaderUndos + (undo.EntryOnly ? 1 : 0),
+            });
+    }
+
+    /// <summary>Removes a displaced scan from the chain, and keeps the scan that it had displaced itself.</summary>
+    private static List<Displacement> WithoutDisplaced(VisitState visit, Guid removed)
+    {
+        var predecessor = visit.Displacements.Find(link => link.Winner == removed)?.Displaced;
+        if (predecessor is null)
+        {
+            return visit.Displacements.FindAll(link => link.Displaced.EventId != removed);
+        }
+
+        return visit.Displacements.FindAll(link => link.Winner != removed)
+            .ConvertAll(link => link.Displaced.EventId == removed ? link with { Displaced = predecessor } : link);
     }
 
     /// <summary>The old answer of an event that changed something; other events can be decided anew.</summary>
@@ -156,6 +187,14 @@ internal sealed record VisitState
 
     /// <summary>Events that took something back, and what they were answered, the newest last.</summary>
     public List<UndoAnswer> Undone { get; init; } = [];
+
+    /// <summary>How many undos by entry readers have changed this state.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+    public int EntryReaderUndos { get; init; }
+
+    /// <summary>The time of the latest entry that lost its place to an earlier one.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+    public DateTimeOffset? LatestDisplacedAt { get; init; }
 }
 
 /// <summary>A stay that ended.</summary>

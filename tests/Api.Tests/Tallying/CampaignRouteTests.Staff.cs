@@ -88,7 +88,8 @@ public sealed partial class CampaignRouteTests
     public async Task UndoScan_GoesFromTheLastOneBack_AndLeavesTheGatesCounts()
     {
         using var campaign = await api.NewCampaignAsync();
-        var (certificate, reader) = (await campaign.NewCertificateAsync(), await campaign.NewReaderAsync(new { tally = true, gate = "North" }));
+        var certificate = await campaign.NewCertificateAsync();
+        var reader = await campaign.NewReaderAsync(new { tally = true, gate = "North", direction = "both" });
         var (entry, exit) = (Guid.NewGuid().ToString(), Guid.NewGuid().ToString());
         var events = new[] { TallyCampaign.Scan(certificate, entry), new { certificate, @event = exit, timestamp = TallyCampaign.Now, type = "exit" } };
         await campaign.SyncAsync(reader, new { events });
@@ -107,7 +108,8 @@ public sealed partial class CampaignRouteTests
     public async Task UndoScan_OfAnExitWithAReplacedCode_PutsTheNewCodeInside()
     {
         using var campaign = await api.NewCampaignAsync();
-        var (certificate, reader, exit) = (await campaign.NewCertificateAsync(), await campaign.NewReaderAsync(), Guid.NewGuid());
+        var (certificate, exit) = (await campaign.NewCertificateAsync(), Guid.NewGuid());
+        var reader = await campaign.NewReaderAsync(new { tally = true, direction = "both" });
         var events = new[] { TallyCampaign.Scan(certificate), new { certificate, @event = exit, timestamp = TallyCampaign.Now, type = "exit" } };
         await campaign.SyncAsync(reader, new { events });
         var replacement = (string)(await PostAsync(campaign, $"certificates/{certificate}/replace"))["uuid"]!;

@@ -84,7 +84,7 @@ public sealed class PeerTests(TallyApi api) : IClassFixture<TallyApi>
     {
         using var campaign = await api.NewCampaignAsync();
         using var north = await Peer.OpenAsync(campaign, "Nord");
-        using var south = await Peer.OpenAsync(campaign, "Sud");
+        using var south = await Peer.OpenAsync(campaign, "Sud", "exit");
         using var carrier = await Peer.OpenAsync(campaign, "Est");
         var (ada, now) = (await campaign.NewCertificateAsync(), TallyCampaign.Now);
         JsonNode[] scans = [north.Sign(ada, now - 10), south.Sign(ada, now - 20, "exit"), north.Sign(ada, now - 30)];
@@ -101,6 +101,22 @@ public sealed class PeerTests(TallyApi api) : IClassFixture<TallyApi>
         var contacts = await UntilAsync(
             async () => (await campaign.Page.GetFromJsonAsync<JsonNode>($"/pointage/readers?uuid={north.Reader}", Cancel))!.ToJsonString(), "Nord");
         Assert.DoesNotContain("Sud", contacts, StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public async Task Relay_ExitOfAnEntryReader_IsRefusedWhateverTheCarriersDirection()
+    {
+        using var campaign = await api.NewCampaignAsync();
+        using var north = await Peer.OpenAsync(campaign, "Nord");
+        using var carrier = await Peer.OpenAsync(campaign, "Est", "both");
+        var ada = await campaign.NewCertificateAsync();
+        var now = TallyCampaign.Now;
+        JsonNode[] scans = [north.Sign(ada, now), north.Sign(ada, now + 1, "exit")];
+
+        var outcomes = await carrier.RelayAsync([north.Pass], scans);
+
+        Assert.Equal(["first", "absent"], scans.Select(scan => (string?)outcomes[EventOf(scan)]));
+        Assert.Equal("entry", (string?)Said(north.Pass)["direction"]);
     }
 
     [Fact]
@@ -189,9 +205,10 @@ public sealed class PeerTests(TallyApi api) : IClassFixture<TallyApi>
 
         public string Id => (string)Said(Pass)["phone"]!;
 
-        public static async Task<Peer> OpenAsync(TallyCampaign campaign, string name)
+        public static async Task<Peer> OpenAsync(TallyCampaign campaign, string name, string direction = "entry")
         {
-            var peer = new Peer(campaign, await campaign.NewReaderAsync(new { name, enable_tallying = true }));
+            var reader = await campaign.NewReaderAsync(new { name, enable_tallying = true, direction });
+            var peer = new Peer(campaign, reader);
             peer.Pass = (await peer.ReportAsync())["pass"]!;
             return peer;
         }

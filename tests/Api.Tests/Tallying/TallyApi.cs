@@ -1,3 +1,6 @@
+using Orleans.Providers;
+using Orleans.Storage;
+
 namespace Actors.Api.Tests.Tallying;
 
 /// <summary>One running api for the tests of a class, and short words for what they do.</summary>
@@ -40,6 +43,18 @@ public sealed class TallyCampaign(TallyApi api, string slug) : IDisposable
     public async Task<string> NewReaderAsync(object? body = null) =>
         (string)(await DataAsync(await Staff.PostAsJsonAsync(
             $"/qrcode/{Slug}/save-reader/".ToUri(), body ?? new { name = "Gate", readable_metadatas = "seat, none", enable_tallying = true }, TestContext.Current.CancellationToken)))["uuid"]!;
+
+    /// <summary>Stores a reader as version 0.1.0 did: without a creation time, so its scans may be of any age.</summary>
+    public async Task<string> NewLegacyReaderAsync(string name = "Gate", ReaderDirection direction = default)
+    {
+        var id = Guid.NewGuid();
+        var grain = api.Services.GetRequiredService<IGrainFactory>().GetReaderGrain(id);
+        var storage = api.Services.GetRequiredKeyedService<IGrainStorage>(
+            ProviderConstants.DEFAULT_STORAGE_PROVIDER_NAME);
+        var reader = new ReaderInfo(Slug, name, [], Tally: true, OfflineRoster: false, null, null, null, direction);
+        await storage.WriteStateAsync("reader", grain.GetGrainId(), new GrainState<ReaderInfo>(reader));
+        return id.ToString();
+    }
 
     /// <summary>A certificate's short code and the path of its QR code, as the staff hand them out.</summary>
     public async Task<(string Code, Uri Picture)> LinksAsync(string certificate)

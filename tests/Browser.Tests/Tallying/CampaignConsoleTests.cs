@@ -101,7 +101,8 @@ public sealed class CampaignConsoleTests : IAsyncLifetime
     public async Task Task05_Campaign_IsWatchedLive_AndAConflictDealtWith_InFrench()
     {
         await _door.LimitAsync(1, Token);
-        var (north, south) = (await _door.AddReaderAsync("Marie", Token, gate: "Nord"), await _door.AddReaderAsync("Paul", Token, gate: "Sud"));
+        var north = await _door.AddReaderAsync("Marie", Token, gate: "Nord");
+        var south = await _door.AddReaderAsync("Paul", Token, gate: "Sud", direction: "both");
         var ((ada, _), (grace, _)) = (await _door.AddCertificateAsync("Ada Lovelace", Token), await _door.AddCertificateAsync("Grace Hopper", Token));
         await using var desk = await Desk.OpenAsync(_api.BaseAddress, $"/campaign/{_slug}", locale: "fr-FR");
         await Expect(desk.Value("Déjà venus")).ToHaveTextAsync("0 sur 2");

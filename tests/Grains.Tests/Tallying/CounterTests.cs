@@ -96,7 +96,8 @@ public sealed class CounterTests
     private static async Task<Guid> NewReaderAsync(TallyWorld world, string gate)
     {
         var id = Guid.NewGuid();
-        await world.Reader(id).SaveAsync(new ReaderInfo(TallyWorld.Campaign, gate, [], Tally: true, OfflineRoster: false, null, null, gate));
+        await world.Reader(id).SaveAsync(new ReaderInfo(
+            TallyWorld.Campaign, gate, [], Tally: true, OfflineRoster: false, null, null, gate, ReaderDirection.Both));
         return id;
     }
 }

@@ -37,7 +37,8 @@ public sealed class TallyWorld : IAsyncDisposable
     public async Task<Guid> NewReaderAsync(string name = "Gate", bool tally = true, DateTimeOffset? start = null, DateTimeOffset? end = null)
     {
         var id = Guid.NewGuid();
-        var saved = await Reader(id).SaveAsync(new ReaderInfo(Campaign, name, ["seat"], tally, OfflineRoster: false, start, end));
+        var saved = await Reader(id).SaveAsync(new ReaderInfo(
+            Campaign, name, ["seat"], tally, OfflineRoster: false, start, end, Direction: ReaderDirection.Both));
         Assert.Equal(SaveReaderStatus.Saved, saved);
         return id;
     }

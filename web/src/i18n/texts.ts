@@ -278,6 +278,10 @@ export const words = dictionaries(['fr', 'en'], {
   ],
   'refused.revoked': ['Certificat révoqué.', 'Certificate revoked.'],
   'refused.absent': ['Ce certificat n’est pas à l’intérieur.', 'This certificate is not inside.'],
+  'refused.direction': [
+    'Ce lecteur n’est pas autorisé à scanner dans ce sens.',
+    'This scanner is not allowed to scan in this direction.',
+  ],
   'refused.unknown': [
     'Le serveur ne connaît pas ce certificat.',
     'The server does not know this certificate.',

@@ -9,7 +9,7 @@ import {
   type TallyRecord,
 } from '../shared/database';
 import type { Json, PeerNews } from '../shared/server';
-import { insideChange, isDisplacedBy, keptSeconds } from '../shared/tally';
+import { insideChange, isDisplacedBy, isRefusalOf, keptSeconds } from '../shared/tally';
 import { createKey, importKey, sign, verify } from './signed';
 
 /** The server's word that a phone scans for a reader of this campaign. Times are seconds of true time. */
@@ -21,6 +21,7 @@ export interface Pass {
   readonly key: string;
   readonly issued: number;
   readonly expires: number;
+  readonly direction?: StoredReader['direction'];
 }
 
 /** One phone's scans, numbered from 1 and signed by it, as far as this phone has them. */
@@ -147,7 +148,8 @@ export class Ledger {
     }
     const held = this.own?.pass;
     const share = held ? (held.expires - fresh.issued) / (fresh.expires - fresh.issued) : 0;
-    if (share < renewAtShare || share > 1 || held?.name !== fresh.name) await this.acceptPass(pass);
+    const hasChanged = held?.name !== fresh.name || held.direction !== fresh.direction;
+    if (share < renewAtShare || share > 1 || hasChanged) await this.acceptPass(pass);
     await this.acceptRevocations(revocations);
   }
 
@@ -330,12 +332,16 @@ export class Ledger {
     const writes: Promise<unknown>[] = [this.keep(tx.objectStore('phones'), log), tx.done];
     for (const { scan, signed } of scans) {
       writes.push(tx.objectStore('peerScans').put(this.rowOf(scan, signed)));
+      // it is still relayed: the server knows the direction at the time of the scan, and its log has the last word
+      if (!allows(log.pass, scan.type)) continue;
       const known = byCertificate.get(scan.certificate)!;
       const isItsOwn = ({ event_uuid, reader: by }: TallyRecord) =>
         event_uuid === scan.related && (isOwn(reader, by) ? reader.id : by) === log.pass.reader;
       // as at the server, a reader takes back only what it scanned itself
       if (scan.type === 'undo' && !known.some(isItsOwn)) continue;
       const same = events.get(scan.event);
+      const subject = { certificate_uuid: scan.certificate, reader: log.pass.reader };
+      if (same && isRefusalOf(reader, subject, same)) continue;
       if (same && !isDisplacedBy({ type: scan.type, certificate_uuid: scan.certificate }, same)) continue;
       const time = Math.min(scan.timestamp, now);
       const record: TallyRecord = {
@@ -393,6 +399,11 @@ export class Ledger {
     this.turn = result.catch(() => {});
     return result;
   }
+}
+
+function allows({ direction }: Pass, type: string): boolean {
+  if (type === 'exit') return direction !== 'entry';
+  return type !== 'seen' || direction !== 'exit';
 }
 
 const isUuid = (value: unknown): boolean =>

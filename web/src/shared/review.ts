@@ -43,7 +43,8 @@ function wasAnsweredSeen({ own, answer, offline, received, time, outcome }: Tall
 function ownTrouble(record: TallyRecord): ReviewItem[] {
   const { own, certificate_uuid: certificate, type, refusal, outcome, answer } = record;
   if (own && refusal) return [{ kind: 'not-taken', certificate, record }];
-  const isRefusedLater = own && type === 'seen' && answer === 'local' && isScanProblem(outcome);
+  const needsReview = type === 'seen' || outcome === 'direction';
+  const isRefusedLater = own && needsReview && answer === 'local' && isScanProblem(outcome);
   return isRefusedLater ? [{ kind: 'refused-later', certificate, record }] : [];
 }
 

@@ -11,7 +11,16 @@ export type Failure =
   /** It may have arrived, but no usable answer came back. */
   | { readonly kind: 'unknown'; readonly retryAfterSeconds: number | null };
 
-const scanProblems = ['forged', 'foreign', 'expired', 'early', 'revoked', 'unknown', 'absent'] as const;
+const scanProblems = [
+  'forged',
+  'foreign',
+  'expired',
+  'early',
+  'revoked',
+  'unknown',
+  'absent',
+  'direction',
+] as const;
 const decisions = [
   ...scanProblems,
   'first',
@@ -285,9 +294,12 @@ function parseConfiguration(body: unknown, deviceNow: number): StoredReader | nu
   };
 }
 
+/** A scan against its reader's direction has the outcome "absent", which older pages know, and a reason. */
+const outcomeOf = ({ outcome, reason }: Json): unknown => (reason === 'direction' ? reason : outcome);
+
 export function parseOutcome(value: unknown): EventOutcome | null {
   if (!isJson(value)) return null;
-  const outcome = [...decisions, 'unconfirmed' as const].find((known) => known === value.outcome);
+  const outcome = [...decisions, 'unconfirmed' as const].find((known) => known === outcomeOf(value));
   return outcome ? { outcome, first: parseFirst(value.first), returning: value.returning === true } : null;
 }
 
@@ -320,7 +332,7 @@ function parseEvent(value: Json): LoggedEvent[] {
       reader_name: text(value.reader_name),
       type: text(value.type) || 'seen',
       own: false,
-      outcome: decisions.find((known) => known === value.outcome),
+      outcome: decisions.find((known) => known === outcomeOf(value)),
       related: text(value.related) || undefined,
     },
   ];

@@ -1,5 +1,6 @@
 import { isCurrentOrigin, serverNow } from './clock';
 import {
+  isOwn,
   type ActorsDb,
   type Direction,
   type StoredCertificate,
@@ -278,6 +279,17 @@ export const isDisplacedBy = (known: Subject, other: Subject): boolean =>
   (known.type === 'seen' || known.type === 'exit') &&
   (known.certificate_uuid !== other.certificate_uuid || known.type !== other.type);
 
+/** Whether a logged event is this very scan, refused for its reader's direction. */
+export function isRefusalOf(
+  reader: StoredReader,
+  scan: Pick<TallyRecord, 'certificate_uuid' | 'reader' | 'outcome'>,
+  logged: LoggedEvent,
+): boolean {
+  if (logged.outcome !== 'direction' || logged.certificate_uuid !== scan.certificate_uuid) return false;
+  const areBothOwn = isOwn(reader, scan.reader) && isOwn(reader, logged.reader);
+  return areBothOwn || scan.reader === logged.reader || scan.outcome === 'direction';
+}
+
 const withNewId = (record: TallyRecord): TallyRecord => ({
   ...record,
   event_uuid: crypto.randomUUID(),
@@ -301,7 +313,7 @@ interface TallyStore {
 async function learn(tally: TallyStore, reader: StoredReader, events: readonly LoggedEvent[]): Promise<void> {
   for (const event of events) {
     let known = await tally.get(event.event_uuid);
-    if (known && isDisplacedBy(known, event)) {
+    if (known && isDisplacedBy(known, event) && !isRefusalOf(reader, known, event)) {
       await tally.put(withNewId(known));
       known = undefined;
     }

@@ -17,7 +17,7 @@ export class PassOffice {
     return sign((await this.key).privateKey, 'revocations', { readers, issued });
   }
 
-  async news({ id, reader, ledger, now }: Pick<TestPhone, 'id' | 'reader' | 'ledger' | 'now'>) {
+  async news({ id, reader, ledger, now }: Pick<TestPhone, 'id' | 'reader' | 'ledger' | 'now'>, claims = {}) {
     const { privateKey, publicKey } = await this.key;
     const pass = {
       phone: id,
@@ -26,6 +26,7 @@ export class PassOffice {
       key: ledger.publicKey,
       issued: now,
       expires: now + passSeconds,
+      ...claims,
     };
     const revocations = await this.revocations([], 0);
     return {

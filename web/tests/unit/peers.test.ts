@@ -54,6 +54,8 @@ const verdict = async (phone: TestPhone, certificate: string) =>
   judgeLocally(await phone.db.getAllFromIndex('pointage', 'certificate_uuid', certificate), phone.reader.uuid)
     .kind;
 
+const wrongDirection = { type: 'refused', outcome: 'absent', reason: 'direction' };
+
 const scanBy = (signer: TestPhone, change: object = {}) =>
   signer.ledger.sign('scan', {
     phone: signer.id,
@@ -252,6 +254,46 @@ describe('signed scans', () => {
     await a.share();
     await hears(c, 'AAB');
     expect(await verdict(c, certificate)).toBe('new');
+  });
+
+  it('ignores an exit that the pass does not allow, and still carries it to the server', async () => {
+    const { certificate_uuid: certificate } = await a.scan();
+    await a.link(c);
+    await hears(c, 'A');
+    passTime(1);
+    await b.ledger.acceptNews(await office.news(b, { direction: 'entry' }));
+    const log = await logOf(b, c);
+    await c.ledger.acceptScans(log, 1, [await scanBy(b, { type: 'exit', certificate })]);
+    expect(await verdict(c, certificate)).toBe('seen');
+    expect(await c.ledger.read(log, 0, 10)).toHaveLength(1);
+  });
+
+  it.each(['before', 'after'])('drops an exit whose refusal the log brings %s it', async (order) => {
+    const { certificate_uuid: certificate } = await a.scan();
+    await a.link(c);
+    await hears(c, 'A');
+    passTime(1);
+    const event = crypto.randomUUID();
+    const refusal = { event, certificate, timestamp: b.now, reader: b.reader.id, ...wrongDirection };
+    if (order === 'before') await applyPush(c.db, c.reader, { events: [refusal] });
+    await c.ledger.acceptScans(await logOf(b, c), 1, [await scanBy(b, { type: 'exit', certificate, event })]);
+    if (order === 'after') await applyPush(c.db, c.reader, { events: [refusal] });
+    expect(await verdict(c, certificate)).toBe('seen');
+  });
+
+  it('does not send its own refused exit again, and lists it for review', async () => {
+    const { event_uuid: event, certificate_uuid: certificate } = await a.scan(undefined, 'exit');
+    const refusal = { event, certificate, timestamp: a.now, reader: a.reader.id, ...wrongDirection };
+    await applyPush(a.db, a.reader, { events: [refusal] });
+    expect(await pendingOf(a.db, a.reader.uuid)).toEqual([]);
+    expect(review(await a.db.getAll('pointage'))).toMatchObject([{ kind: 'refused-later' }]);
+  });
+
+  it("keeps an entry whose uuid is in another reader's refused scan", async () => {
+    const { event_uuid: event, certificate_uuid: certificate } = await a.scan();
+    const refusal = { event, certificate, timestamp: a.now, reader: b.reader.id, ...wrongDirection };
+    await applyPush(a.db, a.reader, { events: [refusal] });
+    expect(await verdict(a, certificate)).toBe('seen');
   });
 
   it('keeps a scan whose uuid another reader has used first', async () => {

@@ -1,0 +1,212 @@
+using Dapper;
+using Microsoft.Data.Sqlite;
+
+namespace Actors.Api.Tests.Tallying;
+
+/// <summary>A reader records only the scans that its direction allowed when they were made.</summary>
+public sealed class DirectionTests(TallyApi api) : IClassFixture<TallyApi>
+{
+    private static CancellationToken Cancel => TestContext.Current.CancellationToken;
+
+    [Theory]
+    [InlineData("/pointage/?uuid=READER")]
+    [InlineData("/qrcode/CAMPAIGN/tally/READER")]
+    public async Task Sync_ExitAtAnEntryReader_IsRefusedAloneAndFreesNothing(string route)
+    {
+        using var campaign = await api.NewCampaignAsync();
+        var reader = await NewReaderAsync(campaign, "entry");
+        var ticket = await campaign.NewCertificateAsync();
+        var entry = Event(ticket);
+        var exit = Event(ticket, "exit");
+        var path = new StringBuilder(route).Replace("READER", reader).Replace("CAMPAIGN", campaign.Slug).ToString();
+        ScanEvent[] events = [entry, exit, Event(ticket) with { Timestamp = exit.Timestamp + 1 }];
+
+        var answer = await TallyCampaign.DataAsync(
+            await campaign.Page.PostAsJsonAsync(path.ToUri(), new { events }, Cancel));
+
+        Assert.Equal(["first", "absent", "duplicate"], events.Select(scan => OutcomeOf(answer, scan)));
+        Assert.Equal("direction", (string?)answer["outcomes"]![exit.Event]!["reason"]);
+        var logged = answer["events"]!.AsArray().Single(row => (string?)row!["event"] == exit.Event)!;
+        Assert.Equal(("refused", "direction"), ((string?)logged["type"], (string?)logged["reason"]));
+        var statistics = await campaign.Staff.GetFromJsonAsync<JsonNode>(
+            $"/api/campaigns/{campaign.Slug}/statistics", Cancel);
+        Assert.Equal(1, (int)statistics!["inside"]!);
+        Assert.Equal(1, statistics["quarters"]!.AsArray().Sum(quarter => (int)quarter!["refused"]!));
+    }
+
+    [Fact]
+    public async Task HubScan_ExitAtAnEntryReader_IsRefused()
+    {
+        using var campaign = await api.NewCampaignAsync();
+        var reader = await NewReaderAsync(campaign, "entry");
+        var ticket = await campaign.NewCertificateAsync();
+        await using var page = await ReaderPage.OpenAsync(api, reader);
+        await SendAsync(campaign, reader, Event(ticket));
+        var exit = new { certificate = ticket, @event = Guid.NewGuid(), timestamp = TallyCampaign.Now, type = "exit" };
+
+        var (result, _) = await page.CallAsync("Scan", exit);
+
+        Assert.Equal("direction", (string?)result!["reason"]);
+        Assert.Equal("duplicate", await SendAsync(campaign, reader, Event(ticket)));
+    }
+
+    [Fact]
+    public async Task Sync_EntryAtAnExitReader_DoesNotUseUpTheTicket()
+    {
+        using var campaign = await api.NewCampaignAsync();
+        var ticket = await campaign.NewCertificateAsync();
+
+        Assert.Equal("absent", await SendAsync(campaign, await NewReaderAsync(campaign, "exit"), Event(ticket)));
+        Assert.Equal("first", await SendAsync(campaign, await NewReaderAsync(campaign, "entry"), Event(ticket)));
+    }
+
+    [Theory]
+    [InlineData("both", "entry", "left", "absent")]
+    [InlineData("entry", "both", "absent", "left")]
+    public async Task Sync_OfflineExitsAroundAChange_AreJudgedByTheDirectionAtTheirTime(
+        string before, string after, string earlierOutcome, string laterOutcome)
+    {
+        using var campaign = await api.NewCampaignAsync();
+        var reader = await NewReaderAsync(campaign, before);
+        var (ada, grace) = (await campaign.NewCertificateAsync(), await campaign.NewCertificateAsync());
+        await campaign.SyncAsync(reader, new { events = new[] { Event(ada), Event(grace) } });
+        var earlier = Event(ada, "exit");
+        await SetDirectionAsync(campaign, reader, after);
+        var later = Event(grace, "exit");
+
+        var answer = await campaign.SyncAsync(reader, new { events = new[] { earlier, later } });
+        var retried = await campaign.SyncAsync(reader, new { events = new[] { earlier, later } });
+
+        Assert.Equal((earlierOutcome, laterOutcome), (OutcomeOf(answer, earlier), OutcomeOf(answer, later)));
+        Assert.Equal((earlierOutcome, laterOutcome), (OutcomeOf(retried, earlier), OutcomeOf(retried, later)));
+    }
+
+    [Fact]
+    public async Task Sync_StayBackdatedToBeforeTheChange_DoesNotEndALaterEntry()
+    {
+        using var campaign = await api.NewCampaignAsync();
+        var (attacker, door) = (await NewReaderAsync(campaign, "both"), await NewReaderAsync(campaign, "entry"));
+        var ticket = await campaign.NewCertificateAsync();
+        ScanEvent[] backdated = [Event(ticket), Event(ticket, "exit")];
+        await SetDirectionAsync(campaign, attacker, "entry");
+        await SendAsync(campaign, door, Event(ticket));
+
+        await campaign.SyncAsync(attacker, new { events = backdated });
+
+        Assert.Equal("duplicate", await SendAsync(campaign, door, Event(ticket)));
+    }
+
+    [Fact]
+    public async Task Sync_UndoOfTwoBackdatedEntries_DoesNotEndTheEntryOfAnotherDoor()
+    {
+        using var campaign = await api.NewCampaignAsync();
+        var (attacker, door) = (await NewReaderAsync(campaign, "entry"), await NewReaderAsync(campaign, "entry"));
+        var earliestTime = TallyCampaign.Now;
+        var ticket = await campaign.NewCertificateAsync();
+        var (earlier, earliest) = (Event(ticket), Event(ticket) with { Timestamp = earliestTime });
+        await SendAsync(campaign, door, Event(ticket));
+
+        foreach (var scan in new[] { earlier, earliest, Undo(earlier), Undo(earliest) })
+        {
+            await campaign.SyncAsync(attacker, new { events = new[] { scan }, more = true });
+        }
+
+        Assert.Equal("duplicate", await SendAsync(campaign, door, Event(ticket)));
+    }
+
+    [Theory]
+    [InlineData("entry", "unknown", "duplicate")]
+    [InlineData("both", "undone", "first")]
+    public async Task Sync_ThirdUndoOfOneTicket_IsRefusedAtAnEntryReader(string direction, string undo, string next)
+    {
+        using var campaign = await api.NewCampaignAsync();
+        var reader = await NewReaderAsync(campaign, direction);
+        var ticket = await campaign.NewCertificateAsync();
+        var outcomes = new List<string?>();
+
+        for (var i = 0; i < 3; i++)
+        {
+            var entry = Event(ticket);
+            await SendAsync(campaign, reader, entry);
+            outcomes.Add(await SendAsync(campaign, reader, Undo(entry)));
+        }
+
+        Assert.Equal(["undone", "undone", undo], outcomes);
+        Assert.Equal(next, await SendAsync(campaign, reader, Event(ticket)));
+    }
+
+    [Fact]
+    public async Task Upgrade_EntryReaderThatPostedExits_BecomesBothOnce()
+    {
+        await using var server = await ApiProcess.StartAsync(Cancel);
+        using var door = await Door.OpenAsync(server, "fair", Cancel);
+        using var staff = server.CreateClient();
+        var withExits = await door.AddReaderAsync("A", Cancel, direction: "both");
+        var withoutExits = await door.AddReaderAsync("B", Cancel);
+        var (ticket, _) = await door.AddCertificateAsync("Ada", Cancel);
+        await door.ScanAsync(withExits, ticket, Cancel, "exit");
+        await door.ScanAsync(withoutExits, ticket, Cancel);
+        await server.KillAsync();
+        await RevertToReleasedStorageAsync(server.DataPath);
+
+        await server.RestartAsync(Cancel);
+
+        Assert.Equal(["both", "entry"], await ListDirectionsAsync());
+        Assert.Equal("absent", await door.ScanAsync(withoutExits, ticket, Cancel, "exit"));
+        Assert.Equal("left", await door.ScanAsync(withExits, ticket, Cancel, "exit"));
+
+        using var saved = await staff.PutAsJsonAsync(
+            $"/api/campaigns/fair/readers/{withExits.Segments[^1]}", new { name = "A", direction = "entry" }, Cancel);
+        await server.KillAsync();
+        await server.RestartAsync(Cancel);
+
+        Assert.Equal(["entry", "entry"], await ListDirectionsAsync());
+        Assert.Equal("first", await door.ScanAsync(withExits, ticket, Cancel));
+        Assert.Equal("absent", await door.ScanAsync(withExits, ticket, Cancel, "exit"));
+
+        async Task<IEnumerable<string?>> ListDirectionsAsync()
+        {
+            var list = await staff.GetFromJsonAsync<JsonNode>("/api/campaigns/fair/readers", Cancel);
+            return list!["items"]!.AsArray().Select(reader => (string?)reader!["direction"]);
+        }
+    }
+
+    /// <summary>Stores all readers as entry readers of version 0.1.0, and reverts the schema script.</summary>
+    private static async Task RevertToReleasedStorageAsync(string dataPath)
+    {
+        await using var tables = new SqliteConnection($"Data Source={dataPath}/actors.db;Pooling=false");
+        await tables.ExecuteAsync(
+            """
+            DROP TABLE IF EXISTS tally_exit_reader;
+            DELETE FROM schemaversions WHERE scriptname LIKE 'tables/017-%'
+            """);
+        await using var states = new SqliteConnection($"Data Source={dataPath}/state.db;Pooling=false");
+        await states.ExecuteAsync(
+            """
+            UPDATE grain_state
+            SET payload = json_set(json_remove(payload, '$.PastDirections', '$.CreatedAt'), '$.Direction', 'Entry')
+            WHERE grain_type = 'reader'
+            """);
+    }
+
+    private static Task<string> NewReaderAsync(TallyCampaign campaign, string direction) =>
+        campaign.NewReaderAsync(new { enable_tallying = true, direction });
+
+    private static async Task SetDirectionAsync(TallyCampaign campaign, string reader, string direction) =>
+        await TallyCampaign.DataAsync(await campaign.Staff.PostAsJsonAsync(
+            $"/qrcode/{campaign.Slug}/save-reader/{reader}", new { enable_tallying = true, direction }, Cancel));
+
+    private static ScanEvent Event(string ticket, string type = "seen") =>
+        new(ticket, Guid.NewGuid().ToString(), TallyCampaign.Now, type);
+
+    private static ScanEvent Undo(ScanEvent scan) => Event(scan.Certificate, "undo") with { Related = scan.Event };
+
+    private static string? OutcomeOf(JsonNode answer, ScanEvent scan) =>
+        (string?)answer["outcomes"]![scan.Event]!["outcome"];
+
+    private static async Task<string?> SendAsync(TallyCampaign campaign, string reader, ScanEvent scan) =>
+        OutcomeOf(await campaign.SyncAsync(reader, new { events = new[] { scan } }), scan);
+
+    private sealed record ScanEvent(
+        string Certificate, string Event, double Timestamp, string Type, string? Related = null);
+}
