@@ -7,9 +7,10 @@ namespace Actors.Api.Tallying;
 /// <param name="Key">The phone's public key, with which it signs its scans.</param>
 /// <param name="Issued">Seconds since the Unix epoch, as <paramref name="Expires"/>.</param>
 /// <param name="Direction">The reader's direction when the pass was issued; other phones enforce it.</param>
+/// <param name="NotBefore">When the reader was created, if known; other phones count no scan earlier.</param>
 internal sealed record Pass(
     string Kind, Guid Phone, Guid Reader, string Name, string Key, decimal Issued, decimal Expires,
-    string? Direction = null)
+    string? Direction = null, decimal? NotBefore = null)
 {
     public const string OwnKind = "pass";
 

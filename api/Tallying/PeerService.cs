@@ -36,7 +36,7 @@ internal sealed class PeerService(
         using var key = await PassKeyAsync(reader);
         var pass = new Pass(
             Pass.OwnKind, phone, readerId, reader.Name, body.Key, Times.ToSeconds(now), Times.ToSeconds(expires),
-            Names.Of(reader.Direction));
+            Names.Of(reader.Direction), reader.CreatedAt is { } created ? Times.ToSeconds(created) : null);
         return new(
             Signed.Of(pass, key),
             Convert.ToBase64String(key.ExportSubjectPublicKeyInfo()),

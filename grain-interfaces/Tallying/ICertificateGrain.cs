@@ -73,7 +73,7 @@ public sealed record CertificateInfo(
 /// Of an entry that is moved from a replaced certificate, the original; pages cannot send that.
 /// </param>
 /// <param name="Offset">Server clock minus reader clock at sending, 0 when the page did not tell.</param>
-/// <param name="NotBefore">The reader's last synchronisation that was stored whole, before which no scan counts.</param>
+/// <param name="NotBefore">The reader's last complete synchronisation, or its creation: no scan counts earlier.</param>
 /// <param name="Offline">Whether the page said that it answered by itself, without the server.</param>
 /// <param name="Gate">The reader's gate at that time, when it had one.</param>
 /// <param name="EntryOnly">Whether the reader's direction is entry when the scan is received. Not stored.</param>

@@ -49,12 +49,13 @@ public interface IReaderGrain : IWatchedGrain
 /// Its earlier directions, the oldest first; set by its grain. Null if it was last saved by a version that did not
 /// enforce directions.
 /// </param>
+/// <param name="CreatedAt">No scan counts earlier; set by its grain. Null for readers of older versions.</param>
 [GenerateSerializer, Immutable, Alias("actors.tallying.reader-info")]
 public sealed record ReaderInfo(
     string Campaign, string Name, ImmutableArray<string> ReadableMetadata, bool Tally, bool OfflineRoster,
     DateTimeOffset? ValidityStart, DateTimeOffset? ValidityEnd, string? Gate = null, ReaderDirection Direction = ReaderDirection.Entry,
     [property: JsonIgnore] Guid Id = default, bool FollowsCampaign = false,
-    PastDirection[]? PastDirections = null);
+    PastDirection[]? PastDirections = null, DateTimeOffset? CreatedAt = null);
 
 /// <summary>A direction that a reader had before it was changed.</summary>
 /// <param name="Until">The time of the change.</param>

@@ -69,6 +69,7 @@ internal sealed partial class ReaderGrain(
         reader = reader with
         {
             PastDirections = DirectionRules.HistoryAfterSave(_reader, reader.Direction, now),
+            CreatedAt = _reader is null ? now : _reader.CreatedAt,
         };
         await this.StoreAsync(state, reader);
         Use(reader);
@@ -195,6 +196,11 @@ internal sealed partial class ReaderGrain(
         }
 
         var (offset, notBefore) = (TimeCorrection.Offset(now, command.ReaderNow), command.Relayed ? _floor.Last : _floor.Begin(now));
+        if (notBefore is null || notBefore < reader.CreatedAt)
+        {
+            notBefore = reader.CreatedAt;
+        }
+
         var scans = command.Events.DistinctBy(report => (report.EventId, report.CertificateId))
             .Select(report => ReceivedScan.Of(reader, report, now, offset, notBefore)).ToList();
         var answers = await new CertificateService(GrainFactory, tallyLog, time, options.Value, log).DecideAsync(scans);

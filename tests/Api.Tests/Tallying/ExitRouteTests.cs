@@ -70,7 +70,7 @@ public sealed class ExitRouteTests(TallyApi api) : IClassFixture<TallyApi>
         var (certificate, door) = (await campaign.NewCertificateAsync(), await campaign.NewReaderAsync());
         var (later, earlier) = (Guid.NewGuid().ToString(), Guid.NewGuid().ToString());
         await SendAsync(campaign, door, TallyCampaign.Scan(certificate, later));
-        await SendAsync(campaign, await campaign.NewReaderAsync(), TallyCampaign.Scan(certificate, earlier, TallyCampaign.Now - 600));
+        await SendAsync(campaign, await campaign.NewLegacyReaderAsync(), TallyCampaign.Scan(certificate, earlier, TallyCampaign.Now - 600));
 
         var resolve = new { certificate, @event = Guid.NewGuid(), timestamp = TallyCampaign.Now, type = "resolve", related = later };
         Assert.Equal("foreign", await SendAsync(other, await other.NewReaderAsync(), resolve));

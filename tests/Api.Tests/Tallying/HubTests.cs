@@ -140,7 +140,7 @@ public sealed class HubTests(TallyApi api) : IClassFixture<TallyApi>
     public async Task Scan_BeforeOlderOnes_SaysThatTheyFollow(bool more, int expected)
     {
         using var campaign = await api.NewCampaignAsync();
-        var (certificate, reader) = (await campaign.NewCertificateAsync(), await campaign.NewReaderAsync());
+        var (certificate, reader) = (await campaign.NewCertificateAsync(), await campaign.NewLegacyReaderAsync());
         await using var page = await ReaderPage.OpenAsync(api, reader);
         var (now, older) = (TallyCampaign.Now, Guid.NewGuid().ToString());
 

@@ -83,8 +83,8 @@ public sealed class PeerTests(TallyApi api) : IClassFixture<TallyApi>
     public async Task Relay_ScansOfTwoDoors_CountOnceInTheirOrderAndTheirReadersNames()
     {
         using var campaign = await api.NewCampaignAsync();
-        using var north = await Peer.OpenAsync(campaign, "Nord");
-        using var south = await Peer.OpenAsync(campaign, "Sud", "exit");
+        using var north = await Peer.OpenLegacyAsync(campaign, "Nord", ReaderDirection.Entry);
+        using var south = await Peer.OpenLegacyAsync(campaign, "Sud", ReaderDirection.Exit);
         using var carrier = await Peer.OpenAsync(campaign, "Est");
         var (ada, now) = (await campaign.NewCertificateAsync(), TallyCampaign.Now);
         JsonNode[] scans = [north.Sign(ada, now - 10), south.Sign(ada, now - 20, "exit"), north.Sign(ada, now - 30)];
@@ -141,6 +141,20 @@ public sealed class PeerTests(TallyApi api) : IClassFixture<TallyApi>
 
         Assert.Equal($$"""{"{{EventOf(genuine)}}":"first"}""", outcomes.ToJsonString());
         Assert.Single((await campaign.SyncAsync(north.Reader, new { }))["events"]!.AsArray());
+    }
+
+    [Fact]
+    public async Task Relay_ScanFromBeforeItsReader_CountsAtTheReadersCreation()
+    {
+        using var campaign = await api.NewCampaignAsync();
+        var before = TallyCampaign.Now;
+        using var north = await Peer.OpenAsync(campaign, "Nord");
+
+        await north.RelayAsync([north.Pass], [north.Sign(await campaign.NewCertificateAsync(), 1e9)]);
+
+        var logged = Assert.Single((await campaign.SyncAsync(north.Reader, new { }))["events"]!.AsArray())!;
+        Assert.InRange((double)logged["timestamp"]!, before, TallyCampaign.Now);
+        Assert.Equal((decimal)logged["timestamp"]!, (decimal?)Said(north.Pass)["notBefore"]);
     }
 
     [Fact]
@@ -209,6 +223,14 @@ public sealed class PeerTests(TallyApi api) : IClassFixture<TallyApi>
         {
             var reader = await campaign.NewReaderAsync(new { name, enable_tallying = true, direction });
             var peer = new Peer(campaign, reader);
+            peer.Pass = (await peer.ReportAsync())["pass"]!;
+            return peer;
+        }
+
+        /// <summary>With a reader that has no creation time, so that its scans keep their times.</summary>
+        public static async Task<Peer> OpenLegacyAsync(TallyCampaign campaign, string name, ReaderDirection direction)
+        {
+            var peer = new Peer(campaign, await campaign.NewLegacyReaderAsync(name, direction));
             peer.Pass = (await peer.ReportAsync())["pass"]!;
             return peer;
         }

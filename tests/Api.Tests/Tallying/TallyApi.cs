@@ -44,7 +44,7 @@ public sealed class TallyCampaign(TallyApi api, string slug) : IDisposable
         (string)(await DataAsync(await Staff.PostAsJsonAsync(
             $"/qrcode/{Slug}/save-reader/".ToUri(), body ?? new { name = "Gate", readable_metadatas = "seat, none", enable_tallying = true }, TestContext.Current.CancellationToken)))["uuid"]!;
 
-    /// <summary>Stores a reader as version 0.1.0 did: without a creation time, so its scans may be of any age.</summary>
+    /// <summary>Stores a reader as version 0.1.0 did: without a creation time that limits its scans.</summary>
     public async Task<string> NewLegacyReaderAsync(string name = "Gate", ReaderDirection direction = default)
     {
         var id = Guid.NewGuid();

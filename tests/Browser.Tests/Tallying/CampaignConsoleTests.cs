@@ -107,8 +107,8 @@ public sealed class CampaignConsoleTests : IAsyncLifetime
         await using var desk = await Desk.OpenAsync(_api.BaseAddress, $"/campaign/{_slug}", locale: "fr-FR");
         await Expect(desk.Value("Déjà venus")).ToHaveTextAsync("0 sur 2");
 
-        await _door.ScanAsync(north, ada, Token, minutesAgo: 60);
-        await _door.ScanAsync(south, ada, Token, minutesAgo: 30);
+        await _door.ScanAsync(north, ada, Token);
+        await _door.ScanAsync(south, ada, Token, offline: true);
         await _door.ScanAsync(north, grace, Token);
         await _door.ScanAsync(south, grace, Token, type: "exit");
 
@@ -116,7 +116,7 @@ public sealed class CampaignConsoleTests : IAsyncLifetime
         await Expect(desk.Value("À l’intérieur")).ToHaveTextAsync("1 sur 1");
         await Expect(desk.Main).ToContainTextAsync("La capacité est atteinte");
         await Expect(desk.Row("Sud").Locator("td")).ToHaveTextAsync(["Sud", "0", "1"]);
-        await Expect(desk.Main.Locator("figure").First.Locator("rect")).ToHaveCountAsync(2);
+        await Expect(desk.Main.Locator("figure").First.Locator("rect").First).ToBeVisibleAsync();
         await Expect(desk.Row("Ada Lovelace")).ToContainTextAsync("Paul");
         await desk.Page.CheckAppearanceAsync("console-campaign");
         Assert.StartsWith("start,seen", Encoding.UTF8.GetString(await desk.DownloadAsync("Chiffres en CSV (7 jours)")), StringComparison.Ordinal);

@@ -228,6 +228,7 @@ public sealed class StayTests
     {
         await using var world = await TallyWorld.StartAsync();
         var (certificate, reader) = (await world.NewCertificateAsync(), await world.NewReaderAsync());
+        world.PassSeconds(10);
         var scans = Enumerable.Range(0, 10_000)
             .Select(i => world.Scan(i % 100 == 0 ? certificate : Guid.NewGuid(), world.Now.AddMilliseconds(-i)))
             .ToList();

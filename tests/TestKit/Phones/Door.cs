@@ -47,10 +47,10 @@ public sealed class Door(ApiProcess api, string campaign) : IDisposable
         (await _client.GetFromJsonAsync<JsonElement>($"/api/campaigns/{campaign}/certificates/{certificate}", cancellationToken)).GetProperty("code").GetString()!;
 
     /// <summary>Hands in one scan as the page at a reader's address would, and returns its outcome.</summary>
-    public async Task<string> ScanAsync(Uri reader, string certificate, CancellationToken cancellationToken, string type = "seen", int minutesAgo = 0, int unsent = 0)
+    public async Task<string> ScanAsync(Uri reader, string certificate, CancellationToken cancellationToken, string type = "seen", bool offline = false, int unsent = 0)
     {
-        var (id, timestamp) = (Guid.NewGuid().ToString(), TimeProvider.System.GetUtcNow().AddMinutes(-minutesAgo).ToUnixTimeMilliseconds() / 1000d);
-        var answer = await PostAsync($"tally/{reader.Segments[^1]}", new { events = new[] { new { certificate, @event = id, timestamp, type } }, unsent }, cancellationToken);
+        var (id, timestamp) = (Guid.NewGuid().ToString(), TimeProvider.System.GetUtcNow().ToUnixTimeMilliseconds() / 1000d);
+        var answer = await PostAsync($"tally/{reader.Segments[^1]}", new { events = new[] { new { certificate, @event = id, timestamp, type, offline } }, unsent }, cancellationToken);
         return answer.GetProperty("outcomes").GetProperty(id).GetProperty("outcome").GetString()!;
     }
 

@@ -22,6 +22,8 @@ export interface Pass {
   readonly issued: number;
   readonly expires: number;
   readonly direction?: StoredReader['direction'];
+  /** When the reader was created: no scan counts earlier. */
+  readonly notBefore?: number | null;
 }
 
 /** One phone's scans, numbered from 1 and signed by it, as far as this phone has them. */
@@ -343,7 +345,7 @@ export class Ledger {
       const subject = { certificate_uuid: scan.certificate, reader: log.pass.reader };
       if (same && isRefusalOf(reader, subject, same)) continue;
       if (same && !isDisplacedBy({ type: scan.type, certificate_uuid: scan.certificate }, same)) continue;
-      const time = Math.min(scan.timestamp, now);
+      const time = Math.min(Math.max(scan.timestamp, log.pass.notBefore ?? 0), now);
       const record: TallyRecord = {
         event_uuid: same ? crypto.randomUUID() : scan.event,
         certificate_uuid: scan.certificate,

@@ -223,6 +223,15 @@ describe('the room for passes', () => {
 });
 
 describe('signed scans', () => {
+  it('counts none earlier than its reader was created', async () => {
+    passTime(1);
+    const notBefore = b.now - 60;
+    const { pass } = await office.news(b, { notBefore });
+    const log = (await c.ledger.acceptPass(pass))!;
+    await c.ledger.acceptScans(log, 1, [await scanBy(b, { timestamp: 1e9 })]);
+    expect(await c.db.getAll('pointage')).toMatchObject([{ time: notBefore }]);
+  });
+
   it("takes none in another phone's name, and none that was changed", async () => {
     const [log, genuine] = [await logOf(a, c), await scanBy(a)];
     const wrong = [

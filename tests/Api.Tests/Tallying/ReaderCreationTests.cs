@@ -1,0 +1,76 @@
+namespace Actors.Api.Tests.Tallying;
+
+/// <summary>No scan counts earlier than its reader was created.</summary>
+public sealed class ReaderCreationTests(TallyApi api) : IClassFixture<TallyApi>
+{
+    private const double In2001 = 1e9;
+
+    private static CancellationToken Cancel => TestContext.Current.CancellationToken;
+
+    [Theory]
+    [InlineData(false)]
+    [InlineData(true)]
+    public async Task Sync_NewReaderBackdatesAScan_DoesNotBecomeTheFirst(bool byClockOffset)
+    {
+        using var campaign = await api.NewCampaignAsync();
+        var ticket = await campaign.NewCertificateAsync();
+        var (honest, backdated) = (Guid.NewGuid().ToString(), Guid.NewGuid().ToString());
+        var door = await campaign.NewReaderAsync();
+        await campaign.SyncAsync(door, new { events = new[] { TallyCampaign.Scan(ticket, honest) } });
+        var scan = TallyCampaign.Scan(ticket, backdated, byClockOffset ? TallyCampaign.Now : In2001);
+        var now = byClockOffset ? TallyCampaign.Now + 8e8 : TallyCampaign.Now;
+
+        var answer = await campaign.SyncAsync(await campaign.NewReaderAsync(), new { events = new[] { scan }, now });
+
+        Assert.Equal(honest, (string?)answer["outcomes"]![backdated]!["first"]!["event"]);
+    }
+
+    [Fact]
+    public async Task SaveReader_Again_KeepsTheCreationTime()
+    {
+        using var campaign = await api.NewCampaignAsync();
+        var before = TallyCampaign.Now;
+        var reader = await campaign.NewReaderAsync();
+        var after = TallyCampaign.Now;
+
+        await SaveAgainAsync(campaign, reader);
+
+        Assert.InRange(await TimeOfBackdatedScanAsync(campaign, reader), before, after);
+    }
+
+    [Fact]
+    public async Task SaveReader_StoredWithoutACreationTime_GetsNoLimit()
+    {
+        using var campaign = await api.NewCampaignAsync();
+        var reader = await campaign.NewLegacyReaderAsync();
+
+        await SaveAgainAsync(campaign, reader);
+
+        Assert.Equal(In2001, await TimeOfBackdatedScanAsync(campaign, reader));
+    }
+
+    [Fact]
+    public async Task ReplaceReader_NewReader_HasItsOwnCreationTime()
+    {
+        using var campaign = await api.NewCampaignAsync();
+        var lost = await campaign.NewLegacyReaderAsync();
+        var before = TallyCampaign.Now;
+
+        using var replaced = await campaign.Staff.PostAsync(
+            $"/api/campaigns/{campaign.Slug}/readers/{lost}/replace".ToUri(), content: null, Cancel);
+
+        var reader = new Uri((string)(await replaced.ReadJsonAsync())["url"]!).Segments[^1];
+        Assert.InRange(await TimeOfBackdatedScanAsync(campaign, reader), before, TallyCampaign.Now);
+    }
+
+    private static async Task SaveAgainAsync(TallyCampaign campaign, string reader) =>
+        await TallyCampaign.DataAsync(await campaign.Staff.PostAsJsonAsync(
+            $"/qrcode/{campaign.Slug}/save-reader/{reader}", new { enable_tallying = true }, Cancel));
+
+    private static async Task<double> TimeOfBackdatedScanAsync(TallyCampaign campaign, string reader)
+    {
+        var scan = TallyCampaign.Scan(await campaign.NewCertificateAsync(), at: In2001);
+        var answer = await campaign.SyncAsync(reader, new { events = new[] { scan } });
+        return (double)Assert.Single(answer["events"]!.AsArray())!["timestamp"]!;
+    }
+}
