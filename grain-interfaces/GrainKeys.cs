@@ -26,6 +26,9 @@ public static class GrainKeys
     /// <summary>The directory of a campaign's phones.</summary>
     public static IPeerDirectoryGrain GetPeerDirectoryGrain(this IGrainFactory grains, string slug) => grains.GetGrain<IPeerDirectoryGrain>("campaign:" + slug);
 
+    public static IMetadataQuotaGrain GetMetadataQuotaGrain(this IGrainFactory grains, Guid reader) =>
+        grains.GetGrain<IMetadataQuotaGrain>($"reader:{reader:N}");
+
     public static ICertificateGrain GetCertificateGrain(this IGrainFactory grains, Guid id) => grains.GetGrainQuickly<ICertificateGrain>($"certificate:{id:N}");
 
     public static IProbeGrain GetProbeGrain(this IGrainFactory grains, Guid id) => grains.GetGrain<IProbeGrain>($"probe:{id:N}");

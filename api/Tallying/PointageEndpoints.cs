@@ -31,7 +31,8 @@ internal static class PointageEndpoints
         pages.MapGet("/pointage/code/{code}", CodeAsync)
             .WithExample(answer: Examples.Found).WithName("readerCode").WithSummary("The certificate of a typed short code.");
         pages.MapGet("/qrcode/{campaign}/read-metadata/{reader}", MetadataAsync)
-            .WithExample(answer: Examples.Metadata).WithName("readMetadata").WithSummary("Of a certificate's metadata, what this reader may read.");
+            .WithExample(answer: Examples.Metadata).WithName("readMetadata").WithSummary("Of a certificate's metadata, what this reader may read.")
+            .WithDescription("Limited to Tally:MetadataReadsPerMinute distinct certificates per reader; then 429.");
         pages.MapPeers();
     }
 
@@ -111,7 +112,9 @@ internal static class PointageEndpoints
             }
         });
 
-    private static Task<IResult> MetadataAsync(IGrainFactory grains, TimeProvider time, string campaign, string reader, string? certificate) =>
+    private static Task<IResult> MetadataAsync(
+        HttpContext http, IGrainFactory grains, TimeProvider time,
+        string campaign, string reader, string? certificate) =>
         ForReaderAsync(grains, time, reader, async opened =>
         {
             if (opened.Campaign != campaign)
@@ -119,7 +122,13 @@ internal static class PointageEndpoints
                 return TallyProblems.ReaderUnknown.ToResult();
             }
 
-            return Uuids.TryParse(certificate, out var id)
+            var isUuid = Uuids.TryParse(certificate, out var id);
+            if (isUuid && await http.LimitMetadataReadAsync(opened, id) is { } refusal)
+            {
+                return refusal;
+            }
+
+            return isUuid
                 && await grains.GetCertificateGrain(id).ReadMetadataAsync(campaign, (await RestrictAsync(grains, opened)).ReadableMetadata) is { } metadata
                     ? Envelope.Of(CertificateAnswer.TextsOf(metadata))
                     : TallyProblems.CertificateUnknown.ToResult();

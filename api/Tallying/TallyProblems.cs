@@ -19,6 +19,8 @@ internal static class TallyProblems
     public static readonly Problem ReaderNotTallying = new("reader_not_tallying", 403, "This reader does not tally.");
     public static readonly Problem ReaderExpired = new("reader_expired", 403, "This reader's validity has ended.");
     public static readonly Problem ReaderEarly = new("reader_early", 403, "This reader's validity has not begun.");
+    public static readonly Problem TooManyReads = new(
+        "too_many_reads", 429, "This reader has read the metadata of too many certificates in the last minute.");
     public static readonly Problem OtherCampaign = new("other_campaign", 409, "The uuid belongs to another campaign.");
     public static readonly Problem CertificateRevoked = new(
         "certificate_revoked", 409, "The certificate is revoked and cannot be changed any more.",

@@ -13,6 +13,10 @@ internal sealed class TallyingOptions : ISettings
     [Range(typeof(TimeSpan), "00:01:00", "7.00:00:00")]
     public TimeSpan PassLifetime { get; set; } = TimeSpan.FromHours(12);
 
+    /// <summary>Distinct certificates whose metadata one reader may read in a minute. Default: 120.</summary>
+    [Range(1, 100_000)]
+    public int MetadataReadsPerMinute { get; set; } = 120;
+
     /// <summary>Certificates that one synchronisation asks at the same time. Default: 64.</summary>
     [Range(1, 1_000)]
     public int FanOut { get; set; } = 64;

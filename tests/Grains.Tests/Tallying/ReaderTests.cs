@@ -137,6 +137,24 @@ public sealed class ReaderTests
     }
 
     [Fact]
+    public async Task MetadataQuota_Exhausted_HasRoomWhenTheOldestReadIsAMinuteOld()
+    {
+        await using var world = await TallyWorld.StartAsync();
+        var quota = world.Cluster.Grains.GetMetadataQuotaGrain(Guid.NewGuid());
+        await quota.AcquireAsync(Guid.NewGuid());
+        world.PassSeconds(20);
+        for (var i = 1; i < 120; i++)
+        {
+            Assert.Null(await quota.AcquireAsync(Guid.NewGuid()));
+        }
+
+        Assert.Equal(TimeSpan.FromSeconds(40), await quota.AcquireAsync(Guid.NewGuid()));
+        world.PassSeconds(40);
+        Assert.Null(await quota.AcquireAsync(Guid.NewGuid()));
+        Assert.Equal(TimeSpan.FromSeconds(20), await quota.AcquireAsync(Guid.NewGuid()));
+    }
+
+    [Fact]
     public async Task ReadEvents_WithoutCursor_ListsTheLastDay()
     {
         await using var world = await TallyWorld.StartAsync();

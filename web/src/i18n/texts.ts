@@ -252,8 +252,8 @@ export const words = dictionaries(['fr', 'en'], {
   'answer.valid-until': ['Valable jusqu’au {time}', 'Valid until {time}'],
   'answer.metadata': ['Informations réservées', 'Restricted information'],
   'answer.metadata-offline': [
-    'Informations réservées : indisponibles hors ligne',
-    'Restricted information: not available offline',
+    'Informations réservées : indisponibles pour le moment',
+    'Restricted information: not available right now',
   ],
   'answer.nameless': ['Certificat {id}', 'Certificate {id}'],
   'answer.dismiss': ['Suivant', 'Next'],

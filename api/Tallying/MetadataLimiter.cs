@@ -1,0 +1,30 @@
+namespace Actors.Api.Tallying;
+
+/// <summary>
+/// Keeps a reader from downloading everybody's metadata. Every reader knows all certificate uuids and can invent scans
+/// of them, so neither is proof that a ticket was shown; only the rate tells a door from a download.
+/// </summary>
+internal static class MetadataLimiter
+{
+    /// <summary>Counts a read against the reader's quota, and audits it if it is over the quota.</summary>
+    /// <returns>The 429 response, or null if the read is allowed.</returns>
+    public static async Task<IResult?> LimitMetadataReadAsync(
+        this HttpContext http, ReaderInfo reader, Guid certificate)
+    {
+        var grains = http.RequestServices.GetRequiredService<IGrainFactory>();
+        var wait = await grains.GetMetadataQuotaGrain(reader.Id).AcquireAsync(certificate);
+        if (wait is null)
+        {
+            return null;
+        }
+
+        var excess = new AuditEvent(
+            Who: $"reader {ReaderRules.PublicId(reader.Id)} {reader.Name}",
+            Address: http.Connection.RemoteIpAddress?.ToString() ?? "",
+            What: "read metadata over the limit",
+            About: reader.Campaign,
+            Outcome: "429");
+        await http.RequestServices.GetRequiredService<AuditTrail>().AddProblemAsync(excess);
+        return http.TooManyAttempts(wait.Value, TallyProblems.TooManyReads);
+    }
+}

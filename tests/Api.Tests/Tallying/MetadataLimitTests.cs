@@ -1,0 +1,35 @@
+namespace Actors.Api.Tests.Tallying;
+
+/// <summary>A reader reads the metadata of only as many tickets as a door can scan.</summary>
+public sealed class MetadataLimitTests(TallyApi api) : IClassFixture<TallyApi>
+{
+    private static CancellationToken Cancel => TestContext.Current.CancellationToken;
+
+    [Fact]
+    public async Task ReadMetadata_MoreTicketsThanTheLimit_IsRefusedAndAudited()
+    {
+        using var campaign = await api.NewCampaignAsync();
+        var (reader, otherReader) = (await campaign.NewReaderAsync(), await campaign.NewReaderAsync());
+        var tickets = await Task.WhenAll(Enumerable.Range(0, 120).Select(_ => campaign.NewCertificateAsync()));
+        var excess = await campaign.NewCertificateAsync();
+        // Scans can be invented in bulk, so a recorded scan must not lift the limit.
+        await campaign.SyncAsync(reader, new { events = new[] { TallyCampaign.Scan(excess) } });
+        foreach (var ticket in tickets.Prepend(tickets[0]).Append(tickets[0]))
+        {
+            Assert.Equal("12", (string?)(await TallyCampaign.DataAsync(await ReadAsync(reader, ticket)))["seat"]);
+        }
+
+        var refused = await ReadAsync(reader.Replace("-", "", StringComparison.Ordinal), excess);
+
+        Assert.Equal(HttpStatusCode.TooManyRequests, refused.StatusCode);
+        Assert.InRange(refused.Headers.RetryAfter!.Delta!.Value.TotalSeconds, 1, 60);
+        await TallyCampaign.ShouldRefuseAsync(refused, HttpStatusCode.TooManyRequests, "too_many_reads");
+        await TallyCampaign.DataAsync(await ReadAsync(otherReader, excess));
+        var audit = await campaign.Staff.GetStringAsync("/api/audit/search?search=metadata".ToUri(), Cancel);
+        Assert.Contains(await campaign.PublicIdAsync(reader), audit, StringComparison.Ordinal);
+        Assert.DoesNotContain(reader, audit, StringComparison.Ordinal);
+
+        Task<HttpResponseMessage> ReadAsync(string by, string ticket) => campaign.Page.GetAsync(
+            $"/qrcode/{campaign.Slug}/read-metadata/{by}?certificate={ticket}".ToUri(), Cancel);
+    }
+}
