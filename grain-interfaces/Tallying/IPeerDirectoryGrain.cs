@@ -23,8 +23,9 @@ public sealed record PeerReport(Guid Phone, Guid Reader, string Network, Immutab
 /// <param name="Phone">To the directory, the phone that it is for; from the directory, the one that sent it.</param>
 /// <param name="Code">What a phone shows as a QR code when links are made by hand.</param>
 /// <param name="Answers">The code that it answers; null for a first one.</param>
+/// <param name="Reader">The public id of the sender's reader; set by the directory.</param>
 [GenerateSerializer, Immutable, Alias("actors.tallying.peer-call")]
-public sealed record PeerCall(Guid Phone, string Code, string? Answers = null);
+public sealed record PeerCall(Guid Phone, string Code, string? Answers = null, Guid? Reader = null);
 
 /// <summary>What a phone is told.</summary>
 /// <param name="Phones">Whom it may call, the most promising first.</param>

@@ -8,6 +8,10 @@ internal sealed class PeerDirectoryGrain(CampaignStore store, TimeProvider time)
     private const int MaxProposed = 16;
     private const int MaxWaitingCalls = 32;
 
+    /// <summary>A reader's link can invent any number of phones, so each list gives a reader only a share.</summary>
+    private const int MaxProposedOfReader = 3;
+    private const int MaxWaitingCallsOfReader = 4;
+
     /// <summary>The list has to fit one message between two phones.</summary>
     private const int MaxRevoked = 2_000;
 
@@ -29,22 +33,54 @@ internal sealed class PeerDirectoryGrain(CampaignStore store, TimeProvider time)
 
         foreach (var call in report.Calls)
         {
-            if (_phones.TryGetValue(call.Phone, out var called) && called.Calls.Count < MaxWaitingCalls)
+            if (_phones.TryGetValue(call.Phone, out var called) && HasRoomForCall(called, report))
             {
-                called.Calls[report.Phone] = call with { Phone = report.Phone };
+                called.Calls[report.Phone] = call with { Phone = report.Phone, Reader = report.Reader };
             }
         }
 
         _phones.Remove(report.Phone, out var before);
-        // each is proposed those that follow it in a ring, so that all phones of a network hang together however many they are
-        ImmutableArray<Guid> proposed = [.. _phones
-            .OrderBy(other => (other.Value.Network != report.Network, other.Key < report.Phone, other.Key)).Take(MaxProposed).Select(other => other.Key)];
-        if (_phones.Count < MaxPhones && _phones.Values.Count(other => other.Reader == report.Reader) < MaxPhonesOfReader)
+        var proposed = Propose(report);
+        if (HasRoomForPhone(report.Reader))
         {
             _phones[report.Phone] = new Present(report.Reader, report.Network, now + s_lease, []);
         }
 
         return new(proposed, before is null ? [] : [.. before.Calls.Values], _revoked);
+    }
+
+    private static bool HasRoomForCall(Present called, PeerReport caller)
+    {
+        if (called.Calls.ContainsKey(caller.Phone))
+        {
+            return true;
+        }
+
+        var ofReader = called.Calls.Values.Count(call => call.Reader == caller.Reader);
+        return called.Calls.Count < MaxWaitingCalls && ofReader < MaxWaitingCallsOfReader;
+    }
+
+    /// <summary>A reader's first phone is listed even when the directory is full: only staff create readers.</summary>
+    private bool HasRoomForPhone(Guid reader)
+    {
+        var ofReader = _phones.Values.Count(phone => phone.Reader == reader);
+        return ofReader == 0 || (ofReader < MaxPhonesOfReader && _phones.Count < MaxPhones);
+    }
+
+    /// <summary>
+    /// Proposes the phones that follow the caller in a ring, so that all phones of a network form one mesh. Within a
+    /// network, every reader's first phone comes before any reader's second.
+    /// </summary>
+    private ImmutableArray<Guid> Propose(PeerReport caller)
+    {
+        var ring = _phones
+            .Select(other => (Id: other.Key, other.Value.Reader, IsRemote: other.Value.Network != caller.Network))
+            .OrderBy(other => (other.IsRemote, other.Id < caller.Phone, other.Id));
+        var shares = ring.GroupBy(other => other.Reader)
+            .SelectMany(phones => phones.Take(MaxProposedOfReader).Index());
+        var inTurns = shares
+            .OrderBy(share => (share.Item.IsRemote, share.Index, share.Item.Id < caller.Phone, share.Item.Id));
+        return [.. inTurns.Take(MaxProposed).Select(share => share.Item.Id)];
     }
 
     private async Task RefreshAsync(DateTimeOffset now)

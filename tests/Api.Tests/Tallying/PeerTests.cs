@@ -51,8 +51,40 @@ public sealed class PeerTests(TallyApi api) : IClassFixture<TallyApi>
         var news = await north.ReportAsync(new { phone = south.Id, code = "mine", answers = "yours" });
 
         Assert.Equal(south.Id, (string?)Assert.Single(news["phones"]!.AsArray()));
-        Assert.Equal($$"""[{"phone":"{{north.Id}}","code":"mine","answers":"yours"}]""", (await south.ReportAsync())["calls"]!.ToJsonString());
+        var reader = await campaign.PublicIdAsync(north.Reader);
+        Assert.Equal(
+            $$"""[{"phone":"{{north.Id}}","code":"mine","answers":"yours","reader":"{{reader}}"}]""",
+            (await south.ReportAsync())["calls"]!.ToJsonString());
         Assert.Empty((await south.ReportAsync())["calls"]!.AsArray());
+    }
+
+    [Fact]
+    public async Task Directory_FloodedByOneReader_StillIntroducesTheOtherDoorsAndCarriesTheirCalls()
+    {
+        using var campaign = await api.NewCampaignAsync();
+        var doors = new List<Peer>();
+        for (var i = 0; i < 8; i++)
+        {
+            doors.Add(await Peer.OpenAsync(campaign, $"Door {i}"));
+        }
+
+        var attacker = await campaign.NewReaderAsync();
+        for (var i = 0; i < 60; i++)
+        {
+            using var invented = new Peer(campaign, attacker);
+            await invented.ReportAsync(new { phone = doors[0].Id, code = "noise" });
+        }
+
+        var news = await doors[1].ReportAsync(new { phone = doors[0].Id, code = "honest" });
+        var calls = (await doors[0].ReportAsync())["calls"]!.AsArray();
+
+        var proposed = news["phones"]!.AsArray().Select(phone => (string?)phone).ToList();
+        Assert.Multiple(
+            () => Assert.Contains(calls, call => (string?)call!["code"] == "honest"),
+            () => Assert.InRange(calls.Count, 1, 1 + 4),
+            () => Assert.InRange(proposed.Count, 7, 7 + 3),
+            () => Assert.All(doors.Except([doors[1]]), door => Assert.Contains(door.Id, proposed.Take(8))));
+        doors.ForEach(door => door.Dispose());
     }
 
     [Theory]

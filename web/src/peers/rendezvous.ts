@@ -14,6 +14,8 @@ const maxRetryMs = 600_000;
 const wantedLinks = 3;
 const maxLinks = 12;
 const maxCalls = 3;
+/** Fewer than `maxCalls`, so that one reader's invented phones cannot keep this one from calling others. */
+const maxAnswersToReader = 2;
 /** A door that no chain of links has told of for so long is called, however many links there are. */
 const unheardSeconds = 90;
 
@@ -21,6 +23,8 @@ const unheardSeconds = 90;
 export class Rendezvous {
   /** The last try with each phone. */
   private readonly tries = new Map<string, { link: Link; count: number; at: number }>();
+  /** The caller's reader, for links that answer a call. */
+  private readonly callers = new WeakMap<Link, PeerCall['reader']>();
   private outgoing: PeerCall[] = [];
   private failures = 0;
   private timer = 0;
@@ -101,7 +105,7 @@ export class Rendezvous {
     return link;
   }
 
-  private async take({ phone, code: text, answers }: PeerCall): Promise<void> {
+  private async take({ phone, code: text, answers, reader }: PeerCall): Promise<void> {
     const code = parseCode(text);
     if (!code) return;
     const link = this.tries.get(phone)?.link;
@@ -113,6 +117,10 @@ export class Rendezvous {
     // of two phones that call each other at once, one answers
     if (waiting && this.mesh.ledger.own!.pass.phone < phone) return;
     if (this.mesh.joined.filter(({ isUp }) => isUp).length + this.calling.length >= maxLinks) return;
-    await (await this.call(phone, text)).connection.meet(code);
+    const pending = this.calling.filter((other) => other !== link && this.callers.get(other) === reader);
+    if (reader && pending.length >= maxAnswersToReader) return;
+    const answer = await this.call(phone, text);
+    this.callers.set(answer, reader);
+    await answer.connection.meet(code);
   }
 }

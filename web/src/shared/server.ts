@@ -104,6 +104,8 @@ export interface PeerCall {
   readonly code: string;
   /** The code that it answers. */
   readonly answers?: string | null | undefined;
+  /** From the server, the public id of the sender's reader. */
+  readonly reader?: string | null;
 }
 
 export interface PeerNews {
