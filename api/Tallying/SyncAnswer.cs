@@ -21,6 +21,11 @@ internal static class SyncAnswer
         }
 
         json.WriteBoolean("more", page.More);
+        if (page.HasGap)
+        {
+            json.WriteBoolean("gap", true);
+        }
+
         // an existing client takes every event for a scan that let somebody in
         WriteEvents(json, numericCursor ? page.Events.Where(tallied => tallied.Type is TallyEventType.Seen or TallyEventType.Reorder) : page.Events, self);
         json.WriteStartObject("outcomes");

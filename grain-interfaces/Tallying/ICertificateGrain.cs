@@ -159,8 +159,9 @@ public sealed record CertificateChange(
 
 /// <summary>Events of a campaign, in order.</summary>
 /// <param name="Cursor">The position of the last one, or the one that was asked for when there is none.</param>
+/// <param name="HasGap">Whether it was answered from memory, without the log, and earlier events are missing.</param>
 [GenerateSerializer, Immutable, Alias("actors.tallying.event-page")]
-public sealed record EventPage(long Cursor, bool More, ImmutableArray<TallyEvent> Events);
+public sealed record EventPage(long Cursor, bool More, ImmutableArray<TallyEvent> Events, bool HasGap = false);
 
 /// <summary>One row of a campaign's log.</summary>
 /// <param name="Position">The place of its row in the log: microseconds since the Unix epoch, rising. A scan that took the place of another is two events of one row.</param>

@@ -42,6 +42,7 @@ internal sealed partial class CampaignGossip
 
     private ImmutableArray<ReaderNode> _others = [];
     private bool _isBegun;
+    private bool _hasCaughtUp;
     private int _isCatchingUp;
 
     /// <summary>Between these two places of the log nothing is missing here.</summary>
@@ -97,6 +98,7 @@ internal sealed partial class CampaignGossip
                 _ofCertificates.Clear();
                 _arrivals.Clear();
                 (_start, _isBegun) = (_cursor, false);
+                _hasCaughtUp = false;
             }
         }
     }
@@ -151,7 +153,9 @@ internal sealed partial class CampaignGossip
                 return new EventPage(last, More: true, [.. events.TakeWhile(known => known.Position <= last)]);
             }
 
-            return new EventPage(after < _start ? after : Math.Max(after, _cursor), More: false, [.. events.TakeLast(limit)]);
+            var cursor = after < _start ? after : Math.Max(after, _cursor);
+            var hasGap = !_hasCaughtUp || after < _start || events.Count > limit;
+            return new EventPage(cursor, More: false, [.. events.TakeLast(limit)], hasGap);
         }
     }
 
@@ -225,6 +229,7 @@ internal sealed partial class CampaignGossip
             _cursor = page.Cursor;
             if (!page.More)
             {
+                _hasCaughtUp |= !page.HasGap;
                 return;
             }
 

@@ -127,6 +127,23 @@ public sealed class PushTests
             Assert.False(page.More);
         }
     }
+
+    [Fact]
+    public async Task ReadEvents_WithoutTheLogAfterARestart_ReportsAGap()
+    {
+        var faults = new Faults();
+        await using var world = await TallyWorld.StartAsync(configure: options => options.Services = faults.Install);
+        var reader = await world.NewReaderAsync();
+        await world.ScanAsync(reader, world.Scan(Guid.NewGuid()));
+        Assert.False((await world.ReadAsync(reader, 0, 500)).HasGap);
+        faults.Reads = int.MaxValue;
+        await world.Cluster.RestartAsync();
+
+        var page = await world.ReadAsync(reader, 0, 500);
+
+        Assert.Equal((0, false, true), (page.Events.Length, page.More, page.HasGap));
+    }
+
     [Fact]
     public async Task ReadEvents_WithoutTheLogAndMoreThanAPage_ListsAllPageByPage()
     {

@@ -15,12 +15,12 @@ export const words = dictionaries(['fr', 'en'], {
     'Réponses peut-être dépassées : dernière synchronisation {ago}',
     'Answers may be out of date: last synchronisation {ago}',
   ],
-  'sync.stale-never': [
-    'Ce lecteur n’a encore rien reçu du serveur',
-    'This reader has not received anything from the server yet',
+  'sync.incomplete': [
+    'Données incomplètes : connectez ce lecteur à internet',
+    'Data incomplete: connect this scanner to the internet',
   ],
   'sync.now': ['Synchroniser maintenant', 'Synchronise now'],
-  'sync.running': ['Synchronisation…', 'Synchronising…'],
+  'sync.downloading': ['Données incomplètes : téléchargement…', 'Data incomplete: downloading…'],
   'pending.none': ['Tout est envoyé', 'Everything is sent'],
   'pending.one': ['{count} scan en attente', '{count} scan waiting'],
   'pending.other': ['{count} scans en attente', '{count} scans waiting'],
@@ -220,6 +220,15 @@ export const words = dictionaries(['fr', 'en'], {
   'answer.seen': ['Déjà vu', 'Already seen'],
   'answer.refused': ['Refusé', 'Refused'],
   'answer.unconfirmed': ['Non confirmé', 'Not confirmed'],
+  'answer.incomplete': ['Vérification incomplète', 'Not fully checked'],
+  'answer.incomplete-reason': [
+    'Ce billet est peut-être déjà utilisé ou révoqué : le lecteur n’a pas encore tout téléchargé.',
+    'This ticket may already be used or revoked: the scanner has not downloaded everything yet.',
+  ],
+  'answer.incomplete-note': [
+    'Ce lecteur n’a pas encore téléchargé tous les scans et billets.',
+    'This scanner has not downloaded all scans and tickets yet.',
+  ],
   'answer.local-mark': ['Hors ligne : vérifié ici seulement', 'Offline: checked here only'],
   'answer.linked-mark': ['Hors ligne : vérifié avec {names}', 'Offline: checked with {names}'],
   'answer.local-note': [

@@ -1,5 +1,5 @@
 import { byId, create, setText, useIcon } from '../ui/dom';
-import type { Answer } from './judge';
+import { isUnreliableYes, type Answer } from './judge';
 import { translator } from './messages';
 
 const dismissAfterMs = 2_500;
@@ -43,7 +43,7 @@ export class AnswerView {
   /** Resolves when another answer may take the place of the one on screen. */
   async whenFree(): Promise<void> {
     if (!this.answer) return;
-    const isYes = isEvent(this.answer) || this.answer.tone === 'valid';
+    const isYes = (isEvent(this.answer) || this.answer.tone === 'valid') && !isUnreliableYes(this.answer);
     const leftMs = (isYes ? holdMs : troubleHoldMs) - (performance.now() - this.shownAt);
     if (leftMs <= 0) return;
     await new Promise<void>((resolve) => {
@@ -57,18 +57,21 @@ export class AnswerView {
     this.shownAt = performance.now();
     const { tone, certificate } = answer;
     const isLocal = isEvent(answer) && answer.local;
+    const isUnreliable = isUnreliableYes(answer);
     Object.assign(this.dialog.dataset, {
       tone,
+      unreliable: isUnreliable,
       local: isLocal,
       reason: tone === 'refused' ? answer.reason : '',
       certificate: certificate?.certificate ?? '',
     });
-    useIcon(byId('answer-use'), tone);
+    useIcon(byId('answer-use'), isUnreliable ? 'unconfirmed' : tone);
     const linked = this.linked();
     const isAlone = isLocal && linked.length === 0;
     const word = isAlone ? (`answer.${answer.tone}-local` as const) : (`answer.${tone}` as const);
     const isBack = tone === 'first' && answer.returning;
-    setText(byId('answer-word'), translator.text(isBack ? 'answer.returning' : word));
+    const usualWord = isBack ? 'answer.returning' : word;
+    setText(byId('answer-word'), translator.text(isUnreliable ? 'answer.incomplete' : usualWord));
     const names = linked.slice(0, 3).join(', ') + (linked.length > 3 ? '…' : '');
     const mark = translator.text(isAlone ? 'answer.local-mark' : 'answer.linked-mark', { names });
     setText(byId('answer-mark'), isLocal ? mark : '');
@@ -84,7 +87,7 @@ export class AnswerView {
     if (!this.dialog.open) this.dialog.showModal();
     byId('answer-dismiss').focus();
     this.dialog.querySelector('.answer-body')!.scrollTop = 0;
-    if (isEvent(answer)) this.dismissAfter(isLocal ? localDismissAfterMs : dismissAfterMs);
+    if (isEvent(answer) && !isUnreliable) this.dismissAfter(isLocal ? localDismissAfterMs : dismissAfterMs);
     else this.dismissAfter(this.isKiosk ? kioskDismissAfterMs : null);
   }
 
@@ -119,6 +122,7 @@ const rows = (entries: readonly (readonly [string, string])[]): HTMLElement[] =>
   entries.flatMap(([key, value]) => [create('dt', '', key), create('dd', '', value)]);
 
 function reasons(answer: Answer, now: number): string[] {
+  if (isUnreliableYes(answer)) return [translator.text('answer.incomplete-reason')];
   switch (answer.tone) {
     case 'seen': {
       const { first } = answer;
@@ -148,6 +152,7 @@ function reasons(answer: Answer, now: number): string[] {
 function notes(answer: Answer): string[] {
   const lines: string[] = [];
   if (isEvent(answer) && answer.local) lines.push(translator.text('answer.local-note'));
+  if (answer.incomplete && !isUnreliableYes(answer)) lines.push(translator.text('answer.incomplete-note'));
   if (answer.outdated) lines.push(translator.text('answer.outdated'));
   const end = answer.certificate?.validityEnd ?? null;
   if (end !== null && answer.tone !== 'refused' && answer.tone !== 'left') {

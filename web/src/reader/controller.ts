@@ -3,7 +3,7 @@ import { requestBackgroundSync } from '../ui/worker';
 import { AnswerView, isEvent, LastScan } from './answer-view';
 import type { DoorsView } from './doors-view';
 import { signal, unlockSound } from './feedback';
-import { ScanService, type Answer } from './judge';
+import { isUnreliableYes, ScanService, type Answer } from './judge';
 import { Kiosk } from './kiosk';
 import { notices, translator } from './messages';
 import { ReviewList } from './review';
@@ -79,7 +79,7 @@ export class Controller {
     self.addEventListener('online', () => this.wake());
     self.addEventListener('offline', () => this.wake());
     document.addEventListener('pointerdown', unlockSound, { once: true });
-    self.setInterval(() => void session.checkClock().then(() => this.render()), tickMs);
+    self.setInterval(() => void session.checkClock().then(() => this.tick()), tickMs);
   }
 
   async start(): Promise<void> {
@@ -140,6 +140,12 @@ export class Controller {
     this.counter.render(this.snapshot?.counters ?? null, this.doors?.knownAt ?? null);
   }
 
+  private tick(): void {
+    // a running synchronisation may have learned that more pages are waiting
+    if (this.session.loop.isRunning && !this.isRefreshing) void this.refresh();
+    else this.render();
+  }
+
   private async loadDoors(): Promise<void> {
     try {
       const { DoorsView } = await import('./doors-view');
@@ -178,7 +184,7 @@ export class Controller {
   }
 
   private answered(answer: Answer): void {
-    signal(answer.tone);
+    signal(isUnreliableYes(answer) ? 'unconfirmed' : answer.tone);
     this.lastScan.remember(answer, this.session.now);
     const certificate = answer.certificate?.certificate ?? '';
     if (answer.tone !== 'refused') void this.showMetadata(certificate);

@@ -10,7 +10,14 @@ import {
   type TallyRecord,
 } from '../shared/database';
 import type { EventOutcome, ScanProblem } from '../shared/server';
-import { recordScan, rememberCertificate, updateRecord, yieldToEarlier } from '../shared/tally';
+import {
+  isIncomplete,
+  loadCursor,
+  recordScan,
+  rememberCertificate,
+  updateRecord,
+  yieldToEarlier,
+} from '../shared/tally';
 import type { AnswerView } from './answer-view';
 import type { Session } from './session';
 
@@ -21,6 +28,8 @@ interface About {
   readonly certificate: StoredCertificate;
   /** The code that was shown is older than what is known. */
   readonly outdated: boolean;
+  /** This device lacked scans or revocations when it looked the certificate up. */
+  readonly incomplete?: boolean;
 }
 
 interface Scan extends About {
@@ -52,6 +61,12 @@ export type Answer =
       readonly time: number | null;
       readonly detail?: string;
     });
+
+/** A yes that only this device gave, while it lacked scans or revocations. */
+export function isUnreliableYes(answer: Answer): boolean {
+  const isLocalYes = answer.tone === 'valid' || (answer.tone === 'first' && answer.local);
+  return isLocalYes && answer.incomplete === true;
+}
 
 /** What became of asking the server about one scan. */
 export type Asked =
@@ -88,9 +103,11 @@ export class Judge {
 
   /** For a certificate found by its typed code or by name. */
   async judge(shown: StoredCertificate): Promise<Answer> {
+    // before the lookups: a download that ends meanwhile was not part of them
+    const incomplete = await this.isIncomplete();
     const certificate = await this.remember(shown);
     const { reader, direction } = this.session;
-    const about = { certificate, outdated: certificate.version > shown.version };
+    const about = { certificate, outdated: certificate.version > shown.version, incomplete };
     // who is inside may leave, whatever became of the certificate
     if (reader.tally && direction === 'exit') return this.tally(about, direction);
     if (certificate.revoked) return refused('revoked', about);
@@ -130,6 +147,16 @@ export class Judge {
     return this.verifier.verifier.read(text);
   }
 
+  private async isIncomplete(): Promise<boolean> {
+    const { reader } = this.session;
+    try {
+      return isIncomplete(reader, await loadCursor(await this.database(), reader.uuid));
+    } catch {
+      // without its storage this device knows no revocation
+      return true;
+    }
+  }
+
   private async remember(shown: StoredCertificate): Promise<StoredCertificate> {
     try {
       return await rememberCertificate(await this.database(), shown);
@@ -161,7 +188,7 @@ function answerFromServer(event: Scan, decision: EventOutcome, reader: StoredRea
   switch (outcome) {
     case 'first':
     case 'left':
-      return { tone: outcome, local: false, ...event, returning };
+      return { tone: outcome, local: false, ...event, returning, incomplete: false };
     case 'duplicate':
       return {
         tone: 'seen',

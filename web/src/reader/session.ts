@@ -275,6 +275,7 @@ export class Session {
     const reply = await syncOne(db, this.reader, record, httpTimeoutMs);
     if (reply.kind !== 'refused') this.link.note(reply.kind);
     if (reply.kind === 'offline') return reply;
+    if (reply.kind === 'ok' && reply.value.more) this.loop.request();
     // a router without its uplink: what the server could have said of other doors, their phones have said
     if (reply.kind === 'unknown' && this.doors?.areAllHeard) return { kind: 'offline' };
     const outcome = reply.kind === 'ok' ? reply.value.outcomes.get(record.event_uuid) : undefined;

@@ -1,5 +1,5 @@
 import type { Direction } from '../shared/database';
-import type { KnownCounters } from '../shared/tally';
+import { isIncomplete, lastFullSync, type KnownCounters } from '../shared/tally';
 import { byId, create, setText } from '../ui/dom';
 import { signal } from './feedback';
 import { notices, translator } from './messages';
@@ -33,28 +33,30 @@ export class StatusBar {
     setText(byId('campaign-name'), reader.campaign.name || reader.campaign.slug);
     byId('link').dataset.link = link.link;
     setText(byId('link'), translator.text(`state.${link.link}`));
-    this.root.hidden = !reader.tally;
+    const lacksData = snapshot !== null && isIncomplete(reader, snapshot.cursor);
+    this.root.hidden = !reader.tally && !lacksData;
     const pending = snapshot?.pending ?? 0;
     byId('pending').dataset.count = String(pending);
     setText(
       byId('pending'),
       pending > 0 ? translator.plural('pending', pending) : translator.text('pending.none'),
     );
-    this.renderSync(snapshot?.cursor.lastSync ?? null, loop.isRunning);
+    this.renderSync(snapshot && lastFullSync(reader, snapshot.cursor), loop.isRunning);
     this.renderDirection();
   }
 
+  /** @param lastSync null while this device lacks scans or revocations */
   private renderSync(lastSync: number | null, isSyncing: boolean): void {
     const age = lastSync === null ? null : Math.max(0, this.session.now - lastSync);
     const isStale = age === null || (age > staleSeconds && !this.session.doors?.areAllHeard);
-    this.root.dataset.stale = String(isStale && !isSyncing);
+    this.root.dataset.stale = String(age === null || (isStale && !isSyncing));
     byId('sync').setAttribute('aria-busy', String(isSyncing));
     byId('sync').title = translator.text('sync.now');
-    const never = translator.text(isSyncing ? 'sync.running' : 'sync.stale-never');
+    const incomplete = translator.text(isSyncing ? 'sync.downloading' : 'sync.incomplete');
     const values = { ago: translator.ago(age ?? 0) };
     setText(
       byId('last-sync'),
-      age === null ? never : translator.text(isStale ? 'sync.stale' : 'sync.last', values),
+      age === null ? incomplete : translator.text(isStale ? 'sync.stale' : 'sync.last', values),
     );
   }
 

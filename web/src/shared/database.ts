@@ -105,8 +105,14 @@ export interface StoredCursor {
   readonly reader: string;
   readonly events: string | null;
   readonly certificates: string | null;
-  /** Server clock, seconds; null before the first synchronisation. */
+  /** When the log was last read to its end. Server clock, seconds; null before the first time. */
   readonly lastSync: number | null;
+  /** False or missing while pages of the log are known to be waiting. */
+  readonly hasAllEvents?: boolean;
+  /** The same for certificates and their revocations. */
+  readonly hasAllCertificates?: boolean;
+  /** When certificates were last received. Server clock, seconds. */
+  readonly certificatesAt?: number;
   /** Why the server refuses this reader's scans, until it takes them again. */
   readonly refusal: { readonly code: string; readonly description: string } | null;
 }

@@ -58,6 +58,8 @@ export type LoggedEvent = Omit<TallyRecord, 'campaign'>;
 export interface SyncAnswer {
   readonly cursor: string;
   readonly more: boolean;
+  /** The server could not read its log, and events are missing from this answer. */
+  readonly gap: boolean;
   readonly events: readonly LoggedEvent[];
   readonly outcomes: ReadonlyMap<string, EventOutcome>;
   readonly counters: Counters | null;
@@ -350,7 +352,14 @@ function parseSyncAnswer(value: unknown): SyncAnswer | null {
     if (outcome) outcomes.set(event, outcome);
   }
   const counters = parseCounters(value.counters);
-  return { cursor, more: value.more === true, events: parseEvents(value.events), outcomes, counters };
+  return {
+    cursor,
+    more: value.more === true,
+    gap: value.gap === true,
+    events: parseEvents(value.events),
+    outcomes,
+    counters,
+  };
 }
 
 const count = (value: unknown): number => (typeof value === 'number' ? value : 0);

@@ -216,6 +216,20 @@ export const countPending = (db: ActorsDb, reader: string): Promise<number> =>
 export const loadCursor = async (db: ActorsDb, reader: string): Promise<StoredCursor> =>
   (await db.get('cursors', reader)) ?? emptyCursor(reader);
 
+/** Whether this device lacks scans or revocations that the reader's answers depend on. */
+export const isIncomplete = (reader: StoredReader, cursor: StoredCursor): boolean =>
+  !cursor.hasAllCertificates || (reader.tally && !cursor.hasAllEvents);
+
+/** Certificates are fetched once a minute, and so usually lag a little behind the log. */
+const certificatesLagSeconds = 120;
+
+/** When this device last had both scans and revocations; null while it lacks some. */
+export function lastFullSync(reader: StoredReader, cursor: StoredCursor): number | null {
+  const { lastSync, certificatesAt = 0 } = cursor;
+  if (lastSync === null || isIncomplete(reader, cursor)) return null;
+  return lastSync - certificatesAt > certificatesLagSeconds ? certificatesAt : lastSync;
+}
+
 const emptyCursor = (reader: string): StoredCursor => ({
   reader,
   events: null,
@@ -255,7 +269,9 @@ export async function applySync(
   await learn(tally, reader, answer.events);
   const cursors = tx.objectStore('cursors');
   const cursor = (await cursors.get(reader.uuid)) ?? emptyCursor(reader.uuid);
-  const moved = cursor.events === since ? { events: answer.cursor, lastSync: serverNow(reader) } : {};
+  const hasAllEvents = !answer.more && !answer.gap;
+  const lastSync = hasAllEvents ? serverNow(reader) : cursor.lastSync;
+  const moved = cursor.events === since ? { events: answer.cursor, hasAllEvents, lastSync } : {};
   await cursors.put({ ...cursor, ...moved, refusal: null });
   await tx.done;
 }
@@ -389,7 +405,12 @@ export async function applyCertificates(
   }
   const cursors = tx.objectStore('cursors');
   const cursor = (await cursors.get(reader.uuid)) ?? emptyCursor(reader.uuid);
-  if (cursor.certificates === since) await cursors.put({ ...cursor, certificates: page.cursor });
+  const moved = {
+    certificates: page.cursor,
+    hasAllCertificates: !page.more,
+    certificatesAt: serverNow(reader),
+  };
+  if (cursor.certificates === since) await cursors.put({ ...cursor, ...moved });
   await tx.done;
 }
 

@@ -1,7 +1,7 @@
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
 import { openDatabase, type ActorsDb } from '../../src/shared/database';
 import { syncCertificates, syncReader } from '../../src/shared/sync';
-import { applyPush, loadCursor } from '../../src/shared/tally';
+import { applyPush, isIncomplete, lastFullSync, loadCursor, updateCursor } from '../../src/shared/tally';
 import { Door } from '../kit/door';
 import { fakeNetwork } from '../kit/fake-fetch';
 import { freshDatabase, north, south, storedReader } from '../kit/readers';
@@ -58,6 +58,42 @@ describe('the cursor', () => {
     door.log.push(event('a'));
     await syncReader(db, reader);
     expect(await db.count('pointage')).toBe(1);
+  });
+});
+
+describe('completeness', () => {
+  const lacksData = async () => isIncomplete(reader, await loadCursor(db, north));
+  const answerWith = (data: object) =>
+    vi.stubGlobal(
+      'fetch',
+      vi.fn().mockResolvedValueOnce(Response.json(data)).mockRejectedValue(new TypeError()),
+    );
+
+  beforeEach(async () => {
+    await syncReader(db, reader);
+    expect(await lacksData()).toBe(true);
+    await syncCertificates(db, reader);
+    expect(await lacksData()).toBe(false);
+  });
+
+  it.each([{ more: true }, { gap: true }])('ends with a log page that says %j', async (page) => {
+    const { lastSync } = await loadCursor(db, north);
+    answerWith({ timestamp: 'p1', events: [event('a')], ...page });
+    await syncReader(db, reader);
+    expect(await lacksData()).toBe(true);
+    expect(await loadCursor(db, north)).toMatchObject({ lastSync });
+  });
+
+  it('is as old as the revocations when only the log was fetched again', async () => {
+    await updateCursor(db, north, { certificatesAt: 1_000 });
+    await syncReader(db, reader);
+    expect(lastFullSync(reader, await loadCursor(db, north))).toBe(1_000);
+  });
+
+  it('ends with a certificates feed that is cut half way', async () => {
+    answerWith({ cursor: 'p2', more: true, certificates: [] });
+    await syncCertificates(db, reader);
+    expect(await lacksData()).toBe(true);
   });
 });
 

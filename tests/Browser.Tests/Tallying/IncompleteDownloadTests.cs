@@ -1,0 +1,93 @@
+using static Microsoft.Playwright.Assertions;
+
+namespace Actors.Browser.Tests.Tallying;
+
+/// <summary>A phone that lacks scans or revocations says so.</summary>
+public sealed class IncompleteDownloadTests
+{
+    private static CancellationToken Token => TestContext.Current.CancellationToken;
+
+    [Fact]
+    public async Task Reader_NetworkCutAfterTwoPagesOfTheLog_WarnsUntilItHasEverything()
+    {
+        var api = await SharedApi.GetAsync();
+        using var door = await Door.OpenAsync(api, SharedApi.NewCampaign(), Token);
+        var (usedId, used) = await door.AddCertificateAsync("Ada Lovelace", Token);
+        var (_, unused) = await door.AddCertificateAsync("Grace Hopper", Token);
+        var otherDoor = await door.AddReaderAsync("Porte sud", Token);
+        await FillLogAsync(api, otherDoor, 1_100);
+        await door.ScanAsync(otherDoor, usedId, Token);
+        await using var phone = await Phone.CreateAsync();
+        await phone.OpenAsync(cameras: 0);
+        var pagesLeft = 2;
+        await phone.Browser.RouteAsync("**/pointage/?*", route =>
+            Interlocked.Decrement(ref pagesLeft) >= 0 ? route.ContinueAsync() : route.AbortAsync());
+        await phone.Browser.RouteWebSocketAsync("**/hubs/**", socket => _ = socket.CloseAsync());
+        var page = new ReaderPage(phone);
+
+        await page.OpenAsync(await door.AddReaderAsync("Porte nord", Token));
+        await page.WaitUntilInstalledAsync();
+        await page.ExpectTextAsync("#link", "Hors ligne");
+        await page.ExpectTextAsync("#last-sync", "incomplètes");
+        await phone.Browser.SetOfflineAsync(true);
+        await phone.Page.ReloadAsync();
+
+        await page.ExpectTextAsync("#last-sync", "incomplètes");
+        await page.PictureAsync("incomplete-status");
+        await page.ScanByWedgeAsync(used);
+        await page.ExpectTextAsync("#answer-word", "Vérification incomplète");
+        await page.ExpectTextAsync("#answer-reason", "déjà utilisé ou révoqué");
+        await page.PictureAsync("incomplete-answer");
+        await page.DismissAsync();
+
+        Interlocked.Exchange(ref pagesLeft, int.MaxValue);
+        await phone.Browser.SetOfflineAsync(false);
+        await page.ExpectTextAsync("#last-sync", "Dernière synchronisation");
+        await phone.Browser.SetOfflineAsync(true);
+        await page.ScanByWedgeAsync(unused);
+        await page.ExpectTextAsync("#answer-word", "Première fois sur cet appareil");
+
+        // A later catch-up is cut half way.
+        await FillLogAsync(api, otherDoor, 600);
+        Interlocked.Exchange(ref pagesLeft, 1);
+        await phone.Browser.SetOfflineAsync(false);
+        await page.ExpectTextAsync("#last-sync", "incomplètes");
+    }
+
+    [Fact]
+    public async Task VerifyingReader_WithoutTheRevocations_DoesNotCallATicketValid()
+    {
+        var api = await SharedApi.GetAsync();
+        var campaign = SharedApi.NewCampaign();
+        using var door = await Door.OpenAsync(api, campaign, Token);
+        var (id, code) = await door.AddCertificateAsync("Ada Lovelace", Token);
+        await door.RevokeAsync(id, Token);
+        var address = await door.AddReaderAsync("Accueil", Token);
+        using var staff = api.CreateClient();
+        using var saved = await staff.PostAsJsonAsync(
+            $"/qrcode/{campaign}/save-reader/{address.Segments[^1]}", new { enable_tallying = false }, Token);
+        await using var phone = await Phone.CreateAsync();
+        await phone.OpenAsync("en-GB", cameras: 0);
+        await phone.Browser.RouteAsync("**/pointage/certificates?*", route => route.AbortAsync());
+        var page = new ReaderPage(phone);
+
+        await page.OpenAsync(address);
+        await page.ScanByWedgeAsync(code);
+
+        await page.ExpectTextAsync("#answer-word", "Not fully checked");
+        await page.PictureAsync("incomplete-verifying");
+        await page.DismissAsync();
+        await Expect(phone.Page.Locator("#last-sync")).ToBeVisibleAsync();
+    }
+
+    private static async Task FillLogAsync(ApiProcess api, Uri reader, int count)
+    {
+        using var client = api.CreateClient();
+        var timestamp = TimeProvider.System.GetUtcNow().ToUnixTimeSeconds();
+        var events = Enumerable.Range(0, count)
+            .Select(_ => new { @event = Guid.NewGuid(), timestamp, type = "refused", reason = "forged" });
+        using var answer = await client.PostAsJsonAsync(
+            $"/pointage/?uuid={reader.Segments[^1]}", new { events }, Token);
+        answer.EnsureSuccessStatusCode();
+    }
+}
