@@ -35,8 +35,6 @@ internal sealed class SessionService(SessionStore store, AuditTrail audit, Publi
             return null;
         }
 
-        // shared caches keep away from answers to an Authorization header by themselves, but not from answers to a cookie
-        http.Response.Headers.CacheControl = "no-store";
         var caller = new Caller(session.Subject, session.Name, [.. session.Scopes]).At(http);
         var user = caller.ToPrincipal("Session");
         user.Identities.First().AddClaims([new(ClaimTypes.Sid, session.Id), new(AddressClaim, caller.Address), new(SiteClaim, caller.Site)]);

@@ -26,10 +26,9 @@ internal static class TokenEndpoints
         return Results.NoContent();
     }
 
-    private static async Task<IResult> CreateAsync(Caller caller, NewToken body, TokenService tokens, HttpContext http, CancellationToken cancellationToken)
+    private static async Task<IResult> CreateAsync(Caller caller, NewToken body, TokenService tokens, CancellationToken cancellationToken)
     {
         var (token, secret) = await tokens.CreateAsync(caller, body, cancellationToken);
-        http.Response.Headers.CacheControl = "no-store";
         return Results.Created($"/api/tokens/{token.Id}", new CreatedToken(token.Id, secret, token.Name, token.Scopes));
     }
 

@@ -178,6 +178,8 @@ internal static class SecurityHeaders
         {
             var headers = ((HttpContext)state).Response.Headers;
             headers.TryAdd("Content-Security-Policy", Policy);
+            // Most responses hold personal data or keys. Static files and public routes opt out by setting the header.
+            headers.TryAdd("Cache-Control", "no-store");
             headers.TryAdd("X-Content-Type-Options", "nosniff");
             // the uuids in our addresses are keys
             headers.TryAdd("Referrer-Policy", "no-referrer");

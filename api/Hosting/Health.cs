@@ -5,14 +5,10 @@ internal static class HealthEndpoints
 {
     public static void MapHealth(this IEndpointRouteBuilder app)
     {
-        app.MapGet("/healthz", (HttpContext http) =>
-        {
-            http.Response.Headers.CacheControl = "no-store";
-            return Results.Ok(new Liveness("ok"));
-        }).WithTags("Health").WithName("health").WithSummary("Always ok while the process lives.").Produces<Liveness>();
+        app.MapGet("/healthz", () => Results.Ok(new Liveness("ok")))
+            .WithTags("Health").WithName("health").WithSummary("Always ok while the process lives.").Produces<Liveness>();
         app.MapGet("/readyz", async (ReadinessChecks checks, Printing.DocumentConverter converter, HttpContext http, CancellationToken cancellationToken) =>
         {
-            http.Response.Headers.CacheControl = "no-store";
             var (storage, grains) = (await checks.StorageProblemAsync(cancellationToken), await checks.GrainsProblemAsync(cancellationToken));
             ReadinessResult[] results = [new("storage", storage is null, storage), new("grains", grains is null, grains)];
             var printable = await converter.DescribeAsync();

@@ -9,7 +9,6 @@ internal sealed class Envelope : IErrorShape
 
     public ValueTask WriteAsync(HttpContext context, ProblemDetails problem)
     {
-        context.Response.Headers.CacheControl = "no-store";
         var code = problem.Extensions.TryGetValue("code", out var value) ? value as string ?? "error" : "error";
         // a class's name as the seed's are: IdNotUnique
         var kind = string.Concat(code.Split('_', StringSplitOptions.RemoveEmptyEntries).Select(word => char.ToUpperInvariant(word[0]) + word[1..]));

@@ -47,7 +47,6 @@ internal static class JoinEndpoints
     private static async Task<IResult> LeadInAsync(
         HttpContext http, IGrainFactory grains, string guid, string key, bool confirms, Func<IMeetingGrain, Task<LinkJoinOutcome>> join)
     {
-        http.Response.Headers.CacheControl = "no-store";
         http.Response.Headers.Vary = "Accept, Accept-Language";
         var page = MeetingPage.For(http);
         var found = new LinkJoinOutcome(new(MeetingStatus.Unknown), Link: null);

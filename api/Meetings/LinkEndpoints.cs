@@ -30,9 +30,8 @@ internal static class LinkEndpoints
         }
     }
 
-    private static async Task<IResult> ListAsync(HttpContext http, Caller caller, MeetingService meetings, string slug, string guid)
+    private static async Task<IResult> ListAsync(Caller caller, MeetingService meetings, string slug, string guid)
     {
-        http.Response.Headers.CacheControl = "no-store";
         var (meeting, links) = await meetings.ListLinksAsync(caller, slug, guid);
         return Envelope.Of(links.Select(link => Describe(link, meeting, caller.Site)));
     }

@@ -22,7 +22,6 @@ internal static class LobbyEndpoints
 
     private static async Task<IResult> GetAsync(HttpContext http, IGrainFactory grains, PublicAddress address, TimeProvider time, string guid)
     {
-        http.Response.Headers.CacheControl = "no-store";
         if (MeetingEndpoints.GuidOf(guid) is not { } id || await grains.GetMeetingGrain(id).GetPresenceAsync() is not { } presence
             || await grains.GetMeetingGrain(id).GetAsync() is not { } meeting)
         {

@@ -49,15 +49,13 @@ internal static class MeetingEndpoints
         return Envelope.Of(MeetingAnswer.Of(await meetings.CreateAsync(caller, content, http.RequestAborted), caller.Site, isWhole: true));
     }
 
-    private static async Task<IResult> GetAsync(HttpContext http, Caller caller, MeetingService meetings, string slug, string guid)
+    private static async Task<IResult> GetAsync(Caller caller, MeetingService meetings, string slug, string guid)
     {
-        http.Response.Headers.CacheControl = "no-store";
         return Envelope.Of(MeetingAnswer.Of(await meetings.GetAsync(slug, guid), caller.Site, caller.HasScope(Scopes.MeetingsRead)));
     }
 
     private static async Task<IResult> GetAttendanceAsync(HttpContext http, Caller caller, MeetingService meetings, string slug, string guid)
     {
-        http.Response.Headers.CacheControl = "no-store";
         var found = await meetings.GetAttendanceAsync(caller, slug, guid, http.RequestAborted);
         var invitations = found.Invitations.Select(mail => new { mail.Email, State = $"{mail.State}".ToLowerInvariant(), mail.Error });
         return Envelope.Of(new { found.Server, found.ServerAnswers, found.Attendees, Invitations = invitations });

@@ -33,7 +33,6 @@ internal static class MeetingStaffEndpoints
     private static Task<ListPage<ListedMeeting>> ListAsync(
         Caller caller, MeetingService meetings, [AsParameters] ListQuery query, bool? running, bool? upcoming, HttpContext http)
     {
-        http.Response.Headers.CacheControl = "no-store";
         return meetings.ListAsync(caller, query, running ?? false, upcoming ?? false, http.RequestAborted);
     }
 

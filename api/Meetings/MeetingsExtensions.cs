@@ -31,7 +31,6 @@ internal static class MeetingsExtensions
 
     private static async Task<IResult> CheckAsync(Caller caller, MeetingService meetings, HttpContext http)
     {
-        http.Response.Headers.CacheControl = "no-store";
         return Results.Ok(await meetings.CheckServersAsync(caller, http.RequestAborted));
     }
 }

@@ -32,7 +32,6 @@ internal static class PortalEndpoints
     private static async Task<UserTokenBody> TokenAsync(Caller caller, NotificationService notifications, HttpContext http)
     {
         var id = Ids.FromRoute(http) ?? throw new ProblemException(Problem.Invalid, "A user's id has 1 to 128 characters.");
-        http.Response.Headers.CacheControl = "no-store";
         return await notifications.CreateUserTokenAsync(caller, id, http.RequestAborted);
     }
 
@@ -50,9 +49,8 @@ internal static class PortalEndpoints
         return Results.Accepted($"/api/notifications/{id}", new SentBody(id, ids));
     }
 
-    private static async Task<MessageBody> GetAsync(string id, Caller caller, NotificationService notifications, HttpContext http)
+    private static async Task<MessageBody> GetAsync(string id, Caller caller, NotificationService notifications)
     {
-        http.Response.Headers.CacheControl = "no-store";
         var (message, deliveries) = await notifications.GetAsync(caller, id);
         return MessageBody.Of(id, message, deliveries);
     }

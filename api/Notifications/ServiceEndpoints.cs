@@ -15,7 +15,6 @@ internal static class ServiceEndpoints
 
     private static async Task<IEnumerable<ServiceBody>> ListAsync(Caller caller, NotificationService notifications, HttpContext http, int hours = Day)
     {
-        http.Response.Headers.CacheControl = "no-store";
         if (hours is < 1 or > Day)
         {
             throw new ProblemException(Problem.Invalid, "hours must be 1 to 24.");

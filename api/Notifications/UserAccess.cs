@@ -41,7 +41,6 @@ internal static class UserAccess
     /// <summary>Finds out who calls; a problem when that is nobody, or a device where it must not.</summary>
     private static async ValueTask<IResult?> AdmitAsync(HttpContext http, RequiredUser required)
     {
-        http.Response.Headers.CacheControl = "no-store";
         if (TokenOf(http.Request) is not { } token)
         {
             return PushProblems.UserTokenNeeded.ToResult("Send a token of POST /api/users/{id}/tokens: Authorization: Bearer usr_…");

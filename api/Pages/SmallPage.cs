@@ -50,7 +50,6 @@ internal static class SmallPage
     /// <param name="refreshSeconds">After how long the page asks again by itself; null for never.</param>
     public static IResult Of(HttpContext http, string title, string content, int? refreshSeconds = null, int status = StatusCodes.Status200OK)
     {
-        http.Response.Headers.CacheControl = "no-store";
         http.Response.Headers.ContentSecurityPolicy = SecurityHeaders.WithStyle(Style);
         var refresh = refreshSeconds is null ? "" : string.Create(CultureInfo.InvariantCulture, $"<meta http-equiv=\"refresh\" content=\"{refreshSeconds}\">");
         return Results.Content(

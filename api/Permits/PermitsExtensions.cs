@@ -18,11 +18,7 @@ internal static class PermitsExtensions
     {
         app.MapPage("/permit", "permit.html");
         app.MapGet("/permits", () => Results.Redirect("/console/permits")).ExcludeFromDescription();
-        var routes = app.MapGroup("").WithTags("Permits").AddEndpointFilter((context, next) =>
-        {
-            context.HttpContext.Response.Headers.CacheControl = "no-store";
-            return next(context);
-        });
+        var routes = app.MapGroup("").WithTags("Permits");
         routes.MapCheck();
         routes.MapDossiers();
         routes.MapAlerts();

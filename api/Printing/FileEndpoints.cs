@@ -122,7 +122,6 @@ internal static class FileEndpoints
         response.ContentLength = content.Length;
         response.Headers.ContentDisposition = "inline; filename=\"document.pdf\"";
         response.Headers.XContentTypeOptions = "nosniff";
-        response.Headers.CacheControl = "private, max-age=3600";
         if (http.IsAskedForHeadersAlone())
         {
             return Results.Empty;

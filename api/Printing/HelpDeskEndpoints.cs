@@ -25,7 +25,6 @@ internal static class HelpDeskEndpoints
 
     private static async Task<FilePin> ShowPinAsync(Guid fileId, Caller caller, HelpDeskService desk, HttpContext http)
     {
-        http.Response.Headers.CacheControl = "no-store";
         return new(await desk.ShowPinAsync(caller, fileId, http.RequestAborted));
     }
 

@@ -38,7 +38,6 @@ internal static class JobEndpoints
             return PrintProblems.UnknownPin.ToResult();
         }
 
-        http.Response.Headers.CacheControl = "no-store";
         var job = file.Job is { } place ? await grains.GetTerminalGrain(place.Terminal).GetJobAsync(place.Job) : null;
         var terminal = file.Job?.Terminal;
         if (file.TakenAt is { } takenAt && (job is null || job.QueuedAt < takenAt))

@@ -38,7 +38,6 @@ internal static class PairingEndpoints
 
         var secret = Base64Url.EncodeToString(RandomNumberGenerator.GetBytes(SecretBytes));
         var until = time.GetUtcNow() + options.Value.PairingTime;
-        http.Response.Headers.CacheControl = "no-store";
         for (var draw = 0; draw < MaxDraws; draw++)
         {
             var code = RandomNumberGenerator.GetString(CodeSymbols, CodeLength);
@@ -51,9 +50,8 @@ internal static class PairingEndpoints
         return Problem.Unavailable.ToResult();
     }
 
-    private static async Task<IResult> ClaimAsync(HttpContext http, IGrainFactory grains, TokenService tokens, string id)
+    private static async Task<IResult> ClaimAsync(IGrainFactory grains, TokenService tokens, string id)
     {
-        http.Response.Headers.CacheControl = "no-store";
         if (id.Length is <= CodeLength or > MaxId || !IsCode(id[..CodeLength]))
         {
             return PrintProblems.UnknownPairing.ToResult();

@@ -125,7 +125,6 @@ internal sealed class StatusBody : IErrorShape
 
     public async ValueTask WriteAsync(HttpContext context, ProblemDetails problem)
     {
-        context.Response.Headers.CacheControl = "no-store";
         if (problem.Extensions.TryGetValue(PrintBodies.FaultsMember, out var faults))
         {
             await SnakeJson.WriteAsync(context, new { Detail = faults });

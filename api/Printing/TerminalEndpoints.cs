@@ -43,10 +43,9 @@ internal static class TerminalEndpoints
     }
 
     private static async Task<IResult> CreateAsync(
-        NewTerminal body, Caller caller, PrintService print, HttpContext http, CancellationToken cancellationToken)
+        NewTerminal body, Caller caller, PrintService print, CancellationToken cancellationToken)
     {
         var (token, secret) = await print.CreateTerminalAsync(caller, body.Name, cancellationToken);
-        http.Response.Headers.CacheControl = "no-store";
         return Results.Created($"/api/print/terminals/{token.Id}", new CreatedTerminal(token.Id, secret, token.Name));
     }
 

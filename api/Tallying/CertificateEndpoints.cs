@@ -53,8 +53,6 @@ internal static class CertificateEndpoints
             return TallyProblems.CertificateUnknown.ToResult();
         }
 
-        // whoever has the picture has the certificate: no cache shared between people keeps it
-        http.Response.Headers.CacheControl = "private, no-cache";
         var code = label is "1" or "true" ? (await links.OfAsync(caller, campaign, id)).ShortCode : null;
         return format == "svg"
             ? Results.Text(QrImage.ToSvg(certificate.QrText, code), "image/svg+xml; charset=utf-8")

@@ -30,7 +30,6 @@ internal static class CodeEndpoints
         var (pdf, parts) = Times.TryParse(since, http.Zone(), out var time)
             ? await codes.PrintCodesAsync(caller, slug, new(format ?? LabelFormat.All[0].Name, certificate, time, skip, part), http.RequestAborted)
             : throw new ProblemException(Problem.Invalid, $"'since' is wrong. {TimeConverter.Hint}");
-        http.Response.Headers.CacheControl = "no-store";
         http.Response.Headers["Total-Parts"] = $"{parts}";
         return Results.File(pdf, "application/pdf", parts > 1 ? $"{slug}-codes-{part}.pdf" : $"{slug}-codes.pdf");
     }

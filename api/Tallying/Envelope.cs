@@ -43,11 +43,6 @@ internal sealed class Envelope : IErrorShape
     private static async ValueTask WriteAsync(HttpContext context, Action<Utf8JsonWriter> write, string contentType = MediaTypeNames.Application.Json)
     {
         context.Response.ContentType = contentType;
-        if (!context.Response.Headers.ContainsKey("Cache-Control"))
-        {
-            context.Response.Headers.CacheControl = "no-store";
-        }
-
         using var answer = JsonBuffer.Rent();
         write(answer.Json);
         var body = answer.Complete();

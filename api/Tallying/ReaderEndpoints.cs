@@ -91,7 +91,6 @@ internal static class ReaderEndpoints
             return http.TooManyAttempts(wait);
         }
 
-        http.Response.Headers.CacheControl = "no-cache";
         http.Response.StatusCode = known ? StatusCodes.Status200OK : StatusCodes.Status404NotFound;
         http.Response.ContentType = "text/html; charset=utf-8";
         await http.Response.SendFileAsync(shell, http.RequestAborted);

@@ -43,13 +43,11 @@ internal static class WebhookEndpoints
     private static async Task<IResult> CreateAsync(Caller caller, WebhookBody body, WebhookService hooks, HttpContext http)
     {
         var created = await hooks.CreateAsync(caller, body, http.RequestAborted);
-        http.Response.Headers.CacheControl = "no-store";
         return Results.Created($"/api/webhooks/{created.Id}", created);
     }
 
     private static Task<WebhookSecret> ReplaceSecretAsync(Caller caller, string id, WebhookService hooks, HttpContext http)
     {
-        http.Response.Headers.CacheControl = "no-store";
         return hooks.ReplaceSecretAsync(caller, id, http.RequestAborted);
     }
 

@@ -25,6 +25,7 @@ public sealed partial class FileRouteTests(PrintApi api)
         var name = (string)file["filename"]!;
         Assert.Matches(StoredName(), name);
         using var stored = await api.Anyone.GetAsync($"/print/static/{name}".ToUri(), Cancel);
+        Assert.Equal("no-store", stored.Headers.CacheControl?.ToString());
         Assert.Equal("application/pdf", stored.Content.Headers.ContentType!.ToString());
         Assert.Equal("nosniff", stored.Headers.GetValues("X-Content-Type-Options").Single());
         Assert.NotNull(stored.Content.Headers.ContentDisposition);

@@ -1,0 +1,61 @@
+using Actors.Api.Tests.Tallying;
+
+namespace Actors.Api.Tests.Hosting;
+
+public sealed class CacheControlTests(TallyApi api) : IClassFixture<TallyApi>
+{
+    /// <summary>Routes whose responses are the same for every caller and contain no personal data.</summary>
+    private static readonly string[] s_cacheable =
+    [
+        "GET /",
+        "GET /api/campaigns/{slug}/keys",
+        "GET /meeting/{guid}",
+        "GET /notifications",
+        "GET /permit",
+        "GET /print",
+        "GET /terminal",
+    ];
+
+    private static CancellationToken Stop => TestContext.Current.CancellationToken;
+
+    [Fact]
+    public async Task EveryRoute_ExceptThePublicOnes_IsNoStore()
+    {
+        using var campaign = await api.NewCampaignAsync();
+        var certificate = await campaign.NewCertificateAsync();
+        var reader = await campaign.NewReaderAsync();
+        var cacheable = new SortedSet<string>(StringComparer.Ordinal);
+
+        foreach (var route in Routes.Of(api))
+        {
+            var path = route.Fill(name => name switch
+            {
+                "campaign" or "slug" => campaign.Slug,
+                "reader" => reader,
+                "uuid" when route.Pattern.Contains("reader", StringComparison.Ordinal) => reader,
+                "uuid" => certificate,
+                _ => "1",
+            });
+            foreach (var token in (string?[])[ApiFactory.AdminToken, null])
+            {
+                if (!await IsNoStoreAsync(route.Method, $"{path}?uuid={reader}", token))
+                {
+                    cacheable.Add(route.ToString());
+                }
+            }
+        }
+
+        Assert.Equal(string.Join('\n', s_cacheable), string.Join('\n', cacheable));
+        Assert.True(await IsNoStoreAsync("GET", "/no-such-route", token: null));
+    }
+
+    private async Task<bool> IsNoStoreAsync(string method, string path, string? token)
+    {
+        using var client = api.CreateDefaultClient();
+        using var request = new HttpRequestMessage(new HttpMethod(method), path);
+        request.Headers.Authorization = token is null ? null : new AuthenticationHeaderValue("Bearer", token);
+        request.Content = method is "GET" ? null : JsonContent.Create(new { });
+        using var response = await client.SendAsync(request, HttpCompletionOption.ResponseHeadersRead, Stop);
+        return response.Headers.CacheControl is { NoStore: true };
+    }
+}
