@@ -11,17 +11,34 @@ internal static class BackupCommands
 
     private static readonly Argument<string> s_file = new("file") { Description = "the backup; - is the standard output or input" };
     private static readonly Option<bool> s_replace = new("--replace") { Description = "replaces the data that are there" };
+    private static readonly Option<bool> s_allowUnencrypted = new("--allow-unencrypted")
+    {
+        Description = "accepts an unencrypted backup although Backup:Passphrase is set",
+    };
 
     public static Command Backup { get; } = new("backup", "writes data, uploads and keys into one file, while the server runs (encrypted with Backup:Passphrase)") { s_file };
 
-    public static Command Restore { get; } = new("restore", "restores a backup of either database into this one (stop all processes first)") { s_file, s_replace };
+    public static Command Restore { get; } = new("restore", "restores a backup of either database into this one (stop all processes first)")
+    {
+        s_file, s_replace, s_allowUnencrypted,
+    };
 
     /// <summary>Builds no host: its log would get into a backup on the standard output.</summary>
-    public static async Task<int> RunAsync(ParseResult parsed, IServiceCollection settings)
+    public static async Task<int> RunAsync(
+        ParseResult parsed, IServiceCollection settings, IConfiguration configuration)
     {
+        // Other blank settings count as not given. Here a missing secret file would silently turn encryption off.
+        if (configuration["Backup:Passphrase"] is { } given && string.IsNullOrWhiteSpace(given))
+        {
+            return Exit.With(Exit.Refused, "Backup:Passphrase is set but empty. Give it a value, or remove it.");
+        }
+
         var (data, database) = (settings.Find<DataOptions>(), settings.Find<ConnectionStringsOptions>().Actors);
         var (printing, passphrase) = (settings.Find<PrintingOptions>(), settings.Find<BackupOptions>().Passphrase);
-        var backups = new Backups(data.FullPath, database, printing.StaticFolder ?? printing.StaticPath, passphrase, TimeProvider.System);
+        var backups = new Backups(data.FullPath, database, printing.StaticFolder ?? printing.StaticPath, passphrase, TimeProvider.System)
+        {
+            AllowUnencrypted = parsed.GetValue(s_allowUnencrypted),
+        };
         var (file, isBackup) = (parsed.GetRequiredValue(s_file), parsed.CommandResult.Command == Backup);
         if (ProblemOf(file, isBackup) is { } problem)
         {

@@ -18,7 +18,7 @@ internal static class Runner
             MakeFolder(data);
             if (arguments.Command == BackupCommands.Backup || arguments.Command == BackupCommands.Restore)
             {
-                return await BackupCommands.RunAsync(arguments.Parsed, builder.Services);
+                return await BackupCommands.RunAsync(arguments.Parsed, builder.Services, builder.Configuration);
             }
 
             if (!arguments.Serves())

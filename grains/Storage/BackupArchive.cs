@@ -64,12 +64,21 @@ internal static partial class BackupArchive
 
     /// <summary>Unpacks into an empty folder, reads each file back and compares it with the manifest.</summary>
     /// <exception cref="InvalidDataException">It is no backup, is damaged, or needs another passphrase.</exception>
-    public static BackupManifest Read(Stream input, string? passphrase, string folder, CancellationToken cancellationToken)
+    public static BackupManifest Read(
+        Stream input, string? passphrase, bool allowUnencrypted, string folder, CancellationToken cancellationToken)
     {
         const string Damaged = "The file is no backup of Actors, or it is damaged or incomplete. Nothing was restored.";
         using var source = new PushbackStream(new BufferedStream(input, BufferBytes));
         var first = source.ReadByte();
         source.Unread(first < 0 ? throw new InvalidDataException(Damaged) : first);
+        if (first == GzipFirstByte && passphrase is not null && !allowUnencrypted)
+        {
+            // Only the passphrase authenticates a backup: the checksums in the manifest can be recomputed.
+            throw new InvalidDataException(
+                "Backup:Passphrase is set, but this backup is not encrypted, so it may have been replaced. "
+                + "Nothing was restored. If you trust the file, run restore again with --allow-unencrypted.");
+        }
+
         try
         {
             var encrypted = first == GzipFirstByte ? null : FindEncrypted(source);

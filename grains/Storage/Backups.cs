@@ -41,6 +41,9 @@ internal sealed class Backups(string dataPath, string? connectionString, string?
     /// <summary>Null where uploads are rows.</summary>
     private readonly string? _uploads = uploadFolder ?? (connectionString is null ? Path.Combine(dataPath, FolderFileStore.DefaultName) : null);
 
+    /// <summary>Whether an unencrypted backup is restored although there is a passphrase.</summary>
+    public bool AllowUnencrypted { get; init; }
+
     private string WorkUploads => Path.Combine(_work, FolderFileStore.DefaultName);
 
     /// <summary>Writes all that was stored at one moment. No writer waits for it.</summary>
@@ -87,7 +90,7 @@ internal sealed class Backups(string dataPath, string? connectionString, string?
             throw new InvalidDataException($"The data folder {dataPath} {NotEmpty}");
         }
 
-        var manifest = BackupArchive.Read(input, passphrase, _work, cancellationToken);
+        var manifest = BackupArchive.Read(input, passphrase, AllowUnencrypted, _work, cancellationToken);
         using (var unpacked = SqliteDatabase.Open(_work, exclusive: false))
         {
             using var tables = new SqliteTables(unpacked.TablesConnection, new StorageHealth());

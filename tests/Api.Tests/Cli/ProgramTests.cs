@@ -29,6 +29,8 @@ public sealed class ProgramTests : IDisposable
     [InlineData("'.' exists already", "backup", ".")]
     [InlineData("There is no file 'yesterday'", "restore", "yesterday")]
     [InlineData("Backup:Passphrase must have 12 characters", "backup", "today", "--Backup:Passphrase", "short")]
+    [InlineData("Backup:Passphrase is set but empty", "backup", "today", "--Backup:Passphrase", "")]
+    [InlineData("Backup:Passphrase is set but empty", "restore", "yesterday", "--Backup:Passphrase", " ")]
     [InlineData("There is no scope 'tally.raed'", "token", "create", "--name", "a", "--scope", "tally.raed")]
     [InlineData("A token's name has 1 to 100 characters in one line.", "token", "create", "--name", "a\nb", "--scope", "admin")]
     public async Task Start_WrongArgument_EndsWithTwoAndOneSentence(string expected, params string[] arguments)
@@ -116,6 +118,22 @@ public sealed class ProgramTests : IDisposable
         Assert.Equal(0, (await RunAsync(["token", "revoke", list.Split(' ')[0]])).Code);
         Assert.Equal(1, (await RunAsync(["token", "revoke", list.Split(' ')[0]])).Code);
         Assert.Equal("", (await RunAsync(["token", "list"])).Output);
+    }
+
+    [Fact]
+    public async Task Restore_UnencryptedBackupWithAPassphraseSet_NeedsAnExplicitOption()
+    {
+        await RunAsync(["token", "create", "--name", "planted", "--scope", "admin", "--Data:Path", "other"]);
+        await RunAsync(["backup", "plain.backup", "--Data:Path", "other"]);
+        string[] restore = ["restore", "plain.backup", "--replace", "--Backup:Passphrase", "correct horse battery"];
+
+        var (code, _, errors) = await RunAsync(restore);
+
+        Assert.NotEqual(0, code);
+        Assert.Contains("--allow-unencrypted", errors, StringComparison.Ordinal);
+        var left = Directory.GetFileSystemEntries(Path.Combine(_folder, "data"));
+        Assert.All(left, path => Assert.EndsWith(".lock", path, StringComparison.Ordinal));
+        Assert.Equal(0, (await RunAsync([.. restore, "--allow-unencrypted"])).Code);
     }
 
     [Fact]

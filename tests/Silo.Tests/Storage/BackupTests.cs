@@ -194,6 +194,31 @@ public sealed class BackupTests : IDisposable
         Assert.Equal("backup.json\nactors.db\nfiles/a.pdf\nstate.db", listed);
     }
 
+    [Theory]
+    [InlineData("cat plain")]
+    [InlineData("$gpg --store -z 0 plain")]
+    [InlineData("$gpg --store -z 6 plain")]
+    [InlineData($"$gpg --rfc2440 --s2k-mode 1 --cipher-algo AES -z 0 --passphrase '{Passphrase}' -c plain")]
+    [InlineData("head -c -1 encrypted")]
+    [InlineData("head -c -22 encrypted")]
+    // a session key packet that names the cipher 0, "plaintext", and a protected data packet with a plain message
+    [InlineData(@"printf '\x8c\x04\x04\x00\x00\x08\xd2\xff\x00\x20\x00\x00\x01'; $gpg --store -z 0 plain")]
+    public async Task Restore_WithAPassphraseOfWhatItDoesNotAuthenticate_LeavesNothing(string command)
+    {
+        await File.WriteAllBytesAsync(Path.Combine(_folder.Path, "plain"), await SampleAsync(), Cancel);
+        await File.WriteAllBytesAsync(Path.Combine(_folder.Path, "encrypted"), await SampleAsync(Passphrase), Cancel);
+        await new Shell(_folder.Path).RunAsync(
+            $"gpg='gpg --homedir . --no-autostart -q --batch -o -'; ({command}) >forged 2>/dev/null", Cancel);
+        var forged = await File.ReadAllBytesAsync(Path.Combine(_folder.Path, "forged"), Cancel);
+        Assert.True(forged.Length > s_upload.Length);
+        var target = await PlaceAsync(false);
+
+        await Assert.ThrowsAsync<InvalidDataException>(() => target.RestoreAsync(forged, passphrase: Passphrase));
+
+        var left = Directory.GetFileSystemEntries(target.Folder);
+        Assert.All(left, path => Assert.EndsWith(".lock", path, StringComparison.Ordinal));
+    }
+
     [Fact]
     public async Task Restore_OfAnArchiveWhosePathsLeadOut_IsRefused()
     {
