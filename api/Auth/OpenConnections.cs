@@ -50,7 +50,7 @@ internal sealed partial class OpenConnections(
     }
 
     private async Task CheckAsync(IReadOnlyCollection<string> ids) =>
-        End((await tokens.FindRevokedAsync(ids, CancellationToken.None)).Select(id => new TokenCredential(id)));
+        End((await tokens.FindEndedAsync(ids, CancellationToken.None)).Select(id => new TokenCredential(id)));
 
     private async Task CheckSessionsAsync(IReadOnlyCollection<string> ids) =>
         End(ids.Except(await sessions.FindValidAsync(ids, CancellationToken.None)).Select(id => new SessionCredential(id)));

@@ -6,7 +6,8 @@ namespace Actors.Api.Auth;
 internal sealed record RequiresSession;
 
 /// <summary>Sessions of the console: a random cookie whose hash is stored, so that any process can check it and end it.</summary>
-internal sealed class SessionService(SessionStore store, AuditTrail audit, PublicAddress address, TimeProvider time)
+internal sealed class SessionService(
+    SessionStore store, TokenService tokens, AuditTrail audit, PublicAddress address, TimeProvider time)
 {
     public const string SignInPath = "/console/sign-in";
     public const string AddressClaim = "address";
@@ -53,7 +54,9 @@ internal sealed class SessionService(SessionStore store, AuditTrail audit, Publi
         }
 
         var secret = TokenSecret.Create();
-        var session = new StaffSession(TokenSecret.CreateId(), caller.Id, caller.Name, caller.Scopes, time.GetUtcNow() + s_lifetime);
+        var origin = await tokens.GetOriginAsync(caller, http.RequestAborted);
+        var expiresAt = origin.Limit(time.GetUtcNow() + s_lifetime);
+        var session = new StaffSession(TokenSecret.CreateId(), caller.Id, caller.Name, caller.Scopes, expiresAt);
         await store.InsertAsync(session, [.. TokenSecret.Hash(secret)], http.RequestAborted);
         await audit.AddAsync(caller.At(http), StatusCodes.Status200OK, $"session {session.Id}: {string.Join(' ', caller.Scopes)}");
         http.Response.Cookies.Append(CookieName(http.Request), secret, Cookie(http.Request));

@@ -68,7 +68,7 @@ internal sealed class TokenAuthenticationHandler(
             Response.Headers.Append("WWW-Authenticate", "Basic realm=\"actors\", charset=\"UTF-8\"");
         }
 
-        await Context.WriteProblemAsync(Problem.Unauthenticated, failed ? "The token is unknown or was revoked." : "Send a token: Authorization: Bearer …");
+        await Context.WriteProblemAsync(Problem.Unauthenticated, failed ? "The token is unknown, expired or revoked." : "Send a token: Authorization: Bearer …");
     }
 
     protected override async Task HandleForbiddenAsync(AuthenticationProperties properties)

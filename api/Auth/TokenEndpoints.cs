@@ -1,3 +1,5 @@
+using System.Text.Json.Serialization;
+
 namespace Actors.Api.Auth;
 
 /// <summary>Tokens over HTTP, for admins.</summary>
@@ -29,7 +31,8 @@ internal static class TokenEndpoints
     private static async Task<IResult> CreateAsync(Caller caller, NewToken body, TokenService tokens, CancellationToken cancellationToken)
     {
         var (token, secret) = await tokens.CreateAsync(caller, body, cancellationToken);
-        return Results.Created($"/api/tokens/{token.Id}", new CreatedToken(token.Id, secret, token.Name, token.Scopes));
+        var created = new CreatedToken(token.Id, secret, token.Name, token.Scopes, token.ExpiresAt);
+        return Results.Created($"/api/tokens/{token.Id}", created);
     }
 
     private static async Task<TokenList> ListAsync(Caller caller, TokenService tokens, CancellationToken cancellationToken) =>
@@ -45,16 +48,20 @@ internal static class TokenEndpoints
 /// <summary>A token to make.</summary>
 /// <param name="Name">What its owner calls it.</param>
 /// <param name="Scopes">What it may do.</param>
+/// <param name="ExpiresAt">When it expires (ISO 8601), at the latest with the caller's token. Default: never.</param>
 public sealed record NewToken(
     [property: Required, StringLength(TokenService.MaxNameLength, MinimumLength = 1)] string Name,
-    [property: Required, MinLength(1), MaxLength(32)] IReadOnlyList<string> Scopes);
+    [property: Required, MinLength(1), MaxLength(32)] IReadOnlyList<string> Scopes,
+    [property: JsonConverter(typeof(TimeConverter))] DateTimeOffset? ExpiresAt = null);
 
 /// <summary>A token that was just made; its secret is shown this once.</summary>
 /// <param name="Id">Its public id.</param>
 /// <param name="Token">The secret.</param>
 /// <param name="Name">Its name.</param>
 /// <param name="Scopes">What it may do.</param>
-public sealed record CreatedToken(string Id, string Token, string Name, IReadOnlyList<string> Scopes);
+/// <param name="ExpiresAt">When it expires, or null for never.</param>
+public sealed record CreatedToken(
+    string Id, string Token, string Name, IReadOnlyList<string> Scopes, DateTimeOffset? ExpiresAt);
 
 /// <summary>A token in force.</summary>
 /// <param name="Id">Its public id.</param>
@@ -63,7 +70,11 @@ public sealed record CreatedToken(string Id, string Token, string Name, IReadOnl
 /// <param name="CreatedAt">When it was made.</param>
 /// <param name="UsedAt">When it was last used, or null; uses at other processes show within ten seconds.</param>
 /// <param name="UsedFor">The method and path of that request, without keys; or null.</param>
-public sealed record TokenInfo(string Id, string Name, IReadOnlyList<string> Scopes, DateTimeOffset CreatedAt, DateTimeOffset? UsedAt, string? UsedFor);
+/// <param name="ExpiresAt">When it expires, or null for never.</param>
+/// <param name="CreatedBy">Who created it, or null if that was not recorded.</param>
+public sealed record TokenInfo(
+    string Id, string Name, IReadOnlyList<string> Scopes, DateTimeOffset CreatedAt, DateTimeOffset? UsedAt,
+    string? UsedFor, DateTimeOffset? ExpiresAt, string? CreatedBy);
 
 /// <summary>The tokens in force.</summary>
 /// <param name="Tokens">The oldest first.</param>

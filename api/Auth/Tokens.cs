@@ -36,7 +36,7 @@ internal sealed class TokenService(TokenStore store, TokenUses uses, MachineKey 
         }
 
         var token = await store.FindByHashAsync(hash.AsMemory(), cancellationToken);
-        if (token is null || token.RevokedAt is not null || !TokenSecret.Equal(token.Hash, hash))
+        if (token is null || !token.IsValidAt(now) || !TokenSecret.Equal(token.Hash, hash))
         {
             _cache.TryRemove(key, out _);
             return null;
@@ -48,12 +48,17 @@ internal sealed class TokenService(TokenStore store, TokenUses uses, MachineKey 
         }
 
         var caller = new Caller(token.Id, token.Name, token.Scopes);
-        _cache[key] = (caller, now + CacheTime);
+        var cacheUntil = now + CacheTime;
+        _cache[key] = (caller, token.ExpiresAt < cacheUntil ? token.ExpiresAt.Value : cacheUntil);
         return caller;
     }
 
     /// <summary>For the security log.</summary>
-    public static string Describe(ApiToken token) => $"{token.Name} ({token.Id}): {string.Join(' ', token.Scopes)}";
+    public static string Describe(ApiToken token)
+    {
+        var expiry = token.ExpiresAt is null ? "" : $", expires {Times.Format(token.ExpiresAt)}";
+        return $"{token.Name} ({token.Id}): {string.Join(' ', token.Scopes)}{expiry}";
+    }
 
     /// <summary>Whether a token may be called so: lists show a token a line.</summary>
     public static bool IsName(string name) => !string.IsNullOrWhiteSpace(name) && name.Length <= MaxNameLength && !name.Any(char.IsControl);
@@ -62,15 +67,34 @@ internal sealed class TokenService(TokenStore store, TokenUses uses, MachineKey 
     public Task<(ApiToken Token, string Secret)> CreateAsync(Caller caller, NewToken token, CancellationToken cancellationToken) =>
         audit.DoAsync(
             caller, Scopes.Admin, about: "",
-            async () => Check(token) is { } problems
-                ? throw new ProblemException(problems)
-                : await CreateAsync(token.Name, token.Scopes, cancellationToken),
+            async () =>
+            {
+                if (Check(token) is { } problems)
+                {
+                    throw new ProblemException(problems);
+                }
+
+                var origin = await GetOriginAsync(caller, cancellationToken);
+                if (token.ExpiresAt is { } requested)
+                {
+                    CheckExpiry(requested);
+                    origin = origin with { NotAfter = origin.Limit(requested) };
+                }
+
+                return await CreateAsync(token.Name, token.Scopes, origin, cancellationToken);
+            },
             static made => Describe(made.Token));
 
-    public async ValueTask<(ApiToken Token, string Secret)> CreateAsync(string name, IEnumerable<string> scopes, CancellationToken cancellationToken)
+    /// <summary>The origin of a credential that a caller creates: it must not outlive the caller's own token.</summary>
+    public async ValueTask<TokenOrigin> GetOriginAsync(Caller caller, CancellationToken cancellationToken) =>
+        new($"{caller.Name} ({caller.Id})", await store.FindExpiryAsync(caller.Id, cancellationToken));
+
+    /// <summary>Creates a token that expires at the latest time that its origin allows.</summary>
+    public async ValueTask<(ApiToken Token, string Secret)> CreateAsync(
+        string name, IEnumerable<string> scopes, TokenOrigin origin, CancellationToken cancellationToken)
     {
         var secret = TokenSecret.Create();
-        var token = NewToken(name, scopes, secret);
+        var token = NewToken(name, scopes, secret, origin);
         return await store.InsertAsync(token, cancellationToken)
             ? (token, secret)
             : throw new InvalidOperationException("A random token id was taken.");
@@ -81,22 +105,26 @@ internal sealed class TokenService(TokenStore store, TokenUses uses, MachineKey 
 
     /// <summary>Makes the first admin token with this secret, unless there is an admin token already.</summary>
     public ValueTask<bool> CreateFirstAdminAsync(string secret, CancellationToken cancellationToken) =>
-        store.InsertFirstAsync(NewToken(AdminToken.Name, [Scopes.Admin], secret), Scopes.Admin, cancellationToken);
+        store.InsertFirstAsync(
+            NewToken(AdminToken.Name, [Scopes.Admin], secret, new("server start")), Scopes.Admin, cancellationToken);
 
     /// <summary>Makes sure that this secret, which the settings gave, is an admin token.</summary>
     public async ValueTask EnsureAdminAsync(string secret, CancellationToken cancellationToken) =>
-        await store.InsertAsync(NewToken(AdminToken.Name, [Scopes.Admin], secret), cancellationToken);
+        await store.InsertAsync(
+            NewToken(AdminToken.Name, [Scopes.Admin], secret, new("Admin:Token")), cancellationToken);
 
     /// <summary>The tokens in force, for an administrator.</summary>
     public async Task<IReadOnlyList<TokenInfo>> ListAsync(Caller caller, CancellationToken cancellationToken)
     {
         caller.Needs(Auth.Scopes.Admin);
         return [.. (await ListAsync(cancellationToken)).Select(uses.Complete)
-            .Select(token => new TokenInfo(token.Id, token.Name, token.Scopes, token.CreatedAt, token.UsedAt, token.UsedFor))];
+            .Select(token => new TokenInfo(
+                token.Id, token.Name, token.Scopes, token.CreatedAt, token.UsedAt, token.UsedFor,
+                token.ExpiresAt, token.CreatedBy))];
     }
 
     public async ValueTask<ImmutableArray<ApiToken>> ListAsync(CancellationToken cancellationToken) =>
-        [.. (await store.ListAsync(cancellationToken)).Where(token => token.RevokedAt is null)];
+        [.. (await store.ListAsync(cancellationToken)).Where(token => token.IsValidAt(time.GetUtcNow()))];
 
     /// <summary>Ends a token at once, for an administrator.</summary>
     public Task<bool> RevokeAsync(Caller caller, string id, CancellationToken cancellationToken) => audit.DoAsync(
@@ -105,8 +133,8 @@ internal sealed class TokenService(TokenStore store, TokenUses uses, MachineKey 
 
     public ValueTask<bool> RenameAsync(string id, string name, CancellationToken cancellationToken) => store.RenameAsync(id, name, cancellationToken);
 
-    public ValueTask<ImmutableArray<string>> FindRevokedAsync(IReadOnlyCollection<string> ids, CancellationToken cancellationToken) =>
-        store.FindRevokedAsync(ids, cancellationToken);
+    public ValueTask<ImmutableArray<string>> FindEndedAsync(IReadOnlyCollection<string> ids, CancellationToken cancellationToken) =>
+        store.FindEndedAsync(ids, cancellationToken);
 
     /// <summary>Ends a token at once in this process; false when there is none of this id.</summary>
     public async ValueTask<bool> RevokeAsync(string id, CancellationToken cancellationToken)
@@ -132,8 +160,18 @@ internal sealed class TokenService(TokenStore store, TokenUses uses, MachineKey 
             : null;
     }
 
-    private ApiToken NewToken(string name, IEnumerable<string> scopes, string secret) =>
-        new(TokenSecret.CreateId(), name, [.. scopes.Distinct(StringComparer.Ordinal)], TokenSecret.Hash(secret), time.GetUtcNow(), RevokedAt: null);
+    private void CheckExpiry(DateTimeOffset expiresAt)
+    {
+        if (expiresAt <= time.GetUtcNow())
+        {
+            var errors = new Dictionary<string, string[]> { ["expiresAt"] = ["The expiry must be in the future."] };
+            throw new ProblemException(errors) { French = "La date d’expiration doit être dans le futur." };
+        }
+    }
+
+    private ApiToken NewToken(string name, IEnumerable<string> scopes, string secret, TokenOrigin origin) =>
+        new(TokenSecret.CreateId(), name, [.. scopes.Distinct(StringComparer.Ordinal)], TokenSecret.Hash(secret),
+            time.GetUtcNow(), RevokedAt: null, origin.NotAfter, origin.CreatedBy);
 }
 
 /// <summary>Who calls: a token in force, or somebody who is signed in at the console.</summary>

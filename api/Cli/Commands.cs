@@ -14,6 +14,11 @@ internal static class Commands
         AllowMultipleArgumentsPerToken = true,
     };
 
+    public static readonly Option<string> Expires = new("--expires")
+    {
+        Description = "when it expires, such as 2027-07-01 or 2027-07-01T18:00 (default: never)",
+    };
+
     public static readonly Argument<string> Id = new("id") { Description = "of the token, see token list" };
 
     public static readonly Option<bool> Https = new("--https")
@@ -23,7 +28,7 @@ internal static class Commands
     };
 
     public static readonly Command Demo = new("demo", "adds a demo campaign and prints its links (starts the server if none runs)");
-    public static readonly Command TokenCreate = new("create", "prints a new token") { Name, Scope };
+    public static readonly Command TokenCreate = new("create", "prints a new token") { Name, Scope, Expires };
     public static readonly Command TokenList = new("list", "the tokens, without their secrets");
     public static readonly Command TokenRevoke = new("revoke", "ends a token") { Id };
     public static readonly Command CheckStatus = new("check-status", "tries the BigBlueButton servers of the settings: address, secret, clock");

@@ -23,7 +23,14 @@ internal static class ToolCommands
         var (tokens, audit) = (app.Services.GetRequiredService<TokenService>(), app.Services.GetRequiredService<AuditLog>());
         if (command == Commands.TokenCreate)
         {
-            var (token, secret) = await tokens.CreateAsync(parsed.GetRequiredValue(Commands.Name), scopes, CancellationToken.None);
+            if (!TryReadExpiry(parsed.GetValue(Commands.Expires), app.Services, out var expiresAt))
+            {
+                return Exit.With(Exit.Refused, $"--expires must be a time in the future. {TimeConverter.Hint}");
+            }
+
+            var origin = new TokenOrigin($"{Environment.UserName} on the command line", expiresAt);
+            var (token, secret) = await tokens.CreateAsync(
+                parsed.GetRequiredValue(Commands.Name), scopes, origin, CancellationToken.None);
             await audit.AddAsync(Here("token create", TokenService.Describe(token)));
             Console.WriteLine(secret);
             return Exit.Done;
@@ -40,7 +47,10 @@ internal static class ToolCommands
         {
             foreach (var token in await tokens.ListAsync(CancellationToken.None))
             {
-                Console.WriteLine($"{token.Id}  {token.CreatedAt:yyyy-MM-dd}  {token.Name}  {string.Join(' ', token.Scopes)}");
+                var expiry = token.ExpiresAt is null ? "" : $"  expires {Times.Format(token.ExpiresAt)}";
+                var creator = token.CreatedBy is null ? "" : $"  created by {token.CreatedBy}";
+                var details = string.Join(' ', token.Scopes) + expiry + creator;
+                Console.WriteLine($"{token.Id}  {token.CreatedAt:yyyy-MM-dd}  {token.Name}  {details}");
             }
 
             return Exit.Done;
@@ -77,6 +87,13 @@ internal static class ToolCommands
         : Array.Find(scopes, scope => !Scopes.IsKnown(scope)) is { } unknown
             ? $"There is no scope '{unknown}'. The scopes are: {string.Join(", ", Scopes.All)}."
         : null;
+
+    private static bool TryReadExpiry(string? text, IServiceProvider services, out DateTimeOffset? expiresAt)
+    {
+        var zone = services.GetRequiredService<PublicOptions>().Zone;
+        var now = services.GetRequiredService<TimeProvider>().GetUtcNow();
+        return Times.TryParse(text, zone, out expiresAt) && (text is null || expiresAt > now);
+    }
 
     private static int Print(ImmutableArray<ServerCheck> results)
     {

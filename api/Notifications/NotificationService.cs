@@ -6,7 +6,7 @@ namespace Actors.Api.Notifications;
 /// <summary>What a portal's programs and the staff do: messages, groups of users, push services.</summary>
 internal sealed class NotificationService(
     IGrainFactory grains, DeliveryStore deliveries, UserTokens tokens, IOptions<PushOptions> options, TimeProvider time, AuditTrail audit,
-    IServiceProvider services)
+    TokenService apiTokens, IServiceProvider services)
 {
     private const int KeyBytes = 24;
     private const int MaxWaiting = 1_000;
@@ -20,7 +20,8 @@ internal sealed class NotificationService(
             throw new ProblemException(Problem.Invalid, $"Ids that begin with '{PersonalPrinter.UserPrefix}' are those of personal printers.");
         }
 
-        var expires = time.GetUtcNow() + options.Value.UserTokenLifetime;
+        var origin = await apiTokens.GetOriginAsync(caller, cancellationToken);
+        var expires = origin.Limit(time.GetUtcNow() + options.Value.UserTokenLifetime);
         return new UserTokenBody(await tokens.ForUserAsync(user, expires, cancellationToken), expires);
     }
 

@@ -61,8 +61,10 @@ internal static class PairingEndpoints
         {
             case { IsKnown: false }:
                 return PrintProblems.UnknownPairing.ToResult("This code is not good any more: ask for a new one.");
-            case { Name: { } name }:
-                var (token, secret) = await tokens.CreateAsync(name, [Scopes.PrintQrTaskGet], CancellationToken.None);
+            case { Name: { } name } pairing:
+                var origin = new TokenOrigin(pairing.ConfirmedBy ?? "kiosk pairing", pairing.TokenExpiresAt);
+                var (token, secret) = await tokens.CreateAsync(
+                    name, [Scopes.PrintQrTaskGet], origin, CancellationToken.None);
                 return Results.Ok(new PairingBody("confirmed", secret, token.Id, token.Name));
             default:
                 return Results.Ok(new PairingBody("waiting", Token: null, Terminal: null, Name: null));

@@ -13,7 +13,8 @@ internal sealed partial class PrintService
         async () =>
         {
             CheckName(name);
-            return await tokens.CreateAsync(name, [Scopes.PrintQrTaskGet], cancellationToken);
+            var origin = await tokens.GetOriginAsync(caller, cancellationToken);
+            return await tokens.CreateAsync(name, [Scopes.PrintQrTaskGet], origin, cancellationToken);
         },
         static made => TokenService.Describe(made.Token));
 
@@ -22,7 +23,10 @@ internal sealed partial class PrintService
     {
         CheckName(name);
         code = string.Concat(code.Where(char.IsAsciiLetterOrDigit)).ToUpperInvariant();
-        return PairingEndpoints.IsCode(code) && await grains.GetPairingGrain(code).ConfirmAsync(name)
+        var origin = await tokens.GetOriginAsync(caller, CancellationToken.None);
+        var createdBy = $"{origin.CreatedBy}, kiosk pairing";
+        return PairingEndpoints.IsCode(code)
+            && await grains.GetPairingGrain(code).ConfirmByAsync(name, createdBy, origin.NotAfter)
             ? name
             : throw new ProblemException(PrintProblems.UnknownPairing, "No kiosk shows this code. Look at its screen again: a code is good for a few minutes.")
             {

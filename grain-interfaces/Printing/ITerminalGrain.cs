@@ -256,7 +256,7 @@ public interface IQrTokenGrain : IGrainWithStringKey
 }
 
 /// <summary>A kiosk without a token: it shows a code, and the staff say by it which terminal it is.</summary>
-[Alias("actors.printing.pairing")]
+[Alias("actors.printing.pairing"), Orleans.CodeGeneration.Version(1)]
 public interface IPairingGrain : IGrainWithStringKey
 {
     /// <summary>Takes the code for a kiosk; false while another one shows it.</summary>
@@ -268,6 +268,10 @@ public interface IPairingGrain : IGrainWithStringKey
     [Alias("confirm"), AtMostOnce]
     Task<bool> ConfirmAsync(string name);
 
+    /// <summary>Like <see cref="ConfirmAsync"/>, with the token's creator and expiry. Not retried.</summary>
+    [Alias("confirm-by"), AtMostOnce]
+    Task<bool> ConfirmByAsync(string name, string? confirmedBy, DateTimeOffset? tokenExpiresAt);
+
     /// <summary>What the kiosk is to do; a name is given out once, and the code is free then.</summary>
     /// <param name="kiosk">What only the kiosk knows, hashed.</param>
     [Alias("claim"), AtMostOnce]
@@ -277,5 +281,8 @@ public interface IPairingGrain : IGrainWithStringKey
 /// <summary>How far the pairing of a kiosk is.</summary>
 /// <param name="IsKnown">False when its time is over, or another kiosk has the code.</param>
 /// <param name="Name">What the staff call the terminal, once they have confirmed it; else null.</param>
+/// <param name="ConfirmedBy">Who confirmed it, or null.</param>
+/// <param name="TokenExpiresAt">When the kiosk's token must expire, or null for never.</param>
 [GenerateSerializer, Immutable, Alias("actors.printing.pairing-info")]
-public sealed record PairingState(bool IsKnown, string? Name);
+public sealed record PairingState(
+    bool IsKnown, string? Name, string? ConfirmedBy = null, DateTimeOffset? TokenExpiresAt = null);

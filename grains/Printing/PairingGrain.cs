@@ -24,14 +24,23 @@ internal sealed class PairingGrain(
         return true;
     }
 
-    public async Task<bool> ConfirmAsync(string name)
+    public Task<bool> ConfirmAsync(string name) => ConfirmByAsync(name, confirmedBy: null, tokenExpiresAt: null);
+
+    public async Task<bool> ConfirmByAsync(string name, string? confirmedBy, DateTimeOffset? tokenExpiresAt)
     {
         if (Live is not { } kiosk)
         {
             return false;
         }
 
-        await this.StoreAsync(state, new PairedKiosk { Kiosk = kiosk.Kiosk, Until = kiosk.Until, Name = name });
+        await this.StoreAsync(state, new PairedKiosk
+        {
+            Kiosk = kiosk.Kiosk,
+            Until = kiosk.Until,
+            Name = name,
+            ConfirmedBy = confirmedBy,
+            TokenExpiresAt = tokenExpiresAt,
+        });
         return true;
     }
 
@@ -48,7 +57,7 @@ internal sealed class PairingGrain(
             await this.OrDeactivateAsync(state.ClearStateAsync);
         }
 
-        return new(IsKnown: true, present.Name);
+        return new(IsKnown: true, present.Name, present.ConfirmedBy, present.TokenExpiresAt);
     }
 
     public async Task ReceiveReminder(string reminderName, TickStatus status)
@@ -88,4 +97,12 @@ internal sealed class PairedKiosk
     /// <summary>What the staff call it, once they have confirmed it.</summary>
     [Id(2)]
     public string? Name { get; set; }
+
+    /// <summary>Who confirmed it.</summary>
+    [Id(3)]
+    public string? ConfirmedBy { get; set; }
+
+    /// <summary>When its token must expire, or null for never.</summary>
+    [Id(4)]
+    public DateTimeOffset? TokenExpiresAt { get; set; }
 }

@@ -2,11 +2,16 @@ using System.Data.Common;
 
 namespace Actors.Storage;
 
-/// <summary>Sessions of the console. One is valid until it expires, is deleted, or the token it was opened with is revoked.</summary>
+/// <summary>Sessions of the console. One is valid until it expires, is deleted, or the token it was opened with ends.</summary>
 internal sealed class SessionStore(Tables tables, TimeProvider time)
 {
     private const string Columns = "id, subject, name, scopes, expires_at";
-    private const string Valid = "expires_at > @now AND NOT EXISTS (SELECT 1 FROM api_token t WHERE t.id = subject AND t.revoked_at IS NOT NULL)";
+    private const string Valid =
+        """
+        expires_at > @now
+        AND NOT EXISTS (
+            SELECT 1 FROM api_token t WHERE t.id = subject AND (t.revoked_at IS NOT NULL OR t.expires_at <= @now))
+        """;
 
     /// <summary>Adds a session, and deletes those that have expired.</summary>
     public async Task InsertAsync(StaffSession session, byte[] hash, CancellationToken cancellationToken) => await tables.WriteAsync(

@@ -4,11 +4,12 @@ using System.Runtime.InteropServices;
 namespace Actors.Storage;
 
 /// <summary>API tokens. Their secrets are not here, only their hashes.</summary>
-internal sealed class TokenStore(Tables tables)
+internal sealed class TokenStore(Tables tables, TimeProvider time)
 {
-    private const string Columns = "id, name, scopes, hash, created_at, revoked_at";
-    private const string Values = "@Id, @Name, @Scopes, @Hash, @CreatedAt, @RevokedAt";
-    private const string InForce = "revoked_at IS NULL AND replace(' ' || scopes || ' ', ' ' || @scope || ' ', '') <> ' ' || scopes || ' '";
+    private const string Columns = "id, name, scopes, hash, created_at, revoked_at, expires_at, created_by";
+    private const string Values = "@Id, @Name, @Scopes, @Hash, @CreatedAt, @RevokedAt, @ExpiresAt, @CreatedBy";
+    private const string InForce = "revoked_at IS NULL AND (expires_at IS NULL OR expires_at > @now) "
+        + "AND replace(' ' || scopes || ' ', ' ' || @scope || ' ', '') <> ' ' || scopes || ' '";
     private const int First = 1;
 
     /// <summary>Adds a token; false when the id or the hash is known already.</summary>
@@ -35,10 +36,18 @@ internal sealed class TokenStore(Tables tables)
     public async ValueTask<bool> RenameAsync(string id, string name, CancellationToken cancellationToken) =>
         await tables.WriteAsync("UPDATE api_token SET name = @name WHERE id = @id", new { id, name }, cancellationToken) == 1;
 
-    public ValueTask<ImmutableArray<string>> FindRevokedAsync(IReadOnlyCollection<string> ids, CancellationToken cancellationToken) =>
+    /// <summary>When a token expires; null if it never does or the id is unknown.</summary>
+    public ValueTask<DateTimeOffset?> FindExpiryAsync(string id, CancellationToken cancellationToken) =>
+        tables.FindAsync(
+            "SELECT expires_at FROM api_token WHERE id = @id", new { id }, row => row.TimeOrNull(0), cancellationToken);
+
+    /// <summary>Those of the given tokens that are revoked or expired.</summary>
+    public ValueTask<ImmutableArray<string>> FindEndedAsync(IReadOnlyCollection<string> ids, CancellationToken cancellationToken) =>
         tables.ListAsync(
-            $"SELECT id FROM api_token WHERE revoked_at IS NOT NULL AND id IN {tables.Each("@ids")}",
-            new { ids = JsonSerializer.Serialize(ids) }, row => row.GetString(0), cancellationToken);
+            $"SELECT id FROM api_token WHERE (revoked_at IS NOT NULL OR expires_at <= @now) "
+            + $"AND id IN {tables.Each("@ids")}",
+            new { ids = JsonSerializer.Serialize(ids), now = time.GetUtcNow() },
+            row => row.GetString(0), cancellationToken);
 
     /// <summary>Notes what a token was used for, unless a later use is known.</summary>
     public async Task RecordUseAsync(string id, DateTimeOffset at, string what, CancellationToken cancellationToken) => await tables.WriteAsync(
@@ -46,9 +55,11 @@ internal sealed class TokenStore(Tables tables)
         new { id, at, what = ColumnText.Cut(what) }, cancellationToken);
 
     public ValueTask<int> CountActiveAsync(string scope, CancellationToken cancellationToken) =>
-        tables.FindAsync($"SELECT count(*) FROM api_token WHERE {InForce}", new { scope }, row => (int)row.GetInt64(0), cancellationToken);
+        tables.FindAsync(
+            $"SELECT count(*) FROM api_token WHERE {InForce}",
+            new { scope, now = time.GetUtcNow() }, row => (int)row.GetInt64(0), cancellationToken);
 
-    private static object Row(ApiToken token, string? scope = null) => new
+    private object Row(ApiToken token, string? scope = null) => new
     {
         token.Id,
         token.Name,
@@ -56,7 +67,10 @@ internal sealed class TokenStore(Tables tables)
         Hash = token.Hash.ToArray(),
         token.CreatedAt,
         token.RevokedAt,
+        ExpiresAt = ColumnTypes.Number(token.ExpiresAt),
+        token.CreatedBy,
         scope,
+        now = time.GetUtcNow(),
     };
 
     private static ApiToken Read(DbDataReader row) => new(
@@ -66,12 +80,17 @@ internal sealed class TokenStore(Tables tables)
         ImmutableCollectionsMarshal.AsImmutableArray(row.Bytes(3)),
         row.Time(4),
         row.TimeOrNull(5),
-        row.TimeOrNull(6),
-        row.TextOrNull(7));
+        ExpiresAt: row.TimeOrNull(6),
+        CreatedBy: row.TextOrNull(7),
+        UsedAt: row.TimeOrNull(8),
+        UsedFor: row.TextOrNull(9));
 }
 
 /// <summary>An API token.</summary>
 /// <param name="Scopes">What it may do; names without blanks.</param>
 internal sealed record ApiToken(
     string Id, string Name, ImmutableArray<string> Scopes, ImmutableArray<byte> Hash, DateTimeOffset CreatedAt, DateTimeOffset? RevokedAt,
-    DateTimeOffset? UsedAt = null, string? UsedFor = null);
+    DateTimeOffset? ExpiresAt = null, string? CreatedBy = null, DateTimeOffset? UsedAt = null, string? UsedFor = null)
+{
+    public bool IsValidAt(DateTimeOffset now) => RevokedAt is null && (ExpiresAt is null || now < ExpiresAt);
+}

@@ -13,7 +13,7 @@ public sealed class TokenServiceTests
     [Fact]
     public async Task Create_Token_StoresItsHashOnly()
     {
-        var (token, secret) = await Service().CreateAsync("gate", [Scopes.TallyRead], Stop);
+        var (token, secret) = await Service().CreateAsync("gate", [Scopes.TallyRead], new("test"), Stop);
 
         Assert.Equal(32, token.Hash.Length);
         Assert.True(secret.Length >= 46);
@@ -24,12 +24,25 @@ public sealed class TokenServiceTests
     public async Task Find_RevokedByAnotherProcess_EndsWithTheCache()
     {
         var service = Service();
-        var (token, secret) = await service.CreateAsync("gate", [Scopes.TallyRead], Stop);
+        var (token, secret) = await service.CreateAsync("gate", [Scopes.TallyRead], new("test"), Stop);
         Assert.NotNull(await service.FindAsync(secret, Stop));
         await _store.RevokeAsync(token.Id, _time.GetUtcNow(), Stop);
 
         Assert.NotNull(await service.FindAsync(secret, Stop));
         _time.Advance(TokenService.CacheTime);
+        Assert.Null(await service.FindAsync(secret, Stop));
+    }
+
+    [Fact]
+    public async Task Find_CachedTokenThatExpires_EndsBeforeTheCache()
+    {
+        var service = Service();
+        var lifetime = TokenService.CacheTime / 2;
+        var (_, secret) = await service.CreateAsync("gate", [], new("test", _time.GetUtcNow() + lifetime), Stop);
+        Assert.NotNull(await service.FindAsync(secret, Stop));
+
+        _time.Advance(lifetime);
+
         Assert.Null(await service.FindAsync(secret, Stop));
     }
 

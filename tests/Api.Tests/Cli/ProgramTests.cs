@@ -33,6 +33,8 @@ public sealed class ProgramTests : IDisposable
     [InlineData("Backup:Passphrase is set but empty", "restore", "yesterday", "--Backup:Passphrase", " ")]
     [InlineData("There is no scope 'tally.raed'", "token", "create", "--name", "a", "--scope", "tally.raed")]
     [InlineData("A token's name has 1 to 100 characters in one line.", "token", "create", "--name", "a\nb", "--scope", "admin")]
+    [InlineData("--expires must be", "token", "create", "--name", "a", "--scope", "admin", "--expires", "2020-01-01")]
+    [InlineData("--expires must be", "token", "create", "--name", "a", "--scope", "admin", "--expires", "soon")]
     public async Task Start_WrongArgument_EndsWithTwoAndOneSentence(string expected, params string[] arguments)
     {
         var (code, _, errors) = await RunAsync(arguments);
@@ -104,6 +106,17 @@ public sealed class ProgramTests : IDisposable
         using var client = running.CreateClient(admin: false);
         client.DefaultRequestHeaders.Add("Authorization", $"Bearer {output.Trim()}");
         Assert.Equal(HttpStatusCode.OK, (await client.GetAsync("/api/tokens".ToUri(), Stop)).StatusCode);
+    }
+
+    [Fact]
+    public async Task TokenList_OfATokenWithExpiry_ShowsExpiryAndCreator()
+    {
+        await RunAsync(["token", "create", "--name", "gate", "--scope", "admin", "--expires", "2999-01-01T12:00"]);
+
+        var (_, list, _) = await RunAsync(["token", "list"]);
+
+        var expected = $"expires 2999-01-01T11:00:00Z  created by {Environment.UserName} on the command line";
+        Assert.Contains(expected, list, StringComparison.Ordinal);
     }
 
     [Fact]

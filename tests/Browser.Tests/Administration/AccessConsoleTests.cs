@@ -11,6 +11,7 @@ public sealed class AccessConsoleTests
         await using var desk = await Desk.OpenAsync(api.BaseAddress, "/console/tokens");
         await desk.ClickAsync("New token");
         await desk.Field("Name").FillAsync("Zoé Auditor");
+        await desk.Field("Expires on").FillAsync("2999-01-31");
         await desk.ClickAsync("Create");
         await Expect(desk.Dialog).ToContainTextAsync("Tick at least one role.");
         await desk.Field("Reads the security log").CheckAsync();
@@ -31,6 +32,8 @@ public sealed class AccessConsoleTests
         await Expect(colleague.Main.Locator("h1")).ToHaveTextAsync("This page is restricted");
         await desk.Field("Search").FillAsync("auditor zoe");
         await Expect(desk.Row("Revoke")).ToContainTextAsync(["POST /console/sign-in"]);
+        await Expect(desk.Row("Revoke")).ToContainTextAsync(["31 Jan 2999 00:00"]);
+        await Expect(desk.Row("Revoke")).ToContainTextAsync(["admin ("]);
         await desk.Page.CheckAppearanceAsync("console-tokens");
 
         await desk.ClickAsync("Revoke", desk.Row("Zoé"));

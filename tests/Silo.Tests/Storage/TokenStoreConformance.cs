@@ -49,7 +49,7 @@ public abstract class TokenStoreConformance<THarness> : StorageConformance<THarn
     }
 
     [Fact]
-    public async Task FindRevoked_AmongSeveral_NamesThoseAsked()
+    public async Task FindEnded_AmongSeveral_NamesThoseAsked()
     {
         foreach (var id in (string[])["a", "b", "c"])
         {
@@ -59,8 +59,8 @@ public abstract class TokenStoreConformance<THarness> : StorageConformance<THarn
         await Store.RevokeAsync("a", Now, Cancel);
         await Store.RevokeAsync("b", Now, Cancel);
 
-        Assert.Equal(["b"], await Store.FindRevokedAsync(["b", "c", "d"], Cancel));
-        Assert.Empty(await Store.FindRevokedAsync([], Cancel));
+        Assert.Equal(["b"], await Store.FindEndedAsync(["b", "c", "d"], Cancel));
+        Assert.Empty(await Store.FindEndedAsync([], Cancel));
     }
 
     [Fact]
@@ -115,6 +115,21 @@ public abstract class TokenStoreConformance<THarness> : StorageConformance<THarn
         Assert.Equal("2", Assert.Single(await sessions.FindValidAsync(["1", "2"], Cancel)));
         Storage.Clock.Advance(TimeSpan.FromHours(1));
         Assert.Null(await sessions.FindAsync([2], Cancel));
+    }
+
+    [Fact]
+    public async Task Token_AfterItsExpiry_IsEndedAndNoLongerCountsAsAdmin()
+    {
+        var expiresAt = Now.AddHours(1);
+        await Store.InsertAsync(Token("a", "admin") with { ExpiresAt = expiresAt, CreatedBy = "Ada" }, Cancel);
+        Assert.Equal("Ada", Assert.Single(await Store.ListAsync(Cancel)).CreatedBy);
+        Assert.Equal(expiresAt, await Store.FindExpiryAsync("a", Cancel));
+        Assert.Empty(await Store.FindEndedAsync(["a"], Cancel));
+
+        Storage.Clock.Advance(TimeSpan.FromHours(1));
+
+        Assert.Equal("a", Assert.Single(await Store.FindEndedAsync(["a"], Cancel)));
+        Assert.True(await Store.InsertFirstAsync(Token("b", "admin"), "admin", Cancel));
     }
 
     private ApiToken Token(string id, params ImmutableArray<string> scopes) =>

@@ -1,0 +1,99 @@
+namespace Actors.Api.Tests.Auth;
+
+public sealed class TokenExpiryTests(ClockedApi api) : IClassFixture<ClockedApi>
+{
+    /// <summary>Shorter than the idle timeout of a session and the lifetime of a user's token.</summary>
+    private static readonly TimeSpan s_lifetime = TimeSpan.FromMinutes(10);
+
+    private static CancellationToken Stop => TestContext.Current.CancellationToken;
+
+    [Fact]
+    public async Task Token_AfterItsExpiry_OpensNoRouteSessionOrConnection()
+    {
+        using var admin = api.CreateClientWith();
+        var token = await CreateAsync(admin, "admin", api.Now + s_lifetime);
+        var terminal = await CreateAsync(admin, "print.qr_task.get", api.Now + s_lifetime);
+        using var client = api.CreateClientWith((string)token["token"]!);
+        var cookie = await SessionTests.SignInAsync(api, client);
+        await using var hub = await HubClient.ConnectAsync(
+            new Uri($"http://localhost/hubs/terminals?access_token={terminal["token"]}"),
+            Stop,
+            api.Server.CreateWebSocketClient().ConnectAsync);
+        await hub.Events.ReadAsync(Stop);
+        Assert.NotNull(await FindAsync(client, token["id"]));
+        Assert.True(await SessionTests.ConnectsAsync(api, cookie));
+
+        api.Advance(s_lifetime);
+
+        using var refused = await client.GetAsync("/api/tokens".ToUri(), Stop);
+        await refused.ShouldBeProblemAsync(HttpStatusCode.Unauthorized, "unauthenticated");
+        Assert.False(await SessionTests.ConnectsAsync(api, cookie));
+        Assert.Null(await FindAsync(admin, token["id"]));
+        await hub.Events.ReadAllAsync(Stop).CountAsync(Stop).AsTask().WaitAsync(TimeSpan.FromMinutes(1), Stop);
+    }
+
+    [Fact]
+    public async Task Create_ByAnExpiringToken_RecordsTheCreatorAndExpiresNoLater()
+    {
+        using var admin = api.CreateClientWith();
+        var parent = await CreateAsync(admin, "admin", api.Now + s_lifetime);
+        using var client = api.CreateClientWith((string)parent["token"]!);
+        var unlimited = await CreateAsync(client, "admin", expiresAt: null);
+        var longer = await CreateAsync(client, "admin", api.Now.AddYears(1));
+        var terminal = await PostAsync(client, "/api/print/terminals", new { name = "Hall" });
+        var pairing = await PostAsync(client, "/api/print/pairings", new { });
+        await PostAsync(client, "/api/print/terminals/pair", new { code = pairing["code"], name = "Kiosk" });
+        var kiosk = await admin.GetFromJsonAsync<JsonNode>($"/api/print/pairings/{pairing["id"]}", Stop);
+        var user = await PostAsync(client, "/api/users/ada/tokens", new { });
+
+        var expiry = (DateTimeOffset)parent["expiresAt"]!;
+        Assert.Equal(expiry, (DateTimeOffset)user["expires"]!);
+        foreach (var id in (JsonNode?[])[unlimited["id"], longer["id"], terminal["id"], kiosk!["terminal"]])
+        {
+            var child = (await FindAsync(admin, id))!;
+            Assert.Equal(expiry, (DateTimeOffset?)child["expiresAt"]);
+            Assert.StartsWith($"test ({parent["id"]})", (string?)child["createdBy"], StringComparison.Ordinal);
+        }
+    }
+
+    [Fact]
+    public async Task Create_WithoutExpiry_RecordsTheCreatorAndNeverExpires()
+    {
+        using var admin = api.CreateClientWith();
+        var created = await PostAsync(admin, "/api/tokens", new { name = "test", scopes = (string[])["admin"] });
+
+        var listed = (await FindAsync(admin, created["id"]))!;
+
+        Assert.StartsWith("admin (", (string?)listed["createdBy"], StringComparison.Ordinal);
+        Assert.Null(listed["expiresAt"]);
+    }
+
+    [Fact]
+    public async Task Create_WithAPastExpiry_IsInvalid()
+    {
+        using var admin = api.CreateClientWith();
+        var body = new { name = "test", scopes = (string[])["admin"], expiresAt = "2020-01-01" };
+
+        using var response = await admin.PostAsJsonAsync("/api/tokens", body, Stop);
+
+        var problem = await response.ShouldBeProblemAsync(HttpStatusCode.BadRequest, "invalid");
+        Assert.Contains("future", (string?)problem["errors"]?["expiresAt"]?[0], StringComparison.Ordinal);
+    }
+
+    private static Task<JsonNode> CreateAsync(HttpClient client, string scope, DateTimeOffset? expiresAt) =>
+        PostAsync(client, "/api/tokens", new { name = "test", scopes = new[] { scope }, expiresAt });
+
+    private static async Task<JsonNode> PostAsync(HttpClient client, string path, object body)
+    {
+        using var response = await client.PostAsJsonAsync(path, body, Stop);
+        var json = await response.ReadJsonAsync();
+        Assert.True(response.IsSuccessStatusCode, json.ToJsonString());
+        return json;
+    }
+
+    private static async Task<JsonNode?> FindAsync(HttpClient client, JsonNode? id)
+    {
+        var list = await client.GetFromJsonAsync<JsonNode>("/api/tokens", Stop);
+        return list!["tokens"]!.AsArray().SingleOrDefault(token => JsonNode.DeepEquals(token!["id"], id));
+    }
+}
