@@ -6,13 +6,17 @@ namespace Actors.Api.Auth;
 internal sealed record RequiresSession;
 
 /// <summary>Sessions of the console: a random cookie whose hash is stored, so that any process can check it and end it.</summary>
-internal sealed class SessionService(
-    SessionStore store, TokenService tokens, AuditTrail audit, PublicAddress address, TimeProvider time)
+internal sealed partial class SessionService(
+    SessionStore store, TokenService tokens, AuditTrail audit, PublicAddress address, ConsoleSessionOptions options,
+    TimeProvider time, ILogger<SessionService> log)
 {
     public const string SignInPath = "/console/sign-in";
     public const string AddressClaim = "address";
     public const string SiteClaim = "site";
     private static readonly TimeSpan s_lifetime = TimeSpan.FromHours(12);
+
+    /// <summary>An open page records activity at most this often: once a minute by default.</summary>
+    public TimeSpan ActivityInterval => options.IdleTimeout / 30;
 
     public static string? IdOf(ClaimsPrincipal user) => user.FindFirst(ClaimTypes.Sid)?.Value;
 
@@ -36,10 +40,29 @@ internal sealed class SessionService(
             return null;
         }
 
+        // Opening a page is activity. Images, reconnection probes and websockets are requested without the user.
+        if (SmallPage.IsNavigation(http))
+        {
+            await RecordActivityAsync(session.Id);
+        }
+
         var caller = new Caller(session.Subject, session.Name, [.. session.Scopes]).At(http);
         var user = caller.ToPrincipal("Session");
         user.Identities.First().AddClaims([new(ClaimTypes.Sid, session.Id), new(AddressClaim, caller.Address), new(SiteClaim, caller.Site)]);
         return user;
+    }
+
+    /// <summary>Restarts the idle timeout. A failure is only logged, because the next activity tries again.</summary>
+    public async Task RecordActivityAsync(string id)
+    {
+        try
+        {
+            await store.ExtendAsync(id, time.GetUtcNow() + options.IdleTimeout, CancellationToken.None);
+        }
+        catch (Exception failure) when (Outages.Include(failure))
+        {
+            LogActivityNotRecorded(failure.Message);
+        }
     }
 
     /// <summary>Behind a proxy that rewrites the host, our own origin is Public:Url.</summary>
@@ -56,7 +79,10 @@ internal sealed class SessionService(
         var secret = TokenSecret.Create();
         var origin = await tokens.GetOriginAsync(caller, http.RequestAborted);
         var expiresAt = origin.Limit(time.GetUtcNow() + s_lifetime);
-        var session = new StaffSession(TokenSecret.CreateId(), caller.Id, caller.Name, caller.Scopes, expiresAt);
+        var session = new StaffSession(TokenSecret.CreateId(), caller.Id, caller.Name, caller.Scopes, expiresAt)
+        {
+            IdleExpiresAt = time.GetUtcNow() + options.IdleTimeout,
+        };
         await store.InsertAsync(session, [.. TokenSecret.Hash(secret)], http.RequestAborted);
         await audit.AddAsync(caller.At(http), StatusCodes.Status200OK, $"session {session.Id}: {string.Join(' ', caller.Scopes)}");
         http.Response.Cookies.Append(CookieName(http.Request), secret, Cookie(http.Request));
@@ -89,4 +115,7 @@ internal sealed class SessionService(
     private string CookieName(HttpRequest request) => IsSecure(request) ? "__Host-actors-session" : "actors-session";
 
     private CookieOptions Cookie(HttpRequest request) => new() { HttpOnly = true, SameSite = SameSiteMode.Lax, Secure = IsSecure(request) };
+
+    [LoggerMessage(Level = LogLevel.Debug, Message = "The activity of a session could not be recorded: {Reason}")]
+    private partial void LogActivityNotRecorded(string reason);
 }

@@ -29,6 +29,7 @@ public abstract class ConsoleComponent : ComponentBase, IHandleEvent, IDisposabl
     /// <summary>As the base class does, except that it would let a handler that was cancelled or timed out pass for a success.</summary>
     async Task IHandleEvent.HandleEventAsync(EventCallbackWorkItem item, object? arg)
     {
+        State.RecordActivity();
         var handling = item.InvokeAsync(arg);
         StateHasChanged();
         await handling;

@@ -8,11 +8,13 @@ namespace Actors.Api.StaffConsole;
 
 /// <summary>One open console: who uses it, in which language, its messages, and the components that keep themselves up to date.</summary>
 internal sealed partial class ConsoleState(
-    AuthenticationStateProvider authentication, NavigationManager navigation, TimeProvider time, ILogger<ConsoleState> log) : CircuitHandler
+    AuthenticationStateProvider authentication, NavigationManager navigation, SessionService sessions,
+    TimeProvider time, ILogger<ConsoleState> log) : CircuitHandler
 {
     private static int s_polling;
     private ClaimsPrincipal _user = new();
     private bool _isConnected;
+    private DateTimeOffset _activityRecordedAt;
 
     /// <summary>Renders the messages anew.</summary>
     public Action? Changed { get; set; }
@@ -51,6 +53,18 @@ internal sealed partial class ConsoleState(
         // a page that reconnects does so with the cookie that its browser has by then, which may be somebody else's
         authentication.AuthenticationStateChanged += state => _ = EndIfAnotherAsync(state);
         _user = (await authentication.GetAuthenticationStateAsync()).User;
+        navigation.LocationChanged += (_, _) => RecordActivity();
+    }
+
+    /// <summary>Restarts the session's idle timeout. Called for UI events and navigation, never for polling.</summary>
+    public void RecordActivity()
+    {
+        var now = time.GetUtcNow();
+        if (now - _activityRecordedAt >= sessions.ActivityInterval && SessionService.IdOf(_user) is { } session)
+        {
+            _activityRecordedAt = now;
+            _ = sessions.RecordActivityAsync(session);
+        }
     }
 
     public override Task OnConnectionUpAsync(Circuit circuit, CancellationToken cancellationToken) => Task.FromResult(_isConnected = true);

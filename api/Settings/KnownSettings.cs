@@ -12,6 +12,7 @@ internal static class KnownSettings
         .Add<BackupOptions>()
         .Add<Printing.MailboxOptions>()
         .Add<OidcOptions>()
+        .Add<ConsoleSessionOptions>()
         .Add<ProxyOptions>()
         .Add<CorsOptions>()
         .Add<HttpsOptions>()

@@ -2,13 +2,14 @@ using System.Data.Common;
 
 namespace Actors.Storage;
 
-/// <summary>Sessions of the console. One is valid until it expires, is deleted, or the token it was opened with ends.</summary>
+/// <summary>Sessions of the console. One is valid until it expires, is idle, is deleted, or the token it was opened with ends.</summary>
 internal sealed class SessionStore(Tables tables, TimeProvider time)
 {
-    private const string Columns = "id, subject, name, scopes, expires_at";
+    private const string Columns = "id, subject, name, scopes, expires_at, idle_expires_at";
     private const string Valid =
         """
         expires_at > @now
+        AND (idle_expires_at IS NULL OR idle_expires_at > @now)
         AND NOT EXISTS (
             SELECT 1 FROM api_token t WHERE t.id = subject AND (t.revoked_at IS NOT NULL OR t.expires_at <= @now))
         """;
@@ -17,10 +18,28 @@ internal sealed class SessionStore(Tables tables, TimeProvider time)
     public async Task InsertAsync(StaffSession session, byte[] hash, CancellationToken cancellationToken) => await tables.WriteAsync(
         $"""
         DELETE FROM console_session WHERE expires_at <= @now;
-        INSERT INTO console_session ({Columns}, hash) VALUES (@Id, @Subject, @Name, @scopes, @ExpiresAt, @hash)
+        INSERT INTO console_session ({Columns}, hash)
+        VALUES (@Id, @Subject, @Name, @scopes, @ExpiresAt, @idleExpiresAt, @hash)
         """,
-        new { session.Id, session.Subject, session.Name, scopes = string.Join(' ', session.Scopes), session.ExpiresAt, hash, now = time.GetUtcNow() },
+        new
+        {
+            session.Id,
+            session.Subject,
+            session.Name,
+            scopes = string.Join(' ', session.Scopes),
+            session.ExpiresAt,
+            idleExpiresAt = ColumnTypes.Number(session.IdleExpiresAt),
+            hash,
+            now = time.GetUtcNow(),
+        },
         cancellationToken);
+
+    /// <summary>Postpones the idle expiry. A session that has already ended stays ended.</summary>
+    public async Task ExtendAsync(string id, DateTimeOffset idleExpiresAt, CancellationToken cancellationToken) =>
+        await tables.WriteAsync(
+            $"UPDATE console_session SET idle_expires_at = @idleExpiresAt WHERE id = @id AND {Valid}",
+            new { id, idleExpiresAt, now = time.GetUtcNow() },
+            cancellationToken);
 
     public ValueTask<StaffSession?> FindAsync(byte[] hash, CancellationToken cancellationToken) => tables.FindAsync(
         $"SELECT {Columns} FROM console_session WHERE hash = @hash AND {Valid}", new { hash, now = time.GetUtcNow() }, Read, cancellationToken);
@@ -37,7 +56,8 @@ internal sealed class SessionStore(Tables tables, TimeProvider time)
         await tables.WriteAsync("DELETE FROM console_session WHERE id = @id", new { id = ColumnText.Cut(id) }, cancellationToken) == 1;
 
     private static StaffSession Read(DbDataReader row) =>
-        new(row.GetString(0), row.GetString(1), row.GetString(2), row.GetString(3).Split(' '), row.Time(4));
+        new(row.GetString(0), row.GetString(1), row.GetString(2), row.GetString(3).Split(' '), row.Time(4),
+            row.TimeOrNull(5));
 }
 
 /// <summary>A browser that is signed in at the console.</summary>
@@ -46,4 +66,7 @@ internal sealed class SessionStore(Tables tables, TimeProvider time)
 /// <param name="Name">The token's or the person's name.</param>
 /// <param name="Scopes">What it may do.</param>
 /// <param name="ExpiresAt">When it ends by itself.</param>
-public sealed record StaffSession(string Id, string Subject, string Name, IReadOnlyList<string> Scopes, DateTimeOffset ExpiresAt);
+/// <param name="IdleExpiresAt">When it ends unless its user is active before then.</param>
+public sealed record StaffSession(
+    string Id, string Subject, string Name, IReadOnlyList<string> Scopes, DateTimeOffset ExpiresAt,
+    DateTimeOffset? IdleExpiresAt = null);

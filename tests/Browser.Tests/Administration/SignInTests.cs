@@ -46,6 +46,28 @@ public sealed class SignInTests
     }
 
     [Fact]
+    public async Task OpenPage_PostponesTheIdleTimeoutByInteraction_ButNotByPolling()
+    {
+        await using var api = await ApiProcess.StartAsync(Stop, "--Sessions:IdleTimeout=00:00:20");
+        using var admin = api.CreateClient();
+        await using var desk = await Desk.OpenAsync(api.BaseAddress, "/console/tokens");
+
+        var initial = await ReadIdleDeadlineAsync();
+        while (await ReadIdleDeadlineAsync() == initial)
+        {
+            await desk.Field("Search").FillAsync($"{Guid.NewGuid()}");
+        }
+
+        await Expect(desk.Main).ToContainTextAsync("Sign in to the console");
+
+        async Task<DateTimeOffset> ReadIdleDeadlineAsync()
+        {
+            var sessions = await admin.GetFromJsonAsync<JsonNode>("/api/sessions", Stop);
+            return (DateTimeOffset)Assert.Single(sessions!["items"]!.AsArray())!["idleExpiresAt"]!;
+        }
+    }
+
+    [Fact]
     public async Task Task20_StartPage_LeadsStaffToEveryPlace_OnAPhone()
     {
         var api = await SharedApi.GetAsync();
