@@ -1,6 +1,7 @@
 using System.Security.Claims;
 using Microsoft.AspNetCore.Authentication;
 using Microsoft.AspNetCore.Authentication.OpenIdConnect;
+using Microsoft.IdentityModel.JsonWebTokens;
 
 namespace Actors.Api.Auth;
 
@@ -32,6 +33,12 @@ internal sealed class OidcOptions : ISettings
     [NotSecret]
     public IReadOnlyList<string> Roles { get; set; } = [];
 
+    /// <summary>
+    /// Whether the provider returns the browser to /console/sign-in after sign-out. Default: false, because providers
+    /// refuse the logout unless that address is registered.
+    /// </summary>
+    public bool ReturnAfterSignOut { get; set; }
+
     public ImmutableArray<string> ScopesOf(ClaimsPrincipal person) =>
         [.. Roles.Select(Parse).Where(role => person.HasClaim(RoleClaim, role.Value)).SelectMany(role => role.Grants).Distinct()];
 
@@ -61,7 +68,9 @@ internal sealed class OidcOptions : ISettings
     }
 }
 
-/// <summary>The authorization code flow with PKCE. It ends in a session of our own; the provider's tokens are not kept.</summary>
+/// <summary>
+/// The authorization code flow with PKCE. It ends in a session of our own; only the ID token is kept, for sign-out.
+/// </summary>
 internal static class OpenIdConnect
 {
     public const string Scheme = "Oidc";
@@ -76,6 +85,9 @@ internal static class OpenIdConnect
         oidc.BackchannelTimeout = TimeSpan.FromSeconds(15);
         // computers at a counter are shared: after a sign-out the provider must not let the next person in unasked
         oidc.Prompt = "login";
+        // max_age obliges the provider to send auth_time, which FreshLogin checks.
+        oidc.MaxAge = TimeSpan.Zero;
+        oidc.SaveTokens = true;
         oidc.MapInboundClaims = false;
         oidc.GetClaimsFromUserInfoEndpoint = true;
         oidc.ClaimActions.MapJsonKey(provider.RoleClaim, provider.RoleClaim);
@@ -92,6 +104,7 @@ internal static class OpenIdConnect
             {
                 var site = context.HttpContext.RequestServices.GetRequiredService<PublicAddress>().Of(context.Request);
                 context.ProtocolMessage.RedirectUri = site + oidc.CallbackPath;
+                context.HttpContext.RequestServices.GetRequiredService<FreshLogin>().Begin(context.Properties);
                 return Task.CompletedTask;
             },
             OnTicketReceived = context => SignInAsync(context, provider),
@@ -104,6 +117,12 @@ internal static class OpenIdConnect
         };
     });
 
+    public static string CallerIdOf(string subject) => ColumnText.Cut($"oidc:{subject}");
+
+    /// <summary>The provider's session id in an ID token or logout token, or null.</summary>
+    public static string? SidOf(JsonWebToken token) =>
+        token.TryGetPayloadValue("sid", out string? sid) && !string.IsNullOrEmpty(sid) ? ColumnText.Cut(sid) : null;
+
     /// <summary>The reason goes to the security log; the visitor reads only that it failed.</summary>
     public static Task RecordFailureAsync(HttpContext http, Exception? failure) => http.RequestServices.GetRequiredService<AuditTrail>().AddProblemAsync(
         new AuditEvent("", http.Connection.RemoteIpAddress?.ToString() ?? "", "OpenID Connect", ColumnText.Cut(failure?.Message ?? ""), "401"));
@@ -113,7 +132,7 @@ internal static class OpenIdConnect
         var (http, person) = (context.HttpContext, context.Principal!);
         var subject = person.FindFirstValue("sub")!;
         var name = person.FindFirstValue("name") ?? person.FindFirstValue("preferred_username") ?? person.FindFirstValue("email") ?? subject;
-        var caller = new Caller(ColumnText.Cut($"oidc:{subject}"), ColumnText.Cut(name), provider.ScopesOf(person));
+        var caller = new Caller(CallerIdOf(subject), ColumnText.Cut(name), provider.ScopesOf(person));
         context.HandleResponse();
         if (caller.Scopes.IsEmpty)
         {
@@ -123,7 +142,18 @@ internal static class OpenIdConnect
             return;
         }
 
-        await http.RequestServices.GetRequiredService<SessionService>().SignInAsync(http, caller);
-        http.Response.Redirect(context.ReturnUri!);
+        try
+        {
+            var freshLogin = http.RequestServices.GetRequiredService<FreshLogin>();
+            var login = await freshLogin.VerifyAsync(caller.Id, context.Properties!, http.RequestAborted);
+            await http.RequestServices.GetRequiredService<SessionService>().SignInAsync(http, caller, login);
+            http.Response.Redirect(context.ReturnUri!);
+        }
+        catch (AuthenticationFailureException failure)
+        {
+            var audit = http.RequestServices.GetRequiredService<AuditTrail>();
+            await audit.AddAsync(caller.At(http), StatusCodes.Status401Unauthorized, failure.Message);
+            http.Response.Redirect(Failed);
+        }
     }
 }

@@ -68,6 +68,8 @@ internal static class AuthExtensions
         services.AddSingleton<TokenService>();
         services.AddSingleton<AdminToken>();
         services.AddSingleton<SessionService>();
+        services.AddSingleton<FreshLogin>();
+        services.AddSingleton<ProviderLogout>();
         services.AddSingleton<TokenUses>();
         services.AddHostedService(provider => provider.GetRequiredService<TokenUses>());
         services.AddSingleton<OpenConnections>();

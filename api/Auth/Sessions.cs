@@ -68,7 +68,7 @@ internal sealed partial class SessionService(
     /// <summary>Behind a proxy that rewrites the host, our own origin is Public:Url.</summary>
     public bool IsFromAnotherSite(HttpRequest request) => BasicPassword.IsSentByAnotherSite(request) && request.Headers.Origin != address.Of(request);
 
-    public async Task SignInAsync(HttpContext http, Caller caller)
+    public async Task SignInAsync(HttpContext http, Caller caller, ProviderLogin? login = null)
     {
         // other tabs may still run on the session that this cookie replaces, and signing out would no longer reach them
         if (http.Request.Cookies[CookieName(http.Request)] is { } old && await store.FindAsync([.. TokenSecret.Hash(old)], http.RequestAborted) is { } replaced)
@@ -83,19 +83,23 @@ internal sealed partial class SessionService(
         {
             IdleExpiresAt = time.GetUtcNow() + options.IdleTimeout,
         };
-        await store.InsertAsync(session, [.. TokenSecret.Hash(secret)], http.RequestAborted);
+        await store.InsertAsync(session, [.. TokenSecret.Hash(secret)], login, http.RequestAborted);
         await audit.AddAsync(caller.At(http), StatusCodes.Status200OK, $"session {session.Id}: {string.Join(' ', caller.Scopes)}");
         http.Response.Cookies.Append(CookieName(http.Request), secret, Cookie(http.Request));
     }
 
-    public async Task SignOutAsync(HttpContext http)
+    /// <summary>Ends the request's session and returns the ID token that opened it, if there is one.</summary>
+    public async Task<string?> SignOutAsync(HttpContext http)
     {
-        if (IdOf(http.User) is { } id)
+        if (IdOf(http.User) is not { } id)
         {
-            await store.DeleteAsync(id, http.RequestAborted);
-            await audit.AddAsync(Caller.Of(http.User).At(http), StatusCodes.Status200OK, $"session {id}");
-            http.Response.Cookies.Delete(CookieName(http.Request), Cookie(http.Request));
+            return null;
         }
+
+        var idToken = await store.DeleteAndGetIdTokenAsync(id, http.RequestAborted);
+        await audit.AddAsync(Caller.Of(http.User).At(http), StatusCodes.Status200OK, $"session {id}");
+        http.Response.Cookies.Delete(CookieName(http.Request), Cookie(http.Request));
+        return idToken;
     }
 
     public Task<ListPage<StaffSession>> ListAsync(Caller caller, ListQuery query, CancellationToken cancellationToken)

@@ -1,23 +1,57 @@
 using Actors.Api.StaffConsole.Shell;
 using Microsoft.AspNetCore.Authentication;
 using Microsoft.AspNetCore.Http.HttpResults;
+using Microsoft.AspNetCore.Mvc;
 
 namespace Actors.Api.StaffConsole;
 
 /// <summary>What sets the session's cookie, which a page cannot do over its websocket.</summary>
 internal static class SignInEndpoints
 {
+    private const int MaxSignInBytes = 4_096;
+    private const int MaxLogoutBytes = 16_384;
+
     public static void MapSignIn(this IEndpointRouteBuilder app)
     {
         var console = app.MapGroup("/console").WithMetadata(new RequiresSession()).ExcludeFromDescription();
         console.MapGet("sign-in", IResult (string? next, string? problem) => new RazorComponentResult<SignInPage>(new { Next = Local(next), Problem = problem }));
         console.MapPost("sign-in", SignInAsync);
         console.MapGet("oidc", ChallengeAsync);
-        console.MapPost("sign-out", async (HttpContext http, SessionService sessions) =>
+        console.MapPost("oidc/backchannel-logout", BackchannelLogoutAsync)
+            .WithMetadata(new RequestSizeLimitAttribute(MaxLogoutBytes));
+        console.MapPost("sign-out", SignOutAsync);
+    }
+
+    private static async Task<IResult> SignOutAsync(HttpContext http, SessionService sessions, ProviderLogout logout)
+    {
+        if (await sessions.SignOutAsync(http) is not { } idToken
+            || await logout.GetEndSessionUrlAsync(http, idToken) is not { } url)
         {
-            await sessions.SignOutAsync(http);
             return Results.Redirect(SessionService.SignInPath);
-        });
+        }
+
+        // A page that refreshes, not a redirect: CSP's form-action also applies to every redirect after a form.
+        return new RazorComponentResult<SignInPage>(new { Next = Local(next: null), EndSessionUrl = url });
+    }
+
+    private static async Task<IResult> BackchannelLogoutAsync(
+        HttpContext http, OidcOptions provider, ProviderLogout logout)
+    {
+        if (provider.Authority is null)
+        {
+            return Problem.NotFound.ToResult();
+        }
+
+        try
+        {
+            await logout.EndSessionsAsync(http, await ReadFieldAsync(http.Request, "logout_token") ?? "");
+            return Results.Ok();
+        }
+        catch (AuthenticationFailureException failure)
+        {
+            await OpenIdConnect.RecordFailureAsync(http, failure);
+            return Results.BadRequest(new { Error = "invalid_request" });
+        }
     }
 
     private static async Task<IResult> SignInAsync(string? next, HttpContext http, TokenService tokens, TokenUses uses, SessionService sessions)
@@ -27,7 +61,8 @@ internal static class SignInEndpoints
             return Problem.Forbidden.ToResult("Sign in on the console's own page.");
         }
 
-        if (await ReadTokenAsync(http.Request) is not { } secret)
+        if (http.Request.ContentLength is not <= MaxSignInBytes
+            || await ReadFieldAsync(http.Request, "token") is not { } secret)
         {
             return Problem.Malformed.ToResult("Send a form with the field 'token'.");
         }
@@ -43,12 +78,12 @@ internal static class SignInEndpoints
         return Results.Redirect(Local(next));
     }
 
-    private static async Task<string?> ReadTokenAsync(HttpRequest request)
+    private static async Task<string?> ReadFieldAsync(HttpRequest request, string name)
     {
         try
         {
-            return request.HasFormContentType && request.ContentLength <= 4_096
-                ? (await request.ReadFormAsync(request.HttpContext.RequestAborted))["token"].FirstOrDefault()
+            return request.HasFormContentType
+                ? (await request.ReadFormAsync(request.HttpContext.RequestAborted))[name].FirstOrDefault()
                 : null;
         }
         catch (Exception failure) when (failure is InvalidDataException or IOException or NotSupportedException)

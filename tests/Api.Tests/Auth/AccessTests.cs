@@ -208,6 +208,7 @@ public sealed class AccessTests : IAsyncLifetime
         console.read              GET    /console/notifications/services
         push.manage+push.send     GET    /console/notifications/write
         anyone                    GET    /console/oidc
+        anyone                    POST   /console/oidc/backchannel-logout
         permits.read              GET    /console/permits
         permits.read              GET    /console/permits/departments
         permits.read              GET    /console/permits/problems

@@ -11,8 +11,8 @@ public sealed class SignInTests
     [Fact]
     public async Task Task15_SignIn_AtTheProvider_GrantsWhatRolesSay()
     {
-        // another site than 127.0.0.1, as far as cookies go
-        var authority = $"http://localhost:{LoopbackPorts.Next()}";
+        await using var provider = new IdentityProvider();
+        var authority = provider.Issuer;
         await using var api = await ApiProcess.StartAsync(
             Stop, $"--Oidc:Authority={authority}", "--Oidc:ClientId=actors", $"--Oidc:ClientSecret={IdentityProvider.Secret}",
             "--Oidc:Roles:0=events=tallying", "--Oidc:Roles:1=security=audit.read");
@@ -21,7 +21,7 @@ public sealed class SignInTests
         await Expect(desk.Main).ToContainTextAsync("Signing in with your account failed");
         await desk.Page.CheckAppearanceAsync("console-sign-in");
 
-        await using var provider = await IdentityProvider.StartAsync(authority, new Uri(api.BaseAddress, "/console/oidc/callback"));
+        await provider.StartAsync(api.BaseAddress);
         await SignInAsync("Mallory", "admin");
         await Expect(desk.Main).ToContainTextAsync("Your account has no role here");
         await desk.Page.GotoAsync("/console/oidc/callback?code=forged&state=forged");
@@ -42,6 +42,42 @@ public sealed class SignInTests
             await desk.Field("Name").FillAsync(name);
             await desk.Field("Roles").FillAsync(roles);
             await desk.ClickAsync("Continue");
+        }
+    }
+
+    [Fact]
+    public async Task SignOut_HereOrAtTheProvider_EndsBothSessions()
+    {
+        await using var provider = new IdentityProvider { PushedRequests = true };
+        await using var api = await ApiProcess.StartAsync(
+            Stop,
+            $"--Oidc:Authority={provider.Issuer}",
+            "--Oidc:ClientId=actors",
+            $"--Oidc:ClientSecret={IdentityProvider.Secret}",
+            "--Oidc:Roles=staff=admin",
+            "--Oidc:ReturnAfterSignOut=true");
+        await provider.StartAsync(api.BaseAddress);
+        await using var desk = await Desk.OpenAsync(api.BaseAddress, token: null);
+
+        await SignInAsync("Ada");
+        await desk.GoAsync("Sign out");
+        await desk.ClickAsync("Sign out");
+        await Expect(desk.Page).ToHaveURLAsync($"{api.BaseAddress}console/sign-in");
+        Assert.DoesNotContain(await desk.Page.Context.CookiesAsync(), cookie => cookie.Name == "_session");
+
+        await SignInAsync("Bob");
+        var providerTab = await desk.Page.Context.NewPageAsync();
+        await providerTab.GotoAsync($"{provider.Issuer}/session/end");
+        await providerTab.GetByRole(AriaRole.Button).ClickAsync();
+        await Expect(desk.Main).ToContainTextAsync("Sign in to the console");
+
+        async Task SignInAsync(string name)
+        {
+            await desk.ClickAsync(WithAccount);
+            await desk.Field("Name").FillAsync(name);
+            await desk.Field("Roles").FillAsync("staff");
+            await desk.ClickAsync("Continue");
+            await Expect(desk.Page.Locator("#menu")).ToContainTextAsync(name);
         }
     }
 

@@ -106,8 +106,8 @@ public abstract class TokenStoreConformance<THarness> : StorageConformance<THarn
     {
         var sessions = Storage.Service<SessionStore>();
         await Store.InsertAsync(Token("a"), Cancel);
-        await sessions.InsertAsync(new("1", "a", "Ada", ["admin"], Now.AddHours(1)), [1], Cancel);
-        await sessions.InsertAsync(new("2", "oidc:b", "100% Bob", ["admin"], Now.AddHours(1)), [2], Cancel);
+        await sessions.InsertAsync(new("1", "a", "Ada", ["admin"], Now.AddHours(1)), [1], login: null, Cancel);
+        await sessions.InsertAsync(new("2", "oidc:b", "100% Bob", ["admin"], Now.AddHours(1)), [2], login: null, Cancel);
         Assert.Equal(2, (await sessions.ListAsync(new(Limit: 1), Cancel)).Total);
         Assert.Equal("2", Assert.Single((await sessions.ListAsync(new("%\0"), Cancel)).Items).Id);
 
@@ -130,6 +130,24 @@ public abstract class TokenStoreConformance<THarness> : StorageConformance<THarn
 
         Assert.Equal("a", Assert.Single(await Store.FindEndedAsync(["a"], Cancel)));
         Assert.True(await Store.InsertFirstAsync(Token("b", "admin"), "admin", Cancel));
+    }
+
+    [Fact]
+    public async Task ProviderLogin_IsUsedOnce_AndItsSessionEndsBySidOrSubject()
+    {
+        var sessions = Storage.Service<SessionStore>();
+        Assert.True(await sessions.TryUseLoginAsync("oidc:a", 100, Cancel));
+        Assert.False(await sessions.TryUseLoginAsync("oidc:a", 100, Cancel));
+        foreach (var number in (byte[])[1, 2, 3])
+        {
+            var session = new StaffSession($"{number}", "oidc:a", "Ada", ["admin"], Now.AddHours(1));
+            await sessions.InsertAsync(session, [number], new("token", $"sid-{number}", number * 100), Cancel);
+            await sessions.ExtendAsync(session.Id, Now.AddMinutes(30), Cancel);
+        }
+
+        Assert.Equal("2", Assert.Single(await sessions.DeleteByProviderLogoutAsync("", "sid-2", 250, Cancel)).Id);
+        Assert.Equal("1", Assert.Single(await sessions.DeleteByProviderLogoutAsync("oidc:a", "", 250, Cancel)).Id);
+        Assert.Equal("token", await sessions.DeleteAndGetIdTokenAsync("3", Cancel));
     }
 
     private ApiToken Token(string id, params ImmutableArray<string> scopes) =>

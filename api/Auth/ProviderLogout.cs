@@ -1,0 +1,112 @@
+using Microsoft.AspNetCore.Authentication;
+using Microsoft.AspNetCore.Authentication.OpenIdConnect;
+using Microsoft.AspNetCore.WebUtilities;
+using Microsoft.IdentityModel.JsonWebTokens;
+using Microsoft.IdentityModel.Protocols.OpenIdConnect;
+using Microsoft.IdentityModel.Tokens;
+
+namespace Actors.Api.Auth;
+
+/// <summary>OpenID Connect RP-Initiated Logout 1.0 and Back-Channel Logout 1.0.</summary>
+internal sealed class ProviderLogout(
+    OidcOptions provider,
+    IOptionsMonitor<OpenIdConnectOptions> handlerOptions,
+    SessionStore sessions,
+    AuditTrail audit,
+    PublicAddress address,
+    TimeProvider time)
+{
+    private const string LogoutEvent = "http://schemas.openid.net/event/backchannel-logout";
+
+    /// <summary>How far the <c>iat</c> of a logout token may be from our clock: skew and delayed delivery.</summary>
+    private const int MaxAgeSeconds = 10 * 60;
+
+    private OpenIdConnectOptions Handler => handlerOptions.Get(OpenIdConnect.Scheme);
+
+    /// <summary>The URL that ends the provider's session; null if it has none or cannot be reached.</summary>
+    public async Task<string?> GetEndSessionUrlAsync(HttpContext http, string idToken)
+    {
+        if (provider.Authority is null)
+        {
+            return null;
+        }
+
+        OpenIdConnectConfiguration configuration;
+        try
+        {
+            configuration = await Handler.ConfigurationManager!.GetConfigurationAsync(http.RequestAborted);
+        }
+        catch (InvalidOperationException failure)
+        {
+            await OpenIdConnect.RecordFailureAsync(http, failure);
+            return null;
+        }
+
+        if (string.IsNullOrEmpty(configuration.EndSessionEndpoint))
+        {
+            return null;
+        }
+
+        var query = new Dictionary<string, string?> { ["id_token_hint"] = idToken, ["client_id"] = provider.ClientId };
+        if (provider.ReturnAfterSignOut)
+        {
+            query["post_logout_redirect_uri"] = address.Of(http.Request) + SessionService.SignInPath;
+        }
+
+        return QueryHelpers.AddQueryString(configuration.EndSessionEndpoint, query);
+    }
+
+    /// <summary>Ends the sessions that a logout token names. Their pages close within a second.</summary>
+    /// <exception cref="AuthenticationFailureException">The token is invalid.</exception>
+    public async Task EndSessionsAsync(HttpContext http, string logoutToken)
+    {
+        var token = await ValidateAsync(logoutToken);
+        var subject = string.IsNullOrEmpty(token.Subject) ? "" : OpenIdConnect.CallerIdOf(token.Subject);
+        var sid = OpenIdConnect.SidOf(token) ?? "";
+        var issuedAt = token.GetPayloadValue<long>("iat");
+        var ended = await sessions.DeleteByProviderLogoutAsync(subject, sid, issuedAt, CancellationToken.None);
+        foreach (var session in ended)
+        {
+            var user = new Caller(session.Subject, session.Name, []).At(http);
+            await audit.AddAsync(user, StatusCodes.Status200OK, $"session {session.Id}");
+        }
+    }
+
+    private static void Require(bool condition, string fault)
+    {
+        if (!condition)
+        {
+            throw new AuthenticationFailureException($"The logout token {fault}.");
+        }
+    }
+
+    private static bool HasLogoutEvent(JsonWebToken token) =>
+        token.TryGetPayloadValue("events", out JsonElement events)
+        && events.ValueKind is JsonValueKind.Object
+        && events.TryGetProperty(LogoutEvent, out var logout)
+        && logout.ValueKind is JsonValueKind.Object;
+
+    /// <summary>Back-Channel Logout 1.0, section 2.6.</summary>
+    private async Task<JsonWebToken> ValidateAsync(string logoutToken)
+    {
+        var result = await new JsonWebTokenHandler().ValidateTokenAsync(logoutToken, new TokenValidationParameters
+        {
+            // Supplies the issuer and the signing keys, and reloads the keys after a rotation.
+            ConfigurationManager = (BaseConfigurationManager)Handler.ConfigurationManager!,
+            ValidAudience = provider.ClientId,
+            // exp became mandatory only with the errata of 2023. It is validated when present.
+            RequireExpirationTime = false,
+        });
+        Require(result.IsValid, $"is invalid: {result.Exception?.Message}");
+
+        var token = (JsonWebToken)result.SecurityToken;
+        var now = time.GetUtcNow().ToUnixTimeSeconds();
+        Require(token.TryGetPayloadValue("iat", out long issuedAt), "has no iat");
+        Require(issuedAt >= now - MaxAgeSeconds && issuedAt <= now + MaxAgeSeconds, "was not issued recently");
+        Require(!string.IsNullOrEmpty(token.Id), "has no jti");
+        Require(!string.IsNullOrEmpty(token.Subject) || OpenIdConnect.SidOf(token) is not null, "has no sub or sid");
+        Require(HasLogoutEvent(token), "has no logout event");
+        Require(!token.TryGetClaim("nonce", out _), "has a nonce");
+        return token;
+    }
+}

@@ -1,0 +1,120 @@
+using System.Buffers.Text;
+using System.Diagnostics;
+using System.Security.Cryptography;
+
+namespace Actors.TestKit;
+
+/// <summary>
+/// A real OpenID Connect provider (npm oidc-provider) in a process of its own. Its login page asks for a name and
+/// roles; the subject is <c>id-</c> and the name.
+/// </summary>
+public sealed class IdentityProvider : IAsyncDisposable
+{
+    public const string Secret = "the-client-secret";
+    private const string KeyId = "test-key";
+
+    private static readonly string s_folder = Path.Combine(Shell.Repository, "tests", "identity-provider");
+    private static readonly SemaphoreSlim s_installing = new(1, 1);
+
+    private readonly RSA _key = RSA.Create(2048);
+    private Process? _process;
+
+    /// <summary>On <c>localhost</c>, which for cookies is another site than 127.0.0.1.</summary>
+    public string Issuer { get; } = $"http://localhost:{LoopbackPorts.Next()}";
+
+    /// <summary>Whether it offers pushed authorization requests (RFC 9126).</summary>
+    public bool PushedRequests { get; init; }
+
+    /// <summary>Whether it has an <c>end_session_endpoint</c>.</summary>
+    public bool EndSession { get; init; } = true;
+
+    /// <summary>Whether ID tokens have <c>auth_time</c> even if the request did not ask for a new login.</summary>
+    public bool AlwaysSendsAuthTime { get; init; }
+
+    /// <summary>Starts the provider with the client <c>actors</c> registered for a site.</summary>
+    public async Task StartAsync(Uri site)
+    {
+        await InstallAsync();
+        var settings = new
+        {
+            Issuer,
+            Site = site.GetLeftPart(UriPartial.Authority),
+            Secret,
+            Key = ToJwk(_key.ExportParameters(includePrivateParameters: true)),
+            PushedRequests,
+            EndSession,
+            AlwaysSendsAuthTime,
+        };
+        var json = JsonSerializer.Serialize(settings, JsonSerializerOptions.Web);
+        _process = Process.Start(new ProcessStartInfo("node", ["server.mjs", json])
+        {
+            WorkingDirectory = s_folder,
+            UseShellExecute = false,
+            RedirectStandardInput = true,
+            RedirectStandardOutput = true,
+            RedirectStandardError = true,
+        })!;
+        if (await _process.StandardOutput.ReadLineAsync() is null)
+        {
+            throw new InvalidOperationException(await _process.StandardError.ReadToEndAsync());
+        }
+    }
+
+    /// <summary>Moves the provider's clock; the clock of the API stays as it is.</summary>
+    public async Task AdvanceClockAsync(int seconds)
+    {
+        using var client = new HttpClient();
+        await client.GetStringAsync(new Uri($"{Issuer}/advance-clock?seconds={seconds}"));
+    }
+
+    /// <summary>A JWT with these claims, signed with the provider's key unless another one is given.</summary>
+    public string Sign(JsonObject claims, RSA? key = null)
+    {
+        var header = Encoding.UTF8.GetBytes($$"""{"alg":"RS256","typ":"logout+jwt","kid":"{{KeyId}}"}""");
+        var payload = Encoding.UTF8.GetBytes(claims.ToJsonString());
+        var content = $"{Base64Url.EncodeToString(header)}.{Base64Url.EncodeToString(payload)}";
+        var signature = (key ?? _key).SignData(
+            Encoding.ASCII.GetBytes(content), HashAlgorithmName.SHA256, RSASignaturePadding.Pkcs1);
+        return $"{content}.{Base64Url.EncodeToString(signature)}";
+    }
+
+    public async ValueTask DisposeAsync()
+    {
+        if (_process is { HasExited: false })
+        {
+            _process.Kill();
+            await _process.WaitForExitAsync(CancellationToken.None);
+        }
+
+        _process?.Dispose();
+        _key.Dispose();
+    }
+
+    private static async Task InstallAsync()
+    {
+        await s_installing.WaitAsync();
+        try
+        {
+            await new Shell(s_folder).RunAsync(
+                "[ -d node_modules/oidc-provider ] || npm ci --no-progress --loglevel=error", CancellationToken.None);
+        }
+        finally
+        {
+            s_installing.Release();
+        }
+    }
+
+    private static object ToJwk(RSAParameters key) => new
+    {
+        kty = "RSA",
+        kid = KeyId,
+        n = Base64Url.EncodeToString(key.Modulus),
+        e = Base64Url.EncodeToString(key.Exponent),
+        d = Base64Url.EncodeToString(key.D),
+        p = Base64Url.EncodeToString(key.P),
+        q = Base64Url.EncodeToString(key.Q),
+        dp = Base64Url.EncodeToString(key.DP),
+        dq = Base64Url.EncodeToString(key.DQ),
+        qi = Base64Url.EncodeToString(key.InverseQ),
+    };
+}
