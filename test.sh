@@ -37,6 +37,7 @@ need pdftoppm poppler-utils
 need socat socat
 need ss iproute2
 need bwrap bubblewrap
+/usr/bin/python3 -c "import seccomp" 2>/dev/null || missing+=(python3-seccomp)
 need vips libvips-tools
 need img2pdf img2pdf
 need gs ghostscript

@@ -13,7 +13,7 @@ ARG DEBIAN_IMAGE=docker.io/library/debian:12-slim
 FROM $DEBIAN_IMAGE AS converter
 # Liberation, Carlito and Caladea have the measures of Microsoft's fonts, so that pages break where they did.
 RUN mkdir -p /usr/share/man/man1 && apt-get update -qq && DEBIAN_FRONTEND=noninteractive apt-get install -y -qq --no-install-recommends \
-        tini socat libvips-tools img2pdf poppler-utils ghostscript cups-filters-core-drivers \
+        tini socat python3-seccomp libvips-tools img2pdf poppler-utils ghostscript cups-filters-core-drivers \
         libreoffice-writer-nogui libreoffice-calc-nogui libreoffice-impress-nogui \
         fonts-dejavu-core fonts-liberation2 fonts-crosextra-carlito fonts-crosextra-caladea >/dev/null \
     && rm -rf /var/lib/apt/lists/* /var/cache/apt && install -d -o 1655 -g 1655 /converter

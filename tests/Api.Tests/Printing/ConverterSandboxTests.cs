@@ -1,0 +1,92 @@
+namespace Actors.Api.Tests.Printing;
+
+/// <summary>What a document can do after it has taken over a conversion, in both modes of convert.sh.</summary>
+public sealed class ConverterSandboxTests : IDisposable
+{
+    /// <summary>Starts at most 300 processes, reports how many it got, and leaves them running.</summary>
+    private const string StartProcesses = """
+        perl -e 'for (1..300) { $p = fork // last; $p or sleep(20), exit; $n++ } print "started $n"' >out.pdf
+        """;
+
+    private const string Nest = "if unshare -U true; then echo nested; else echo denied; fi >out.pdf";
+
+    /// <summary>Sends a request and prints the answer. It keeps the connection open, as the server does.</summary>
+    private const string Ask =
+        "echo 'pdf 0 fit color' | socat -t 60 - UNIX-CONNECT:socket,shut-none,retry=300,interval=0.1";
+
+    private readonly Samples _folder = new();
+
+    public void Dispose() => _folder.Dispose();
+
+    [Theory]
+    [InlineData("box")]
+    [InlineData("box without root")]
+    [InlineData("listen")]
+    public async Task Conversion_ThatStartsHundredsOfProcesses_IsLimited(string mode)
+    {
+        var answer = await ConvertAsync(mode, StartProcesses);
+
+        Assert.InRange(int.Parse(answer.Split("started ")[1], CultureInfo.InvariantCulture), 64, 128);
+    }
+
+    [Theory]
+    [InlineData("box")]
+    [InlineData("box without root")]
+    [InlineData("listen")]
+    public async Task Conversion_ThatCreatesAUserNamespace_IsDenied(string mode) =>
+        Assert.Equal("7\ndenied", await ConvertAsync(mode, Nest));
+
+    [Fact]
+    public async Task Listener_WhenTheServerDisconnects_StopsTheConversionAndTakesTheNext()
+    {
+        // The first conversion only ends when it is killed, and the script's own time limit is out of reach.
+        await WriteScriptAsync($"cd {_folder.Folder}; mkdir started && sleep 600; echo next >$work/out.pdf");
+
+        var answer = await ListenAsync($$"""
+            { echo 'pdf 0 fit color'; until [ -d started ] || [ $SECONDS -gt 60 ]; do sleep 0.1; done; } |
+                socat -u - UNIX-CONNECT:socket,retry=300,interval=0.1
+            {{Ask}}
+            """);
+
+        Assert.Equal("5\nnext", answer);
+    }
+
+    /// <summary>A command prefix that switches to a user without any other process.</summary>
+    private static string AsNewUser()
+    {
+        Assert.SkipUnless(Environment.IsPrivilegedProcess, "Switching to another user needs root.");
+        var id = Random.Shared.Next(40_000, 60_000);
+        return $"setpriv --reuid {id} --regid {id} --clear-groups";
+    }
+
+    private async Task<string> ConvertAsync(string mode, string commands)
+    {
+        await WriteScriptAsync(commands);
+        if (mode is "listen")
+        {
+            return await ListenAsync(Ask);
+        }
+
+        var user = mode is "box" ? "" : AsNewUser();
+        return await _folder.RunAsync($"echo 'pdf 0 fit color' | {user} env -i PATH=/usr/bin bash convert.sh --box");
+    }
+
+    private Task<string> ListenAsync(string client) => _folder.RunAsync($$"""
+        {{AsNewUser()}} bash convert.sh --listen $PWD/socket >log 2>&1 &
+        listener=$!
+        trap 'kill $listener' EXIT
+        {{client}}
+        """);
+
+    /// <summary>Copies the script, with commands in place of the conversion and a work folder of its own.</summary>
+    private async Task WriteScriptAsync(string commands)
+    {
+        var path = Path.Combine(Shell.Repository, "api/Printing/convert.sh");
+        var script = (await File.ReadAllTextAsync(path, TestContext.Current.CancellationToken))
+            .Replace("""convert "${@:2}" ;;""", $"{commands} ;;", StringComparison.Ordinal)
+            .Replace("seconds=45", "seconds=120", StringComparison.Ordinal)
+            .Replace("/tmp/actors-convert", $"/tmp/actors-convert-{Guid.NewGuid():N}", StringComparison.Ordinal);
+        await _folder.WriteAsync("convert.sh", Encoding.UTF8.GetBytes(script));
+        await _folder.RunAsync("chmod a+rwx . && chmod a+r convert.sh");
+    }
+}
