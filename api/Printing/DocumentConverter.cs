@@ -56,7 +56,7 @@ internal sealed partial class DocumentConverter(IOptions<PrintingOptions> option
     /// <returns>The PDF's length; 0 when the file could not be converted within the limits.</returns>
     /// <exception cref="TimeoutException">Too many files wait.</exception>
     /// <exception cref="IOException">The converter is away.</exception>
-    public async Task<long> ConvertAsync(string path, string format, PrintTicket ticket, string person, CancellationToken cancellationToken)
+    public async Task<long> ConvertAsync(SpoolFile spool, string format, PrintTicket ticket, string person, CancellationToken cancellationToken)
     {
         using var timeout = new CancellationTokenSource(s_patience, time);
         using var both = CancellationTokenSource.CreateLinkedTokenSource(cancellationToken, timeout.Token);
@@ -66,9 +66,9 @@ internal sealed partial class DocumentConverter(IOptions<PrintingOptions> option
             await (turn.IsAcquired ? _places.WaitAsync(both.Token) : throw new TimeoutException("Too many files of one person wait to be converted."));
             try
             {
-                await using var file = new FileStream(path, FileMode.Open, FileAccess.ReadWrite, FileShare.None, bufferSize: 0, FileOptions.Asynchronous);
-                // a converter goes on when the client has left, so the turn is kept until it has answered
-                return await AskAsync($"{format} {file.Length} {(ticket.Fill ? "fill" : "fit")} {(ticket.Gray ? "gray" : "color")}", file, options.Value.MaxSize, timeout.Token);
+                await using var file = spool.Open();
+                // Cancelling kills the box or closes the connection, and either ends the conversion.
+                return await AskAsync($"{format} {file.Length} {(ticket.Fill ? "fill" : "fit")} {(ticket.Gray ? "gray" : "color")}", file, options.Value.MaxSize, both.Token);
             }
             finally
             {
@@ -177,7 +177,7 @@ internal sealed partial class DocumentConverter(IOptions<PrintingOptions> option
             }
             finally
             {
-                box.Kill();
+                box.Kill(entireProcessTree: true);
             }
         }
         catch (Exception failure) when (failure is SocketException or Win32Exception)

@@ -47,15 +47,17 @@ internal static class DocumentFormats
     }
 
     /// <summary>Rewrites a text file as UTF-8; false when it is no text. What is not Western is taken for Cyrillic, the printing pages' other script.</summary>
-    public static async Task<bool> ToUtf8Async(string path, CancellationToken cancellationToken)
+    public static async Task<bool> ToUtf8Async(SpoolFile spool, CancellationToken cancellationToken)
     {
-        var bytes = new ReadOnlySequence<byte>(await File.ReadAllBytesAsync(path, cancellationToken));
+        var bytes = new ReadOnlySequence<byte>(await File.ReadAllBytesAsync(spool.Path, cancellationToken));
         if ((!new Charset(declared: null).TryRead(bytes, out var utf8) && !Charset.Named("windows-1251")!.TryRead(bytes, out utf8)) || utf8.Span.Contains((byte)0))
         {
             return false;
         }
 
-        await File.WriteAllBytesAsync(path, utf8, cancellationToken);
+        await using var file = spool.Open();
+        file.SetLength(0);
+        await file.WriteAsync(utf8, cancellationToken);
         return true;
     }
 

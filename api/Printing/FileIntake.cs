@@ -10,7 +10,8 @@ internal sealed record Intake(PrintFileInfo? File, PrintAnswer? Refused = null)
 
 /// <summary>The steps by which a document becomes a file with a pin, whether it was uploaded, printed or mailed.</summary>
 internal sealed class FileIntake(
-    IGrainFactory grains, IFileStore store, UploadQuota quota, PdfCheckers checkers, DocumentConverter converter, TimeProvider time, IOptions<PrintingOptions> options)
+    IGrainFactory grains, IFileStore store, UploadQuota quota, UploadSpool spools, PdfCheckers checkers,
+    DocumentConverter converter, TimeProvider time, IOptions<PrintingOptions> options)
 {
     /// <summary>A raster is several times as large as its PDF.</summary>
     public const int RasterFactor = 4;
@@ -19,8 +20,9 @@ internal sealed class FileIntake(
     /// <summary>In the name of a content, which nobody can guess.</summary>
     private const int RandomSymbols = 128;
 
-    /// <summary>A path for a document that is being received; the caller deletes it.</summary>
-    public string NewSpool() => Path.Combine(store.Spool, $"{Guid.NewGuid():N}.part");
+    /// <inheritdoc cref="UploadSpool.Create"/>
+    public SpoolFile NewSpool(Guid file, PrintOwner? owner, string? address, UploadOrigin origin) =>
+        spools.Create(file, owner, address, origin);
 
     /// <summary>Draws a pin.</summary>
     /// <param name="address">What it counts for beside its owner; see <see cref="UploadQuota.AddressOf"/>.</param>
@@ -45,14 +47,14 @@ internal sealed class FileIntake(
 
     /// <summary>Gives a file its content.</summary>
     /// <param name="conversion">Null where only a PDF is taken, as in print-api's contract.</param>
-    public async Task<Intake> AcceptAsync(PrintFileInfo file, string spool, PrintTicket? conversion, string? address, CancellationToken cancellationToken)
+    public async Task<Intake> AcceptAsync(PrintFileInfo file, SpoolFile spool, PrintTicket? conversion, string? address, CancellationToken cancellationToken)
     {
         var (pages, refused) = await PrepareAsync(spool, file.Name, conversion, file.Owner, address, cancellationToken);
-        return refused is not null ? Intake.Of(refused) : await StoreAsync(file, spool, pages, conversion is null ? FileBody.ExtensionOf(file.Name) : null, address);
+        return refused is not null ? Intake.Of(refused) : await StoreAsync(file, spool, pages, conversion is null ? FileBody.ExtensionOf(file.Name) : null);
     }
 
     /// <summary>All steps at once; after a refusal nothing is kept. Pages that the document does not have are left out, as printers do.</summary>
-    public async Task<Intake> AddAsync(PrintOwner owner, PrinterJob job, string source, string spool, string? address, CancellationToken cancellationToken)
+    public async Task<Intake> AddAsync(PrintOwner owner, PrinterJob job, string source, SpoolFile spool, string? address, CancellationToken cancellationToken)
     {
         var (pages, refused) = await PrepareAsync(spool, job.Name, job.Ticket, owner, address, cancellationToken);
         if (refused is not null || PageRanges.Within(job.Ticket.Options.Pages, pages) is not { } ranges)
@@ -61,7 +63,7 @@ internal sealed class FileIntake(
         }
 
         var reserved = await ReserveAsync(new(job.File, job.Name, source, owner, job.Ticket.Options with { Pages = ranges }), address, cancellationToken);
-        var stored = reserved.File is null ? reserved : await StoreAsync(reserved.File, spool, pages, extension: null, address);
+        var stored = reserved.File is null ? reserved : await StoreAsync(reserved.File, spool, pages, extension: null);
         if (reserved.File is not null && stored.File is null)
         {
             await RemoveAsync(reserved.File);
@@ -78,7 +80,7 @@ internal sealed class FileIntake(
 
     /// <summary>Makes a PDF of the spool where it is none, and counts its pages.</summary>
     private async Task<(int Pages, PrintAnswer? Refused)> PrepareAsync(
-        string spool, string name, PrintTicket? conversion, PrintOwner? owner, string? address, CancellationToken cancellationToken)
+        SpoolFile spool, string name, PrintTicket? conversion, PrintOwner? owner, string? address, CancellationToken cancellationToken)
     {
         var person = owner is null ? address : $"member {owner.Id}";
         if (conversion is not null && await ConvertAsync(spool, name, conversion, person ?? "", cancellationToken) is { } refused)
@@ -86,14 +88,14 @@ internal sealed class FileIntake(
             return (0, refused);
         }
 
-        var check = await checkers.CountPagesAsync(spool, person, cancellationToken);
+        var check = await checkers.CountPagesAsync(spool.Path, person, cancellationToken);
         return check.Pages is { } pages ? (pages, null) : (0, new(check.IsTruncated ? PrintProblems.Truncated : PrintProblems.Corrupted));
     }
 
-    private async Task<PrintAnswer?> ConvertAsync(string spool, string name, PrintTicket ticket, string person, CancellationToken cancellationToken)
+    private async Task<PrintAnswer?> ConvertAsync(SpoolFile spool, string name, PrintTicket ticket, string person, CancellationToken cancellationToken)
     {
-        var format = DocumentFormats.Of(spool, name);
-        if (new FileInfo(spool).Length > options.Value.MaxSize * (DocumentFormats.Rasters.Contains(format!) ? RasterFactor : 1))
+        var format = DocumentFormats.Of(spool.Path, name);
+        if (new FileInfo(spool.Path).Length > options.Value.MaxSize * (DocumentFormats.Rasters.Contains(format!) ? RasterFactor : 1))
         {
             return PrintProblems.SizeExceeded(options.Value);
         }
@@ -111,7 +113,7 @@ internal sealed class FileIntake(
         }
 
         // Ghostscript would make blank pages of a damaged or locked PDF
-        if (format is DocumentFormats.Pdf && await checkers.CountPagesAsync(spool, person, cancellationToken) is { Pages: null })
+        if (format is DocumentFormats.Pdf && await checkers.CountPagesAsync(spool.Path, person, cancellationToken) is { Pages: null })
         {
             return new(PrintProblems.Corrupted);
         }
@@ -120,7 +122,7 @@ internal sealed class FileIntake(
         return length == 0 ? new(PrintProblems.NotConverted) : length > options.Value.MaxSize ? PrintProblems.SizeExceeded(options.Value) : null;
     }
 
-    private async Task<Intake> StoreAsync(PrintFileInfo file, string spool, int pages, string? extension, string? address)
+    private async Task<Intake> StoreAsync(PrintFileInfo file, SpoolFile spool, int pages, string? extension)
     {
         // asked before it is stored, so that what cannot be accepted is not; asked again when it is
         if (PageRanges.Judge(pages, file.Options, options.Value.MaxPageCount) is not PrintFileStatus.Done and var status)
@@ -128,28 +130,27 @@ internal sealed class FileIntake(
             return Intake.Of(PrintProblems.Of(status, file.Pin, options.Value));
         }
 
-        var length = new FileInfo(spool).Length;
-        return await quota.StoreAsync(address, file, length, async () =>
+        var length = new FileInfo(spool.Path).Length;
+        await spool.CountUntilAsync(file.ExpiresAt);
+        var name = $"{time.GetUtcNow().UtcDateTime:yyyy-MM-dd}-{RandomNumberGenerator.GetString(options.Value.PinSymbols, RandomSymbols)}.{extension ?? "pdf"}";
+        await store.SaveAsync(name, spool.Path, CancellationToken.None);
+        var (grain, command) = (grains.GetPrintFileGrain(file.Pin), new AcceptPrintContent(name, pages, length));
+        var outcome = await Retry.UntilAnsweredAsync(_ => grain.AcceptAsync(command), PrintService.Patience, time, CancellationToken.None);
+        if (outcome.Status is PrintFileStatus.Done)
         {
-            var name = $"{time.GetUtcNow().UtcDateTime:yyyy-MM-dd}-{RandomNumberGenerator.GetString(options.Value.PinSymbols, RandomSymbols)}.{extension ?? "pdf"}";
-            await store.SaveAsync(name, spool, CancellationToken.None);
-            var (grain, command) = (grains.GetPrintFileGrain(file.Pin), new AcceptPrintContent(name, pages, length));
-            var outcome = await Retry.UntilAnsweredAsync(_ => grain.AcceptAsync(command), PrintService.Patience, time, CancellationToken.None);
-            if (outcome.Status is PrintFileStatus.Done)
-            {
-                return new(outcome.File);
-            }
+            spool.MarkStored();
+            return new(outcome.File);
+        }
 
-            await store.DeleteAsync(name, CancellationToken.None);
-            return Intake.Of(PrintProblems.Of(outcome.Status, file.Pin, options.Value));
-        });
+        await store.DeleteAsync(name, CancellationToken.None);
+        return Intake.Of(PrintProblems.Of(outcome.Status, file.Pin, options.Value));
     }
 }
 
 /// <summary>
 /// How many files, and how many bytes, a member and an address may have here at once. What comes to nothing counts for a while
-/// only, so that nobody is locked out by what failed, or by what others began in his name; where a process ends amid an upload,
-/// that counts until the file's time is over.
+/// only, so that nobody is locked out by what failed, or by what others began in his name.
+/// <see cref="SpoolFile"/> counts the bytes.
 /// </summary>
 internal sealed class UploadQuota(KeptFiles kept, IOptions<PrintingOptions> options, TimeProvider time)
 {
@@ -170,26 +171,6 @@ internal sealed class UploadQuota(KeptFiles kept, IOptions<PrintingOptions> opti
         }
 
         return true;
-    }
-
-    /// <summary>Has a content stored, for which there must be room.</summary>
-    public async Task<Intake> StoreAsync(string? address, PrintFileInfo file, long bytes, Func<Task<Intake>> store)
-    {
-        // under an id of its own: another upload of the same file may be under way
-        var upload = Guid.NewGuid();
-        var sum = await KeepAsync(address, upload, file.Id, file.Owner, bytes, file.ExpiresAt);
-        var stored = Intake.Of(PrintProblems.TooMuchKept);
-        try
-        {
-            return stored = sum is null || (sum.MemberBytes <= options.Value.MemberBytes && sum.AddressBytes <= options.Value.AddressBytes) ? await store() : stored;
-        }
-        finally
-        {
-            if (stored.File is null && sum is not null)
-            {
-                await ForgetAsync(upload);
-            }
-        }
     }
 
     /// <summary>The file is there no more.</summary>

@@ -239,7 +239,11 @@ internal sealed partial class IppPrinter(
         await using var unpacked = call.Request.Text("compression") is "gzip" ? new GZipStream(body, CompressionMode.Decompress, leaveOpen: true) : null;
         try
         {
-            return await printers.ReceiveAsync(call.Printer, job, "ipp", unpacked ?? body, UploadQuota.AddressOf(call.Http), call.Http.RequestAborted);
+            // A client retries with a new job, so the key is the printer.
+            var origin = new UploadOrigin($"printer {call.Printer.Id}", call.Http.Abort);
+            return await printers.ReceiveAsync(
+                call.Printer, job, "ipp", unpacked ?? body, UploadQuota.AddressOf(call.Http), origin,
+                call.Http.RequestAborted);
         }
         catch
         {

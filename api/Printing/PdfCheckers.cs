@@ -50,7 +50,8 @@ internal sealed partial class PdfCheckers(TimeProvider time, ILogger<PdfCheckers
             checker ??= PdfChecker.Start();
             _all[checker] = true;
             // a process that has just started needs a moment for itself
-            var pages = await checker.CountPagesAsync(path, isNew ? 2 * TimePerFile : TimePerFile, time);
+            var pages = await checker.CountPagesAsync(
+                path, isNew ? 2 * TimePerFile : TimePerFile, time, cancellationToken);
             _idle.Push(checker);
             checker = null;
             return pages;
@@ -148,12 +149,16 @@ internal sealed class PdfChecker(Process process) : IDisposable
     /// <param name="allowed">How much time of a processor it may cost.</param>
     /// <exception cref="IOException">It cost more, or the process ended over it. The process is of no more use.</exception>
     /// <exception cref="TimeoutException">The process got no time to answer; it is of no more use.</exception>
-    public async Task<PdfCheck> CountPagesAsync(string path, TimeSpan allowed, TimeProvider time)
+    /// <exception cref="OperationCanceledException">The process is still busy and must be disposed.</exception>
+    public async Task<PdfCheck> CountPagesAsync(
+        string path, TimeSpan allowed, TimeProvider time, CancellationToken cancellationToken)
     {
         var (usedBefore, started) = (Used, time.GetTimestamp());
         var asked = AskAsync(path);
-        while (await Task.WhenAny(asked, Task.Delay(BetweenLooks, time)) != asked)
+        while (await Task.WhenAny(asked, Task.Delay(BetweenLooks, time, CancellationToken.None)) != asked)
         {
+            // Only checked between polls: finishing a quick check is cheaper than starting a new process.
+            cancellationToken.ThrowIfCancellationRequested();
             if (Used - usedBefore > allowed)
             {
                 throw new IOException("The file costs too much time.");

@@ -174,7 +174,14 @@ internal sealed partial class PrintMailbox(
                 printer.Id, HashedUuid.Of(Encoding.UTF8.GetBytes($"{mark} {index}")), FileBody.Clean(part.FileName!, ColumnText.MaxLength), "mail",
                 new PrintTicket(PrintOptions.Default), cancellationToken);
             await using var content = part.Content!.Open();
-            job = job.HasEnded || job.Pin is not null ? job : await printers.ReceiveAsync(printer, job, "mail", content, address: null, cancellationToken);
+            if (!job.HasEnded && job.Pin is null)
+            {
+                // Only one process reads the mailbox, so an earlier attempt has ended and there is nothing to abort.
+                var origin = new UploadOrigin($"file {job.File}", Abort: static () => { });
+                job = await printers.ReceiveAsync(
+                    printer, job, "mail", content, address: null, origin, cancellationToken);
+            }
+
             lines.Add(PrinterTexts.Outcome(job, language, limits));
         }
 

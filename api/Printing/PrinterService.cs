@@ -23,9 +23,9 @@ internal sealed class PrinterService(
     public const int KeyLength = 20;
     private const string Symbols = "abcdefghijkmnpqrstuvwxyz23456789";
 
-    /// <summary>By member. A few compressed bytes fill a spool, so only two of his documents are on the disk at once.</summary>
-    private readonly PartitionedRateLimiter<long> _spools = PartitionedRateLimiter.Create<long, long>(member =>
-        RateLimitPartition.GetConcurrencyLimiter(member, static _ => new ConcurrencyLimiterOptions { PermitLimit = 2 }));
+    /// <summary>Two documents at a time per printer. Per member, a stranger's printer could block the others.</summary>
+    private readonly PartitionedRateLimiter<string> _spools = PartitionedRateLimiter.Create<string, string>(printer =>
+        RateLimitPartition.GetConcurrencyLimiter(printer, static _ => new ConcurrencyLimiterOptions { PermitLimit = 2 }));
 
     public static string KeyOf(string secret) => Derive("key", secret);
 
@@ -76,14 +76,21 @@ internal sealed class PrinterService(
 
     /// <summary>Makes a file of a job's document, ends the job and notifies the member. After an exception the job is as it was.</summary>
     /// <param name="address">Where it comes from, for the quota; null for a mail.</param>
-    public async Task<PrinterJob> ReceiveAsync(OwnedPrinter printer, PrinterJob job, string source, Stream document, string? address, CancellationToken cancellationToken)
+    public async Task<PrinterJob> ReceiveAsync(
+        OwnedPrinter printer, PrinterJob job, string source, Stream document, string? address, UploadOrigin origin,
+        CancellationToken cancellationToken)
     {
-        using var room = _spools.AttemptAcquire(printer.Owner.Id);
-        var spool = room.IsAcquired ? intake.NewSpool() : throw new TimeoutException("Two documents of this member are being received.");
+        using var room = _spools.AttemptAcquire(printer.Id);
+        if (!room.IsAcquired)
+        {
+            throw new TimeoutException("Two documents of this printer are being received.");
+        }
+
         Intake taken;
         try
         {
-            taken = await UploadReader.CopyAsync(document, () => UploadReader.Create(spool), FileIntake.RasterFactor * options.Value.MaxSize, cancellationToken) is null
+            await using var spool = intake.NewSpool(job.File, printer.Owner, address, origin);
+            taken = await UploadReader.CopyAsync(document, spool.Open, FileIntake.RasterFactor * options.Value.MaxSize, cancellationToken) is null
                 ? Intake.Of(PrintProblems.TooLarge)
                 : await intake.AddAsync(printer.Owner, job, source, spool, address, cancellationToken);
         }
@@ -91,9 +98,9 @@ internal sealed class PrinterService(
         {
             taken = Intake.Of(PrintProblems.Corrupted);
         }
-        finally
+        catch (ProblemException refused)
         {
-            File.Delete(spool);
+            taken = Intake.Of(refused.Problem);
         }
 
         var (state, problem) = (taken.File is null ? PrinterJobState.Aborted : PrinterJobState.Completed, taken.Refused?.Problem!.Code);

@@ -23,6 +23,7 @@ internal static class PrintingExtensions
         services.AddSingleton<PrintService>();
         services.AddSingleton<HelpDeskService>();
         services.AddSingleton<UploadQuota>();
+        services.AddSingleton<UploadSpool>();
         services.AddSingleton<DocumentConverter>();
         services.AddSingleton<FileIntake>();
         services.AddSingleton<PrinterService>();

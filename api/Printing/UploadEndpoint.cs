@@ -8,7 +8,7 @@ internal static class UploadEndpoint
 {
     /// <summary>print-api's route: a PDF as a multipart body.</summary>
     public static Task<IResult> UploadAsync(HttpContext http, IGrainFactory grains, FileIntake intake, IOptions<PrintingOptions> options, string pin) =>
-        AcceptAsync(http, grains, intake, pin, conversion: null, async spool => (await UploadReader.ReceiveAsync(http, () => UploadReader.Create(spool), options.Value)).Problem);
+        AcceptAsync(http, grains, intake, pin, conversion: null, async spool => (await UploadReader.ReceiveAsync(http, spool.Open, options.Value)).Problem);
 
     /// <summary>The body is a file of any format that can be converted.</summary>
     public static Task<IResult> ConvertAsync(HttpContext http, IGrainFactory grains, FileIntake intake, IOptions<PrintingOptions> options, string pin, bool fill = false) =>
@@ -16,7 +16,7 @@ internal static class UploadEndpoint
         {
             try
             {
-                var length = await UploadReader.CopyAsync(http.Request.Body, () => UploadReader.Create(spool), options.Value.MaxSize, http.RequestAborted);
+                var length = await UploadReader.CopyAsync(http.Request.Body, spool.Open, options.Value.MaxSize, http.RequestAborted);
                 return length is null ? PrintProblems.SizeExceeded(options.Value).ToResult() : length == 0 ? PrintProblems.NothingReceived.ToResult() : null;
             }
             catch (InvalidDataException)
@@ -25,9 +25,9 @@ internal static class UploadEndpoint
             }
         });
 
-    /// <param name="receive">Writes the body to a path; a problem when it is not taken.</param>
+    /// <param name="receive">Writes the body to the spool; a problem when it is not taken.</param>
     private static async Task<IResult> AcceptAsync(
-        HttpContext http, IGrainFactory grains, FileIntake intake, string pin, PrintTicket? conversion, Func<string, Task<IResult?>> receive)
+        HttpContext http, IGrainFactory grains, FileIntake intake, string pin, PrintTicket? conversion, Func<SpoolFile, Task<IResult?>> receive)
     {
         if (await grains.GetPrintFileGrain(pin).GetAsync() is not { } file)
         {
@@ -39,18 +39,19 @@ internal static class UploadEndpoint
             return PrintProblems.AlreadyUploaded.ToResult();
         }
 
-        var spool = intake.NewSpool();
+        var address = UploadQuota.AddressOf(http);
+        await using var spool = intake.NewSpool(file.Id, file.Owner, address, new($"file {file.Id}", http.Abort));
         try
         {
-            return await receive(spool) ?? await intake.AcceptAsync(file, spool, conversion, UploadQuota.AddressOf(http), http.RequestAborted) switch
+            return await receive(spool) ?? await intake.AcceptAsync(file, spool, conversion, address, http.RequestAborted) switch
             {
                 { Refused: { } refused } => refused.ToResult(),
                 var taken => conversion is null ? FileEndpoints.Answer(taken.File!) : Results.NoContent(),
             };
         }
-        finally
+        catch (ProblemException refused)
         {
-            File.Delete(spool);
+            return refused.Problem.ToResult();
         }
     }
 }
@@ -136,8 +137,6 @@ internal static class UploadReader
     private static bool IsAllowed(string? contentType, PrintingOptions options) =>
         MediaTypeHeaderValue.TryParse(contentType, out var type)
         && options.ContentTypes.Any(allowed => type.MediaType.Equals(allowed, StringComparison.OrdinalIgnoreCase));
-
-    public static FileStream Create(string path) => new(path, FileMode.CreateNew, FileAccess.Write, FileShare.None, bufferSize: 0, FileOptions.Asynchronous);
 
     /// <summary>How many bytes there were; null for too many.</summary>
     /// <exception cref="InvalidDataException">The body is broken.</exception>

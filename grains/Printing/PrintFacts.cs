@@ -184,11 +184,18 @@ internal sealed class MemberDirectory(Tables tables)
 internal sealed class KeptFiles(Tables tables, TimeProvider time)
 {
     /// <summary>Notes a file or a content of it, and answers what its member and its address have with it.</summary>
+    /// <remarks>An existing note is updated, but an unfinished upload never extends its expiry.</remarks>
     /// <exception cref="IOException">The database did not answer.</exception>
     public async ValueTask<KeptSum> KeepAsync(KeptFile file, CancellationToken cancellationToken)
     {
         await tables.WriteAsync(
-            "INSERT INTO print_kept (id, file, member, address, bytes, until) VALUES (@Id, @File, @Member, @Address, @Bytes, @Until)", file, cancellationToken);
+            """
+            INSERT INTO print_kept (id, file, member, address, bytes, until, upload_key)
+            VALUES (@Id, @File, @Member, @Address, @Bytes, @Until, @UploadKey)
+            ON CONFLICT (id) DO UPDATE SET bytes = excluded.bytes, upload_key = excluded.upload_key,
+              until = CASE WHEN excluded.upload_key IS NULL THEN excluded.until ELSE print_kept.until END
+            """,
+            file, cancellationToken);
         // after it is stored, so that of many that come at once the last see them all
         return (await tables.FindAsync(
             $"SELECT {Sum("member")}, {Sum("address")} FROM print_kept own WHERE id = @Id",
@@ -197,8 +204,29 @@ internal sealed class KeptFiles(Tables tables, TimeProvider time)
     }
 
     /// <summary>A file is kept no more, or one note of it.</summary>
-    public async ValueTask ForgetAsync(Guid id, CancellationToken cancellationToken) =>
-        await tables.WriteAsync("DELETE FROM print_kept WHERE id = @id OR file = @id OR until < @now", new { id, now = time.GetUtcNow() }, cancellationToken);
+    /// <remarks>Unfinished uploads of a deleted file still occupy the disk, so their notes stay.</remarks>
+    public async ValueTask ForgetAsync(Guid id, CancellationToken cancellationToken) => await tables.WriteAsync(
+        "DELETE FROM print_kept WHERE id = @id OR (file = @id AND upload_key IS NULL) OR until < @now",
+        new { id, now = time.GetUtcNow() }, cancellationToken);
+
+    /// <summary>Makes the earlier uploads with the same key expire within <paramref name="grace"/>.</summary>
+    /// <returns>Whether any of them still counts.</returns>
+    public async ValueTask<bool> SupersedeAsync(KeptFile upload, TimeSpan grace, CancellationToken cancellationToken)
+    {
+        var now = time.GetUtcNow();
+        var count = await tables.WriteAsync(
+            """
+            UPDATE print_kept SET until = CASE WHEN until < @soon THEN until ELSE @soon END
+            WHERE upload_key = @UploadKey AND id <> @Id AND until < @Until AND until > @now
+            """,
+            new { upload.Id, upload.UploadKey, upload.Until, now, soon = now + grace }, cancellationToken);
+        return count > 0;
+    }
+
+    /// <summary>Whether an unfinished upload has neither been superseded nor expired.</summary>
+    public ValueTask<bool> IsCurrentAsync(KeptFile upload, CancellationToken cancellationToken) => tables.FindAsync(
+        "SELECT 1 FROM print_kept WHERE id = @Id AND until = @Until AND until > @now",
+        new { upload.Id, upload.Until, now = time.GetUtcNow() }, static _ => true, cancellationToken);
 
     private static string Sum(string owner) =>
         $"(SELECT count(DISTINCT file) FROM print_kept WHERE {owner} = own.{owner} AND until > @now), "
@@ -276,7 +304,9 @@ internal sealed record NewMember(string Surname, string? UnionNumber, string? St
 /// <param name="Address">Where it came from, or null when that does not count.</param>
 /// <param name="Bytes">Its size; 0 before the upload.</param>
 /// <param name="Until">When it is forgotten by itself.</param>
-internal sealed record KeptFile(Guid Id, Guid File, long? Member, string? Address, long Bytes, DateTimeOffset Until);
+/// <param name="UploadKey">Set while the upload is unfinished. An upload and its retries have the same key.</param>
+internal sealed record KeptFile(
+    Guid Id, Guid File, long? Member, string? Address, long Bytes, DateTimeOffset Until, string? UploadKey = null);
 
 /// <summary>What somebody has kept.</summary>
 internal sealed record KeptSum(long MemberFiles, long MemberBytes, long AddressFiles, long AddressBytes);

@@ -95,6 +95,10 @@ internal sealed class PrintingOptions : ISettings
     [Range(1L, 1L << 50)]
     public long AddressBytes { get; set; } = 10L << 30;
 
+    /// <summary>Bytes of all unfinished uploads that one API process keeps on disk. Default: 1.5 GiB.</summary>
+    [Range(1L, 1L << 50)]
+    public long SpoolBytes { get; set; } = 1536L << 20;
+
     /// <summary>Wrong pins in ten minutes after which an address is refused. Default: 5.</summary>
     [Range(1, 1_000_000)]
     public int PinMisses { get; set; } = 5;

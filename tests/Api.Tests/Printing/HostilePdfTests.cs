@@ -61,6 +61,21 @@ public sealed class HostilePdfTests
     }
 
     [Fact]
+    public async Task Check_ThatNeverEnds_IsCancelledWhenTheClientLeaves()
+    {
+        using var checkers = new PdfCheckers(TimeProvider.System, NullLogger<PdfCheckers>.Instance);
+        using var folder = new Samples();
+        using var leaving = new CancellationTokenSource();
+        // Opening a pipe without a writer blocks the checker.
+        await folder.RunAsync("mkfifo endless");
+        var check = checkers.CountPagesAsync(Path.Combine(folder.Folder, "endless"), "ada", leaving.Token);
+
+        await leaving.CancelAsync();
+
+        await Assert.ThrowsAnyAsync<OperationCanceledException>(() => check.WaitAsync(Patience / 2, Cancel));
+    }
+
+    [Fact]
     public async Task Checker_IsGivenNoSecretOfTheServer()
     {
         const string Secret = "s3cret-of-the-server";

@@ -23,7 +23,7 @@ public sealed class PdfCheckerTests : IDisposable
     {
         await File.WriteAllBytesAsync(_path, PdfBuilder.Pages(3), TestContext.Current.CancellationToken);
 
-        var counting = _checker.CountPagesAsync(_path, Allowed, _clock);
+        var counting = _checker.CountPagesAsync(_path, Allowed, _clock, TestContext.Current.CancellationToken);
         _clock.Advance(2 * Allowed);
 
         Assert.Equal(new PdfCheck(3), await counting);
@@ -38,7 +38,7 @@ public sealed class PdfCheckerTests : IDisposable
             await made.WaitForExitAsync(TestContext.Current.CancellationToken);
         }
 
-        var counting = _checker.CountPagesAsync(_path, Allowed, _clock);
+        var counting = _checker.CountPagesAsync(_path, Allowed, _clock, TestContext.Current.CancellationToken);
         while (!counting.IsCompleted)
         {
             _clock.Advance(Allowed);

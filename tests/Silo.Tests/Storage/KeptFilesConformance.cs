@@ -32,6 +32,25 @@ public abstract class KeptFilesConformance<THarness> : StorageConformance<THarne
         Assert.Equal(new KeptSum(1, 20, 1, 20), await Files.KeepAsync(File(member: 7, "192.0.2.1", 20), Cancel));
     }
 
+    [Fact]
+    public async Task Upload_ThatWasSuperseded_CountsOnlyForTheGracePeriod()
+    {
+        var grace = TimeSpan.FromSeconds(5);
+        var first = File(7, address: null, bytes: 10) with { UploadKey = "pin" };
+        var retry = first with { Id = Guid.NewGuid(), Bytes = 1, Until = first.Until + grace };
+        await Files.KeepAsync(first, Cancel);
+        await Files.KeepAsync(retry, Cancel);
+
+        Assert.False(await Files.SupersedeAsync(first, grace, Cancel));
+        Assert.True(await Files.SupersedeAsync(retry, grace, Cancel));
+
+        Assert.Equal(21, (await Files.KeepAsync(first with { Bytes = 20 }, Cancel)).MemberBytes);
+        Assert.False(await Files.IsCurrentAsync(first, Cancel));
+        Assert.True(await Files.IsCurrentAsync(retry, Cancel));
+        Storage.Clock.Advance(grace);
+        Assert.Equal(2, (await Files.KeepAsync(retry with { Bytes = 2, UploadKey = null }, Cancel)).MemberBytes);
+    }
+
     private KeptFile File(long? member, string? address, long bytes)
         => new(Guid.NewGuid(), Guid.NewGuid(), member, address, bytes, Storage.Clock.GetUtcNow().AddHours(1));
 }

@@ -1,0 +1,144 @@
+namespace Actors.Api.Printing;
+
+/// <summary>
+/// The temporary file of one upload. Every byte is counted against the quotas of its member and its network address
+/// before it is written. The count is a row in the database, so the quotas hold across API processes.
+/// </summary>
+internal sealed class SpoolFile(
+    string path, KeptFile note, Action abort, UploadSpool spool, KeptFiles kept, PrintingOptions options,
+    TimeProvider time) : IAsyncDisposable
+{
+    private static readonly TimeSpan s_pollInterval = TimeSpan.FromSeconds(1);
+
+    /// <summary>How long a superseded upload still counts if its process does not remove it.</summary>
+    private static readonly TimeSpan s_grace = TimeSpan.FromSeconds(5);
+
+    /// <summary>Bytes reserved ahead, to avoid a database write for every buffer.</summary>
+    private readonly long _headroom = Math.Min(1 << 20, Math.Min(options.MemberBytes, options.AddressBytes) / 16);
+    private readonly CancellationTokenSource _stopWatching = new();
+    private Task? _watching;
+    private long _peakLength;
+    private long _reserved;
+    private bool _hasNote;
+    private bool _isStored;
+
+    public string Path => path;
+
+    private bool HasQuota => note.Member is not null || note.Address is not null;
+
+    /// <summary>Opens or creates the file.</summary>
+    /// <remarks>Writes throw <see cref="ProblemException"/> when a quota is exceeded.</remarks>
+    public Stream Open() => new CountedStream(this);
+
+    /// <summary>Replaces the reservation with the final length, counted until the print file expires.</summary>
+    public async Task CountUntilAsync(DateTimeOffset expiry)
+    {
+        await StopWatchingAsync();
+        if (HasQuota)
+        {
+            _hasNote = true;
+            var final = note with { Bytes = new FileInfo(path).Length, Until = expiry, UploadKey = null };
+            await kept.KeepAsync(final, CancellationToken.None);
+        }
+    }
+
+    /// <summary>The content was accepted, so it keeps counting after this object is disposed.</summary>
+    public void MarkStored() => _isStored = true;
+
+    public async ValueTask DisposeAsync()
+    {
+        await StopWatchingAsync();
+        _stopWatching.Dispose();
+        spool.Release(_peakLength);
+        File.Delete(path);
+        if (_hasNote && !_isStored)
+        {
+            await kept.ForgetAsync(note.Id, CancellationToken.None);
+        }
+    }
+
+    private async Task GrowAsync(long length, CancellationToken cancellationToken)
+    {
+        if (HasQuota && length > _reserved)
+        {
+            await ReserveAsync(length, cancellationToken);
+        }
+
+        if (length > _peakLength)
+        {
+            spool.Acquire(length - _peakLength);
+            _peakLength = length;
+        }
+    }
+
+    private async Task ReserveAsync(long length, CancellationToken cancellationToken)
+    {
+        var hasEarlierAttempts = true;
+        while (!await TryReserveAsync(length))
+        {
+            if (!hasEarlierAttempts)
+            {
+                throw new ProblemException(PrintProblems.TooMuchKept);
+            }
+
+            // A broken connection can go unnoticed for minutes, and must not lock out its own retry.
+            hasEarlierAttempts = await kept.SupersedeAsync(note, s_grace, cancellationToken);
+            if (hasEarlierAttempts)
+            {
+                await Task.Delay(s_pollInterval / 2, time, cancellationToken);
+            }
+        }
+    }
+
+    private async Task<bool> TryReserveAsync(long length)
+    {
+        var requested = length + _headroom;
+        _hasNote = true;
+        var sum = await kept.KeepAsync(note with { Bytes = requested }, CancellationToken.None);
+        _watching ??= AbortWhenSupersededAsync(_stopWatching.Token);
+        var excess = Math.Max(sum.MemberBytes - options.MemberBytes, sum.AddressBytes - options.AddressBytes);
+        _reserved = requested - Math.Max(excess, 0);
+        return _reserved >= length;
+    }
+
+    /// <summary>Polls the database, because the retry may have reached another API process.</summary>
+    private async Task AbortWhenSupersededAsync(CancellationToken cancellationToken)
+    {
+        while (true)
+        {
+            await Task.Delay(s_pollInterval, time, cancellationToken);
+            try
+            {
+                if (!await kept.IsCurrentAsync(note, cancellationToken))
+                {
+                    abort();
+                    return;
+                }
+            }
+            catch (IOException)
+            {
+                // The database is unavailable. The next poll retries.
+            }
+        }
+    }
+
+    private async Task StopWatchingAsync()
+    {
+        await _stopWatching.CancelAsync();
+        if (_watching is not null)
+        {
+            await _watching.ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+        }
+    }
+
+    private sealed class CountedStream(SpoolFile file)
+        : FileStream(file.Path, FileMode.OpenOrCreate, FileAccess.ReadWrite, FileShare.None, bufferSize: 0)
+    {
+        public override async ValueTask WriteAsync(
+            ReadOnlyMemory<byte> buffer, CancellationToken cancellationToken = default)
+        {
+            await file.GrowAsync(Position + buffer.Length, cancellationToken);
+            await base.WriteAsync(buffer, cancellationToken);
+        }
+    }
+}

@@ -1,0 +1,39 @@
+namespace Actors.Api.Printing;
+
+/// <summary>The folder of unfinished uploads, and the disk budget that they share in this process.</summary>
+internal sealed class UploadSpool(
+    IFileStore store, KeptFiles kept, IOptions<PrintingOptions> options, TimeProvider time)
+{
+    /// <summary>Longer than receiving and converting may take. After a crash, an upload counts for this long.</summary>
+    private static readonly TimeSpan s_lifetime = TimeSpan.FromMinutes(30);
+
+    private long _bytes;
+
+    /// <summary>Creates the file for one upload. It reserves nothing until it is written to.</summary>
+    /// <param name="file">The id of the print file that the upload becomes.</param>
+    /// <param name="address">See <see cref="UploadQuota.AddressOf"/>.</param>
+    public SpoolFile Create(Guid file, PrintOwner? owner, string? address, UploadOrigin origin)
+    {
+        var id = Guid.NewGuid();
+        var note = new KeptFile(id, file, owner?.Id, address, Bytes: 0, time.GetUtcNow() + s_lifetime, origin.Key);
+        var path = Path.Combine(store.Spool, $"{id:N}.part");
+        return new SpoolFile(path, note, origin.Abort, this, kept, options.Value, time);
+    }
+
+    /// <exception cref="IOException">The budget is used up. The request may be retried.</exception>
+    public void Acquire(long bytes)
+    {
+        if (Interlocked.Add(ref _bytes, bytes) > options.Value.SpoolBytes)
+        {
+            Release(bytes);
+            throw new IOException("Unfinished uploads have used up Print:SpoolBytes.");
+        }
+    }
+
+    public void Release(long bytes) => Interlocked.Add(ref _bytes, -bytes);
+}
+
+/// <summary>Identifies the retries of an upload.</summary>
+/// <param name="Key">An upload that exceeds a quota supersedes the earlier unfinished ones with the same key.</param>
+/// <param name="Abort">Ends the request when the upload is superseded.</param>
+internal sealed record UploadOrigin(string Key, Action Abort);
