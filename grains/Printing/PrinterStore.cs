@@ -63,15 +63,16 @@ internal sealed class PrinterStore(Tables tables, TimeProvider time)
         FROM print_printer_job j LEFT JOIN print_file f ON f.id = j.file AND f.expires_at > @now WHERE j.printer = @printer
         """;
 
-    /// <summary>False when the member has too many. Those that were never used, or not for a year, make room, the oldest first.</summary>
+    /// <summary>False when the member has too many. Printers of an earlier holder of the number do not count.</summary>
+    /// <remarks>Never deletes a printer to make room: the caller has only shown a surname and a number.</remarks>
     public async Task<bool> AddAsync(PersonalPrinter printer, string mailCode, CancellationToken cancellationToken) => (await tables.WriteAsync(
         $"""
-        {tables.OneAtATime(Adding)} DELETE FROM print_printer WHERE (SELECT count(*) FROM print_printer WHERE member = @Member) >= {MaxPrinters} AND id IN (
-          SELECT id FROM print_printer WHERE member = @Member AND (coalesce(used_at, 0) < @yearAgo OR surname <> @Surname) ORDER BY created_at LIMIT 1);
+        {tables.OneAtATime(Adding)}
         INSERT INTO print_printer (id, member, surname, language, mail_code, created_at) SELECT @Id, @Member, @Surname, @Language, @mailCode, @now
-        WHERE (SELECT count(*) FROM print_printer WHERE member = @Member) < {MaxPrinters} RETURNING 1
+        WHERE (SELECT count(*) FROM print_printer WHERE member = @Member AND surname = @Surname) < {MaxPrinters}
+        RETURNING 1
         """,
-        new { printer.Id, printer.Member, printer.Surname, printer.Language, mailCode, now = time.GetUtcNow(), yearAgo = time.GetUtcNow().AddYears(-1) },
+        new { printer.Id, printer.Member, printer.Surname, printer.Language, mailCode, now = time.GetUtcNow() },
         static _ => true, cancellationToken)).Any();
 
     public ValueTask<PersonalPrinter?> FindAsync(string id, CancellationToken cancellationToken) =>

@@ -197,23 +197,26 @@ public sealed class IppTests(PrintApi api) : IClassFixture<PrintApi>, IDisposabl
     }
 
     [Fact]
-    public async Task Addresses_MadeByWhoKnowsAMembersNumber_DoNotDisplaceTheOneInUse()
+    public async Task Addresses_CreatedWithAMembersNumber_DisplaceNoExistingOne()
     {
-        var used = await NewPrinterAsync();
-        await PrintAsync(used, PdfBuilder.Pages(1));
+        var unused = await NewPrinterAsync();
+        var owner = new { surname = "Ann", number = unused.Member.Number };
 
-        for (var i = 0; i < 2 * PrinterStore.MaxPrinters; i++)
+        for (var i = 1; i < PrinterStore.MaxPrinters; i++)
         {
-            await NewPrinterAsync(member: used.Member);
+            await NewPrinterAsync(member: unused.Member);
         }
 
-        Assert.Single(await JobsAsync(used));
+        using var excess = await api.Anyone.PostAsJsonAsync("/api/print/printers", owner, Cancel);
+
+        await PrintAsync(unused, PdfBuilder.Pages(1));
+        await excess.ShouldBeProblemAsync(HttpStatusCode.Conflict, "printers_too_many");
         using var stranger = await api.Anyone.PostAsJsonAsync("/api/print/printers", new { surname = "Ann", number = "0" }, Cancel);
         await stranger.ShouldBeProblemAsync(HttpStatusCode.Forbidden, "member_none");
     }
 
     [Fact]
-    public async Task Documents_OfOneMemberThatNeverEnd_AreSpooledTwoAtATime()
+    public async Task Documents_OfOnePrinterThatNeverEnd_AreSpooledTwoAtATime()
     {
         var printer = await NewPrinterAsync();
         var address = new Uri(printer.Address);

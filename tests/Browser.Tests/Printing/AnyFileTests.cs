@@ -88,5 +88,34 @@ public sealed class AnyFileTests
         Task PrintAsync(string sample) => new Shell().RunAsync($"ipptool -f tests/samples/{sample} -d filetype=application/octet-stream {address} print-job.test", Token);
     }
 
+    [Fact]
+    public async Task PrinterLink_OnADeviceThatHasAPrinter_DoesNotReplaceIt()
+    {
+        await using var api = await PrintHall.StartAsync();
+        await PrintHall.PrepareAsync(api);
+        await using var phone = await Phone.CreateAsync();
+        var page = await PrintPage.OpenAsync(phone, api);
+        phone.Page.Dialog += (_, dialog) => _ = dialog.AcceptAsync();
+        await CreatePrinterAsync(phone, page);
+        var address = await phone.Page.Locator("#printer-address").InnerTextAsync();
+        using var stranger = api.CreateClient(admin: false);
+        var owner = new { surname = "Ivanov", number = "1015000" };
+        using var created = await stranger.PostAsJsonAsync("/api/print/printers", owner, Token);
+        var secret = (await created.Content.ReadFromJsonAsync<JsonNode>(Token))!["secret"];
+
+        await phone.Page.GotoAsync(new Uri(api.BaseAddress, $"/print#printer={secret}").ToString());
+
+        await page.ExpectAsync("#printer-problem", "already has a printer");
+        await page.ExpectAsync("#printer-address", address);
+    }
+
+    private static async Task CreatePrinterAsync(Phone phone, PrintPage page)
+    {
+        await page.FillOwnerAsync("Ivanov", "1015000");
+        await phone.Page.Locator("#printer summary").ClickAsync();
+        await phone.Page.Locator("#printer-create").ClickAsync();
+        await page.ExpectAsync("#printer-owner", "IVANOV");
+    }
+
     private static (string Name, byte[] Content) Sample(string name) => (name, File.ReadAllBytes(Path.Combine(Shell.Repository, "tests/samples", name)));
 }

@@ -8,18 +8,17 @@ public abstract class PrinterStoreConformance<THarness> : StorageConformance<THa
     private PrinterStore Printers => Storage.Service<PrinterStore>();
 
     [Fact]
-    public async Task Add_BeyondTheLimit_DisplacesTheOldestUnusedOne_AndNoneInUse()
+    public async Task Add_BeyondTheLimit_IsRefusedAndDeletesNothing()
     {
-        for (var number = 0; number <= PrinterStore.MaxPrinters; number++)
+        for (var number = 0; number < PrinterStore.MaxPrinters; number++)
         {
             Assert.True(await AddAsync($"p{number}"));
-            await (number == 1 ? Task.CompletedTask : AddJobAsync($"p{number}", Guid.NewGuid()));
-            Storage.Clock.Advance(TimeSpan.FromSeconds(1));
         }
 
-        Assert.Null(await Printers.FindAsync("p1", Cancel));
-        Assert.NotNull(await Printers.FindAsync("p0", Cancel));
+        Storage.Clock.Advance(TimeSpan.FromDays(400));
+
         Assert.False(await AddAsync("one more"));
+        Assert.NotNull(await Printers.FindAsync("p0", Cancel));
         Assert.True(await AddAsync("another member's", member: 8));
     }
 

@@ -104,10 +104,21 @@ export class PrinterPanel {
     history.replaceState(null, '', location.pathname);
     byId<HTMLDetailsElement>('printer').open = true;
     if (linked === this.secret) return;
+    // A stranger can create a printer in the member's name, so a link never replaces the one on this device.
+    if (await this.hasPrinter()) {
+      this.problem = problem('printer-kept');
+      return;
+    }
     const answer = await ask<Printer>(`${route}/${linked}`);
     if (answer.kind !== 'ok') this.problem = this.problemOf(answer);
     else if (window.confirm(this.texts.text('printer-link', { surname: answer.value.surname })))
       this.use(linked);
+  }
+
+  private async hasPrinter(): Promise<boolean> {
+    if (this.secret === null) return false;
+    const answer = await ask(`${route}/${this.secret}`);
+    return answer.kind !== 'refused' || answer.status !== 404;
   }
 
   private async create(): Promise<void> {

@@ -108,6 +108,11 @@ export const words = dictionaries(['ru', 'fr', 'en'], {
     'Utiliser ici l’imprimante de {surname}\u00a0? Seulement si ce code est le vôtre\u00a0: qui l’a créé voit tout ce que vous y imprimez.',
     'Use the printer of {surname} here? Only if this code is your own: whoever made it sees all that you print on it.',
   ],
+  'printer-kept': [
+    'Ссылка не открыта: на этом устройстве уже есть принтер. Чтобы использовать другой, сначала отключите этот адрес.',
+    'Le lien a été ignoré\u00a0: cet appareil a déjà une imprimante. Pour en utiliser une autre, fermez d’abord cette adresse.',
+    'The link was ignored because this device already has a printer. To use another one, end this address first.',
+  ],
   'printer-notify': ['Уведомлять о ПИН-кодах', 'Me notifier les PIN', 'Notify me of PINs'],
   'printer-end': ['Отключить адрес', 'Clore cette adresse', 'End this address'],
   'printer-end-sure': [
