@@ -1,4 +1,3 @@
-using System.Text.RegularExpressions;
 using MailKit;
 using MailKit.Net.Imap;
 using MailKit.Search;
@@ -61,8 +60,6 @@ internal sealed partial class PrintMailbox(
     MailboxOptions mailbox, PrinterService printers, PrinterStore store, MailQueue mails, Leases leases, IOptions<PrintingOptions> options, TimeProvider time,
     ILogger<PrintMailbox> log) : PeriodicService(mailbox.Interval, time, log)
 {
-    /// <summary>Stands before a printer's code in a subject.</summary>
-    public const string CodeWord = "Print";
     private const int MailsPerRound = 50;
     private const int MaxAttachments = 10;
 
@@ -72,9 +69,6 @@ internal sealed partial class PrintMailbox(
 
     /// <summary>Longer than one attachment can take.</summary>
     private static readonly TimeSpan s_lease = TimeSpan.FromMinutes(5);
-
-    [GeneratedRegex(@"\b(?<code>[a-z2-9]{20})\b", RegexOptions.NonBacktracking)]
-    private static partial Regex Code { get; }
 
     /// <summary>
     /// The sender's address in lower case, if a person sent it and the provider vouches for it; else null. Only the topmost
@@ -92,7 +86,7 @@ internal sealed partial class PrintMailbox(
             && AuthenticationResults.TryParse(topmost.RawValue, out var results) && IsSame(results.AuthenticationServiceIdentifier, authServId)
             && results.Results.Where(result => IsSame(result.Method, "dmarc")).ToList() is [var dmarc] && IsSame(dmarc.Result, "pass")
             && dmarc.Properties.Any(property => IsSame(property.PropertyType, "header") && IsSame(property.Property, "from") && IsSame(property.Value, sender.Domain))
-                ? sender.Address.ToLowerInvariant()
+                ? PrinterMailService.Normalize(sender.Address)
                 : null;
 
         static bool IsSame(string? one, string other) => string.Equals(one, other, StringComparison.OrdinalIgnoreCase);
@@ -155,8 +149,7 @@ internal sealed partial class PrintMailbox(
             return false;
         }
 
-        var code = Code.Match(headers[HeaderId.Subject] ?? "") is { Success: true } found ? found.Value : null;
-        if (await printers.FindByMailAsync(sender, code, cancellationToken) is not ({ } printer, var isNew))
+        if (await printers.FindByMailAsync(sender, cancellationToken) is not { } printer)
         {
             return false;
         }
@@ -185,12 +178,8 @@ internal sealed partial class PrintMailbox(
             lines.Add(PrinterTexts.Outcome(job, language, limits));
         }
 
-        var surname = printer.Owner.Surname;
         string?[] notes =
         [
-            isNew ? PrinterTexts.In(
-                language, $"Files that you send from this address are now kept for {surname}.", $"Les fichiers envoyés depuis cette adresse sont désormais gardés pour {surname}.",
-                $"Файлы с этого адреса теперь сохраняются для пользователя {surname}.") : null,
             message is null ? PrinterTexts.Why(PrintProblems.TooLarge.Code, language, limits)
             : attachments.Count is 0 or > MaxAttachments ? PrinterTexts.In(
                 language, $"Attach what you want to print: up to {MaxAttachments} files a mail.", $"Joignez ce que vous voulez imprimer : jusqu’à {MaxAttachments} fichiers par courriel.",

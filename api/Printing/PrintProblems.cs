@@ -45,6 +45,13 @@ internal static class PrintProblems
         "printer_unknown", 404, "This printer address was ended, or never was one. Make a new one on the print page.", "Такого адреса принтера нет");
     public static readonly Problem TooManyPrinters = Of(
         "printers_too_many", 409, "This member has too many printer addresses. End one, or ask the staff to end all.", "Слишком много адресов принтера");
+    public static readonly Problem MailAddressInvalid = Of(
+        "mail_address_invalid", 400, "This is not a valid email address.", "Неверный адрес электронной почты");
+    public static readonly Problem MailCodeInvalid = Of(
+        "mail_code_invalid", 400, "The code is wrong or no longer valid.", "Код неверен или больше не действует");
+    public static readonly Problem TooManyMailCodes = Of(
+        "mail_codes_too_many", 429, "Too many codes were requested. Try again tomorrow.",
+        "Запрошено слишком много кодов, попробуйте завтра");
     public static readonly Problem NotUploaded = Of("file_absent", 415, "File has not been uploaded yet", "Файл не загружен");
     public static readonly Problem TooLarge = Of("file_too_large", 413, "Content too large", "Размер файла превышает максимально допустимый");
     public static readonly Problem TooManySheets = Of("file_too_long", 413, "Content too large", "Количество запрошенных страниц превышает допустимое число");

@@ -20,6 +20,13 @@ internal static class PrinterEndpoints
         printer.MapGet("printer.mobileconfig", ProfileAsync).WithName("getPrinterProfile").WithSummary("A profile that adds it to an iPhone or iPad.")
             .Produces(StatusCodes.Status200OK, contentType: "application/x-apple-aspen-config");
         printer.MapPost("tokens", TokenAsync).WithName("createPrinterUserToken").WithSummary("A user's token for the notifications of its pins.");
+        printer.MapPost("mail/codes", SendMailCodeAsync).WithName("sendPrinterMailCode")
+            .WithSummary("Mails a confirmation code to an address. The code is valid for 15 minutes and five attempts.")
+            .Produces(StatusCodes.Status202Accepted).ProducesValidationProblem()
+            .ProducesProblem(StatusCodes.Status429TooManyRequests);
+        printer.MapPut("mail", ConfirmMailAsync).WithName("confirmPrinterMail")
+            .WithSummary("Binds the address that received the code to this printer, for printing by email.")
+            .Produces(StatusCodes.Status204NoContent).ProducesValidationProblem();
         printer.MapDelete("", DeleteAsync).WithName("deletePrinter").WithSummary("Ends the address; its files stay.").Produces(StatusCodes.Status204NoContent);
     }
 
@@ -44,14 +51,32 @@ internal static class PrinterEndpoints
         };
 
     private static async Task<PrinterBody> GetAsync(
-        string secret, HttpContext http, PrinterService printers, PrinterStore store, PublicAddress address, MailboxOptions mailbox, IOptions<PrintingOptions> options)
+        string secret, HttpContext http, PrinterService printers, PrinterStore store, PublicAddress address,
+        PrinterMailService mail, IOptions<PrintingOptions> options)
     {
         var (printer, owner) = await OpenAsync(secret, http, printers);
         var jobs = (await store.ListJobsAsync(printer.Id, http.RequestAborted)).Where(job => job.Pin is not null || job.Problem is not null);
         return new(
             options.Value.PrinterName, owner.Surname, PrinterService.AddressOf(address.Of(http.Request), PrinterService.KeyOf(secret)),
-            mailbox.Host is null ? null : new(mailbox.Address!, $"{PrintMailbox.CodeWord} {PrinterService.MailCodeOf(secret)}", printer.Mail),
+            await mail.DescribeAsync(printer, http.RequestAborted),
             [.. jobs.Select(job => new PrinterJobBody(job.Id, job.Name, job.CreatedAt, job.Pin, job.Problem))]);
+    }
+
+    private static async Task<IResult> SendMailCodeAsync(
+        string secret, PrinterMailAddress body, HttpContext http, PrinterService printers, PrinterMailService mail)
+    {
+        var (printer, _) = await OpenAsync(secret, http, printers);
+        var caller = GuessLimiter.Network(http.Connection.RemoteIpAddress);
+        var problem = await mail.SendCodeAsync(printer, body.Address, caller, http.RequestAborted);
+        return problem?.ToResult() ?? Results.Accepted();
+    }
+
+    private static async Task<IResult> ConfirmMailAsync(
+        string secret, PrinterMailCode body, HttpContext http, PrinterService printers, PrinterMailService mail)
+    {
+        var (printer, _) = await OpenAsync(secret, http, printers);
+        var isConfirmed = await mail.ConfirmAsync(printer, body.Code, http.RequestAborted);
+        return isConfirmed ? Results.NoContent() : PrintProblems.MailCodeInvalid.ToResult();
     }
 
     private static async Task<IResult> DrawAsync(string secret, HttpContext http, PrinterService printers, PublicAddress address)
@@ -119,9 +144,16 @@ public sealed record PrinterSecret(string Secret);
 public sealed record PrinterBody(string Name, string Surname, string Address, PrinterMail? Mail, ImmutableArray<PrinterJobBody> Jobs);
 
 /// <summary>Printing by mail.</summary>
-/// <param name="Subject">Of a mail whose sender's address is to be taken from then on.</param>
-/// <param name="From">The address that was confirmed so, or null.</param>
-public sealed record PrinterMail(string To, string Subject, string? From);
+/// <param name="To">The mailbox to which documents are sent.</param>
+/// <param name="From">The confirmed sender address, or null.</param>
+/// <param name="Pending">The address whose confirmation code is still valid, or null.</param>
+public sealed record PrinterMail(string To, string? From, string? Pending);
+
+/// <summary>The email address from which a member wants to send documents.</summary>
+public sealed record PrinterMailAddress([property: Required, StringLength(254)] string Address);
+
+/// <summary>The eight-digit code from the confirmation email.</summary>
+public sealed record PrinterMailCode([property: Required, StringLength(32)] string Code);
 
 /// <summary>A document that was sent to a personal printer.</summary>
 /// <param name="Problem">Why it has no pin: a problem's code.</param>

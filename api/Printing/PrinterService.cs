@@ -11,7 +11,7 @@ internal sealed record OwnedPrinter(PersonalPrinter Printer, PrintOwner Owner)
 
 /// <summary>
 /// Personal printers. A surname and a number, which colleagues know, make a new one and open no other. Its <em>secret</em> stays on
-/// the member's page and shows the pins; the <em>key</em> in its address and the <em>code</em> for mails are hashes of it, and only send.
+/// the member's page and shows the pins; the <em>key</em> in its address is a hash of it, and only sends.
 /// </summary>
 internal sealed class PrinterService(
     PrinterStore store, MemberDirectory members, FileIntake intake, UserTokens tokens, IGrainFactory grains, TimeProvider time,
@@ -29,8 +29,6 @@ internal sealed class PrinterService(
 
     public static string KeyOf(string secret) => Derive("key", secret);
 
-    public static string MailCodeOf(string secret) => Derive("mail", secret);
-
     /// <summary>With its port, since that of IPP would be 631.</summary>
     public static string AddressOf(string site, string key)
     {
@@ -44,7 +42,7 @@ internal sealed class PrinterService(
     {
         var secret = RandomNumberGenerator.GetString(Symbols, KeyLength + 6);
         var printer = new PersonalPrinter(Hash(KeyOf(secret)), owner.Id, owner.Surname, language, Mail: null);
-        return await store.AddAsync(printer, Hash(MailCodeOf(secret)), cancellationToken) ? secret : throw new ProblemException(PrintProblems.TooManyPrinters);
+        return await store.AddAsync(printer, cancellationToken) ? secret : throw new ProblemException(PrintProblems.TooManyPrinters);
     }
 
     /// <exception cref="ProblemException">There is none.</exception>
@@ -54,18 +52,10 @@ internal sealed class PrinterService(
     public async Task<OwnedPrinter?> FindByKeyAsync(string key, CancellationToken cancellationToken) =>
         await WithOwnerAsync(await store.FindAsync(Hash(key), cancellationToken), cancellationToken);
 
-    /// <summary>The printer that takes mail from this address; a code of a member's page makes it that one first.</summary>
-    /// <param name="mail">In lower case, and proved to be the sender's.</param>
-    public async Task<(OwnedPrinter? Printer, bool IsNew)> FindByMailAsync(string mail, string? code, CancellationToken cancellationToken)
-    {
-        if (code is not null && await WithOwnerAsync(await store.FindByMailCodeAsync(Hash(code), cancellationToken), cancellationToken) is { } named)
-        {
-            await store.SetMailAsync(named.Id, mail, cancellationToken);
-            return (named, true);
-        }
-
-        return (await WithOwnerAsync(await store.FindByMailAsync(mail, cancellationToken), cancellationToken), false);
-    }
+    /// <summary>The printer to which this address is bound.</summary>
+    /// <param name="mail">Normalized, and proved to be the sender's.</param>
+    public async Task<OwnedPrinter?> FindByMailAsync(string mail, CancellationToken cancellationToken) =>
+        await WithOwnerAsync(await store.FindByMailAsync(mail, cancellationToken), cancellationToken);
 
     /// <summary>Opens the page of notifications for this printer's.</summary>
     public async Task<UserTokenBody> CreateUserTokenAsync(OwnedPrinter printer, CancellationToken cancellationToken)

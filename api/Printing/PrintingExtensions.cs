@@ -27,6 +27,7 @@ internal static class PrintingExtensions
         services.AddSingleton<DocumentConverter>();
         services.AddSingleton<FileIntake>();
         services.AddSingleton<PrinterService>();
+        services.AddSingleton<PrinterMailService>();
         services.AddSingleton<IppPrinter>();
         if (services.Find<MailboxOptions>().Host is not null)
         {

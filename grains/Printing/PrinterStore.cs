@@ -65,14 +65,15 @@ internal sealed class PrinterStore(Tables tables, TimeProvider time)
 
     /// <summary>False when the member has too many. Printers of an earlier holder of the number do not count.</summary>
     /// <remarks>Never deletes a printer to make room: the caller has only shown a surname and a number.</remarks>
-    public async Task<bool> AddAsync(PersonalPrinter printer, string mailCode, CancellationToken cancellationToken) => (await tables.WriteAsync(
+    public async Task<bool> AddAsync(PersonalPrinter printer, CancellationToken cancellationToken) => (await tables.WriteAsync(
         $"""
         {tables.OneAtATime(Adding)}
-        INSERT INTO print_printer (id, member, surname, language, mail_code, created_at) SELECT @Id, @Member, @Surname, @Language, @mailCode, @now
+        INSERT INTO print_printer (id, member, surname, language, mail_code, created_at)
+        SELECT @Id, @Member, @Surname, @Language, 'unused ' || @Id, @now
         WHERE (SELECT count(*) FROM print_printer WHERE member = @Member AND surname = @Surname) < {MaxPrinters}
         RETURNING 1
         """,
-        new { printer.Id, printer.Member, printer.Surname, printer.Language, mailCode, now = time.GetUtcNow() },
+        new { printer.Id, printer.Member, printer.Surname, printer.Language, now = time.GetUtcNow() },
         static _ => true, cancellationToken)).Any();
 
     public ValueTask<PersonalPrinter?> FindAsync(string id, CancellationToken cancellationToken) =>
@@ -80,9 +81,6 @@ internal sealed class PrinterStore(Tables tables, TimeProvider time)
 
     public ValueTask<PersonalPrinter?> FindByMailAsync(string mail, CancellationToken cancellationToken) =>
         tables.FindAsync($"{Printers} WHERE mail = @mail", new { mail }, Read, cancellationToken);
-
-    public ValueTask<PersonalPrinter?> FindByMailCodeAsync(string code, CancellationToken cancellationToken) =>
-        tables.FindAsync($"{Printers} WHERE mail_code = @code", new { code }, Read, cancellationToken);
 
     /// <summary>A mail address belongs to one printer.</summary>
     public async Task SetMailAsync(string id, string mail, CancellationToken cancellationToken) => await tables.WriteAsync(
@@ -127,8 +125,12 @@ internal sealed class PrinterStore(Tables tables, TimeProvider time)
         new { job.Id, state = (int)state, problem, now = time.GetUtcNow() }, CancellationToken.None) == 1;
 
     /// <summary>Deletes old jobs, and the printers of those who are members no more.</summary>
+    /// <remarks>Also deletes the confirmation codes that no longer count for a rate limit.</remarks>
     public async Task ForgetAsync(DateTimeOffset before, CancellationToken cancellationToken)
     {
+        await tables.WriteAsync(
+            "DELETE FROM print_mail_code WHERE created_at < @since",
+            new { since = time.GetUtcNow() - MailCodeStore.Window }, cancellationToken);
         await Tables.DeleteInStepsAsync(limit => tables.WriteAsync(
             "DELETE FROM print_printer_job WHERE id IN (SELECT id FROM print_printer_job WHERE created_at < @before LIMIT @limit)", new { before, limit }, cancellationToken));
         await Tables.DeleteInStepsAsync(limit => tables.WriteAsync(

@@ -81,6 +81,7 @@ internal static class StorageServiceCollectionExtensions
         .AddSingleton<PrintFileList>()
         .AddSingleton<QuotaStore>()
         .AddSingleton<PrinterStore>()
+        .AddSingleton<MailCodeStore>()
         .AddSingleton<Leases>()
         .AddSingleton<MessageStore>()
         .AddSingleton<NotificationStore>()

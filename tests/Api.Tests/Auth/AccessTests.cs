@@ -121,6 +121,8 @@ public sealed class AccessTests : IAsyncLifetime
         anyone                    POST   /api/print/printers
         anyone                    DELETE /api/print/printers/{secret}/
         anyone                    GET    /api/print/printers/{secret}/
+        anyone                    PUT    /api/print/printers/{secret}/mail
+        anyone                    POST   /api/print/printers/{secret}/mail/codes
         anyone                    GET    /api/print/printers/{secret}/printer.mobileconfig
         anyone                    GET    /api/print/printers/{secret}/qr.svg
         anyone                    POST   /api/print/printers/{secret}/tokens

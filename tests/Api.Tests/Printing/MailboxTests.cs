@@ -1,20 +1,25 @@
-using System.Diagnostics;
+using System.Security.Cryptography;
 using Actors.Api.Printing;
-using MailKit;
-using MailKit.Net.Imap;
 using MailKit.Search;
-using MailKit.Security;
 using MimeKit;
 
 namespace Actors.Api.Tests.Printing;
 
 /// <summary>Printing by mail, with Dovecot as the mailbox and a real SMTP server for the answers.</summary>
-public sealed class MailboxTests
+public sealed class MailboxTests : IAsyncDisposable
 {
-    private const string Passed = "Authentication-Results: mx.test; spf=pass smtp.mailfrom=example.org; dmarc=pass (p=NONE) header.from=example.org\r\n";
+    private const string Received = "Received: from out.example.org by mx.test; Fri, 25 Dec 2026 10:00:00 +0000\r\n";
+    private const string Passed = "Authentication-Results: mx.test; spf=pass smtp.mailfrom=example.org; dmarc=pass (p=NONE) header.from=example.org\r\n"
+        + Received;
     private const string Ann = "From: Ann <Ann@Example.org>\r\n";
 
+    private readonly PrintMailboxServer _server = new();
+
     private static CancellationToken Cancel => TestContext.Current.CancellationToken;
+
+    private static (string, byte[]) Essay => ("essay.pdf", PdfBuilder.Pages(2));
+
+    public ValueTask DisposeAsync() => _server.DisposeAsync();
 
     [Theory]
     [InlineData(Passed + Ann, "ann@example.org")]
@@ -34,111 +39,104 @@ public sealed class MailboxTests
         Assert.Equal(expected, PrintMailbox.SenderOf(HeaderList.Load(new MemoryStream(Encoding.ASCII.GetBytes(headers + "\r\n")), Cancel), "mx.test"));
 
     [Fact]
-    public async Task Member_WhoConfirmedHisAddress_IsAnsweredWithPins_AndNobodyElseAtAll()
+    public async Task Member_WithAConfirmedAddress_IsAnsweredWithPins_AndOtherSendersAreNot()
     {
-        using var folder = new Samples();
-        var port = LoopbackPorts.Next();
-        using var dovecot = await StartDovecotAsync(folder, port);
-        try
+        await _server.StartAsync();
+        var page = await _server.CreatePrinterAsync();
+        await _server.DeliverAsync(Passed + Ann, "not confirmed yet", Essay);
+        await _server.WaitUntilReadAsync();
+        await _server.BindAsync(page, "ann@example.org");
+
+        await _server.DeliverAsync(Ann, "not authenticated", Essay);
+        await _server.DeliverAsync(Passed + "From: eve@example.org\r\n", "a stranger", Essay);
+        await _server.DeliverAsync(Passed + Ann + "Auto-Submitted: auto-replied\r\n", "out of office", Essay);
+        await _server.DeliverAsync(
+            Passed + Ann + "Reply-To: eve@example.org\r\n", "please",
+            Essay, ("photo.jpg", Samples.Read("photo.jpg")), ("setup.exe", "MZ"u8.ToArray()));
+        var answer = await _server.NextMailAsync();
+
+        Assert.Equal("""["ann@example.org"]""", answer["to"]!.ToJsonString());
+        var printer = await _server.GetAsync(page);
+        var pins = printer["jobs"]!.AsArray().Select(job => (string?)job!["pin"]).Reverse().ToList();
+        Assert.Equal(("ann@example.org", 3), ((string?)printer["mail"]!["from"], pins.Count));
+        Assert.Equal(
+            $"PIN {pins[0]}: essay.pdf\n\nPIN {pins[1]}: photo.jpg\n\nsetup.exe: This kind of file cannot be printed. Send it as a PDF.",
+            ((string)answer["text"]!).ReplaceLineEndings("\n").Trim());
+        Assert.Equal(2, (int)(await _server.GetAsync($"/api/print/files/{pins[0]}"))["pages"]!);
+        await Eventually.TrueAsync(async () => await _server.CountAsync(SearchQuery.All) == 4);
+        Assert.Equal(4, await _server.CountAsync(SearchQuery.Seen));
+    }
+
+    [Fact]
+    public async Task Code_RequestedByAStranger_ChangesNothingAndCannotBeGuessedOrUsedForSpam()
+    {
+        await _server.StartAsync();
+        var own = await _server.CreatePrinterAsync();
+        var strangers = await _server.CreatePrinterAsync();
+        await _server.BindAsync(own, "ann@example.org");
+
+        var code = await _server.ReceiveCodeAsync(strangers, "ann@example.org");
+        foreach (var guess in Enumerable.Repeat("0", MailCodeStore.MaxAttempts).Append(code))
         {
-            await using var smtp = await MailServer.StartAsync();
-            await using var server = await ApiProcess.StartAsync(
-                Cancel, "--Mailbox:Host=127.0.0.1", $"--Mailbox:Port={port}", "--Mailbox:Address=print@counter.test", "--Mailbox:Password=right", "--Mailbox:AuthServId=mx.test",
-                "--Mailbox:Interval=00:00:01", "--Mail:Host=127.0.0.1", $"--Mail:Port={smtp.Port}", "--Mail:Security=none", "--Mail:From=counter@counter.test");
-            using var client = server.CreateClient();
-            (await client.PostAsJsonAsync("/api/print/members", new { surname = "Ann", unionNumber = "7" }, Cancel)).EnsureSuccessStatusCode();
-            using var made = await client.PostAsJsonAsync("/api/print/printers", new { surname = "Ann", number = "7" }, Cancel);
-            var page = $"/api/print/printers/{(await made.ReadJsonAsync())["secret"]}";
-            var subject = (string)(await client.GetFromJsonAsync<JsonNode>(page, Cancel))!["mail"]!["subject"]!;
-            using var imap = new ImapClient();
-            await imap.ConnectAsync("127.0.0.1", port, SecureSocketOptions.None, Cancel);
-            await imap.AuthenticateAsync("print@counter.test", "right", Cancel);
-            var inbox = imap.Inbox!;
-            (string, byte[]) essay = ("essay.pdf", PdfBuilder.Pages(2));
-
-            await DeliverAsync(inbox, Passed + Ann, "not confirmed yet", essay);
-            await DeliverAsync(inbox, Ann, subject);
-            await DeliverAsync(inbox, Passed + Ann + "Reply-To: eve@example.org\r\n", $"Re: {subject}");
-            var confirmed = await smtp.NextMailAsync();
-            await DeliverAsync(inbox, Passed + "From: eve@example.org\r\n", "a stranger", essay);
-            await DeliverAsync(inbox, Passed + Ann + "Auto-Submitted: auto-replied\r\n", "out of office", essay);
-            await DeliverAsync(inbox, Passed + Ann, "please", essay, ("photo.jpg", Samples.Read("photo.jpg")), ("setup.exe", "MZ"u8.ToArray()));
-            var answer = await smtp.NextMailAsync();
-
-            Assert.Contains("now kept for ANN", (string?)confirmed["text"], StringComparison.Ordinal);
-            Assert.All([confirmed, answer], mail => Assert.Equal("""["ann@example.org"]""", mail["to"]!.ToJsonString()));
-            var printer = (await client.GetFromJsonAsync<JsonNode>(page, Cancel))!;
-            var pins = printer["jobs"]!.AsArray().Select(job => (string?)job!["pin"]).Reverse().ToList();
-            Assert.Equal(("ann@example.org", 3), ((string?)printer["mail"]!["from"], pins.Count));
-            Assert.Equal(
-                $"PIN {pins[0]}: essay.pdf\n\nPIN {pins[1]}: photo.jpg\n\nsetup.exe: This kind of file cannot be printed. Send it as a PDF.",
-                ((string)answer["text"]!).ReplaceLineEndings("\n").Trim());
-            Assert.Equal(2, (int)(await client.GetFromJsonAsync<JsonNode>($"/api/print/files/{pins[0]}", Cancel))!["pages"]!);
-            await inbox.OpenAsync(FolderAccess.ReadOnly, Cancel);
-            while (inbox.Count > 4)
-            {
-                await Task.Delay(TimeSpan.FromMilliseconds(100), TimeProvider.System, Cancel);
-                await imap.NoOpAsync(Cancel);
-            }
-
-            Assert.Equal(4, (await inbox.SearchAsync(SearchQuery.Seen, Cancel)).Count);
+            using var refused = await _server.ConfirmAsync(strangers, guess);
+            await refused.ShouldBeProblemAsync(HttpStatusCode.BadRequest, "mail_code_invalid");
         }
-        finally
+
+        for (var sent = 2; sent < MailCodeStore.MaxPerRecipient; sent++)
         {
-            dovecot.Kill(entireProcessTree: true);
-            await dovecot.WaitForExitAsync(CancellationToken.None);
+            await _server.ReceiveCodeAsync(strangers, $"ANN+{sent}@example.org");
+        }
+
+        using var excess = await _server.RequestCodeAsync(strangers, "ann@example.org");
+        await excess.ShouldBeProblemAsync(HttpStatusCode.TooManyRequests, "mail_codes_too_many");
+        Assert.Equal("ann@example.org", await _server.BoundAddressAsync(own));
+        Assert.Null(await _server.BoundAddressAsync(strangers));
+        string[] invalid = ["ann", "a@b.org, c@d.org", "a@b.org\r\nBcc: c@d.org", "é@b.org", "a@\0"];
+        foreach (var address in invalid)
+        {
+            using var refused = await _server.RequestCodeAsync(strangers, address);
+            await refused.ShouldBeProblemAsync(HttpStatusCode.BadRequest, "mail_address_invalid");
         }
     }
 
-    private static async Task DeliverAsync(IMailFolder inbox, string headers, string subject, params (string Name, byte[] Content)[] files)
+    [Theory]
+    [InlineData("ann@université.example", "xn--universit-j4a.example")]
+    [InlineData("ann@xn--universit-j4a.example", "université.example")]
+    public async Task Address_WithAnAccentedDomain_IsBoundAndMatchedInEitherForm(string typed, string from)
     {
-        using var message = await MimeMessage.LoadAsync(new MemoryStream(Encoding.ASCII.GetBytes($"{headers}Subject: {subject}\r\n\r\n")), Cancel);
-        var body = new BodyBuilder { HtmlBody = """<img src="cid:logo">""" };
-        body.LinkedResources.Add("logo.png", Samples.Read("photo.png")).ContentId = "logo";
-        Array.ForEach(files, file => body.Attachments.Add(file.Name, file.Content));
-        message.Body = body.ToMessageBody();
-        await inbox.AppendAsync(new AppendRequest(message), Cancel);
+        await _server.StartAsync();
+        await _server.BindAsync(await _server.CreatePrinterAsync(), typed);
+        var passed = Passed.Replace("example.org", "xn--universit-j4a.example", StringComparison.Ordinal);
+
+        await _server.DeliverAsync($"{passed}From: ann@{from}\r\n", "please", Essay);
+
+        Assert.Matches("^PIN .*: essay.pdf", (string?)(await _server.NextMailAsync())["text"]);
     }
 
-    /// <summary>As one user without rights, who is nobody where the tests are root.</summary>
-    private static async Task<Process> StartDovecotAsync(Samples folder, int port)
+    [Theory]
+    [InlineData("Ann@Université.example")]
+    [InlineData("ann@UNIVERSITÉ.example")]
+    [InlineData("ann@xn--universit-j4a.example")]
+    [InlineData(" ann@XN--UNIVERSIT-J4A.example ")]
+    public void Normalize_AnAccentedDomainInAnyForm_IsOneAddress(string address) =>
+        Assert.Equal("ann@université.example", PrinterMailService.Normalize(address));
+
+    [Fact]
+    public async Task Reply_WithAStrangersCodeInTheSubject_DoesNotMoveTheAddress()
     {
-        await folder.RunAsync($$"""
-            user=$([ $(id -u) = 0 ] && echo nobody || id -un)
-            cat >dovecot.conf <<END
-            base_dir = $PWD/run
-            state_dir = $PWD/run
-            log_path = $PWD/log
-            protocols = imap
-            listen = 127.0.0.1
-            ssl = no
-            mail_location = maildir:$PWD/mail
-            first_valid_uid = 1
-            default_login_user = $user
-            default_internal_user = $user
-            default_internal_group = $(id -gn $user)
-            service anvil {
-              chroot =
-            }
-            service imap-login {
-              chroot =
-              inet_listener imap {
-                port = {{port}}
-              }
-            }
-            passdb {
-              driver = static
-              args = password=right
-            }
-            userdb {
-              driver = static
-              args = uid=$user gid=$(id -gn $user) home=$PWD
-            }
-            END
-            chown $user .
-            """);
-        var dovecot = Process.Start("/usr/sbin/dovecot", ["-F", "-c", Path.Combine(folder.Folder, "dovecot.conf")]);
-        await folder.RunAsync($"socat -u /dev/null TCP:127.0.0.1:{port},retry=600,interval=0.1");
-        return dovecot;
+        await _server.StartAsync();
+        var own = await _server.CreatePrinterAsync();
+        await _server.BindAsync(own, "ann@example.org");
+        var strangers = await _server.CreatePrinterAsync();
+        // The code that used to bind the sender of any message with it in the subject.
+        var hash = SHA256.HashData(Encoding.UTF8.GetBytes($"mail {strangers.Split('/')[^1]}"));
+        var code = string.Concat(hash.Take(20).Select(value => "abcdefghijkmnpqrstuvwxyz23456789"[value % 32]));
+
+        await _server.DeliverAsync(Passed + Ann, $"Re: Print {code}", Essay);
+        await _server.NextMailAsync();
+
+        Assert.Null(await _server.BoundAddressAsync(strangers));
+        Assert.Empty((await _server.GetAsync(strangers))["jobs"]!.AsArray());
+        Assert.Single((await _server.GetAsync(own))["jobs"]!.AsArray());
     }
 }

@@ -109,6 +109,36 @@ public sealed class AnyFileTests
         await page.ExpectAsync("#printer-address", address);
     }
 
+    [Fact]
+    public async Task MailAddress_AfterItsCodeIsTyped_IsBound()
+    {
+        await using var smtp = await MailServer.StartAsync();
+        await using var api = await PrintHall.StartAsync(
+            "--Mailbox:Host=127.0.0.1", "--Mailbox:Address=print@counter.test", "--Mailbox:Password=unused",
+            "--Mailbox:AuthServId=mx.test", "--Mailbox:Interval=01:00:00",
+            "--Mail:Host=127.0.0.1", $"--Mail:Port={smtp.Port}", "--Mail:Security=none", "--Mail:From=a@counter.test");
+        await PrintHall.PrepareAsync(api);
+        await using var phone = await Phone.CreateAsync();
+        var page = await PrintPage.OpenAsync(phone, api);
+        await CreatePrinterAsync(phone, page);
+
+        await phone.Page.GetByLabel("Your email address").FillAsync("Ivanov@example.org");
+        await phone.Page.GetByRole(AriaRole.Button, new() { Name = "Send code" }).ClickAsync();
+        var code = ((string)(await smtp.NextMailAsync())["text"]!).Split("code: ")[1][..8];
+        var field = phone.Page.GetByLabel("Enter the code sent to ivanov@example.org");
+        await field.FillAsync("1");
+        await field.PressAsync("Enter");
+        await page.ExpectAsync("#mail-problem", "The code is wrong");
+        await phone.Page.Locator("#printer-mail").EvaluateAsync("section => section.scrollIntoView()");
+        await phone.Page.CheckAppearanceAsync("print-mail-code");
+        await field.FillAsync(code);
+        await field.PressAsync("Enter");
+
+        await page.ExpectAsync("#printer-mail-help", "from ivanov@example.org to print@counter.test");
+        await Expect(phone.Page.Locator("#mail-confirm")).ToBeHiddenAsync();
+        await phone.Page.CheckAppearanceAsync("print-mail-bound");
+    }
+
     private static async Task CreatePrinterAsync(Phone phone, PrintPage page)
     {
         await page.FillOwnerAsync("Ivanov", "1015000");

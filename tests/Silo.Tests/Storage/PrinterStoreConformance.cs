@@ -29,7 +29,7 @@ public abstract class PrinterStoreConformance<THarness> : StorageConformance<THa
         await AddAsync("second");
 
         await Printers.SetMailAsync("first", "ann@example.org", Cancel);
-        await Printers.SetMailAsync((await Printers.FindByMailCodeAsync("code of second", Cancel))!.Id, "ann@example.org", Cancel);
+        await Printers.SetMailAsync("second", "ann@example.org", Cancel);
 
         Assert.Equal("second", (await Printers.FindByMailAsync("ann@example.org", Cancel))!.Id);
         Assert.Null((await Printers.FindAsync("first", Cancel))!.Mail);
@@ -65,7 +65,7 @@ public abstract class PrinterStoreConformance<THarness> : StorageConformance<THa
         Assert.Null(await Printers.FindAsync("ann", Cancel));
     }
 
-    private Task<bool> AddAsync(string id, long member = 7) => Printers.AddAsync(new(id, member, "MARTIN", "fr", Mail: null), $"code of {id}", Cancel);
+    private Task<bool> AddAsync(string id, long member = 7) => Printers.AddAsync(new(id, member, "MARTIN", "fr", Mail: null), Cancel);
 
     private Task<PrinterJob> AddJobAsync(string printer, Guid file) => Printers.AddJobAsync(printer, file, "Essay", "ann", s_ticket, Cancel);
 }

@@ -5,11 +5,19 @@ import { problem, problemOf, problemOfCode, type Owner, type Problem } from './a
 import { rememberedPrinter, rememberPrinter } from './my-files';
 import type { PrintTexts } from './texts';
 
+interface PrinterMail {
+  readonly to: string;
+  /** The confirmed sender address. */
+  readonly from: string | null;
+  /** The address whose confirmation code is still valid. */
+  readonly pending: string | null;
+}
+
 interface Printer {
   readonly name: string;
   readonly surname: string;
   readonly address: string;
-  readonly mail: { readonly to: string; readonly subject: string; readonly from: string | null } | null;
+  readonly mail: PrinterMail | null;
   readonly jobs: readonly { id: number; name: string; pin: string | null; problem: string | null }[];
 }
 
@@ -32,6 +40,7 @@ export class PrinterPanel {
   private secret = rememberedPrinter();
   private printer: Printer | null = null;
   private problem: Problem | null = null;
+  private mailProblem: Problem | null = null;
   private timer = 0;
   private readonly added = new Set<number>();
 
@@ -42,6 +51,8 @@ export class PrinterPanel {
     const acts = { create: () => this.create(), notify: () => this.notify(), end: () => this.end() };
     for (const [name, act] of Object.entries(acts))
       byId(`printer-${name}`).addEventListener('click', () => void act());
+    this.submitMailForm('mail-request', 'POST', 'mail/codes', 'address');
+    this.submitMailForm('mail-confirm', 'PUT', 'mail', 'code');
     document.addEventListener('visibilitychange', () => void this.refresh());
     window.addEventListener('hashchange', () => void this.refresh());
     byId('printer').hidden = false;
@@ -83,10 +94,35 @@ export class PrinterPanel {
     byId<HTMLAnchorElement>('printer-ios').href = `${route}/${this.secret}/printer.mobileconfig`;
     byId('printer-mail').hidden = mail === null;
     if (!mail) return;
-    const { to, subject, from } = mail;
-    say('printer-mail-help', problem(from ? 'mail-known' : 'mail-new', { to, subject, from: from ?? '' }));
-    const query = from ? '' : `?subject=${encodeURIComponent(subject)}`;
-    byId<HTMLAnchorElement>('printer-write').href = `mailto:${to}${query}`;
+    const { to, from, pending } = mail;
+    say('printer-mail-help', problem(from ? 'mail-known' : 'mail-new', { to, from: from ?? '' }));
+    say('mail-address-label', problem(from ? 'mail-other-address' : 'mail-address'));
+    say('mail-code-label', problem('mail-code', { pending: pending ?? '' }));
+    say('mail-problem', this.mailProblem);
+    byId('mail-confirm').hidden = pending === null;
+    const write = byId<HTMLAnchorElement>('printer-write');
+    write.hidden = from === null;
+    write.href = `mailto:${to}`;
+  }
+
+  /** Makes a form send its one field to a route of the printer. */
+  private submitMailForm(id: string, method: string, path: string, field: 'address' | 'code'): void {
+    const input = byId<HTMLInputElement>(`mail-${field}`);
+    let isSending = false;
+    const send = async () => {
+      isSending = true;
+      const answer = await ask(`${route}/${this.secret}/${path}`, { method, body: { [field]: input.value } });
+      isSending = false;
+      this.mailProblem = this.problemOf(answer);
+      if (answer.kind === 'ok') input.value = '';
+      await this.refresh();
+      if (answer.kind === 'ok' && field === 'address') byId('mail-code').focus();
+    };
+    byId(id).addEventListener('submit', (event) => {
+      event.preventDefault();
+      if (input.value.trim() === '') input.focus();
+      else if (!isSending) void send();
+    });
   }
 
   private accept(printer: Printer): void {
@@ -153,6 +189,7 @@ export class PrinterPanel {
 
   private use(secret: string | null, why: Problem | null = null): void {
     [this.secret, this.printer] = [secret, null];
+    this.mailProblem = null;
     this.problem = rememberPrinter(secret) || secret === null ? why : problem('printer-no-storage');
   }
 

@@ -136,9 +136,33 @@ export const words = dictionaries(['ru', 'fr', 'en'], {
     'This browser saves nothing: scan the code with your phone, or you will not see your PINs.',
   ],
   'mail-new': [
-    'По почте: один раз напишите на {to} с темой «{subject}». После этого на файлы с вашего адреса будут приходить ПИН-коды.',
-    'Par courriel\u00a0: écrivez une fois à {to} avec l’objet « {subject} ». Les fichiers envoyés depuis votre adresse reçoivent ensuite leur PIN.',
-    'By mail: write once to {to} with the subject “{subject}”. From then on, files sent from your address are answered with PINs.',
+    'Чтобы печатать по почте, подтвердите адрес, с которого вы будете отправлять файлы.',
+    'Pour imprimer par courriel, confirmez l’adresse depuis laquelle vous enverrez vos fichiers.',
+    'To print by email, confirm the address that you will send files from.',
+  ],
+  'mail-address': ['Ваш адрес электронной почты', 'Votre adresse de courriel', 'Your email address'],
+  'mail-other-address': ['Сменить адрес', 'Changer d’adresse', 'Change the address'],
+  'mail-send-code': ['Получить код', 'Recevoir un code', 'Send code'],
+  'mail-code': [
+    'Введите код, отправленный на {pending}',
+    'Saisissez le code envoyé à {pending}',
+    'Enter the code sent to {pending}',
+  ],
+  'mail-confirm': ['Подтвердить', 'Confirmer', 'Confirm'],
+  'mail-address-invalid': [
+    'Проверьте адрес электронной почты.',
+    'Vérifiez l’adresse de courriel.',
+    'Check the email address.',
+  ],
+  'mail-code-invalid': [
+    'Код неверен или больше не действует. Проверьте его или запросите новый.',
+    'Ce code est incorrect ou n’est plus valable. Vérifiez-le ou demandez-en un nouveau.',
+    'The code is wrong or no longer valid. Check it or request a new one.',
+  ],
+  'mail-codes-too-many': [
+    'Запрошено слишком много кодов. Попробуйте завтра.',
+    'Trop de codes ont été demandés. Réessayez demain.',
+    'Too many codes were requested. Try again tomorrow.',
   ],
   'mail-known': [
     'По почте: отправляйте файлы с {from} на {to}.',
