@@ -3,7 +3,6 @@ using MailKit.Net.Imap;
 using MailKit.Search;
 using MailKit.Security;
 using MimeKit;
-using MimeKit.Cryptography;
 
 namespace Actors.Api.Printing;
 
@@ -34,6 +33,9 @@ internal sealed class MailboxOptions : ISettings
     [NotSecret]
     public string? AuthServId { get; set; }
 
+    /// <summary>Why the provider's header is trusted: AboveReceived or AlwaysAdded. Default: none.</summary>
+    public MailboxTrust? Trust { get; set; }
+
     /// <summary>How often the mailbox is read. Default: 00:00:20.</summary>
     [Range(typeof(TimeSpan), "00:00:01", "01:00:00", ErrorMessage = "{0} must be {1} to {2}")]
     public TimeSpan Interval { get; set; } = TimeSpan.FromSeconds(20);
@@ -43,6 +45,13 @@ internal sealed class MailboxOptions : ISettings
         if (Host is not null && (Address is null || Password is null || AuthServId is null))
         {
             yield return "With Mailbox:Host, set Mailbox:Address, Mailbox:Password and Mailbox:AuthServId.";
+        }
+
+        if (Host is not null && Trust is null)
+        {
+            yield return "With Mailbox:Host, set Mailbox:Trust, because a sender can forge Authentication-Results. "
+                + "Use AboveReceived if the provider puts that header above all Received headers. "
+                + "Use AlwaysAdded only if the provider adds it to every message, including those from its own users.";
         }
 
         if (Address is not null && !MailAddresses.IsValid(Address))
@@ -69,28 +78,6 @@ internal sealed partial class PrintMailbox(
 
     /// <summary>Longer than one attachment can take.</summary>
     private static readonly TimeSpan s_lease = TimeSpan.FromMinutes(5);
-
-    /// <summary>
-    /// The sender's address in lower case, if a person sent it and the provider vouches for it; else null. Only the topmost
-    /// Authentication-Results is the provider's: anybody can write those below (RFC 8601, 5).
-    /// </summary>
-    public static string? SenderOf(HeaderList headers, string authServId)
-    {
-        var isAutomatic = headers[HeaderId.AutoSubmitted]?.Trim().StartsWith("no", StringComparison.OrdinalIgnoreCase) is false
-            || headers[HeaderId.Precedence]?.Trim().ToUpperInvariant() is "BULK" or "LIST" or "JUNK" or "AUTO_REPLY"
-            || headers[HeaderId.ReturnPath]?.Trim() is "<>" || headers.Contains(HeaderId.ListId) || headers.Contains("X-Autoreply");
-        return !isAutomatic
-            && headers.Where(header => header.Id is HeaderId.From).ToList() is [var from]
-            && InternetAddressList.TryParse(from.RawValue, out var senders) && senders is [MailboxAddress sender] && MailAddresses.IsValid(sender.Address)
-            && headers.FirstOrDefault(header => header.Id is HeaderId.AuthenticationResults) is { } topmost
-            && AuthenticationResults.TryParse(topmost.RawValue, out var results) && IsSame(results.AuthenticationServiceIdentifier, authServId)
-            && results.Results.Where(result => IsSame(result.Method, "dmarc")).ToList() is [var dmarc] && IsSame(dmarc.Result, "pass")
-            && dmarc.Properties.Any(property => IsSame(property.PropertyType, "header") && IsSame(property.Property, "from") && IsSame(property.Value, sender.Domain))
-                ? PrinterMailService.Normalize(sender.Address)
-                : null;
-
-        static bool IsSame(string? one, string other) => string.Equals(one, other, StringComparison.OrdinalIgnoreCase);
-    }
 
     protected override async Task RunOnceAsync(CancellationToken cancellationToken)
     {
@@ -143,13 +130,19 @@ internal sealed partial class PrintMailbox(
     /// <summary>Whether it was a member's.</summary>
     private async Task<bool> ReadAsync(IMailFolder inbox, UniqueId id, CancellationToken cancellationToken)
     {
-        if (await inbox.FetchAsync([id], MessageSummaryItems.Headers | MessageSummaryItems.Size, cancellationToken) is not [{ Headers: { } headers, Size: var size }, ..]
-            || SenderOf(headers, mailbox.AuthServId!) is not { } sender)
+        if (await inbox.FetchAsync([id], MessageSummaryItems.Headers | MessageSummaryItems.Size, cancellationToken) is not [{ Headers: { } headers, Size: var size }, ..])
         {
             return false;
         }
 
-        if (await printers.FindByMailAsync(sender, cancellationToken) is not { } printer)
+        if (SenderAuthentication.ProviderResults(headers, mailbox) is not { } results)
+        {
+            LogNotAuthenticated(Log, id.Id);
+            return false;
+        }
+
+        if (SenderAuthentication.SenderOf(headers, results) is not { } sender
+            || await printers.FindByMailAsync(sender, cancellationToken) is not { } printer)
         {
             return false;
         }
@@ -192,6 +185,12 @@ internal sealed partial class PrintMailbox(
         await mails.EnqueueAsync(answer with { ReplyTo = MailAddresses.Parse(mailbox.Address!) }, cancellationToken);
         return true;
     }
+
+    [LoggerMessage(
+        Level = LogLevel.Warning,
+        Message = "Mail {Uid} of the print mailbox was ignored: it has no Authentication-Results from the provider. "
+            + "Check Mailbox:AuthServId and Mailbox:Trust.")]
+    private static partial void LogNotAuthenticated(ILogger logger, uint uid);
 
     [LoggerMessage(Level = LogLevel.Warning, Message = "Mail {Uid} of the print mailbox could not be taken.")]
     private static partial void LogMailFailed(ILogger logger, Exception failure, uint uid);

@@ -34,7 +34,7 @@ internal sealed partial class PrintMailboxServer : IAsyncDisposable
             Cancel,
             [
                 "--Mailbox:Host=127.0.0.1", $"--Mailbox:Port={port}", "--Mailbox:Address=print@counter.test",
-                "--Mailbox:Password=right", "--Mailbox:AuthServId=mx.test",
+                "--Mailbox:Password=right", "--Mailbox:AuthServId=mx.test", "--Mailbox:Trust=AboveReceived",
                 "--Mailbox:Interval=00:00:01", "--Mail:Host=127.0.0.1", $"--Mail:Port={_smtp.Port}",
                 "--Mail:Security=none", "--Mail:From=counter@counter.test", .. settings,
             ]);

@@ -115,7 +115,7 @@ public sealed class AnyFileTests
         await using var smtp = await MailServer.StartAsync();
         await using var api = await PrintHall.StartAsync(
             "--Mailbox:Host=127.0.0.1", "--Mailbox:Address=print@counter.test", "--Mailbox:Password=unused",
-            "--Mailbox:AuthServId=mx.test", "--Mailbox:Interval=01:00:00",
+            "--Mailbox:AuthServId=mx.test", "--Mailbox:Trust=AboveReceived", "--Mailbox:Interval=01:00:00",
             "--Mail:Host=127.0.0.1", $"--Mail:Port={smtp.Port}", "--Mail:Security=none", "--Mail:From=a@counter.test");
         await PrintHall.PrepareAsync(api);
         await using var phone = await Phone.CreateAsync();

@@ -1,0 +1,81 @@
+using MimeKit;
+using MimeKit.Cryptography;
+
+namespace Actors.Api.Printing;
+
+/// <summary>Determines the sender of an email from the provider's Authentication-Results header (RFC 8601).</summary>
+internal static class SenderAuthentication
+{
+    /// <summary>The results that the provider added, or null. Only the topmost header is considered.</summary>
+    public static AuthenticationResults? ProviderResults(HeaderList headers, MailboxOptions mailbox)
+    {
+        var position = headers.IndexOf(HeaderId.AuthenticationResults);
+        if (position < 0)
+        {
+            return null;
+        }
+
+        // The name in the header proves nothing by itself: it is public, and a sender can copy it.
+        var isAboveReceived = position < headers.IndexOf(HeaderId.Received);
+        if (!isAboveReceived && mailbox.Trust is not MailboxTrust.AlwaysAdded)
+        {
+            return null;
+        }
+
+        if (!AuthenticationResults.TryParse(headers[position].RawValue, out var results))
+        {
+            return null;
+        }
+
+        return IsSame(results.AuthenticationServiceIdentifier, mailbox.AuthServId) ? results : null;
+    }
+
+    /// <summary>The normalized From address if it passed DMARC and the email is not automatic, or null.</summary>
+    public static string? SenderOf(HeaderList headers, AuthenticationResults results)
+    {
+        if (IsAutomatic(headers) || SingleFrom(headers) is not { } from || PassedDomain(results) is not { } domain)
+        {
+            return null;
+        }
+
+        // Whole addresses are normalized, so that Unicode and punycode domains compare as equal.
+        var sender = PrinterMailService.Normalize(from.Address);
+        var authenticated = PrinterMailService.Normalize($"{from.LocalPart}@{domain}");
+        return sender == authenticated ? sender : null;
+    }
+
+    private static bool IsAutomatic(HeaderList headers) =>
+        headers[HeaderId.AutoSubmitted]?.Trim().StartsWith("no", StringComparison.OrdinalIgnoreCase) is false
+        || headers[HeaderId.Precedence]?.Trim().ToUpperInvariant() is "BULK" or "LIST" or "JUNK" or "AUTO_REPLY"
+        || headers[HeaderId.ReturnPath]?.Trim() is "<>"
+        || headers.Contains(HeaderId.ListId)
+        || headers.Contains("X-Autoreply");
+
+    private static MailboxAddress? SingleFrom(HeaderList headers)
+    {
+        if (headers.Where(header => header.Id is HeaderId.From).ToList() is not [var header])
+        {
+            return null;
+        }
+
+        // Unlike the parser for lists, this one does not skip a second address that is malformed.
+        return MailboxAddress.TryParse(header.RawValue, out var from) ? from : null;
+    }
+
+    /// <summary>A second result or domain means that text from the sender was copied into the header.</summary>
+    private static string? PassedDomain(AuthenticationResults results)
+    {
+        if (results.Results.Where(result => IsSame(result.Method, "dmarc")).ToList() is not [var dmarc])
+        {
+            return null;
+        }
+
+        var domains = dmarc.Properties
+            .Where(property => IsSame(property.PropertyType, "header") && IsSame(property.Property, "from"))
+            .ToList();
+        return IsSame(dmarc.Result, "pass") && domains is [var domain] ? domain.Value : null;
+    }
+
+    private static bool IsSame(string? one, string? other) =>
+        string.Equals(one, other, StringComparison.OrdinalIgnoreCase);
+}
