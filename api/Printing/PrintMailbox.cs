@@ -79,6 +79,11 @@ internal sealed partial class PrintMailbox(
     /// <summary>Longer than one attachment can take.</summary>
     private static readonly TimeSpan s_lease = TimeSpan.FromMinutes(5);
 
+    /// <summary>How long a message is retried after outages before it is set aside.</summary>
+    private static readonly TimeSpan s_retryPeriod = TimeSpan.FromHours(6);
+
+    private readonly Dictionary<UniqueId, FailedMail> _failed = [];
+
     protected override async Task RunOnceAsync(CancellationToken cancellationToken)
     {
         if (!await leases.TakeAsync(MailboxOptions.Section, s_lease, cancellationToken))
@@ -94,25 +99,71 @@ internal sealed partial class PrintMailbox(
         await client.AuthenticateAsync(mailbox.User ?? mailbox.Address!, mailbox.Password!, cancellationToken);
         var inbox = client.Inbox!;
         await inbox.OpenAsync(FolderAccess.ReadWrite, cancellationToken);
-        foreach (var id in (await inbox.SearchAsync(SearchQuery.NotSeen.And(SearchQuery.NotDeleted), cancellationToken)).Take(MailsPerRound))
+        var unread = await inbox.SearchAsync(SearchQuery.NotSeen.And(SearchQuery.NotDeleted), cancellationToken);
+        foreach (var gone in _failed.Keys.Except(unread).ToList())
         {
-            try
+            _failed.Remove(gone);
+        }
+
+        // New messages come first, then those that failed least often.
+        Exception? lastFailure = null;
+        foreach (var id in unread.OrderBy(id => _failed.GetValueOrDefault(id)?.Attempts ?? 0).Take(MailsPerRound))
+        {
+            var isRetry = _failed.ContainsKey(id);
+            var failure = await ProcessAsync(client, id, cancellationToken);
+            lastFailure = failure ?? lastFailure;
+            // A retry can take minutes to fail again, so only one may delay the next round.
+            if (!client.IsConnected || (isRetry && failure is not null))
             {
-                var isMembers = await ReadAsync(inbox, id, cancellationToken);
-                await inbox.AddFlagsAsync(id, isMembers ? MessageFlags.Deleted : MessageFlags.Seen, silent: true, cancellationToken);
-                await (isMembers ? inbox.ExpungeAsync([id], cancellationToken) : Task.CompletedTask);
-            }
-            catch (Exception failure) when (failure is not OutOfMemoryException && client.IsConnected && !cancellationToken.IsCancellationRequested)
-            {
-                // one mail does not hold up the others; after an outage it is read again
-                LogMailFailed(Log, failure, id.Id);
-                await (Outages.Include(failure) ? Task.CompletedTask : inbox.AddFlagsAsync(id, MessageFlags.Seen, silent: true, cancellationToken));
+                break;
             }
 
             await RenewAsync(cancellationToken);
         }
 
         await client.DisconnectAsync(quit: true, cancellationToken);
+        if (lastFailure is not null)
+        {
+            throw new IOException("A message in the print mailbox could not be processed.", lastFailure);
+        }
+    }
+
+    /// <summary>Processes one message, and returns the exception if that fails.</summary>
+    private async Task<Exception?> ProcessAsync(ImapClient client, UniqueId id, CancellationToken cancellationToken)
+    {
+        var inbox = client.Inbox!;
+        var earlier = _failed.GetValueOrDefault(id);
+        try
+        {
+            if (earlier?.RetryUntil <= Time.GetUtcNow())
+            {
+                var flags = MessageFlags.Seen | MessageFlags.Flagged;
+                await inbox.AddFlagsAsync(id, flags, silent: true, cancellationToken);
+                LogMailSetAside(Log, id.Id, earlier.Attempts);
+                _failed.Remove(id);
+            }
+            else if (await ReadAsync(inbox, id, cancellationToken))
+            {
+                await inbox.AddFlagsAsync(id, MessageFlags.Deleted, silent: true, cancellationToken);
+                await inbox.ExpungeAsync([id], cancellationToken);
+            }
+            else
+            {
+                await inbox.AddFlagsAsync(id, MessageFlags.Seen, silent: true, cancellationToken);
+            }
+
+            return null;
+        }
+        catch (Exception failure)
+            when (failure is not OutOfMemoryException && !cancellationToken.IsCancellationRequested)
+        {
+            LogMailFailed(Log, failure, id.Id);
+            var now = Time.GetUtcNow();
+            var isTransient = Outages.Include(failure) || !client.IsConnected;
+            var retryUntil = earlier?.RetryUntil ?? now + s_retryPeriod;
+            _failed[id] = new FailedMail((earlier?.Attempts ?? 0) + 1, isTransient ? retryUntil : now);
+            return failure;
+        }
     }
 
     private static List<MimePart> AttachmentsOf(MimeMessage message) => [.. message.BodyParts.OfType<MimePart>().Where(part =>
@@ -194,4 +245,11 @@ internal sealed partial class PrintMailbox(
 
     [LoggerMessage(Level = LogLevel.Warning, Message = "Mail {Uid} of the print mailbox could not be taken.")]
     private static partial void LogMailFailed(ILogger logger, Exception failure, uint uid);
+
+    [LoggerMessage(
+        Level = LogLevel.Error,
+        Message = "Mail {Uid} of the print mailbox failed {Attempts} times and was flagged. Mark it unread to retry.")]
+    private static partial void LogMailSetAside(ILogger logger, uint uid, int attempts);
+
+    private sealed record FailedMail(int Attempts, DateTimeOffset RetryUntil);
 }

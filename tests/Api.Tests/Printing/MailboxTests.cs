@@ -132,4 +132,20 @@ public sealed class MailboxTests : IAsyncDisposable
 
         Assert.Empty((await _server.GetAsync(printer))["jobs"]!.AsArray());
     }
+
+    [Fact]
+    public async Task Messages_ThatKeepFailing_DoNotBlockLaterOnes()
+    {
+        // No converter listens there, so every photo fails with an error that is retried.
+        await _server.StartAsync($"--Print:Converter=127.0.0.1:{LoopbackPorts.Next()}");
+        await _server.BindAsync(await _server.CreatePrinterAsync(), "ann@example.org");
+        for (var i = 0; i < 51; i++)
+        {
+            await _server.DeliverAsync(Passed + Ann, "fails", ("photo.jpg", [0xFF, 0xD8, 0xFF, 0]));
+        }
+
+        await _server.DeliverAsync(Passed + Ann, "works", Essay);
+
+        Assert.Matches("^PIN .*: essay.pdf", (string?)(await _server.NextMailAsync())["text"]);
+    }
 }
