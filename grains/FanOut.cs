@@ -3,14 +3,15 @@ using System.Runtime.ExceptionServices;
 
 namespace Actors;
 
-/// <summary>Many calls, so many at a time. One that fails keeps no other from its turn; very many are an outage, which ends them all.</summary>
+/// <summary>Many calls, so many at a time. A failed call does not stop the others, but an outage ends them all.</summary>
 internal sealed class FanOut(int limit)
 {
-    /// <summary>From so many failures on nothing more is begun.</summary>
+    /// <summary>No more calls start after this many failures. Bad items do not count.</summary>
     public const int MaxFailures = 100;
 
     private Exception? _first;
     private int _failures;
+    private int _outages;
     private long _count;
 
     /// <returns>How many calls returned true.</returns>
@@ -20,6 +21,19 @@ internal sealed class FanOut(int limit)
         await calls.RunAsync(items, call, cancellationToken);
         return calls.End();
     }
+
+    /// <summary>Processes items one at a time. Failures are thrown after the last item.</summary>
+    public static Task EachAsync<T>(
+        IReadOnlyCollection<T> items, Func<T, Task> call, CancellationToken cancellationToken) =>
+        CountAsync(items, limit: 1, async item =>
+        {
+            await call(item);
+            return true;
+        }, cancellationToken);
+
+    /// <summary>Runs the independent steps of a sweep in order. Failures are thrown after the last step.</summary>
+    public static Task StepsAsync(IReadOnlyCollection<Func<Task>> steps, CancellationToken cancellationToken) =>
+        EachAsync(steps, step => step(), cancellationToken);
 
     /// <summary>Calls for items as they come, those of one key in their order; the first failure ends all.</summary>
     public static Task InOrderAsync<T, TKey>(IAsyncEnumerable<T> items, Func<T, TKey> keyOf, int limit, Func<T, Task> call, CancellationToken cancellationToken)
@@ -45,14 +59,14 @@ internal sealed class FanOut(int limit)
     {
         var queue = new ConcurrentQueue<T>(items);
         await Task.WhenAll(Enumerable.Range(0, Math.Min(limit, items.Count)).Select(_ => WorkAsync()));
-        if (_failures >= MaxFailures)
+        if (_outages >= MaxFailures)
         {
             End();
         }
 
         async Task WorkAsync()
         {
-            while (Volatile.Read(ref _failures) < MaxFailures && queue.TryDequeue(out var item))
+            while (Volatile.Read(ref _outages) < MaxFailures && queue.TryDequeue(out var item))
             {
                 cancellationToken.ThrowIfCancellationRequested();
                 try
@@ -66,6 +80,10 @@ internal sealed class FanOut(int limit)
                 {
                     Interlocked.CompareExchange(ref _first, failure, comparand: null);
                     Interlocked.Increment(ref _failures);
+                    if (!Failures.IsBadItem(failure))
+                    {
+                        Interlocked.Increment(ref _outages);
+                    }
                 }
             }
         }

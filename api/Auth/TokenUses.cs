@@ -16,10 +16,10 @@ internal sealed class TokenUses(TokenStore store, TimeProvider time, ILogger<Tok
 
     protected override async Task RunOnceAsync(CancellationToken cancellationToken)
     {
-        foreach (var use in _unsaved)
+        await FanOut.EachAsync(_unsaved.ToArray(), async use =>
         {
             await store.RecordUseAsync(use.Key, use.Value.At, Masking.Keys(use.Value.What), cancellationToken);
             _unsaved.TryRemove(use);
-        }
+        }, cancellationToken);
     }
 }

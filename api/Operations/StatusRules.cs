@@ -15,7 +15,12 @@ internal static class StatusRules
     private static readonly TimeSpan s_backupAge = TimeSpan.FromDays(2);
 
     public static IEnumerable<Finding> Judge(StatusReport status) =>
-        [.. OfStorage(status), .. OfProcesses(status), .. status.Stored is { } stored ? OfQueues(status, stored).Concat(OfBackup(status, stored)) : []];
+    [
+        .. OfStorage(status),
+        .. OfProcesses(status),
+        .. status.Stored is { } stored ? OfQueues(status, stored).Concat(OfBackup(status, stored)) : [],
+        .. Running(status).SelectMany(process => process.JobProblems ?? [], OfJob),
+    ];
 
     private static bool IsAlone(StatusReport status) => status.Processes[0].Role is ProcessRole.Standalone;
 
@@ -123,6 +128,25 @@ internal static class StatusRules
                 new("Read why under Work permits, Schedules.", "Lisez pourquoi sous Permis de travail, Tâches planifiées."),
                 string.Join(", ", stored.FailedSchedules));
         }
+    }
+
+    private static Finding OfJob(ProcessInfo process, JobProblem problem)
+    {
+        var job = problem.Job;
+        Bilingual message = problem.Kind switch
+        {
+            JobProblemKind.Stalled => new(
+                $"The background job {job} is stalled.", $"La tâche de fond {job} est bloquée."),
+            JobProblemKind.SkippedItems => new(
+                $"The background job {job} skipped items that it could not process.",
+                $"La tâche de fond {job} a ignoré des éléments qu’elle n’a pas pu traiter."),
+            _ => new($"The background job {job} keeps failing.", $"La tâche de fond {job} échoue de façon répétée."),
+        };
+        var remedy = new Bilingual(
+            $"Search the log of the process {process.Name} for {job}.",
+            $"Cherchez {job} dans le journal du processus {process.Name}.");
+        var detail = problem.Error is null ? null : $"{problem.Count} × {problem.Error}";
+        return new(Queues, Warning, message, remedy, detail);
     }
 
     private static IEnumerable<Finding> OfBackup(StatusReport status, StoredStatus stored)

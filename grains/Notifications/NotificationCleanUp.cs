@@ -16,32 +16,58 @@ internal sealed class NotificationCleanUp(
     private readonly PushOptions _options = options.Value;
     private DateTimeOffset _nextDeletion;
 
-    protected override async Task RunOnceAsync(CancellationToken cancellationToken)
+    protected override Task RunOnceAsync(CancellationToken cancellationToken)
     {
         var now = Time.GetUtcNow();
-        foreach (var message in await messages.UnfinishedAsync(now, MaxFound, cancellationToken))
-        {
-            await grains.GetMessageGrain(message).WakeAsync().WaitAsync(cancellationToken);
-        }
+        return FanOut.StepsAsync(
+            [
+                () => WakeMessagesAsync(now, cancellationToken),
+                () => WakeQueuesAsync(now, cancellationToken),
+                () => PublishStatisticsAsync(cancellationToken),
+                () => DeleteHourlyAsync(now, cancellationToken),
+            ],
+            cancellationToken);
+    }
 
+    private async Task WakeMessagesAsync(DateTimeOffset now, CancellationToken cancellationToken) =>
+        await FanOut.EachAsync(
+            await messages.UnfinishedAsync(now, MaxFound, cancellationToken),
+            message => grains.GetMessageGrain(message).WakeAsync().WaitAsync(cancellationToken),
+            cancellationToken);
+
+    private async Task WakeQueuesAsync(DateTimeOffset now, CancellationToken cancellationToken)
+    {
         var queues = await deliveries.QueuesAsync(now, MaxFound, cancellationToken);
         await Task.WhenAll(queues.Select(queue => grains.GetPushQueueGrain(queue).WakeAsync())).WaitAsync(cancellationToken);
         instruments.Queued(await deliveries.LengthsAsync(now, MaxFound, cancellationToken));
-        await PublishStatisticsAsync(cancellationToken);
+    }
+
+    /// <summary>A failed deletion stays due, so that the following rounds retry and report it.</summary>
+    private async Task DeleteHourlyAsync(DateTimeOffset now, CancellationToken cancellationToken)
+    {
         if (now >= _nextDeletion)
         {
-            // nobody knows whose screen it is: whoever wants it asks again
-            foreach (var (user, device, endpoint) in await deliveries.SharedAsync(cancellationToken))
-            {
-                await grains.GetUserGrain(user).DeviceGoneAsync(device, endpoint).WaitAsync(cancellationToken);
-            }
-
-            // deliveries before their notifications, and those before their messages, which hold what they say
+            await FanOut.StepsAsync(
+                [() => RemoveSharedDevicesAsync(cancellationToken), () => DeleteOldAsync(now, cancellationToken)],
+                cancellationToken);
             _nextDeletion = now + TimeSpan.FromHours(1);
-            await Tables.DeleteInStepsAsync(limit => deliveries.DeleteAsync(now - _options.KeepDeliveries, limit, cancellationToken));
-            await Tables.DeleteInStepsAsync(limit => notifications.DeleteAsync(now - _options.KeepNotifications, limit, cancellationToken));
-            await Tables.DeleteInStepsAsync(limit => messages.DeleteAsync(now - _options.KeepNotifications, limit, cancellationToken));
         }
+    }
+
+    /// <summary>The owner of a device that several users share is unknown, so each has to subscribe again.</summary>
+    private async Task RemoveSharedDevicesAsync(CancellationToken cancellationToken) =>
+        await FanOut.EachAsync(await deliveries.SharedAsync(cancellationToken), shared =>
+        {
+            var (user, device, endpoint) = shared;
+            return grains.GetUserGrain(user).DeviceGoneAsync(device, endpoint).WaitAsync(cancellationToken);
+        }, cancellationToken);
+
+    private async Task DeleteOldAsync(DateTimeOffset now, CancellationToken cancellationToken)
+    {
+        // deliveries before their notifications, and those before their messages, which hold what they say
+        await Tables.DeleteInStepsAsync(limit => deliveries.DeleteAsync(now - _options.KeepDeliveries, limit, cancellationToken));
+        await Tables.DeleteInStepsAsync(limit => notifications.DeleteAsync(now - _options.KeepNotifications, limit, cancellationToken));
+        await Tables.DeleteInStepsAsync(limit => messages.DeleteAsync(now - _options.KeepNotifications, limit, cancellationToken));
     }
 
     private async Task PublishStatisticsAsync(CancellationToken cancellationToken)

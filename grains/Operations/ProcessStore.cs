@@ -37,6 +37,9 @@ internal sealed record ProcessInfo(
 
     public static string OwnName { get; } = $"{Environment.MachineName}-{Environment.ProcessId}";
 
+    /// <summary>The problems of its queues and periodic jobs; null if there are none.</summary>
+    public IReadOnlyList<JobProblem>? JobProblems { get; init; }
+
     public bool IsSilentAt(DateTimeOffset now) => now - SeenAt > 4 * Interval;
 
     /// <summary>Whether this one was started in the place of another, which has not been heard since.</summary>

@@ -7,13 +7,20 @@ internal sealed class PermitScheduler(
 {
     private const int Batch = 2_000;
 
-    protected override async Task RunOnceAsync(CancellationToken cancellationToken)
-    {
-        foreach (var job in PermitJobs.All)
-        {
-            await grains.GetScheduleGrain(job).WakeAsync().WaitAsync(cancellationToken);
-        }
+    protected override Task RunOnceAsync(CancellationToken cancellationToken) => FanOut.StepsAsync(
+        [
+            () => WakeSchedulesAsync(cancellationToken),
+            () => WakeDossiersAsync(cancellationToken),
+            () => alerts.BackfillAsync(cancellationToken),
+        ],
+        cancellationToken);
 
+    private Task WakeSchedulesAsync(CancellationToken cancellationToken) => FanOut.EachAsync(
+        PermitJobs.All, job => grains.GetScheduleGrain(job).WakeAsync().WaitAsync(cancellationToken),
+        cancellationToken);
+
+    private async Task WakeDossiersAsync(CancellationToken cancellationToken)
+    {
         // what fails is due again in the next round, beside the others: less than a batch that is done with ends this one
         long done;
         do
@@ -23,8 +30,6 @@ internal sealed class PermitScheduler(
                 due, options.Value.FanOut, key => grains.GetDossierGrain(key).WakeAsync().WaitAsync(cancellationToken), cancellationToken);
         }
         while (done == Batch);
-
-        await alerts.BackfillAsync(cancellationToken);
     }
 }
 

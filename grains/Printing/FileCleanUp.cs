@@ -11,12 +11,18 @@ internal sealed partial class FileCleanUp(
 {
     private const int AtOnce = 16;
 
-    protected override async Task RunOnceAsync(CancellationToken cancellationToken)
+    protected override Task RunOnceAsync(CancellationToken cancellationToken) => FanOut.StepsAsync(
+        [() => DeleteFilesAsync(cancellationToken), () => DeletePrinterJobsAsync(cancellationToken)],
+        cancellationToken);
+
+    private async Task DeletePrinterJobsAsync(CancellationToken cancellationToken) =>
+        await printers.ForgetAsync(Time.GetUtcNow().AddHours(-options.Value.StorageTime), cancellationToken);
+
+    private async Task DeleteFilesAsync(CancellationToken cancellationToken)
     {
         // a pin may be taken for as long, and its content given at the very end of it
         var age = 2 * TimeSpan.FromHours(options.Value.StorageTime);
         var counts = await Task.WhenAll(ExpireAsync(), DeleteAsync());
-        await printers.ForgetAsync(Time.GetUtcNow().AddHours(-options.Value.StorageTime), cancellationToken);
         if (counts.Sum() > 0)
         {
             LogDeleted(Log, counts[0], counts[1]);

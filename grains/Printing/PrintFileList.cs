@@ -123,9 +123,12 @@ internal sealed class PrintBackfill(
 {
     private const int AtOnce = 8;
 
-    protected override async Task RunOnceAsync(CancellationToken cancellationToken)
+    protected override Task RunOnceAsync(CancellationToken cancellationToken) => FanOut.StepsAsync(
+        [async () => await members.FillSearchKeysAsync(cancellationToken), () => AddFilesAsync(cancellationToken)],
+        cancellationToken);
+
+    private async Task AddFilesAsync(CancellationToken cancellationToken)
     {
-        await members.FillSearchKeysAsync(cancellationToken);
         var listed = (await list.ListIdsAsync(cancellationToken)).ToHashSet();
         var pins = await stored.ListAsync(file => file.StoredName is not null && !listed.Contains(file.Id), cancellationToken);
         await FanOut.CountAsync(pins, AtOnce, pin => grains.GetPrintFileGrain(pin).AddToListAsync().WaitAsync(cancellationToken), cancellationToken);

@@ -120,17 +120,25 @@ internal sealed class FolderFileStore(string folder) : IFileStore
     public static int DeleteOld(string folder, DateTimeOffset before, CancellationToken cancellationToken)
     {
         var count = 0;
+        Exception? firstFailure = null;
         foreach (var file in new DirectoryInfo(folder).EnumerateFiles())
         {
             cancellationToken.ThrowIfCancellationRequested();
-            if (file.LastWriteTimeUtc < before.UtcDateTime)
+            try
             {
-                file.Delete();
-                count++;
+                if (file.LastWriteTimeUtc < before.UtcDateTime)
+                {
+                    file.Delete();
+                    count++;
+                }
+            }
+            catch (Exception failure) when (failure is IOException or UnauthorizedAccessException)
+            {
+                firstFailure ??= failure;
             }
         }
 
-        return count;
+        return firstFailure is null ? count : throw new IOException("An old file could not be deleted.", firstFailure);
     }
 
     public async ValueTask SaveAsync(string name, string path, CancellationToken cancellationToken)

@@ -67,6 +67,7 @@ internal static class StorageServiceCollectionExtensions
         .AddSingleton<SettingStore>()
         .AddSingleton<ProcessStore>()
         .AddSingleton<StatusStore>()
+        .AddSingleton<SkippedItems>()
         .AddSingleton<MailStore>()
         .AddSingleton<HolderStore>()
         .AddSingleton<CodeMailStore>()

@@ -56,9 +56,11 @@ internal sealed class ConferenceWatch(IGrainFactory grains, MeetingEvents events
 {
     protected override async Task RunOnceAsync(CancellationToken cancellationToken)
     {
-        foreach (var conference in await events.ListAsync(cancellationToken))
+        await FanOut.EachAsync(await events.ListAsync(cancellationToken), async conference =>
         {
-            await events.EndIfOverAsync(conference, await grains.GetBbbServerGrain(conference.Server).LookAsync(conference.Meeting).WaitAsync(cancellationToken));
-        }
+            var server = grains.GetBbbServerGrain(conference.Server);
+            var presence = await server.LookAsync(conference.Meeting).WaitAsync(cancellationToken);
+            await events.EndIfOverAsync(conference, presence);
+        }, cancellationToken);
     }
 }

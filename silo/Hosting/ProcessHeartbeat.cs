@@ -6,7 +6,8 @@ namespace Actors.Silo.Hosting;
 
 /// <summary>Describes this process. In a cluster it keeps its row in the database up to date, and deletes it when it is stopped.</summary>
 internal sealed partial class ProcessHeartbeat(
-    ProcessRole role, ProcessStore store, SettingsInForce settings, DataOptions data, MailOptions mail, TimeProvider time, ILogger<ProcessHeartbeat> log)
+    ProcessRole role, ProcessStore store, SettingsInForce settings, DataOptions data, MailOptions mail,
+    SkippedItems skipped, IServiceProvider container, TimeProvider time, ILogger<ProcessHeartbeat> log)
     : PeriodicService(ProcessInfo.Interval, time, log, first: TimeSpan.FromMilliseconds(100))
 {
     private static readonly TimeSpan s_keepSilent = TimeSpan.FromDays(7);
@@ -20,7 +21,10 @@ internal sealed partial class ProcessHeartbeat(
     public ProcessInfo Describe() => new(
         ProcessInfo.OwnName, role, Environment.MachineName, data.FullPath, ProgramVersion.Text, _startedAt, Time.GetUtcNow(), Environment.WorkingSet,
         Directory.Exists(data.FullPath) ? new DriveInfo(data.FullPath).AvailableFreeSpace : null, role is not ProcessRole.Api && mail.Sends,
-        _clockAheadSeconds);
+        _clockAheadSeconds)
+    {
+        JobProblems = FindJobProblems(),
+    };
 
     public override Task StartAsync(CancellationToken cancellationToken)
     {
@@ -51,6 +55,14 @@ internal sealed partial class ProcessHeartbeat(
         {
             await store.DeleteAsync(gone.Name, cancellationToken);
         }
+    }
+
+    private List<JobProblem>? FindJobProblems()
+    {
+        // Resolved here because this class is one of the hosted services.
+        var jobs = container.GetServices<IHostedService>().OfType<PeriodicService>();
+        var problems = jobs.Select(job => job.CurrentProblem).OfType<JobProblem>().Concat(skipped.Problems).ToList();
+        return problems.Count > 0 ? problems : null;
     }
 
     private async Task LeaveAsync(CancellationToken cancellationToken)

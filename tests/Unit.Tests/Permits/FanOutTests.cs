@@ -49,6 +49,20 @@ public sealed class FanOutTests
     }
 
     [Fact]
+    public async Task Run_WithManyBadItemsFirst_ReachesTheOthers()
+    {
+        var reached = false;
+        var calls = FanOut.CountAsync([.. Enumerable.Range(0, 501)], AtOnce, item =>
+        {
+            reached |= item == 500;
+            return item < 500 ? throw new FormatException() : Task.FromResult(true);
+        }, TestContext.Current.CancellationToken);
+
+        await Assert.ThrowsAsync<InvalidOperationException>(() => calls);
+        Assert.True(reached);
+    }
+
+    [Fact]
     public async Task Run_WithoutAFailure_CountsWhatWasSomething() =>
         Assert.Equal(5, await FanOut.CountAsync([.. Enumerable.Range(0, 10)], AtOnce, item => Task.FromResult(item % 2 == 0), TestContext.Current.CancellationToken));
 }

@@ -1,0 +1,46 @@
+using System.Collections.Concurrent;
+using Microsoft.Extensions.Logging.Abstractions;
+
+namespace Actors.Operations;
+
+/// <summary>Logs the items that the queues of this process had to skip, and counts them for the status page.</summary>
+internal sealed partial class SkippedItems(TimeProvider time, ILogger<SkippedItems>? log = null)
+{
+    private static readonly TimeSpan s_reportFor = TimeSpan.FromDays(1);
+
+    private readonly ConcurrentDictionary<string, Entry> _jobs = new(StringComparer.Ordinal);
+
+    /// <summary>The jobs that skipped an item within the last day.</summary>
+    public IEnumerable<JobProblem> Problems => _jobs.Values.Where(IsRecent).Select(entry => entry.Problem);
+
+    /// <summary>Processes an item and records it if it is bad. An outage is thrown for the caller to retry.</summary>
+    /// <param name="item">Identifies the item in the log. It must not contain personal data or secrets.</param>
+    public async Task RunOrSkipAsync(string job, string item, Func<Task> process)
+    {
+        try
+        {
+            await process();
+        }
+        catch (Exception failure) when (Failures.IsBadItem(failure))
+        {
+            Add(job, item, failure);
+        }
+    }
+
+    public void Add(string job, string item, Exception failure)
+    {
+        LogSkipped(log ?? NullLogger<SkippedItems>.Instance, failure, job, item);
+        var now = time.GetUtcNow();
+        var first = new JobProblem(job, JobProblemKind.SkippedItems, now, Count: 1, failure.GetType().Name);
+        _jobs.AddOrUpdate(job, new Entry(first, now), (_, known) => IsRecent(known)
+            ? new Entry(first with { Since = known.Problem.Since, Count = known.Problem.Count + 1 }, now)
+            : new Entry(first, now));
+    }
+
+    private bool IsRecent(Entry entry) => time.GetUtcNow() - entry.LastAt < s_reportFor;
+
+    [LoggerMessage(Level = LogLevel.Error, Message = "{Job} could not process {Item} and skipped it.")]
+    private static partial void LogSkipped(ILogger logger, Exception failure, string job, string item);
+
+    private sealed record Entry(JobProblem Problem, DateTimeOffset LastAt);
+}
