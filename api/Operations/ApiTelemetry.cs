@@ -55,7 +55,12 @@ internal sealed class StatusMetrics(StatusService service, IMeterFactory meters,
     }
 
     private void Queues(string name, string description, Func<QueueInfo, long> count) => Stored(name, null, description, stored =>
-        [Labelled(count(stored.Mail), "queue", "mail"), Labelled(count(stored.Push), "queue", "push"), Labelled(count(stored.Webhooks), "queue", "webhooks")]);
+    [
+        Labelled(count(stored.Mail), "queue", "mail"),
+        Labelled(count(stored.TicketMails), "queue", "ticket_mail"),
+        Labelled(count(stored.Push), "queue", "push"),
+        Labelled(count(stored.Webhooks), "queue", "webhooks"),
+    ]);
 
     private void Stored(string name, string? unit, string description, Func<StoredStatus, IEnumerable<Measurement<long>>> read) =>
         Gauge(name, unit, description, status => status.Stored is { } stored ? read(stored) : []);

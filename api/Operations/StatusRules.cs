@@ -103,6 +103,15 @@ internal static class StatusRules
                     "Envoyez un courriel d’essai depuis la page Réglages. S’il arrive, le journal du serveur dit pourquoi les autres ont échoué."));
         }
 
+        if (stored.TicketMails.Overdue > 0)
+        {
+            yield return new(Queues, Warning,
+                new("Ticket emails have made no progress for 15 minutes.",
+                    "L’envoi des billets par courriel n’avance plus depuis 15 minutes."),
+                new("Check Mail:Host and Mail:Enabled (in a cluster, for the API processes too), then read the log.",
+                    "Vérifiez Mail:Host et Mail:Enabled (en grappe, aussi pour les processus API), puis le journal."));
+        }
+
         if (stored.Push is { Retrying: > 0 } or { Overdue: > 0 })
         {
             yield return new(Queues, Warning, new("Some notifications are late.", "Des notifications sont en retard."),

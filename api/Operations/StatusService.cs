@@ -62,7 +62,10 @@ internal sealed partial class StatusService(
 
         return new StoredStatus(
             await store.ReadSizeAsync(data.FullPath, cancellationToken), await store.ReadMailAsync(cancellationToken), await store.ReadPushAsync(cancellationToken),
-            await store.ReadWebhooksAsync(cancellationToken), failed, await store.ReadBackupAsync(cancellationToken));
+            await store.ReadWebhooksAsync(cancellationToken), failed, await store.ReadBackupAsync(cancellationToken))
+        {
+            TicketMails = await store.ReadTicketMailAsync(cancellationToken),
+        };
     }
 
     private async Task<T> TryAsync<T>(Func<CancellationToken, Task<T>> ask, T otherwise, CancellationToken cancellationToken)
@@ -98,4 +101,8 @@ internal sealed record StatusReport(DateTimeOffset At, IReadOnlyList<ProcessInfo
 /// <summary>The part of the status that is read from the database.</summary>
 /// <param name="FailedSchedules">Those whose last run failed.</param>
 internal sealed record StoredStatus(
-    long DatabaseBytes, QueueInfo Mail, QueueInfo Push, QueueInfo Webhooks, IReadOnlyList<string> FailedSchedules, BackupInfo? LastBackup);
+    long DatabaseBytes, QueueInfo Mail, QueueInfo Push, QueueInfo Webhooks, IReadOnlyList<string> FailedSchedules, BackupInfo? LastBackup)
+{
+    /// <summary>Ticket emails that were ordered and have not entered the mail queue yet.</summary>
+    public QueueInfo TicketMails { get; init; } = new(Waiting: 0, Retrying: 0, Overdue: 0, Failed: null);
+}

@@ -108,7 +108,9 @@ internal sealed class CodeService(IGrainFactory grains, HolderStore holders, Cod
 /// Moves ordered mails into the mail queue, some at a time, so that other mail does not wait behind a whole campaign.
 /// Every api process does so; the queue takes each id once.
 /// </summary>
-internal sealed class CodeMailer(CodeMailStore mails, MailQueue queue, CertificateLinks links, MailOptions server, TimeProvider time, ILogger<CodeMailer> log)
+internal sealed class CodeMailer(
+    CodeMailStore mails, MailQueue queue, CertificateLinks links, MailOptions server, SkippedItems skipped,
+    TimeProvider time, ILogger<CodeMailer> log)
     : PeriodicService(TimeSpan.FromSeconds(1), time, log)
 {
     private const int Window = 200;
@@ -121,19 +123,41 @@ internal sealed class CodeMailer(CodeMailStore mails, MailQueue queue, Certifica
         }
 
         var ordered = await mails.ListOrderedAsync(Window, cancellationToken);
-        foreach (var (holder, queueId, address, letter) in ordered)
+        foreach (var mail in ordered)
         {
-            var link = await links.OfAsync(new Caller("", "", [], Site: letter.Site), letter.Campaign, holder.Id);
-            var text = $"{Fill(letter.Text)}\n\n{holder.Name}\n{holder.Code}\n{link.QrCodeUrl}&label=1\n";
-            var mail = new OutgoingMail(queueId.Split('>')[0], [MailAddresses.Parse(address)], Fill(letter.Subject), text)
+            try
             {
-                Attachments = [new("code.png", "image/png", QrImage.ToPng(holder.QrText, holder.Code))],
-            };
-            await queue.EnqueueAsync(mail, cancellationToken);
-
-            string Fill(string words) => words.Replace("{name}", holder.Name, StringComparison.Ordinal).Replace("{nom}", holder.Name, StringComparison.Ordinal);
+                await EnqueueAsync(mail, cancellationToken);
+            }
+            catch (Exception failure) when (Failures.IsBadItem(failure))
+            {
+                skipped.Add(nameof(CodeMailer), $"the email of ticket {new Masked(mail.Holder.Id)}", failure);
+                await mails.FailAsync(mail, $"The email could not be queued ({failure.GetType().Name}).", cancellationToken);
+            }
         }
 
         await mails.FollowQueueAsync(ordered.Select(mail => mail.Holder.Id), cancellationToken);
+    }
+
+    private async Task EnqueueAsync(OrderedMail ordered, CancellationToken cancellationToken)
+    {
+        var (holder, queueId, address, letter) = ordered;
+        var recipient = MailAddresses.Parse(address);
+        var id = queueId.Split('>')[0];
+        if (queueId != $"{id}>{recipient.Address.ToLowerInvariant()}")
+        {
+            // The order would never find its row in the mail queue, and would wait forever.
+            throw new FormatException("An earlier version encoded this address differently. Send the email again.");
+        }
+
+        var link = await links.OfAsync(new Caller("", "", [], Site: letter.Site), letter.Campaign, holder.Id);
+        var text = $"{Fill(letter.Text)}\n\n{holder.Name}\n{holder.Code}\n{link.QrCodeUrl}&label=1\n";
+        var mail = new OutgoingMail(id, [recipient], Fill(letter.Subject), text)
+        {
+            Attachments = [new("code.png", "image/png", QrImage.ToPng(holder.QrText, holder.Code))],
+        };
+        await queue.EnqueueAsync(mail, cancellationToken);
+
+        string Fill(string words) => words.Replace("{name}", holder.Name, StringComparison.Ordinal).Replace("{nom}", holder.Name, StringComparison.Ordinal);
     }
 }

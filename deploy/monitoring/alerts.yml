@@ -143,7 +143,7 @@ groups:
           runbook: docs/operate/faults.md#mail-not-leaving
 
       - alert: ActorsQueueLate
-        expr: max by (job, queue) (actors_queue_overdue{job=~"actors.*", queue=~"push|webhooks"}) > 0
+        expr: max by (job, queue) (actors_queue_overdue{job=~"actors.*", queue=~"push|webhooks|ticket_mail"}) > 0
         for: 5m
         labels: { severity: warning }
         annotations:

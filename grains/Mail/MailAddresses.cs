@@ -28,16 +28,69 @@ internal static class MailAddresses
     public static string[] Split(string? addresses) =>
         addresses?.Split([',', ';'], StringSplitOptions.RemoveEmptyEntries | StringSplitOptions.TrimEntries) ?? [];
 
-    private static MailParty? TryParse(string text) => MailboxAddress.TryParse(s_strict, text, out var parsed)
+    private static MailParty? TryParse(string text) => TryParseMailbox(text) is { } parsed
         ? TryNormalize(new MailParty(parsed.Address, parsed.Name is { Length: > 0 } name ? name : null))
         : null;
 
+    /// <summary>Idempotent: the mail queue normalizes addresses that its callers have parsed already.</summary>
     private static MailParty? TryNormalize(MailParty party)
     {
-        var address = MailboxAddress.TryParse(s_strict, party.Address, out var parsed) && parsed.Address == party.Address ? parsed.GetAddress(idnEncode: true) : "";
-        return address.Length is > 0 and <= MaxLength && address.All(c => c is > ' ' and < '\x7F' and not ('<' or '>' or '\\' or '"'))
-            ? party with { Address = address }
-            : null;
+        var at = party.Address.LastIndexOf('@');
+        if (at < 1 || TryEncodeDomain(party.Address[(at + 1)..]) is not { } domain)
+        {
+            return null;
+        }
+
+        var address = $"{party.Address[..at]}@{domain}";
+        var isSafe = address.Length <= MaxLength
+            && address.All(c => c is > ' ' and < '\x7F' and not ('<' or '>' or '\\' or '"'));
+
+        // MimeKit decodes punycode when it parses, so the encoded forms are compared.
+        var parsed = isSafe ? TryParseMailbox(address)?.GetAddress(idnEncode: true) : null;
+        return address.Equals(parsed, StringComparison.OrdinalIgnoreCase) ? party with { Address = address } : null;
+    }
+
+    private static MailboxAddress? TryParseMailbox(string text)
+    {
+        try
+        {
+            return MailboxAddress.TryParse(s_strict, text, out var parsed) ? parsed : null;
+        }
+        catch (Exception failure) when (failure is ArgumentException or FormatException)
+        {
+            return null;
+        }
+    }
+
+    /// <summary>
+    /// With InvariantGlobalization, <see cref="IdnMapping"/> neither folds case nor normalizes, and would encode
+    /// another domain than the intended one. So case is folded here, and characters that need more are refused.
+    /// </summary>
+    private static string? TryEncodeDomain(string domain)
+    {
+        if (!domain.All(c => char.IsAscii(c) || IsCanonicalInDomain(c)))
+        {
+            return null;
+        }
+
+        try
+        {
+            return new IdnMapping().GetAscii(Ascii.IsValid(domain) ? domain : domain.ToLowerInvariant());
+        }
+        catch (ArgumentException)
+        {
+            // A label is empty or too long.
+            return null;
+        }
+    }
+
+    private static bool IsCanonicalInDomain(char c)
+    {
+        var isCombiningAccent = c is >= '\u0300' and <= '\u036F';
+        var isCompatibilityForm = c is (>= '\u2070' and <= '\u218F') or >= '\uF900';
+        var isMark = char.GetUnicodeCategory(c)
+            is UnicodeCategory.NonSpacingMark or UnicodeCategory.SpacingCombiningMark;
+        return (char.IsLetterOrDigit(c) || isMark) && !isCombiningAccent && !isCompatibilityForm;
     }
 
     private static ArgumentException Refuse(string text) => new($"'{text.ReplaceLineEndings(" ")}' is no mail address.", nameof(text));

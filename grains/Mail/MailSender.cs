@@ -6,6 +6,7 @@ namespace Actors.Mail;
 internal sealed partial class MailSender(MailStore store, MailOptions options, MailSignal signal, TimeProvider time, ILogger<MailSender> logger) : BackgroundService
 {
     private const int Batch = 10;
+    private const int MaxReasonLength = 1_000;
     // longer than a batch can take, so that no mail is claimed twice
     private static readonly TimeSpan Claim = TimeSpan.FromMinutes(30);
     private static readonly TimeSpan LongestWait = TimeSpan.FromMinutes(1);
@@ -32,7 +33,8 @@ internal sealed partial class MailSender(MailStore store, MailOptions options, M
                     await WaitAsync(stoppingToken);
                 }
             }
-            catch (Exception failure) when (failure is IOException or TimeoutException)
+            catch (Exception failure)
+                when (failure is not OutOfMemoryException && !stoppingToken.IsCancellationRequested)
             {
                 StorageFailed(logger, failure);
                 await Task.Delay(StoragePause, time, stoppingToken);
@@ -55,15 +57,20 @@ internal sealed partial class MailSender(MailStore store, MailOptions options, M
                 // a server that is away is not knocked at for each mail
                 result = broken is null ? await OfferAsync(session, mail, cancellationToken) : new SmtpResult(SmtpVerdict.Later, broken);
             }
-            catch (Exception failure) when (failure is JsonException or ArgumentException or FormatException)
+            catch (Exception failure) when (session.ConnectFailed && !cancellationToken.IsCancellationRequested)
+            {
+                broken = failure.Message;
+                result = new SmtpResult(SmtpVerdict.Later, broken);
+            }
+            catch (Exception failure) when (Failures.IsBadItem(failure))
             {
                 // a mail that cannot be written must not stop those behind it
                 result = new SmtpResult(SmtpVerdict.Refused, failure.GetType().Name);
             }
             catch (IOException failure)
             {
-                broken = failure.Message;
-                result = new SmtpResult(SmtpVerdict.Later, broken);
+                // This email may be the reason why the connection broke, so the next one reconnects.
+                result = new SmtpResult(SmtpVerdict.Later, failure.Message);
             }
 
             await RecordAsync(mail, result, cancellationToken);
@@ -97,7 +104,8 @@ internal sealed partial class MailSender(MailStore store, MailOptions options, M
         (retryAt is null ? MailInstruments.Failed : MailInstruments.Deferred).Add(1);
         var (id, reason) = (mail.Id.Split('>')[0], Code(result.Reason));
         Unsent(logger, retryAt is null ? LogLevel.Error : LogLevel.Warning, id, mail.Tries, result.Verdict, reason, retryAt);
-        await store.MarkFailedAsync(mail.Id, result.Reason ?? "", retryAt, cancellationToken);
+        var storedReason = ColumnText.Cut(result.Reason ?? "", MaxReasonLength);
+        await store.MarkFailedAsync(mail.Id, storedReason, retryAt, cancellationToken);
     }
 
     private async Task WaitAsync(CancellationToken cancellationToken)

@@ -24,6 +24,9 @@ internal sealed class SmtpSession : IDisposable
         }
     }
 
+    /// <summary>Whether the last attempt to connect and sign in failed.</summary>
+    public bool ConnectFailed { get; private set; }
+
     /// <summary>Hands one mail over for one recipient.</summary>
     /// <exception cref="IOException">The server is away, or does not offer what the settings ask for; the mail is not to blame.</exception>
     public async Task<SmtpResult> SendAsync(MimeMessage message, string from, string to, CancellationToken cancellationToken)
@@ -32,7 +35,9 @@ internal sealed class SmtpSession : IDisposable
         {
             if (!_client.IsConnected)
             {
+                ConnectFailed = true;
                 await ConnectAsync(cancellationToken);
+                ConnectFailed = false;
             }
 
             await _client.SendAsync(message, new MailboxAddress(name: null, from), [new MailboxAddress(name: null, to)], cancellationToken);

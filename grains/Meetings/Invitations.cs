@@ -17,8 +17,9 @@ internal sealed class Invitations(MailQueue mails, MailOptions mail, IOptions<Pu
         var organizer = mail.From is null ? null : MailAddresses.Parse(mail.From);
         // what it says has a number, so that the same is never sent twice and a later one is not taken for it
         var id = $"meeting-{invitation.Meeting:N}-{invitation.Link}-{invitation.Created.ToUnixTimeSeconds()}-{invitation.Sequence}";
+        var recipient = MailAddresses.Parse(invitation.Person.Email!) with { Name = invitation.Person.Name };
         return mails.EnqueueAsync(
-            new OutgoingMail(id, [new MailParty(invitation.Person.Email!, invitation.Person.Name)], texts.Subject(invitation), texts.Text(invitation))
+            new OutgoingMail(id, [recipient], texts.Subject(invitation), texts.Text(invitation))
             {
                 Html = texts.Html(invitation),
                 Calendar = Appointment.Of(invitation, texts, organizer),

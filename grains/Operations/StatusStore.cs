@@ -1,3 +1,5 @@
+using Actors.Tallying;
+
 namespace Actors.Operations;
 
 /// <summary>The figures of the status page that lie in the database: the queues, and the last backup that was recorded.</summary>
@@ -11,6 +13,15 @@ internal sealed class StatusStore(Tables tables, SettingStore settings, TimeProv
         SELECT count(*), count(last_error), count(*) FILTER (WHERE next_attempt_at < @overdue),
           (SELECT count(*) FROM mail WHERE state <> 1 AND next_attempt_at > @yesterday AND state = 3)
         FROM mail WHERE state = 1
+        """,
+        cancellationToken);
+
+    /// <summary>A large mailing takes hours, so its emails are overdue only when no mailing makes progress.</summary>
+    public Task<QueueInfo> ReadTicketMailAsync(CancellationToken cancellationToken) => ReadQueueAsync(
+        $"""
+        SELECT count(*), CAST(0 AS bigint),
+          CASE WHEN (SELECT max(revised_at) FROM tally_letter) < @overdue THEN count(*) ELSE 0 END, NULL
+        FROM {CodeMailStore.Joined} WHERE {CodeMailStore.Ordered}
         """,
         cancellationToken);
 

@@ -23,13 +23,16 @@ internal sealed record CodeLetter(string Campaign, string Subject, string Text, 
 internal sealed record OrderedMail(Holder Holder, string QueueId, string Address, CodeLetter Letter);
 
 /// <summary>Who is to get a code by mail, and who has. A row for each certificate keeps anybody from being written to twice.</summary>
-internal sealed class CodeMailStore(Tables tables)
+internal sealed class CodeMailStore(Tables tables, TimeProvider time)
 {
     private const int Writing = 11;
     private const int Stopped = -1;
     private const int RowsPerWrite = 1_000;
-    private const string Joined = "tally_code_mail m JOIN tally_certificate c ON c.certificate = m.certificate";
-    private const string Revise = "UPDATE tally_letter SET revision = revision + 1 WHERE campaign";
+    public const string Joined = "tally_code_mail m JOIN tally_certificate c ON c.certificate = m.certificate";
+    private const string Revise = "UPDATE tally_letter SET revision = revision + 1, revised_at = @now WHERE campaign";
+
+    /// <summary>The ordered emails that still have to enter the mail queue.</summary>
+    public const string Ordered = "m.state = 0 AND NOT c.revoked AND replace(c.metadata, m.entry, '') <> c.metadata";
 
     private readonly ConcurrentDictionary<string, (string? Version, CodeMailCounts Counts)> _counted = new();
 
@@ -63,7 +66,8 @@ internal sealed class CodeMailStore(Tables tables)
                 WHERE tally_code_mail.entry <> excluded.entry OR tally_code_mail.state IN ({string.Join(", ", again.Select(state => (int)state).Append(Stopped))})
                 RETURNING 1
                 """,
-                new { campaign, rows = ColumnTypes.Json(some.Select(RowOf)) }, _ => true, cancellationToken);
+                new { campaign, now = time.GetUtcNow(), rows = ColumnTypes.Json(some.Select(RowOf)) },
+                _ => true, cancellationToken);
             count += ordered.Length;
         }
 
@@ -86,7 +90,7 @@ internal sealed class CodeMailStore(Tables tables)
                 DELETE FROM mail WHERE id IN (SELECT m.mail FROM tally_code_mail m WHERE {named}) AND (tries = 0 OR (state = 1 AND last_error IS NOT NULL));
                 UPDATE tally_code_mail AS m SET state = {Stopped}, error = NULL WHERE {named} AND NOT EXISTS (SELECT 1 FROM mail q WHERE q.id = m.mail) RETURNING 1
                 """,
-                new { campaign, rows = ColumnTypes.Json(some) }, _ => true, cancellationToken);
+                new { campaign, now = time.GetUtcNow(), rows = ColumnTypes.Json(some) }, _ => true, cancellationToken);
             count += stopped.Length;
         }
 
@@ -103,13 +107,24 @@ internal sealed class CodeMailStore(Tables tables)
             $"""
             SELECT {HolderStore.Columns}, m.mail, m.address, l.campaign, l.subject, l.body, l.site
             FROM {Joined} JOIN tally_letter l ON l.campaign = m.campaign
-            WHERE m.state = 0 AND NOT c.revoked AND replace(c.metadata, m.entry, '') <> c.metadata LIMIT @limit
+            WHERE {Ordered} LIMIT @limit
             """,
             new { limit = Math.Max(0, window - untried) },
             row => new OrderedMail(
                 HolderStore.Read(row), row.GetString(9), row.GetString(10), new(row.GetString(11), row.GetString(12), row.GetString(13), row.GetString(14))),
             cancellationToken);
     }
+
+    /// <summary>Gives up an ordered email that cannot enter the mail queue.</summary>
+    public async Task FailAsync(OrderedMail mail, string error, CancellationToken cancellationToken) =>
+        await tables.WriteAsync(
+            $"""
+            {tables.OneAtATime(Writing)} {Revise} = @Campaign;
+            UPDATE tally_code_mail SET state = {(int)MailState.Failed}, error = @error
+            WHERE certificate = @Id AND mail = @QueueId AND state = 0
+            """,
+            new { mail.Letter.Campaign, mail.Holder.Id, mail.QueueId, error, now = time.GetUtcNow() },
+            cancellationToken);
 
     /// <summary>Copies from the mail queue what became of the mails in it. Only rows that changed are written: scans share SQLite's one writer.</summary>
     /// <param name="added">The certificates whose mails were just put into the queue.</param>
@@ -126,7 +141,8 @@ internal sealed class CodeMailStore(Tables tables)
                 {tables.OneAtATime(Writing)} {Revise} IN (SELECT m.campaign FROM tally_code_mail m WHERE {named});
                 UPDATE tally_code_mail AS m SET state = q.state, error = q.last_error FROM mail q WHERE q.id = m.mail AND {named}
                 """,
-                new { rows = ColumnTypes.Json(some.Select(certificate => new { certificate })) }, cancellationToken);
+                new { now = time.GetUtcNow(), rows = ColumnTypes.Json(some.Select(id => new { certificate = id })) },
+                cancellationToken);
         }
     }
 

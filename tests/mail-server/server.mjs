@@ -37,6 +37,7 @@ const server = new SMTPServer({
   disabledCommands: settings.disabled ?? [],
   authMethods: settings.methods ?? ['PLAIN', 'LOGIN'],
   authOptional: !settings.user,
+  hideSMTPUTF8: settings.hideSMTPUTF8 ?? false,
   key: settings.key,
   cert: settings.cert,
   onAuth: (auth, _session, done) =>

@@ -80,6 +80,23 @@ public abstract class CodeMailStoreConformance<THarness> : StorageConformance<TH
         Assert.Equal(4, await OrderAsync());
     }
 
+    [Fact]
+    public async Task Fail_OfAStalledEmail_CountsItAndEndsTheStall()
+    {
+        var status = Storage.Service<Actors.Operations.StatusStore>();
+        await SaveAsync("Ada", "ada@example.org");
+        await SaveAsync("Bob", "bob@example.org");
+        await Store.SaveLetterAsync(new("expo", "Code", "Hello", "https://example.org"), Cancel);
+        await OrderAsync();
+        Storage.Clock.Advance(TimeSpan.FromHours(1));
+        Assert.Equal(new(Waiting: 2, 0, Overdue: 2, null), await status.ReadTicketMailAsync(Cancel));
+
+        await Store.FailAsync((await Store.ListOrderedAsync(window: 1, Cancel))[0], "Unreadable", Cancel);
+
+        Assert.Equal(new(0, 0, Queued: 1, 0, Failed: 1), await Store.CountAsync("expo", Cancel));
+        Assert.Equal(new(Waiting: 1, 0, Overdue: 0, null), await status.ReadTicketMailAsync(Cancel));
+    }
+
     private async Task<int> OrderAsync(params MailState[] again) => await Store.OrderAsync("expo", await Holders.ListAsync("expo", since: null, Cancel), again, Cancel);
 
     private async Task<Guid> SaveAsync(string name, string email, Guid? id = null, bool revoked = false)

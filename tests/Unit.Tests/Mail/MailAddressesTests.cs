@@ -6,6 +6,8 @@ public sealed class MailAddressesTests
     [InlineData("a@example.org", "a@example.org")]
     [InlineData("first.last+tag@sub.example.org", "first.last+tag@sub.example.org")]
     [InlineData("a@été.example", "a@xn--t-9fab.example")]
+    [InlineData("a@ÉTÉ.example", "a@xn--t-9fab.example")]
+    [InlineData("a@xn--t-9fab.example", "a@xn--t-9fab.example")]
     public void Normalize_GoodAddress_IsAscii(string address, string expected) =>
         Assert.Equal(expected, MailAddresses.Normalize(new MailParty(address)).Address);
 
@@ -22,6 +24,10 @@ public sealed class MailAddressesTests
     [InlineData("\"a b\"@example.org")]
     public void Normalize_BadAddress_IsRefused(string address) =>
         Assert.Throws<ArgumentException>(() => MailAddresses.Normalize(new MailParty(address)));
+
+    [Fact]
+    public void IsValid_LoneSurrogateOrNul_IsFalse() =>
+        Assert.DoesNotContain(["a@\uD800.example", "\uDC00@example.org", "a@b\0.example"], MailAddresses.IsValid);
 
     [Fact]
     public void Parse_NameAndAddress_AreTakenApart() =>

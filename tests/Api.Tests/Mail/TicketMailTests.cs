@@ -1,0 +1,157 @@
+using Actors.Api.Tests.Printing;
+using Actors.Api.Tests.Tallying;
+
+namespace Actors.Api.Tests.Mail;
+
+/// <summary>Ticket emails, from the import to a real SMTP server.</summary>
+public sealed class TicketMailTests
+{
+    private static CancellationToken Stop => TestContext.Current.CancellationToken;
+
+    [Theory]
+    [InlineData(false)]
+    [InlineData(true)]
+    public async Task Mailing_WithAnAccentedDomain_DeliversAllEmails(bool hideSMTPUTF8)
+    {
+        await using var smtp = await MailServer.StartAsync(settings: new { hideSMTPUTF8 });
+        await using var api = CreateApi(smtp.Port);
+        using var campaign = await api.NewCampaignAsync();
+        using var file = new ByteArrayContent(Samples.Read("mail-idn.csv"));
+        using var imported = await campaign.Staff.PostAsync(Route(campaign, "import").ToUri(), file, Stop);
+        imported.EnsureSuccessStatusCode();
+
+        Assert.Equal((30, 0), await SendAsync(campaign));
+
+        // The mail server decodes punycode.
+        Assert.Contains("jo@müller.example", await ReadRecipientsAsync(smtp, 30));
+    }
+
+    [Fact]
+    public async Task Mailing_WithUnusualAddressesAndNames_DeliversOrFailsEachAlone()
+    {
+        string[] deliverable =
+        [
+            "a@MÜLLER.example", "b@xn--mller-kva.example", "c@пример.example", "Dora <d@example.org>",
+            "e'e@example.org",
+        ];
+        string[] invalid =
+        [
+            "zoé@example.org", "\"a b\"@example.org", "a@example.org\r\nBcc: b@example.org", "a@mu\u0308ller.example",
+            $"a@{new string('a', 64)}.example", $"a@{new string('ü', 60)}.example", "a@ｅxample.org", "a@b..example",
+            "a@b\u200D.example", "a@\uFFFD.example",
+        ];
+        await using var smtp = await MailServer.StartAsync();
+        await using var api = CreateApi(smtp.Port);
+        using var campaign = await api.NewCampaignAsync();
+        foreach (var email in invalid.Concat(deliverable))
+        {
+            var data = new { name = "{name} =?utf-8?q?x?= \"\r\nBcc: eve@example.org\r\n.\r\n" };
+            await campaign.NewCertificateAsync(new { data, metadata = new { email } });
+        }
+
+        Assert.Equal((deliverable.Length, invalid.Length), await SendAsync(campaign));
+
+        Assert.Equal(
+            ["a@müller.example", "b@müller.example", "c@пример.example", "d@example.org", "e'e@example.org"],
+            await ReadRecipientsAsync(smtp, deliverable.Length));
+        var failures = await campaign.Staff.GetFromJsonAsync<JsonNode>(Route(campaign, "mails?failed=true"), Stop);
+        Assert.Equal(invalid.Length, (int)failures!["total"]!);
+    }
+
+    [Fact]
+    public async Task Mailing_WhenOneEmailCannotBeQueued_FailsItWithAReason()
+    {
+        await using var smtp = await MailServer.StartAsync();
+        await using var api = CreateApi(smtp.Port);
+        using var campaign = await api.NewCampaignAsync();
+        await AddAttendeesAsync(campaign, "bad@example.org", "good@example.org");
+        await api.RejectRowsAsync("mail", "NEW.id LIKE '%>bad@example.org'");
+
+        Assert.Equal((1, 1), await SendAsync(campaign));
+
+        var failures = await campaign.Staff.GetFromJsonAsync<JsonNode>(Route(campaign, "mails?failed=true"), Stop);
+        Assert.Equal("bad@example.org", (string?)Assert.Single(failures!["items"]!.AsArray())!["email"]);
+        await campaign.Staff.WaitForFindingAsync("CodeMailer");
+    }
+
+    [Fact]
+    public async Task Mailing_BehindAnUnreadableQueueEntry_IsDelivered()
+    {
+        await using var smtp = await MailServer.StartAsync();
+        await using var api = CreateApi(smtp.Port);
+        using var campaign = await api.NewCampaignAsync();
+        await AddAttendeesAsync(campaign, "good@example.org");
+        var queue = api.Services.GetRequiredService<MailStore>();
+        await queue.EnqueueAsync("bad", "{}"u8.ToArray(), DateTimeOffset.UnixEpoch, Stop);
+
+        Assert.Equal((1, 0), await SendAsync(campaign));
+
+        Assert.Equal(MailState.Failed, (await queue.ReadAsync("bad", Stop))!.State);
+    }
+
+    [Fact]
+    public async Task Status_WhenTicketEmailsMakeNoProgress_HasAFinding()
+    {
+        await using var api = CreateApi(port: 25);
+        api.Settings["Mail:Enabled"] = "false";
+        using var campaign = await api.NewCampaignAsync();
+        await AddAttendeesAsync(campaign, "ada@example.org");
+        await OrderAsync(campaign);
+
+        var status = await campaign.Staff.GetFromJsonAsync<JsonNode>("/api/status", Stop);
+        Assert.Equal(1, (int?)status!["stored"]!["ticketMails"]?["waiting"]);
+        Assert.Equal(0, (int?)status["stored"]!["ticketMails"]?["overdue"]);
+
+        await api.ExecuteSqlAsync($"UPDATE tally_letter SET revised_at = revised_at - {TimeSpan.TicksPerHour}");
+        await campaign.Staff.WaitForFindingAsync("Ticket emails");
+    }
+
+    private static TallyApi CreateApi(int port) => new()
+    {
+        Settings =
+        {
+            ["Mail:Host"] = "127.0.0.1",
+            ["Mail:Port"] = $"{port}",
+            ["Mail:Security"] = "none",
+            ["Mail:From"] = "desk@example.org",
+        },
+    };
+
+    private static string Route(TallyCampaign campaign, string path) => $"/api/campaigns/{campaign.Slug}/{path}";
+
+    private static async Task AddAttendeesAsync(TallyCampaign campaign, params string[] addresses)
+    {
+        foreach (var email in addresses)
+        {
+            await campaign.NewCertificateAsync(new { data = new { name = "Ada" }, metadata = new { email } });
+        }
+    }
+
+    private static async Task OrderAsync(TallyCampaign campaign)
+    {
+        var letter = new { subject = "Ticket for {name}", text = "Hello {name}" };
+        using var ordered = await campaign.Staff.PostAsJsonAsync(Route(campaign, "mailing"), letter, Stop);
+        ordered.EnsureSuccessStatusCode();
+    }
+
+    private static async Task<(int Sent, int Failed)> SendAsync(TallyCampaign campaign)
+    {
+        await OrderAsync(campaign);
+        var mailing = await campaign.Staff.GetUntilAsync(
+            Route(campaign, "mailing"), response => (int)response["counts"]!["queued"]! == 0);
+        return ((int)mailing["counts"]!["sent"]!, (int)mailing["counts"]!["failed"]!);
+    }
+
+    private static async Task<List<string>> ReadRecipientsAsync(MailServer smtp, int count)
+    {
+        var recipients = new List<string>();
+        while (recipients.Count < count)
+        {
+            var mail = await smtp.NextMailAsync();
+            recipients.Add((string)Assert.Single(mail["to"]!.AsArray())!);
+        }
+
+        recipients.Sort(StringComparer.Ordinal);
+        return recipients;
+    }
+}
