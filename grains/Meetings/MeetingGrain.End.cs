@@ -51,11 +51,7 @@ internal sealed partial class MeetingGrain
 
         await UpdateListAsync();
         await _watchers.NotifyAsync(new PresencePush(_presence ?? MeetingPresence.Nobody(time.GetUtcNow())));
-        foreach (var link in _links.Where(link => link.HasToNotify))
-        {
-            await NotifyAsync(meeting, link);
-        }
-
+        await SendPendingInvitationsAsync(meeting);
         await EndReminderAsync(Remind);
     }
 }

@@ -1,4 +1,5 @@
 using Actors.Notifications;
+using Actors.Tallying;
 
 namespace Actors.Meetings;
 
@@ -22,11 +23,7 @@ internal sealed partial class MeetingGrain
 
         if (_meeting is { } meeting && LastUseOf(meeting) > time.GetUtcNow() - _options.KeepFor)
         {
-            foreach (var link in _links.Where(link => link.HasToNotify))
-            {
-                await NotifyAsync(meeting, link);
-            }
-
+            await SendPendingInvitationsAsync(meeting);
             await UpdateListAsync();
             return;
         }
@@ -87,14 +84,29 @@ internal sealed partial class MeetingGrain
         var now = time.GetUtcNow();
         foreach (var link in _links.Where(link => DueAt(meeting, link, now) <= now))
         {
-            // said again after a crash it is the same notification; whoever knows its id can read the link in it
-            var id = "meeting-" + await secrets.DeriveAsync($"reminder-{link.Number}-{link.Created.UtcTicks}", Id, CancellationToken.None);
-            var command = new SendMessage([.. SHA256.HashData(Encoding.UTF8.GetBytes(id))], await ContentAsync(meeting, link, now), link.Content.User, Users: [], Group: null);
-            await GrainFactory.GetMessageGrain(id).SendAsync(command);
+            var item = $"the reminder of link {link.Number} of meeting {new Masked(Id)}";
+            await skipped.RunOrSkipAsync(nameof(MeetingGrain), item, () => SendReminderAsync(meeting, link, now));
             await ReplaceAsync(link with { IsReminded = true });
         }
 
         await ScheduleAsync(meeting, _links);
+    }
+
+    private async Task SendReminderAsync(StoredMeeting meeting, StoredLink link, DateTimeOffset now)
+    {
+        // said again after a crash it is the same notification; whoever knows its id can read the link in it
+        var id = "meeting-" + await secrets.DeriveAsync($"reminder-{link.Number}-{link.Created.UtcTicks}", Id, CancellationToken.None);
+        var command = new SendMessage([.. SHA256.HashData(Encoding.UTF8.GetBytes(id))], await ContentAsync(meeting, link, now), link.Content.User, Users: [], Group: null);
+        await GrainFactory.GetMessageGrain(id).SendAsync(command);
+    }
+
+    private async Task SendPendingInvitationsAsync(StoredMeeting meeting)
+    {
+        foreach (var link in _links.Where(link => link.HasToNotify))
+        {
+            var item = $"the invitation of link {link.Number} of meeting {new Masked(Id)}";
+            await skipped.RunOrSkipAsync(nameof(MeetingGrain), item, () => NotifyAsync(meeting, link));
+        }
     }
 
     /// <summary>When the user of a link is to be reminded; null when he is not, or not any more.</summary>

@@ -1,3 +1,4 @@
+using Actors.Operations;
 using Actors.Webhooks;
 
 namespace Actors.Meetings;
@@ -11,6 +12,7 @@ internal sealed partial class MeetingGrain(
     MeetingSecrets secrets,
     Invitations invitations,
     MeetingEvents events,
+    SkippedItems skipped,
     MeetingInstruments instruments,
     IOptions<MeetingOptions> options,
     IOptions<PublicOptions> organisation,

@@ -1,4 +1,5 @@
 using System.Text.Json.Serialization;
+using Actors.Operations;
 
 namespace Actors.Notifications;
 
@@ -11,6 +12,7 @@ internal sealed partial class MessageGrain(
     MessageStore messages,
     GroupStore groups,
     DeliveryStore deliveries,
+    SkippedItems skipped,
     IOptions<PushOptions> options,
     TimeProvider time,
     ILogger<MessageGrain> log) : Grain, IMessageGrain, IMayBeEmpty
@@ -78,7 +80,12 @@ internal sealed partial class MessageGrain(
     {
         try
         {
-            var content = ContentCodec.Decode(message.Content);
+            if (DecodeOrSkip(message) is not { } content)
+            {
+                await messages.AdvanceAsync(Id, message.Progress with { IsDone = true }, CancellationToken.None);
+                return;
+            }
+
             var progress = message.Progress;
             while (!progress.IsDone && !cancellationToken.IsCancellationRequested)
             {
@@ -96,6 +103,19 @@ internal sealed partial class MessageGrain(
         }
     }
 
+    private NotificationContent? DecodeOrSkip(StoredMessage message)
+    {
+        try
+        {
+            return ContentCodec.Decode(message.Content);
+        }
+        catch (Exception failure) when (Failures.IsBadItem(failure))
+        {
+            skipped.Add(nameof(MessageGrain), $"message {Id}", failure);
+            return null;
+        }
+    }
+
     private async Task<MessageProgress> NotifyBatchAsync(StoredMessage message, NotificationContent content, MessageProgress progress)
     {
         ImmutableArray<string> users = message.User is { } only ? [only]
@@ -110,10 +130,14 @@ internal sealed partial class MessageGrain(
             await FanOut.CountAsync(users, _options.FanOut, async user =>
             {
                 var id = isBulk ? NotificationIds.OfMany(Id, user) : Id;
-                var woken = await GrainFactory.GetUserGrain(user).NotifyAsync(new NotifyUser(id, Id, content, created, isBulk));
+                await skipped.RunOrSkipAsync(nameof(MessageGrain), $"notification {id}", async () =>
+                {
+                    var command = new NotifyUser(id, Id, content, created, isBulk);
+                    var woken = await GrainFactory.GetUserGrain(user).NotifyAsync(command);
 
-                // turns of a grain never run on two threads
-                queues.UnionWith(woken);
+                    // turns of a grain never run on two threads
+                    queues.UnionWith(woken);
+                });
                 return true;
             }, CancellationToken.None);
             GrainFactory.WakeQueues(queues);

@@ -25,8 +25,16 @@ internal sealed class StatusStore(Tables tables, SettingStore settings, TimeProv
         """,
         cancellationToken);
 
+    /// <summary>A message whose fan-out has not finished in time counts as one overdue item.</summary>
     public Task<QueueInfo> ReadPushAsync(CancellationToken cancellationToken) => ReadQueueAsync(
-        "SELECT count(*), count(*) FILTER (WHERE state = 1), count(*) FILTER (WHERE due < @overdue), NULL FROM push_delivery WHERE state < 2", cancellationToken);
+        """
+        SELECT count(*), count(*) FILTER (WHERE state = 1),
+          count(*) FILTER (WHERE due < @overdue)
+            + (SELECT count(*) FROM push_message WHERE NOT done AND due < @overdue),
+          NULL
+        FROM push_delivery WHERE state < 2
+        """,
+        cancellationToken);
 
     /// <summary>Leaves out the hooks that the staff switched off. A failing hook retries one event, so those hooks are counted.</summary>
     public Task<QueueInfo> ReadWebhooksAsync(CancellationToken cancellationToken) => ReadQueueAsync(

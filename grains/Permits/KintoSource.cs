@@ -1,6 +1,7 @@
 using System.Collections.Concurrent;
 using System.Net;
 using System.Net.Http.Headers;
+using Actors.Operations;
 
 namespace Actors.Permits;
 
@@ -19,7 +20,8 @@ internal interface IDossierSource
 /// list is asked for what changed since, page by page, as fast as the server likes.
 /// </summary>
 internal sealed partial class KintoSource(
-    DossierReader reader, DossierStore dossiers, IGrainFactory grains, IOptions<PermitOptions> options, TimeProvider time, ILogger<KintoSource> log)
+    DossierReader reader, DossierStore dossiers, IGrainFactory grains, IOptions<PermitOptions> options,
+    SkippedItems skipped, TimeProvider time, ILogger<KintoSource> log)
     : IDossierSource, IDisposable
 {
     private const int PageSize = 500;
@@ -133,7 +135,10 @@ internal sealed partial class KintoSource(
 
     private async Task<bool> SaveAsync(Dossier record, Run run)
     {
-        var status = await grains.GetDossierGrain(record.Key).SaveAsync(record, isBulk: true);
+        var status = SaveDossierStatus.Unchanged;
+        await skipped.RunOrSkipAsync(
+            nameof(KintoSource), $"dossier {record.Key}",
+            async () => status = await grains.GetDossierGrain(record.Key).SaveAsync(record, isBulk: true));
         if (status is SaveDossierStatus.Outdated)
         {
             run.Outdated[record.Key] = record;
@@ -145,6 +150,15 @@ internal sealed partial class KintoSource(
     /// <summary>After all pages: a dossier that came again under a new id is no longer found by its old one, and keeps its alerts.</summary>
     private Task<long> DeleteAsync(Run run, CancellationToken cancellationToken) => FanOut.CountAsync(run.Deleted, options.Value.FanOut, async id =>
     {
+        var isChanged = false;
+        await skipped.RunOrSkipAsync(
+            nameof(KintoSource), "a deleted record",
+            async () => isChanged = await DeleteAsync(id, run, cancellationToken));
+        return isChanged;
+    }, cancellationToken);
+
+    private async Task<bool> DeleteAsync(string id, Run run, CancellationToken cancellationToken)
+    {
         if (await dossiers.FindAsync(id, cancellationToken) is not { } key)
         {
             return false;
@@ -155,7 +169,7 @@ internal sealed partial class KintoSource(
             // dated as the record that it replaces, or it would be outdated again
             ? await SaveAsync(older with { UpdatedAt = (await dossier.GetAsync())?.Record.UpdatedAt }, run)
             : await dossier.DeleteAsync();
-    }, cancellationToken);
+    }
 
     /// <summary>The dossier of a record; a deletion is noted for the end. One without a key cannot be kept; it is told in the log, and the others go on.</summary>
     private Dossier? Read(ReadOnlyMemory<byte> element, Run run)
@@ -186,6 +200,11 @@ internal sealed partial class KintoSource(
         catch (JsonException failure)
         {
             LogRefused(element.IsEmpty ? "It is larger than 64 MiB." : failure.Message);
+            skipped.Add(nameof(KintoSource), "an unreadable record", failure);
+        }
+        catch (Exception failure) when (Failures.IsBadItem(failure))
+        {
+            skipped.Add(nameof(KintoSource), "an unreadable record", failure);
         }
 
         return null;

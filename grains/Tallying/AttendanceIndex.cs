@@ -1,5 +1,6 @@
 using System.Collections.Concurrent;
 using System.Runtime.InteropServices;
+using Actors.Operations;
 
 namespace Actors.Tallying;
 
@@ -7,7 +8,7 @@ namespace Actors.Tallying;
 /// Derives tally_person and tally_conflict from the certificates and the log. It runs before a list is read, so a scan stays one row,
 /// and campaigns that are older than these tables fill them at their first reading.
 /// </summary>
-internal sealed class AttendanceIndex(Tables tables, AttendanceStore store)
+internal sealed class AttendanceIndex(Tables tables, AttendanceStore store, SkippedItems skipped)
 {
     /// <summary>Rows of the log in a step: on SQLite, scans wait while a step is written.</summary>
     private const int SmallStep = 25;
@@ -40,13 +41,36 @@ internal sealed class AttendanceIndex(Tables tables, AttendanceStore store)
                 var scans = step < SmallSteps ? SmallStep : LargeStep;
                 var changed = await ReadStepAsync("tally_certificate", "change", LargeStep, campaign, from.Change, end.Change, cancellationToken);
                 var scanned = await ReadStepAsync("tally_event", "id", scans, campaign, from.Place, end.Place, cancellationToken);
-                var people = await store.FindAsync(campaign, changed.Certificates.Union(scanned.Certificates), cancellationToken);
+                var people = await FindReadableAsync(
+                    campaign, [.. changed.Certificates.Union(scanned.Certificates)], cancellationToken);
                 await WriteAsync(campaign, people, from, new Cursor(changed.Last, scanned.Last), lateAfter, cancellationToken);
             }
         }
         finally
         {
             turn.Release();
+        }
+    }
+
+    /// <summary>If a step contains an unreadable ticket, reads its tickets one by one and skips that one.</summary>
+    private async Task<List<Attendee>> FindReadableAsync(
+        string campaign, Guid[] certificates, CancellationToken cancellationToken)
+    {
+        try
+        {
+            return await store.FindAsync(campaign, certificates, cancellationToken);
+        }
+        catch (JsonException)
+        {
+            var people = new List<Attendee>();
+            foreach (var id in certificates)
+            {
+                await skipped.RunOrSkipAsync(
+                    nameof(AttendanceIndex), $"ticket {new Masked(id)}",
+                    async () => people.AddRange(await store.FindAsync(campaign, [id], cancellationToken)));
+            }
+
+            return [.. people.DistinctBy(person => person.Certificate.Id)];
         }
     }
 

@@ -1,10 +1,11 @@
 using System.Data.Common;
+using Actors.Operations;
 using Actors.Tallying;
 
 namespace Actors.Webhooks;
 
 /// <summary>First entries and conflicts of all campaigns, read from the log of scans by a cursor.</summary>
-internal sealed class TallyEvents(Tables tables)
+internal sealed class TallyEvents(Tables tables, SkippedItems skipped)
 {
     /// <summary>The entry was moved from a replaced code, or its holder had left with one.</summary>
     private static readonly string s_cameBefore = $"""
@@ -29,12 +30,27 @@ internal sealed class TallyEvents(Tables tables)
                   OR (outcome = {(int)ScanOutcome.Duplicate} AND (displaced IS NOT NULL OR offline OR received_at - time > @late)))
                 ORDER BY id LIMIT @limit
                 """,
-                new { campaign, after, end, limit, late = lateAfter.Ticks }, row => (Place: row.GetInt64(0), Event: Read(row)), cancellationToken);
+                new { campaign, after, end, limit, late = lateAfter.Ticks },
+                row => (Place: row.GetInt64(0), Event: ReadOrSkip(row)), cancellationToken);
             rows = [.. rows.Concat(found).OrderBy(row => row.Place).Take(limit)];
             end = rows.Count == limit ? rows[^1].Place : end;
         }
 
         return ([.. rows.Select(row => row.Event).OfType<WebhookEvent>()], end);
+    }
+
+    private WebhookEvent? ReadOrSkip(DbDataReader row)
+    {
+        var position = row.GetInt64(0);
+        try
+        {
+            return Read(row);
+        }
+        catch (Exception failure) when (Failures.IsBadItem(failure))
+        {
+            skipped.Add(nameof(TallyEvents), $"the scan at position {position}", failure);
+            return null;
+        }
     }
 
     /// <summary>Null for somebody who comes back after an exit.</summary>

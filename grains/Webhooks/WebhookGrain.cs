@@ -1,3 +1,4 @@
+using Actors.Operations;
 using Actors.Tallying;
 
 namespace Actors.Webhooks;
@@ -6,7 +7,8 @@ namespace Actors.Webhooks;
 /// <remarks>It holds nothing that is not in the tables: what was posted but not recorded when its process died is posted again.</remarks>
 internal sealed partial class WebhookGrain(
     WebhookStore hooks, WebhookQueue queue, WebhookSender sender, ITallyLog tallyLog, TallyEvents scans, MailQueue mails, IHostApplicationLifetime lifetime,
-    IOptions<WebhookOptions> options, IOptions<TallyingOptions> tallying, WebhookInstruments instruments, TimeProvider time, ILogger<WebhookGrain> log)
+    IOptions<WebhookOptions> options, IOptions<TallyingOptions> tallying, WebhookInstruments instruments,
+    SkippedItems skipped, TimeProvider time, ILogger<WebhookGrain> log)
     : Grain, IWebhookGrain
 {
     private const int Batch = 200;
@@ -37,7 +39,8 @@ internal sealed partial class WebhookGrain(
                 return;
             }
 
-            await QueueScansAsync(hook);
+            await skipped.RunOrSkipAsync(
+                nameof(WebhookGrain), $"the scans for webhook {hook.Id}", () => QueueScansAsync(hook));
             if (hook.Enabled && (hook.RetryAt is null || hook.RetryAt <= time.GetUtcNow()) && await SendAsync(hook))
             {
                 _timer!.Change(TimeSpan.Zero, s_interval);
@@ -107,7 +110,9 @@ internal sealed partial class WebhookGrain(
         else if ((await hooks.FindAsync(hook.Id, _stopping))?.Version == hook.Version)
         {
             // the mail first: queued again after a crash, it has the same id
-            await mails.EnqueueAsync(SwitchedOffMail(hook, answer), _stopping);
+            await skipped.RunOrSkipAsync(
+                nameof(WebhookGrain), $"the email about webhook {hook.Id}",
+                async () => await mails.EnqueueAsync(SwitchedOffMail(hook, answer), _stopping));
             LogSwitchedOff(hook.Id, answer);
         }
 

@@ -1,0 +1,96 @@
+using Actors.Api.Tests.Tallying;
+
+namespace Actors.Api.Tests.Operations;
+
+/// <summary>An item that a queue cannot process fails alone and appears on the status page.</summary>
+public sealed class BadItemTests
+{
+    private static CancellationToken Stop => TestContext.Current.CancellationToken;
+
+    [Fact]
+    public async Task Message_WhenOneRecipientFails_ReachesTheLaterBatches()
+    {
+        await using var api = new ApiFactory();
+        using var client = api.CreateClientWith();
+        await api.RejectRowsAsync("notification", "NEW.user_id = 'u001'");
+        var users = Enumerable.Range(0, 520).Select(number => $"u{number:000}");
+
+        var message = new { id = "news", users, origin = "news", summary = "Hello" };
+        using var sent = await client.PostAsJsonAsync("/api/notifications", message, Stop);
+
+        await client.GetUntilAsync($"{sent.Headers.Location}", state => (bool)state["done"]!);
+        var received = await client.GetFromJsonAsync<JsonNode>("/api/push/users/u519/messages", Stop);
+        Assert.Equal(1, (int)received!["total"]!);
+        await client.WaitForFindingAsync("MessageGrain");
+    }
+
+    [Fact]
+    public async Task Sync_WhenOneDossierFails_ReadsTheLaterPages()
+    {
+        await using var kinto = await KintoDouble.StartAsync();
+        var dossiers = Enumerable.Range(100_000, 501).Select(number => new SampleDossier().Numbered(number)).ToList();
+        dossiers.ForEach(dossier => kinto.Put(dossier, TimeProvider.System.GetUtcNow()));
+        await using var api = new ApiFactory();
+        api.Settings["DS_API"] = $"{kinto.Address}";
+        api.Settings["DS_API_LOGIN"] = "wif";
+        api.Settings["DS_API_PASSWORD"] = "sécret";
+        api.Settings["VALIDITY_CHECK_CRON"] = "-";
+        using var client = api.CreateClientWith();
+        await api.RejectRowsAsync("permit_case", $"NEW.key = '{dossiers[0].Key}'");
+
+        using var run = await client.PostAsync($"/api/schedules/{PermitJobs.Checks}/run".ToUri(), content: null, Stop);
+
+        await client.GetUntilAsync(
+            "/api/schedules", schedules => schedules.ToJsonString().Contains("\"done\":500", StringComparison.Ordinal));
+        await client.WaitForFindingAsync("KintoSource");
+    }
+
+    [Fact]
+    public async Task Webhook_WhenItsWarningEmailFails_IsStillSwitchedOff()
+    {
+        await using var api = new ApiFactory();
+        using var client = api.CreateClientWith();
+        var path = await CreateWebhookAsync(client, "alert.opened");
+        await api.RejectRowsAsync("mail");
+
+        // The last attempt is due, to an address that is refused without a connection.
+        await api.ExecuteSqlAsync("""
+            UPDATE webhook SET failures = 11, url = 'https://10.0.0.1/';
+            INSERT INTO webhook_delivery (hook, id, type, at, body)
+            SELECT id, 'event', 'alert.opened', 0, '{}' FROM webhook
+            """);
+
+        await client.GetUntilAsync(path, hook => !(bool)hook["enabled"]!);
+        await client.WaitForFindingAsync("WebhookGrain");
+    }
+
+    [Fact]
+    public async Task WebhookAndAttendeeList_WithAnUnreadableTicket_HaveTheOthers()
+    {
+        await using var api = new TallyApi();
+        using var campaign = await api.NewCampaignAsync();
+        var path = await CreateWebhookAsync(campaign.Staff, "tally.first_entry");
+        var reader = await campaign.NewReaderAsync();
+        var bad = await campaign.NewCertificateAsync(new { data = new { name = "Bad" } });
+        var good = await campaign.NewCertificateAsync();
+        await api.ExecuteSqlAsync("UPDATE tally_certificate SET data = '[1]' WHERE data LIKE '%Bad%'");
+
+        await campaign.SyncAsync(reader, new { events = new[] { TallyCampaign.Scan(bad), TallyCampaign.Scan(good) } });
+
+        await campaign.Staff.GetUntilAsync(
+            $"{path}/deliveries", deliveries => deliveries.ToJsonString().Contains(good, StringComparison.Ordinal));
+        var list = await campaign.Staff.GetFromJsonAsync<JsonNode>(
+            $"/api/campaigns/{campaign.Slug}/certificates", Stop);
+        Assert.Equal(good, (string?)Assert.Single(list!["items"]!.AsArray())!["uuid"]);
+        await campaign.Staff.WaitForFindingAsync("TallyEvents");
+        await campaign.Staff.WaitForFindingAsync("AttendanceIndex");
+    }
+
+    private static async Task<string> CreateWebhookAsync(HttpClient client, string type)
+    {
+        string[] events = [type];
+        var hook = new { name = "CRM", url = "https://crm.invalid/", events, email = "it@example.org" };
+        using var created = await client.PostAsJsonAsync("/api/webhooks", hook, Stop);
+        return $"/api/webhooks/{(await created.EnsureSuccessStatusCode().ReadJsonAsync())["id"]}";
+    }
+}
