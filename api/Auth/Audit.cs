@@ -1,5 +1,4 @@
 using System.Runtime.CompilerServices;
-using System.Threading.RateLimiting;
 using Actors.Api.Tallying;
 using Actors.Silo.Telemetry;
 
@@ -52,21 +51,30 @@ internal static class AuditExtensions
     }
 }
 
-/// <summary>Writes the security log, and forgets what is old. Where the database does not answer, the log of the process has the event.</summary>
-internal sealed partial class AuditTrail(AuditLog audited, AuditOptions options, TimeProvider time, ILogger<AuditTrail> log)
-    : PeriodicService(TimeSpan.FromHours(1), time, log)
+/// <summary>
+/// Writes the audit log and deletes old events. Administrative actions get a row each. Refusals and routine access
+/// are summarized when they repeat.
+/// </summary>
+internal sealed class AuditTrail(AuditLog audited, AuditOptions options, TimeProvider time, ILogger<AuditTrail> log)
+    : PeriodicService(TimeSpan.FromSeconds(2), time, log)
 {
-    /// <summary>Problems of one address in a minute that are written; who goes on adds nothing that one would want to know.</summary>
-    private const int Problems = 100;
-    private const int MaxWaiting = 1_000;
-    private const int MaxLength = 300;
-    private static readonly TimeSpan s_patience = TimeSpan.FromSeconds(2);
+    /// <summary>From this backlog on, refusals and routine access are only counted.</summary>
+    private const int RoutineBacklog = 1_000;
 
-    private readonly PartitionedRateLimiter<string> _problems = PartitionedRateLimiter.Create<string, string>(
-        address => RateLimitPartition.GetFixedWindowLimiter(
-            address, static _ => new FixedWindowRateLimiterOptions { PermitLimit = Problems, Window = TimeSpan.FromMinutes(1) }));
+    /// <summary>From this backlog on, administrative actions are counted too, and listed in the process log.</summary>
+    private const int MaxBacklog = 20_000;
 
-    private int _waiting;
+    private static readonly TimeSpan s_summaryPeriod = TimeSpan.FromMinutes(1);
+    private static readonly TimeSpan s_cleanUpPeriod = TimeSpan.FromHours(1);
+
+    private readonly AuditWriter _writer = new(audited, time, log);
+    private readonly AuditSummaries _problems = new(allowance: 100, maxKinds: 500);
+    private readonly AuditSummaries _refusals = new(allowance: 100, maxKinds: 10_000);
+    private readonly AuditSummaries _failedActions = new(allowance: 1_000, maxKinds: 10_000);
+    private readonly AuditSummaries _routine = new(allowance: 0, maxKinds: 10_000);
+    private readonly AuditSummaries _overflow = new(allowance: 0, maxKinds: 10_000);
+    private DateTimeOffset _cleanUpAt = time.GetUtcNow() + s_cleanUpPeriod;
+    private volatile bool _isStopped;
 
     /// <summary>Does what one of the staff asks for, if he may. The log has who did it, from where and with what outcome before anybody has the answer.</summary>
     /// <param name="about">What it is done to, such as the id of a terminal.</param>
@@ -76,7 +84,7 @@ internal sealed partial class AuditTrail(AuditLog audited, AuditOptions options,
     public async Task<T> DoAsync<T>(
         Caller caller, string scope, string about, Func<Task<T>> act, Func<T, string>? describe = null, [CallerMemberName] string action = "")
     {
-        caller = caller.IsAtConsole ? caller with { Via = $"{action.Replace("Async", "", StringComparison.Ordinal)} {caller.Via}" } : caller;
+        caller = WithAction(caller, action);
         var outcome = StatusCodes.Status500InternalServerError;
         try
         {
@@ -93,7 +101,16 @@ internal sealed partial class AuditTrail(AuditLog audited, AuditOptions options,
         }
         finally
         {
-            await AddAsync(caller, outcome, about);
+            var isRead = caller.Route.StartsWith("GET ", StringComparison.Ordinal);
+            if (outcome >= StatusCodes.Status400BadRequest && caller.HasScope(scope) && !isRead)
+            {
+                var failed = EventOf(caller, outcome, about);
+                await AddOrCountAsync(_failedActions, failed, KindOf(caller, failed, about: ""), maxBacklog: MaxBacklog);
+            }
+            else
+            {
+                await AddAsync(caller, outcome, about);
+            }
         }
     }
 
@@ -101,14 +118,13 @@ internal sealed partial class AuditTrail(AuditLog audited, AuditOptions options,
     public Task<T> DoRoutineAsync<T>(Caller caller, string scope, string about, Func<Task<T>> act, [CallerMemberName] string action = "") =>
         caller.IsAtConsole || !caller.HasScope(scope) ? DoAsync(caller, scope, about, act, describe: null, action) : act();
 
-    /// <summary>Adds what a caller did or was refused.</summary>
+    /// <summary>Adds what a caller did or was refused. A flood of refusals is summarized by caller and route.</summary>
     public Task AddAsync(Caller caller, int outcome, string about = "")
     {
-        about = Masking.Keys(about);
-        var happened = new AuditEvent(
-            $"{caller.Name} ({caller.Id})", caller.Address, caller.Via, !caller.IsAtConsole && caller.Via.Contains(about, StringComparison.Ordinal) ? "" : about,
-            outcome.ToString(CultureInfo.InvariantCulture));
-        return outcome < StatusCodes.Status400BadRequest ? AddAsync(happened) : AddProblemAsync(happened);
+        var happened = EventOf(caller, outcome, about);
+        return outcome < StatusCodes.Status400BadRequest
+            ? AddAsync(happened)
+            : AddOrCountAsync(_refusals, happened, KindOf(caller, happened, about: ""));
     }
 
     /// <summary>What happened after a place, the oldest first.</summary>
@@ -125,54 +141,88 @@ internal sealed partial class AuditTrail(AuditLog audited, AuditOptions options,
         return (await audited.SearchAsync(query, from, before, refused, cancellationToken)).Select(AuditLine.Of);
     }
 
-    public async Task AddAsync(AuditEvent happened)
+    /// <summary>Adds an administrative action. If the database fails, the event is retried in the background.</summary>
+    public Task AddAsync(AuditEvent happened)
     {
-        try
+        if (_writer.Backlog < MaxBacklog)
         {
-            await WriteAsync(happened with { What = Cut(happened.What), About = Cut(happened.About) });
+            return _writer.WriteAsync(happened);
         }
-        catch (Exception failure) when (Outages.Include(failure))
+
+        _writer.CopyToProcessLog(happened);
+        _overflow.Admit(happened with { About = "" }, subject: "", canWrite: false, Time.GetUtcNow());
+        return Task.CompletedTask;
+    }
+
+    /// <summary>Adds a wrong credential or a guess. A flood is summarized by its Who, What and Outcome.</summary>
+    public Task AddProblemAsync(AuditEvent happened) => AddOrCountAsync(_problems, happened, happened with { About = "" });
+
+    public override async Task StopAsync(CancellationToken cancellationToken)
+    {
+        _isStopped = true;
+        await base.StopAsync(cancellationToken);
+
+        // The writer has its own timeout: the host's may have been used up by open connections.
+        await Task.WhenAll(_writer.RetryAsync(), WriteSummariesAsync(startedBefore: DateTimeOffset.MaxValue));
+    }
+
+    protected override async Task RunOnceAsync(CancellationToken cancellationToken)
+    {
+        var isWritable = await _writer.RetryAsync();
+        var now = Time.GetUtcNow();
+        if (_writer.Backlog < RoutineBacklog)
         {
-            LogNotWritten(Log, failure, happened);
+            await WriteSummariesAsync(startedBefore: now - s_summaryPeriod);
+        }
+
+        if (!isWritable)
+        {
+            throw new IOException("Audit events are waiting for the database.", _writer.LastFailure);
+        }
+
+        if (now >= _cleanUpAt)
+        {
+            await audited.ForgetAsync(now - options.Retention, cancellationToken);
+            _cleanUpAt = now + s_cleanUpPeriod;
         }
     }
 
-    /// <summary>Adds that somebody was refused, unless that is all that he does.</summary>
-    public async Task AddProblemAsync(AuditEvent happened)
+    /// <summary>At the console, the service's method takes the place of the HTTP method and of the route.</summary>
+    private static Caller WithAction(Caller caller, string action)
     {
-        using var turn = _problems.AttemptAcquire(happened.Address);
-        if (turn.IsAcquired)
+        var name = action.Replace("Async", "", StringComparison.Ordinal);
+        return caller.IsAtConsole ? caller with { Via = $"{name} {caller.Via}".TrimEnd(), Route = name } : caller;
+    }
+
+    private static AuditEvent EventOf(Caller caller, int outcome, string about)
+    {
+        about = Masking.Keys(about);
+        var isInPath = !caller.IsAtConsole && caller.Via.Contains(about, StringComparison.Ordinal);
+        return new AuditEvent(
+            $"{caller.Name} ({caller.Id})", caller.Address, caller.Via, isInPath ? "" : about,
+            outcome.ToString(CultureInfo.InvariantCulture));
+    }
+
+    private static AuditEvent KindOf(Caller caller, AuditEvent happened, string about) =>
+        happened with { What = caller.Route.Length > 0 ? caller.Route : caller.Via, About = about };
+
+    private async Task AddOrCountAsync(
+        AuditSummaries summaries, AuditEvent happened, AuditEvent kind, string subject = "",
+        int maxBacklog = RoutineBacklog)
+    {
+        var canWrite = _writer.Backlog < maxBacklog;
+        if (_isStopped || summaries.Admit(kind, subject, canWrite, Time.GetUtcNow()))
         {
             await AddAsync(happened);
         }
     }
 
-    public override void Dispose()
+    private Task WriteSummariesAsync(DateTimeOffset startedBefore)
     {
-        _problems.Dispose();
-        base.Dispose();
+        AuditSummaries[] all = [_overflow, _failedActions, _refusals, _problems, _routine];
+        var summaries = all.SelectMany(counted => counted.Take(startedBefore, Time.GetUtcNow()));
+        return Task.WhenAll(summaries.Select(_writer.WriteAsync));
     }
-
-    protected override async Task RunOnceAsync(CancellationToken cancellationToken) =>
-        await audited.ForgetAsync(Time.GetUtcNow() - options.Retention, cancellationToken);
-
-    private static string Cut(string text) => ColumnText.Cut(text, MaxLength) + (text.Length > MaxLength ? "…" : "");
-
-    private async Task WriteAsync(AuditEvent happened)
-    {
-        if (Interlocked.Increment(ref _waiting) > MaxWaiting)
-        {
-            Interlocked.Decrement(ref _waiting);
-            throw new IOException("Too many events wait to be written.");
-        }
-
-        var writing = audited.AddAsync(happened);
-        _ = writing.ContinueWith(_ => Interlocked.Decrement(ref _waiting), TaskScheduler.Default);
-        await writing.WaitAsync(s_patience, Time);
-    }
-
-    [LoggerMessage(Level = LogLevel.Warning, Message = "The security log could not be written: {Event}")]
-    private static partial void LogNotWritten(ILogger logger, Exception failure, AuditEvent @event);
 }
 
 /// <summary>A part of the security log, the oldest first.</summary>
@@ -186,7 +236,10 @@ public sealed record AuditAnswer(IReadOnlyList<AuditLine> Events, string Cursor,
 /// <param name="Who">A token by its name and id, a reader, a terminal, or empty: nobody knows.</param>
 /// <param name="Address">The address he came from, or empty.</param>
 /// <param name="What">A method and a path, or what was guessed.</param>
-/// <param name="About">What it made or changed, where the path does not say so; or empty.</param>
+/// <param name="About">
+/// What it made or changed, where the path does not say so; or empty. A summary of repeated events begins with their
+/// count and period: <c>150 more from … to …</c>.
+/// </param>
 /// <param name="Outcome">An HTTP status, or <c>wrong</c>.</param>
 public sealed record AuditLine(DateTimeOffset Time, string Who, string Address, string What, string About, string Outcome)
 {

@@ -185,6 +185,9 @@ internal sealed record Caller(string Id, string Name, ImmutableArray<string> Sco
     /// <summary>Whether he acts on a page of the console; <see cref="Via"/> is then the page's path.</summary>
     public bool IsAtConsole { get; init; }
 
+    /// <summary>The method and the route template. Unlike <see cref="Via"/>, it has a fixed set of values.</summary>
+    public string Route { get; init; } = "";
+
     public ClaimsPrincipal ToPrincipal(string scheme) => new(new ClaimsIdentity(
         [new Claim(ClaimTypes.NameIdentifier, Id), new Claim(ClaimTypes.Name, Name), .. Scopes.Select(scope => new Claim(ScopeClaim, scope))], scheme));
 
@@ -199,6 +202,7 @@ internal sealed record Caller(string Id, string Name, ImmutableArray<string> Sco
     {
         Address = http.Connection.RemoteIpAddress?.ToString() ?? "",
         Via = $"{http.Request.Method} {Masking.Keys(http.Request.Path.Value ?? "")}",
+        Route = RouteOf(http),
         Site = http.RequestServices.GetRequiredService<PublicAddress>().Of(http.Request),
     };
 
@@ -216,6 +220,18 @@ internal sealed record Caller(string Id, string Name, ImmutableArray<string> Sco
     public static bool HasScope(ClaimsPrincipal user, string scope) => user.HasClaim(ScopeClaim, scope) || user.HasClaim(ScopeClaim, Auth.Scopes.Admin);
 
     public static string? IdOf(ClaimsPrincipal user) => user.FindFirst(ClaimTypes.NameIdentifier)?.Value;
+
+    private static string RouteOf(HttpContext http)
+    {
+        if (http.GetEndpoint() is not RouteEndpoint endpoint)
+        {
+            return "";
+        }
+
+        var takesAnyMethod = endpoint.Metadata.GetMetadata<HttpMethodMetadata>() is null;
+        var method = takesAnyMethod ? "*" : http.Request.Method.ToUpperInvariant();
+        return $"{method} {endpoint.RoutePattern.RawText}";
+    }
 }
 
 /// <summary>The secret text of a token. 256 random bits need no salt and no slow hash.</summary>

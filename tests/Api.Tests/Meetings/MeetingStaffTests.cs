@@ -23,10 +23,7 @@ public sealed class MeetingStaffTests(MeetingApi api)
 
         using var join = await api.OpenAsync(meeting["join_agent_url"]!, "application/json");
         await MeetingApi.IsErrorAsync(join, HttpStatusCode.Forbidden, "TooLate");
-        // from an address of its own: the log keeps 100 refusals of one in a minute, and other tests use those up
-        using var clerk = api.Process.CreateClientFrom("127.0.0.31");
-        clerk.DefaultRequestHeaders.Authorization = api.Admin.DefaultRequestHeaders.Authorization;
-        using var link = await clerk.PostAsJsonAsync($"{meeting["url"]}links", new { id = "late", name = "Late" }, Cancel);
+        using var link = await api.Admin.PostAsJsonAsync($"{meeting["url"]}links", new { id = "late", name = "Late" }, Cancel);
         await MeetingApi.IsErrorAsync(link, HttpStatusCode.OK, "Closed");
         Assert.Equal("400", (string?)(await GetAsync("/api/audit/search?search=links+late"))["items"]![0]!["outcome"]);
         Assert.True((bool)(await GetAsync($"/api/meetings/{meeting["guid"]}"))["over"]!);

@@ -1,0 +1,90 @@
+using Actors.Api.Auth;
+
+namespace Actors.Api.Tests.Auth;
+
+/// <summary>The audit log neither floods nor loses events.</summary>
+public sealed class AuditFloodTests
+{
+    private static CancellationToken Stop => TestContext.Current.CancellationToken;
+
+    [Fact]
+    public async Task Refusals_InAFloodWithVaryingPaths_AreCountedAndHideNoOtherKind()
+    {
+        await using var api = await ApiProcess.StartAsync(Stop);
+        using var client = api.CreateClient();
+        string[] scopes = ["console.read"];
+        using var created = await client.PostAsJsonAsync("/api/tokens", new { name = "viewer", scopes }, Stop);
+        client.DefaultRequestHeaders.Authorization = new("Bearer", (string?)(await created.ReadJsonAsync())["token"]);
+        for (var number = 0; number < 250; number++)
+        {
+            using var harmless = await client.GetAsync($"/api/campaigns/c{number}".ToUri(), Stop);
+        }
+
+        using var serious = await client.DeleteAsync("/api/tokens/victim".ToUri(), Stop);
+
+        var log = await RestartAndReadAsync(api);
+        Assert.Equal("403", Assert.Single(log, line => line.What == "DELETE /api/tokens/victim").Outcome);
+        var flood = log.Where(line => line.What.StartsWith("GET /api/campaigns/", StringComparison.Ordinal)).ToList();
+        Assert.Equal(250, flood.Sum(CountOf));
+        Assert.InRange(flood.Count, 2, 210);
+    }
+
+    [Fact]
+    public async Task Guesses_FromManyAddresses_AreCountedInFewRows()
+    {
+        await using var api = await ApiProcess.StartAsync(Stop);
+        for (var number = 0; number < 400; number++)
+        {
+            using var client = api.CreateClientFrom($"127.1.{number / 200}.{1 + (number % 200)}");
+            client.DefaultRequestHeaders.Authorization = new("Bearer", $"act_wrong_{number}");
+            using var refused = await client.GetAsync("/api/tokens".ToUri(), Stop);
+        }
+
+        var guesses = (await RestartAndReadAsync(api)).Where(line => line.What == "guess tokens").ToList();
+        Assert.Equal(400, guesses.Sum(CountOf));
+        Assert.InRange(guesses.Count, 2, 300);
+    }
+
+    [Fact]
+    public async Task AdministrativeActions_ThatFail_AreAllRecorded()
+    {
+        await using var api = new ApiFactory();
+        using var admin = api.CreateClientWith();
+        for (var number = 0; number < 120; number++)
+        {
+            using var unknown = await admin.DeleteAsync($"/api/tokens/t{number}".ToUri(), Stop);
+        }
+
+        var log = await admin.GetFromJsonAsync<JsonNode>("/api/audit/search?search=DELETE", Stop);
+        Assert.Equal(120, (int)log!["total"]!);
+    }
+
+    [Fact]
+    public async Task AdministrativeActions_WhileTheDatabaseFails_AreWrittenLater()
+    {
+        await using var api = new ApiFactory();
+        using var admin = api.CreateClientWith();
+        var trail = api.Services.GetRequiredService<AuditTrail>();
+        await api.RejectRowsAsync("audit_event");
+        var caller = new Caller("1", "Ada", [Scopes.Admin], Via: "PUT /backlog");
+        await Task.WhenAll(Enumerable.Range(0, 1_050).Select(number => trail.AddAsync(caller, 200, $"item {number}")));
+        using var revoked = await admin.DeleteAsync("/api/tokens/victim".ToUri(), Stop);
+
+        await api.AcceptRowsAsync("audit_event");
+
+        await admin.GetUntilAsync("/api/audit/search?search=victim", page => (int)page["total"]! == 1);
+        await admin.GetUntilAsync("/api/audit/search?search=backlog", page => (int)page["total"]! == 1_050);
+    }
+
+    /// <summary>A summary begins with its count, such as "150 more".</summary>
+    private static int CountOf(AuditLine line) =>
+        line.About.Split(' ') is [var count, "more", ..] ? int.Parse(count, CultureInfo.InvariantCulture) : 1;
+
+    private static async Task<IReadOnlyList<AuditLine>> RestartAndReadAsync(ApiProcess api)
+    {
+        await api.StopAsync();
+        await api.RestartAsync(Stop);
+        using var admin = api.CreateClient();
+        return (await admin.GetFromJsonAsync<AuditAnswer>("/api/audit?limit=1000", Stop))!.Events;
+    }
+}
