@@ -16,7 +16,8 @@ internal static class AuditExtensions
     public static void MapAudit(this IEndpointRouteBuilder app)
     {
         app.MapGet("/api/audit", ReadAsync).RequireScope(Scopes.AuditRead)
-            .WithTags("Tokens").WithName("readAudit").WithSummary("The security log: wrong credentials, guesses, and what administrators did.")
+            .WithTags("Tokens").WithName("readAudit")
+            .WithSummary("The security log: wrong credentials, administrative actions and access to personal data.")
             .Produces<AuditAnswer>().ProducesProblem(StatusCodes.Status400BadRequest);
         app.MapGet("/api/audit/search", SearchAsync).RequireScope(Scopes.AuditRead)
             .WithTags("Tokens").WithName("searchAudit").WithSummary("Searches the security log, the newest first; sorts by time or who.")
@@ -105,7 +106,8 @@ internal sealed class AuditTrail(AuditLog audited, AuditOptions options, TimePro
             if (outcome >= StatusCodes.Status400BadRequest && caller.HasScope(scope) && !isRead)
             {
                 var failed = EventOf(caller, outcome, about);
-                await AddOrCountAsync(_failedActions, failed, KindOf(caller, failed, about: ""), maxBacklog: MaxBacklog);
+                var kind = KindOf(caller, failed, about: "");
+                await AddOrCountAsync(_failedActions, failed, kind, maxBacklog: MaxBacklog);
             }
             else
             {
@@ -117,6 +119,46 @@ internal sealed class AuditTrail(AuditLog audited, AuditOptions options, TimePro
     /// <summary>The same for what programs do by the thousand, such as sending a message: it is logged only when done at the console.</summary>
     public Task<T> DoRoutineAsync<T>(Caller caller, string scope, string about, Func<Task<T>> act, [CallerMemberName] string action = "") =>
         caller.IsAtConsole || !caller.HasScope(scope) ? DoAsync(caller, scope, about, act, describe: null, action) : act();
+
+    /// <summary>
+    /// Like <see cref="DoRoutineAsync"/>, but a program's first call is logged and its repeats are counted.
+    /// </summary>
+    /// <param name="collection">What the calls are counted by, such as the slug of a campaign.</param>
+    public async Task<T> DoCountedAsync<T>(
+        Caller caller, string scope, string collection, string about, Func<Task<T>> act,
+        [CallerMemberName] string action = "")
+    {
+        if (caller.IsAtConsole || !caller.HasScope(scope))
+        {
+            return await DoAsync(caller, scope, about, act, describe: null, action);
+        }
+
+        try
+        {
+            var done = await act();
+            await AddAccessAsync(caller, collection);
+            return done;
+        }
+        catch (Exception failure)
+        {
+            await AddAsync(caller, Math.Max(ProblemServices.Status(failure), StatusCodes.Status400BadRequest), about);
+            throw;
+        }
+    }
+
+    /// <summary>
+    /// Records an access to personal data; call it before returning the data. The first access is written at once,
+    /// and repeats are counted. The arguments must not contain personal data or search terms.
+    /// </summary>
+    /// <param name="collection">What was listed, such as the slug of an existing campaign; or empty.</param>
+    /// <param name="subject">The id of a single record that was read, or empty.</param>
+    public Task AddAccessAsync(
+        Caller caller, string collection = "", string subject = "", [CallerMemberName] string action = "")
+    {
+        caller = WithAction(caller, action);
+        var happened = EventOf(caller, StatusCodes.Status200OK, subject.Length > 0 ? subject : collection);
+        return AddOrCountAsync(_routine, happened, KindOf(caller, happened, collection), Masking.Keys(subject));
+    }
 
     /// <summary>Adds what a caller did or was refused. A flood of refusals is summarized by caller and route.</summary>
     public Task AddAsync(Caller caller, int outcome, string about = "")
@@ -155,7 +197,8 @@ internal sealed class AuditTrail(AuditLog audited, AuditOptions options, TimePro
     }
 
     /// <summary>Adds a wrong credential or a guess. A flood is summarized by its Who, What and Outcome.</summary>
-    public Task AddProblemAsync(AuditEvent happened) => AddOrCountAsync(_problems, happened, happened with { About = "" });
+    public Task AddProblemAsync(AuditEvent happened) =>
+        AddOrCountAsync(_problems, happened, happened with { About = "" });
 
     public override async Task StopAsync(CancellationToken cancellationToken)
     {

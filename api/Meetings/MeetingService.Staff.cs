@@ -8,6 +8,7 @@ internal sealed partial class MeetingService
     public async Task<ListPage<ListedMeeting>> ListAsync(Caller caller, ListQuery query, bool running, bool upcoming, CancellationToken cancellationToken)
     {
         caller.Needs(Scopes.MeetingsManage);
+        await audit.AddAccessAsync(caller);
         var zone = organisation.Zone;
         await list.BackfillAsync(zone, cancellationToken);
         var names = (await servers.ReadAsync(cancellationToken)).All.Keys;
@@ -36,6 +37,7 @@ internal sealed partial class MeetingService
     {
         caller.Needs(Scopes.MeetingsManage);
         var meeting = await GetAsync(slug, guid);
+        await audit.AddAccessAsync(caller, subject: $"{meeting.Id}");
         var server = grains.GetBbbServerGrain(meeting.Server);
         return new(
             meeting.Server, (await server.GetStatusAsync()).Answers, await server.GetAttendeesAsync(meeting.Id),

@@ -54,6 +54,7 @@ internal sealed partial class MeetingService(
     {
         caller.Needs(Scopes.MeetingsRead);
         var meeting = await GetAsync(slug, guid);
+        await audit.AddAccessAsync(caller, subject: $"{meeting.Id}");
         return (meeting, await grains.GetMeetingGrain(meeting.Id).GetLinksAsync() ?? throw new ProblemException(MeetingProblems.UnknownMeeting));
     }
 

@@ -61,10 +61,11 @@ internal sealed class NotificationService(
         ChangeGroupAsync(caller, group, users, grain => grain.RemoveAsync(users.Members));
 
     /// <summary>Members of a group in the order of their ids.</summary>
-    public Task<GroupPage> ListGroupAsync(Caller caller, string group, string? after, int limit)
+    public async Task<GroupPage> ListGroupAsync(Caller caller, string group, string? after, int limit)
     {
         caller.Needs(Scopes.PushSend);
-        return grains.GetGroupGrain(group).ListAsync(after, limit);
+        await audit.AddAccessAsync(caller, subject: group);
+        return await grains.GetGroupGrain(group).ListAsync(after, limit);
     }
 
     /// <summary>What waits for the push services, and what they answered in the last hours.</summary>

@@ -1,7 +1,9 @@
+using System.Runtime.CompilerServices;
+
 namespace Actors.Api.Notifications;
 
 /// <summary>What staff look up: the messages of all senders, people with their devices, and groups.</summary>
-internal sealed class PushHistoryService(IGrainFactory grains, PushHistory history, TimeProvider time)
+internal sealed class PushHistoryService(IGrainFactory grains, PushHistory history, AuditTrail audit, TimeProvider time)
 {
     public Task<ListPage<ListedMessage>> ListMessagesAsync(Caller caller, ListQuery query, CancellationToken cancellationToken) =>
         For(caller).ListMessagesAsync(query, cancellationToken);
@@ -11,15 +13,18 @@ internal sealed class PushHistoryService(IGrainFactory grains, PushHistory histo
 
     public Task<ListPage<PushReceipt>> ListRecipientsAsync(
         Caller caller, string reference, bool undelivered, ListQuery query, CancellationToken cancellationToken) =>
-        For(caller).ListRecipientsAsync(Ids.Checked(reference), undelivered, query, cancellationToken);
+        ReadPersonalAsync(
+            caller,
+            () => history.ListRecipientsAsync(Ids.Checked(reference), undelivered, query, cancellationToken));
 
     public Task<ListPage<ListedUser>> ListUsersAsync(Caller caller, ListQuery query, CancellationToken cancellationToken) =>
-        For(caller).ListUsersAsync(query, cancellationToken);
+        ReadPersonalAsync(caller, () => history.ListUsersAsync(query, cancellationToken));
 
     public async Task<UserReport> GetUserAsync(Caller caller, string? user, CancellationToken cancellationToken)
     {
         caller.Needs(Scopes.PushManage);
         var id = Ids.Checked(user);
+        await audit.AddAccessAsync(WithoutPath(caller));
         var grain = grains.GetUserGrain(id);
         return new(
             id, [.. (await grain.GetDevicesAsync()).Select(DeviceBody.Of)], (await grain.GetExpiredDevicesAsync()).Length,
@@ -28,13 +33,24 @@ internal sealed class PushHistoryService(IGrainFactory grains, PushHistory histo
     }
 
     public Task<ListPage<PushReceipt>> ListReceivedAsync(Caller caller, string? user, ListQuery query, CancellationToken cancellationToken) =>
-        For(caller).ListReceivedAsync(Ids.Checked(user), query, cancellationToken);
+        ReadPersonalAsync(caller, () => history.ListReceivedAsync(Ids.Checked(user), query, cancellationToken));
 
     public Task<ListPage<ListedGroup>> ListGroupsAsync(Caller caller, ListQuery query, CancellationToken cancellationToken) =>
         For(caller).ListGroupsAsync(query, cancellationToken);
 
     public Task<ListPage<GroupMembership>> ListMembersAsync(Caller caller, string? group, ListQuery query, CancellationToken cancellationToken) =>
-        For(caller).ListMembersAsync(Ids.Checked(group), query, cancellationToken);
+        ReadPersonalAsync(caller, () => history.ListMembersAsync(Ids.Checked(group), query, cancellationToken));
+
+    /// <summary>These paths contain a portal's user id, which may be a name or an email address.</summary>
+    private static Caller WithoutPath(Caller caller) => caller with { Via = caller.IsAtConsole ? "" : caller.Route };
+
+    private async Task<T> ReadPersonalAsync<T>(Caller caller, Func<Task<T>> read, [CallerMemberName] string action = "")
+    {
+        caller.Needs(Scopes.PushManage);
+        var result = await read();
+        await audit.AddAccessAsync(WithoutPath(caller), action: action);
+        return result;
+    }
 
     private PushHistory For(Caller caller)
     {

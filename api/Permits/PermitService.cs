@@ -1,3 +1,4 @@
+using System.Runtime.CompilerServices;
 using Actors.Api.Tallying;
 
 namespace Actors.Api.Permits;
@@ -25,7 +26,9 @@ internal sealed class PermitService(
     public async Task<DossierInfo> GetDossierAsync(Caller caller, string key)
     {
         caller.Needs(Scopes.PermitsRead);
-        return await GrainOf(key).GetAsync() ?? throw new ProblemException(PermitProblems.DossierUnknown);
+        var dossier = await GrainOf(key).GetAsync() ?? throw new ProblemException(PermitProblems.DossierUnknown);
+        await audit.AddAccessAsync(caller, subject: key);
+        return dossier;
     }
 
     /// <summary>Forgets a dossier with its alerts and its permit.</summary>
@@ -34,16 +37,20 @@ internal sealed class PermitService(
         async () => await GrainOf(key).DeleteAsync() ? true : throw new ProblemException(PermitProblems.DossierUnknown));
 
     /// <summary>Dossiers of which the source said something that cannot be.</summary>
-    public ValueTask<ImmutableArray<FaultyDossier>> ListFaultyAsync(Caller caller, string? after, int limit, CancellationToken cancellationToken)
+    public async ValueTask<ImmutableArray<FaultyDossier>> ListFaultyAsync(
+        Caller caller, string? after, int limit, CancellationToken cancellationToken)
     {
         caller.Needs(Scopes.PermitsRead);
-        return dossiers.FaultyAsync(after, limit, cancellationToken);
+        await audit.AddAccessAsync(caller);
+        return await dossiers.FaultyAsync(after, limit, cancellationToken);
     }
 
-    public Task<ListPage<FaultyDossier>> SearchFaultyAsync(Caller caller, ListQuery query, CancellationToken cancellationToken)
+    public async Task<ListPage<FaultyDossier>> SearchFaultyAsync(
+        Caller caller, ListQuery query, CancellationToken cancellationToken)
     {
         caller.Needs(Scopes.PermitsRead);
-        return dossiers.SearchFaultyAsync(query, cancellationToken);
+        await audit.AddAccessAsync(caller);
+        return await dossiers.SearchFaultyAsync(query, cancellationToken);
     }
 
     /// <summary>Issues a permit as a signed QR code that the readers of a campaign check.</summary>
@@ -67,26 +74,33 @@ internal sealed class PermitService(
 
     /// <summary>Alerts, the oldest first.</summary>
     /// <param name="after">The last one of the page before, or null.</param>
-    public ValueTask<ImmutableArray<PermitAlert>> ListAlertsAsync(
+    public async ValueTask<ImmutableArray<PermitAlert>> ListAlertsAsync(
         Caller caller, AlertFilter filter, PermitAlert? after, int limit, CancellationToken cancellationToken)
     {
         caller.Needs(Scopes.PermitsRead);
         Check(filter.Code);
-        return alerts.ListAsync(filter, after, limit, cancellationToken);
+        await audit.AddAccessAsync(caller);
+        return await alerts.ListAsync(filter, after, limit, cancellationToken);
     }
 
     public async Task<ListPage<AlertBody>> SearchAlertsAsync(Caller caller, AlertSearch search, ListQuery query, CancellationToken cancellationToken)
     {
         caller.Needs(Scopes.PermitsRead);
         Check(search.Code);
+        await audit.AddAccessAsync(caller);
         return (await alerts.SearchAsync(search, query, time.GetUtcNow(), cancellationToken)).Select(AlertBody.Of);
     }
 
     /// <summary>All open alerts, in pages.</summary>
-    public IAsyncEnumerable<ImmutableArray<PermitAlert>> OpenAlertsAsync(Caller caller, CancellationToken cancellationToken)
+    public async IAsyncEnumerable<ImmutableArray<PermitAlert>> OpenAlertsAsync(
+        Caller caller, [EnumeratorCancellation] CancellationToken cancellationToken)
     {
         caller.Needs(Scopes.PermitsRead);
-        return alerts.PagesAsync(new AlertFilter(IsOpen: true), cancellationToken);
+        await audit.AddAccessAsync(caller);
+        await foreach (var page in alerts.PagesAsync(new AlertFilter(IsOpen: true), cancellationToken))
+        {
+            yield return page;
+        }
     }
 
     /// <summary>Notes that an alert was handled, a comment, or until when nobody wants to see it.</summary>
@@ -144,6 +158,7 @@ internal sealed class PermitService(
             throw new ProblemException(PermitProblems.ReportUnknown, "Reports are of months that are over, such as 2026/1.");
         }
 
+        await audit.AddAccessAsync(caller, subject: $"{month:yyyy-MM}");
         if (await reports.ReadAsync(group, month, cancellationToken) is { } known)
         {
             return known;
@@ -156,11 +171,12 @@ internal sealed class PermitService(
     }
 
     /// <summary>Who checked which permit, the latest first.</summary>
-    public ValueTask<ImmutableArray<PlacedLookup>> ListChecksAsync(
+    public async ValueTask<ImmutableArray<PlacedLookup>> ListChecksAsync(
         Caller caller, long? number, long? before, int limit, CancellationToken cancellationToken)
     {
         caller.Needs(Scopes.PermitsAdmin);
-        return permits.LookupsAsync(number, before, limit, cancellationToken);
+        await audit.AddAccessAsync(caller);
+        return await permits.LookupsAsync(number, before, limit, cancellationToken);
     }
 
     /// <summary>Schedules, when they run next, and their last runs.</summary>

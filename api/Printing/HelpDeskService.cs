@@ -21,6 +21,7 @@ internal sealed class HelpDeskService(IGrainFactory grains, PrintFileList list, 
             throw new ProblemException(Problem.Invalid, "'stage' is not waiting, printed or failed.");
         }
 
+        await audit.AddAccessAsync(caller);
         var page = await list.SearchAsync(query, stage, cancellationToken);
         var terminals = await names.AllAsync(cancellationToken);
         var charges = (await list.ListPrintsAsync(page.Items.Where(file => file.Owner is not null).Select(file => file.Id), cancellationToken))

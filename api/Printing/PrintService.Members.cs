@@ -10,6 +10,7 @@ internal sealed partial class PrintService
     public async Task<ListPage<MemberQuota>> SearchMembersAsync(Caller caller, ListQuery query, CancellationToken cancellationToken)
     {
         caller.Needs(Scopes.PrintUserUpdate);
+        await audit.AddAccessAsync(caller);
         var page = await members.SearchAsync(query, cancellationToken);
         return new(await WithQuotasAsync(page.Items, cancellationToken), page.Total);
     }

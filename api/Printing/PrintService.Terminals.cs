@@ -97,6 +97,11 @@ internal sealed partial class PrintService
             };
         }
 
+        if (by is PrintSumBy.Member)
+        {
+            await audit.AddAccessAsync(caller, "members");
+        }
+
         var zone = organisation.Zone;
         var sums = await facts.SumAsync(
             by, zone.InstantOf(from.ToDateTime(default)), zone.InstantOf(to.ToDateTime(default)), zone, MaxStatisticsRows, cancellationToken);

@@ -65,10 +65,12 @@ internal sealed partial class PrintService(
 
     /// <summary>Members by the order of their coming.</summary>
     /// <param name="after">The id of the last one of the page before.</param>
-    public ValueTask<ImmutableArray<PrintOwner>> ListMembersAsync(Caller caller, long after, int limit, CancellationToken cancellationToken)
+    public async ValueTask<ImmutableArray<PrintOwner>> ListMembersAsync(
+        Caller caller, long after, int limit, CancellationToken cancellationToken)
     {
         caller.Needs(Scopes.PrintUserUpdate);
-        return members.ListAsync(after, limit, cancellationToken);
+        await audit.AddAccessAsync(caller);
+        return await members.ListAsync(after, limit, cancellationToken);
     }
 
     /// <summary>Forgets the members that have this number.</summary>

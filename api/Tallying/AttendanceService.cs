@@ -24,14 +24,21 @@ internal sealed class AttendanceService(
                 && await certificates.FindByCodeAsync(slug, code, cancellationToken) is [var only] ? only
             : null;
         query = exact is null ? query : query with { Search = null };
+        await audit.AddAccessAsync(caller, slug);
         return await ReadAsync(caller, slug, (query, status, exact), cancel => store.ListAsync(slug, query, status, exact, cancel), cancellationToken);
     }
 
     public Task<Attendance> GetAttendanceAsync(Caller caller, string slug, CancellationToken cancellationToken) =>
         ReadAsync(caller, slug, key: null, cancel => store.CountAsync(slug, cancel), cancellationToken);
 
-    public Task<ListPage<OpenConflict>> ListOpenConflictsAsync(Caller caller, string slug, ListQuery query, CancellationToken cancellationToken) =>
-        ReadAsync(caller, slug, query, cancel => store.ListConflictsAsync(slug, query, cancel), cancellationToken);
+    public async Task<ListPage<OpenConflict>> ListOpenConflictsAsync(
+        Caller caller, string slug, ListQuery query, CancellationToken cancellationToken)
+    {
+        var conflicts = await ReadAsync(
+            caller, slug, query, cancel => store.ListConflictsAsync(slug, query, cancel), cancellationToken);
+        await audit.AddAccessAsync(caller, slug);
+        return conflicts;
+    }
 
     /// <summary>The names of metadata that readers could be allowed to see.</summary>
     public async Task<IReadOnlyList<string>> ListMetadataNamesAsync(Caller caller, string slug, CancellationToken cancellationToken)
@@ -47,10 +54,13 @@ internal sealed class AttendanceService(
             caller, slug, isFrench, cancel => AttendanceFile.OpenAsync(store, slug, organisation.Zone, isFrench, cancel), cancellationToken));
 
     /// <summary>The holder of a certificate, or of the one that has replaced it.</summary>
-    public Task<Attendee> GetAttendeeAsync(Caller caller, string slug, string uuid, CancellationToken cancellationToken)
+    public async Task<Attendee> GetAttendeeAsync(
+        Caller caller, string slug, string uuid, CancellationToken cancellationToken)
     {
         caller.Needs(Scopes.TallyRead);
-        return FindAsync(slug, uuid, cancellationToken);
+        var person = await FindAsync(slug, uuid, cancellationToken);
+        await audit.AddAccessAsync(caller, slug, $"{person.Certificate.Id}");
+        return person;
     }
 
     /// <summary>A person's rows of the log, the newest first.</summary>

@@ -41,9 +41,11 @@ internal static class CertificateEndpoints
 
     /// <summary>Readers know every uuid of their campaign: a uuid without its key gets nothing, not even whether there is such a certificate.</summary>
     private static async Task<IResult> QrCodeAsync(
-        HttpContext http, Caller caller, IGrainFactory grains, CertificateLinks links, string campaign, string uuid, string? key, string? format, string? label)
+        HttpContext http, Caller caller, IGrainFactory grains, CertificateLinks links, AuditTrail audit,
+        string campaign, string uuid, string? key, string? format, string? label)
     {
-        if (!await links.IsKeyAsync(campaign, uuid, key) && !caller.HasScope(Scopes.TallyWrite))
+        var hasKey = await links.IsKeyAsync(campaign, uuid, key);
+        if (!hasKey && !caller.HasScope(Scopes.TallyWrite))
         {
             return http.User.Identity?.IsAuthenticated == true ? Results.Forbid() : Results.Challenge();
         }
@@ -51,6 +53,11 @@ internal static class CertificateEndpoints
         if (!Uuids.TryParse(uuid, out var id) || await grains.GetCertificateGrain(id).GetAsync() is not { } certificate || certificate.Campaign != campaign)
         {
             return TallyProblems.CertificateUnknown.ToResult();
+        }
+
+        if (!hasKey)
+        {
+            await audit.AddAccessAsync(caller, campaign, $"{id}");
         }
 
         var code = label is "1" or "true" ? (await links.OfAsync(caller, campaign, id)).ShortCode : null;

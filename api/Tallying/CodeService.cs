@@ -51,6 +51,7 @@ internal sealed class CodeService(IGrainFactory grains, HolderStore holders, Cod
     public async Task<ListPage<CodeMail>> ListMailsAsync(Caller caller, string slug, ListQuery query, bool failed, CancellationToken cancellationToken)
     {
         await FindCampaignAsync(caller, slug);
+        await audit.AddAccessAsync(caller, slug);
         return await mails.ListAsync(slug, query, failed, cancellationToken);
     }
 
@@ -132,7 +133,8 @@ internal sealed class CodeMailer(
             catch (Exception failure) when (Failures.IsBadItem(failure))
             {
                 skipped.Add(nameof(CodeMailer), $"the email of ticket {new Masked(mail.Holder.Id)}", failure);
-                await mails.FailAsync(mail, $"The email could not be queued ({failure.GetType().Name}).", cancellationToken);
+                var reason = $"The email could not be queued ({failure.GetType().Name}).";
+                await mails.FailAsync(mail, reason, cancellationToken);
             }
         }
 

@@ -31,7 +31,9 @@ internal sealed class PeopleImport(
     {
         caller.Needs(Scopes.TallyWrite);
         using var turn = await limiter.EnterAsync(table.Rows.Count, cancellationToken);
-        return new(table, (await PlanAsync(slug, table, cancellationToken)).ConvertAll(row => row.Result));
+        var rows = await PlanAsync(slug, table, cancellationToken);
+        await audit.AddAccessAsync(caller, slug);
+        return new(table, rows.ConvertAll(row => row.Result));
     }
 
     /// <summary>Imports the rows. An import that an outage has ended can be repeated.</summary>

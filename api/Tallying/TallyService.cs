@@ -78,7 +78,7 @@ internal sealed class TallyService(IGrainFactory grains, CertificateLinks links,
 
     /// <summary>Makes a certificate, or replaces it.</summary>
     public Task<(Guid Id, CertificateLink Link)> SaveCertificateAsync(Caller caller, string campaign, string uuid, CertificateBody certificate) =>
-        audit.DoRoutineAsync(caller, Scopes.TallyWrite, uuid, async () =>
+        audit.DoCountedAsync(caller, Scopes.TallyWrite, campaign, uuid, async () =>
         {
             GrainOf(campaign);
             ProblemException.ThrowIfInvalid(certificate);
@@ -98,9 +98,13 @@ internal sealed class TallyService(IGrainFactory grains, CertificateLinks links,
         }
 
         var id = IdOf(uuid, TallyProblems.CertificateUnknown);
-        return await grains.GetCertificateGrain(id).GetAsync() is { } certificate && certificate.Campaign == campaign
-            ? (certificate, mayWrite ? await links.OfAsync(caller, campaign, id) : null)
-            : throw new ProblemException(TallyProblems.CertificateUnknown);
+        if (await grains.GetCertificateGrain(id).GetAsync() is not { } certificate || certificate.Campaign != campaign)
+        {
+            throw new ProblemException(TallyProblems.CertificateUnknown);
+        }
+
+        await audit.AddAccessAsync(caller, campaign, $"{id}");
+        return (certificate, mayWrite ? await links.OfAsync(caller, campaign, id) : null);
     }
 
     /// <summary>Revokes a certificate for good.</summary>
@@ -114,12 +118,13 @@ internal sealed class TallyService(IGrainFactory grains, CertificateLinks links,
         });
 
     /// <summary>Saves the certificates of a file.</summary>
-    public async Task<BatchReport> ImportAsync(Caller caller, string slug, IAsyncEnumerable<BatchRow> rows, CancellationToken cancellationToken)
-    {
-        caller.Needs(Scopes.TallyWrite);
-        await FindCampaignAsync(slug);
-        return await new BatchImport(grains, links, caller).RunAsync(rows, cancellationToken);
-    }
+    public Task<BatchReport> ImportAsync(
+        Caller caller, string slug, IAsyncEnumerable<BatchRow> rows, CancellationToken cancellationToken) =>
+        audit.DoAsync(caller, Scopes.TallyWrite, slug, async () =>
+        {
+            await FindCampaignAsync(slug);
+            return await new BatchImport(grains, links, caller).RunAsync(rows, cancellationToken);
+        }, static report => $"{report.Saved} saved, {report.RefusedCount} refused");
 
     /// <summary>Makes a reader, or replaces it. Its uuid is its key, so that the log has its public id.</summary>
     public Task<Guid> SaveReaderAsync(Caller caller, string campaign, string uuid, ReaderBody reader)

@@ -29,8 +29,13 @@ internal sealed class WebhookService(WebhookStore hooks, WebhookQueue queue, IGr
     public async Task<WebhookInfo> GetAsync(Caller caller, string id, CancellationToken cancellationToken) =>
         await DescribeAsync(await FindAsync(caller, id, cancellationToken), cancellationToken);
 
-    public async Task<ListPage<WebhookDelivery>> ListDeliveriesAsync(Caller caller, string id, ListQuery query, CancellationToken cancellationToken) =>
-        await queue.ListAsync((await FindAsync(caller, id, cancellationToken)).Id, query, cancellationToken);
+    public async Task<ListPage<WebhookDelivery>> ListDeliveriesAsync(
+        Caller caller, string id, ListQuery query, CancellationToken cancellationToken)
+    {
+        var hook = await FindAsync(caller, id, cancellationToken);
+        await audit.AddAccessAsync(caller, hook.Id);
+        return await queue.ListAsync(hook.Id, query, cancellationToken);
+    }
 
     public Task<WebhookSecret> CreateAsync(Caller caller, WebhookBody body, CancellationToken cancellationToken) => audit.DoAsync(
         caller, Scopes.Admin, HostOf(body), async () =>

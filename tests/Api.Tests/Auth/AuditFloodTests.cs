@@ -46,6 +46,24 @@ public sealed class AuditFloodTests
     }
 
     [Fact]
+    public async Task Tickets_IssuedByAProgram_AreCountedAtShutdown()
+    {
+        await using var api = await ApiProcess.StartAsync(Stop);
+        using var client = api.CreateClient();
+        using var campaign = await client.PutAsJsonAsync("/api/campaigns/fair", new { name = "Fair" }, Stop);
+        for (var number = 0; number < 30; number++)
+        {
+            var ticket = new { data = new { name = "Ada" } };
+            using var issued = await client.PostAsJsonAsync("/qrcode/fair/save-certificate/", ticket, Stop);
+        }
+
+        var log = await RestartAndReadAsync(api);
+        var records = log.Where(line => line.What.StartsWith("POST /qrcode/", StringComparison.Ordinal)).ToList();
+        Assert.Equal(30, records.Sum(CountOf));
+        Assert.InRange(records.Count, 2, 3);
+    }
+
+    [Fact]
     public async Task AdministrativeActions_ThatFail_AreAllRecorded()
     {
         await using var api = new ApiFactory();

@@ -1,0 +1,84 @@
+using Actors.Api.Tests.Tallying;
+
+namespace Actors.Api.Tests.Auth;
+
+/// <summary>Issuing tickets and reading personal data leave audit records.</summary>
+public sealed class AuditCoverageTests(TallyApi api) : IClassFixture<TallyApi>
+{
+    private static CancellationToken Stop => TestContext.Current.CancellationToken;
+
+    [Theory]
+    [InlineData("/api/campaigns/{slug}/certificates?search=Lovelace")]
+    [InlineData("/api/campaigns/{slug}/certificates/{ticket}")]
+    [InlineData("/api/campaigns/{slug}/certificates/{ticket}/scans")]
+    [InlineData("/api/campaigns/{slug}/conflicts/open")]
+    [InlineData("/api/campaigns/{slug}/mails")]
+    [InlineData("/qrcode/{slug}/get-certificate/{ticket}")]
+    [InlineData("/qrcode/{slug}/get-qrcode/{ticket}")]
+    [InlineData("/api/print/members")]
+    [InlineData("/api/print/members/search?search=Lovelace")]
+    [InlineData("/api/print/desk/files?search=Lovelace")]
+    [InlineData("/api/print/statistics?by=member")]
+    [InlineData("/api/dossiers/problems?search=Lovelace")]
+    [InlineData("/api/alerts")]
+    [InlineData("/api/alerts/search?search=Lovelace")]
+    [InlineData("/api/20190501/alerts/download")]
+    [InlineData("/api/permits/checks")]
+    [InlineData("/api/push/users")]
+    [InlineData("/api/push/users/Lovelace")]
+    [InlineData("/api/push/users/Lovelace/messages")]
+    [InlineData("/api/push/groups/staff")]
+    [InlineData("/api/groups/staff/members")]
+    public async Task Read_Repeated_LeavesOneRecordWithoutPersonalData(string route)
+    {
+        using var campaign = await api.NewCampaignAsync();
+        var ticket = await campaign.NewCertificateAsync(new { data = new { name = "Lovelace" } });
+        var path = route.Replace("{slug}", campaign.Slug, StringComparison.Ordinal)
+            .Replace("{ticket}", ticket, StringComparison.Ordinal);
+        var (client, id) = await CreateAdminAsync();
+
+        for (var poll = 0; poll < 3; poll++)
+        {
+            using var response = await client.GetAsync(path.ToUri(), Stop);
+            response.EnsureSuccessStatusCode();
+        }
+
+        var record = Assert.Single(await ReadRecordsAsync(id));
+        Assert.Equal("200", (string?)record["outcome"]);
+        Assert.DoesNotContain("Lovelace", record.ToJsonString(), StringComparison.OrdinalIgnoreCase);
+        Assert.DoesNotContain(ticket, record.ToJsonString(), StringComparison.Ordinal);
+    }
+
+    [Theory]
+    [InlineData("/qrcode/{slug}/save-certificate/", """{"data":{"name":"Lovelace"}}""")]
+    [InlineData("/api/campaigns/{slug}/certificates", """[{"data":{"name":"Lovelace"}}]""")]
+    public async Task Issue_ByAProgram_LeavesARecordWithoutPersonalData(string route, string body)
+    {
+        using var campaign = await api.NewCampaignAsync();
+        var (client, id) = await CreateAdminAsync();
+
+        var path = route.Replace("{slug}", campaign.Slug, StringComparison.Ordinal);
+        using var response = await client.PostAsync(path.ToUri(), TallyCampaign.Json(body), Stop);
+
+        response.EnsureSuccessStatusCode();
+        var record = Assert.Single(await ReadRecordsAsync(id));
+        Assert.DoesNotContain("Lovelace", record.ToJsonString(), StringComparison.OrdinalIgnoreCase);
+    }
+
+    private async Task<(HttpClient Client, string Id)> CreateAdminAsync()
+    {
+        using var admin = api.CreateClientWith();
+        string[] scopes = ["admin"];
+        using var created = await admin.PostAsJsonAsync("/api/tokens", new { name = "program", scopes }, Stop);
+        var token = await created.ReadJsonAsync();
+        return (api.CreateClientWith((string)token["token"]!), (string)token["id"]!);
+    }
+
+    private async Task<List<JsonNode>> ReadRecordsAsync(string tokenId)
+    {
+        using var admin = api.CreateClientWith();
+        var log = await admin.GetFromJsonAsync<JsonNode>("/api/audit?limit=1000", Stop);
+        return [.. log!["events"]!.AsArray().OfType<JsonNode>()
+            .Where(line => $"{line["who"]}" == $"program ({tokenId})")];
+    }
+}
