@@ -175,7 +175,7 @@ internal sealed partial class ImportFile(CancellationToken cancellationToken)
             while (csv.Read())
             {
                 limited.EndRecord();
-                Add(rows, csv.Row, csv.Record!);
+                Add(rows, csv.Row, csv.Record!.Select(CsvFormulas.Unescape));
             }
         }
         catch (RecordTooLongException) when (csv.RawRow > csv.Row)

@@ -59,7 +59,7 @@ internal static class PrintStatisticsEndpoints
     }
 
     private static string Cell(string text) =>
-        $"\"{(text is ['=' or '+' or '-' or '@' or '\t' or '\r', ..] ? "'" : "")}{text.Replace("\"", "\"\"", StringComparison.Ordinal)}\"";
+        $"\"{CsvFormulas.Escape(text).Replace("\"", "\"\"", StringComparison.Ordinal)}\"";
 }
 
 /// <summary>What was printed in a time.</summary>

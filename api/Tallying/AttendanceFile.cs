@@ -33,13 +33,17 @@ internal sealed class AttendanceFile(AttendanceStore store, string slug, TimeZon
         var format = new CsvConfiguration(CultureInfo.InvariantCulture)
         {
             Delimiter = isFrench ? ";" : ",",
-            InjectionOptions = InjectionOptions.Escape,
             ShouldQuote = static _ => true,
         };
         await using var csv = new CsvWriter(new StreamWriter(output, Encoding.UTF8, leaveOpen: true), format);
         await foreach (var row in ReadRowsAsync(cancellationToken).Prepend([.. Header]))
         {
-            Array.ForEach(row, value => csv.WriteField(value is DateTime time ? $"{time:yyyy-MM-dd HH:mm:ss}" : $"{value}".Trim()));
+            foreach (var value in row)
+            {
+                var text = value is DateTime time ? $"{time:yyyy-MM-dd HH:mm:ss}" : $"{value}".Trim();
+                csv.WriteField(CsvFormulas.Escape(text));
+            }
+
             await csv.NextRecordAsync();
         }
     }

@@ -1,0 +1,63 @@
+using System.Buffers;
+
+namespace Actors.Api;
+
+/// <summary>
+/// Prevents formula injection in CSV exports. A program that expects another list separator ignores our quotes and
+/// starts a cell after each of its own separators. So an apostrophe is inserted before a formula character at the
+/// start of a value, and also after every possible separator or line break inside it.
+/// </summary>
+/// <remarks>Workbooks need no escaping: <see cref="Workbook.TextOf"/> writes cells of the type text.</remarks>
+internal static class CsvFormulas
+{
+    /// <summary>Every control character counts as a separator too, including tab, CR and LF.</summary>
+    private const string Separators = ",;|\u060C\u061B\u2028\u2029";
+
+    /// <summary>The ASCII characters, their full-width and small forms, and the minus sign.</summary>
+    private static readonly SearchValues<char> s_formulaCharacters = SearchValues.Create("=+-@＝＋－＠﹦﹢﹣﹫−");
+
+    /// <summary>Escapes a header or a value. The caller still has to quote it.</summary>
+    public static string Escape(string value) => Rewrite(value, escape: true);
+
+    /// <summary>Reverses <see cref="Escape"/>, so that importing an export gives the original values.</summary>
+    public static string Unescape(string value) => Rewrite(value, escape: false);
+
+    private static string Rewrite(string value, bool escape)
+    {
+        if (!value.AsSpan().ContainsAny(s_formulaCharacters))
+        {
+            return value;
+        }
+
+        var result = new StringBuilder(value.Length);
+        var isCellStart = true;
+        foreach (var character in value)
+        {
+            if (isCellStart && s_formulaCharacters.Contains(character))
+            {
+                if (escape)
+                {
+                    result.Append('\'');
+                }
+                else if (result.Length > 0 && result[^1] == '\'')
+                {
+                    result.Length--;
+                }
+            }
+
+            result.Append(character);
+            isCellStart = IsSeparator(character) || (isCellStart && IsPadding(character));
+        }
+
+        return result.ToString();
+    }
+
+    private static bool IsSeparator(char character) =>
+        char.IsControl(character) || Separators.Contains(character, StringComparison.Ordinal);
+
+    /// <summary>What may be stripped from the start of a cell. Apostrophes count, to keep escaping reversible.</summary>
+    private static bool IsPadding(char character) =>
+        character is '"' or '\''
+        || char.IsWhiteSpace(character)
+        || char.GetUnicodeCategory(character) is UnicodeCategory.Format;
+}
