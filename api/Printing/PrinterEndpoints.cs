@@ -119,11 +119,8 @@ internal static class PrinterEndpoints
         return Results.NoContent();
     }
 
-    private static Task<OwnedPrinter> OpenAsync(string secret, HttpContext http, PrinterService printers)
-    {
-        http.Response.Headers.CacheControl = "no-store";
-        return printers.OpenAsync(secret, http.RequestAborted);
-    }
+    private static Task<OwnedPrinter> OpenAsync(string secret, HttpContext http, PrinterService printers) =>
+        printers.OpenAsync(secret, http.RequestAborted);
 }
 
 /// <summary>A member who wants a personal printer.</summary>
