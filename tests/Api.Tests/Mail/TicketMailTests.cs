@@ -16,7 +16,7 @@ public sealed class TicketMailTests
         await using var smtp = await MailServer.StartAsync(settings: new { hideSMTPUTF8 });
         await using var api = CreateApi(smtp.Port);
         using var campaign = await api.NewCampaignAsync();
-        using var file = new ByteArrayContent(Samples.Read("mail-idn.csv"));
+        using var file = new ByteArrayContent(Samples.Read("import/mail-idn.csv"));
         using var imported = await campaign.Staff.PostAsync(Route(campaign, "import").ToUri(), file, Stop);
         imported.EnsureSuccessStatusCode();
 
