@@ -5,7 +5,8 @@ namespace Actors.Api.Auth;
 /// <summary>Writes audit events, and keeps those that the database did not take until a retry succeeds.</summary>
 internal sealed partial class AuditWriter(AuditLog store, TimeProvider time, ILogger log)
 {
-    private const int MaxLength = 300;
+    /// <summary>Room for a token with the longest name and every scope.</summary>
+    private const int MaxLength = 800;
     private static readonly TimeSpan s_timeout = TimeSpan.FromSeconds(2);
 
     private readonly ConcurrentQueue<AuditEvent> _failed = new();

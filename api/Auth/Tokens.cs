@@ -188,6 +188,9 @@ internal sealed record Caller(string Id, string Name, ImmutableArray<string> Sco
     /// <summary>The method and the route template. Unlike <see cref="Via"/>, it has a fixed set of values.</summary>
     public string Route { get; init; } = "";
 
+    /// <summary>For auditing a route whose path has a portal's user id, which may be a name or an address.</summary>
+    public Caller WithoutPath() => this with { Via = IsAtConsole ? "" : Route };
+
     public ClaimsPrincipal ToPrincipal(string scheme) => new(new ClaimsIdentity(
         [new Claim(ClaimTypes.NameIdentifier, Id), new Claim(ClaimTypes.Name, Name), .. Scopes.Select(scope => new Claim(ScopeClaim, scope))], scheme));
 

@@ -20,6 +20,7 @@ internal sealed class NotificationService(
             throw new ProblemException(Problem.Invalid, $"Ids that begin with '{PersonalPrinter.UserPrefix}' are those of personal printers.");
         }
 
+        await audit.AddAccessAsync(caller.WithoutPath());
         var origin = await apiTokens.GetOriginAsync(caller, cancellationToken);
         var expires = origin.Limit(time.GetUtcNow() + options.Value.UserTokenLifetime);
         return new UserTokenBody(await tokens.ForUserAsync(user, expires, cancellationToken), expires);

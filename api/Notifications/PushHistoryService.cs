@@ -24,7 +24,7 @@ internal sealed class PushHistoryService(IGrainFactory grains, PushHistory histo
     {
         caller.Needs(Scopes.PushManage);
         var id = Ids.Checked(user);
-        await audit.AddAccessAsync(WithoutPath(caller));
+        await audit.AddAccessAsync(caller.WithoutPath());
         var grain = grains.GetUserGrain(id);
         return new(
             id, [.. (await grain.GetDevicesAsync()).Select(DeviceBody.Of)], (await grain.GetExpiredDevicesAsync()).Length,
@@ -41,14 +41,11 @@ internal sealed class PushHistoryService(IGrainFactory grains, PushHistory histo
     public Task<ListPage<GroupMembership>> ListMembersAsync(Caller caller, string? group, ListQuery query, CancellationToken cancellationToken) =>
         ReadPersonalAsync(caller, () => history.ListMembersAsync(Ids.Checked(group), query, cancellationToken));
 
-    /// <summary>These paths contain a portal's user id, which may be a name or an email address.</summary>
-    private static Caller WithoutPath(Caller caller) => caller with { Via = caller.IsAtConsole ? "" : caller.Route };
-
     private async Task<T> ReadPersonalAsync<T>(Caller caller, Func<Task<T>> read, [CallerMemberName] string action = "")
     {
         caller.Needs(Scopes.PushManage);
         var result = await read();
-        await audit.AddAccessAsync(WithoutPath(caller), action: action);
+        await audit.AddAccessAsync(caller.WithoutPath(), action: action);
         return result;
     }
 

@@ -103,8 +103,12 @@ internal static class DossierEndpoints
         return new IssuedPermitBody(id, link.QrCodeUrl);
     }
 
+    private static Task<ImportReport> ImportAsync(
+        HttpContext http, Caller caller, PermitService permits, DossierReader reader, IOptions<PermitOptions> options) =>
+        permits.ImportAsync(caller, () => ImportLinesAsync(http, caller, permits, reader, options));
+
     /// <summary>Lines are taken as they come: however many there are, few are in memory.</summary>
-    private static async Task<ImportReport> ImportAsync(
+    private static async Task<ImportReport> ImportLinesAsync(
         HttpContext http, Caller caller, PermitService permits, DossierReader reader, IOptions<PermitOptions> options)
     {
         var counts = new ConcurrentDictionary<SaveDossierStatus, long>();

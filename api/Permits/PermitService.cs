@@ -15,12 +15,21 @@ internal sealed class PermitService(
     public string Downloads => $"/api/{options.Value.Prefix}";
 
     /// <summary>Takes a dossier as the source has it; the same again changes nothing.</summary>
-    /// <param name="isBulk">Whether many come.</param>
+    /// <param name="isBulk">Whether it is part of an import, which <see cref="ImportAsync"/> audits as a whole.</param>
     public Task<SaveDossierStatus> SaveDossierAsync(Caller caller, Dossier dossier, bool isBulk)
     {
         caller.Needs(Scopes.PermitsWrite);
-        return grains.GetDossierGrain(dossier.Key).SaveAsync(dossier, isBulk);
+        var grain = grains.GetDossierGrain(dossier.Key);
+        return isBulk
+            ? grain.SaveAsync(dossier, isBulk)
+            : audit.DoCountedAsync(
+                caller, Scopes.PermitsWrite, collection: "", dossier.Key, () => grain.SaveAsync(dossier, isBulk));
     }
+
+    /// <summary>Runs an import of dossiers and records its counts in the audit log.</summary>
+    public Task<ImportReport> ImportAsync(Caller caller, Func<Task<ImportReport>> import) => audit.DoAsync(
+        caller, Scopes.PermitsWrite, about: "", import,
+        static report => $"{report.Saved} saved, {report.RefusedCount} refused");
 
     /// <summary>What is kept of a dossier, and its alerts.</summary>
     public async Task<DossierInfo> GetDossierAsync(Caller caller, string key)

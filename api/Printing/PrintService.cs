@@ -74,9 +74,16 @@ internal sealed partial class PrintService(
     }
 
     /// <summary>Forgets the members that have this number.</summary>
-    public Task<bool> DeleteMemberAsync(Caller caller, string number, CancellationToken cancellationToken) => audit.DoAsync(
-        caller, Scopes.PrintUserDelete, about: "",
-        async () => await members.DeleteAsync(number, cancellationToken) ? true : throw new ProblemException(Problem.NotFound, "No member has this number."));
+    public async Task<bool> DeleteMemberAsync(Caller caller, string number, CancellationToken cancellationToken)
+    {
+        // The number is a credential and is masked in the audit log, so the record names the members by id.
+        var ids = await members.FindIdsAsync(number, cancellationToken);
+        var about = string.Join(", ", ids.Select(id => $"member {id}"));
+        return await audit.DoAsync(caller, Scopes.PrintUserDelete, about, async () =>
+            await members.DeleteAsync(number, cancellationToken)
+                ? true
+                : throw new ProblemException(Problem.NotFound, "No member has this number."));
+    }
 
     private static bool HasDuplicates(IEnumerable<string?> numbers) =>
         numbers.OfType<string>().CountBy(static number => number).Any(static count => count.Value > 1);

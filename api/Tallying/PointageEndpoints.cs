@@ -59,7 +59,9 @@ internal static class PointageEndpoints
     private static Task<IResult> ConfigurationAsync(IGrainFactory grains, TimeProvider time, string? uuid) =>
         ForReaderAsync(grains, time, uuid, async reader => Envelope.Plain(await ReaderConfiguration.OfAsync(reader, grains, time)));
 
-    private static Task<IResult> CertificatesAsync(IGrainFactory grains, TimeProvider time, string? uuid, string? cursor, int? limit) =>
+    private static Task<IResult> CertificatesAsync(
+        HttpContext http, IGrainFactory grains, AuditTrail audit, TimeProvider time,
+        string? uuid, string? cursor, int? limit) =>
         ForReaderAsync(grains, time, uuid, async reader =>
         {
             var hadData = cursor is not [CertificateAnswer.CursorWithoutData, ..];
@@ -72,6 +74,12 @@ internal static class PointageEndpoints
             var withData = (await RestrictAsync(grains, reader)).OfflineRoster;
             var changes = await grains.GetCampaignGrain(reader.Campaign)
                 .ReadChangesAsync(withData && !hadData ? 0 : after, Math.Clamp(limit ?? CertificatesPerPage, 1, CertificatesPerPage));
+            if (withData && !changes!.Certificates.IsEmpty)
+            {
+                var caller = new Caller($"reader {ReaderRules.PublicId(reader.Id)}", reader.Name, []).At(http);
+                await audit.AddAccessAsync(caller, reader.Campaign);
+            }
+
             return Envelope.Of(CertificateAnswer.PageOf(changes!, withData));
         });
 

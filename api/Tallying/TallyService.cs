@@ -52,14 +52,20 @@ internal sealed class TallyService(IGrainFactory grains, CertificateLinks links,
     public async Task<EventPage> ReadEventsAsync(Caller caller, string slug, long after, int limit)
     {
         caller.Needs(Scopes.TallyRead);
-        return await GrainOf(slug).ReadEventsAsync(Math.Max(FromTheBeginning, after), limit) ?? throw new ProblemException(TallyProblems.CampaignUnknown);
+        var page = await GrainOf(slug).ReadEventsAsync(Math.Max(FromTheBeginning, after), limit)
+            ?? throw new ProblemException(TallyProblems.CampaignUnknown);
+        await audit.AddAccessAsync(caller, slug);
+        return page;
     }
 
     /// <summary>Certificates that were let in twice, in the order in which that became known.</summary>
     public async Task<ConflictPage> ReadConflictsAsync(Caller caller, string slug, long after, int limit)
     {
         caller.Needs(Scopes.TallyRead);
-        return await GrainOf(slug).ReadConflictsAsync(after, limit) ?? throw new ProblemException(TallyProblems.CampaignUnknown);
+        var page = await GrainOf(slug).ReadConflictsAsync(after, limit)
+            ?? throw new ProblemException(TallyProblems.CampaignUnknown);
+        await audit.AddAccessAsync(caller, slug);
+        return page;
     }
 
     /// <summary>Marks a conflict as dealt with, for all readers.</summary>

@@ -153,10 +153,26 @@ internal sealed class MemberDirectory(Tables tables)
     public async ValueTask<bool> DeleteAsync(long id, CancellationToken cancellationToken) =>
         await tables.WriteAsync("DELETE FROM print_member WHERE id = @id", new { id }, cancellationToken) > 0;
 
-    /// <summary>Forgets the members that have this number, else the only one who has it in another spelling; false when there are none.</summary>
-    public async ValueTask<bool> DeleteAsync(string number, CancellationToken cancellationToken) =>
-        await tables.WriteAsync("DELETE FROM print_member WHERE union_number = @number OR student_number = @number", new { number }, cancellationToken) > 0
-        || (await SimilarAsync(number, cancellationToken) is [var only] && await DeleteAsync(only.Id, cancellationToken));
+    /// <summary>Deletes the members that <see cref="FindIdsAsync"/> finds; false when there are none.</summary>
+    public async ValueTask<bool> DeleteAsync(string number, CancellationToken cancellationToken)
+    {
+        var isDeleted = false;
+        foreach (var id in await FindIdsAsync(number, cancellationToken))
+        {
+            isDeleted |= await DeleteAsync(id, cancellationToken);
+        }
+
+        return isDeleted;
+    }
+
+    /// <summary>The members that have this number, or else the only one who has it in another spelling.</summary>
+    public async ValueTask<List<long>> FindIdsAsync(string number, CancellationToken cancellationToken)
+    {
+        var similar = await SimilarAsync(number, cancellationToken);
+        return similar is [var only]
+            ? [only.Id]
+            : [.. similar.Where(member => member.UnionNumber == number || member.StudentNumber == number).Select(member => member.Id)];
+    }
 
     private ValueTask<ImmutableArray<PrintOwner>> SimilarAsync(string number, CancellationToken cancellationToken) => tables.ListAsync(
         $"{Columns} WHERE {Key("union_number")} = @key OR {Key("student_number")} = @key OR union_number = @number OR student_number = @number",

@@ -12,6 +12,8 @@ public sealed class AuditCoverageTests(TallyApi api) : IClassFixture<TallyApi>
     [InlineData("/api/campaigns/{slug}/certificates/{ticket}")]
     [InlineData("/api/campaigns/{slug}/certificates/{ticket}/scans")]
     [InlineData("/api/campaigns/{slug}/conflicts/open")]
+    [InlineData("/api/campaigns/{slug}/conflicts")]
+    [InlineData("/api/campaigns/{slug}/events")]
     [InlineData("/api/campaigns/{slug}/mails")]
     [InlineData("/qrcode/{slug}/get-certificate/{ticket}")]
     [InlineData("/qrcode/{slug}/get-qrcode/{ticket}")]
@@ -52,6 +54,7 @@ public sealed class AuditCoverageTests(TallyApi api) : IClassFixture<TallyApi>
     [Theory]
     [InlineData("/qrcode/{slug}/save-certificate/", """{"data":{"name":"Lovelace"}}""")]
     [InlineData("/api/campaigns/{slug}/certificates", """[{"data":{"name":"Lovelace"}}]""")]
+    [InlineData("/api/users/Lovelace/tokens", "")]
     public async Task Issue_ByAProgram_LeavesARecordWithoutPersonalData(string route, string body)
     {
         using var campaign = await api.NewCampaignAsync();
@@ -63,6 +66,60 @@ public sealed class AuditCoverageTests(TallyApi api) : IClassFixture<TallyApi>
         response.EnsureSuccessStatusCode();
         var record = Assert.Single(await ReadRecordsAsync(id));
         Assert.DoesNotContain("Lovelace", record.ToJsonString(), StringComparison.OrdinalIgnoreCase);
+    }
+
+    [Theory]
+    [InlineData("PUT", "/api/dossiers/123-456789")]
+    [InlineData("POST", "/api/dossiers/import")]
+    public async Task SaveDossier_ByAProgram_LeavesARecord(string method, string path)
+    {
+        var (client, id) = await CreateAdminAsync();
+        using var request = new HttpRequestMessage(HttpMethod.Parse(method), path);
+        request.Content = TallyCampaign.Json(new SampleDossier().Json.ToJsonString());
+
+        using var response = await client.SendAsync(request, Stop);
+
+        response.EnsureSuccessStatusCode();
+        Assert.Single(await ReadRecordsAsync(id));
+    }
+
+    [Fact]
+    public async Task DownloadRoster_ByAReader_LeavesARecord()
+    {
+        using var campaign = await api.NewCampaignAsync();
+        await campaign.NewCertificateAsync();
+        var reader = await campaign.NewReaderAsync(new { name = "program", offline_roster = true });
+
+        await TallyCampaign.DataAsync(await campaign.Page.GetAsync($"/pointage/certificates?uuid={reader}".ToUri(), Stop));
+
+        var record = Assert.Single(await ReadRecordsAsync($"reader {await campaign.PublicIdAsync(reader)}"));
+        Assert.DoesNotContain(reader, record.ToJsonString(), StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public async Task DeleteMember_ByNumber_RecordsWhichMember()
+    {
+        using var admin = api.CreateClientWith();
+        var member = new { surname = "Lovelace", unionNumber = "108" };
+        using var added = await admin.PostAsJsonAsync("/api/print/members", member, Stop);
+        var (client, id) = await CreateAdminAsync();
+
+        using var deleted = await client.DeleteAsync("/api/print/members/108".ToUri(), Stop);
+
+        var record = Assert.Single(await ReadRecordsAsync(id));
+        Assert.Equal($"member {(await added.ReadJsonAsync())["id"]}", (string?)record["about"]);
+    }
+
+    [Fact]
+    public async Task CreateToken_WithALongNameAndAllScopes_RecordsEveryScope()
+    {
+        var (client, id) = await CreateAdminAsync();
+        var token = new { name = new string('n', 100), scopes = Api.Auth.Scopes.All.Reverse() };
+
+        using var created = await client.PostAsJsonAsync("/api/tokens", token, Stop);
+
+        var record = Assert.Single(await ReadRecordsAsync(id));
+        Assert.EndsWith(string.Join(' ', token.scopes), (string?)record["about"], StringComparison.Ordinal);
     }
 
     private async Task<(HttpClient Client, string Id)> CreateAdminAsync()
