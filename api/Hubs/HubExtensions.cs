@@ -1,5 +1,6 @@
 using Actors.Api.Notifications;
 using Actors.Api.Tallying;
+using Microsoft.AspNetCore.Http.Connections;
 using Microsoft.AspNetCore.SignalR.Protocol;
 using Microsoft.Extensions.DependencyInjection.Extensions;
 
@@ -15,6 +16,8 @@ internal static class HubExtensions
         services.AddHostedService(provider => provider.GetRequiredService<PushGroups>());
         services.AddSingleton<HubFailures>();
         services.AddSingleton<HubCredentials>();
+        services.AddSingleton<HubCallBudget>();
+        services.AddSingleton<NegotiationLimiter>();
         services.AddLogging(logging => logging.AddFilter("Microsoft.AspNetCore.SignalR.Internal.DefaultHubDispatcher", LogLevel.Critical));
         services.AddSignalR(hubs =>
         {
@@ -23,10 +26,35 @@ internal static class HubExtensions
             hubs.MaximumParallelInvocationsPerClient = 4;
             hubs.AddFilter<HubFailures>();
             hubs.AddFilter<HubCredentials>();
+            hubs.AddFilter<HubCallBudget>();
         });
         services.AddSingleton(typeof(HubConnectionHandler<>), typeof(BudgetedHubConnectionHandler<>));
         services.AddSingleton(typeof(HubLifetimeManager<>), typeof(HubLifetimes<>));
         services.Replace(ServiceDescriptor.Singleton<IHubProtocol, CodedHubProtocol>());
+    }
+
+    /// <summary>Maps a hub, with limits on what a client can leave behind before its connection starts.</summary>
+    public static HubEndpointConventionBuilder MapLimitedHub<THub>(this IEndpointRouteBuilder app, string path)
+        where THub : Hub
+    {
+        var limiter = app.ServiceProvider.GetRequiredService<NegotiationLimiter>();
+        var hub = app.MapHub<THub>(path, options =>
+        {
+            options.AllowStatefulReconnects = false;
+
+            // Data that is posted before the first poll waits here, where the body budget cannot see it.
+            options.ApplicationMaxBufferSize = BodyBudget.FreeBytes;
+        });
+        hub.Add(endpoint =>
+        {
+            if (endpoint.Metadata.OfType<NegotiateMetadata>().Any())
+            {
+                var negotiate = endpoint.RequestDelegate!;
+                endpoint.RequestDelegate = http =>
+                    limiter.TryAcquire(path, http) ? negotiate(http) : http.WriteProblemAsync(Problem.Unavailable);
+            }
+        });
+        return hub;
     }
 }
 

@@ -26,7 +26,7 @@ internal sealed class BodyLease(BodyBudget budget, HttpContext http) : IDisposab
             return;
         }
 
-        _caller ??= IdentifyCaller();
+        _caller ??= CallerOf(http);
         if (_caller == Anonymous && charged > MaxAnonymousBytes)
         {
             throw new ProblemException(Problem.TooLarge);
@@ -43,7 +43,8 @@ internal sealed class BodyLease(BodyBudget budget, HttpContext http) : IDisposab
 
     public void Dispose() => Hold(0);
 
-    private string IdentifyCaller()
+    /// <summary>The reader or token whose share a request uses. All other callers have the same key.</summary>
+    public static string CallerOf(HttpContext http)
     {
         if (http.Items.TryGetValue(s_readerKey, out var reader))
         {

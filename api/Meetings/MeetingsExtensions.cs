@@ -26,7 +26,7 @@ internal static class MeetingsExtensions
             .Produces<IReadOnlyList<ServerCheck>>();
         routes.MapMeetingStaff();
         routes.MapLobby();
-        app.MapHub<MeetingsHub>("/hubs/meetings", hub => hub.AllowStatefulReconnects = false);
+        app.MapLimitedHub<MeetingsHub>("/hubs/meetings");
     }
 
     private static async Task<IResult> CheckAsync(Caller caller, MeetingService meetings, HttpContext http)

@@ -24,7 +24,7 @@ internal static class NotificationsExtensions
         routes.MapPushHistory();
         app.MapPage("/notifications", "notifications.html");
         // a device is told by push what is for it, and gets no connection
-        app.MapHub<NotificationsHub>("/hubs/notifications", hub => hub.AllowStatefulReconnects = false).WithMetadata(new RequiredUser());
+        app.MapLimitedHub<NotificationsHub>("/hubs/notifications").WithMetadata(new RequiredUser());
     }
 }
 

@@ -73,7 +73,7 @@ internal static class PrintingExtensions
         app.MapIpp();
         app.MapMe();
         app.MapPrintPages();
-        app.MapHub<TerminalsHub>("/hubs/terminals", hub => hub.AllowStatefulReconnects = false).RequireScope(Scopes.PrintQrTaskGet);
+        app.MapLimitedHub<TerminalsHub>("/hubs/terminals").RequireScope(Scopes.PrintQrTaskGet);
     }
 
     private static string PrefixOf(WebApplication app) => app.Services.GetRequiredService<IOptions<PrintingOptions>>().Value.Prefix;

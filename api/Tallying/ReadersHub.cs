@@ -9,7 +9,7 @@ internal sealed class ReadersHub(TallySync sync, PushGroups groups, IGrainFactor
     private Guid Reader => (Guid)Context.Items[typeof(ReadersHub)]!;
 
     internal static void Map(IEndpointRouteBuilder app) =>
-        app.MapHub<ReadersHub>("/hubs/readers", hub => hub.AllowStatefulReconnects = false).Add(RefuseStrangers);
+        app.MapLimitedHub<ReadersHub>("/hubs/readers").Add(RefuseStrangers);
 
     public override async Task OnConnectedAsync()
     {

@@ -119,6 +119,42 @@ public sealed class UnfinishedBodyTests(UnfinishedBodyTests.Server server)
     }
 
     [Fact]
+    public async Task Hub_CallsOverTheShare_AreRefused()
+    {
+        var reader = await server.CreateReaderAsync();
+        var socket = await ConnectAsync($"/hubs/readers?reader={reader}");
+        await SendAsync(socket, """{"protocol":"json","version":1}""" + '\u001e');
+        for (var i = 0; i < 10; i++)
+        {
+            await StartAsync($"/pointage/?uuid={reader}", 7 * MiB, 32 << 10);
+        }
+
+        // Once the tenth is refused, 1 MiB of the share is left: room for the message, but not for its parsed form.
+        AssertUnavailable(await FirstAnswersAsync(1));
+        var padding = new string('x', 300_000);
+        var call = $$"""{"type":1,"invocationId":"1","target":"Sync","arguments":[{"events":7,"x":"{{padding}}"}]}""";
+
+        await SendAsync(socket, call + '\u001e');
+
+        Assert.Contains("unavailable: ", await ReadErrorAsync(socket), StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public async Task Hub_NegotiationsThatNeverConnect_AreLimited()
+    {
+        using var client = server.Api.CreateClient(admin: false, isPatient: false);
+        var status = HttpStatusCode.OK;
+
+        for (var i = 0; i < 20_000 && status is HttpStatusCode.OK; i++)
+        {
+            using var answer = await client.PostAsync("/hubs/meetings/negotiate".ToUri(), null, Stop);
+            status = answer.StatusCode;
+        }
+
+        Assert.Equal(HttpStatusCode.ServiceUnavailable, status);
+    }
+
+    [Fact]
     public async Task Hub_LongHandshakeWithoutCredential_IsRefused()
     {
         var socket = await ConnectAsync("/hubs/meetings");

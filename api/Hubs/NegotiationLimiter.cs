@@ -1,0 +1,28 @@
+using System.Threading.RateLimiting;
+
+namespace Actors.Api.Hubs;
+
+/// <summary>
+/// Limits SignalR's negotiate requests for each hub and caller. Each one creates a connection that stays in memory for
+/// about 20 seconds without holding a socket. Our own pages connect by WebSocket without negotiating.
+/// </summary>
+internal sealed class NegotiationLimiter : IDisposable
+{
+    private static readonly TokenBucketRateLimiterOptions s_bucket = new()
+    {
+        TokenLimit = 1_000,
+        TokensPerPeriod = 50,
+        ReplenishmentPeriod = TimeSpan.FromSeconds(1),
+    };
+
+    private readonly PartitionedRateLimiter<string> _buckets = PartitionedRateLimiter.Create<string, string>(
+        key => RateLimitPartition.GetTokenBucketLimiter(key, static _ => s_bucket));
+
+    public bool TryAcquire(string hub, HttpContext http)
+    {
+        using var permit = _buckets.AttemptAcquire($"{hub} {BodyLease.CallerOf(http)}");
+        return permit.IsAcquired;
+    }
+
+    public void Dispose() => _buckets.Dispose();
+}
