@@ -95,22 +95,25 @@ internal sealed partial class ImportFile(CancellationToken cancellationToken)
         var scan = WorkbookScan.Run(file);
         using var book = ExcelReaderFactory.CreateOpenXmlReader(file);
         var sheets = new List<Sheet>();
+        var index = 0;
         do
         {
             if (book.VisibleState == "visible")
             {
-                sheets.Add(ReadSheet(book, scan));
+                sheets.Add(ReadSheet(book, scan.ExtentOf(index) ?? new(book.RowCount, book.FieldCount)));
             }
+
+            index++;
         }
         while (book.NextResult());
 
         return sheets;
     }
 
-    private Sheet ReadSheet(IExcelDataReader book, WorkbookScan scan)
+    private Sheet ReadSheet(IExcelDataReader book, SheetExtent extent)
     {
-        var lastRow = Math.Min(book.RowCount, scan.LastRow);
-        var lastColumn = Math.Min(book.FieldCount, scan.LastColumn);
+        var lastRow = extent.LastRow;
+        var lastColumn = Math.Min(book.FieldCount, extent.LastColumn);
         _positions += lastRow * (lastColumn + (book.FieldCount / FormattedColumnsPerPosition));
         if (lastRow > MaxLines || lastColumn > MaxColumns || _positions > MaxPositions)
         {

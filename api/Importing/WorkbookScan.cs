@@ -1,4 +1,5 @@
 using System.IO.Compression;
+using System.Runtime.InteropServices;
 using System.Xml;
 
 namespace Actors.Api.Importing;
@@ -10,6 +11,7 @@ namespace Actors.Api.Importing;
 /// </summary>
 internal sealed class WorkbookScan
 {
+    private const string RelationshipsNamespace = "http://schemas.openxmlformats.org/officeDocument/2006/relationships";
     private const int MaxUnpackedBytes = 128 << 20;
     private const int MaxSheets = 30;
 
@@ -22,15 +24,21 @@ internal sealed class WorkbookScan
     private const int MaxNodeBytes = 1 << 20;
     private const int MaxDepth = 64;
 
-    /// <summary>The library joins the runs of a formatted text in quadratic time.</summary>
-    private const int MaxRunsPerText = 1_000;
+    /// <summary>The library copies a formatted text once for each of its runs. This bounds the sum.</summary>
+    private const long MaxCopiedCharacters = 2L * MaxUnpackedBytes;
 
     /// <summary>Styles, column widths and merged ranges, all of which the library keeps in memory.</summary>
     private const int MaxFormats = 500_000;
 
-    private int _sheets;
+    private readonly List<string> _sheetIds = [];
+    private readonly Dictionary<string, string> _partsById = new(StringComparer.Ordinal);
+    private readonly Dictionary<string, SheetExtent> _extentsByPart = new(StringComparer.OrdinalIgnoreCase);
+    private string _part = "";
+    private SheetExtent _extent;
     private int _formats;
-    private int _runs;
+    private bool _isInRun;
+    private long _textLength;
+    private long _copiedCharacters;
     private long _row;
     private int _column;
     private int _cellsInRow;
@@ -38,12 +46,6 @@ internal sealed class WorkbookScan
     private WorkbookScan()
     {
     }
-
-    /// <summary>The last row that has a value in any sheet, counted from 1.</summary>
-    public long LastRow { get; private set; }
-
-    /// <summary>The last column that has a value in any sheet, counted from 1.</summary>
-    public int LastColumn { get; private set; }
 
     /// <exception cref="ProblemException">The workbook exceeds a limit.</exception>
     /// <exception cref="RecordTooLongException">A single XML node exceeds its limit.</exception>
@@ -64,11 +66,25 @@ internal sealed class WorkbookScan
             scan.ScanPart(entry);
         }
 
+        // The library parses a part again for each sheet that refers to it.
+        var parts = scan._sheetIds.Select(scan._partsById.GetValueOrDefault).OfType<string>().ToList();
+        ImportFile.CheckSize(parts.Distinct(StringComparer.OrdinalIgnoreCase).Count() == parts.Count);
         return scan;
     }
 
+    /// <summary>Where the values of a sheet end; null if its part was not found.</summary>
+    /// <param name="index">The sheet's position in the workbook, from 0.</param>
+    public SheetExtent? ExtentOf(int index) =>
+        index < _sheetIds.Count
+        && _partsById.TryGetValue(_sheetIds[index], out var part)
+        && _extentsByPart.TryGetValue(part, out var extent)
+            ? extent
+            : null;
+
     private void ScanPart(ZipArchiveEntry entry)
     {
+        _part = entry.FullName.Replace('\\', '/');
+        _extent = default;
         _row = 0;
         try
         {
@@ -89,7 +105,19 @@ internal sealed class WorkbookScan
                 {
                     ScanElement(xml);
                 }
+                else if (xml.NodeType == XmlNodeType.EndElement)
+                {
+                    _isInRun = false;
+                }
+                else if (_isInRun)
+                {
+                    _textLength += xml.Value.Length;
+                    _copiedCharacters += _textLength;
+                    ImportFile.CheckSize(_copiedCharacters <= MaxCopiedCharacters);
+                }
             }
+
+            _extentsByPart.TryAdd(_part, _extent);
         }
         catch (XmlException)
         {
@@ -102,36 +130,43 @@ internal sealed class WorkbookScan
         ImportFile.CheckSize(xml.Depth <= MaxDepth);
         switch (xml.LocalName)
         {
-            case "sheet":
-                ImportFile.CheckSize(++_sheets <= MaxSheets);
+            case "sheet" when IsPart("xl/workbook.xml"):
+                _sheetIds.Add(xml.GetAttribute("id", RelationshipsNamespace) ?? "");
+                ImportFile.CheckSize(_sheetIds.Count <= MaxSheets);
+                break;
+            case "Relationship" when IsPart("xl/_rels/workbook.xml.rels"):
+                _partsById[xml.GetAttribute("Id") ?? ""] = PartOf(xml.GetAttribute("Target") ?? "");
                 break;
             case "xf" or "numFmt" or "col" or "mergeCell":
                 ImportFile.CheckSize(++_formats <= MaxFormats);
                 break;
-            case "si":
-                _runs = 0;
+            case "si" when IsSpreadsheetElement(xml, depth: 1):
+                _textLength = 0;
                 break;
-            case "t" when IsSpreadsheetElement(xml):
-                ImportFile.CheckSize(++_runs <= MaxRunsPerText);
+            case "t":
+                _isInRun = !xml.IsEmptyElement;
                 break;
-            case "row" when IsInSheetData(xml, depth: 2):
+            case "row" when IsSpreadsheetElement(xml, depth: 2):
                 StartRow(xml.GetAttribute("r"));
                 break;
-            case "c" when IsInSheetData(xml, depth: 3):
+            case "c" when IsSpreadsheetElement(xml, depth: 3):
                 StartCell(xml.GetAttribute("r"));
                 break;
-            case "v" or "is" when IsInSheetData(xml, depth: 4):
-                _runs = 0;
-                LastRow = Math.Max(LastRow, _row);
-                LastColumn = Math.Max(LastColumn, _column);
+            case "v" or "is" when IsSpreadsheetElement(xml, depth: 4):
+                _textLength = 0;
+                _extent = new SheetExtent(_row, Math.Max(_extent.LastColumn, _column));
                 break;
         }
     }
 
-    private static bool IsSpreadsheetElement(XmlReader xml) =>
-        xml.NamespaceURI == "http://schemas.openxmlformats.org/spreadsheetml/2006/main";
+    private static bool IsSpreadsheetElement(XmlReader xml, int depth) =>
+        xml.Depth == depth && xml.NamespaceURI == "http://schemas.openxmlformats.org/spreadsheetml/2006/main";
 
-    private static bool IsInSheetData(XmlReader xml, int depth) => xml.Depth == depth && IsSpreadsheetElement(xml);
+    /// <summary>Resolves the target of a relationship as the library does.</summary>
+    private static string PartOf(string target) =>
+        target.StartsWith("/xl/", StringComparison.OrdinalIgnoreCase) ? target[1..] : $"xl/{target}";
+
+    private bool IsPart(string name) => _part.Equals(name, StringComparison.OrdinalIgnoreCase);
 
     /// <summary>Like the library, takes a row without a number or out of order to be the next one.</summary>
     private void StartRow(string? reference)
@@ -166,3 +201,7 @@ internal sealed class WorkbookScan
         return column;
     }
 }
+
+/// <summary>The last row and the last column of a sheet that have a value, counted from 1.</summary>
+[StructLayout(LayoutKind.Auto)]
+internal readonly record struct SheetExtent(long LastRow, int LastColumn);

@@ -47,7 +47,7 @@ public sealed partial class ImportTests
     [InlineData("", """<row r="99999"><c r="AMJ99999"><v>1</v></c></row>""", 1, "")]
     [InlineData("", """<row><c r="ZZZZZZ1"/><c r="A1"><v>1</v></c></row>""", 1, "")]
     [InlineData("<row>", """<c r="A1"/>""", 100_000, "</row>")]
-    [InlineData("""<row><c t="inlineStr"><is>""", "<r><t>a</t></r>", 20_000, "</is></c></row>")]
+    [InlineData("""<row><c t="inlineStr"><is>""", "<r><t>a</t></r>", 30_000, "</is></c></row>")]
     [InlineData("<row><x a='", "a", 3_000_000, "'/></row>")]
     public async Task Import_SmallWorkbookWithAHugeSheet_IsTooLarge(string start, string part, int times, string end)
     {
@@ -67,6 +67,33 @@ public sealed partial class ImportTests
         using var answer = await PostAsync(await WorkbookAsync("xl/styles.xml", styles), "");
 
         await answer.ShouldBeProblemAsync(HttpStatusCode.RequestEntityTooLarge, "too_large");
+    }
+
+    [Fact]
+    public async Task Import_SharedTextWhoseRunsAreHiddenBetweenNestedItems_IsTooLarge()
+    {
+        var runs = new StringBuilder().Insert(0, $"<t>{new string('x', 60)}</t><si/>", 5_000);
+        var strings = $"<sst {Namespace}><si><t>Name</t></si><si><t>Ada</t></si><si>{runs}</si></sst>";
+
+        using var answer = await PostAsync(await WorkbookAsync("xl/sharedStrings.xml", strings), "");
+
+        await answer.ShouldBeProblemAsync(HttpStatusCode.RequestEntityTooLarge, "too_large");
+    }
+
+    [Fact]
+    public async Task Import_FormattedSheetBesideALongHiddenOne_IsImported()
+    {
+        using var book = new XLWorkbook();
+        book.AddWorksheet().Hide().Cell("A300000").Value = "lookup";
+        var people = book.AddWorksheet();
+        people.FirstCell().InsertData((string[])["Name", "Ada"]);
+        people.Cell("XFD1048576").Style.Font.Bold = true;
+        using var file = new MemoryStream();
+        book.SaveAs(file);
+
+        using var answer = await PostAsync(new ByteArrayContent(file.ToArray()), "");
+
+        Assert.Equal("1 new", await SummaryAsync(answer));
     }
 
     [Fact]
