@@ -84,6 +84,19 @@ internal sealed partial class PrintMailbox(
 
     private readonly Dictionary<UniqueId, FailedMail> _failed = [];
 
+    /// <summary>The time spent on each member's attachments in this round. A member's turn is one interval.</summary>
+    private readonly Dictionary<long, TimeSpan> _timeByMember = [];
+
+    /// <summary>Messages left unread because their sender's turn was over. They resume where they stopped.</summary>
+    private readonly HashSet<UniqueId> _deferred = [];
+
+    private enum MailOutcome
+    {
+        Ignored,
+        Answered,
+        Deferred,
+    }
+
     protected override async Task RunOnceAsync(CancellationToken cancellationToken)
     {
         if (!await leases.TakeAsync(MailboxOptions.Section, s_lease, cancellationToken))
@@ -105,13 +118,19 @@ internal sealed partial class PrintMailbox(
             _failed.Remove(gone);
         }
 
-        // New messages come first, then those that failed least often.
+        _timeByMember.Clear();
+        _deferred.IntersectWith(unread);
+
+        // New messages come first, then deferred ones, then those that failed least often.
+        var queue = unread.OrderBy(id => _failed.GetValueOrDefault(id)?.Attempts ?? 0).ThenBy(_deferred.Contains).ToList();
+        var processed = 0;
         Exception? lastFailure = null;
-        foreach (var id in unread.OrderBy(id => _failed.GetValueOrDefault(id)?.Attempts ?? 0).Take(MailsPerRound))
+        foreach (var id in queue.TakeWhile(_ => processed < MailsPerRound))
         {
             var isRetry = _failed.ContainsKey(id);
             var failure = await ProcessAsync(client, id, cancellationToken);
             lastFailure = failure ?? lastFailure;
+            processed += _deferred.Contains(id) ? 0 : 1;
             // A retry can take minutes to fail again, so only one may delay the next round.
             if (!client.IsConnected || (isRetry && failure is not null))
             {
@@ -141,15 +160,22 @@ internal sealed partial class PrintMailbox(
                 await inbox.AddFlagsAsync(id, flags, silent: true, cancellationToken);
                 LogMailSetAside(Log, id.Id, earlier.Attempts);
                 _failed.Remove(id);
+                return null;
             }
-            else if (await ReadAsync(inbox, id, cancellationToken))
+
+            _deferred.Remove(id);
+            switch (await ReadAsync(inbox, id, cancellationToken))
             {
-                await inbox.AddFlagsAsync(id, MessageFlags.Deleted, silent: true, cancellationToken);
-                await inbox.ExpungeAsync([id], cancellationToken);
-            }
-            else
-            {
-                await inbox.AddFlagsAsync(id, MessageFlags.Seen, silent: true, cancellationToken);
+                case MailOutcome.Answered:
+                    await inbox.AddFlagsAsync(id, MessageFlags.Deleted, silent: true, cancellationToken);
+                    await inbox.ExpungeAsync([id], cancellationToken);
+                    break;
+                case MailOutcome.Ignored:
+                    await inbox.AddFlagsAsync(id, MessageFlags.Seen, silent: true, cancellationToken);
+                    break;
+                default:
+                    _deferred.Add(id);
+                    break;
             }
 
             return null;
@@ -178,24 +204,31 @@ internal sealed partial class PrintMailbox(
         }
     }
 
-    /// <summary>Whether it was a member's.</summary>
-    private async Task<bool> ReadAsync(IMailFolder inbox, UniqueId id, CancellationToken cancellationToken)
+    private bool IsTurnOver(long member) => _timeByMember.GetValueOrDefault(member) >= mailbox.Interval;
+
+    private async Task<MailOutcome> ReadAsync(IMailFolder inbox, UniqueId id, CancellationToken cancellationToken)
     {
         if (await inbox.FetchAsync([id], MessageSummaryItems.Headers | MessageSummaryItems.Size, cancellationToken) is not [{ Headers: { } headers, Size: var size }, ..])
         {
-            return false;
+            return MailOutcome.Ignored;
         }
 
         if (SenderAuthentication.ProviderResults(headers, mailbox) is not { } results)
         {
             LogNotAuthenticated(Log, id.Id);
-            return false;
+            return MailOutcome.Ignored;
         }
 
         if (SenderAuthentication.SenderOf(headers, results) is not { } sender
             || await printers.FindByMailAsync(sender, cancellationToken) is not { } printer)
         {
-            return false;
+            return MailOutcome.Ignored;
+        }
+
+        var member = printer.Owner.Id;
+        if (IsTurnOver(member))
+        {
+            return MailOutcome.Deferred;
         }
 
         var (language, limits) = (printer.Printer.Language, options.Value);
@@ -206,6 +239,11 @@ internal sealed partial class PrintMailbox(
         var lines = new List<string>();
         foreach (var (index, part) in attachments.Take(MaxAttachments).Index())
         {
+            if (IsTurnOver(member))
+            {
+                return MailOutcome.Deferred;
+            }
+
             await RenewAsync(cancellationToken);
             var job = await store.AddJobAsync(
                 printer.Id, HashedUuid.Of(Encoding.UTF8.GetBytes($"{mark} {index}")), FileBody.Clean(part.FileName!, ColumnText.MaxLength), "mail",
@@ -215,8 +253,10 @@ internal sealed partial class PrintMailbox(
             {
                 // Only one process reads the mailbox, so an earlier attempt has ended and there is nothing to abort.
                 var origin = new UploadOrigin($"file {job.File}", Abort: static () => { });
+                var started = Time.GetTimestamp();
                 job = await printers.ReceiveAsync(
                     printer, job, "mail", content, address: null, origin, cancellationToken);
+                _timeByMember[member] = _timeByMember.GetValueOrDefault(member) + Time.GetElapsedTime(started);
             }
 
             lines.Add(PrinterTexts.Outcome(job, language, limits));
@@ -234,7 +274,7 @@ internal sealed partial class PrintMailbox(
             $"print-{HashedUuid.Of(Encoding.UTF8.GetBytes(mark))}", [new(sender)], $"{limits.PrinterName}: {PrinterTexts.In(language, "your files", "vos fichiers", "ваши файлы")}",
             string.Join("\n\n", lines.Concat(notes.OfType<string>())));
         await mails.EnqueueAsync(answer with { ReplyTo = MailAddresses.Parse(mailbox.Address!) }, cancellationToken);
-        return true;
+        return MailOutcome.Answered;
     }
 
     [LoggerMessage(

@@ -49,7 +49,7 @@ internal sealed class SpoolFile(
     {
         await StopWatchingAsync();
         _stopWatching.Dispose();
-        spool.Release(_peakLength);
+        spool.Release(note.Address, _peakLength);
         File.Delete(path);
         if (_hasNote && !_isStored)
         {
@@ -66,7 +66,7 @@ internal sealed class SpoolFile(
 
         if (length > _peakLength)
         {
-            spool.Acquire(length - _peakLength);
+            spool.Acquire(note.Address, length - _peakLength);
             _peakLength = length;
         }
     }

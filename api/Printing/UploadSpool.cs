@@ -7,7 +7,8 @@ internal sealed class UploadSpool(
     /// <summary>Longer than receiving and converting may take. After a crash, an upload counts for this long.</summary>
     private static readonly TimeSpan s_lifetime = TimeSpan.FromMinutes(30);
 
-    private long _bytes;
+    /// <summary>One network address gets a quarter, because a few compressed bytes can fill a file.</summary>
+    private readonly SharedBudget _budget = new(options.Value.SpoolBytes, options.Value.SpoolBytes / 4);
 
     /// <summary>Creates the file for one upload. It reserves nothing until it is written to.</summary>
     /// <param name="file">The id of the print file that the upload becomes.</param>
@@ -21,16 +22,15 @@ internal sealed class UploadSpool(
     }
 
     /// <exception cref="IOException">The budget is used up. The request may be retried.</exception>
-    public void Acquire(long bytes)
+    public void Acquire(string? address, long bytes)
     {
-        if (Interlocked.Add(ref _bytes, bytes) > options.Value.SpoolBytes)
+        if (!_budget.TryAdd(address, bytes))
         {
-            Release(bytes);
-            throw new IOException("Unfinished uploads have used up Print:SpoolBytes.");
+            throw new IOException("Unfinished uploads have used up Print:SpoolBytes, or one address's share of it.");
         }
     }
 
-    public void Release(long bytes) => Interlocked.Add(ref _bytes, -bytes);
+    public void Release(string? address, long bytes) => _budget.TryAdd(address, -bytes);
 }
 
 /// <summary>Identifies the retries of an upload.</summary>

@@ -1,3 +1,4 @@
+using System.Net.Sockets;
 using System.Security.Cryptography;
 using Actors.Api.Printing;
 using MailKit.Search;
@@ -45,6 +46,31 @@ public sealed class MailboxTests : IAsyncDisposable
         Assert.Equal(2, (int)(await _server.GetAsync($"/api/print/files/{pins[0]}"))["pages"]!);
         await Eventually.TrueAsync(async () => await _server.CountAsync(SearchQuery.All) == 4);
         Assert.Equal(4, await _server.CountAsync(SearchQuery.Seen));
+    }
+
+    [Fact]
+    public async Task Message_WithSlowAttachments_DoesNotHoldUpOtherMembers()
+    {
+        var cancellationToken = TestContext.Current.CancellationToken;
+        using var converter = new TcpListener(IPAddress.Loopback, 0);
+        converter.Start();
+        await _server.StartAsync($"--Print:Converter={converter.LocalEndpoint}");
+        var bob = new { surname = "Bob", unionNumber = "8" };
+        using var added = await _server.Client.PostAsJsonAsync("/api/print/members", bob, cancellationToken);
+        await _server.BindAsync(await _server.CreatePrinterAsync(), "ann@example.org");
+        await _server.BindAsync(await _server.CreatePrinterAsync("Bob", "8"), "bob@example.org");
+        var photo = ("photo.jpg", Samples.Read("photo.jpg"));
+
+        await _server.DeliverAsync(Passed + Ann, "slow", photo, photo, photo);
+        using (var first = await converter.AcceptConversionAsync())
+        {
+            await _server.DeliverAsync(Passed + "From: bob@example.org\r\n", "quick", Essay);
+
+            // The first conversion outlasts Mailbox:Interval. The second one is never answered.
+            await Task.Delay(TimeSpan.FromSeconds(1.5), TimeProvider.System, cancellationToken);
+            await first.GetStream().WriteAsync("0\n"u8.ToArray(), cancellationToken);
+            Assert.Equal("""["bob@example.org"]""", (await _server.NextMailAsync())["to"]!.ToJsonString());
+        }
     }
 
     [Fact]

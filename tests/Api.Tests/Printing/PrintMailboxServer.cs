@@ -47,10 +47,10 @@ internal sealed partial class PrintMailboxServer : IAsyncDisposable
         await _imap.Inbox!.OpenAsync(FolderAccess.ReadOnly, Cancel);
     }
 
-    /// <summary>Creates a printer for Ann and returns the path of its page.</summary>
-    public async Task<string> CreatePrinterAsync()
+    /// <summary>Creates a printer, by default for Ann, and returns the path of its page.</summary>
+    public async Task<string> CreatePrinterAsync(string surname = "Ann", string number = "7")
     {
-        var owner = new { surname = "Ann", number = "7" };
+        var owner = new { surname, number };
         using var created = await Client.PostAsJsonAsync("/api/print/printers", owner, Cancel);
         return $"/api/print/printers/{(await created.ReadJsonAsync())["secret"]}";
     }

@@ -34,7 +34,7 @@ public sealed class UnfinishedUploadTests : IAsyncLifetime
     [InlineData("MemberBytes", "deleted PINs")]
     [InlineData("MemberBytes", "printers")]
     [InlineData("AddressBytes", "many PINs")]
-    [InlineData("SpoolBytes", "many PINs")]
+    [InlineData("SpoolBytes", "a program")]
     public async Task Uploads_ThatNeverEnd_StayWithinTheQuota(string setting, string target)
     {
         await StartAsync($"--Print:{setting}={Quota}");
@@ -47,6 +47,8 @@ public sealed class UnfinishedUploadTests : IAsyncLifetime
             {
                 "one PIN" => BeginMultipartAsync(firstPin),
                 "printers" => BeginPrintJobAsync(await CreatePrinterAsync()),
+                "a program" => BeginChunkedAsync(
+                    $"PUT /api/print/files/{pin}/document", [], token: ApiProcess.AdminToken),
                 _ => BeginChunkedAsync($"PUT /api/print/files/{pin}/document", []),
             });
 
@@ -60,6 +62,22 @@ public sealed class UnfinishedUploadTests : IAsyncLifetime
 
         _connections.ForEach(connection => connection.Dispose());
         await Eventually.TrueAsync(() => SpoolSizes().Count == 0);
+    }
+
+    [Fact]
+    public async Task Uploads_FromOneAddress_LeaveRoomInTheSpoolForOthers()
+    {
+        await StartAsync($"--Print:SpoolBytes={4 * Quota}");
+        for (var i = 0; i < 7; i++)
+        {
+            await BeginChunkedAsync($"PUT /api/print/files/{await RegisterAsync()}/document", []);
+        }
+
+        using var other = _server.CreateClientFrom("127.0.0.2");
+        using var document = new ByteArrayContent(PaddedPdf(SentBytes));
+        using var response = await other.PutAsync($"/api/print/files/{await RegisterAsync()}/document", document, Cancel);
+
+        Assert.Equal(HttpStatusCode.NoContent, response.StatusCode);
     }
 
     [Theory]
@@ -109,7 +127,7 @@ public sealed class UnfinishedUploadTests : IAsyncLifetime
         await StartAsync($"--Print:Converter={converter.LocalEndpoint}");
         using var leaving = new CancellationTokenSource();
         var upload = PutAsync(await RegisterAsync(), Samples.Read("photo.jpg"), leaving.Token);
-        using var conversion = await AcceptConversionAsync(converter);
+        using var conversion = await converter.AcceptConversionAsync();
 
         await leaving.CancelAsync();
 
@@ -126,30 +144,13 @@ public sealed class UnfinishedUploadTests : IAsyncLifetime
         converter.Start();
         await StartAsync($"--Print:Converter={converter.LocalEndpoint}", "--Print:MemberBytes=100000");
         var upload = PutAsync(await RegisterAsync(), [0xFF, 0xD8, 0xFF, 0], Cancel);
-        using var conversion = await AcceptConversionAsync(converter);
+        using var conversion = await converter.AcceptConversionAsync();
 
         byte[] unfinished = [.. "9000000\n"u8, .. new byte[131_072]];
         await conversion.GetStream().WriteAsync(unfinished, Cancel);
 
         using var refused = await upload.WaitAsync(Eventually.Timeout, Cancel);
         await refused.ShouldBeProblemAsync(HttpStatusCode.RequestEntityTooLarge, "files_too_many");
-    }
-
-    /// <summary>Answers the request for the list of formats, and returns the connection of the next request.</summary>
-    private static async Task<TcpClient> AcceptConversionAsync(TcpListener converter)
-    {
-        while (true)
-        {
-            var connection = await converter.AcceptTcpClientAsync(Cancel);
-            using var reader = new StreamReader(connection.GetStream(), leaveOpen: true);
-            if (await reader.ReadLineAsync(Cancel) is not "list")
-            {
-                return connection;
-            }
-
-            await connection.GetStream().WriteAsync("4\njpeg"u8.ToArray(), Cancel);
-            connection.Dispose();
-        }
     }
 
     private static byte[] PaddedPdf(int length)
@@ -225,12 +226,14 @@ public sealed class UnfinishedUploadTests : IAsyncLifetime
         BeginChunkedAsync($"POST {printer.AbsolutePath}", PrintJob(printer));
 
     /// <summary>Sends a body without its end, and waits until every request has either ended or been stored.</summary>
-    private async Task BeginChunkedAsync(string route, byte[] prefix, string type = "application/octet-stream")
+    private async Task BeginChunkedAsync(
+        string route, byte[] prefix, string type = "application/octet-stream", string? token = null)
     {
         var connection = new TcpClient();
         _connections.Add(connection);
         await connection.ConnectAsync(_server.BaseAddress.Host, _server.BaseAddress.Port, Cancel);
-        var head = $"{route} HTTP/1.1\r\nHost: localhost\r\nContent-Type: {type}\r\nTransfer-Encoding: chunked\r\n\r\n"
+        var head = $"{route} HTTP/1.1\r\nHost: localhost\r\nContent-Type: {type}\r\nTransfer-Encoding: chunked\r\n"
+            + (token is null ? "\r\n" : $"Authorization: Bearer {token}\r\n\r\n")
             + $"{prefix.Length + SentBytes:x}\r\n";
         byte[] request = [.. Encoding.ASCII.GetBytes(head), .. prefix, .. new byte[SentBytes], .. "\r\n"u8];
         _requests.Add(SendUntilAnsweredAsync(connection.GetStream(), request));

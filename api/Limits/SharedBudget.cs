@@ -1,0 +1,46 @@
+namespace Actors.Api.Limits;
+
+/// <summary>A number of bytes that callers share, with a limit for each caller. Thread-safe.</summary>
+internal class SharedBudget(long totalBytes, long shareBytes)
+{
+    private readonly Lock _lock = new();
+    private readonly Dictionary<string, long> _heldByCaller = new(StringComparer.Ordinal);
+    private long _held;
+
+    /// <summary>Takes bytes from the budget, or returns them if <paramref name="bytes"/> is negative.</summary>
+    /// <param name="caller">Null for a trusted caller, to which only the total applies.</param>
+    /// <returns>False, with nothing changed, if the caller's share or the total would be exceeded.</returns>
+    public bool TryAdd(string? caller, long bytes)
+    {
+        lock (_lock)
+        {
+            if (_held + bytes > totalBytes || (caller is not null && !TryAddToShare(caller, bytes)))
+            {
+                return false;
+            }
+
+            _held += bytes;
+            return true;
+        }
+    }
+
+    private bool TryAddToShare(string caller, long bytes)
+    {
+        var held = _heldByCaller.GetValueOrDefault(caller) + bytes;
+        if (held > shareBytes)
+        {
+            return false;
+        }
+
+        if (held == 0)
+        {
+            _heldByCaller.Remove(caller);
+        }
+        else
+        {
+            _heldByCaller[caller] = held;
+        }
+
+        return true;
+    }
+}
