@@ -110,7 +110,7 @@ public sealed class AnyFileTests
     }
 
     [Fact]
-    public async Task MailAddress_AfterItsCodeIsTyped_IsBound()
+    public async Task MailAddress_IsBoundByItsCode_ButNotToAPrinterFromALink()
     {
         await using var smtp = await MailServer.StartAsync();
         await using var api = await PrintHall.StartAsync(
@@ -137,6 +137,22 @@ public sealed class AnyFileTests
         await page.ExpectAsync("#printer-mail-help", "from ivanov@example.org to print@counter.test");
         await Expect(phone.Page.Locator("#mail-confirm")).ToBeHiddenAsync();
         await phone.Page.CheckAppearanceAsync("print-mail-bound");
+
+        // A stranger requests a code for the address and sends a link to the printer that is waiting for it.
+        using var stranger = api.CreateClient(admin: false);
+        var owner = new { surname = "Ivanov", number = "1015000" };
+        using var created = await stranger.PostAsJsonAsync("/api/print/printers", owner, Token);
+        var secret = (await created.Content.ReadFromJsonAsync<JsonNode>(Token))!["secret"];
+        var address = new { address = "ivanov@example.org" };
+        using var requested = await stranger.PostAsJsonAsync($"/api/print/printers/{secret}/mail/codes", address, Token);
+        phone.Page.Dialog += (_, dialog) => _ = dialog.AcceptAsync();
+        await phone.Page.Locator("#forget").ClickAsync();
+        await Expect(phone.Page.Locator("#owner")).ToBeVisibleAsync();
+        await phone.Page.GotoAsync(new Uri(api.BaseAddress, $"/print#printer={secret}").ToString());
+
+        await page.ExpectAsync("#printer-mail-help", "on the device where you created this printer");
+        await Expect(phone.Page.Locator("#mail-confirm")).ToBeHiddenAsync();
+        await Expect(phone.Page.Locator("#mail-request")).ToBeHiddenAsync();
     }
 
     private static async Task CreatePrinterAsync(Phone phone, PrintPage page)

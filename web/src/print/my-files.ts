@@ -12,6 +12,7 @@ export interface MyFile {
 const filesKey = 'actors.print.files';
 const ownerKey = 'actors.print.owner';
 const printerKey = 'actors.print.printer';
+const linkedKey = 'actors.print.printer-from-link';
 const maxFiles = 50;
 
 /** The newest first, without those that the server has forgotten. */
@@ -48,9 +49,14 @@ export function rememberedPrinter(): string | null {
   return typeof secret === 'string' ? secret : null;
 }
 
+/** Whether the remembered printer came from a link instead of being created on this device. */
+export function isPrinterFromLink(): boolean {
+  return read(linkedKey) === true;
+}
+
 /** False where the browser stores nothing. */
-export function rememberPrinter(secret: string | null): boolean {
-  return write(printerKey, secret);
+export function rememberPrinter(secret: string | null, isFromLink: boolean): boolean {
+  return write(linkedKey, isFromLink) && write(printerKey, secret);
 }
 
 /** Forgets who printed here and what. */
@@ -58,6 +64,7 @@ export function forgetAll(): void {
   localData.removeItem(ownerKey);
   localData.removeItem(filesKey);
   localData.removeItem(printerKey);
+  localData.removeItem(linkedKey);
 }
 
 function read(key: string): unknown {

@@ -2,7 +2,7 @@ import type { PrintConfiguration } from '../printing/jobs';
 import { ask, type Answer } from '../ui/ask';
 import { byId, setText } from '../ui/dom';
 import { problem, problemOf, problemOfCode, type Owner, type Problem } from './api';
-import { rememberedPrinter, rememberPrinter } from './my-files';
+import { isPrinterFromLink, rememberedPrinter, rememberPrinter } from './my-files';
 import type { PrintTexts } from './texts';
 
 interface PrinterMail {
@@ -38,6 +38,7 @@ const maxFiles = 50;
 /** The member's personal printer: its address for print dialogs, and the pins of what was sent to it. */
 export class PrinterPanel {
   private secret = rememberedPrinter();
+  private isFromLink = isPrinterFromLink();
   private printer: Printer | null = null;
   private problem: Problem | null = null;
   private mailProblem: Problem | null = null;
@@ -95,11 +96,14 @@ export class PrinterPanel {
     byId('printer-mail').hidden = mail === null;
     if (!mail) return;
     const { to, from, pending } = mail;
-    say('printer-mail-help', problem(from ? 'mail-known' : 'mail-new', { to, from: from ?? '' }));
+    const unbound = this.isFromLink ? 'mail-elsewhere' : 'mail-new';
+    say('printer-mail-help', problem(from ? 'mail-known' : unbound, { to, from: from ?? '' }));
     say('mail-address-label', problem(from ? 'mail-other-address' : 'mail-address'));
     say('mail-code-label', problem('mail-code', { pending: pending ?? '' }));
     say('mail-problem', this.mailProblem);
-    byId('mail-confirm').hidden = pending === null;
+    // A link may be a stranger's. Confirming an address there would hand over the member's emailed documents.
+    byId('mail-request').hidden = this.isFromLink;
+    byId('mail-confirm').hidden = this.isFromLink || pending === null;
     const write = byId<HTMLAnchorElement>('printer-write');
     write.hidden = from === null;
     write.href = `mailto:${to}`;
@@ -148,7 +152,7 @@ export class PrinterPanel {
     const answer = await ask<Printer>(`${route}/${linked}`);
     if (answer.kind !== 'ok') this.problem = this.problemOf(answer);
     else if (window.confirm(this.texts.text('printer-link', { surname: answer.value.surname })))
-      this.use(linked);
+      this.use(linked, null, true);
   }
 
   private async hasPrinter(): Promise<boolean> {
@@ -187,10 +191,12 @@ export class PrinterPanel {
     this.show();
   }
 
-  private use(secret: string | null, why: Problem | null = null): void {
+  private use(secret: string | null, why: Problem | null = null, isFromLink = false): void {
+    this.isFromLink = isFromLink;
     [this.secret, this.printer] = [secret, null];
     this.mailProblem = null;
-    this.problem = rememberPrinter(secret) || secret === null ? why : problem('printer-no-storage');
+    const isStored = rememberPrinter(secret, isFromLink);
+    this.problem = isStored || secret === null ? why : problem('printer-no-storage');
   }
 
   private problemOf(answer: Answer<unknown>): Problem | null {

@@ -135,6 +135,11 @@ export const words = dictionaries(['ru', 'fr', 'en'], {
     'Ce navigateur n’enregistre rien\u00a0: scannez le code avec votre téléphone, sinon vous ne verrez pas vos PIN.',
     'This browser saves nothing: scan the code with your phone, or you will not see your PINs.',
   ],
+  'mail-elsewhere': [
+    'Печать по почте настраивается на устройстве, на котором вы создали этот принтер.',
+    'L’impression par courriel se configure sur l’appareil où vous avez créé cette imprimante.',
+    'Set up printing by email on the device where you created this printer.',
+  ],
   'mail-new': [
     'Чтобы печатать по почте, подтвердите адрес, с которого вы будете отправлять файлы.',
     'Pour imprimer par courriel, confirmez l’adresse depuis laquelle vous enverrez vos fichiers.',
