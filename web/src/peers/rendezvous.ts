@@ -14,8 +14,9 @@ const maxRetryMs = 600_000;
 const wantedLinks = 3;
 const maxLinks = 12;
 const maxCalls = 3;
-/** Fewer than `maxCalls`, so that one reader's invented phones cannot keep this one from calling others. */
+/** One reader's link can invent any number of phones, which must not take the room of other doors. */
 const maxAnswersToReader = 2;
+const maxLinksToReader = maxLinks / 2;
 /** A door that no chain of links has told of for so long is called, however many links there are. */
 const unheardSeconds = 90;
 
@@ -76,7 +77,8 @@ export class Rendezvous {
     for (const call of reply.value.calls) await this.take(call);
     for (const phone of reply.value.phones) if (this.isWanted(phone)) await this.call(phone);
     for (const [phone, { link, at }] of this.tries) {
-      if (link.isUp || performance.now() - at > 2 * maxRetryMs) this.tries.delete(phone);
+      if (link.isUp && this.countLinksTo(link.peer!.pass.reader) > maxLinksToReader) link.close();
+      else if (link.isUp || performance.now() - at > 2 * maxRetryMs) this.tries.delete(phone);
     }
     await this.onReported();
     return true;
@@ -86,9 +88,14 @@ export class Rendezvous {
     return [...this.tries.values()].map(({ link }) => link).filter(({ isEnded, peer }) => !isEnded && !peer);
   }
 
+  private countLinksTo(reader: string): number {
+    return this.mesh.joined.filter(({ isUp, peer }) => isUp && peer?.pass.reader === reader).length;
+  }
+
   private isWanted(phone: string): boolean {
     const linked = this.mesh.joined.filter(({ isUp }) => isUp);
-    const [last, calls] = [this.tries.get(phone), this.calling.length];
+    const last = this.tries.get(phone);
+    const calls = this.calling.filter((link) => !this.callers.has(link)).length;
     const isTooSoon = last && performance.now() - last.at < Math.min(maxRetryMs, callMs * 2 ** last.count);
     if (isTooSoon || calls >= maxCalls || linked.length >= maxLinks) return false;
     if (linked.some(({ peer }) => peer?.pass.phone === phone)) return false;
