@@ -148,9 +148,8 @@ internal sealed class FileIntake(
 }
 
 /// <summary>
-/// How many files, and how many bytes, a member and an address may have here at once. What comes to nothing counts for a while
-/// only, so that nobody is locked out by what failed, or by what others began in his name.
-/// <see cref="SpoolFile"/> counts the bytes.
+/// Limits the files that a member and an address may keep at once; <see cref="SpoolFile"/> counts the bytes. A PIN
+/// without content counts only briefly, so that failed uploads, or a stranger's, do not lock a member out.
 /// </summary>
 internal sealed class UploadQuota(KeptFiles kept, IOptions<PrintingOptions> options, TimeProvider time)
 {

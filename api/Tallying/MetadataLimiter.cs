@@ -1,7 +1,7 @@
 namespace Actors.Api.Tallying;
 
 /// <summary>
-/// Keeps a reader from downloading everybody's metadata. Every reader knows all certificate uuids and can invent scans
+/// Keeps a reader from downloading all metadata. Every reader knows all certificate uuids and can invent scans
 /// of them, so neither is proof that a ticket was shown; only the rate tells a door from a download.
 /// </summary>
 internal static class MetadataLimiter

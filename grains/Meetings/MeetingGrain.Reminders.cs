@@ -94,7 +94,7 @@ internal sealed partial class MeetingGrain
 
     private async Task SendReminderAsync(StoredMeeting meeting, StoredLink link, DateTimeOffset now)
     {
-        // said again after a crash it is the same notification; whoever knows its id can read the link in it
+        // The id is stable, so a retry sends no duplicate, and secret, because it gives access to the link.
         var id = "meeting-" + await secrets.DeriveAsync($"reminder-{link.Number}-{link.Created.UtcTicks}", Id, CancellationToken.None);
         var command = new SendMessage([.. SHA256.HashData(Encoding.UTF8.GetBytes(id))], await ContentAsync(meeting, link, now), link.Content.User, Users: [], Group: null);
         await GrainFactory.GetMessageGrain(id).SendAsync(command);
