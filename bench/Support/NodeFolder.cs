@@ -11,13 +11,7 @@ internal sealed class NodeFolder
     /// <param name="parts">The folder, seen from that of the benchmarks.</param>
     public static async Task<NodeFolder> PrepareAsync(params string[] parts)
     {
-        var root = new DirectoryInfo(AppContext.BaseDirectory);
-        while (!File.Exists(Path.Combine(root.FullName, "Actors.sln")))
-        {
-            root = root.Parent!;
-        }
-
-        var folder = new NodeFolder(Path.Combine([root.FullName, "bench", .. parts]));
+        var folder = new NodeFolder(Path.Combine([Repository.Root, "bench", .. parts]));
         if (!Directory.Exists(Path.Combine(folder._path, "node_modules")))
         {
             using var npm = folder.Run("npm", pipes: false, "ci", "--no-progress", "--loglevel=error");

@@ -9,7 +9,7 @@ public sealed class HowToTests(HowToServer server) : IClassFixture<HowToServer>
     public async Task Tallying_Runs_AndALeakedReaderIsEnded()
     {
         await using var guide = Open("docs/how-to/tallying.md");
-        Directory.CreateSymbolicLink(Path.Combine(guide.Folder, "web"), Path.Combine(Shell.Repository, "web"));
+        Directory.CreateSymbolicLink(Path.Combine(guide.Folder, "web"), Repository.PathOf("web"));
         await guide.RunToEndAsync(Cancel);
 
         await using var security = Open("docs/operate/security.md");

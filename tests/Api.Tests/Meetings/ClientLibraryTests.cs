@@ -1,5 +1,3 @@
-using System.Diagnostics;
-
 namespace Actors.Api.Tests.Meetings;
 
 /// <summary>A client library of BigBlueButton that is not ours (npm bigbluebutton-js) agrees on our join addresses.</summary>
@@ -47,33 +45,8 @@ public sealed class ClientLibraryTests
 
     private static async Task<JsonArray> AskAsync(object question)
     {
-        var folder = Folder();
-        if (!Directory.Exists(Path.Combine(folder, "node_modules", "bigbluebutton-js")))
-        {
-            Assert.Equal(0, (await RunAsync(folder, "npm", "ci", "--no-progress", "--loglevel=error")).Code);
-        }
-
-        var (code, output) = await RunAsync(folder, "node", "agree.mjs", JsonSerializer.Serialize(question));
-        Assert.Equal(0, code);
+        var (code, output) = await Node.RunAsync("tests/node/bbb-client.mjs", [JsonSerializer.Serialize(question)], Cancel);
+        Assert.True(code == 0, output);
         return JsonNode.Parse(output)!.AsArray();
-    }
-
-    private static async Task<(int Code, string Output)> RunAsync(string folder, string program, params string[] arguments)
-    {
-        using var process = Process.Start(new ProcessStartInfo(program, arguments) { WorkingDirectory = folder, UseShellExecute = false, RedirectStandardOutput = true })!;
-        var output = await process.StandardOutput.ReadToEndAsync(Cancel);
-        await process.WaitForExitAsync(Cancel);
-        return (process.ExitCode, output);
-    }
-
-    private static string Folder()
-    {
-        var folder = new DirectoryInfo(AppContext.BaseDirectory);
-        while (!File.Exists(Path.Combine(folder.FullName, "Actors.sln")))
-        {
-            folder = folder.Parent!;
-        }
-
-        return Path.Combine(folder.FullName, "tests", "bbb-client");
     }
 }

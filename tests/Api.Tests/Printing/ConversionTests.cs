@@ -203,7 +203,7 @@ public sealed class ConversionTests(PrintApi api) : IClassFixture<PrintApi>, IDi
         }
     }
 
-    private static string Script => Path.Combine(Shell.Repository, "api/Printing/convert.sh");
+    private static string Script => Repository.PathOf("api/Printing/convert.sh");
 
     /// <summary>The sample letter with another body.</summary>
     private static byte[] Letter(string body)

@@ -81,7 +81,7 @@ public sealed class ConverterSandboxTests : IDisposable
     /// <summary>Copies the script, with commands in place of the conversion and a work folder of its own.</summary>
     private async Task WriteScriptAsync(string commands)
     {
-        var path = Path.Combine(Shell.Repository, "api/Printing/convert.sh");
+        var path = Repository.PathOf("api/Printing/convert.sh");
         var script = (await File.ReadAllTextAsync(path, TestContext.Current.CancellationToken))
             .Replace("""convert "${@:2}" ;;""", $"{commands} ;;", StringComparison.Ordinal)
             .Replace("seconds=45", "seconds=120", StringComparison.Ordinal)

@@ -9,7 +9,7 @@ internal sealed class Samples : IDisposable
 
     private static CancellationToken Cancel => TestContext.Current.CancellationToken;
 
-    public static string PathOf(string name) => Path.Combine(Shell.Repository, "tests/samples", name);
+    public static string PathOf(string name) => Path.Combine(Repository.Root, "tests/samples", name);
 
     public static byte[] Read(string name) => File.ReadAllBytes(PathOf(name));
 

@@ -1,5 +1,3 @@
-using System.Diagnostics;
-
 namespace Actors.Api.Tests.Tallying;
 
 /// <summary>A certificate's picture as the server draws it, read and verified by libraries that know nothing of this project.</summary>
@@ -67,30 +65,6 @@ public sealed class IndependentTests(TallyApi api) : IClassFixture<TallyApi>, ID
         await File.WriteAllTextAsync(Path.Combine(_folder, "keys.json"), keys, Stop);
     }
 
-    private async Task<(int Code, string Output)> VerifyAsync()
-    {
-        var start = new ProcessStartInfo("node")
-        {
-            ArgumentList = { Path.Combine("tests", "independent", "verify.mjs"), Path.Combine(_folder, "code.png"), Path.Combine(_folder, "keys.json") },
-            WorkingDirectory = WebFolder(),
-            UseShellExecute = false,
-            RedirectStandardOutput = true,
-            RedirectStandardError = true,
-        };
-        using var node = Process.Start(start)!;
-        var (output, errors) = (node.StandardOutput.ReadToEndAsync(Stop), node.StandardError.ReadToEndAsync(Stop));
-        await node.WaitForExitAsync(Stop);
-        return (node.ExitCode, (await output + await errors).Trim());
-    }
-
-    private static string WebFolder()
-    {
-        var folder = new DirectoryInfo(AppContext.BaseDirectory);
-        while (!File.Exists(Path.Combine(folder.FullName, "Actors.sln")))
-        {
-            folder = folder.Parent!;
-        }
-
-        return Path.Combine(folder.FullName, "web");
-    }
+    private Task<(int Code, string Output)> VerifyAsync() => Node.RunAsync(
+        "web/tests/independent/verify.mjs", [Path.Combine(_folder, "code.png"), Path.Combine(_folder, "keys.json")], Stop);
 }

@@ -163,5 +163,5 @@ public sealed class AnyFileTests
         await page.ExpectAsync("#printer-owner", "IVANOV");
     }
 
-    private static (string Name, byte[] Content) Sample(string name) => (name, File.ReadAllBytes(Path.Combine(Shell.Repository, "tests/samples", name)));
+    private static (string Name, byte[] Content) Sample(string name) => (name, File.ReadAllBytes(Path.Combine(Repository.Root, "tests/samples", name)));
 }

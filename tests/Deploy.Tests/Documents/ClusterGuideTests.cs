@@ -35,7 +35,7 @@ public sealed class ClusterGuideTests
     {
         var release = await BuildLastReleaseAsync();
         var folder = Directory.CreateTempSubdirectory("actors-cluster-").FullName;
-        await using var guide = new Document(Guide, Shell.Repository)
+        await using var guide = new Document(Guide, Repository.Root)
         {
             Replacements = { ["/var/tmp/actors"] = folder },
             Variables = { ["CLUSTER_API"] = $"{release}/Actors.Api.dll", ["CLUSTER_SILO"] = $"{release}/Actors.Silo.dll" },
@@ -76,13 +76,13 @@ public sealed class ClusterGuideTests
         (await guide.TypeAsync("""curl -H "Authorization: Bearer $ACTORS_TOKEN" $URL/api/status | jq -r '.processes[].version' | sort -u""", Cancel)).Split('\n');
 
     private static async Task ReportAsync(Document guide, string section, string name) => await File.WriteAllTextAsync(
-        Path.Combine(Shell.Repository, $"artifacts/test-results/{name}-report.txt"), await guide.RunSectionAsync(section, Cancel), Cancel);
+        Path.Combine(Repository.Root, $"artifacts/test-results/{name}-report.txt"), await guide.RunSectionAsync(section, Cancel), Cancel);
 
     /// <summary>From the commit that <c>tests/last-release</c> names, without its pages; returns the folder of its programs.</summary>
     private static async Task<string> BuildLastReleaseAsync()
     {
-        var commit = (await File.ReadAllTextAsync(Path.Combine(Shell.Repository, "tests/last-release"), Cancel)).Trim();
-        var programs = Path.Combine(Shell.Repository, "artifacts/releases", commit);
+        var commit = (await File.ReadAllTextAsync(Repository.PathOf("tests/last-release"), Cancel)).Trim();
+        var programs = Path.Combine(Repository.Root, "artifacts/releases", commit);
         await new Shell().RunAsync(
             $$"""
             mkdir -p artifacts/test-results artifacts/releases

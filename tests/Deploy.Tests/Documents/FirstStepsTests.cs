@@ -12,7 +12,7 @@ public sealed class FirstStepsTests : IDisposable
     [Fact, Trait(Slow.Trait, Slow.Value)]
     public async Task Readme_StartsTheServerTheDemoAndHttps()
     {
-        await using var readme = new Document("README.md", Shell.Repository) { Variables = { ["Data__Path"] = _data.FullName } };
+        await using var readme = new Document("README.md", Repository.Root) { Variables = { ["Data__Path"] = _data.FullName } };
 
         Assert.Contains("http://localhost:5080/console", await readme.RunNextAsync("Run it", Cancel), StringComparison.Ordinal);
         Assert.Contains("The demo campaign is ready", await readme.RunNextAsync("Run it", Cancel), StringComparison.Ordinal);

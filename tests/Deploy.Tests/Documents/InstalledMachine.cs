@@ -27,7 +27,7 @@ public class InstalledMachine : IAsyncLifetime
         var boot = $"exec {s_asRoot}unshare --mount tests/Deploy.Tests/Documents/machine.sh \"$0\" \"$PWD\" \"$(node -p process.execPath)\"";
         _container = Process.Start(new ProcessStartInfo("bash", ["-c", boot, _folder.FullName])
         {
-            WorkingDirectory = Shell.Repository,
+            WorkingDirectory = Repository.Root,
             UseShellExecute = false,
             RedirectStandardInput = true,
             RedirectStandardOutput = true,

@@ -81,11 +81,10 @@ public sealed class InstalledServerTests(InstalledMachine machine) : IClassFixtu
     [Fact]
     public async Task MailWithAWrongPassword_IsExplained_AndThenLeaves()
     {
-        await new Shell().RunAsync("[ -d tests/mail-server/node_modules ] || npm ci --prefix tests/mail-server", Cancel);
         await using var guide = machine.Open("docs/operate/faults.md");
         await guide.RunSectionAsync("First look", Cancel);
         await guide.TypeAsync($$"""
-            sleep infinity | /opt/node /mnt/tests/mail-server/server.mjs '{"user":"counter","password":"right","disabled":["STARTTLS"]}' >/tmp/inbox &
+            sleep infinity | /opt/node /mnt/tests/node/mail-server.mjs '{"user":"counter","password":"right","disabled":["STARTTLS"]}' >/tmp/inbox &
             {{Until("[ -s /tmp/inbox ]")}}
             printf 'Mail__%s\n' Host=127.0.0.1 Port=$(jq .port /tmp/inbox) Security=none From=counter@example.org User=counter Password=wrong >>/etc/actors/secrets.env
             systemctl restart actors && ready

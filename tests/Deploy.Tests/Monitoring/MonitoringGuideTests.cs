@@ -7,7 +7,7 @@ public sealed class MonitoringGuideTests
     public async Task Guide_AsWritten_Runs()
     {
         await using var guide = new Document("docs/operate/monitoring.md") { Variables = { ["ASPNETCORE_URLS"] = $"http://127.0.0.1:{LoopbackPorts.Next()}" } };
-        Directory.CreateSymbolicLink(Path.Combine(guide.Folder, "deploy"), Path.Combine(Shell.Repository, "deploy"));
+        Directory.CreateSymbolicLink(Path.Combine(guide.Folder, "deploy"), Repository.PathOf("deploy"));
 
         await guide.RunToEndAsync(TestContext.Current.CancellationToken);
 
@@ -19,7 +19,7 @@ public sealed class MonitoringGuideTests
     public void Alerts_All_HaveATestAndASectionOfTheFaults()
     {
         var tests = Prometheus.Read("alerts.test.yml") + Prometheus.Read("alerts.week.test.yml");
-        var sections = File.ReadLines(Path.Combine(Shell.Repository, "docs/operate/faults.md")).Where(line => line.StartsWith("## ", StringComparison.Ordinal))
+        var sections = File.ReadLines(Repository.PathOf("docs/operate/faults.md")).Where(line => line.StartsWith("## ", StringComparison.Ordinal))
             .Select(line => $"runbook: docs/operate/faults.md#{line[3..].Replace(' ', '-')}\n").ToList();
 
         Assert.All(Prometheus.Read("alerts.yml").Split("- alert: ")[1..], alert =>

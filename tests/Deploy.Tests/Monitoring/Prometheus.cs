@@ -28,7 +28,7 @@ internal sealed partial class Prometheus : IAsyncDisposable
     [GeneratedRegex(@"\b(by|on) \(((?<label>\w+)(, )?)+\)|\{\{( \$labels\.)?(?<label>\w+)", RegexOptions.ExplicitCapture, matchTimeoutMilliseconds: 10_000)]
     private static partial Regex UsedLabels { get; }
 
-    public static string Read(string file) => File.ReadAllText(Path.Combine(Shell.Repository, "deploy/monitoring", file));
+    public static string Read(string file) => File.ReadAllText(Path.Combine(Repository.Root, "deploy/monitoring", file));
 
     public async Task<JsonNode> GetAsync(string path) => (await _client.GetFromJsonAsync<JsonNode>(path, Cancel))!["data"]!;
 

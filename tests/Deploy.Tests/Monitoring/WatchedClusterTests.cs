@@ -87,7 +87,7 @@ public sealed class WatchedClusterTests
         }
         finally
         {
-            var results = Directory.CreateDirectory(Path.Combine(Shell.Repository, "artifacts/test-results")).FullName;
+            var results = Directory.CreateDirectory(Repository.PathOf("artifacts/test-results")).FullName;
             await File.WriteAllLinesAsync(Path.Combine(results, "watched-cluster.log"), [silo.Output, killed.Output, api.Output], CancellationToken.None);
         }
     }

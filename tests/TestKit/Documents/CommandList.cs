@@ -3,7 +3,7 @@ namespace Actors.TestKit;
 /// <summary>Writes artifacts/test-results/executed-commands.md: each block of commands in the guides, and whether it ran.</summary>
 public static class CommandList
 {
-    private static readonly string s_results = Path.Combine(Shell.Repository, "artifacts/test-results");
+    private static readonly string s_results = Repository.PathOf("artifacts/test-results");
 
     /// <summary>Commands that no test runs, by how they begin, and why.</summary>
     public static IReadOnlyDictionary<string, string> Exceptions { get; } = new Dictionary<string, string>

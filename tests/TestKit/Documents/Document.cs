@@ -124,7 +124,7 @@ public sealed class Document(string name, string? folder = null) : IAsyncDisposa
 
     private async Task<Process> StartAsync(CancellationToken cancellationToken)
     {
-        var beginning = await File.ReadAllTextAsync(Path.Combine(Shell.Repository, "tests/TestKit/Documents/session.sh"), cancellationToken);
+        var beginning = await File.ReadAllTextAsync(Repository.PathOf("tests/TestKit/Documents/session.sh"), cancellationToken);
         var programs = $"_program api {Quote(Programs.PathOf(Programs.Api))}; _program silo {Quote(Programs.PathOf(Programs.Silo))}";
         var bash = Process.Start(new ProcessStartInfo("bash", ["-c", $"exec {Bash} 2>&1"])
         {

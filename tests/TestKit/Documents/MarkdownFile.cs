@@ -14,7 +14,7 @@ public sealed class MarkdownFile
     /// <param name="name">Its path, seen from the repository.</param>
     public MarkdownFile(string name)
     {
-        var text = File.ReadAllText(Path.Combine(Shell.Repository, name));
+        var text = File.ReadAllText(Repository.PathOf(name));
         (Name, Syntax) = (name, Markdown.Parse(text, s_pipeline));
         var headings = ImmutableList<(int Level, string Title)>.Empty;
         foreach (var block in Syntax.Descendants<LeafBlock>())
@@ -41,8 +41,8 @@ public sealed class MarkdownFile
     public static IEnumerable<MarkdownFile> Guides() => Below("docs").Concat(Below("deploy")).Prepend(new("CONTRIBUTING.md")).Prepend(new("README.md"));
 
     public static IEnumerable<MarkdownFile> Below(string folder) =>
-        Directory.EnumerateFiles(Path.Combine(Shell.Repository, folder), "*.md", SearchOption.AllDirectories)
-            .Select(path => Path.GetRelativePath(Shell.Repository, path)).Where(name => !name.Contains("node_modules", StringComparison.Ordinal))
+        Directory.EnumerateFiles(Repository.PathOf(folder), "*.md", SearchOption.AllDirectories)
+            .Select(path => Path.GetRelativePath(Repository.Root, path)).Where(name => !name.Contains("node_modules", StringComparison.Ordinal))
             .Order(StringComparer.Ordinal).Select(name => new MarkdownFile(name));
 }
 

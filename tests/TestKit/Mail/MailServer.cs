@@ -7,7 +7,6 @@ namespace Actors.TestKit;
 /// <summary>A real SMTP server (npm smtp-server) in a process of its own.</summary>
 public sealed class MailServer : IAsyncDisposable
 {
-    private static readonly SemaphoreSlim Installing = new(1, 1);
     private readonly Process _process;
 
     private MailServer(Process process, int port)
@@ -21,15 +20,13 @@ public sealed class MailServer : IAsyncDisposable
     /// <summary>Starts it with a certificate for 127.0.0.1 that the authority in this file signed.</summary>
     public static async Task<MailServer> StartAsync(string? authorityFile = null, object? settings = null)
     {
-        var folder = Folder();
-        await InstallAsync(folder);
         var json = JsonSerializer.SerializeToNode(settings ?? new { })!.AsObject();
         if (authorityFile is not null)
         {
             AddCertificate(json, authorityFile);
         }
 
-        var process = Run("node", folder, "server.mjs", json.ToJsonString());
+        var process = Node.Start("tests/node/mail-server.mjs", json.ToJsonString());
         var first = await process.StandardOutput.ReadLineAsync()
             ?? throw new InvalidOperationException(await process.StandardError.ReadToEndAsync());
         return new MailServer(process, (int)JsonNode.Parse(first)!["port"]!);
@@ -45,47 +42,6 @@ public sealed class MailServer : IAsyncDisposable
         await _process.WaitForExitAsync(CancellationToken.None);
         _process.Dispose();
     }
-
-    private static string Folder()
-    {
-        var folder = new DirectoryInfo(AppContext.BaseDirectory);
-        while (!File.Exists(Path.Combine(folder.FullName, "Actors.sln")))
-        {
-            folder = folder.Parent!;
-        }
-
-        return Path.Combine(folder.FullName, "tests", "mail-server");
-    }
-
-    private static async Task InstallAsync(string folder)
-    {
-        await Installing.WaitAsync();
-        try
-        {
-            if (!Directory.Exists(Path.Combine(folder, "node_modules", "ical.js")))
-            {
-                using var npm = Run("npm", folder, "ci", "--no-progress", "--loglevel=error");
-                await npm.WaitForExitAsync();
-                if (npm.ExitCode != 0)
-                {
-                    throw new InvalidOperationException("npm ci failed in tests/mail-server");
-                }
-            }
-        }
-        finally
-        {
-            Installing.Release();
-        }
-    }
-
-    private static Process Run(string program, string folder, params string[] arguments) => Process.Start(new ProcessStartInfo(program, arguments)
-    {
-        WorkingDirectory = folder,
-        UseShellExecute = false,
-        RedirectStandardInput = true,
-        RedirectStandardOutput = true,
-        RedirectStandardError = true,
-    })!;
 
     private static void AddCertificate(JsonObject settings, string authorityFile)
     {

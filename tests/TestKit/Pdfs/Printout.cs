@@ -36,8 +36,7 @@ public sealed class Printout(byte[] pdf)
     {
         using var process = Process.Start(new ProcessStartInfo(program, arguments)
         {
-            // tests run in artifacts/bin/<project>/<configuration>
-            WorkingDirectory = Path.Combine(AppContext.BaseDirectory, "../../../../web"),
+            WorkingDirectory = Repository.PathOf("web"),
             UseShellExecute = false,
             RedirectStandardInput = true,
             RedirectStandardOutput = true,

@@ -6,9 +6,6 @@ namespace Actors.TestKit;
 /// <param name="folder">The working directory; the repository by default.</param>
 public sealed class Shell(string? folder = null)
 {
-    /// <summary>The root of the clone from which the tests were built.</summary>
-    public static string Repository { get; } = Path.GetFullPath("../../../..", AppContext.BaseDirectory);
-
     /// <summary>Added to the environment of each command.</summary>
     public IDictionary<string, string> Variables { get; } = new Dictionary<string, string>(StringComparer.Ordinal);
 
@@ -25,7 +22,7 @@ public sealed class Shell(string? folder = null)
     {
         var start = new ProcessStartInfo("bash", ["-eo", "pipefail", "-c", $"exec 2>&1 </dev/null\n{commands}"])
         {
-            WorkingDirectory = folder ?? Repository,
+            WorkingDirectory = folder ?? Repository.Root,
             UseShellExecute = false,
             RedirectStandardOutput = true,
         };

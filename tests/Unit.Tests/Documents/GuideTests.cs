@@ -24,7 +24,7 @@ public sealed class GuideTests
     private static bool Exists(MarkdownFile guide, string[] link)
     {
         var path = link[0].Length == 0 ? guide.Name : Path.Combine(Path.GetDirectoryName(guide.Name)!, link[0]);
-        return Path.Exists(Path.Combine(Shell.Repository, path))
+        return Path.Exists(Repository.PathOf(path))
             && (link.Length == 1 || new MarkdownFile(path).Syntax.Descendants<HeadingBlock>().Any(heading => heading.GetAttributes().Id == link[1]));
     }
 }

@@ -13,9 +13,6 @@ public sealed class IdentityProvider : IAsyncDisposable
     public const string Secret = "the-client-secret";
     private const string KeyId = "test-key";
 
-    private static readonly string s_folder = Path.Combine(Shell.Repository, "tests", "identity-provider");
-    private static readonly SemaphoreSlim s_installing = new(1, 1);
-
     private readonly RSA _key = RSA.Create(2048);
     private Process? _process;
 
@@ -34,7 +31,6 @@ public sealed class IdentityProvider : IAsyncDisposable
     /// <summary>Starts the provider with the client <c>actors</c> registered for a site.</summary>
     public async Task StartAsync(Uri site)
     {
-        await InstallAsync();
         var settings = new
         {
             Issuer,
@@ -46,14 +42,7 @@ public sealed class IdentityProvider : IAsyncDisposable
             AlwaysSendsAuthTime,
         };
         var json = JsonSerializer.Serialize(settings, JsonSerializerOptions.Web);
-        _process = Process.Start(new ProcessStartInfo("node", ["server.mjs", json])
-        {
-            WorkingDirectory = s_folder,
-            UseShellExecute = false,
-            RedirectStandardInput = true,
-            RedirectStandardOutput = true,
-            RedirectStandardError = true,
-        })!;
+        _process = Node.Start("tests/node/identity-provider.mjs", json);
         if (await _process.StandardOutput.ReadLineAsync() is null)
         {
             throw new InvalidOperationException(await _process.StandardError.ReadToEndAsync());
@@ -88,20 +77,6 @@ public sealed class IdentityProvider : IAsyncDisposable
 
         _process?.Dispose();
         _key.Dispose();
-    }
-
-    private static async Task InstallAsync()
-    {
-        await s_installing.WaitAsync();
-        try
-        {
-            await new Shell(s_folder).RunAsync(
-                "[ -d node_modules/oidc-provider ] || npm ci --no-progress --loglevel=error", CancellationToken.None);
-        }
-        finally
-        {
-            s_installing.Release();
-        }
     }
 
     private static object ToJwk(RSAParameters key) => new

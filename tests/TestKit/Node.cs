@@ -1,0 +1,35 @@
+using System.Diagnostics;
+
+namespace Actors.TestKit;
+
+/// <summary>Runs Node.js scripts. The build installs the packages of <c>web/</c> and <c>tests/node/</c>.</summary>
+public static class Node
+{
+    private static readonly UTF8Encoding s_utf8 = new(encoderShouldEmitUTF8Identifier: false);
+
+    /// <summary>Starts a script with its standard streams redirected.</summary>
+    /// <param name="script">The path from the repository root.</param>
+    public static Process Start(string script, params string[] arguments) =>
+        Process.Start(new ProcessStartInfo("node", [Repository.PathOf(script), .. arguments])
+        {
+            RedirectStandardInput = true,
+            RedirectStandardOutput = true,
+            RedirectStandardError = true,
+            // The default on Windows is the console's code page.
+            StandardInputEncoding = s_utf8,
+            StandardOutputEncoding = s_utf8,
+            StandardErrorEncoding = s_utf8,
+        })!;
+
+    /// <summary>Runs a script to its end and returns its exit code, and its output followed by its errors.</summary>
+    /// <param name="script">The path from the repository root.</param>
+    public static async Task<(int Code, string Output)> RunAsync(string script, string[] arguments, CancellationToken cancellationToken)
+    {
+        using var node = Start(script, arguments);
+        await using var killing = cancellationToken.Register(() => node.Kill(entireProcessTree: true));
+        var output = node.StandardOutput.ReadToEndAsync(cancellationToken);
+        var errors = node.StandardError.ReadToEndAsync(cancellationToken);
+        await node.WaitForExitAsync(cancellationToken);
+        return (node.ExitCode, (await output + await errors).Trim());
+    }
+}
