@@ -3,11 +3,12 @@ import { icons } from './build/icons.ts';
 import { layout } from './build/layout.ts';
 import { pdfjs } from './build/pdfjs.ts';
 import { printManifests } from './build/print-manifests.ts';
+import { standaloneScripts } from './build/standalone-scripts.ts';
 
 export default defineConfig({
   base: '/',
   publicDir: false,
-  plugins: [layout(), icons(), pdfjs(), printManifests()],
+  plugins: [layout(), icons(), pdfjs(), printManifests(), standaloneScripts()],
   build: {
     outDir: '../api/wwwroot',
     emptyOutDir: true,

@@ -1,0 +1,59 @@
+import { join, resolve } from 'node:path';
+import { build, type LibraryOptions, type Plugin } from 'vite';
+import { precacheManifest } from './precache.ts';
+
+interface StandaloneScript {
+  readonly folder: string;
+  readonly file: string;
+  readonly lib: LibraryOptions;
+}
+
+/** Service workers are classic scripts, because not every browser supports module workers. */
+const scripts: readonly StandaloneScript[] = [
+  {
+    folder: '_console',
+    file: 'console.js',
+    lib: { entry: 'src/console/main.ts', formats: ['iife'], name: 'staffConsole', cssFileName: 'console' },
+  },
+  // Portals on other sites load these two.
+  { folder: 'push', file: 'client.js', lib: { entry: 'src/push/client.ts', formats: ['es'] } },
+  { folder: 'push', file: 'sw.js', lib: { entry: 'src/sw/portal.ts', formats: ['iife'], name: 'actorsPush' } },
+  { folder: '.', file: 'print-worker.js', lib: { entry: 'src/sw/print.ts', formats: ['iife'], name: 'sw' } },
+  // Last, because Actors.Web.proj takes this file as proof of a complete build.
+  { folder: '.', file: 'sw.js', lib: { entry: 'src/sw/index.ts', formats: ['iife'], name: 'sw' } },
+];
+
+/** After the pages, bundles the scripts that need a fixed URL and can share no chunk with them. */
+export function standaloneScripts(): Plugin {
+  let outDir = '';
+  return {
+    name: 'standalone-scripts',
+    apply: 'build',
+    configResolved(config) {
+      outDir = resolve(config.root, config.build.outDir);
+    },
+    writeBundle: {
+      order: 'post',
+      sequential: true,
+      async handler() {
+        const precache = JSON.stringify(precacheManifest(outDir));
+        for (const { folder, file, lib } of scripts) {
+          await build({
+            configFile: false,
+            logLevel: 'warn',
+            publicDir: false,
+            define: { __PRECACHE__: precache },
+            build: {
+              outDir: join(outDir, folder),
+              emptyOutDir: false,
+              target: 'es2022',
+              cssTarget: ['chrome123', 'firefox120', 'safari17.5'],
+              reportCompressedSize: false,
+              lib: { ...lib, fileName: () => file },
+            },
+          });
+        }
+      },
+    },
+  };
+}
