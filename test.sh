@@ -79,7 +79,7 @@ audit() { # fails for a known vulnerable package that users get; a registry with
 # programs that live for a minute gain nothing by being instrumented for later
 export CI="${CI:-}" DOTNET_CLI_TELEMETRY_OPTOUT=1 DOTNET_NOLOGO=1 DOTNET_TieredPGO=0
 echo "== build"
-dotnet build Actors.sln -v q -clp:NoSummary
+dotnet build Actors.slnx -v q -clp:NoSummary
 [ -z "$CI" ] || dotnet build-server shutdown --vbcscompiler >/dev/null # it goes on compiling itself for a minute
 wait "$installing"
 
@@ -94,7 +94,7 @@ run() { # run <test project ...>
     done
 }
 
-projects=("${@:-Unit Silo Grains Api Browser Deploy}")
+projects=("${@:-Unit Silo Grains Api System Browser Deploy}")
 echo "== testing ${projects[*]}"
 if [ $# = 0 ]; then
     step "web tests" npm --prefix web test --silent -- --reporter=default --reporter=json --outputFile="../$results/web.json"
@@ -102,12 +102,12 @@ if [ $# = 0 ]; then
     {
         step "web lint" nice -n 19 npm --prefix web run lint --silent
         step "npm audit" audit
-        step "format" nice -n 19 dotnet format whitespace Actors.sln --no-restore --verify-no-changes
+        step "format" nice -n 19 dotnet format whitespace Actors.slnx --no-restore --verify-no-changes
     } &
     run Unit Silo & beside=$!
     run Grains
     wait "$beside"
-    run Api Browser Deploy
+    run Api System Browser Deploy
     wait
     [ -z "$slow" ] || step "every command of the guides ran" awk '/NOT RUN/ { print; missed = 1 } END { exit missed }' "$results/executed-commands.md"
     [ -z "$slow" ] || grep -qE 'Deploy tests|every command' "$results/failed-steps" || echo "$covered" >$passed

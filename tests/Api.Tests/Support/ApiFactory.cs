@@ -1,6 +1,7 @@
 using Actors.Api.Auth;
 using Microsoft.AspNetCore.Hosting;
 using Microsoft.AspNetCore.Mvc.Testing;
+using Microsoft.Extensions.Hosting;
 
 namespace Actors.Api.Tests.Support;
 
@@ -9,11 +10,24 @@ public class ApiFactory : WebApplicationFactory<NewToken>
 {
     public const string AdminToken = "act_test-admin-token-for-loopback-only";
 
+    private readonly bool _ownsData;
+    private Task _hostDisposed = Task.CompletedTask;
+
+    public ApiFactory()
+        : this(Directory.CreateTempSubdirectory("actors-api-").FullName) => _ownsData = true;
+
+    /// <param name="dataPath">A data folder that the caller deletes.</param>
+    private protected ApiFactory(string dataPath) => DataPath = dataPath;
+
     /// <summary>The data folder.</summary>
-    public string DataPath { get; } = Directory.CreateTempSubdirectory("actors-api-").FullName;
+    public string DataPath { get; }
 
     /// <summary>Settings beside those that every test needs.</summary>
     public IDictionary<string, string> Settings { get; } = new Dictionary<string, string>(StringComparer.OrdinalIgnoreCase);
+
+    /// <summary>Starts the API now instead of at its first use. The base class blocks until then, so this takes a thread of its own.</summary>
+    public Task StartAsync() =>
+        Task.Factory.StartNew(StartServer, CancellationToken.None, TaskCreationOptions.LongRunning, TaskScheduler.Default);
 
     /// <summary>A client that sends a token, the admin's unless told otherwise.</summary>
     public HttpClient CreateClientWith(string token = AdminToken)
@@ -30,24 +44,42 @@ public class ApiFactory : WebApplicationFactory<NewToken>
         builder.UseEnvironment("Production");
         // the test server knows no body limits, and says so at each request
         builder.UseSetting("Logging:LogLevel:Microsoft.AspNetCore.Routing", "Error");
+        builder.ConfigureServices(services => services.AddSingleton<DisposalSignal>());
         foreach (var (name, value) in Settings)
         {
             builder.UseSetting(name, value);
         }
     }
 
+    protected override IHost CreateHost(IHostBuilder builder)
+    {
+        var host = builder.Build();
+        // The container disposes in reverse order of creation, so this one comes after the database.
+        var signal = host.Services.GetRequiredService<DisposalSignal>();
+        host.Start();
+        _hostDisposed = signal.Disposed;
+        return host;
+    }
+
     public override async ValueTask DisposeAsync()
     {
         await base.DisposeAsync();
-        try
+        // The thread of Program disposes the host too, and may still be closing the database.
+        await _hostDisposed;
+        if (_ownsData && Directory.Exists(DataPath))
         {
             Directory.Delete(DataPath, recursive: true);
         }
-        catch (IOException)
-        {
-            // the program's own thread still closes its files
-        }
 
         GC.SuppressFinalize(this);
+    }
+
+    private sealed class DisposalSignal : IDisposable
+    {
+        private readonly TaskCompletionSource _source = new(TaskCreationOptions.RunContinuationsAsynchronously);
+
+        public Task Disposed => _source.Task;
+
+        public void Dispose() => _source.TrySetResult();
     }
 }

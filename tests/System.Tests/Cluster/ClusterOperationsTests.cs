@@ -1,0 +1,66 @@
+using Actors.Api.Auth;
+using Actors.Api.Operations;
+
+namespace Actors.SystemTests.Cluster;
+
+/// <summary>Settings, their tests and the status where api and silos are processes with settings of their own.</summary>
+public sealed class ClusterOperationsTests
+{
+    private static readonly Caller s_admin = new("1", "ada", [Scopes.Admin]);
+
+    private static CancellationToken Stop => TestContext.Current.CancellationToken;
+
+    [Fact]
+    public async Task EachSilo_IsShownAndTested_AndTheStatusComesWithoutSilosAndDatabase()
+    {
+        var (server, name, port) = (await PostgresServer.SharedAsync(), $"status_{Guid.NewGuid():N}", LoopbackPorts.Next());
+        var database = await server.CreateDatabaseAsync(name);
+        await using var mailing = await SiloProcess.StartAsync(database, Stop, "--Mail:Host=127.0.0.1", $"--Mail:Port={port}", "--Mail:From=a@example.org");
+        await using var other = await SiloProcess.StartAsync(database, Stop);
+        await using var api = new ApiFactory { Settings = { ["ConnectionStrings:Actors"] = database } };
+        using var client = api.CreateClientWith();
+        var service = api.Services.GetRequiredService<StatusService>();
+        await UntilAsync(status => status is { Processes.Count: 3, GrainsAnswer: true, Stored.DatabaseBytes: > 0 });
+
+        using var settings = await client.GetAsync($"/api/settings?process={NameOf(mailing)}&search=mail:port".ToUri(), Stop);
+        Assert.Equal($"{port}", (string?)(await settings.ReadJsonAsync())["items"]![0]!["value"]);
+        using var tested = await client.PostAsJsonAsync("/api/settings/tests/mail".ToUri(), new { to = "ada@example.org" }, Stop);
+        var found = (await tested.ReadJsonAsync()).AsArray().ToDictionary(finding => (string)finding!["subject"]!, finding => (string?)finding!["message"]!["en"]);
+        Assert.Equal($"The connection to 127.0.0.1:{port} failed.", found[NameOf(mailing)]);
+        Assert.Equal("This process is not set up to send mail.", found[NameOf(other)]);
+        await RefusesWrongInputAsync(client);
+
+        // one that is stopped leaves the list, one that dies stays until it is forgotten
+        await other.LeaveAsync();
+        await mailing.KillAsync();
+        await UntilAsync(status => status is { Processes.Count: 2, GrainsAnswer: false, Stored: not null });
+        using var forgotten = await client.DeleteAsync($"/api/status/processes/{NameOf(mailing)}".ToUri(), Stop);
+        Assert.Single(await service.ListProcessesAsync(s_admin, Stop));
+
+        await server.ExecuteAsync($"ALTER DATABASE {name} ALLOW_CONNECTIONS false");
+        await server.ExecuteAsync($"SELECT pg_terminate_backend(pid) FROM pg_stat_activity WHERE datname = '{name}'");
+        await UntilAsync(status => status is { Processes: [{ FreeBytes: > 0 }], Findings: [{ Message.En: "The database does not answer." }, ..] });
+
+        async Task UntilAsync(Func<StatusReport, bool> holds)
+        {
+            using var bound = new CancellationTokenSource(TimeSpan.FromMinutes(1));
+            using var timer = new PeriodicTimer(TimeSpan.FromMilliseconds(100));
+            while (!holds(await service.GetStatusAsync(s_admin, bound.Token)))
+            {
+                await timer.WaitForNextTickAsync(bound.Token);
+            }
+        }
+    }
+
+    private static string NameOf(SiloProcess silo) => $"{Environment.MachineName}-{silo.Id}";
+
+    private static async Task RefusesWrongInputAsync(HttpClient client)
+    {
+        using var process = await client.GetAsync("/api/settings?process=no%00ne".ToUri(), Stop);
+        await process.ShouldBeProblemAsync(HttpStatusCode.NotFound, "not_found");
+        using var mail = await client.PostAsJsonAsync("/api/settings/tests/mail".ToUri(), new { to = "a@example.org\r\nRCPT TO:<b@example.org>" }, Stop);
+        await mail.ShouldBeProblemAsync(HttpStatusCode.BadRequest, "invalid");
+        using var push = await client.PostAsJsonAsync("/api/settings/tests/push".ToUri(), new { user = "a\0" }, Stop);
+        await push.ShouldBeProblemAsync(HttpStatusCode.BadRequest, "invalid");
+    }
+}

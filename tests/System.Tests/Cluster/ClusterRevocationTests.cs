@@ -1,0 +1,94 @@
+using System.Net.WebSockets;
+
+namespace Actors.SystemTests.Cluster;
+
+/// <summary>Whoever is thrown out at one server hears nothing more at another one, however he came in.</summary>
+[Collection(FaultFixture.Name)]
+public sealed class ClusterRevocationTests(FaultFixture fixture)
+{
+    private static readonly TimeSpan Patience = TimeSpan.FromMinutes(1);
+
+    private static CancellationToken Stop => TestContext.Current.CancellationToken;
+
+    /// <summary>Where people are thrown out.</summary>
+    private ApiProcess Office => fixture.Cluster.Apis[0].Process;
+
+    /// <summary>Where they are connected.</summary>
+    private ApiProcess Door => fixture.Cluster.Apis[1].Process;
+
+    [Fact]
+    public async Task Terminals_WhoseTokenIsRevoked_AreDisconnected()
+    {
+        using var staff = Office.CreateClient();
+        var (kioskId, kioskToken) = await NewTerminalAsync(staff);
+        var (windowsId, windowsToken) = await NewTerminalAsync(staff);
+        await using var kiosk = await HubClient.ConnectAsync(new Uri(Door.BaseAddress, $"/hubs/terminals?access_token={kioskToken}"), Stop);
+        await using var windows = await WindowsTerminal.ConnectAsync(Door.BaseAddress, windowsToken, Stop);
+        Assert.True(await kiosk.Events.WaitToReadAsync(Stop));
+        Assert.NotNull(await windows.ReadAsync(Stop));
+
+        foreach (var id in (string[])[kioskId, windowsId])
+        {
+            using var revoked = await staff.DeleteAsync($"/api/tokens/{id}".ToUri(), Stop);
+            revoked.EnsureSuccessStatusCode();
+        }
+
+        await IsEndedAsync(kiosk);
+        await EndAsync().WaitAsync(Patience, Stop);
+
+        async Task EndAsync()
+        {
+            try
+            {
+                while (await windows.ReadAsync(Stop) is not null)
+                {
+                    // codes that were under way
+                }
+            }
+            catch (WebSocketException)
+            {
+                // ended without a word; it is told why when it comes again
+            }
+        }
+    }
+
+    [Theory]
+    [InlineData("validity_end", "2020-01-01T00:00:00Z")]
+    [InlineData("validity_start", "2100-01-01T00:00:00Z")]
+    public async Task ReadersPage_WhoseReaderMayNotBeOpenedAnyMore_IsDisconnected(string limit, string time)
+    {
+        using var staff = Office.CreateClient();
+        var campaign = $"thrown-out-{Guid.NewGuid():N}";
+        using var made = await staff.PutAsJsonAsync($"/api/campaigns/{campaign}", new { name = "Door" }, Stop);
+        made.EnsureSuccessStatusCode();
+        var reader = Guid.NewGuid();
+        await SaveAsync(new JsonObject { ["enable_tallying"] = true });
+        await using var page = await HubClient.ConnectAsync(new Uri(Door.BaseAddress, $"/hubs/readers?reader={reader}"), Stop);
+        await page.InvokeAsync("Sync", Stop, new { events = Array.Empty<object>(), cursor = "" });
+
+        await SaveAsync(new JsonObject { ["enable_tallying"] = true, [limit] = time });
+
+        await IsEndedAsync(page);
+
+        async Task SaveAsync(JsonObject body)
+        {
+            using var saved = await staff.PostAsJsonAsync($"/qrcode/{campaign}/save-reader/{reader}", body, Stop);
+            saved.EnsureSuccessStatusCode();
+        }
+    }
+
+    private static async Task<(string Id, string Token)> NewTerminalAsync(HttpClient staff)
+    {
+        using var made = await staff.PostAsJsonAsync("/api/print/terminals".ToUri(), new { name = "Corridor" }, Stop);
+        var terminal = await made.ReadJsonAsync();
+        return ((string)terminal["id"]!, (string)terminal["token"]!);
+    }
+
+    private static async Task IsEndedAsync(HubClient page)
+    {
+        while (await page.Events.WaitToReadAsync(Stop).AsTask().WaitAsync(Patience, Stop))
+        {
+            page.Events.TryRead(out _);
+        }
+    }
+}

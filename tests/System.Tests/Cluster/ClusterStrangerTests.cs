@@ -1,0 +1,182 @@
+using System.Buffers.Binary;
+using System.Net.Security;
+using System.Net.Sockets;
+using System.Security.Cryptography;
+using System.Security.Cryptography.X509Certificates;
+using Npgsql;
+
+namespace Actors.SystemTests.Cluster;
+
+/// <summary>Who does not belong, on the port of a real silo at work: he gets nothing, and nobody notices him.</summary>
+[Collection(CalmCollection.Name)]
+public sealed class ClusterStrangerTests(FaultFixture fixture)
+{
+    private const int Strangers = 40;
+
+    /// <summary>What Orleans says of a silo that reaches no other.</summary>
+    private const string Alone = "Failed to get ping responses";
+    private static readonly TimeSpan BetweenBytes = TimeSpan.FromMilliseconds(100);
+
+    private ProcessCluster Cluster => fixture.Cluster;
+
+    [Fact]
+    public async Task Strangers_OnASilosPort_GetNothingAndDisturbNobody()
+    {
+        await using var run = await FaultRun.StartAsync(Cluster);
+        var random = new Random(1);
+        var huge = new byte[64];
+        BinaryPrimitives.WriteInt32LittleEndian(huge, int.MaxValue);
+
+        var received = await Task.WhenAll(
+        [
+            .. Enumerable.Range(0, Strangers).Select(_ => TalkAsync(Garbage(random), run.Cancel)),
+            TalkAsync(huge, run.Cancel),
+            TalkAsync([], run.Cancel),
+            LoiterAsync(run.Cancel),
+        ]);
+
+        Assert.All(received, count => Assert.Equal(0, count));
+        await run.ServesAsync();
+        await run.IsOvercomeAsync();
+        run.WasCalm();
+    }
+
+    [Fact]
+    public async Task Silo_WithAnotherCertificate_StaysOutAndEvictsNobody()
+    {
+        await using var run = await FaultRun.StartAsync(Cluster);
+        var members = await Cluster.MembersAsync(run.Cancel);
+        var file = Path.GetTempFileName();
+        using (var key = ECDsa.Create(ECCurve.NamedCurves.nistP256))
+        using (var own = new CertificateRequest("CN=actors", key, HashAlgorithmName.SHA256).CreateSelfSigned(DateTimeOffset.UnixEpoch, DateTimeOffset.MaxValue.AddYears(-1)))
+        {
+            await File.WriteAllTextAsync(file, own.ExportCertificatePem() + "\n" + key.ExportPkcs8PrivateKeyPem(), run.Cancel);
+        }
+
+        await using (var stranger = SiloProcess.Start(Cluster.Database, "--Cluster:Certificate", file))
+        {
+            await stranger.PrintsAsync(Alone).WaitAsync(run.Cancel);
+            await run.ServesAsync();
+            var now = await Cluster.MembersAsync(run.Cancel);
+            Assert.All(members, member => Assert.Contains(now, other => other.Generation == member.Generation && other.Status is SiloStatus.Active));
+            Assert.Equal(members.Length, now.Count(member => member.Status is SiloStatus.Active));
+        }
+
+        File.Delete(file);
+        await run.IsOvercomeAsync();
+        run.WasCalm();
+    }
+
+    [Fact]
+    public async Task Silo_StartedASecondTimeForItsAddress_EndsAndLeavesTheFirstAlone()
+    {
+        await using var run = await FaultRun.StartAsync(Cluster);
+        var members = await Cluster.MembersAsync(run.Cancel);
+        var first = Cluster.Silos[0];
+
+        await using (var second = SiloProcess.Start(Cluster.Database, first.Arguments))
+        {
+            Assert.NotEqual(0, await second.EndsAsync(run.Cancel));
+            Assert.Contains("address already in use", second.Output, StringComparison.OrdinalIgnoreCase);
+        }
+
+        await run.ServesAsync();
+        Assert.Equal(members.Select(member => member.Generation), (await Cluster.MembersAsync(run.Cancel)).Select(member => member.Generation));
+        await run.IsOvercomeAsync();
+        run.WasCalm();
+    }
+
+    /// <summary>Silos dial a silo by the life they know. Orleans would take the next one for it, and hang up later with calls under way.</summary>
+    [Fact]
+    public async Task Connection_MeantForTheSiloThatWasThereBefore_IsRefused()
+    {
+        var cancel = TestContext.Current.CancellationToken;
+        var silo = Cluster.Silos[0];
+        var life = (await Cluster.MembersAsync(cancel)).Single(member => member.Id == silo.Name).Generation;
+        using var certificate = await ReadCertificateAsync(cancel);
+
+        using var current = await DialAsync(silo.Listens[0], certificate, $"{life}.actors", cancel);
+        Assert.True(current.IsMutuallyAuthenticated);
+        await Assert.ThrowsAnyAsync<Exception>(() => DialAsync(silo.Listens[0], certificate, $"{life - 1}.actors", cancel));
+    }
+
+    private async Task<X509Certificate2> ReadCertificateAsync(CancellationToken cancellationToken)
+    {
+        await using var source = NpgsqlDataSource.Create(Cluster.Database);
+        await using var read = source.CreateCommand("SELECT value FROM setting WHERE name = 'cluster-certificate'");
+        return X509CertificateLoader.LoadPkcs12((byte[])(await read.ExecuteScalarAsync(cancellationToken))!, password: null);
+    }
+
+    /// <summary>As the holder of the cluster's certificate.</summary>
+    private static async Task<SslStream> DialAsync(IPEndPoint silo, X509Certificate2 certificate, string name, CancellationToken cancellationToken)
+    {
+        var socket = new Socket(SocketType.Stream, ProtocolType.Tcp);
+        await socket.ConnectAsync(silo, cancellationToken);
+        var tls = new SslStream(new NetworkStream(socket, ownsSocket: true));
+        try
+        {
+            var options = new SslClientAuthenticationOptions
+            {
+                TargetHost = name,
+                ClientCertificates = [certificate],
+                RemoteCertificateValidationCallback = (_, shown, _, _) => certificate.Equals(shown),
+            };
+            await tls.AuthenticateAsClientAsync(options, cancellationToken);
+            return tls;
+        }
+        catch
+        {
+            await tls.DisposeAsync();
+            throw;
+        }
+    }
+
+    private static byte[] Garbage(Random random)
+    {
+        var bytes = new byte[random.Next(1, 5000)];
+        random.NextBytes(bytes);
+        return bytes;
+    }
+
+    private async Task<int> TalkAsync(byte[] bytes, CancellationToken cancellationToken)
+    {
+        using var stranger = await ConnectAsync(cancellationToken);
+        try
+        {
+            await stranger.SendAsync(bytes, cancellationToken);
+            return await stranger.ReceiveAsync(new byte[1], cancellationToken);
+        }
+        catch (SocketException)
+        {
+            return 0;
+        }
+    }
+
+    // The first bytes of a frame, one at a time: slowly enough never to end.
+    private async Task<int> LoiterAsync(CancellationToken cancellationToken)
+    {
+        using var stranger = await ConnectAsync(cancellationToken);
+        var answer = stranger.ReceiveAsync(new byte[1], cancellationToken).AsTask();
+        try
+        {
+            while (!answer.IsCompleted)
+            {
+                await stranger.SendAsync(new byte[] { 1 }, cancellationToken);
+                await Task.WhenAny(answer, Task.Delay(BetweenBytes, TimeProvider.System, cancellationToken));
+            }
+
+            return await answer;
+        }
+        catch (SocketException)
+        {
+            return 0;
+        }
+    }
+
+    private async Task<Socket> ConnectAsync(CancellationToken cancellationToken)
+    {
+        var socket = new Socket(SocketType.Stream, ProtocolType.Tcp);
+        await socket.ConnectAsync(Cluster.Silos[0].Listens[Random.Shared.Next(2)], cancellationToken);
+        return socket;
+    }
+}

@@ -1,0 +1,32 @@
+namespace Actors.SystemTests.Cluster;
+
+/// <summary>Webhooks of a cluster: a server registers them, and one of the silos sends.</summary>
+[Collection(FaultFixture.Name)]
+public sealed class ClusterWebhookTests(FaultFixture fixture)
+{
+    private static CancellationToken Stop => TestContext.Current.CancellationToken;
+
+    [Fact]
+    public async Task Alerts_OfDossiersOnSeveralSilos_ArriveInOrder()
+    {
+        await using var receiver = await WebhookReceiver.StartAsync();
+        using var admin = fixture.Cluster.Apis[0].Process.CreateClient();
+        var hook = new Api.Webhooks.WebhookBody("CRM", receiver.Url, ["alert.opened"], "it@example.org");
+        using var created = await admin.PostAsJsonAsync("/api/webhooks", hook, Stop);
+        var dossiers = Enumerable.Range(9_000, 10).Select(number => new SampleDossier().Numbered(number).Lasting(new(2026, 1, 1), ends: null)).ToList();
+        foreach (var dossier in dossiers)
+        {
+            using var saved = await admin.PutAsJsonAsync($"/api/dossiers/{dossier.Key}", dossier.Json, Stop);
+            saved.EnsureSuccessStatusCode();
+        }
+
+        var arrived = new List<string?>();
+        while (!arrived.Contains(dossiers[^1].Key))
+        {
+            arrived.Add((string?)(await receiver.NextAsync()).Data["dossier"]);
+        }
+
+        using var deleted = await admin.DeleteAsync(created.Headers.Location, Stop);
+        Assert.Equal(dossiers.Select(dossier => dossier.Key), arrived.Distinct());
+    }
+}

@@ -1,0 +1,70 @@
+namespace Actors.SystemTests.Documents;
+
+/// <summary>The runner of documents notices what is wrong in one.</summary>
+public sealed class DocumentTests : IDisposable
+{
+    private readonly string _file = Path.GetTempFileName();
+
+    private static CancellationToken Cancel => TestContext.Current.CancellationToken;
+
+    public void Dispose() => File.Delete(_file);
+
+    [Theory]
+    [InlineData("false\ntrue")]
+    [InlineData("false && true\ntrue")]
+    [InlineData("false | cat")]
+    [InlineData("echo $(false)")]
+    [InlineData("echo $NEVER_SET")]
+    [InlineData("echo 'open")]
+    [InlineData("true # fails")]
+    [InlineData("curl -d x $REFUSING")]
+    [InlineData("api() { return 2; }\napi --wrong setting")]
+    [InlineData("echo one two\n```\n```text\ntwo…one")]
+    [InlineData("echo '{\"err\":1}'\n```\n```json\n{\"err\":0}")]
+    public async Task Run_WrongBlock_FailsWithItsPlace(string commands)
+    {
+        await using var server = await WebhookReceiver.StartAsync();
+        server.Status = 404;
+        await File.WriteAllTextAsync(_file, $"# Title\n```sh\n{commands}\n```\n", Cancel);
+        await using var document = new Document(_file) { Variables = { ["REFUSING"] = server.Url } };
+
+        var failure = await Assert.ThrowsAsync<InvalidOperationException>(() => document.RunToEndAsync(Cancel));
+
+        Assert.StartsWith($"{_file}:2 ", failure.Message, StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public async Task Run_InParts_KeepsOneSessionAndItsServer()
+    {
+        await File.WriteAllTextAsync(_file, """
+            # First
+            ```sh
+            api() { sh -c 'trap "echo stopped >end; exit" TERM; echo Actors is at home; while :; do sleep 0.1; done'; }
+            NAME=example
+            api --urls x
+            ```
+            # Second
+            1. In a list:
+               ```sh
+               cat <<END
+               $NAME has 12 rows
+               END
+               test -e end # fails
+               ```
+               ```text
+               … has 3 rows
+               ```
+            # Third
+            ```sh
+            cat \
+              end
+            ```
+            """, Cancel);
+        await using var document = new Document(_file) { Replacements = { ["example"] = "Ada" } };
+
+        Assert.Equal("Actors is at home", await document.RunUntilAsync("Second", Cancel));
+        Assert.Equal("Ada has 12 rows", await document.RunSectionAsync("Second", Cancel));
+        await document.StopServersAsync(Cancel);
+        Assert.Equal("stopped", await document.RunToEndAsync(Cancel));
+    }
+}

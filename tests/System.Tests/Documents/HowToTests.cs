@@ -1,0 +1,88 @@
+namespace Actors.SystemTests.Documents;
+
+/// <summary>The guides of docs/how-to, typed at the built server.</summary>
+public sealed class HowToTests(HowToServer server) : IClassFixture<HowToServer>
+{
+    private static CancellationToken Cancel => TestContext.Current.CancellationToken;
+
+    [Fact]
+    public async Task Tallying_Runs_AndALeakedReaderIsEnded()
+    {
+        await using var guide = Open("docs/how-to/tallying.md");
+        Directory.CreateSymbolicLink(Path.Combine(guide.Folder, "web"), Repository.PathOf("web"));
+        await guide.RunToEndAsync(Cancel);
+
+        await using var security = Open("docs/operate/security.md");
+        await security.TypeAsync(await guide.TypeAsync("echo \"${ACTORS@A} ${AUTH@A} ${READER@A}\"", Cancel), Cancel);
+        await security.RunSectionAsync("When something leaked", Cancel);
+        var refusal = await security.TypeAsync("""curl "$ACTORS/pointage/?uuid=$READER" --json '{"events":[]}' # fails""", Cancel);
+        Assert.Contains("reader_expired", refusal, StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public async Task Printing_BringsTheFileToTheTerminal()
+    {
+        await using var guide = Open("docs/how-to/printing.md");
+        await File.WriteAllBytesAsync(Path.Combine(guide.Folder, "a.pdf"), PdfBuilder.Pages(2), Cancel);
+        File.Copy(Api.Tests.Printing.Samples.PathOf("photo.jpg"), Path.Combine(guide.Folder, "photo.jpg"));
+        await guide.RunNextAsync("For programs", Cancel);
+        await using var terminal = await WindowsTerminal.ConnectAsync(server.Api.BaseAddress, await guide.TypeAsync("echo $TERMINAL", Cancel), Cancel);
+        guide.Variables["CODE"] = $"{(await terminal.ReadUntilAsync("qr_token", Cancel))["qr_token"]}".Split("#qr=")[1];
+
+        await guide.RunToEndAsync(Cancel);
+
+        Assert.Equal(PdfBuilder.Pages(2), Assert.Single(await terminal.FetchAsync(await terminal.ReadUntilAsync("files", Cancel), Cancel)));
+    }
+
+    [Fact]
+    public async Task Meetings_Runs()
+    {
+        await using var bbb = await BbbDouble.StartAsync();
+        await using var guide = Open("docs/how-to/meetings.md");
+        (guide.Variables["BBB_URL"], guide.Variables["BBB_SECRET"]) = (bbb.Address.ToString(), bbb.Secret);
+        await guide.RunToEndAsync(Cancel);
+    }
+
+    [Fact]
+    public async Task Notifications_Runs()
+    {
+        await using var guide = Open("docs/how-to/notifications.md");
+        await guide.RunToEndAsync(Cancel);
+    }
+
+    [Fact]
+    public async Task Permits_Runs()
+    {
+        await using var guide = Open("docs/how-to/permits.md");
+        await guide.RunToEndAsync(Cancel);
+    }
+
+    [Fact]
+    public async Task Webhooks_Runs()
+    {
+        await using var guide = Open("docs/how-to/webhooks.md");
+        await guide.RunToEndAsync(Cancel);
+    }
+
+    private Document Open(string name)
+    {
+        var guide = new Document(name) { Replacements = { ["localhost:5080"] = server.Api.BaseAddress.Authority } };
+        Directory.CreateSymbolicLink(Path.Combine(guide.Folder, "data"), server.Api.DataPath);
+        return guide;
+    }
+}
+
+/// <summary>A server after its first start, without settings.</summary>
+public sealed class HowToServer : IAsyncLifetime
+{
+    public ApiProcess Api { get; private set; } = null!;
+
+    public async ValueTask InitializeAsync()
+    {
+        Api = await ApiProcess.StartWithoutTokenAsync(TestContext.Current.CancellationToken);
+        // the token is made a moment after the server listens
+        await new Shell(Api.DataPath).RunAsync("timeout 120 sh -c 'until [ -f admin-token ]; do sleep 0.1; done'", TestContext.Current.CancellationToken);
+    }
+
+    public ValueTask DisposeAsync() => Api.DisposeAsync();
+}

@@ -1,0 +1,194 @@
+using System.Diagnostics;
+using System.Text.RegularExpressions;
+
+namespace Actors.SystemKit;
+
+/// <summary>Debian's Firefox with a profile of its own and without a screen, told what to do by WebDriver BiDi.</summary>
+/// <remarks>It gets pushes from whatever service its settings name; Chromium's is built in, and on the internet.</remarks>
+public sealed partial class Firefox : IAsyncDisposable
+{
+    private const string CommonSettings = """
+        user_pref("remote.active-protocols", 1);
+        user_pref("intl.accept_languages", "en-GB");
+        """;
+
+    private const string CameraSettings = """
+        user_pref("media.navigator.streams.fake", true);
+        user_pref("media.navigator.permission.disabled", true);
+        user_pref("permissions.default.camera", 1);
+        """;
+
+    private static readonly TimeSpan Patience = TimeSpan.FromMinutes(2);
+    private static readonly TimeSpan Pause = TimeSpan.FromMilliseconds(50);
+
+    private readonly string _profile = Directory.CreateTempSubdirectory("actors-firefox-").FullName;
+    private readonly Process _process;
+    private BiDiConnection _connection = null!;
+    private string _page = "";
+
+    private Firefox(string program, int port, string settings)
+    {
+        File.WriteAllText(Path.Combine(_profile, "user.js"), $"{CommonSettings}\n{settings}");
+        _process = Process.Start(new ProcessStartInfo(program, ["--headless", "--no-remote", "--remote-allow-system-access", $"--remote-debugging-port={port}", "--profile", _profile])
+        {
+            UseShellExecute = false,
+            RedirectStandardError = true,
+            RedirectStandardOutput = true,
+        })!;
+        _process.OutputDataReceived += static (_, _) => { };
+        _process.BeginOutputReadLine();
+    }
+
+    /// <summary>The installed browser.</summary>
+    public static string ProgramPath => Environment.GetEnvironmentVariable("FIREFOX") ?? "/usr/bin/firefox-esr";
+
+    /// <summary>Starts one.</summary>
+    /// <param name="pushPort">The port of its push service on 127.0.0.1.</param>
+    /// <param name="cancellationToken">Ends the wait.</param>
+    public static Task<Firefox> StartAsync(int pushPort, CancellationToken cancellationToken) =>
+        ConnectAsync(new Firefox(ProgramPath, port: 0, PushSettings(pushPort)), cancellationToken);
+
+    /// <summary>Starts one as a phone in a Wi-Fi, whose owner has allowed the camera.</summary>
+    public static async Task<Firefox> StartOnAsync(WifiHost host)
+    {
+        var port = LoopbackPorts.Next();
+        await host.ExposeAsync(port);
+        var firefox = await ConnectAsync(new Firefox(await host.WrapAsync(ProgramPath), port, CameraSettings), CancellationToken.None);
+        await firefox._connection.AskAsync(
+            "browsingContext.setViewport", new JsonObject { ["context"] = firefox._page, ["viewport"] = new JsonObject { ["width"] = 360, ["height"] = 740 } });
+        return firefox;
+    }
+
+    private static async Task<Firefox> ConnectAsync(Firefox firefox, CancellationToken cancellationToken)
+    {
+        try
+        {
+            var address = new TaskCompletionSource<string>();
+            firefox._process.ErrorDataReceived += (_, line) =>
+            {
+                if (Listening().Match(line.Data ?? "") is { Success: true } found)
+                {
+                    address.TrySetResult(found.Groups["address"].Value);
+                }
+            };
+            firefox._process.BeginErrorReadLine();
+            firefox._connection = await BiDiConnection.OpenAsync(new Uri(await address.Task.WaitAsync(Patience, cancellationToken) + "/session"), cancellationToken);
+            await firefox._connection.AskAsync("session.new", new JsonObject { ["capabilities"] = new JsonObject() });
+            firefox._page = (string)(await firefox._connection.AskAsync("browsingContext.getTree", []))["contexts"]![0]!["context"]!;
+            return firefox;
+        }
+        catch
+        {
+            await firefox.DisposeAsync();
+            throw;
+        }
+    }
+
+    /// <summary>Its user says yes when pages of an origin ask whether they may notify him.</summary>
+    public Task AllowNotificationsAsync(string origin) => _connection.AskAsync("permissions.setPermission", new JsonObject
+    {
+        ["descriptor"] = new JsonObject { ["name"] = "notifications" },
+        ["state"] = "granted",
+        ["origin"] = origin,
+    });
+
+    /// <summary>Opens an address in the first tab.</summary>
+    public Task GoToAsync(string url) =>
+        _connection.AskAsync("browsingContext.navigate", new JsonObject { ["context"] = _page, ["url"] = url, ["wait"] = "complete" });
+
+    /// <summary>The addresses of all tabs.</summary>
+    public async Task<IReadOnlyList<string>> TabsAsync() =>
+        [.. (await _connection.AskAsync("browsingContext.getTree", []))["contexts"]!.AsArray().Select(context => (string)context!["url"]!)];
+
+    /// <summary>What an expression of the page comes to, as a text; awaited when it is a promise. The page takes it for a click.</summary>
+    public Task<string?> RunAsync(string expression) => RunAsync(_page, expression);
+
+    /// <summary>Clicks the first element that a selector finds, once there is one that is shown.</summary>
+    public Task ClickAsync(string selector) => UntilAsync(
+        $"(() => {{ const found = document.querySelector('{selector}'); if (!found || !found.checkVisibility()) return 'no'; found.click(); return 'yes'; }})()", "yes");
+
+    /// <summary>Waits until an expression of the page comes to a text.</summary>
+    public async Task UntilAsync(string expression, string expected)
+    {
+        var began = TimeProvider.System.GetTimestamp();
+        while (await RunAsync(expression) is var found && found != expected)
+        {
+            if (TimeProvider.System.GetElapsedTime(began) > Patience)
+            {
+                throw new TimeoutException($"Not '{expected}' but '{found}' after {Patience.TotalSeconds.ToString(CultureInfo.InvariantCulture)} s: {expression}");
+            }
+
+            await Task.Delay(Pause, TimeProvider.System);
+        }
+    }
+
+    /// <summary>What its notifications say at the moment: title and text, apart by a line.</summary>
+    public async Task<IReadOnlyList<string>> NotificationsAsync() => (await InsideAsync(
+        "[...Services.wm.getEnumerator('alert:alert')].map((shown) => `${shown.arguments[1]}|${shown.arguments[2]}`).join('\\n')"))
+        .Split('\n', StringSplitOptions.RemoveEmptyEntries);
+
+    /// <summary>Its user clicks a notification.</summary>
+    /// <param name="title">The notification's title.</param>
+    /// <param name="action">The button that he presses; none for the notification itself.</param>
+    public async Task ClickNotificationAsync(string title, string? action = null)
+    {
+        // the window of this platform has no buttons: what it would say when one is pressed
+        var press = action is null
+            ? "shown.onAlertClick()"
+            : $"shown.arguments[10].observe({{ QueryInterface: ChromeUtils.generateQI(['nsIAlertAction']), action: '{action}', title: '', iconURL: '' }}, 'alertclickcallback', shown.arguments[4])";
+        var answer = await InsideAsync(
+            $"(() => {{ const shown = [...Services.wm.getEnumerator('alert:alert')].find((one) => one.arguments[1] === '{title}'); if (!shown) return 'none'; {press}; return 'clicked'; }})()");
+        if (answer != "clicked")
+        {
+            throw new InvalidOperationException($"There is no notification '{title}'.");
+        }
+    }
+
+    public async ValueTask DisposeAsync()
+    {
+        if (_connection is { } connection)
+        {
+            await connection.DisposeAsync();
+        }
+
+        _process.Kill(entireProcessTree: true);
+        await _process.WaitForExitAsync();
+        _process.Dispose();
+        Directory.Delete(_profile, recursive: true);
+    }
+
+    private static string PushSettings(int pushPort) => $"""
+        user_pref("dom.push.serverURL", "ws://127.0.0.1:{pushPort.ToString(CultureInfo.InvariantCulture)}/");
+        user_pref("dom.push.testing.allowInsecureServerURL", true);
+        user_pref("dom.push.connection.enabled", true);
+        user_pref("dom.push.retryBaseInterval", 500);
+        user_pref("alerts.useSystemBackend", false);
+        user_pref("dom.webnotifications.actions.enabled", true);
+        user_pref("dom.disable_open_during_load", false);
+        """;
+
+    private async Task<string?> RunAsync(string context, string expression)
+    {
+        var answer = await _connection.AskAsync("script.evaluate", new JsonObject
+        {
+            ["expression"] = expression,
+            ["target"] = new JsonObject { ["context"] = context },
+            ["awaitPromise"] = true,
+            ["userActivation"] = true,
+        });
+        return answer["exceptionDetails"] is { } failure
+            ? throw new InvalidOperationException($"{failure["text"]} in {expression}")
+            : answer["result"]!["value"]?.ToString();
+    }
+
+    /// <summary>The same in the browser's own window.</summary>
+    private async Task<string> InsideAsync(string expression)
+    {
+        var windows = (await _connection.AskAsync("browsingContext.getTree", new JsonObject { ["moz:scope"] = "chrome" }))["contexts"]!.AsArray();
+        var window = windows.First(context => ((string)context!["url"]!).EndsWith("browser.xhtml", StringComparison.Ordinal))!;
+        return await RunAsync((string)window["context"]!, expression) ?? "";
+    }
+
+    [GeneratedRegex(@"WebDriver BiDi listening on (?<address>ws://\S+)", RegexOptions.ExplicitCapture | RegexOptions.NonBacktracking)]
+    private static partial Regex Listening();
+}

@@ -1,0 +1,139 @@
+using System.Diagnostics;
+
+namespace Actors.SystemKit;
+
+/// <summary>Runs the <c>sh</c> blocks of a document in one bash session, in which <c>api</c> and <c>silo</c> are the built programs.</summary>
+/// <remarks>
+/// A failing command, an HTTP error of curl and an unset variable fail the test; a command with the comment <c># fails</c> has to fail.
+/// <c>api</c> or <c>silo</c> without a command is a server: it goes on in the background once it has started.
+/// A <c>text</c> or <c>json</c> block directly after the commands is <see cref="CommandBlock.MissingFrom">compared</see> with their output.
+/// The methods return what was printed, errors included.
+/// </remarks>
+/// <param name="name">The document's path, seen from the repository.</param>
+/// <param name="folder">The working directory; an empty temporary one by default.</param>
+public sealed class Document(string name, string? folder = null) : IAsyncDisposable
+{
+    private static readonly TimeSpan s_patience = TimeSpan.FromMinutes(9);
+    private readonly List<CommandBlock> _left = [.. new MarkdownFile(name).Blocks];
+    private readonly DirectoryInfo _temporary = Directory.CreateTempSubdirectory("actors-document-");
+    private readonly Dictionary<string, string> _exported = [];
+    private Process? _bash;
+
+    public string Folder => folder ?? _temporary.CreateSubdirectory("work").FullName;
+
+    /// <summary>Exported before the next command.</summary>
+    public IDictionary<string, string> Variables { get; } = new Dictionary<string, string>();
+
+    /// <summary>Examples in the commands, such as a host's name, and what the test has in their place. The list of commands names them.</summary>
+    public IDictionary<string, string> Replacements { get; } = new Dictionary<string, string>();
+
+    /// <summary>What starts the session, such as <c>podman exec -i box bash</c>. In a container <c>api</c> and <c>silo</c> are its own.</summary>
+    public string Bash { get; init; } = "bash";
+
+    /// <summary>Runs all blocks that have not run yet.</summary>
+    public Task<string> RunToEndAsync(CancellationToken cancellationToken) => RunAsync([.. _left], cancellationToken);
+
+    /// <summary>Runs those of them that stand before a heading.</summary>
+    public Task<string> RunUntilAsync(string section, CancellationToken cancellationToken) =>
+        RunAsync(_left[.._left.IndexOf(In(section)[0])], cancellationToken);
+
+    /// <summary>Runs those of them that stand below a heading.</summary>
+    public Task<string> RunSectionAsync(string section, CancellationToken cancellationToken) => RunAsync(In(section), cancellationToken);
+
+    /// <summary>Runs only the next one below a heading.</summary>
+    public Task<string> RunNextAsync(string section, CancellationToken cancellationToken) => RunAsync(In(section)[..1], cancellationToken);
+
+    /// <summary>Stops the session's servers by SIGTERM, the newest first, and waits for their end.</summary>
+    public Task StopServersAsync(CancellationToken cancellationToken) => TypeAsync("_stop", cancellationToken);
+
+    /// <summary>Runs commands of the test's own in the session, by the same rules.</summary>
+    public Task<string> TypeAsync(string commands, CancellationToken cancellationToken) => SendAsync($"the test of {name}", commands, cancellationToken);
+
+    public async ValueTask DisposeAsync()
+    {
+        if (_bash is not null)
+        {
+            _bash.Kill(entireProcessTree: true);
+            await _bash.WaitForExitAsync();
+            _bash.Dispose();
+        }
+
+        _temporary.Delete(recursive: true);
+        CommandList.Write();
+    }
+
+    private static string Quote(string text) => $"'{text.Replace("'", @"'\''", StringComparison.Ordinal)}'";
+
+    private List<CommandBlock> In(string section) => _left.FindAll(block => block.Sections.Contains(section)) is { Count: > 0 } blocks
+        ? blocks
+        : throw new InvalidOperationException($"{name} has no commands left below a heading '{section}'.");
+
+    private async Task<string> RunAsync(List<CommandBlock> blocks, CancellationToken cancellationToken)
+    {
+        var outputs = new List<string>();
+        foreach (var block in blocks)
+        {
+            var replaced = Replacements.Where(pair => block.Commands.Contains(pair.Key, StringComparison.Ordinal)).ToList();
+            var commands = replaced.Aggregate(block.Commands, (text, pair) => text.Replace(pair.Key, pair.Value, StringComparison.Ordinal));
+            var output = await SendAsync(block.Place, commands, cancellationToken);
+            if (block.MissingFrom(output) is { } missing)
+            {
+                throw new InvalidOperationException($"{block.Place} shows '{missing}', but the answer was:\n{output}");
+            }
+
+            CommandList.Record(block, replaced.Select(pair => pair.Key));
+            _left.Remove(block);
+            outputs.Add(output);
+        }
+
+        return string.Join('\n', outputs);
+    }
+
+    private async Task<string> SendAsync(string place, string commands, CancellationToken cancellationToken)
+    {
+        _bash ??= await StartAsync(cancellationToken);
+        foreach (var (variable, value) in Variables.Except(_exported).ToList())
+        {
+            _exported[variable] = value;
+            await _bash.StandardInput.WriteLineAsync($"export {variable}={Quote(value)}".AsMemory(), cancellationToken);
+        }
+
+        await _bash.StandardInput.WriteLineAsync($"_run {Quote(commands)} </dev/null".AsMemory(), cancellationToken);
+        using var patience = CancellationTokenSource.CreateLinkedTokenSource(cancellationToken);
+        patience.CancelAfter(s_patience);
+        var lines = new List<string>();
+        try
+        {
+            while (await _bash.StandardOutput.ReadLineAsync(patience.Token) is { } line and not "@@failed")
+            {
+                if (line == "@@done")
+                {
+                    return string.Join('\n', lines).TrimEnd();
+                }
+
+                lines.Add(line);
+            }
+        }
+        catch (OperationCanceledException failure)
+        {
+            throw new TimeoutException($"{place} did not end:\n{commands}\n{string.Join('\n', lines)}", failure);
+        }
+
+        throw new InvalidOperationException($"{place} failed ({lines.LastOrDefault()}):\n{string.Join('\n', lines)}");
+    }
+
+    private async Task<Process> StartAsync(CancellationToken cancellationToken)
+    {
+        var beginning = await File.ReadAllTextAsync(Repository.PathOf("tests/SystemKit/Documents/session.sh"), cancellationToken);
+        var programs = $"_program api {Quote(Programs.PathOf(Programs.Api))}; _program silo {Quote(Programs.PathOf(Programs.Silo))}";
+        var bash = Process.Start(new ProcessStartInfo("bash", ["-c", $"exec {Bash} 2>&1"])
+        {
+            WorkingDirectory = Folder,
+            UseShellExecute = false,
+            RedirectStandardInput = true,
+            RedirectStandardOutput = true,
+        })!;
+        await bash.StandardInput.WriteLineAsync($"_state={Quote(_temporary.FullName)}/session\n{beginning}{programs}".AsMemory(), cancellationToken);
+        return bash;
+    }
+}

@@ -1,0 +1,51 @@
+using System.Diagnostics;
+
+namespace Actors.SystemKit;
+
+/// <summary>A PDF as Poppler renders it.</summary>
+public sealed class Printout(byte[] pdf)
+{
+    private const string Decode = """
+        const { readFileSync } = require('node:fs');
+        const zxing = require('zxing-wasm/reader');
+        zxing.prepareZXingModule({ overrides: { wasmBinary: readFileSync(require.resolve('zxing-wasm/reader/zxing_reader.wasm')) } });
+        zxing.readBarcodes(new Uint8Array(readFileSync(0)), { formats: ['QRCode'] }).then((codes) => console.log(JSON.stringify(codes.map((code) => code.text))));
+        """;
+
+    /// <summary>The words of each page, separated by blanks.</summary>
+    public async Task<string[]> ReadPagesAsync() =>
+        Encoding.UTF8.GetString(await RunAsync(pdf, "pdftotext", "-raw", "-", "-")).Replace('\n', ' ').Split('\f')[..^1];
+
+    /// <summary>The QR codes that can be read on the first page at 150 dpi. The picture is kept in the folder ACTORS_PICTURES, when there is one.</summary>
+    public async Task<string[]> ScanAsync(string name)
+    {
+        var picture = await RunAsync(pdf, "pdftoppm", "-gray", "-r", "150", "-singlefile", "-");
+        if (Environment.GetEnvironmentVariable("ACTORS_PICTURES") is { } folder)
+        {
+            await File.WriteAllBytesAsync(Path.Combine(Directory.CreateDirectory(folder).FullName, $"{name}.pgm"), picture);
+        }
+
+        return JsonSerializer.Deserialize<string[]>(await RunAsync(picture, "node", "-e", Decode))!;
+    }
+
+    /// <summary>What a camera sees that is held over a point of a page, in millimetres: a JPEG of 640 by 480, which is also a film for a <see cref="Phone"/>.</summary>
+    public Task<byte[]> PhotographAsync(int page, int x, int y) => RunAsync(
+        pdf, "pdftoppm", "-jpeg", "-r", "177.8", "-f", $"{page}", "-singlefile", "-x", $"{(7 * x) - 320}", "-y", $"{(7 * y) - 240}", "-W", "640", "-H", "480", "-");
+
+    private static async Task<byte[]> RunAsync(byte[] input, string program, params string[] arguments)
+    {
+        using var process = Process.Start(new ProcessStartInfo(program, arguments)
+        {
+            WorkingDirectory = Repository.PathOf("web"),
+            UseShellExecute = false,
+            RedirectStandardInput = true,
+            RedirectStandardOutput = true,
+        })!;
+        await process.StandardInput.BaseStream.WriteAsync(input);
+        process.StandardInput.Close();
+        using var output = new MemoryStream();
+        await process.StandardOutput.BaseStream.CopyToAsync(output);
+        await process.WaitForExitAsync();
+        return process.ExitCode == 0 ? output.ToArray() : throw new InvalidOperationException($"{program} ended with code {process.ExitCode}.");
+    }
+}

@@ -1,0 +1,161 @@
+namespace Actors.SystemKit;
+
+/// <summary>A phone in a Wi-Fi with a reader's page open, in Chromium or in Firefox, 360 by 740 pixels, in English.</summary>
+public sealed class DoorPhone : IAsyncDisposable
+{
+    private readonly Uri _address;
+    private Firefox? _firefox;
+
+    private DoorPhone(WifiHost host, Uri address) => (Host, _address) = (host, address);
+
+    public WifiHost Host { get; }
+
+    /// <summary>Null for Firefox.</summary>
+    public Phone? Chromium { get; private set; }
+
+    /// <summary>Returns when the page has its pass, and would open without the server. Its camera is allowed, and off.</summary>
+    public static async Task<DoorPhone> OpenAsync(WifiHost host, Uri address, bool isFirefox = false)
+    {
+        var phone = new DoorPhone(host, address);
+        try
+        {
+            if (isFirefox)
+            {
+                phone._firefox = await Firefox.StartOnAsync(host);
+            }
+            else
+            {
+                phone.Chromium = await Phone.CreateAsync(host: host);
+                Film.Write(phone.Chromium.FilmPath, new FilmedScene(null, 1));
+                await phone.Chromium.OpenAsync("en-GB");
+            }
+
+            await phone.LoadAsync();
+            await phone.UntilAsync("navigator.serviceWorker.controller && performance.getEntriesByType('resource').some(({ name }) => name.includes('/pointage/readers'))");
+            return phone;
+        }
+        catch
+        {
+            await phone.DisposeAsync();
+            throw;
+        }
+    }
+
+    /// <summary>Chromium is closed and opened again; in Firefox the page is.</summary>
+    public async Task RestartAsync()
+    {
+        if (Chromium is not null)
+        {
+            await Chromium.CloseAsync();
+            await Chromium.OpenAsync("en-GB");
+        }
+
+        await LoadAsync();
+    }
+
+    /// <summary>What an expression of the page comes to, as a text; awaited when it is a promise.</summary>
+    public async Task<string> RunAsync(string expression)
+    {
+        var text = $"(async () => String(await ({expression})))()";
+        return Chromium is null ? (await _firefox!.RunAsync(text))! : await Chromium.Page.EvaluateAsync<string>(text);
+    }
+
+    /// <summary>Waits until an expression of the page is true.</summary>
+    public async Task UntilAsync(string condition)
+    {
+        var began = TimeProvider.System.GetTimestamp();
+        while (await RunAsync($"!!({condition})") != "true")
+        {
+            if (TimeProvider.System.GetElapsedTime(began).TotalMilliseconds > Phone.PatienceMs)
+            {
+                throw new TimeoutException($"Never true: {condition}\nThe page shows:\n{await RunAsync("document.body.innerText")}\n{string.Join('\n', Chromium?.Diary.TakeLast(10) ?? [])}");
+            }
+
+            await Task.Delay(TimeSpan.FromMilliseconds(100), TimeProvider.System);
+        }
+    }
+
+    /// <summary>Waits until an element is shown with this in its text.</summary>
+    public Task ExpectAsync(string id, string text) =>
+        UntilAsync($"{Element(id)}.checkVisibility() && {Element(id)}.innerText.includes({JsonSerializer.Serialize(text)})");
+
+    /// <summary>Touches an element once it is shown.</summary>
+    public async Task TouchAsync(string id)
+    {
+        await UntilAsync($"{Element(id)}.checkVisibility()");
+        await RunAsync($"{Element(id)}.click()");
+    }
+
+    /// <summary>Scans as a hand scanner does, and returns the answer's tone and its words, apart by a colon.</summary>
+    /// <param name="picture">The name of a screenshot of the answer.</param>
+    public async Task<string> ScanAsync(string code, string? picture = null)
+    {
+        var answer = await RunAsync($$"""
+            new Promise(resolve => {
+              const answer = {{Element("answer")}};
+              const shown = new MutationObserver(() => answer.open && (shown.disconnect(), resolve(`${answer.dataset.tone}: ${answer.innerText}`)));
+              shown.observe(answer, { attributeFilter: ['open'] });
+              ({{Phone.TypeAsScanner}})({{JsonSerializer.Serialize(code)}});
+            })
+            """);
+        await PictureAsync(picture);
+        await RunAsync($"new Promise(resolve => {{ const answer = {Element("answer")}; if (!answer.open) resolve(); answer.onclose = resolve; answer.close(); }})");
+        return answer;
+    }
+
+    /// <summary>Points the camera at the QR code on another phone's screen, until this phone has read it.</summary>
+    public async Task LookAtAsync(DoorPhone other)
+    {
+        await other.UntilAsync("document.querySelector('#pairing-code svg')?.checkVisibility()");
+        var drawing = await other.RunAsync("JSON.stringify([document.querySelector('#pairing-code svg').viewBox.baseVal.width, document.querySelector('#pairing-code path').getAttribute('d')])");
+        await UntilAsync($"{Element("panel-scan")}.dataset.camera === 'on'");
+        await RunAsync($$"""
+            (([modules, path]) => {
+              const canvas = Object.assign(document.createElement('canvas'), { width: 480, height: 480 }), picture = canvas.getContext('2d');
+              clearInterval(self.filming);
+              self.filming = setInterval(() => {
+                picture.reset();
+                picture.fillStyle = '#ddd';
+                picture.fillRect(0, 0, 480, 480);
+                picture.translate(240, 240);
+                picture.rotate(0.1);
+                picture.scale(220 / modules, 220 / modules);
+                picture.translate(-modules / 2, -modules / 2);
+                picture.fillStyle = '#222';
+                picture.fill(new Path2D(path));
+              }, 150);
+              {{Element("video")}}.srcObject = canvas.captureStream();
+              return {{Element("video")}}.play();
+            })({{drawing}})
+            """);
+        await UntilAsync($"!{Element("pairing")}.hidden && !['starting', 'scan', 'again', 'no-network'].includes({Element("pairing")}.dataset.state)");
+    }
+
+    /// <summary>Both scan each other. Only this one asks for it: the other's camera just meets the code.</summary>
+    public async Task PairWithAsync(DoorPhone other)
+    {
+        await TouchAsync("doors-list");
+        await TouchAsync("doors-add");
+        await other.TouchAsync("start");
+        await other.LookAtAsync(this);
+        await LookAtAsync(other);
+        await Task.WhenAll(StopCameraAsync(), other.StopCameraAsync());
+    }
+
+    /// <summary>Films nothing any more.</summary>
+    public Task StopCameraAsync() => RunAsync($"clearInterval(self.filming), {Element("stop")}.click()");
+
+    /// <summary>Keeps a picture of Chromium's screen in the folder ACTORS_PICTURES, when there is one.</summary>
+    public Task PictureAsync(string? name) => name is null || Chromium is null ? Task.CompletedTask : Chromium.PictureAsync(name);
+
+    public ValueTask DisposeAsync() => Chromium?.DisposeAsync() ?? _firefox?.DisposeAsync() ?? ValueTask.CompletedTask;
+
+    private static string Element(string id) => $"document.getElementById('{id}')";
+
+    private async Task LoadAsync()
+    {
+        await (Chromium?.Page.GotoAsync(_address.ToString()) ?? _firefox!.GoToAsync(_address.ToString()));
+        await UntilAsync($"{Element("panel-scan")}.dataset.camera === 'on'");
+        await StopCameraAsync();
+    }
+}

@@ -1,0 +1,25 @@
+namespace Actors.SystemKit;
+
+/// <summary>Something a system test needs. All but <see cref="Root"/> are defined in <c>tests/prerequisites.txt</c>.</summary>
+public enum Prerequisite
+{
+    /// <summary>The test process runs as root, which network namespaces and containers need.</summary>
+    Root,
+    Browser,
+    Firefox,
+    Display,
+    PostgreSql,
+    Redis,
+    Shell,
+    Gpg,
+    Poppler,
+    Converter,
+    LibreOffice,
+    Cups,
+    Dovecot,
+    HaProxy,
+    Prometheus,
+    Nspawn,
+    Podman,
+    Debootstrap,
+}

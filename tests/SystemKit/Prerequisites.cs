@@ -1,0 +1,65 @@
+namespace Actors.SystemKit;
+
+/// <summary>Skips a test whose prerequisites are missing, or fails it if <c>CI=true</c>.</summary>
+public static class Prerequisites
+{
+    /// <summary>xUnit reports a test as skipped if its exception's message starts with this (Xunit.v3.DynamicSkipToken).</summary>
+    private const string SkipToken = "$XunitDynamicSkip$";
+
+    private static readonly Row[] s_rows =
+    [
+        .. File.ReadLines(Repository.PathOf("tests/prerequisites.txt"))
+            .Where(line => line.Length > 0 && !line.StartsWith('#'))
+            .Select(line => line.Split(' ', StringSplitOptions.RemoveEmptyEntries))
+            .Select(columns => new Row(columns[0], Enum.Parse<Prerequisite>(columns[1], ignoreCase: true), columns[2], columns[3])),
+    ];
+
+    /// <summary>
+    /// Call this from a test, its class's constructor or its <c>InitializeAsync</c>. xUnit reports an exception from a
+    /// fixture as a failure, so a fixture checks <see cref="AreMet"/> and calls this when a test uses it.
+    /// </summary>
+    public static void Require(params Prerequisite[] prerequisites)
+    {
+        if (FindMissing(prerequisites) is { } reason)
+        {
+            var isCi = string.Equals(Environment.GetEnvironmentVariable("CI"), "true", StringComparison.OrdinalIgnoreCase);
+            throw new InvalidOperationException(isCi ? reason : SkipToken + reason);
+        }
+    }
+
+    public static bool AreMet(params Prerequisite[] prerequisites) => FindMissing(prerequisites) is null;
+
+    private static string? FindMissing(Prerequisite[] prerequisites)
+    {
+        if (!OperatingSystem.IsLinux())
+        {
+            return "This test needs Linux.";
+        }
+
+        if (s_rows.FirstOrDefault(row => prerequisites.Contains(row.Name) && !IsInstalled(row.Probe)) is { } missing)
+        {
+            return $"This test needs the package {missing.Package}. Run tests/install-prerequisites.sh {missing.Level}.";
+        }
+
+        return prerequisites.Contains(Prerequisite.Root) && !Environment.IsPrivilegedProcess ? "This test needs root." : null;
+    }
+
+    private static bool IsInstalled(string probe)
+    {
+        if (!Path.IsPathRooted(probe))
+        {
+            var folders = (Environment.GetEnvironmentVariable("PATH") ?? "").Split(Path.PathSeparator);
+            return folders.Any(folder => File.Exists(Path.Combine(folder, probe)));
+        }
+
+        IEnumerable<string> matches = ["/"];
+        foreach (var part in probe.Split('/', StringSplitOptions.RemoveEmptyEntries))
+        {
+            matches = matches.Where(Directory.Exists).SelectMany(folder => Directory.EnumerateFileSystemEntries(folder, part));
+        }
+
+        return matches.Any();
+    }
+
+    private sealed record Row(string Level, Prerequisite Name, string Probe, string Package);
+}

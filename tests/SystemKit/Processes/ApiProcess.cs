@@ -1,0 +1,233 @@
+using System.Diagnostics;
+using System.Net.Http.Headers;
+using System.Net.Sockets;
+
+namespace Actors.SystemKit;
+
+/// <summary>The built api as a process of its own, on a free loopback port and a data folder of its own.</summary>
+public sealed class ApiProcess : IAsyncDisposable
+{
+    /// <summary>The admin token that every started process is given.</summary>
+    public const string AdminToken = "act_test-admin-token-for-loopback-only";
+
+    private static readonly TimeSpan StartTimeout = TimeSpan.FromMinutes(4);
+    private readonly StringBuilder _output = new();
+    private Process? _process;
+    private string? _copy;
+    private bool _makesToken;
+
+    private ApiProcess(string dataPath, int port)
+    {
+        DataPath = dataPath;
+        BaseAddress = new Uri($"http://127.0.0.1:{port}");
+    }
+
+    /// <summary>The data folder; it outlives a kill, so that a second start finds what the first one stored.</summary>
+    public string DataPath { get; }
+
+    /// <summary>Where the program lies.</summary>
+    public string ProgramPath => _copy ?? Path.GetDirectoryName(Programs.PathOf(Programs.Api))!;
+
+    /// <summary>Where the process listens.</summary>
+    public Uri BaseAddress { get; }
+
+    /// <summary>The running process's number.</summary>
+    public int Id => _process!.Id;
+
+    /// <summary>How much memory the running process keeps resident.</summary>
+    public long ResidentBytes
+    {
+        get
+        {
+            _process!.Refresh();
+            return _process.WorkingSet64;
+        }
+    }
+
+    /// <summary>All it has printed so far.</summary>
+    public string Output
+    {
+        get
+        {
+            lock (_output)
+            {
+                return _output.ToString();
+            }
+        }
+    }
+
+    /// <summary>Starts the api and returns once it is ready.</summary>
+    public static async Task<ApiProcess> StartAsync(CancellationToken cancellationToken, params string[] arguments)
+    {
+        var api = new ApiProcess(Directory.CreateTempSubdirectory("actors-api-").FullName, LoopbackPorts.Next());
+        try
+        {
+            await api.RestartAsync(cancellationToken, arguments);
+            return api;
+        }
+        catch
+        {
+            await api.DisposeAsync();
+            throw;
+        }
+    }
+
+    /// <summary>The same, but it is given no admin token, so that it makes one if there is none.</summary>
+    public static async Task<ApiProcess> StartWithoutTokenAsync(CancellationToken cancellationToken, params string[] arguments)
+    {
+        var api = new ApiProcess(Directory.CreateTempSubdirectory("actors-api-").FullName, LoopbackPorts.Next()) { _makesToken = true };
+        await api.RestartAsync(cancellationToken, arguments);
+        return api;
+    }
+
+    /// <summary>Starts a copy of the program, so that a test may change its files.</summary>
+    public static async Task<ApiProcess> StartCopyAsync(CancellationToken cancellationToken)
+    {
+        var program = Path.GetDirectoryName(Programs.PathOf(Programs.Api))!;
+        var copy = Directory.CreateTempSubdirectory("actors-copy-").FullName;
+        foreach (var file in Directory.EnumerateFiles(program, "*", SearchOption.AllDirectories))
+        {
+            var target = Path.Combine(copy, Path.GetRelativePath(program, file));
+            Directory.CreateDirectory(Path.GetDirectoryName(target)!);
+            File.Copy(file, target);
+        }
+
+        var api = new ApiProcess(Directory.CreateTempSubdirectory("actors-api-").FullName, LoopbackPorts.Next()) { _copy = copy };
+        await api.RestartAsync(cancellationToken);
+        return api;
+    }
+
+    /// <summary>Starts the process again on the same data folder and port.</summary>
+    public async Task RestartAsync(CancellationToken cancellationToken, params string[] arguments)
+    {
+        var start = new ProcessStartInfo(Environment.ProcessPath is { } path && Path.GetFileNameWithoutExtension(path) == "dotnet" ? path : "dotnet")
+        {
+            WorkingDirectory = DataPath,
+            UseShellExecute = false,
+            RedirectStandardOutput = true,
+            RedirectStandardError = true,
+        };
+        string[] all = [Path.Combine(ProgramPath, "Actors.Api.dll"), "--urls", BaseAddress.ToString(), "--Data:Path", DataPath, .. _makesToken ? (string[])[] : ["--Admin:Token", AdminToken], .. arguments];
+        foreach (var argument in all)
+        {
+            start.ArgumentList.Add(argument);
+        }
+
+        _process = new Process { StartInfo = start };
+        _process.OutputDataReceived += (_, line) => Append(line.Data);
+        _process.ErrorDataReceived += (_, line) => Append(line.Data);
+        _process.Start();
+        _process.BeginOutputReadLine();
+        _process.BeginErrorReadLine();
+        await WaitUntilReadyAsync(cancellationToken);
+    }
+
+    /// <summary>Shuts the process down gracefully.</summary>
+    public async Task StopAsync()
+    {
+        await SignalAsync("TERM");
+        await _process!.WaitForExitAsync();
+    }
+
+    /// <summary>kill -9.</summary>
+    public async Task KillAsync()
+    {
+        if (_process is { HasExited: false })
+        {
+            _process.Kill(entireProcessTree: true);
+            await _process.WaitForExitAsync();
+        }
+    }
+
+    /// <summary>The process stops answering and keeps its connections, as a server behind a dead link.</summary>
+    public Task FreezeAsync() => SignalAsync("STOP");
+
+    /// <summary>It goes on where it was frozen.</summary>
+    public Task ThawAsync() => SignalAsync("CONT");
+
+    /// <summary>A client of this process; with the admin token unless told otherwise.</summary>
+    /// <param name="admin">Whether it has that token.</param>
+    /// <param name="isPatient">Whether it repeats what is answered with 503; false to see that answer.</param>
+    public HttpClient CreateClient(bool admin = true, bool isPatient = true)
+    {
+        var client = new HttpClient(isPatient ? new PatientHandler() : new SocketsHttpHandler()) { BaseAddress = BaseAddress };
+        if (admin)
+        {
+            client.DefaultRequestHeaders.Authorization = new AuthenticationHeaderValue("Bearer", AdminToken);
+        }
+
+        return client;
+    }
+
+    /// <summary>A client without a token that comes from another address of this machine, such as 127.0.0.7.</summary>
+    public HttpClient CreateClientFrom(string address) => new(new SocketsHttpHandler
+    {
+        ConnectCallback = async (context, cancellationToken) =>
+        {
+            var socket = new Socket(SocketType.Stream, ProtocolType.Tcp);
+            socket.Bind(new IPEndPoint(IPAddress.Parse(address), 0));
+            await socket.ConnectAsync(context.DnsEndPoint, cancellationToken);
+            return new NetworkStream(socket, ownsSocket: true);
+        },
+    })
+    {
+        BaseAddress = BaseAddress,
+    };
+
+    public async ValueTask DisposeAsync()
+    {
+        await KillAsync();
+        _process?.Dispose();
+        Directory.Delete(DataPath, recursive: true);
+        if (_copy is not null)
+        {
+            Directory.Delete(_copy, recursive: true);
+        }
+    }
+
+    private async Task SignalAsync(string signal)
+    {
+        using var kill = Process.Start("kill", [$"-{signal}", _process!.Id.ToString(CultureInfo.InvariantCulture)]);
+        await kill.WaitForExitAsync();
+    }
+
+    private async Task WaitUntilReadyAsync(CancellationToken cancellationToken)
+    {
+        using var timeout = CancellationTokenSource.CreateLinkedTokenSource(cancellationToken);
+        timeout.CancelAfter(StartTimeout);
+        using var client = CreateClient(admin: false, isPatient: false);
+        while (true)
+        {
+            try
+            {
+                using var answer = await client.GetAsync(new Uri("/readyz", UriKind.Relative), timeout.Token);
+                if (answer.IsSuccessStatusCode)
+                {
+                    return;
+                }
+            }
+            catch (HttpRequestException) when (_process is { HasExited: false })
+            {
+                // not listening yet
+            }
+            catch (HttpRequestException failure)
+            {
+                throw new InvalidOperationException($"The api ended with code {_process?.ExitCode} before it was ready. It printed:\n{Output}", failure);
+            }
+            catch (OperationCanceledException failure)
+            {
+                throw new TimeoutException($"The api was not ready in {StartTimeout}. It printed:\n{Output}", failure);
+            }
+
+            await Task.Delay(TimeSpan.FromMilliseconds(50), TimeProvider.System, timeout.Token);
+        }
+    }
+
+    private void Append(string? line)
+    {
+        lock (_output)
+        {
+            _output.AppendLine(line);
+        }
+    }
+}

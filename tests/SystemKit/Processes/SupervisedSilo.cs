@@ -1,0 +1,93 @@
+namespace Actors.SystemKit;
+
+/// <summary>A silo that is started again when it ends by itself, as systemd does it; one that a test ends is not.</summary>
+/// <param name="start">Starts a process, and returns once it holds grains.</param>
+public sealed class SupervisedSilo(Func<CancellationToken, Task<SiloProcess>> start) : IAsyncDisposable
+{
+    private static readonly TimeSpan s_pause = TimeSpan.FromSeconds(1);
+
+    private readonly SemaphoreSlim _turn = new(1);
+    private SiloProcess? _process;
+    private volatile bool _isOver;
+    private string _earlier = "";
+
+    /// <summary>What all its processes have printed.</summary>
+    public string Output => _earlier + Process.Output;
+
+    /// <summary>The process of the moment.</summary>
+    public SiloProcess Process => _process ?? throw new InvalidOperationException("The silo was never started.");
+
+    /// <summary>Starts a process in the stead of the one that was there.</summary>
+    public Task StartAsync(CancellationToken cancellationToken) => ReplaceAsync(_process, cancellationToken);
+
+    public async ValueTask DisposeAsync()
+    {
+        _isOver = true;
+        if (_process is { } process)
+        {
+            await process.DisposeAsync();
+        }
+    }
+
+    /// <summary>Unless somebody else has replaced it meanwhile.</summary>
+    private async Task ReplaceAsync(SiloProcess? before, CancellationToken cancellationToken)
+    {
+        await _turn.WaitAsync(cancellationToken);
+        try
+        {
+            if (_isOver || _process != before)
+            {
+                return;
+            }
+
+            if (before is not null)
+            {
+                await before.KillAsync();
+            }
+
+            var next = await TryAsync(cancellationToken);
+            _process = next;
+            if (before is not null)
+            {
+                _earlier += before.Output;
+                await before.DisposeAsync();
+            }
+
+            if (_isOver)
+            {
+                await next.DisposeAsync();
+                return;
+            }
+
+            _ = SuperviseAsync(next);
+        }
+        finally
+        {
+            _turn.Release();
+        }
+    }
+
+    private async Task<SiloProcess> TryAsync(CancellationToken cancellationToken)
+    {
+        while (true)
+        {
+            try
+            {
+                return await start(cancellationToken);
+            }
+            catch (InvalidOperationException) when (!_isOver)
+            {
+                // it ended before it held grains
+                await Task.Delay(s_pause, TimeProvider.System, cancellationToken);
+            }
+        }
+    }
+
+    private async Task SuperviseAsync(SiloProcess process)
+    {
+        if (await process.EndsByItselfAsync())
+        {
+            await ReplaceAsync(process, CancellationToken.None);
+        }
+    }
+}
