@@ -1,8 +1,9 @@
 #!/usr/bin/env bash
-# Makes the files of a release in artifacts/release: an archive for each platform, SHA256SUMS and NOTES.md.
+# Makes the files of a release in artifacts/release: for each platform an archive and its CycloneDX bill of
+# materials, then SHA256SUMS and NOTES.md.
 #   deploy/release.sh              linux-x64 and linux-arm64
 #   deploy/release.sh linux-x64    only this one
-# An archive holds both programs, Actors.Api and Actors.Silo, and needs no .NET where it is unpacked.
+# An archive holds both programs, Actors.Api and Actors.Silo, and the third-party notices. It needs no .NET.
 set -euo pipefail
 cd "$(dirname "$0")/.."
 
@@ -25,13 +26,17 @@ notes=$(awk -v section="$section" '/^## / { inside = $2 == section; next } insid
 
 out=artifacts/release
 rm -rf "$out" && mkdir -p "$out"
+dotnet tool restore >/dev/null
+npm ci --prefix deploy/notices --silent
 for platform; do
     name=actors-$version-$platform
     echo "building $name"
     dotnet publish api -r "$platform" --self-contained -o "$out/$name" -v q --nologo \
         -p:ContinuousIntegrationBuild=true -p:RestoreLockedMode=true -p:RunAnalyzers=false
     rm -f "$out/$name"/Actors.*.xml
-    cp -r LICENSE README.md CHANGELOG.md docs "$out/$name"
+    node deploy/notices/generate.mjs "$out/$name" "$version"
+    cp "$out/$name/sbom.cdx.json" "$out/$name.cdx.json"
+    cp -r LICENSE SECURITY.md README.md CHANGELOG.md docs "$out/$name"
     cp -r --parents deploy/README.md deploy/systemd deploy/kiosk "$out/$name"
     tar -C "$out" --sort=name --owner=0 --group=0 --numeric-owner --mode=u+w,go-w,a+rX -czf "$out/$name.tar.gz" "$name"
     rm -r "${out:?}/$name"
@@ -39,4 +44,4 @@ done
 
 echo "$notes" >"$out/NOTES.md"
 cd "$out"
-sha256sum -- *.tar.gz | tee SHA256SUMS
+sha256sum -- *.tar.gz *.cdx.json | tee SHA256SUMS
