@@ -1,0 +1,49 @@
+// Repeats the failures of a CI run, prints "N passed, N failed", and fails unless everything passed.
+//   node .ci/summary.mjs <results folder> <test project ...>
+// A skipped test, a failed step and a project without results all count as failures.
+import { readdirSync, readFileSync } from 'node:fs';
+import { join } from 'node:path';
+
+const [folder, ...projects] = process.argv.slice(2);
+const read = (name) => readFileSync(join(folder, name), 'utf8');
+const reports = readdirSync(folder)
+  .filter((name) => name.endsWith('.trx'))
+  .map(read);
+
+let passed = 0;
+const failures = [];
+for (const project of projects) {
+  const report = reports.find((text) => text.toLowerCase().includes(`actors.${project}.tests.dll`.toLowerCase()));
+  const results = parseResults(report ?? '');
+  const notPassed = results.filter(({ outcome }) => outcome !== 'Passed');
+  console.log(`${project}.Tests: ${results.length - notPassed.length} of ${results.length}`);
+  passed += results.length - notPassed.length;
+  failures.push(...notPassed.map(({ name, outcome, message }) => `${name} (${outcome})\n${message}`));
+  if (results.length === 0) failures.push(`${project}.Tests ran no test`);
+}
+
+const failedSteps = read('failed-steps').split('\n').filter(Boolean);
+for (const failure of [...failures, ...failedSteps.map((step) => `step "${step}"`)]) {
+  console.log(`FAILED: ${failure.split('\n').slice(0, 7).join('\n    ')}`);
+}
+
+// A failed test also fails its step, so steps count only if no test explains them.
+const failed = failures.length || failedSteps.length;
+console.log(`${passed} passed, ${failed} failed`);
+process.exitCode = failed === 0 ? 0 : 1;
+
+function parseResults(trx) {
+  return trx
+    .split('<UnitTestResult ')
+    .slice(1)
+    .map((result) => ({
+      name: decode(/testName="([^"]*)"/.exec(result)[1]),
+      outcome: /outcome="(\w+)"/.exec(result)[1],
+      message: decode(/<Message>(.*?)<\/Message>/s.exec(result)?.[1] ?? ''),
+    }));
+}
+
+function decode(xml) {
+  const entities = { lt: '<', gt: '>', amp: '&', quot: '"', apos: "'" };
+  return xml.replace(/&(\w+);/g, (entity, name) => entities[name] ?? entity);
+}

@@ -1,0 +1,63 @@
+name: CI
+
+on:
+  push:
+    branches: [main]
+  pull_request:
+
+permissions:
+  contents: read
+
+concurrency:
+  group: ${{ github.workflow }}-${{ github.ref }}
+  cancel-in-progress: true
+
+jobs:
+  test:
+    strategy:
+      fail-fast: false
+      matrix:
+        os: [ubuntu-latest, macos-latest, windows-latest]
+    runs-on: ${{ matrix.os }}
+    timeout-minutes: 30
+    steps:
+      - uses: actions/checkout@v5
+        with:
+          persist-credentials: false
+      - uses: actions/setup-dotnet@v5
+        with:
+          global-json-file: global.json
+      - uses: actions/setup-node@v5
+        with:
+          node-version: 22
+      - run: dotnet test
+
+  system:
+    runs-on: ubuntu-latest
+    timeout-minutes: 60
+    # The system tests use Debian's packages; Ubuntu ships its browsers only as snaps. Network namespaces and the
+    # converter's sandbox need a privileged container, and --init reaps the processes that the tests kill.
+    container:
+      image: debian:12
+      options: --privileged --init --shm-size 2g
+    steps:
+      - name: Install what the actions and .NET need
+        run: |
+          apt-get update
+          apt-get install --yes --no-install-recommends ca-certificates curl git libicu72 procps tzdata
+      - uses: actions/checkout@v5
+        with:
+          persist-credentials: false
+      - uses: actions/setup-dotnet@v5
+        with:
+          global-json-file: global.json
+      - uses: actions/setup-node@v5
+        with:
+          node-version: 22
+      - run: git config --global --add safe.directory "$GITHUB_WORKSPACE"
+      - run: .ci/run
+      - uses: actions/upload-artifact@v4
+        if: failure()
+        with:
+          name: test-results
+          path: artifacts/test-results

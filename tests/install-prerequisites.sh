@@ -1,0 +1,61 @@
+#!/usr/bin/env bash
+# Lists the Debian packages that a level of tests needs and this machine lacks, and installs them if you agree.
+#   tests/install-prerequisites.sh [system|deployment] [--yes]
+# The default level is system; deployment includes it. dotnet test needs none of these packages.
+set -euo pipefail
+
+level=system
+confirmed=false
+for argument; do
+    case $argument in
+    system | deployment) level=$argument ;;
+    --yes) confirmed=true ;;
+    *)
+        echo "Unknown argument '$argument'. Usage: $0 [system|deployment] [--yes]" >&2
+        exit 2
+        ;;
+    esac
+done
+
+is_installed() {
+    if [[ $1 == /* ]]; then
+        compgen -G "$1" >/dev/null
+    else
+        command -v "$1" >/dev/null
+    fi
+}
+
+missing=()
+while read -r row_level name probe packages; do
+    if [[ $row_level == system || $row_level == "$level" ]] && ! is_installed "$probe"; then
+        [ ${#missing[@]} -gt 0 ] || echo "The $level tests need these packages:"
+        printf '  %-12s %s\n' "$name" "$packages"
+        read -ra names <<<"$packages"
+        missing+=("${names[@]}")
+    fi
+done <"$(dirname "$0")/prerequisites.txt"
+
+if [ ${#missing[@]} = 0 ]; then
+    echo "Everything that the $level tests need is installed."
+    exit 0
+fi
+
+if ! command -v apt-get >/dev/null; then
+    echo "This script can install packages only on Debian. Install the equivalents yourself." >&2
+    exit 1
+fi
+
+if ! $confirmed; then
+    echo "Debian starts the servers among them as services. The tests start their own, so you can disable those."
+    read -rp "Install them? [y/N] " answer || answer=
+    if [[ $answer != [yY]* ]]; then
+        echo "Nothing was installed. To install without being asked, add --yes." >&2
+        exit 1
+    fi
+fi
+
+apt=(env DEBIAN_FRONTEND=noninteractive apt-get -qq -o DPkg::Lock::Timeout=300)
+[ "$(id -u)" = 0 ] || apt=(sudo "${apt[@]}")
+"${apt[@]}" update
+"${apt[@]}" install --yes --no-install-recommends "${missing[@]}" >/dev/null
+echo "Installed ${#missing[@]} packages."
