@@ -29,8 +29,14 @@ internal static class Schema
     public static void Upgrade(string file, string scripts)
     {
         using var turn = WaitForTurn(Path.Combine(Path.GetDirectoryName(file)!, "schema.lock"));
-        // SQLite gives its -wal and -shm files the rights of the database file
-        OwnerFile.Open(file, FileShare.ReadWrite).Dispose();
+        // An existing file is left to SQLite: closing another handle releases this process's POSIX locks on it,
+        // and on macOS the flock that FileStream takes conflicts with those locks.
+        if (!File.Exists(file))
+        {
+            // SQLite gives its -wal and -shm files the rights of the database file
+            OwnerFile.Open(file, FileShare.ReadWrite).Dispose();
+        }
+
         var connection = new SqliteConnectionStringBuilder { DataSource = file, Pooling = false }.ToString();
         try
         {
