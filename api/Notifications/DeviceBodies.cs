@@ -112,7 +112,7 @@ public sealed record QuietBody(
     private const string HourWords = "{0} must be a time of the day, such as 22:00.";
 
     public IEnumerable<ValidationResult> Validate(ValidationContext validationContext) =>
-        TimeZoneInfo.TryFindSystemTimeZoneById(TimeZone, out _) ? [] : [new ValidationResult("timeZone must be a name such as Europe/Paris.", [nameof(TimeZone)])];
+        TimeZones.TryFind(TimeZone, out _) ? [] : [new ValidationResult("timeZone must be a name such as Europe/Paris.", [nameof(TimeZone)])];
 
     internal static QuietBody? Of(QuietHours? quiet) => quiet is null ? null : new(Clock(quiet.From), Clock(quiet.To), quiet.TimeZone);
 

@@ -193,7 +193,7 @@ internal static class Quiet
     /// <summary>When the quiet hours end that a time lies in; the time itself when it lies in none.</summary>
     public static DateTimeOffset EndAt(QuietHours? quiet, DateTimeOffset time)
     {
-        if (quiet is null || quiet.From == quiet.To || !TimeZoneInfo.TryFindSystemTimeZoneById(quiet.TimeZone, out var zone))
+        if (quiet is null || quiet.From == quiet.To || !TimeZones.TryFind(quiet.TimeZone, out var zone))
         {
             return time;
         }

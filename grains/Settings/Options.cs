@@ -157,7 +157,7 @@ internal sealed class PublicOptions : ISettings
     [AlsoNamed("Permits:TimeZone", "Bbb:TimeZone"), NotSecret]
     public string TimeZone { get; set; } = "Europe/Paris";
 
-    internal TimeZoneInfo Zone => TimeZoneInfo.FindSystemTimeZoneById(TimeZone);
+    internal TimeZoneInfo Zone => TimeZones.Find(TimeZone);
 
     public IEnumerable<string> Problems()
     {
@@ -166,7 +166,7 @@ internal sealed class PublicOptions : ISettings
             yield return "Public:Url must be a scheme and a host only, such as https://actors.example.org.";
         }
 
-        if (!TimeZoneInfo.TryFindSystemTimeZoneById(TimeZone, out _))
+        if (!TimeZones.TryFind(TimeZone, out _))
         {
             yield return $"Public:TimeZone is '{TimeZone}', but this machine knows no such time zone; a name is Europe/Paris.";
         }

@@ -10,7 +10,7 @@ public sealed class PermitApi : ApiFactory
     public HttpClient Staff => _staff ??= CreateClientWith();
 
     /// <summary>Today by the clocks of Paris.</summary>
-    public static DateOnly Today => DateOnly.FromDateTime(TimeZoneInfo.ConvertTime(TimeProvider.System.GetUtcNow(), TimeZoneInfo.FindSystemTimeZoneById("Europe/Paris")).DateTime);
+    public static DateOnly Today => DateOnly.FromDateTime(TimeZoneInfo.ConvertTime(TimeProvider.System.GetUtcNow(), TimeZones.Find("Europe/Paris")).DateTime);
 
     /// <summary>Puts a dossier in.</summary>
     public async Task<JsonNode> PutAsync(SampleDossier dossier)

@@ -13,7 +13,7 @@ internal static class Rules
     public static DateTimeOffset Paris(string time)
     {
         var local = DateTime.Parse(time, System.Globalization.CultureInfo.InvariantCulture);
-        return new DateTimeOffset(local, TimeZoneInfo.FindSystemTimeZoneById("Europe/Paris").GetUtcOffset(local));
+        return new DateTimeOffset(local, TimeZones.Find("Europe/Paris").GetUtcOffset(local));
     }
 
     private static IOptions<PermitOptions> Options(Action<PermitOptions>? configure)
