@@ -2,29 +2,80 @@ using System.Net.Sockets;
 
 namespace Actors.TestKit;
 
-/// <summary>Ports of this machine for servers that are started again on the same one.</summary>
+/// <summary>Ports for servers that restart, or whose address is needed before they start. Other servers listen on port 0.</summary>
+/// <remarks>
+/// A process reserves a block of ports by listening on the first one until it exits, and returns each of the others once.
+/// So no two tests get the same port, even in different test processes or while a server is stopped.
+/// </remarks>
 public static class LoopbackPorts
 {
-    // Below those that outgoing connections get, which would take the port while its server is down.
+    // Below the ephemeral ports of every system, and below those that Orleans.TestingHost probes (from 22,300).
     private const int Lowest = 12_000;
-    private const int Highest = 32_000;
+    private const int Blocks = 100;
+    private const int BlockSize = 100;
 
-    /// <summary>One that nobody uses.</summary>
+    private static readonly Lock s_gate = new();
+    private static readonly List<Socket> s_reservations = [];
+    private static readonly Queue<int> s_unused = new();
+
     public static int Next()
     {
-        while (true)
+        lock (s_gate)
         {
-            var port = Random.Shared.Next(Lowest, Highest);
-            try
+            while (true)
             {
-                using var listener = new TcpListener(IPAddress.Loopback, port);
-                listener.Start();
-                return port;
+                if (s_unused.Count == 0)
+                {
+                    ReserveBlock();
+                }
+
+                var port = s_unused.Dequeue();
+                // The probe does not listen: a child process that starts now would briefly inherit the listener.
+                using var probe = TryBind(port, listen: false);
+                if (probe is not null)
+                {
+                    return port;
+                }
             }
-            catch (SocketException)
+        }
+    }
+
+    private static void ReserveBlock()
+    {
+        foreach (var first in Enumerable.Range(0, Blocks).Select(block => Lowest + (block * BlockSize)).Shuffle())
+        {
+            if (TryBind(first, listen: true) is { } reservation)
             {
-                // In use.
+                s_reservations.Add(reservation);
+                foreach (var port in Enumerable.Range(first + 1, BlockSize - 1))
+                {
+                    s_unused.Enqueue(port);
+                }
+
+                return;
             }
+        }
+
+        throw new InvalidOperationException("All blocks of test ports are in use.");
+    }
+
+    private static Socket? TryBind(int port, bool listen)
+    {
+        var socket = new Socket(AddressFamily.InterNetwork, SocketType.Stream, ProtocolType.Tcp);
+        try
+        {
+            socket.Bind(new IPEndPoint(IPAddress.Loopback, port));
+            if (listen)
+            {
+                socket.Listen();
+            }
+
+            return socket;
+        }
+        catch (SocketException)
+        {
+            socket.Dispose();
+            return null;
         }
     }
 }

@@ -3,18 +3,54 @@ using Microsoft.Extensions.DependencyInjection;
 
 namespace Actors.TestKit;
 
-/// <summary>Embedded databases for tests, each on its own; their folder goes with the process.</summary>
+/// <summary>SQLite databases for tests. They are copies of one migrated database, because migrating takes longer than most tests.</summary>
 public static class TestStorage
 {
-    private static readonly Lazy<DirectoryInfo> s_folder = new(() =>
-    {
-        var folder = Directory.CreateTempSubdirectory("actors-tests-");
-        AppDomain.CurrentDomain.ProcessExit += (_, _) => folder.Delete(recursive: true);
-        return folder;
-    });
+    private static readonly ConcurrentBag<ServiceProvider> s_opened = [];
+    private static readonly Lazy<string> s_root = new(CreateRoot);
+    private static readonly Lazy<string> s_template = new(CreateTemplate);
 
-    /// <summary>A store in a new database.</summary>
+    /// <summary>Returns a store in a new database, which is deleted when the process exits.</summary>
     public static T Open<T>()
-        where T : notnull =>
-        new ServiceCollection().AddLogging().AddSqliteStorage(Path.Combine(s_folder.Value.FullName, Guid.NewGuid().ToString())).BuildServiceProvider().GetRequiredService<T>();
+        where T : notnull
+    {
+        var folder = Path.Combine(s_root.Value, Guid.NewGuid().ToString());
+        CopyEmptyDatabase(folder);
+        var services = new ServiceCollection().AddLogging().AddSqliteStorage(folder, exclusive: false).BuildServiceProvider();
+        s_opened.Add(services);
+        return services.GetRequiredService<T>();
+    }
+
+    /// <summary>Puts empty databases with the current schema into a data folder.</summary>
+    public static void CopyEmptyDatabase(string folder)
+    {
+        OwnerFile.MakeFolder(folder);
+        foreach (var name in (string[])[SqliteDatabase.TablesName, SqliteDatabase.StateName])
+        {
+            File.Copy(Path.Combine(s_template.Value, name), Path.Combine(folder, name));
+        }
+    }
+
+    private static string CreateTemplate()
+    {
+        var folder = Path.Combine(s_root.Value, "template");
+        SqliteDatabase.Open(folder).Dispose();
+        return folder;
+    }
+
+    private static string CreateRoot()
+    {
+        var root = Directory.CreateTempSubdirectory("actors-tests-");
+        AppDomain.CurrentDomain.ProcessExit += (_, _) =>
+        {
+            // Windows cannot delete open files.
+            foreach (var services in s_opened)
+            {
+                services.Dispose();
+            }
+
+            root.Delete(recursive: true);
+        };
+        return root.FullName;
+    }
 }

@@ -14,7 +14,7 @@ public sealed class MarkdownFile
     /// <param name="name">Its path, seen from the repository.</param>
     public MarkdownFile(string name)
     {
-        var text = File.ReadAllText(Repository.PathOf(name));
+        var text = File.ReadAllText(Repository.PathOf(name)).ReplaceLineEndings("\n");
         (Name, Syntax) = (name, Markdown.Parse(text, s_pipeline));
         var headings = ImmutableList<(int Level, string Title)>.Empty;
         foreach (var block in Syntax.Descendants<LeafBlock>())
@@ -42,7 +42,8 @@ public sealed class MarkdownFile
 
     public static IEnumerable<MarkdownFile> Below(string folder) =>
         Directory.EnumerateFiles(Repository.PathOf(folder), "*.md", SearchOption.AllDirectories)
-            .Select(path => Path.GetRelativePath(Repository.Root, path)).Where(name => !name.Contains("node_modules", StringComparison.Ordinal))
+            .Select(path => Path.GetRelativePath(Repository.Root, path).Replace(Path.DirectorySeparatorChar, '/'))
+            .Where(name => !name.Contains("node_modules", StringComparison.Ordinal))
             .Order(StringComparer.Ordinal).Select(name => new MarkdownFile(name));
 }
 

@@ -1,21 +1,21 @@
-using System.Diagnostics;
 using System.Security.Cryptography;
 using System.Security.Cryptography.X509Certificates;
+using System.Threading.Channels;
 
 namespace Actors.TestKit;
 
-/// <summary>A real SMTP server (npm smtp-server) in a process of its own.</summary>
+/// <summary>A real SMTP server (npm smtp-server) on a port of its own.</summary>
 public sealed class MailServer : IAsyncDisposable
 {
-    private readonly Process _process;
+    private const string ServerAuthentication = "1.3.6.1.5.5.7.3.1";
 
-    private MailServer(Process process, int port)
-    {
-        _process = process;
-        Port = port;
-    }
+    private readonly Guid _id = Guid.NewGuid();
+    private readonly ChannelReader<JsonNode> _messages;
+    private bool _isStopped;
 
-    public int Port { get; }
+    private MailServer(JsonObject settings) => _messages = MailServerHost.Shared.Start(_id, settings);
+
+    public int Port { get; private set; }
 
     /// <summary>Starts it with a certificate for 127.0.0.1 that the authority in this file signed.</summary>
     public static async Task<MailServer> StartAsync(string? authorityFile = null, object? settings = null)
@@ -26,22 +26,28 @@ public sealed class MailServer : IAsyncDisposable
             AddCertificate(json, authorityFile);
         }
 
-        var process = Node.Start("tests/node/mail-server.mjs", json.ToJsonString());
-        var first = await process.StandardOutput.ReadLineAsync()
-            ?? throw new InvalidOperationException(await process.StandardError.ReadToEndAsync());
-        return new MailServer(process, (int)JsonNode.Parse(first)!["port"]!);
+        var server = new MailServer(json);
+        server.Port = (int)(await server.ReadAsync())["port"]!;
+        return server;
     }
 
     /// <summary>The next mail that it took.</summary>
-    public async Task<JsonNode> NextMailAsync() =>
-        JsonNode.Parse((await _process.StandardOutput.ReadLineAsync().WaitAsync(TimeSpan.FromMinutes(2)))!)!;
+    public Task<JsonNode> NextMailAsync() => ReadAsync();
 
     public async ValueTask DisposeAsync()
     {
-        _process.Kill();
-        await _process.WaitForExitAsync(CancellationToken.None);
-        _process.Dispose();
+        if (_isStopped)
+        {
+            return;
+        }
+
+        _isStopped = true;
+        MailServerHost.Shared.Stop(_id);
+        // The messages end when the port is closed.
+        await _messages.ReadAllAsync().CountAsync().AsTask().WaitAsync(Poll.Timeout, TimeProvider.System);
     }
+
+    private Task<JsonNode> ReadAsync() => _messages.ReadAsync().AsTask().WaitAsync(Poll.Timeout, TimeProvider.System);
 
     private static void AddCertificate(JsonObject settings, string authorityFile)
     {
@@ -55,6 +61,8 @@ public sealed class MailServer : IAsyncDisposable
         var names = new SubjectAlternativeNameBuilder();
         names.AddIpAddress(IPAddress.Loopback);
         server.CertificateExtensions.Add(names.Build());
+        // macOS requires this of a TLS server certificate.
+        server.CertificateExtensions.Add(new X509EnhancedKeyUsageExtension([new Oid(ServerAuthentication)], critical: false));
         using var issued = server.Create(root, now.AddDays(-1), now.AddHours(23), [1, 2, 3, 4]);
         File.WriteAllText(authorityFile, root.ExportCertificatePem());
         settings["key"] = key.ExportPkcs8PrivateKeyPem();

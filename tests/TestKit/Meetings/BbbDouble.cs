@@ -45,7 +45,7 @@ public sealed class BbbDouble : IAsyncDisposable
     public async Task StartAgainAsync()
     {
         _conferences.Clear();
-        _app = WebApplication.CreateSlimBuilder([$"--urls=http://127.0.0.1:{_port}", "--Logging:LogLevel:Default=None"]).Build();
+        _app = LoopbackServer.Create(_port);
         _app.Map("/bigbluebutton/api/{call}", AnswerAsync);
         _app.Map("/bigbluebutton/api", VersionAsync);
         await _app.StartAsync();

@@ -17,6 +17,8 @@ public sealed class PushServiceDouble : IAsyncDisposable
     /// <summary>A name that its certificate has beside 127.0.0.1.</summary>
     public const string Host = "push.example.test";
 
+    private const string ServerAuthentication = "1.3.6.1.5.5.7.3.1";
+
     private readonly ConcurrentDictionary<string, PushDevice> _devices = new(StringComparer.Ordinal);
     private readonly Channel<PushedMessage> _accepted = Channel.CreateUnbounded<PushedMessage>();
     private readonly PushTransport _transport;
@@ -58,14 +60,7 @@ public sealed class PushServiceDouble : IAsyncDisposable
     /// <summary>Starts it again on the same port; subscriptions stay.</summary>
     public async Task StartAgainAsync()
     {
-        var builder = WebApplication.CreateSlimBuilder(["--Logging:LogLevel:Default=None"]);
-        builder.WebHost.UseKestrelHttpsConfiguration().ConfigureKestrel(kestrel =>
-        {
-            // on a busy machine these limits would end a connection with all its requests
-            kestrel.Limits.MinRequestBodyDataRate = kestrel.Limits.MinResponseDataRate = null;
-            kestrel.Listen(IPAddress.Loopback, Port, Listen);
-        });
-        _app = builder.Build();
+        _app = LoopbackServer.Create(Port, Listen);
         _app.MapPost("/push/{id}", TakeAsync);
         await _app.StartAsync();
     }
@@ -119,8 +114,11 @@ public sealed class PushServiceDouble : IAsyncDisposable
         names.AddDnsName(Host);
         names.AddIpAddress(IPAddress.Loopback);
         request.CertificateExtensions.Add(names.Build());
+        request.CertificateExtensions.Add(new X509EnhancedKeyUsageExtension([new Oid(ServerAuthentication)], critical: false));
         var now = TimeProvider.System.GetUtcNow();
-        return request.CreateSelfSigned(now.AddDays(-1), now.AddDays(1));
+        using var certificate = request.CreateSelfSigned(now.AddDays(-1), now.AddDays(1));
+        // TLS on Windows cannot use an ephemeral key.
+        return X509CertificateLoader.LoadPkcs12(certificate.Export(X509ContentType.Pkcs12), password: null);
     }
 
     private void Listen(ListenOptions listen)

@@ -12,12 +12,11 @@ public sealed class KintoDouble : IAsyncDisposable
     private readonly Lock _lock = new();
     private readonly Dictionary<string, (long Modified, string Json)> _records = new(StringComparer.Ordinal);
     private readonly List<string> _requests = [];
-    private readonly int _port = LoopbackPorts.Next();
-    private WebApplication? _app;
+    private readonly WebApplication _app = LoopbackServer.Create();
     private long _modified;
 
     /// <summary>The address of its collections, as an operator writes it.</summary>
-    public Uri Address => new($"http://127.0.0.1:{_port}/v1/buckets/ds_collector/collections");
+    public Uri Address => new($"{_app.Urls.Single()}/v1/buckets/ds_collector/collections");
 
     /// <summary>Answers in its place when it returns true; told how many requests came before.</summary>
     public Func<int, HttpContext, Task<bool>> Fault { get; set; } = (_, _) => Task.FromResult(false);
@@ -38,7 +37,6 @@ public sealed class KintoDouble : IAsyncDisposable
     public static async Task<KintoDouble> StartAsync()
     {
         var server = new KintoDouble();
-        server._app = WebApplication.CreateSlimBuilder([$"--urls=http://127.0.0.1:{server._port}", "--Logging:LogLevel:Default=None"]).Build();
         server._app.MapGet("/v1/buckets/ds_collector/collections/dossiers/records", server.AnswerAsync);
         await server._app.StartAsync();
         return server;
@@ -65,13 +63,7 @@ public sealed class KintoDouble : IAsyncDisposable
     }
 
     /// <inheritdoc/>
-    public async ValueTask DisposeAsync()
-    {
-        if (_app is not null)
-        {
-            await _app.DisposeAsync();
-        }
-    }
+    public ValueTask DisposeAsync() => _app.DisposeAsync();
 
     private async Task AnswerAsync(HttpContext http)
     {

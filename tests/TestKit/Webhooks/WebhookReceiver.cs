@@ -9,8 +9,7 @@ namespace Actors.TestKit;
 public sealed class WebhookReceiver : IAsyncDisposable
 {
     private readonly Channel<WebhookPost> _posts = Channel.CreateUnbounded<WebhookPost>();
-    private readonly WebApplication _app =
-        WebApplication.CreateSlimBuilder([$"--urls=http://127.0.0.1:{LoopbackPorts.Next()}", "--Logging:LogLevel:Default=None"]).Build();
+    private readonly WebApplication _app = LoopbackServer.Create();
 
     public string Url => $"{_app.Urls.Single()}/in";
 

@@ -4,7 +4,7 @@ using Microsoft.AspNetCore.Http;
 
 namespace Actors.Unit.Tests.Notifications;
 
-public sealed class PushSenderTests
+public sealed class PushSenderTests(PushReader reader) : IClassFixture<PushReader>
 {
     private static CancellationToken Cancel => TestContext.Current.CancellationToken;
 
@@ -21,7 +21,6 @@ public sealed class PushSenderTests
     public async Task Send_OfAnyLength_IsReadByABrowserThatIsNotOurs(int length)
     {
         await using var plant = await PushPlant.StartAsync();
-        await using var reader = new PushReader();
         var device = plant.Service.Subscribe();
         // printable, since the double reads text
         var payload = RandomNumberGenerator.GetItems("abcdefghijklmnopqrstuvwxyz0123456789"u8, length);
@@ -248,9 +247,9 @@ public sealed class PushSenderTests
     public async Task Send_ToWhatSpeaksNoHttp_IsToBeRepeated()
     {
         await using var plant = await PushPlant.StartAsync();
-        var port = LoopbackPorts.Next();
-        using var listener = new TcpListener(IPAddress.Loopback, port);
+        using var listener = new TcpListener(IPAddress.Loopback, 0);
         listener.Start();
+        var port = ((IPEndPoint)listener.LocalEndpoint).Port;
         var speaking = SpeakAsync();
 
         var answer = await plant.SendAsync(plant.Message() with { Endpoint = new Uri(string.Create(CultureInfo.InvariantCulture, $"http://127.0.0.1:{port}/push/secret")) });

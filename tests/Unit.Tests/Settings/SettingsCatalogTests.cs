@@ -107,10 +107,13 @@ public sealed class SettingsCatalogTests
     [Fact]
     public void Read_EnvironmentOfOthers_IsNotJudged()
     {
-        Environment.SetEnvironmentVariable("SAMPLE_UNIT__NUMBR", "1");
-        Environment.SetEnvironmentVariable("SAMPLE", "/var/mail/me");
-        var configuration = new ConfigurationBuilder().AddEnvironmentVariables().Build();
+        // The prefix, which the provider strips, keeps these variables from other tests and theirs from this one.
+        var prefix = $"T{Guid.NewGuid():N}_";
+        Environment.SetEnvironmentVariable(prefix + "SAMPLE_UNIT__NUMBR", "1");
+        Environment.SetEnvironmentVariable(prefix + "SAMPLE", "/var/mail/me");
+        var configuration = new ConfigurationBuilder().AddEnvironmentVariables(prefix).Build();
 
+        Assert.Equal("1", configuration["Sample_Unit:Numbr"]);
         Assert.Empty(Catalog.Read(configuration, new ServiceCollection()));
     }
 
