@@ -50,5 +50,3 @@ public abstract class AuditLogConformance<THarness> : StorageConformance<THarnes
 }
 
 public sealed class SqliteAuditLogTests : AuditLogConformance<SqliteHarness>;
-
-public sealed class PostgresAuditLogTests : AuditLogConformance<PostgresHarness>;

@@ -29,5 +29,3 @@ public abstract class ExpiredFilesConformance<THarness> : StorageConformance<THa
 }
 
 public sealed class SqliteExpiredFilesTests : ExpiredFilesConformance<SqliteHarness>;
-
-public sealed class PostgresExpiredFilesTests : ExpiredFilesConformance<PostgresHarness>;

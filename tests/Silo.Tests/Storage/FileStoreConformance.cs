@@ -71,5 +71,3 @@ public abstract class FileStoreConformance<THarness> : StorageConformance<THarne
 }
 
 public sealed class FolderFileStoreTests : FileStoreConformance<SqliteHarness>;
-
-public sealed class PostgresFileStoreTests : FileStoreConformance<PostgresHarness>;

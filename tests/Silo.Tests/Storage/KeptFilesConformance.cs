@@ -56,5 +56,3 @@ public abstract class KeptFilesConformance<THarness> : StorageConformance<THarne
 }
 
 public sealed class SqliteKeptFilesTests : KeptFilesConformance<SqliteHarness>;
-
-public sealed class PostgresKeptFilesTests : KeptFilesConformance<PostgresHarness>;

@@ -56,5 +56,3 @@ public abstract class MailCodeStoreConformance<THarness> : StorageConformance<TH
 }
 
 public sealed class SqliteMailCodeStoreTests : MailCodeStoreConformance<SqliteHarness>;
-
-public sealed class PostgresMailCodeStoreTests : MailCodeStoreConformance<PostgresHarness>;

@@ -91,5 +91,3 @@ public abstract class MailStoreConformance<THarness> : StorageConformance<THarne
 }
 
 public sealed class SqliteMailStoreTests : MailStoreConformance<SqliteHarness>;
-
-public sealed class PostgresMailStoreTests : MailStoreConformance<PostgresHarness>;

@@ -51,5 +51,3 @@ public abstract class MeetingStoresConformance<THarness> : StorageConformance<TH
 }
 
 public sealed class SqliteMeetingStoresTests : MeetingStoresConformance<SqliteHarness>;
-
-public sealed class PostgresMeetingStoresTests : MeetingStoresConformance<PostgresHarness>;

@@ -106,5 +106,3 @@ public abstract class MemberDirectoryConformance<THarness> : StorageConformance<
 }
 
 public sealed class SqliteMemberDirectoryTests : MemberDirectoryConformance<SqliteHarness>;
-
-public sealed class PostgresMemberDirectoryTests : MemberDirectoryConformance<PostgresHarness>;

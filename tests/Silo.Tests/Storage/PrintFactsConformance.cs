@@ -23,7 +23,7 @@ public abstract class PrintFactsConformance<THarness> : StorageConformance<THarn
     public async Task Month_OfAMember_HasItsOwnPrintsAndGrants()
     {
         var quotas = Storage.Service<QuotaStore>();
-        var paris = TimeZoneInfo.FindSystemTimeZoneById("Europe/Paris");
+        var paris = TimeZones.Find("Europe/Paris");
         var january = new DateTimeOffset(2040, 1, 1, 0, 0, 0, TimeSpan.FromHours(1));
         foreach (var (member, hours, sheets) in ((long?, int, int)[])[(1, -1, 1), (1, 0, 2), (1, 743, 4), (1, 744, 8), (2, 0, 16), (null, 0, 32)])
         {
@@ -85,7 +85,7 @@ public abstract class PrintFactsConformance<THarness> : StorageConformance<THarn
 
         var (since, until) = (s_noon.AddHours(-12), s_noon.AddHours(13));
         var (day, next) = ($"{s_noon:yyyy-MM-dd}", $"{s_noon.AddDays(1):yyyy-MM-dd}");
-        var chatham = TimeZoneInfo.FindSystemTimeZoneById("Pacific/Chatham");
+        var chatham = TimeZones.Find("Pacific/Chatham");
         Assert.Equal([new(day, 1, 2), new(next, 3, 28)], await Facts.SumAsync(PrintSumBy.Day, since, until, chatham, 10, Cancel));
         Assert.Equal([new(day, 3, 14), new(next, 1, 16)], await Facts.SumAsync(PrintSumBy.Day, since, until, TimeZoneInfo.Utc, 10, Cancel));
         Assert.Equal([new(null, 1, 8), new("7", 2, 18), new("12", 1, 4)], await Facts.SumAsync(PrintSumBy.Member, since, until, TimeZoneInfo.Utc, 10, Cancel));
@@ -95,5 +95,3 @@ public abstract class PrintFactsConformance<THarness> : StorageConformance<THarn
 }
 
 public sealed class SqlitePrintFactsTests : PrintFactsConformance<SqliteHarness>;
-
-public sealed class PostgresPrintFactsTests : PrintFactsConformance<PostgresHarness>;

@@ -71,20 +71,3 @@ public abstract class PrinterStoreConformance<THarness> : StorageConformance<THa
 }
 
 public sealed class SqlitePrinterStoreTests : PrinterStoreConformance<SqliteHarness>;
-
-public sealed class PostgresPrinterStoreTests : PrinterStoreConformance<PostgresHarness>
-{
-    [Fact]
-    public async Task Lease_IsOneProcesses_UntilItIsNotRenewed()
-    {
-        var (one, other, minute) = (Storage.Service<Leases>(), Storage.Another<Leases>(), TimeSpan.FromMinutes(1));
-
-        Assert.True(await one.TakeAsync("mailbox", minute, Cancel));
-        Assert.False(await other.TakeAsync("mailbox", minute, Cancel));
-        Assert.True(await one.TakeAsync("mailbox", minute, Cancel));
-        Storage.Clock.Advance(2 * minute);
-
-        Assert.True(await other.TakeAsync("mailbox", minute, Cancel));
-        Assert.False(await one.TakeAsync("mailbox", minute, Cancel));
-    }
-}

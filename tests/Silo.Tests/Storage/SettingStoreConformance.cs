@@ -23,5 +23,3 @@ public abstract class SettingStoreConformance<THarness> : StorageConformance<THa
 }
 
 public sealed class SqliteSettingStoreTests : SettingStoreConformance<SqliteHarness>;
-
-public sealed class PostgresSettingStoreTests : SettingStoreConformance<PostgresHarness>;

@@ -1,4 +1,5 @@
 using Dapper;
+using Microsoft.Data.Sqlite;
 
 namespace Actors.Silo.Tests.Storage;
 
@@ -18,6 +19,8 @@ public sealed class SqliteStateTests
             Assert.Equal(1, await connection.ExecuteScalarAsync<int>("SELECT count(*) FROM t"));
         }
 
+        using var pooled = new SqliteConnection(SqliteDatabase.Connection(file));
+        SqliteConnection.ClearPool(pooled);
         File.Delete(file);
     }
 }

@@ -42,5 +42,3 @@ public abstract class StatusStoreConformance<THarness> : StorageConformance<THar
 }
 
 public sealed class SqliteStatusStoreTests : StatusStoreConformance<SqliteHarness>;
-
-public sealed class PostgresStatusStoreTests : StatusStoreConformance<PostgresHarness>;

@@ -36,7 +36,11 @@ public sealed class SqliteHarness : IStorageHarness
     private readonly TemporaryFolder _folder = new();
     private ServiceProvider _services;
 
-    public SqliteHarness() => _services = Open();
+    public SqliteHarness()
+    {
+        TestStorage.CopyEmptyDatabase(_folder.Path);
+        _services = Open();
+    }
 
     public FakeTimeProvider Clock { get; } = new(new DateTimeOffset(2026, 11, 22, 10, 0, 0, TimeSpan.Zero));
 

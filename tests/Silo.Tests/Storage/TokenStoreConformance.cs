@@ -155,5 +155,3 @@ public abstract class TokenStoreConformance<THarness> : StorageConformance<THarn
 }
 
 public sealed class SqliteTokenStoreTests : TokenStoreConformance<SqliteHarness>;
-
-public sealed class PostgresTokenStoreTests : TokenStoreConformance<PostgresHarness>;

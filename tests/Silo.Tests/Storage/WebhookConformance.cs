@@ -127,5 +127,3 @@ public abstract class WebhookConformance<THarness> : StorageConformance<THarness
 }
 
 public sealed class SqliteWebhookTests : WebhookConformance<SqliteHarness>;
-
-public sealed class PostgresWebhookTests : WebhookConformance<PostgresHarness>;

@@ -109,5 +109,3 @@ public abstract class AttendanceConformance<THarness> : StorageConformance<THarn
 }
 
 public sealed class SqliteAttendanceTests : AttendanceConformance<SqliteHarness>;
-
-public sealed class PostgresAttendanceTests : AttendanceConformance<PostgresHarness>;

@@ -99,5 +99,3 @@ public abstract class CertificateStoreConformance<THarness> : StorageConformance
 }
 
 public sealed class SqliteCertificateStoreTests : CertificateStoreConformance<SqliteHarness>;
-
-public sealed class PostgresCertificateStoreTests : CertificateStoreConformance<PostgresHarness>;

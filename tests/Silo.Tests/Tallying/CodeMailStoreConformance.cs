@@ -108,5 +108,3 @@ public abstract class CodeMailStoreConformance<THarness> : StorageConformance<TH
 }
 
 public sealed class SqliteCodeMailStoreTests : CodeMailStoreConformance<SqliteHarness>;
-
-public sealed class PostgresCodeMailStoreTests : CodeMailStoreConformance<PostgresHarness>;

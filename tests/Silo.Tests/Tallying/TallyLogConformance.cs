@@ -273,5 +273,3 @@ public abstract class TallyLogConformance<THarness> : StorageConformance<THarnes
 }
 
 public sealed class SqliteTallyLogTests : TallyLogConformance<SqliteHarness>;
-
-public sealed class PostgresTallyLogTests : TallyLogConformance<PostgresHarness>;

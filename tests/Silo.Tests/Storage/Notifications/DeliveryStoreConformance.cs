@@ -152,5 +152,3 @@ public abstract class DeliveryStoreConformance<THarness> : StorageConformance<TH
 }
 
 public sealed class SqliteDeliveryStoreTests : DeliveryStoreConformance<SqliteHarness>;
-
-public sealed class PostgresDeliveryStoreTests : DeliveryStoreConformance<PostgresHarness>;

@@ -57,5 +57,3 @@ public abstract class GroupStoreConformance<THarness> : StorageConformance<THarn
 }
 
 public sealed class SqliteGroupStoreTests : GroupStoreConformance<SqliteHarness>;
-
-public sealed class PostgresGroupStoreTests : GroupStoreConformance<PostgresHarness>;

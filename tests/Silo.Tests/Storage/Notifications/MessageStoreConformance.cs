@@ -84,5 +84,3 @@ public abstract class MessageStoreConformance<THarness> : StorageConformance<THa
 }
 
 public sealed class SqliteMessageStoreTests : MessageStoreConformance<SqliteHarness>;
-
-public sealed class PostgresMessageStoreTests : MessageStoreConformance<PostgresHarness>;

@@ -142,5 +142,3 @@ public abstract class NotificationStoreConformance<THarness> : StorageConformanc
 }
 
 public sealed class SqliteNotificationStoreTests : NotificationStoreConformance<SqliteHarness>;
-
-public sealed class PostgresNotificationStoreTests : NotificationStoreConformance<PostgresHarness>;

@@ -40,5 +40,3 @@ public abstract class PushHistoryConformance<THarness> : StorageConformance<THar
 }
 
 public sealed class SqlitePushHistoryTests : PushHistoryConformance<SqliteHarness>;
-
-public sealed class PostgresPushHistoryTests : PushHistoryConformance<PostgresHarness>;

@@ -85,5 +85,3 @@ public abstract class AlertStoreConformance<THarness> : StorageConformance<THarn
 }
 
 public sealed class SqliteAlertStoreTests : AlertStoreConformance<SqliteHarness>;
-
-public sealed class PostgresAlertStoreTests : AlertStoreConformance<PostgresHarness>;

@@ -131,7 +131,8 @@ public abstract class DossierStoreConformance<THarness> : StorageConformance<THa
         Assert.False(await Cases.DeleteAsync("1-1", 1, Cancel));
 
         Assert.Null(await Cases.ReadAsync("1-1", Cancel));
-        Assert.All(await Storage.Service<AlertStore>().ListAsync(new AlertFilter(), after: null, 10, Cancel), alert => Assert.Equal("1-2", alert.Key));
+        var alerts = await Storage.Service<AlertStore>().ListAsync(new AlertFilter(), after: null, 10, Cancel);
+        Assert.Equal(["1-2", "1-2"], alerts.Select(alert => alert.Key));
         Assert.Equal("1-2", (await Storage.Service<PermitStore>().FindAsync(Sample.Full("1-1").Permit!.Number, Cancel))?.Key);
         Assert.True(await Cases.WriteAsync(Sample.Case("1-1"), Cancel));
         Assert.Equal(Sample.Text(Sample.Case("1-1")), Sample.Text(await Cases.ReadAsync("1-1", Cancel)));
@@ -256,5 +257,3 @@ public abstract class DossierStoreConformance<THarness> : StorageConformance<THa
 }
 
 public sealed class SqliteDossierStoreTests : DossierStoreConformance<SqliteHarness>;
-
-public sealed class PostgresDossierStoreTests : DossierStoreConformance<PostgresHarness>;

@@ -86,5 +86,3 @@ public abstract class PermitStoreConformance<THarness> : StorageConformance<THar
 }
 
 public sealed class SqlitePermitStoreTests : PermitStoreConformance<SqliteHarness>;
-
-public sealed class PostgresPermitStoreTests : PermitStoreConformance<PostgresHarness>;

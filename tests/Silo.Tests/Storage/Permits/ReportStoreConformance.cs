@@ -74,5 +74,3 @@ public abstract class ReportStoreConformance<THarness> : StorageConformance<THar
 }
 
 public sealed class SqliteReportStoreTests : ReportStoreConformance<SqliteHarness>;
-
-public sealed class PostgresReportStoreTests : ReportStoreConformance<PostgresHarness>;

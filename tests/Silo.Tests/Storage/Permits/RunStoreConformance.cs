@@ -49,5 +49,3 @@ public abstract class RunStoreConformance<THarness> : StorageConformance<THarnes
 }
 
 public sealed class SqliteRunStoreTests : RunStoreConformance<SqliteHarness>;
-
-public sealed class PostgresRunStoreTests : RunStoreConformance<PostgresHarness>;

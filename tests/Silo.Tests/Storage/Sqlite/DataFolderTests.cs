@@ -1,3 +1,4 @@
+using System.Runtime.Versioning;
 using Microsoft.Data.Sqlite;
 
 namespace Actors.Silo.Tests.Storage.Sqlite;
@@ -51,14 +52,10 @@ public sealed class DataFolderTests : IDisposable
     }
 
     [Fact]
+    [UnsupportedOSPlatform("windows")]
     public async Task Open_OfANewFolder_IsForItsOwnerAlone()
     {
-        if (OperatingSystem.IsWindows())
-        {
-            // A folder there inherits the rights of its parent.
-            return;
-        }
-
+        Assert.SkipWhen(OperatingSystem.IsWindows(), "On Windows a folder inherits the permissions of its parent.");
         await using var server = Open(exclusive: true);
         await server.GetRequiredService<TokenStore>().InsertAsync(Token("a"), Cancel);
 

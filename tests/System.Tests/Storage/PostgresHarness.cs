@@ -1,8 +1,9 @@
 using System.Collections.Concurrent;
+using Actors.Silo.Tests.Storage;
 
-namespace Actors.Silo.Tests.Storage;
+namespace Actors.SystemTests.Storage;
 
-/// <summary>A database per test class on the server of the run, emptied for each test.</summary>
+/// <summary>An empty database on the shared server. Databases are reused, because migrating one takes longer than most tests.</summary>
 public sealed class PostgresHarness : IStorageHarness
 {
     private const string Empty = """
@@ -13,12 +14,13 @@ public sealed class PostgresHarness : IStorageHarness
             EXECUTE 'DELETE FROM ' || t;
           END LOOP;
           UPDATE log_head SET place = 0, previous = 0;
+          PERFORM setval(seqrelid, seqstart, false) FROM pg_sequence WHERE seqrelid::regclass::text NOT LIKE 'schemaversions%';
         END $$
         """;
 
-    private static readonly ConcurrentDictionary<string, string> s_databases = new();
+    private static readonly ConcurrentBag<string> s_idleDatabases = [];
 
-    private readonly string _connectionString = s_databases.GetOrAdd(TestContext.Current.TestClass!.TestClassName, _ => Create());
+    private readonly string _connectionString = s_idleDatabases.TryTake(out var idle) ? idle : Create();
     private readonly TemporaryFolder _folder = new();
     private ServiceProvider _services;
     private ServiceProvider? _other;
@@ -49,6 +51,7 @@ public sealed class PostgresHarness : IStorageHarness
         _other?.Dispose();
         _services.Dispose();
         _folder.Dispose();
+        s_idleDatabases.Add(_connectionString);
     }
 
     private ServiceProvider Open() =>

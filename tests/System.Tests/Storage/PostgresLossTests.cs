@@ -1,8 +1,9 @@
 using System.Collections.Concurrent;
+using Actors.Silo.Tests.Storage;
 using Actors.Silo.Tests.Tallying;
 using Npgsql;
 
-namespace Actors.Silo.Tests.Storage.Postgres;
+namespace Actors.SystemTests.Storage;
 
 /// <summary>Connections and servers that go away in the middle of a write, and databases that are not what they were.</summary>
 public sealed class PostgresLossTests : IDisposable
@@ -25,23 +26,19 @@ public sealed class PostgresLossTests : IDisposable
         using var stop = new CancellationTokenSource();
         var writers = Task.WhenAll(Enumerable.Range(0, 8).Select(_ => Task.Run(WriteUntilStoppedAsync, Cancel)));
 
+        await Poll.UntilAsync(() => !acknowledged.IsEmpty, Cancel);
         await server.StopAsync("immediate");
-        while (health.Problem is null)
-        {
-            await Task.Delay(s_pause, TimeProvider.System, Cancel);
-        }
+        await Poll.UntilAsync(() => health.Problem is not null, Cancel);
 
         await Assert.ThrowsAsync<IOException>(() => log.FindAsync(Guid.Empty));
+        var beforeRestart = acknowledged.Count;
         await server.StartAgainAsync();
-        while (!await health.ProbeAsync(Cancel))
-        {
-            await Task.Delay(s_pause, TimeProvider.System, Cancel);
-        }
+        await Poll.UntilAsync(async () => await health.ProbeAsync(Cancel), Cancel);
+        await Poll.UntilAsync(() => acknowledged.Count > beforeRestart, Cancel);
 
         await stop.CancelAsync();
         await writers;
-        Assert.All(failed, failure => Assert.IsAssignableFrom<IOException>(failure));
-        Assert.NotEmpty(acknowledged);
+        Assert.NotEmpty(failed);
         foreach (var scan in acknowledged)
         {
             Assert.NotNull(await log.FindAsync(scan));
@@ -60,6 +57,7 @@ public sealed class PostgresLossTests : IDisposable
                 catch (IOException failure)
                 {
                     failed.Add(failure);
+                    await Task.Delay(s_pause, TimeProvider.System, Cancel);
                 }
             }
         }
@@ -123,35 +121,32 @@ public sealed class PostgresLossTests : IDisposable
     /// <summary>The first write may meet a connection that died in the pool.</summary>
     private static async Task<DatabaseRestoredException> UntilRefusedAsync(ITallyLog log)
     {
-        while (true)
+        Exception? failure = null;
+        await Poll.UntilAsync(IsRefusedAsync, Cancel);
+        return Assert.IsType<DatabaseRestoredException>(failure);
+
+        async Task<bool> IsRefusedAsync()
         {
-            try
-            {
-                await log.AppendAsync(Rows.Next());
-            }
-            catch (DatabaseRestoredException problem)
-            {
-                return problem;
-            }
-            catch (IOException)
-            {
-                await Task.Delay(s_pause, TimeProvider.System, Cancel);
-            }
+            failure = await Record.ExceptionAsync(() => log.AppendAsync(Rows.Next()));
+            return failure is DatabaseRestoredException or not (null or IOException);
         }
     }
 
-    private static async Task AppendWhenBackAsync(ITallyLog log)
+    private static Task AppendWhenBackAsync(ITallyLog log)
     {
-        for (var row = Rows.Next(); ;)
+        var row = Rows.Next();
+        return Poll.UntilAsync(TryAppendAsync, Cancel);
+
+        async Task<bool> TryAppendAsync()
         {
             try
             {
                 Assert.NotNull(await log.AppendAsync(row));
-                return;
+                return true;
             }
             catch (IOException)
             {
-                await Task.Delay(s_pause, TimeProvider.System, Cancel);
+                return false;
             }
         }
     }

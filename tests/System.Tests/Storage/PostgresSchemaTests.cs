@@ -1,6 +1,6 @@
 using Npgsql;
 
-namespace Actors.Silo.Tests.Storage.Postgres;
+namespace Actors.SystemTests.Storage;
 
 public sealed class PostgresSchemaTests
 {
@@ -63,14 +63,6 @@ public sealed class PostgresSchemaTests
     }
 
     [Fact]
-    public void Open_OfNoServer_TellsNoSecret()
-    {
-        var options = new PostgresOptions { ConnectionString = "Host=127.0.0.1;Port=1;Username=u;Password=secret;Database=d" };
-
-        Assert.DoesNotContain("secret", Assert.Throws<IOException>(() => PostgresSetup.Open(options)).ToString(), StringComparison.Ordinal);
-    }
-
-    [Fact]
     public async Task Open_BeforeTheServerIsThere_WaitsForIt()
     {
         await using var late = await PostgresServer.StartAsync();
@@ -79,7 +71,7 @@ public sealed class PostgresSchemaTests
         var waits = new FirstLine();
         var opening = Task.Run(() => PostgresSetup.Open(options, logger: waits), TestContext.Current.CancellationToken);
 
-        await waits.Written.WaitAsync(TestContext.Current.CancellationToken);
+        await waits.Written.WaitAsync(Poll.Timeout, TimeProvider.System, TestContext.Current.CancellationToken);
         await late.StartAgainAsync();
 
         using var source = await opening;
@@ -95,18 +87,6 @@ public sealed class PostgresSchemaTests
         var options = new PostgresOptions { ConnectionString = $"{server.ConnectionString("postgres")};{wrong}", StartPatience = TimeSpan.FromDays(1), ConnectTimeoutSeconds = 60 };
 
         Assert.Throws<IOException>(() => PostgresSetup.Open(options));
-    }
-
-    [Theory]
-    [InlineData("postgres://u:secret@host/d")]
-    [InlineData("Host=h;Pasword=secret")]
-    [InlineData("Port=secret")]
-    public void Open_WithATextThatIsNoConnectionString_TellsNoSecret(string text)
-    {
-        var problem = Assert.Throws<InvalidDataException>(() => PostgresSetup.Open(new PostgresOptions { ConnectionString = text }));
-
-        Assert.Contains("ConnectionStrings:Actors", problem.Message, StringComparison.Ordinal);
-        Assert.DoesNotContain("secret", problem.ToString(), StringComparison.Ordinal);
     }
 
     [Fact]

@@ -1,6 +1,6 @@
 using Microsoft.Extensions.Logging;
 
-namespace Actors.Silo.Tests.Storage.Postgres;
+namespace Actors.SystemTests.Storage;
 
 /// <summary>A log of which one line is awaited.</summary>
 internal sealed class FirstLine : ILogger

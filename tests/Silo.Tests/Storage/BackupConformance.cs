@@ -1,0 +1,109 @@
+using Actors.Silo.Tests.Tallying;
+using Dapper;
+
+namespace Actors.Silo.Tests.Storage;
+
+/// <summary>The backup tests that run on both databases.</summary>
+public abstract class BackupConformance : IDisposable
+{
+    private readonly TemporaryFolder _folder = new();
+
+    protected static CancellationToken Cancel => TestContext.Current.CancellationToken;
+
+    protected string Folder => _folder.Path;
+
+    public void Dispose()
+    {
+        _folder.Dispose();
+        GC.SuppressFinalize(this);
+    }
+
+    [Fact]
+    public async Task Restore_IntoTheSameKindOfDatabase_HasEverything() =>
+        await BackupSample.AssertRoundTripAsync(await CreateAsync(), await CreateAsync());
+
+    [Fact]
+    public async Task Backup_WhileBothDatabasesAreWritten_IsOfOneMoment()
+    {
+        var source = await CreateAsync();
+        await using var serving = source.Open();
+        await BackupSample.FillAsync(serving, Rows.Next());
+        var (tables, orleans) = (serving.GetRequiredService<Tables>(), serving.GetRequiredService<OrleansDatabase>().Source);
+        using var enough = CancellationTokenSource.CreateLinkedTokenSource(Cancel);
+        var begun = new TaskCompletionSource(TaskCreationOptions.RunContinuationsAsynchronously);
+        var writing = Task.Run(async () =>
+        {
+            await using var state = await orleans.OpenConnectionAsync(Cancel);
+            while (!enough.IsCancellationRequested)
+            {
+                await tables.WriteAsync("UPDATE mail SET tries = tries + 1", parameters: null, Cancel);
+                await state.ExecuteAsync("UPDATE grain_state SET version = version + 1");
+                begun.TrySetResult();
+            }
+        }, Cancel);
+
+        await await Task.WhenAny(begun.Task, writing);
+        var backup = await source.BackUpAsync();
+        await enough.CancelAsync();
+        await writing;
+
+        var target = CreateSqlite();
+        await target.RestoreAsync(backup);
+        using var copy = target.ConnectToSqlite();
+        var (mail, state) = await copy.QuerySingleAsync<(long, long)>("SELECT tries, version FROM mail, grain_state");
+        Assert.True(state > 1, "the backup lacks what was written before it began");
+        Assert.InRange(mail - state, 0, 1);
+    }
+
+    [Fact]
+    public async Task Restore_OverOtherData_NeedsStoppedServersAndReplace()
+    {
+        var (backup, target) = (await BackupSample.CreateAsync(), await CreateAsync());
+        await using (var serving = target.Open())
+        {
+            await serving.GetRequiredService<SettingStore>().GetOrCreateAsync("other", () => [1], Cancel);
+            var inUse = await Assert.ThrowsAnyAsync<IOException>(() => target.RestoreAsync(backup, replace: true));
+            Assert.Matches("in use by process|Stop all of them", inUse.Message);
+        }
+
+        Assert.Contains("--replace", (await Assert.ThrowsAsync<InvalidDataException>(() => target.RestoreAsync(backup))).Message, StringComparison.Ordinal);
+        await target.RestoreAsync(backup, replace: true);
+
+        await using var restored = target.Open();
+        var settings = restored.GetRequiredService<SettingStore>();
+        Assert.Null(await settings.ReadAsync("other", Cancel));
+        Assert.Equal([4, 2], await settings.ReadAsync("keys", Cancel));
+        Assert.Equal(target.Database is null ? 1 : 0, Directory.GetDirectories(target.Folder, "replaced-*").Count(folder => File.Exists($"{folder}/actors.db")));
+    }
+
+    [Fact]
+    public async Task Backup_OfNothingOrOfAnotherVersion_IsRefused()
+    {
+        var source = await CreateAsync();
+        await Assert.ThrowsAsync<InvalidDataException>(() => source.BackUpAsync());
+
+        await using var serving = source.Open();
+        await serving.GetRequiredService<Tables>().WriteAsync("DELETE FROM schemaversions WHERE scriptname LIKE 'tables/015%'", parameters: null, Cancel);
+
+        Assert.Contains("another version", (await Assert.ThrowsAsync<InvalidDataException>(() => source.BackUpAsync())).Message, StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public async Task Restore_WhoseUploadsCannotBeWritten_LeavesTheDatabaseEmpty()
+    {
+        var (backup, target) = (await BackupSample.CreateAsync(), await CreateAsync());
+        var file = Path.Combine(Folder, "file");
+        await File.WriteAllBytesAsync(file, [], Cancel);
+        var uploads = Path.Combine(file, "uploads");
+
+        await Assert.ThrowsAnyAsync<IOException>(() =>
+            new Backups(target.Folder, target.Database, uploads, passphrase: null, TimeProvider.System).RestoreAsync(new MemoryStream(backup), replace: false, Cancel));
+
+        await target.RestoreAsync(backup, replace: false);
+    }
+
+    /// <summary>Returns an empty installation on the database under test.</summary>
+    protected abstract Task<Installation> CreateAsync();
+
+    protected Installation CreateSqlite() => new(Path.Combine(Folder, $"{Guid.NewGuid():N}"), Database: null);
+}

@@ -1,0 +1,156 @@
+using System.Data.Common;
+using Actors.Silo.Tests.Storage.Permits;
+using Actors.Silo.Tests.Tallying;
+using Dapper;
+
+namespace Actors.Silo.Tests.Storage;
+
+/// <summary>The data that backup tests store, and the checks that it came back.</summary>
+internal static class BackupSample
+{
+    public const string Passphrase = "correct horse é battery";
+    public const int UploadBytes = 600_000;
+
+    private static readonly DateTimeOffset s_now = new(2026, 3, 29, 2, 30, 0, TimeSpan.Zero);
+
+    private static readonly ReportCount s_none = new([], []);
+    private static readonly StoredReport s_report = new(
+        new MonthlyReport(Sample.Paris, new DateOnly(2026, 3, 1), s_none, s_none, s_none, s_none), Revision: 1, s_now, MailedAt: s_now);
+    private static readonly ScheduleRun s_run = new(Guid.NewGuid(), "alerts", s_now, Ended: null, Done: 3, Error: null);
+
+    private static readonly byte[] s_upload = System.Security.Cryptography.RandomNumberGenerator.GetBytes(UploadBytes);
+
+    public static DateTimeOffset Now => s_now;
+
+    private static CancellationToken Cancel => TestContext.Current.CancellationToken;
+
+    /// <summary>Returns a backup of a SQLite installation that holds the sample data.</summary>
+    public static async Task<byte[]> CreateAsync(string? passphrase = null)
+    {
+        using var folder = new TemporaryFolder();
+        TestStorage.CopyEmptyDatabase(folder.Path);
+        var source = new Installation(folder.Path, Database: null);
+        await using var serving = source.Open();
+        await FillAsync(serving, Rows.Next());
+        return await source.BackUpAsync(passphrase);
+    }
+
+    /// <summary>Fills the source, restores its backup into the target, and checks what the target holds.</summary>
+    public static async Task AssertRoundTripAsync(Installation source, Installation target)
+    {
+        var certificate = Guid.NewGuid();
+        var row = Rows.Next(certificate);
+        await using var serving = source.Open();
+        await FillAsync(serving, row);
+        OwnerFile.Write(Path.Combine(OwnerFile.MakeFolder(Path.Combine(source.Folder, "https")), "ca.key"), "key");
+
+        var contents = await target.RestoreAsync(await source.BackUpAsync());
+
+        Assert.Equal(1, contents.Uploads);
+        Assert.Equal("key", await File.ReadAllTextAsync(Path.Combine(target.Folder, "https", "ca.key"), Cancel));
+        await using var restored = target.Open();
+        var log = restored.GetRequiredService<ITallyLog>();
+        var stored = (await log.FindAsync(row.Scan.EventId))!;
+        Assert.Equal(Rows.Text(row with { Place = stored.Place }), Rows.Text(stored));
+        Assert.True(await log.AppendAsync(Rows.Next(certificate, number: 2)) > stored.Place);
+        Assert.Null(await log.AppendAsync(Rows.Next(certificate, number: 1)));
+        var known = await restored.GetRequiredService<CertificateStore>().FindAsync(certificate);
+        Assert.Equal((2, "Zoé"), (known.Number, known.State!.Data[0].Value));
+        Assert.Equal("a", Assert.Single(await restored.GetRequiredService<TokenStore>().ListAsync(Cancel)).Id);
+        Assert.Equal([4, 2], await restored.GetRequiredService<SettingStore>().ReadAsync("keys", Cancel));
+        await using var orleans = await restored.GetRequiredService<OrleansDatabase>().Source.OpenConnectionAsync(Cancel);
+        Assert.Equal("""{"Name":"Zoé"}""", await orleans.ExecuteScalarAsync<string>("SELECT payload FROM grain_state"));
+        await using (var reminder = await orleans.ExecuteReaderAsync("SELECT StartTime FROM reminder"))
+        {
+            Assert.True(await reminder.ReadAsync(Cancel));
+            Assert.Equal(s_now.UtcDateTime.AddMicroseconds(123_456), reminder.GetDateTime(0));
+        }
+
+        Assert.Equal(1, (await restored.GetRequiredService<MailStore>().ReadAsync("mail", Cancel))!.Tries);
+        Assert.Equal(2, await restored.GetRequiredService<MemberDirectory>().AddAsync(new("NEW", "2", null), Cancel));
+        await CheckPermitsAsync(restored);
+        await CheckUploadAsync(restored.GetRequiredService<IFileStore>());
+    }
+
+    /// <summary>Asserts that truncated or changed copies of a backup, and files of other types, are refused.</summary>
+    public static async Task AssertDamageIsRefusedAsync(byte[] backup, Installation target, string? passphrase)
+    {
+        var changed = backup.ToArray();
+        changed[changed.Length / 2] ^= 1;
+
+        foreach (var file in (byte[][])[[], backup[..3], backup[..(backup.Length / 2)], backup[..^2_000], changed, "%PDF-1.7"u8.ToArray(), [0x89, .. "PNG"u8], [0xff, 0xd8, 0xff]])
+        {
+            var problem = await Assert.ThrowsAsync<InvalidDataException>(() => target.RestoreAsync(file, passphrase: passphrase));
+            Assert.Contains("damaged", problem.Message, StringComparison.Ordinal);
+        }
+
+        target.AssertFolderIsEmpty();
+    }
+
+    public static async Task CheckUploadAsync(IFileStore files)
+    {
+        await using (var content = await files.OpenAsync("a.pdf", Cancel))
+        {
+            using var read = new MemoryStream();
+            await content!.CopyToAsync(read, Cancel);
+            Assert.Equal(s_upload, read.ToArray());
+        }
+
+        Assert.Equal(0, await files.DeleteOldAsync(s_now.AddDays(-1), Cancel));
+        Assert.Equal(1, await files.DeleteOldAsync(s_now.AddDays(1), Cancel));
+    }
+
+    public static async Task FillAsync(ServiceProvider source, TallyRow row)
+    {
+        await source.GetRequiredService<ITallyLog>().AppendAsync(row);
+        await source.GetRequiredService<CertificateStore>().SaveAsync(
+            new CertificateInfo(row.Certificate, "expo", [new TextPair("nom", "Zoé")], [], ValidityStart: null, ValidityEnd: null, Version: 0, Revoked: false, ""), "ABCD1234");
+        await source.GetRequiredService<TokenStore>().InsertAsync(new ApiToken("a", "n", ["admin"], [1, 2], s_now, RevokedAt: null), Cancel);
+        await source.GetRequiredService<SettingStore>().GetOrCreateAsync("keys", () => [4, 2], Cancel);
+        await using (DbConnection orleans = await source.GetRequiredService<OrleansDatabase>().Source.OpenConnectionAsync(Cancel))
+        {
+            await orleans.ExecuteAsync(
+                """
+                INSERT INTO reminder VALUES ('actors', 'g/k', 'n', -7, @start, 60000, 1);
+                INSERT INTO grain_state VALUES ('actors', 'meeting', 0, 0, 'k', '{"Name":"Zoé"}', 1)
+                """,
+                new { start = s_now.UtcDateTime.AddMicroseconds(123_456) });
+        }
+
+        var (mails, members, files) = (source.GetRequiredService<MailStore>(), source.GetRequiredService<MemberDirectory>(), source.GetRequiredService<IFileStore>());
+        await mails.EnqueueAsync("mail", [9], s_now, Cancel);
+        await mails.ClaimDueAsync(s_now, s_now.AddHours(1), 1, Cancel);
+        await members.AddAsync(new("GONE", "1", null), Cancel);
+        await members.DeleteAsync("1", Cancel);
+        var path = Path.Combine(files.Spool, "a.pdf");
+        await File.WriteAllBytesAsync(path, s_upload, Cancel);
+        File.SetLastWriteTimeUtc(path, s_now.UtcDateTime);
+        await files.SaveAsync("a.pdf", path, Cancel);
+        await FillPermitsAsync(source);
+    }
+
+    private static async Task FillPermitsAsync(ServiceProvider source)
+    {
+        Assert.True(await source.GetRequiredService<DossierStore>().WriteAsync(Sample.Full("1-1"), Cancel));
+        Assert.True(await source.GetRequiredService<DossierStore>().WriteAsync(Sample.Case("1-2"), Cancel));
+        await source.GetRequiredService<PermitStore>().AddLookupAsync(new PermitLookup(s_now, 1, IsValid: true, "ada"), Cancel);
+        await source.GetRequiredService<ReportStore>().WriteAsync(s_report, Cancel);
+        await source.GetRequiredService<RunStore>().WriteAsync(s_run, Cancel);
+    }
+
+    private static async Task CheckPermitsAsync(ServiceProvider moved)
+    {
+        var cases = moved.GetRequiredService<DossierStore>();
+        var full = Sample.Full("1-1");
+        Assert.Equal(Sample.Text(full), Sample.Text(await cases.ReadAsync("1-1", Cancel)));
+        Assert.Equal(["1-2"], await cases.KeysAsync("1-1", 10, Cancel));
+        Assert.True(await cases.WriteAsync(full with { Version = 2 }, Cancel));
+        Assert.Equal(2, (await moved.GetRequiredService<AlertStore>().ListAsync(new AlertFilter(), after: null, 10, Cancel)).Length);
+        var permits = moved.GetRequiredService<PermitStore>();
+        Assert.Equal("1-1", (await permits.FindAsync(full.Permit!.Number, Cancel))?.Key);
+        await permits.AddLookupAsync(new PermitLookup(s_now, 2, IsValid: false, "lin"), Cancel);
+        Assert.Equal(["lin", "ada"], (await permits.LookupsAsync(number: null, before: null, 10, Cancel)).Select(placed => placed.Lookup.Client));
+        Assert.Equal(Sample.Text(s_report), Sample.Text(await moved.GetRequiredService<ReportStore>().ReadAsync("75", new DateOnly(2026, 3, 1), Cancel)));
+        Assert.Equal([s_run], await moved.GetRequiredService<RunStore>().ListAsync("alerts", 10, Cancel));
+    }
+}

@@ -1,0 +1,25 @@
+namespace Actors.Silo.Tests.Storage;
+
+/// <summary>Errors that need no PostgreSQL server. The other PostgreSQL tests are in System.Tests.</summary>
+public sealed class PostgresConnectionStringTests
+{
+    [Fact]
+    public void Open_OfNoServer_TellsNoSecret()
+    {
+        var options = new PostgresOptions { ConnectionString = "Host=127.0.0.1;Port=1;Username=u;Password=secret;Database=d" };
+
+        Assert.DoesNotContain("secret", Assert.Throws<IOException>(() => PostgresSetup.Open(options)).ToString(), StringComparison.Ordinal);
+    }
+
+    [Theory]
+    [InlineData("postgres://u:secret@host/d")]
+    [InlineData("Host=h;Pasword=secret")]
+    [InlineData("Port=secret")]
+    public void Open_WithATextThatIsNoConnectionString_TellsNoSecret(string text)
+    {
+        var problem = Assert.Throws<InvalidDataException>(() => PostgresSetup.Open(new PostgresOptions { ConnectionString = text }));
+
+        Assert.Contains("ConnectionStrings:Actors", problem.Message, StringComparison.Ordinal);
+        Assert.DoesNotContain("secret", problem.ToString(), StringComparison.Ordinal);
+    }
+}

@@ -1,0 +1,85 @@
+using System.Formats.Tar;
+using System.IO.Compression;
+
+namespace Actors.Silo.Tests.Storage;
+
+public sealed class SqliteBackupTests : BackupConformance
+{
+    [Fact]
+    public async Task Restore_OfWhatIsCutOrChangedOrNoBackup_LeavesNothing() =>
+        await BackupSample.AssertDamageIsRefusedAsync(await BackupSample.CreateAsync(), CreateSqlite(), passphrase: null);
+
+    [Fact]
+    public async Task Restore_OfAnArchiveWhosePathsLeadOut_IsRefused()
+    {
+        var backup = await BackupSample.CreateAsync();
+        // Repacking alone does not make a backup invalid.
+        await CreateSqlite().RestoreAsync(await RenameUploadAsync(backup, "files/b.pdf"));
+        var forged = await RenameUploadAsync(backup, "files/../../../out.pdf");
+
+        await Assert.ThrowsAsync<InvalidDataException>(() => CreateSqlite().RestoreAsync(forged));
+
+        Assert.False(File.Exists(Path.Combine(Folder, "out.pdf")));
+    }
+
+    [Fact]
+    public async Task Restore_BrokenOffAmongItsFiles_StopsTheServer_UntilItIsRepeated()
+    {
+        var (backup, target) = (await BackupSample.CreateAsync(), CreateSqlite());
+        // the second database finds its name taken
+        var obstacle = Directory.CreateDirectory(Path.Combine(target.Folder, "state.db"));
+        var expected = OperatingSystem.IsWindows() ? typeof(UnauthorizedAccessException) : typeof(IOException);
+        await Assert.ThrowsAsync(expected, () => target.RestoreAsync(backup));
+        Assert.Contains("Run it again", Assert.Throws<InvalidDataException>(() => SqliteDatabase.Open(target.Folder)).Message, StringComparison.Ordinal);
+
+        obstacle.Delete();
+        await target.RestoreAsync(backup);
+
+        await using var restored = target.Open();
+        await BackupSample.CheckUploadAsync(restored.GetRequiredService<IFileStore>());
+    }
+
+    [Fact]
+    public async Task Backup_WithoutTheFolderOfTheUploadsOrWithAnEmptiedState_SaysSo()
+    {
+        var source = CreateSqlite();
+        await using (var serving = source.Open())
+        {
+            var file = new PrintFileInfo(Guid.NewGuid(), "PIN", "a", null, PrintOptions.Default, "a.pdf", 1, 1, BackupSample.Now.AddYears(100), null, null, null);
+            await serving.GetRequiredService<PrintFileList>().PutAsync(file, BackupSample.Now, Cancel);
+        }
+
+        var contents = await new Backups(source.Folder, connectionString: null, uploadFolder: null, passphrase: null, TimeProvider.System).WriteAsync(Stream.Null, Cancel);
+        Assert.Equal(1, contents.MissingUploads);
+
+        await File.WriteAllBytesAsync(Path.Combine(source.Folder, "state.db"), [], Cancel);
+        Assert.Contains("damaged", (await Assert.ThrowsAsync<IOException>(() => source.BackUpAsync())).Message, StringComparison.Ordinal);
+    }
+
+    protected override Task<Installation> CreateAsync() => Task.FromResult(CreateSqlite());
+
+    /// <summary>Changes the path of the sample's upload, both in the archive and in its manifest.</summary>
+    private static async Task<byte[]> RenameUploadAsync(byte[] backup, string path)
+    {
+        const string Upload = "files/a.pdf";
+        using var output = new MemoryStream();
+        await using (var reader = new TarReader(new GZipStream(new MemoryStream(backup), CompressionMode.Decompress)))
+        await using (var writer = new TarWriter(new GZipStream(output, CompressionLevel.Fastest)))
+        {
+            while (await reader.GetNextEntryAsync(copyData: true, Cancel) is { DataStream: { } content } entry)
+            {
+                if (entry.Name == "backup.json")
+                {
+                    using var manifest = new StreamReader(content);
+                    var text = await manifest.ReadToEndAsync(Cancel);
+                    content = new MemoryStream(Encoding.UTF8.GetBytes(text.Replace(Upload, path, StringComparison.Ordinal)));
+                }
+
+                var name = entry.Name == Upload ? path : entry.Name;
+                await writer.WriteEntryAsync(new PaxTarEntry(TarEntryType.RegularFile, name) { DataStream = content }, Cancel);
+            }
+        }
+
+        return output.ToArray();
+    }
+}

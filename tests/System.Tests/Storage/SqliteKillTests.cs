@@ -1,0 +1,71 @@
+using System.Diagnostics;
+using Actors.Silo.Tests.Storage;
+using Actors.TestSilo;
+
+namespace Actors.SystemTests.Storage;
+
+/// <summary>A child process writes to SQLite, prints each acknowledged write, and is killed while it writes.</summary>
+public sealed class SqliteKillTests
+{
+    private const int Acknowledged = 2_000;
+
+    private static CancellationToken Cancel => TestContext.Current.CancellationToken;
+
+    [Fact]
+    public async Task Kill_InTheMiddleOfWriting_LosesNothingThatWasAcknowledged()
+    {
+        using var folder = new TemporaryFolder();
+        using var child = StartWriter(folder.Path);
+        var lines = new List<string>();
+        try
+        {
+            while (lines.Count < Acknowledged && await child.StandardOutput.ReadLineAsync(Cancel) is { } line)
+            {
+                lines.Add(line);
+            }
+
+            Assert.Equal(Acknowledged, lines.Count);
+            Assert.Throws<DataFolderInUseException>(() => SqliteDatabase.Open(folder.Path));
+        }
+        finally
+        {
+            child.Kill();
+        }
+
+        while (await child.StandardOutput.ReadLineAsync(Cancel) is { } line)
+        {
+            lines.Add(line);
+        }
+
+        await child.WaitForExitAsync(Cancel);
+        // The last line may have been cut.
+        await CheckAsync(folder.Path, lines[..^1]);
+    }
+
+    private static Process StartWriter(string folder) =>
+        Process.Start(new ProcessStartInfo("dotnet", [typeof(SqliteWriter).Assembly.Location, SqliteWriter.Command, folder])
+        {
+            RedirectStandardInput = true,
+            RedirectStandardOutput = true,
+        })!;
+
+    private static async Task CheckAsync(string folder, List<string> lines)
+    {
+        await using var storage = Open(folder);
+        Assert.Equal(["ok"], await storage.GetRequiredService<Tables>().ListAsync("PRAGMA integrity_check", parameters: null, row => row.GetString(0), Cancel));
+        var (log, settings) = (storage.GetRequiredService<ITallyLog>(), storage.GetRequiredService<SettingStore>());
+        foreach (var line in lines.Select(line => line.Split(' ')))
+        {
+            if (line[0] == "scan")
+            {
+                Assert.NotNull(await log.FindAsync(Guid.ParseExact(line[1], "N")));
+            }
+            else
+            {
+                Assert.NotNull(await settings.ReadAsync(line[1], Cancel));
+            }
+        }
+    }
+
+    private static ServiceProvider Open(string folder) => new ServiceCollection().AddSqliteStorage(folder).BuildServiceProvider();
+}

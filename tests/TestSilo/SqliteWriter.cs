@@ -1,0 +1,52 @@
+using Actors.Storage;
+using Actors.Tallying;
+using Microsoft.Extensions.DependencyInjection;
+
+namespace Actors.TestSilo;
+
+/// <summary>Writes scans and settings to a data folder until it is killed, and prints a line for each acknowledged write.</summary>
+public static class SqliteWriter
+{
+    /// <summary>The program's first argument for this mode. The second is the data folder.</summary>
+    public const string Command = "write-sqlite";
+
+    private const int Writers = 16;
+
+    /// <summary>Returns when standard input closes, so that the process does not outlive its test.</summary>
+    public static async Task RunAsync(string folder)
+    {
+        await using var storage = new ServiceCollection().AddSqliteStorage(folder).BuildServiceProvider();
+        var log = storage.GetRequiredService<ITallyLog>();
+        var settings = storage.GetRequiredService<SettingStore>();
+        await using var input = Console.OpenStandardInput();
+
+        var writers = Enumerable.Range(0, Writers).Select(_ => Task.Run(() => WriteAsync(log, settings)));
+        var ended = await Task.WhenAny([input.CopyToAsync(Stream.Null), .. writers]);
+        await ended;
+    }
+
+    private static async Task WriteAsync(ITallyLog log, SettingStore settings)
+    {
+        while (true)
+        {
+            var row = CreateRow();
+            await log.AppendAsync(row);
+            await Console.Out.WriteLineAsync($"scan {row.Scan.EventId:N}");
+
+            var name = Guid.NewGuid().ToString("N");
+            await settings.GetOrCreateAsync(name, () => new byte[300], CancellationToken.None);
+            await Console.Out.WriteLineAsync($"setting {name}");
+        }
+    }
+
+    private static TallyRow CreateRow()
+    {
+        var now = TimeProvider.System.GetUtcNow();
+        var first = new FirstScan(Guid.NewGuid(), Guid.NewGuid(), "Gate", now);
+        var scan = new Scan(
+            first.EventId, first.ReaderId, first.ReaderName, "expo", now, TallyEventType.Exit, Guid.NewGuid(),
+            now, TimeSpan.Zero, now, now, Offline: true, "North");
+        var decision = new ScanDecision(ScanOutcome.Left, first, Displaced: null);
+        return new TallyRow(Guid.NewGuid(), 1, scan, decision, new VisitState { OpenedBy = first.EventId, First = first });
+    }
+}
