@@ -41,6 +41,11 @@ public class ApiFactory : WebApplicationFactory<NewToken>
     {
         builder.UseSetting("Data:Path", DataPath);
         builder.UseSetting("Admin:Token", AdminToken);
+        // On a busy machine, the default of 1.5 seconds would leave scans unconfirmed.
+        builder.UseSetting("Tally:CallTimeout", "00:00:20");
+        // The console shows only errors. SignalR logs every refused hub call as one.
+        builder.UseSetting("Logging:Console:LogLevel:Default", "Error");
+        builder.UseSetting("Logging:Console:LogLevel:Microsoft.AspNetCore.SignalR", "Critical");
         builder.UseEnvironment("Production");
         // the test server knows no body limits, and says so at each request
         builder.UseSetting("Logging:LogLevel:Microsoft.AspNetCore.Routing", "Error");

@@ -1,10 +1,11 @@
 using Microsoft.AspNetCore.Hosting;
 using Microsoft.AspNetCore.TestHost;
+using Orleans.TestingHost;
 
 namespace Actors.Api.Tests.Support;
 
 /// <summary>The API with a wall clock that the test moves forward. Timers keep running in real time.</summary>
-public sealed class ClockedApi : ApiFactory
+public class ClockedApi : ApiFactory
 {
     private readonly OffsetClock _clock = new();
 
@@ -12,10 +13,20 @@ public sealed class ClockedApi : ApiFactory
 
     public void Advance(TimeSpan time) => _clock.Offset += time;
 
+    public void ResetClock() => _clock.Offset = TimeSpan.Zero;
+
+    /// <summary>Moves the clock to the next multiple of a period, so that a short test stays within one period.</summary>
+    public void AdvanceToNext(TimeSpan period) => Advance(period - TimeSpan.FromTicks(Now.Ticks % period.Ticks));
+
     protected override void ConfigureWebHost(IWebHostBuilder builder)
     {
         base.ConfigureWebHost(builder);
-        builder.ConfigureTestServices(services => services.AddSingleton<TimeProvider>(_clock));
+        builder.ConfigureTestServices(services =>
+        {
+            services.AddSingleton<TimeProvider>(_clock);
+            // With a membership clock that is hours ahead, Orleans declares its own silo dead and ends the process.
+            services.UseTimeProviderForBackgroundAreas(TimeProvider.System);
+        });
     }
 
     private sealed class OffsetClock : TimeProvider

@@ -12,6 +12,7 @@ internal static class Eventually
     {
         var time = TimeProvider.System;
         var started = time.GetTimestamp();
+        var pauseMilliseconds = 2;
         while (!await condition())
         {
             if (time.GetElapsedTime(started) > Timeout)
@@ -19,7 +20,8 @@ internal static class Eventually
                 Assert.Fail(describe?.Invoke() ?? "The condition did not become true.");
             }
 
-            await Task.Delay(TimeSpan.FromMilliseconds(100), time, TestContext.Current.CancellationToken);
+            await Task.Delay(TimeSpan.FromMilliseconds(pauseMilliseconds), time, TestContext.Current.CancellationToken);
+            pauseMilliseconds = Math.Min(2 * pauseMilliseconds, 100);
         }
     }
 

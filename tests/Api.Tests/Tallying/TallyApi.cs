@@ -4,7 +4,7 @@ using Orleans.Storage;
 namespace Actors.Api.Tests.Tallying;
 
 /// <summary>One running api for the tests of a class, and short words for what they do.</summary>
-public sealed class TallyApi : ApiFactory
+public class TallyApi : ApiFactory
 {
     /// <summary>A campaign of its own for each test.</summary>
     public async Task<TallyCampaign> NewCampaignAsync()
