@@ -1,7 +1,7 @@
 namespace Actors.Api.Tests.Meetings;
 
 /// <summary>Trying the servers of the settings: what is wrong, and what to do.</summary>
-public sealed class CheckStatusTests
+public sealed class CheckStatusTests(SharedApiFactory shared)
 {
     private static CancellationToken Cancel => TestContext.Current.CancellationToken;
 
@@ -14,13 +14,13 @@ public sealed class CheckStatusTests
         await using var late = await BbbDouble.StartAsync();
         await using var page = await BbbDouble.StartAsync();
         old.ChecksumLength = 40;
-        slow.Fault = BbbFault.Silent;
         late.ClockSkew = TimeSpan.FromMinutes(10);
         page.Fault = BbbFault.Html;
         var gone = await BbbDouble.StartAsync();
         await gone.DisposeAsync();
-        await using var api = await ApiProcess.StartAsync(
-            Cancel,
+        var timeouts = new BbbTimeouts();
+        await using var api = await ApiServer.StartAsync(
+            timeouts.Configure,
             [
                 .. Server("a-good", good, good.Secret), "--Bbb:Servers:a-good:Weight=0",
                 .. Server("b-wrong", good, "another"),
@@ -30,30 +30,37 @@ public sealed class CheckStatusTests
                 .. Server("f-late", late, late.Secret),
                 .. Server("g-page", page, page.Secret),
                 .. Server("h-gone", gone, gone.Secret),
-                "--Bbb:Timeout=00:00:02",
             ]);
         using var admin = api.CreateClient();
 
         using var answer = await admin.GetAsync("/api/meetings/servers".ToUri(), Cancel);
 
         Assert.Equal(HttpStatusCode.OK, answer.StatusCode);
-        var servers = (await answer.ReadJsonAsync()).AsArray().ToDictionary(server => (string)server!["name"]!, server => server!, StringComparer.Ordinal);
+        var servers = await ReadServersAsync(answer);
         Assert.Equal(
-            [("a-good", true), ("b-wrong", false), ("c-rolling", true), ("d-old", false), ("e-slow", false), ("f-late", false), ("g-page", false), ("h-gone", false)],
+            [("a-good", true), ("b-wrong", false), ("c-rolling", true), ("d-old", false), ("e-slow", true), ("f-late", false), ("g-page", false), ("h-gone", false)],
             servers.Values.Select(server => ((string)server["name"]!, (bool)server["good"]!)));
         Assert.Equal(("3.0.4", true, "current"), ((string)servers["a-good"]["version"]!, (bool)servers["a-good"]["drained"]!, (string)servers["a-good"]["secret"]!));
         Assert.Equal("previous", (string)servers["c-rolling"]["secret"]!);
         Says("b-wrong", "secret is wrong", "bbb-conf --secret");
         Says("d-old", "does not take sha256", "Algorithm to sha1");
-        Says("e-slow", "in time", "Bbb:Servers:e-slow:Url");
         Says("f-late", "clock differs", "NTP");
         Says("g-page", "none of BigBlueButton's", "before /api");
         Says("h-gone", "cannot be reached", "Bbb:Servers:h-gone:Url");
         Assert.DoesNotContain(good.Secret, await answer.Content.ReadAsStringAsync(Cancel), StringComparison.Ordinal);
 
-        (slow.Fault, page.Fault) = (BbbFault.RedirectToHttps, BbbFault.Maintenance);
+        slow.Fault = BbbFault.Silent;
+        var checking = admin.GetAsync("/api/meetings/servers".ToUri(), Cancel);
+        await timeouts.ExpireUntilAsync(() => checking.IsCompleted);
+        using var timedOut = await checking;
+        servers = await ReadServersAsync(timedOut);
+        Assert.False((bool)servers["e-slow"]["good"]!);
+        Says("e-slow", "in time", "Bbb:Servers:e-slow:Url");
+
+        slow.Fault = BbbFault.RedirectToHttps;
+        page.Fault = BbbFault.Maintenance;
         using var again = await admin.GetAsync("/api/meetings/servers".ToUri(), Cancel);
-        servers = (await again.ReadJsonAsync()).AsArray().ToDictionary(server => (string)server!["name"]!, server => server!, StringComparer.Ordinal);
+        servers = await ReadServersAsync(again);
         Says("e-slow", $"redirects to https://{slow.Address.Authority}/bigbluebutton/", "Set Bbb:Servers:e-slow:Url");
         Says("g-page", $"redirects to http://{page.Address.Authority}/maintenance", "bbb-conf --status");
 
@@ -67,13 +74,15 @@ public sealed class CheckStatusTests
     [Fact]
     public async Task Check_WithoutAToken_IsRefused()
     {
-        await using var api = await ApiProcess.StartAsync(Cancel);
-        using var anyone = new HttpClient { BaseAddress = api.BaseAddress };
+        using var anyone = shared.CreateClient();
 
         using var answer = await anyone.GetAsync("/api/meetings/servers".ToUri(), Cancel);
 
         Assert.Equal(HttpStatusCode.Unauthorized, answer.StatusCode);
     }
+
+    private static async Task<Dictionary<string, JsonNode>> ReadServersAsync(HttpResponseMessage answer) =>
+        (await answer.ReadJsonAsync()).AsArray().ToDictionary(server => (string)server!["name"]!, server => server!, StringComparer.Ordinal);
 
     private static IEnumerable<string> Server(string name, BbbDouble server, string secret) =>
         [$"--Bbb:Servers:{name}:Url={server.Address}", $"--Bbb:Servers:{name}:Secret={secret}"];

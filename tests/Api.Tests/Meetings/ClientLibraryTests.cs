@@ -1,21 +1,19 @@
 namespace Actors.Api.Tests.Meetings;
 
 /// <summary>A client library of BigBlueButton that is not ours (npm bigbluebutton-js) agrees on our join addresses.</summary>
-public sealed class ClientLibraryTests
+[Collection(MeetingCollection.Name)]
+public sealed class ClientLibraryTests(MeetingApi api)
 {
     private static CancellationToken Cancel => TestContext.Current.CancellationToken;
 
     [Fact]
     public async Task JoinUrls_AreTheLibrarysOwn_AndTheServerTakesBoth()
     {
-        await using var bbb = await BbbDouble.StartAsync();
-        await using var api = await ApiProcess.StartAsync(
-            Cancel, $"--Bbb:Servers:visio:Url={bbb.Address}", $"--Bbb:Servers:visio:Secret={bbb.Secret}", "--Bbb:Servers:visio:Algorithm=sha1");
-        using var admin = api.CreateClient();
-        using var visitor = new HttpClient(new SocketsHttpHandler { AllowAutoRedirect = false });
-        using var made = await admin.PostAsJsonAsync(
-            "/bbb/visio/meeting/".ToUri(),
-            new { name = "Rendez-vous d'été", idempotent_id = "1", join_user_parameters = new Dictionary<string, string> { ["userdata-bbb_custom_style_url"] = "https://example.org/a?b=c&d=é", ["avatarURL"] = "x y" } },
+        var bbb = api.Alone;
+        var visitor = api.Anyone;
+        using var made = await api.Admin.PostAsJsonAsync(
+            "/bbb/sha1/meeting/".ToUri(),
+            new { name = "Rendez-vous d'été", idempotent_id = MeetingApi.NewId(), join_user_parameters = new Dictionary<string, string> { ["userdata-bbb_custom_style_url"] = "https://example.org/a?b=c&d=é", ["avatarURL"] = "x y" } },
             Cancel);
         var meeting = (await made.ReadJsonAsync())["data"]!;
         var ours = new List<string>();

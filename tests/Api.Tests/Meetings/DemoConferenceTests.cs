@@ -48,7 +48,7 @@ public sealed class DemoConferenceTests(DemoConferenceTests.Server server) : ICl
     [Fact]
     public async Task Server_IsNotSimulatedWhereTheOperatorSaysSo()
     {
-        await using var api = await ApiProcess.StartAsync(Cancel, "--Bbb:Demo=false");
+        await using var api = await ApiServer.StartAsync("--Bbb:Demo=false");
         using var admin = api.CreateClient();
 
         using var made = await admin.PostAsJsonAsync("/bbb/demo/meeting/".ToUri(), new { name = "Demo", idempotent_id = "1" }, Cancel);
@@ -64,28 +64,15 @@ public sealed class DemoConferenceTests(DemoConferenceTests.Server server) : ICl
         return (page.RequestMessage!.RequestUri!, await page.Content.ReadAsStringAsync(Cancel));
     }
 
-    private static async Task UntilRunningAsync(HttpClient visitor, JsonNode meeting, bool running)
-    {
-        using var late = CancellationTokenSource.CreateLinkedTokenSource(Cancel);
-        late.CancelAfter(TimeSpan.FromMinutes(2));
-        while (true)
-        {
-            using var answer = await visitor.GetAsync((string)meeting["is_running_url"]!, Cancel);
-            if ((bool)(await answer.ReadJsonAsync())["data"]! == running)
-            {
-                return;
-            }
-
-            await Task.Delay(TimeSpan.FromMilliseconds(50), TimeProvider.System, late.Token);
-        }
-    }
+    private static Task<JsonNode> UntilRunningAsync(HttpClient visitor, JsonNode meeting, bool running) =>
+        visitor.GetUntilAsync((string)meeting["is_running_url"]!, answer => (bool)answer["data"]! == running);
 
     /// <summary>One server for all rows.</summary>
     public sealed class Server : IAsyncLifetime
     {
-        public ApiProcess Api { get; private set; } = null!;
+        public ApiServer Api { get; private set; } = null!;
 
-        public async ValueTask InitializeAsync() => Api = await ApiProcess.StartAsync(CancellationToken.None, "--Bbb:Demo=true", "--Bbb:PollInterval=00:00:00.2");
+        public async ValueTask InitializeAsync() => Api = await ApiServer.StartAsync("--Bbb:Demo=true", "--Bbb:PollInterval=00:00:00.2");
 
         public ValueTask DisposeAsync() => Api.DisposeAsync();
     }

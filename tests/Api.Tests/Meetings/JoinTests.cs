@@ -4,8 +4,6 @@ namespace Actors.Api.Tests.Meetings;
 [Collection(MeetingCollection.Name)]
 public sealed class JoinTests(MeetingApi api)
 {
-    private static readonly TimeSpan Pause = TimeSpan.FromMilliseconds(50);
-
     private static CancellationToken Cancel => TestContext.Current.CancellationToken;
 
     [Fact]
@@ -104,9 +102,13 @@ public sealed class JoinTests(MeetingApi api)
         api.Alone.Fault = fault;
         try
         {
-            // each waits as long as the server's patience
             var creating = api.PostAsync(new { name = "RDV", idempotent_id = id });
             var opening = api.OpenAsync(meeting["join_user_url"]!);
+            if (fault is BbbFault.Silent)
+            {
+                await api.Timeouts.ExpireUntilAsync(() => creating.IsCompleted && opening.IsCompleted);
+            }
+
             using var created = await creating;
             using var browser = await opening;
             using var running = await api.Anyone.GetAsync((string)meeting["is_running_url"]!, Cancel);
@@ -120,6 +122,8 @@ public sealed class JoinTests(MeetingApi api)
         finally
         {
             api.Alone.Fault = BbbFault.None;
+            // A poll may still be waiting for the silent server.
+            api.Timeouts.Expire();
         }
 
         await UntilTakenAsync(new { name = "RDV", idempotent_id = id });
@@ -136,8 +140,8 @@ public sealed class JoinTests(MeetingApi api)
         await dead.KillAsync();
         try
         {
-            var agent = await UntilLedInAsync(meeting["join_agent_url"]!);
-            var user = await UntilLedInAsync(meeting["join_user_url"]!);
+            var agent = await UntilLedInAsync(meeting["join_agent_url"]!, deadPort: first.Port);
+            var user = await api.EnterAsync(meeting["join_user_url"]!);
 
             Assert.NotEqual(first.Port, agent.Port);
             Assert.Equal(agent.Port, user.Port);
@@ -157,41 +161,33 @@ public sealed class JoinTests(MeetingApi api)
 
     private (string Name, string Role)[] People(JsonNode meeting) => [.. api.Alone.Conferences[(string)meeting["guid"]!].People];
 
-    /// <summary>The same request again and again, as callers do that are told to.</summary>
-    private async Task UntilTakenAsync(object body)
+    /// <summary>The API keeps answering 503 for a second after a server has failed.</summary>
+    private Task UntilTakenAsync(object body) => Eventually.TrueAsync(async () =>
     {
-        while (true)
+        using var answer = await api.PostAsync(body);
+        if (answer.StatusCode is HttpStatusCode.ServiceUnavailable)
         {
-            using var answer = await api.PostAsync(body);
-            if (answer.StatusCode is not HttpStatusCode.ServiceUnavailable)
-            {
-                Assert.Equal(HttpStatusCode.OK, answer.StatusCode);
-                return;
-            }
-
-            await Task.Delay(Pause, TimeProvider.System, Cancel);
+            return false;
         }
-    }
 
-    private async Task<Uri> UntilLedInAsync(JsonNode link)
+        Assert.Equal((HttpStatusCode.OK, 0), (answer.StatusCode, (int)(await answer.ReadJsonAsync())["err"]!));
+        return true;
+    });
+
+    /// <summary>Opens a link until it leads to a live server, and enters the conference there.</summary>
+    /// <param name="deadPort">The API may still redirect to this server for a second after its last answer.</param>
+    private async Task<Uri> UntilLedInAsync(JsonNode link, int? deadPort = null)
     {
-        while (true)
+        Uri? conference = null;
+        await Eventually.TrueAsync(async () =>
         {
             using var answer = await api.OpenAsync(link);
-            if (answer.StatusCode is HttpStatusCode.ServiceUnavailable)
-            {
-                await Task.Delay(Pause, TimeProvider.System, Cancel);
-                continue;
-            }
+            Assert.Contains(answer.StatusCode, (HttpStatusCode[])[HttpStatusCode.Redirect, HttpStatusCode.ServiceUnavailable]);
+            conference = answer.Headers.Location;
+            return conference is not null && conference.Port != deadPort;
+        });
 
-            try
-            {
-                return await api.EnterAsync(link);
-            }
-            catch (HttpRequestException)
-            {
-                // led to the dead one, within the second after it was last asked: he opens his link again
-            }
-        }
+        Assert.Contains("id=\"person\"", await api.Anyone.GetStringAsync(conference, Cancel), StringComparison.Ordinal);
+        return conference!;
     }
 }

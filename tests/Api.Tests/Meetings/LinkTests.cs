@@ -2,9 +2,12 @@ namespace Actors.Api.Tests.Meetings;
 
 /// <summary>Links of one person each.</summary>
 [Collection(MeetingCollection.Name)]
-public sealed class LinkTests(MeetingApi api)
+public sealed class LinkTests(MeetingApi api) : IDisposable
 {
     private static CancellationToken Cancel => TestContext.Current.CancellationToken;
+
+    /// <summary>Each poll lists all conferences, so those of earlier tests would slow down the later ones.</summary>
+    public void Dispose() => api.Alone.ExpireEmpty();
 
     [Fact]
     public async Task Link_OfManyUses_LeadsItsPersonInUnderHisName()
@@ -87,7 +90,8 @@ public sealed class LinkTests(MeetingApi api)
         });
         Assert.Contains("Marie &lt;script&gt;", await page.Content.ReadAsStringAsync(Cancel), StringComparison.Ordinal);
         Assert.StartsWith($"0;url={api.Alone.Address}api/join?", pressed.Headers.GetValues("Refresh").Single(), StringComparison.Ordinal);
-        Assert.DoesNotContain(url.Segments[^1].TrimEnd('/'), api.Process.Output, StringComparison.Ordinal);
+        await Eventually.TrueAsync(() => api.Server.Log.Contains($"{url.Segments[4][..8]}…/join/link/", StringComparison.Ordinal));
+        Assert.DoesNotContain(url.Segments[^1].TrimEnd('/'), api.Server.Log, StringComparison.Ordinal);
     }
 
     [Fact]
@@ -126,24 +130,6 @@ public sealed class LinkTests(MeetingApi api)
 
         Assert.Single(answers, answer => answer.StatusCode is HttpStatusCode.Redirect);
         Assert.All(answers.Where(answer => answer.StatusCode is not HttpStatusCode.Redirect), answer => Assert.Equal(HttpStatusCode.Gone, answer.StatusCode));
-    }
-
-    [Fact]
-    public async Task Link_Used_IsUsedAfterAKillToo()
-    {
-        var meeting = await api.CreateAsync();
-        var (used, revoked) = (await AddAsync(meeting, new { id = "m", name = "Marie", use = "single" }), await AddAsync(meeting, new { id = "n", name = "Nora" }));
-        using var first = await PressAsync(used, cookie: null);
-        Assert.Equal(HttpStatusCode.Redirect, first.StatusCode);
-        using var gone = await api.Admin.DeleteAsync($"{meeting["url"]}links/n/".ToUri(), Cancel);
-        Assert.Equal(HttpStatusCode.OK, gone.StatusCode);
-
-        await api.RestartAsync();
-
-        using var second = await PressAsync(used, cookie: null);
-        await MeetingApi.IsErrorAsync(second, HttpStatusCode.Gone, "Used");
-        using var old = await api.OpenAsync(revoked["url"]!, "*/*");
-        await MeetingApi.IsErrorAsync(old, HttpStatusCode.Gone, "Revoked");
     }
 
     [Fact]

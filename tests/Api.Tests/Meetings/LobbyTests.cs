@@ -2,11 +2,14 @@ namespace Actors.Api.Tests.Meetings;
 
 /// <summary>What the page of a meeting asks and is told.</summary>
 [Collection(MeetingCollection.Name)]
-public sealed class LobbyTests(MeetingApi api)
+public sealed class LobbyTests(MeetingApi api) : IDisposable
 {
     private static readonly TimeSpan Patience = TimeSpan.FromMinutes(2);
 
     private static CancellationToken Cancel => TestContext.Current.CancellationToken;
+
+    /// <summary>Each poll lists all conferences, so those of earlier tests would slow down the later ones.</summary>
+    public void Dispose() => api.Alone.ExpireEmpty();
 
     [Theory]
     [InlineData("2031-05-06T10:00:00+02:00")]
@@ -55,7 +58,7 @@ public sealed class LobbyTests(MeetingApi api)
     public async Task Page_IsToldWhenSomebodyComesAndWhenTheyHaveGone()
     {
         var meeting = await api.CreateAsync();
-        await using var page = await HubClient.ConnectAsync(new Uri(api.Process.BaseAddress, $"/hubs/meetings?guid={meeting["guid"]}"), Cancel);
+        await using var page = await HubClient.ConnectAsync(new Uri(api.Server.BaseAddress, $"/hubs/meetings?guid={meeting["guid"]}"), Cancel);
         Assert.False((await StateAsync(page, _ => true)).GetProperty("running").GetBoolean());
 
         await api.EnterAsync(meeting["join_agent_url"]!);

@@ -6,12 +6,13 @@ public sealed class MeetingApi : IAsyncLifetime
     /// <summary>Personal links that a meeting may have here.</summary>
     public const int MaxLinks = 8;
 
-    private static readonly TimeSpan Patience = TimeSpan.FromMinutes(2);
     private static int s_ids;
 
     private static CancellationToken Cancel => TestContext.Current.CancellationToken;
 
-    public ApiProcess Process { get; private set; } = null!;
+    public ApiServer Server { get; private set; } = null!;
+
+    public BbbTimeouts Timeouts { get; } = new();
 
     public BbbDouble Alone { get; private set; } = null!;
 
@@ -26,28 +27,21 @@ public sealed class MeetingApi : IAsyncLifetime
     {
         Alone = await BbbDouble.StartAsync();
         Pool = [await BbbDouble.StartAsync(), await BbbDouble.StartAsync()];
-        Process = await ApiProcess.StartAsync(CancellationToken.None, [.. Settings()]);
-        Anyone = new HttpClient(new SocketsHttpHandler { AllowAutoRedirect = false, UseCookies = false }) { BaseAddress = Process.BaseAddress };
-        Admin = Process.CreateClient(isPatient: false);
+        Server = await ApiServer.StartAsync(Timeouts.Configure, [.. Settings()]);
+        Anyone = new HttpClient(new SocketsHttpHandler { AllowAutoRedirect = false, UseCookies = false }) { BaseAddress = Server.BaseAddress };
+        Admin = Server.CreateClient();
     }
 
     public async ValueTask DisposeAsync()
     {
         Anyone.Dispose();
         Admin.Dispose();
-        await Process.DisposeAsync();
+        await Server.DisposeAsync();
         await Alone.DisposeAsync();
         foreach (var server in Pool)
         {
             await server.DisposeAsync();
         }
-    }
-
-    /// <summary>kill -9, and a start on what it had stored.</summary>
-    public async Task RestartAsync()
-    {
-        await Process.KillAsync();
-        await Process.RestartAsync(Cancel, [.. Settings()]);
     }
 
     public static string NewId() => $"form-{Interlocked.Increment(ref s_ids)}";
@@ -89,16 +83,8 @@ public sealed class MeetingApi : IAsyncLifetime
         return (await answer.ReadJsonAsync())["data"]!;
     }
 
-    public async Task UntilRunningAsync(JsonNode meeting, bool running)
-    {
-        using var late = CancellationTokenSource.CreateLinkedTokenSource(Cancel);
-        late.CancelAfter(Patience);
-        while ((bool)await ReadAsync(meeting["is_running_url"]!) != running)
-        {
-            Assert.False(late.IsCancellationRequested, $"is-running is not {running}");
-            await Task.Delay(TimeSpan.FromMilliseconds(50), TimeProvider.System, Cancel);
-        }
-    }
+    public Task UntilRunningAsync(JsonNode meeting, bool running) =>
+        Anyone.GetUntilAsync((string)meeting["is_running_url"]!, answer => (bool)answer["data"]! == running);
 
     public static async Task IsErrorAsync(HttpResponseMessage answer, HttpStatusCode status, string kind)
     {
@@ -129,10 +115,12 @@ public sealed class MeetingApi : IAsyncLifetime
         yield return "--Bbb:Servers:rolling:Secret=the-next-one";
         yield return $"--Bbb:Servers:rolling:PreviousSecret={Alone.Secret}";
         yield return $"--Bbb:MaxLinks={MaxLinks}";
-        yield return "--Bbb:Timeout=00:00:01";
-        yield return "--Bbb:Patience=00:00:04";
+        // A request gives up after its first failed call.
+        yield return "--Bbb:Patience=00:00:00.1";
+        yield return "--Bbb:MoveAfter=00:00:00.2";
         yield return "--Bbb:PollInterval=00:00:00.2";
         yield return "--Limits:Misses=100000";
+        yield return "--Logging:LogLevel:Actors.Requests=Debug";
     }
 }
 

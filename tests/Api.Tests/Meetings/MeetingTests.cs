@@ -4,9 +4,12 @@ namespace Actors.Api.Tests.Meetings;
 
 /// <summary>Making meetings and reading them, as the seed's callers do.</summary>
 [Collection(MeetingCollection.Name)]
-public sealed partial class MeetingTests(MeetingApi api)
+public sealed partial class MeetingTests(MeetingApi api) : IDisposable
 {
     private static CancellationToken Cancel => TestContext.Current.CancellationToken;
+
+    /// <summary>Each poll lists all conferences, so those of earlier tests would slow down the later ones.</summary>
+    public void Dispose() => api.Alone.ExpireEmpty();
 
     [Fact]
     public async Task Create_AnswersWithTheSeedsBody()
@@ -25,7 +28,7 @@ public sealed partial class MeetingTests(MeetingApi api)
             data.AsObject().Select(member => member.Key));
         Assert.Equal((id, "RDV", false, (JsonNode?)null), ((string)data["idempotent_id"]!, (string)data["name"]!, (bool)data["running"]!, data["last_time_running"]));
         Assert.Matches(Time(), (string)data["created"]!);
-        var url = $"{api.Process.BaseAddress}bbb/sha256/meeting/{data["guid"]}/";
+        var url = $"{api.Server.BaseAddress}bbb/sha256/meeting/{data["guid"]}/";
         Assert.Equal((url, url + "is-running/"), ((string)data["url"]!, (string)data["is_running_url"]!));
         Assert.Matches($"^{Regex.Escape(url)}join/user/[0-9a-f]{{32}}/$", (string)data["join_user_url"]!);
         Assert.Matches($"^{Regex.Escape(url)}join/agent/[0-9a-f]{{32}}/$", (string)data["join_agent_url"]!);
@@ -267,18 +270,6 @@ public sealed partial class MeetingTests(MeetingApi api)
         {
             Assert.DoesNotContain(secret, body, StringComparison.Ordinal);
         }
-    }
-
-    [Fact]
-    public async Task Meeting_AfterTheServerWasKilled_HasTheSameGuidAndLinks()
-    {
-        var id = MeetingApi.NewId();
-        var before = await api.CreateAsync(new { name = "RDV", idempotent_id = id });
-
-        await api.RestartAsync();
-
-        Assert.Equal(before.ToJsonString(), (await api.CreateAsync(new { name = "RDV", idempotent_id = id })).ToJsonString());
-        await api.EnterAsync(before["join_user_url"]!);
     }
 
     [GeneratedRegex(@"^\d{4}-\d{2}-\d{2}T\d{2}:\d{2}:\d{2}Z$", RegexOptions.NonBacktracking)]

@@ -10,14 +10,13 @@ public sealed class PoolTests
     {
         await using var one = await BbbDouble.StartAsync();
         await using var other = await BbbDouble.StartAsync();
-        await using var api = await ApiProcess.StartAsync(Cancel, [.. Settings(one, other, weightOfOne: 1, weightOfOther: 0)]);
+        await using var api = await ApiServer.StartAsync(new BbbTimeouts().Configure, [.. Settings(one, other, weightOfOne: 1, weightOfOther: 0)]);
         using var visitor = new HttpClient();
         var old = await CreateAsync(api, "old");
         await EnterAsync(visitor, old);
         Assert.Contains((string)old["guid"]!, one.Conferences.Keys);
 
-        await api.KillAsync();
-        await api.RestartAsync(Cancel, [.. Settings(one, other, weightOfOne: 0, weightOfOther: 1)]);
+        await api.RestartAsync([.. Settings(one, other, weightOfOne: 0, weightOfOther: 1)]);
 
         for (var i = 0; i < 5; i++)
         {
@@ -35,7 +34,7 @@ public sealed class PoolTests
         Assert.Empty(one.Conferences);
         Assert.Single(other.Conferences[(string)old["guid"]!].People);
 
-        using var admin = api.CreateClient(isPatient: false);
+        using var admin = api.CreateClient();
         using var drained = await admin.PostAsJsonAsync("/bbb/one/meeting/".ToUri(), new { name = "RDV", idempotent_id = "1" }, Cancel);
         Assert.Equal(HttpStatusCode.ServiceUnavailable, drained.StatusCode);
         Assert.Contains("weight 0", await drained.Content.ReadAsStringAsync(Cancel), StringComparison.Ordinal);
@@ -46,7 +45,7 @@ public sealed class PoolTests
     {
         await using var one = await BbbDouble.StartAsync();
         await using var other = await BbbDouble.StartAsync();
-        await using var api = await ApiProcess.StartAsync(Cancel, [.. Settings(one, other, weightOfOne: 1, weightOfOther: 3)]);
+        await using var api = await ApiServer.StartAsync(new BbbTimeouts().Configure, [.. Settings(one, other, weightOfOne: 1, weightOfOther: 3)]);
 
         for (var i = 0; i < 12; i++)
         {
@@ -71,15 +70,14 @@ public sealed class PoolTests
         "--Bbb:Pools:pool=one,other",
     ];
 
-    private static async Task<JsonNode> CreateAsync(ApiProcess api, string id)
+    private static async Task<JsonNode> CreateAsync(ApiServer api, string id)
     {
         using var admin = api.CreateClient();
         using var made = await admin.PostAsJsonAsync("/bbb/pool/meeting/".ToUri(), new { name = "RDV", idempotent_id = id }, Cancel);
         return (await made.ReadJsonAsync())["data"]!;
     }
 
-    /// <summary>The same meeting from the process that runs now, which has another port.</summary>
-    private static async Task<JsonNode> ReadAsync(ApiProcess api, JsonNode meeting)
+    private static async Task<JsonNode> ReadAsync(ApiServer api, JsonNode meeting)
     {
         using var admin = api.CreateClient();
         using var answer = await admin.GetAsync($"/bbb/pool/meeting/{meeting["guid"]}/".ToUri(), Cancel);

@@ -1,0 +1,52 @@
+using Actors.Api.Tests.Meetings;
+
+namespace Actors.SystemTests.Meetings;
+
+public sealed class KilledApiTests
+{
+    private static CancellationToken Cancel => TestContext.Current.CancellationToken;
+
+    [Fact]
+    public async Task Meeting_AfterAKill_KeepsItsAddressesAndItsUsedAndRevokedLinks()
+    {
+        await using var bbb = await BbbDouble.StartAsync();
+        string[] settings =
+        [
+            $"--Bbb:Servers:visio:Url={bbb.Address}", $"--Bbb:Servers:visio:Secret={bbb.Secret}", "--Bbb:Timeout=00:00:20",
+        ];
+        await using var api = await ApiProcess.StartAsync(Cancel, settings);
+        using var admin = api.CreateClient();
+        using var visitor = new HttpClient(new SocketsHttpHandler { AllowAutoRedirect = false, UseCookies = false });
+        var request = new { name = "RDV", idempotent_id = "1" };
+        var meeting = await PostAsync(admin, "/bbb/visio/meeting/", request);
+        var used = await PostAsync(admin, $"{meeting["url"]}links/", new { id = "m", name = "Marie", use = "single" });
+        var revoked = await PostAsync(admin, $"{meeting["url"]}links/", new { id = "n", name = "Nora" });
+        using var firstUse = await visitor.PostAsync((string)used["url"]!, content: null, Cancel);
+        Assert.Equal(HttpStatusCode.Redirect, firstUse.StatusCode);
+        var before = await PostAsync(admin, "/bbb/visio/meeting/", request with { idempotent_id = "2" });
+        using var revocation = await admin.DeleteAsync($"{meeting["url"]}links/n/".ToUri(), Cancel);
+        Assert.Equal(HttpStatusCode.OK, revocation.StatusCode);
+
+        await api.KillAsync();
+        await api.RestartAsync(Cancel, settings);
+
+        using var secondUse = await visitor.PostAsync((string)used["url"]!, content: null, Cancel);
+        await MeetingApi.IsErrorAsync(secondUse, HttpStatusCode.Gone, "Used");
+        using var revokedUse = await visitor.GetAsync((string)revoked["url"]!, Cancel);
+        await MeetingApi.IsErrorAsync(revokedUse, HttpStatusCode.Gone, "Revoked");
+
+        var after = await PostAsync(admin, "/bbb/visio/meeting/", request with { idempotent_id = "2" });
+        Assert.Equal(before.ToJsonString(), after.ToJsonString());
+        using var join = await visitor.GetAsync((string)before["join_user_url"]!, Cancel);
+        Assert.Equal(HttpStatusCode.Redirect, join.StatusCode);
+        Assert.Contains("id=\"person\"", await visitor.GetStringAsync(join.Headers.Location, Cancel), StringComparison.Ordinal);
+    }
+
+    private static async Task<JsonNode> PostAsync(HttpClient client, string path, object body)
+    {
+        using var answer = await client.PostAsJsonAsync(path, body, Cancel);
+        var envelope = await answer.ReadJsonAsync();
+        Assert.Equal((HttpStatusCode.OK, 0), (answer.StatusCode, (int)envelope["err"]!));
+        return envelope["data"]!;
+    }
+}
