@@ -103,7 +103,8 @@ public sealed class DeliveryTests(PushApi api)
 
         Assert.Equal(status, (int)(await api.DeliveredAsync(id, "gone"))["lastStatus"]!);
         await api.UntilAsync(page, "/push/subscriptions", body => body["items"]!.AsArray().Count == 0);
-        await api.SendAsync(user);
+        var later = await api.UntilAsync(await api.SendAsync(user), body => (bool)body["done"]!);
+        Assert.Empty(later["deliveries"]!.AsArray());
         Assert.Equal(1, service.Requests);
     }
 
@@ -243,68 +244,6 @@ public sealed class DeliveryTests(PushApi api)
         await api.NextAsync(quick);
         await api.UntilAsync(third, body => body["deliveries"]!.AsArray().Any(delivery => (string?)delivery!["state"] == "sent"));
         Assert.Equal(before, service.Requests);
-    }
-
-    [Fact]
-    public async Task Server_KilledWithMessagesUnderWay_SendsThemAfterItsStart()
-    {
-        await using var service = await PushServiceDouble.StartAsync();
-        var hold = new TaskCompletionSource();
-        service.Answer = (_, _) => hold.Task;
-        var users = Enumerable.Range(0, 20).Select(_ => PushApi.NewUser()).ToList();
-        foreach (var user in users)
-        {
-            using var page = await api.PageOfAsync(user);
-            await api.SubscribeAsync(page, service);
-        }
-
-        var id = await api.SendAsync(new { users, origin = "permits", summary = "Closed on Monday" });
-        await api.UntilAsync(id, _ => service.Requests > 0);
-        await api.Process.KillAsync();
-        hold.SetResult();
-        await api.RestartAsync();
-
-        await api.UntilAsync(id, body => (long?)body["counts"]!["sent"] == users.Count && (bool)body["done"]!);
-        var told = new Dictionary<string, string>(StringComparer.Ordinal);
-        for (var i = 0; i < users.Count || service.HasMore; i++)
-        {
-            var message = await api.NextAsync(service);
-
-            // what came twice has the same topic: the browser shows it once
-            Assert.Equal(message.Headers["topic"], told.GetValueOrDefault(message.Endpoint) ?? (told[message.Endpoint] = message.Headers["topic"]));
-        }
-
-        Assert.Equal(users.Count, told.Count);
-    }
-
-    [Fact]
-    public async Task Server_KilledWhileManyAreTold_GoesOn_AndTellsEachOnce()
-    {
-        const int Many = 6_000;
-        const int Every = 300;
-        await using var service = await PushServiceDouble.StartAsync();
-        var users = Enumerable.Range(0, Many).Select(_ => PushApi.NewUser()).ToList();
-        var watched = users.Where((_, number) => number % Every == Every - 1).ToList();
-        foreach (var user in watched)
-        {
-            using var page = await api.PageOfAsync(user);
-            await api.SubscribeAsync(page, service);
-        }
-
-        var id = await api.SendAsync(new { users, origin = "permits", summary = "Closed on Monday" });
-        foreach (var told in (int[])[0, Many / 3])
-        {
-            await api.UntilAsync(id, body => (int)body["told"]! >= told);
-            await api.RestartAsync();
-        }
-
-        var message = await api.UntilAsync(id, body => (bool)body["done"]! && (long?)body["counts"]!["sent"] == watched.Count);
-        Assert.Equal((Many, Many), ((int)message["total"]!, (int)message["told"]!));
-        foreach (var user in watched.Append(users[0]).Append(users[Many / 3]))
-        {
-            using var page = await api.PageOfAsync(user);
-            Assert.Equal(1, (int)(await api.GetAsync(page, "/push/notifications"))["unread"]!);
-        }
     }
 
     [Fact]

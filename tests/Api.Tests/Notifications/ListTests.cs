@@ -137,7 +137,7 @@ public sealed class ListTests(PushApi api)
     }
 
     private Task<HubClient> OpenAsync(HttpClient page) => HubClient.ConnectAsync(
-        new UriBuilder(api.Process.BaseAddress) { Scheme = "ws", Path = "/hubs/notifications", Query = "access_token=" + page.DefaultRequestHeaders.Authorization!.Parameter }.Uri, Cancel);
+        new UriBuilder(api.BaseAddress) { Scheme = "ws", Path = "/hubs/notifications", Query = "access_token=" + page.DefaultRequestHeaders.Authorization!.Parameter }.Uri, Cancel);
 
     private static async Task<JsonElement> NextAsync(HubClient open, string method)
     {

@@ -99,13 +99,14 @@ public sealed class PortalTests(PushApi api)
         var user = PushApi.NewUser();
         using var page = await api.PageOfAsync(user);
         await api.SubscribeAsync(page, service);
-        var from = TimeProvider.System.GetUtcNow().AddSeconds(2);
+        var from = TimeProvider.System.GetUtcNow().AddSeconds(0.5);
 
-        await api.SendAsync(new { user, origin = "permits", summary = "Later", validFrom = from });
-        Assert.Equal(0, (int)(await api.GetAsync(page, "/push/notifications"))["unread"]!);
+        await api.SendAsync(new { user, origin = "permits", summary = "Tomorrow", validFrom = from.AddDays(1) });
+        await api.SendAsync(new { user, origin = "permits", summary = "Soon", validFrom = from });
 
-        await api.NextAsync(service);
+        Assert.Equal("Soon", (string?)(await api.NextAsync(service)).Json["summary"]);
         Assert.True(TimeProvider.System.GetUtcNow() >= from);
+        Assert.Equal(1, (int)(await api.GetAsync(page, "/push/notifications"))["unread"]!);
     }
 
     [Fact]
@@ -167,7 +168,7 @@ public sealed class PortalTests(PushApi api)
     [InlineData("GET", "/hubs/notifications?access_token=usr_AAAA.AAAA")]
     public async Task Users_WithoutAToken_AreTurnedAway(string method, string path)
     {
-        using var anybody = new HttpClient { BaseAddress = api.Process.BaseAddress };
+        using var anybody = new HttpClient { BaseAddress = api.BaseAddress };
         using var answer = await anybody.SendAsync(new HttpRequestMessage(new HttpMethod(method), path), Cancel);
 
         await answer.ShouldBeProblemAsync(HttpStatusCode.Unauthorized, "user_token_needed");

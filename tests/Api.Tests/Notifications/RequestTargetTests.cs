@@ -5,7 +5,8 @@ using System.Text.RegularExpressions;
 namespace Actors.Api.Tests.Notifications;
 
 /// <summary>A proxy lets a portal's part ask for tokens of one user; however the request is written, it gets no other user's.</summary>
-public sealed partial class RequestTargetTests
+[Collection(PushCollection.Name)]
+public sealed partial class RequestTargetTests(PushApi api)
 {
     private static CancellationToken Stop => TestContext.Current.CancellationToken;
 
@@ -31,15 +32,14 @@ public sealed partial class RequestTargetTests
         Assert.StartsWith("HTTP/1.1 400 ", await SendAsync(target), StringComparison.Ordinal);
 
     /// <summary>No client of the framework writes such requests.</summary>
-    private static async Task<string> SendAsync(string target)
+    private async Task<string> SendAsync(string target)
     {
-        var api = await SharedApi.GetAsync();
         using var connection = new TcpClient();
         await connection.ConnectAsync(api.BaseAddress.Host, api.BaseAddress.Port, Stop);
         await using var stream = connection.GetStream();
         var host = target.StartsWith("http://", StringComparison.Ordinal) ? target.Split('/')[2] : api.BaseAddress.Authority;
         await stream.WriteAsync(Encoding.ASCII.GetBytes(
-            $"POST {target} HTTP/1.1\r\nHost: {host}\r\nAuthorization: Bearer {ApiProcess.AdminToken}\r\nContent-Length: 0\r\nConnection: close\r\n\r\n"), Stop);
+            $"POST {target} HTTP/1.1\r\nHost: {host}\r\nAuthorization: Bearer {ApiFactory.AdminToken}\r\nContent-Length: 0\r\nConnection: close\r\n\r\n"), Stop);
         using var reader = new StreamReader(stream);
         return await reader.ReadToEndAsync(Stop);
     }

@@ -69,9 +69,8 @@ public sealed class WebhookRouteTests(PushApi api)
 
     private async Task<JsonNode> SendAsync(HttpMethod method, string path, WebhookBody? body = null)
     {
-        using var client = api.Process.CreateClient();
         using var request = new HttpRequestMessage(method, path) { Content = body is null ? null : JsonContent.Create(body) };
-        using var answer = await client.SendAsync(request, Stop);
+        using var answer = await api.Portal.SendAsync(request, Stop);
         return answer.StatusCode is HttpStatusCode.NoContent ? new JsonObject() : await answer.ReadJsonAsync();
     }
 }

@@ -1,0 +1,105 @@
+namespace Actors.Api.Tests.Notifications;
+
+/// <summary>A push service double, and the requests that a portal and its users send to the API.</summary>
+public abstract class PushFixture : IAsyncLifetime
+{
+    private static int s_users;
+
+    public PushServiceDouble Service { get; private set; } = null!;
+
+    /// <summary>The portal's server.</summary>
+    public HttpClient Portal { get; private set; } = null!;
+
+    public Uri BaseAddress { get; private set; } = null!;
+
+    protected static string[] Settings =>
+        ["--Push:AllowPrivateEndpoints=true", "--Push:RetryDelay=00:00:00.05", "--Push:SweepInterval=00:00:00.5"];
+
+    private static CancellationToken Cancel => TestContext.Current.CancellationToken;
+
+    public async ValueTask InitializeAsync()
+    {
+        BaseAddress = await StartApiAsync();
+        Portal = ClientWith(ApiFactory.AdminToken);
+        Service = await PushServiceDouble.StartAsync();
+    }
+
+    public async ValueTask DisposeAsync()
+    {
+        Portal.Dispose();
+        await StopApiAsync();
+        await Service.DisposeAsync();
+        GC.SuppressFinalize(this);
+    }
+
+    public static string NewUser() => $"ada-{Interlocked.Increment(ref s_users)}";
+
+    /// <summary>A page of a user.</summary>
+    public async Task<HttpClient> PageOfAsync(string user)
+    {
+        using var answer = await Portal.PostAsync($"/api/users/{Uri.EscapeDataString(user)}/tokens".ToUri(), content: null, Cancel);
+        Assert.Equal(HttpStatusCode.OK, answer.StatusCode);
+        return ClientWith((string)(await answer.ReadJsonAsync())["token"]!);
+    }
+
+    public HttpClient ClientWith(string token)
+    {
+        var client = new HttpClient { BaseAddress = BaseAddress };
+        client.DefaultRequestHeaders.Authorization = new AuthenticationHeaderValue("Bearer", token);
+        return client;
+    }
+
+    /// <summary>A browser of a user subscribes.</summary>
+    public async Task<SubscribedDevice> SubscribeAsync(HttpClient page, PushServiceDouble? service = null)
+    {
+        var device = (service ?? Service).Subscribe();
+        using var answer = await page.PostAsJsonAsync("/push/subscriptions".ToUri(), device.ToJson(), Cancel);
+        Assert.Equal(HttpStatusCode.Created, answer.StatusCode);
+        var body = await answer.ReadJsonAsync();
+        return new SubscribedDevice((string)body["device"]!["id"]!, (string)body["token"]!, device);
+    }
+
+    /// <summary>Notifies; the id.</summary>
+    public async Task<string> SendAsync(object message)
+    {
+        using var answer = await Portal.PostAsJsonAsync("/api/notifications".ToUri(), message, Cancel);
+        Assert.Equal(HttpStatusCode.Accepted, answer.StatusCode);
+        return (string)(await answer.ReadJsonAsync())["id"]!;
+    }
+
+    public Task<string> SendAsync(string user) => SendAsync(new { user, origin = "permits", summary = "Ready" });
+
+    public async Task<JsonNode> GetAsync(HttpClient client, string path)
+    {
+        using var answer = await client.GetAsync(path.ToUri(), Cancel);
+        Assert.Equal(HttpStatusCode.OK, answer.StatusCode);
+        return await answer.ReadJsonAsync();
+    }
+
+    /// <summary>What the portal is told of a notification, once that holds.</summary>
+    public Task<JsonNode> UntilAsync(string notification, Func<JsonNode, bool> holds) => UntilAsync(Portal, $"/api/notifications/{notification}", holds);
+
+    public Task<JsonNode> UntilAsync(HttpClient client, string path, Func<JsonNode, bool> holds) => client.GetUntilAsync(path, holds);
+
+    /// <summary>Until the only delivery of a notification stands so.</summary>
+    public async Task<JsonNode> DeliveredAsync(string notification, string state) =>
+        (await UntilAsync(notification, body => body["deliveries"]!.AsArray() is [var delivery] && (string?)delivery!["state"] == state))["deliveries"]![0]!;
+
+    public async Task<PushedMessage> NextAsync(PushServiceDouble? service = null)
+    {
+        using var timeout = CancellationTokenSource.CreateLinkedTokenSource(Cancel);
+        timeout.CancelAfter(Eventually.Timeout);
+        return await (service ?? Service).NextAsync(timeout.Token);
+    }
+
+    /// <summary>Starts the API with <see cref="Settings"/> and returns its address.</summary>
+    protected abstract Task<Uri> StartApiAsync();
+
+    protected abstract ValueTask StopApiAsync();
+}
+
+/// <summary>A browser that was subscribed.</summary>
+/// <param name="Id">The device's id.</param>
+/// <param name="Token">The device's token.</param>
+/// <param name="Device">The browser.</param>
+public sealed record SubscribedDevice(string Id, string Token, PushDevice Device);

@@ -1,0 +1,54 @@
+using Actors.Api.Tests.Notifications;
+
+namespace Actors.SystemTests.Notifications;
+
+/// <summary>Accepted notifications survive kill -9.</summary>
+public sealed class KilledApiTests
+{
+    /// <summary>Enough for several batches before and after the second kill.</summary>
+    private const int Recipients = 3_000;
+    private const int RecipientsPerDevice = 150;
+
+    [Fact]
+    public async Task Message_KilledDuringPushesAndDuringItsFanOut_ReachesEachRecipientOnce()
+    {
+        await using var api = await PushProcess.StartAsync();
+        var hold = new TaskCompletionSource();
+        api.Service.Answer = (_, _) => hold.Task;
+        var users = Enumerable.Range(0, Recipients).Select(_ => PushFixture.NewUser()).ToList();
+        var subscribers = users.Chunk(RecipientsPerDevice).Select(chunk => chunk[^1]).ToList();
+        foreach (var user in subscribers)
+        {
+            using var page = await api.PageOfAsync(user);
+            await api.SubscribeAsync(page);
+        }
+
+        var id = await api.SendAsync(new { users, origin = "permits", summary = "Closed on Monday" });
+        await Eventually.TrueAsync(() => api.Service.Requests > 0);
+        await api.Process.KillAsync();
+        hold.SetResult();
+        await api.RestartAsync();
+        await api.UntilAsync(id, body => (int)body["told"]! >= Recipients / 3);
+        await api.Process.KillAsync();
+        await api.RestartAsync();
+
+        var message = await api.UntilAsync(id, body => (bool)body["done"]! && (long?)body["counts"]!["sent"] == subscribers.Count);
+        Assert.Equal((Recipients, Recipients), ((int)message["total"]!, (int)message["told"]!));
+        foreach (var user in subscribers.Append(users[0]).Append(users[Recipients / 3]))
+        {
+            using var page = await api.PageOfAsync(user);
+            Assert.Equal(1, (int)(await api.GetAsync(page, "/push/notifications"))["unread"]!);
+        }
+
+        var pushes = new List<PushedMessage>();
+        while (pushes.Count < subscribers.Count || api.Service.HasMore)
+        {
+            pushes.Add(await api.NextAsync());
+        }
+
+        // A repeated push has the same topic, so the browser shows it once.
+        var byDevice = pushes.GroupBy(push => push.Endpoint, push => push.Headers["topic"], StringComparer.Ordinal).ToList();
+        Assert.Equal(subscribers.Count, byDevice.Count);
+        Assert.All(byDevice, topics => Assert.Single(topics.Distinct(StringComparer.Ordinal)));
+    }
+}

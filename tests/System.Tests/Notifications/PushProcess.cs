@@ -1,0 +1,26 @@
+using Actors.Api.Tests.Notifications;
+
+namespace Actors.SystemTests.Notifications;
+
+/// <summary>The API as a child process, with a push service double.</summary>
+internal sealed class PushProcess : PushFixture
+{
+    public ApiProcess Process { get; private set; } = null!;
+
+    public static async Task<PushProcess> StartAsync()
+    {
+        var api = new PushProcess();
+        await api.InitializeAsync();
+        return api;
+    }
+
+    public Task RestartAsync() => Process.RestartAsync(TestContext.Current.CancellationToken, Settings);
+
+    protected override async Task<Uri> StartApiAsync()
+    {
+        Process = await ApiProcess.StartAsync(TestContext.Current.CancellationToken, Settings);
+        return Process.BaseAddress;
+    }
+
+    protected override ValueTask StopApiAsync() => Process.DisposeAsync();
+}
