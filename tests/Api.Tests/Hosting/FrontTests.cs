@@ -2,7 +2,7 @@ using Microsoft.AspNetCore.Http;
 
 namespace Actors.Api.Tests.Hosting;
 
-public sealed class FrontTests(ApiFactory api) : IClassFixture<ApiFactory>
+public sealed class FrontTests(SharedApiFactory api)
 {
     private static CancellationToken Stop => TestContext.Current.CancellationToken;
 
@@ -167,6 +167,30 @@ public sealed class FrontTests(ApiFactory api) : IClassFixture<ApiFactory>
     [InlineData("/healthz", "/healthz")]
     public void Path_WithAKey_IsMasked(string path, string expected) =>
         Assert.Equal(expected, Silo.Telemetry.Masking.Keys(path));
+
+    [Fact]
+    public async Task Demo_ThatNobodyAskedFor_HasNoParts()
+    {
+        using var staff = api.CreateClientWith();
+        foreach (var path in (string[])["/demo/device/x", "/demo/bbb/room/x", "/demo/bbb/api/join?meetingID=1&fullName=a&checksum=00"])
+        {
+            using var page = await staff.GetAsync(path.ToUri(), Stop);
+            Assert.Equal(HttpStatusCode.NotFound, page.StatusCode);
+        }
+
+        using var meeting = await staff.PostAsync("/bbb/demo/meeting/".ToUri(), new StringContent("""{"name":"a","idempotent_id":"1"}""", null, "application/json"), Stop);
+        Assert.Equal(HttpStatusCode.NotFound, meeting.StatusCode);
+    }
+
+    [Fact]
+    public async Task Post_BodyThatIsTooLarge_IsRefusedBeforeItIsRead()
+    {
+        await using var running = await ApiServer.StartAsync("--Limits:BodyBytes", "2048");
+        using var client = running.CreateClient();
+        using var answer = await client.PostAsync("/api/tokens".ToUri(), new StringContent(new string(' ', 5000), null, "application/json"), Stop);
+
+        await answer.ShouldBeProblemAsync(HttpStatusCode.RequestEntityTooLarge, "too_large");
+    }
 
     private static async Task<string?> AllowedAsync(HttpClient client, string origin)
     {

@@ -4,7 +4,7 @@ using Microsoft.Extensions.Logging.Console;
 
 namespace Actors.Api.Tests.Telemetry;
 
-public sealed class LogMaskingTests(ApiFactory api) : IClassFixture<ApiFactory>
+public sealed class LogMaskingTests(SharedApiFactory api)
 {
     [Theory]
     [InlineData("line")]

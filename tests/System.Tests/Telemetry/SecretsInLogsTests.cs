@@ -1,4 +1,4 @@
-namespace Actors.Api.Tests.Telemetry;
+namespace Actors.SystemTests.Telemetry;
 
 /// <summary>Whoever may read logs may not print files, come into meetings or check permits by them.</summary>
 public sealed class SecretsInLogsTests(ApiFactory api) : IClassFixture<ApiFactory>
@@ -59,10 +59,7 @@ public sealed class SecretsInLogsTests(ApiFactory api) : IClassFixture<ApiFactor
         }
 
         using var last = await client.GetAsync("/nothing/the-last-line".ToUri(), Stop);
-        while (!server.Output.Contains("the-last-line", StringComparison.Ordinal))
-        {
-            await Task.Delay(TimeSpan.FromMilliseconds(10), TimeProvider.System, Stop);
-        }
+        await Eventually.TrueAsync(() => server.Output.Contains("the-last-line", StringComparison.Ordinal));
 
         var lines = server.Output.Split('\n');
         Assert.Empty(s_secrets.SelectMany(secret => lines.Where(line => line.Contains(secret.Value, StringComparison.OrdinalIgnoreCase)).Take(2).Select(line => $"{secret.Key}: {line}")));

@@ -1,0 +1,49 @@
+using System.Diagnostics;
+
+namespace Actors.SystemTests.Cli;
+
+/// <summary>Runs the built program in a temporary working directory.</summary>
+internal sealed class CommandLine : IDisposable
+{
+    public CommandLine()
+    {
+        Prerequisites.Require();
+        Folder = Directory.CreateTempSubdirectory("actors-program-").FullName;
+    }
+
+    public string Folder { get; }
+
+    private static CancellationToken Stop => TestContext.Current.CancellationToken;
+
+    public async Task<(int Code, string Output, string Errors)> RunAsync(string[] arguments, params (string Name, string Value)[] environment)
+    {
+        var start = new ProcessStartInfo("dotnet", [Programs.PathOf(Programs.Api), .. arguments])
+        {
+            WorkingDirectory = Folder,
+            UseShellExecute = false,
+            RedirectStandardOutput = true,
+            RedirectStandardError = true,
+        };
+        foreach (var (name, value) in environment)
+        {
+            start.Environment[name] = value;
+        }
+
+        using var process = Process.Start(start)!;
+        var output = process.StandardOutput.ReadToEndAsync(Stop);
+        var errors = process.StandardError.ReadToEndAsync(Stop);
+        try
+        {
+            // A command that should have been refused would serve for ever.
+            await process.WaitForExitAsync(Stop).WaitAsync(TimeSpan.FromMinutes(2), TimeProvider.System, Stop);
+        }
+        finally
+        {
+            process.Kill(entireProcessTree: true);
+        }
+
+        return (process.ExitCode, await output, await errors);
+    }
+
+    public void Dispose() => Directory.Delete(Folder, recursive: true);
+}

@@ -1,0 +1,49 @@
+namespace Actors.SystemTests.Cli;
+
+/// <summary>The demo command of the built program.</summary>
+public sealed class DemoCommandTests : IDisposable
+{
+    private readonly CommandLine _program = new();
+
+    private static CancellationToken Stop => TestContext.Current.CancellationToken;
+
+    public void Dispose() => _program.Dispose();
+
+    [Fact]
+    public async Task Demo_BesideARunningServer_PrintsLinksThatLeadIn()
+    {
+        await using var running = await ApiProcess.StartAsync(Stop);
+        var (code, output, errors) = await _program.RunAsync(["demo", "--Data:Path", running.DataPath]);
+        Assert.True(code == 0, errors);
+        var again = await _program.RunAsync(["demo", "--Data:Path", running.DataPath]);
+        // but for the user's token, which is a new one each time
+        Assert.Equal(WithoutTokens(output), WithoutTokens(again.Output));
+
+        using var visitor = new HttpClient();
+        var links = output.Split('\n').Select(line => line.Trim().Split(' ')[0]).Where(line => line.StartsWith("http", StringComparison.Ordinal)).ToArray();
+        Assert.Contains(links, link => link.Contains("/meeting/", StringComparison.Ordinal));
+        foreach (var link in links)
+        {
+            // the console leads a browser to its sign-in, and answers 401 to a program
+            using var request = new HttpRequestMessage(HttpMethod.Get, link) { Headers = { { "Accept", "text/html" }, { "Sec-Fetch-Mode", "navigate" } } };
+            using var page = await visitor.SendAsync(request, Stop);
+            Assert.True(page.IsSuccessStatusCode, link);
+        }
+
+        var screen = links.Single(link => link.Contains("/demo/device/", StringComparison.Ordinal));
+        await Eventually.TrueAsync(async () => (await visitor.GetStringAsync(screen, Stop)).Contains("Votre permis est", StringComparison.Ordinal));
+
+        Assert.Contains("Marie Dupont", await visitor.GetStringAsync(links.Single(link => link.Contains("/join/link/", StringComparison.Ordinal)), Stop), StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public async Task Demo_ByItself_PrintsItsLinksWithoutALog()
+    {
+        await using var running = await ApiProcess.StartAsync(Stop, "demo");
+        await Eventually.TrueAsync(() => running.Output.Contains("Work permits:", StringComparison.Ordinal));
+
+        Assert.DoesNotContain("Z info", running.Output, StringComparison.OrdinalIgnoreCase);
+    }
+
+    private static IEnumerable<string> WithoutTokens(string output) => output.Split('\n').Select(line => line.Split("#token=usr_")[0]);
+}

@@ -1,0 +1,102 @@
+namespace Actors.SystemTests.Cli;
+
+/// <summary>The commands of the built program that do not start a server.</summary>
+public sealed class ToolCommandTests : IDisposable
+{
+    private readonly CommandLine _program = new();
+
+    private static CancellationToken Stop => TestContext.Current.CancellationToken;
+
+    public void Dispose() => _program.Dispose();
+
+    [Fact]
+    public async Task TokenCreate_BesideARunningServer_OpensIt()
+    {
+        var running = await SharedApi.GetAsync();
+        var (code, output, errors) = await _program.RunAsync(["token", "create", "--name", "lost", "--scope", "admin", "--Data:Path", running.DataPath]);
+        Assert.True(code == 0, errors);
+
+        using var client = running.CreateClient(admin: false);
+        client.DefaultRequestHeaders.Add("Authorization", $"Bearer {output.Trim()}");
+        Assert.Equal(HttpStatusCode.OK, (await client.GetAsync("/api/tokens".ToUri(), Stop)).StatusCode);
+    }
+
+    [Fact]
+    public async Task TokenList_OfATokenWithExpiry_ShowsExpiryAndCreator()
+    {
+        await _program.RunAsync(["token", "create", "--name", "gate", "--scope", "admin", "--expires", "2999-01-01T12:00"]);
+
+        var (_, list, _) = await _program.RunAsync(["token", "list"]);
+
+        var expected = $"expires 2999-01-01T11:00:00Z  created by {Environment.UserName} on the command line";
+        Assert.Contains(expected, list, StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public async Task TokenCommands_WithoutServer_CreateListAndRevoke()
+    {
+        var (_, created, _) = await _program.RunAsync(["token", "create", "--name", "gate", "--scope", "tally.read", "tally.write"]);
+        Assert.StartsWith("act_", created, StringComparison.Ordinal);
+        var (_, list, _) = await _program.RunAsync(["token", "list"]);
+        Assert.Contains("gate  tally.read tally.write", list, StringComparison.Ordinal);
+        Assert.DoesNotContain(created.Trim(), list, StringComparison.Ordinal);
+
+        Assert.Equal(0, (await _program.RunAsync(["token", "revoke", list.Split(' ')[0]])).Code);
+        Assert.Equal(1, (await _program.RunAsync(["token", "revoke", list.Split(' ')[0]])).Code);
+        var (code, remaining, _) = await _program.RunAsync(["token", "list"]);
+        Assert.Equal((0, ""), (code, remaining));
+    }
+
+    [Fact]
+    public async Task Restore_UnencryptedBackupWithAPassphraseSet_NeedsAnExplicitOption()
+    {
+        await _program.RunAsync(["token", "create", "--name", "planted", "--scope", "admin", "--Data:Path", "other"]);
+        await _program.RunAsync(["backup", "plain.backup", "--Data:Path", "other"]);
+        string[] restore = ["restore", "plain.backup", "--replace", "--Backup:Passphrase", "correct horse battery"];
+
+        var (code, _, errors) = await _program.RunAsync(restore);
+
+        Assert.NotEqual(0, code);
+        Assert.Contains("--allow-unencrypted", errors, StringComparison.Ordinal);
+        var left = Directory.GetFileSystemEntries(Path.Combine(_program.Folder, "data"));
+        Assert.All(left, path => Assert.EndsWith(".lock", path, StringComparison.Ordinal));
+        Assert.Equal(0, (await _program.RunAsync([.. restore, "--allow-unencrypted"])).Code);
+    }
+
+    [Fact]
+    public async Task CheckStatus_OfAGoodAndABadServer_SaysWhichAndEndsWithOne()
+    {
+        await using var bbb = await BbbDouble.StartAsync();
+        string[] good = ["--Bbb:Servers:visio:Url", $"{bbb.Address}", "--Bbb:Servers:visio:Secret", bbb.Secret, "--Bbb:Timeout", "00:00:30"];
+
+        var (code, output, _) = await _program.RunAsync(["check-status", .. good]);
+        Assert.Equal(0, code);
+        Assert.Contains("visio  good", output, StringComparison.Ordinal);
+        Assert.Contains("BigBlueButton 3.0.4", output, StringComparison.Ordinal);
+
+        (code, output, _) = await _program.RunAsync(["check-status", .. good, "--Bbb:Servers:other:Url", $"{bbb.Address}", "--Bbb:Servers:other:Secret", "wrong"]);
+        Assert.Equal(1, code);
+        Assert.Contains("other  BAD", output, StringComparison.Ordinal);
+        Assert.Contains("bbb-conf --secret", output, StringComparison.Ordinal);
+
+        (code, _, var errors) = await _program.RunAsync(["check-status"]);
+        Assert.Equal(1, code);
+        Assert.Contains("name no BigBlueButton server", errors, StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public async Task Vapid_PrintsAPairThatTheSettingsTake()
+    {
+        var (code, output, errors) = await _program.RunAsync(["vapid"]);
+        var (_, another, _) = await _program.RunAsync(["vapid"]);
+
+        Assert.Equal(0, code);
+        Assert.Contains("everybody has to subscribe again", errors, StringComparison.Ordinal);
+        Assert.NotEqual(output, another);
+        var lines = output.Split('\n', StringSplitOptions.RemoveEmptyEntries);
+        Assert.Equal(["Push:PublicKey", "Push:PrivateKey"], lines.Select(line => line.Split('=')[0]));
+        await using var api = await ApiServer.StartAsync([.. lines.Select(line => $"--{line}")]);
+        using var client = api.CreateClient(admin: false);
+        Assert.Contains(lines[0].Split('=')[1], await client.GetStringAsync("/push/public-key".ToUri(), Stop), StringComparison.Ordinal);
+    }
+}
