@@ -1,7 +1,7 @@
 namespace Actors.Api.Tests.Tallying;
 
 /// <summary>Many certificates at once.</summary>
-public sealed class BatchTests(TallyApi api) : IClassFixture<TallyApi>
+public sealed class BatchTests(SharedApiFactory api)
 {
     private const string Uuid = "6f9619ff-8b86-d011-b42d-00c04fc964ff";
 

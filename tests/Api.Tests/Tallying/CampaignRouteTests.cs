@@ -1,7 +1,7 @@
 namespace Actors.Api.Tests.Tallying;
 
 /// <summary>Campaigns, their logs, and who may ask.</summary>
-public sealed partial class CampaignRouteTests(TallyApi api) : IClassFixture<TallyApi>
+public sealed partial class CampaignRouteTests(SharedApiFactory api)
 {
     [Fact]
     public async Task Put_NewAndAgain_MakesAndRenames()

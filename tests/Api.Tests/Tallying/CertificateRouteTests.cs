@@ -1,7 +1,7 @@
 namespace Actors.Api.Tests.Tallying;
 
 /// <summary>Certificates and readers on the seed's routes.</summary>
-public sealed class CertificateRouteTests(TallyApi api) : IClassFixture<TallyApi>
+public sealed class CertificateRouteTests(SharedApiFactory api)
 {
     [Fact]
     public async Task SaveCertificate_NewAndUpdated_CanBeRead()

@@ -4,7 +4,7 @@ using Microsoft.Data.Sqlite;
 namespace Actors.Api.Tests.Tallying;
 
 /// <summary>A reader records only the scans that its direction allowed when they were made.</summary>
-public sealed class DirectionTests(TallyApi api) : IClassFixture<TallyApi>
+public sealed class DirectionTests(SharedApiFactory api)
 {
     private static CancellationToken Cancel => TestContext.Current.CancellationToken;
 
@@ -138,31 +138,41 @@ public sealed class DirectionTests(TallyApi api) : IClassFixture<TallyApi>
     [Fact]
     public async Task Upgrade_EntryReaderThatPostedExits_BecomesBothOnce()
     {
-        await using var server = await ApiProcess.StartAsync(Cancel);
-        using var door = await Door.OpenAsync(server, "fair", Cancel);
+        await using var server = await ApiServer.StartAsync();
         using var staff = server.CreateClient();
-        var withExits = await door.AddReaderAsync("A", Cancel, direction: "both");
-        var withoutExits = await door.AddReaderAsync("B", Cancel);
-        var (ticket, _) = await door.AddCertificateAsync("Ada", Cancel);
-        await door.ScanAsync(withExits, ticket, Cancel, "exit");
-        await door.ScanAsync(withoutExits, ticket, Cancel);
-        await server.KillAsync();
+        using var created = await staff.PutAsJsonAsync("/api/campaigns/fair", new { name = "Fair" }, Cancel);
+        var withExits = await SaveAsync("save-reader", new { name = "A", enable_tallying = true, direction = "both" });
+        var withoutExits = await SaveAsync("save-reader", new { name = "B", enable_tallying = true, direction = "entry" });
+        var ticket = await SaveAsync("save-certificate", new { data = new { name = "Ada" } });
+        await ScanAsync(withExits, "exit");
+        await ScanAsync(withoutExits, "seen");
+        await server.StopAsync();
         await RevertToReleasedStorageAsync(server.DataPath);
 
-        await server.RestartAsync(Cancel);
+        await server.RestartAsync();
 
         Assert.Equal(["both", "entry"], await ListDirectionsAsync());
-        Assert.Equal("absent", await door.ScanAsync(withoutExits, ticket, Cancel, "exit"));
-        Assert.Equal("left", await door.ScanAsync(withExits, ticket, Cancel, "exit"));
+        Assert.Equal("absent", await ScanAsync(withoutExits, "exit"));
+        Assert.Equal("left", await ScanAsync(withExits, "exit"));
 
         using var saved = await staff.PutAsJsonAsync(
-            $"/api/campaigns/fair/readers/{withExits.Segments[^1]}", new { name = "A", direction = "entry" }, Cancel);
-        await server.KillAsync();
-        await server.RestartAsync(Cancel);
+            $"/api/campaigns/fair/readers/{withExits}", new { name = "A", direction = "entry" }, Cancel);
+        await server.RestartAsync();
 
         Assert.Equal(["entry", "entry"], await ListDirectionsAsync());
-        Assert.Equal("first", await door.ScanAsync(withExits, ticket, Cancel));
-        Assert.Equal("absent", await door.ScanAsync(withExits, ticket, Cancel, "exit"));
+        Assert.Equal("first", await ScanAsync(withExits, "seen"));
+        Assert.Equal("absent", await ScanAsync(withExits, "exit"));
+
+        async Task<JsonNode> PostAsync(string route, object body) =>
+            await TallyCampaign.DataAsync(await staff.PostAsJsonAsync($"/qrcode/fair/{route}", body, Cancel));
+
+        async Task<string> SaveAsync(string route, object body) => (string)(await PostAsync(route, body))["uuid"]!;
+
+        async Task<string?> ScanAsync(string reader, string type)
+        {
+            var scan = Event(ticket, type);
+            return OutcomeOf(await PostAsync($"tally/{reader}", new { events = new[] { scan } }), scan);
+        }
 
         async Task<IEnumerable<string?>> ListDirectionsAsync()
         {

@@ -1,7 +1,7 @@
 namespace Actors.Api.Tests.Tallying;
 
 /// <summary>Exits, undos, refused codes, gates and directions on the wire.</summary>
-public sealed class ExitRouteTests(TallyApi api) : IClassFixture<TallyApi>
+public sealed class ExitRouteTests(SharedApiFactory api)
 {
     [Fact]
     public async Task Sync_AVisitWithAMistake_IsInTheLogAsItHappened()

@@ -5,7 +5,7 @@ using Microsoft.AspNetCore.SignalR.Client;
 namespace Actors.Api.Tests.Tallying;
 
 /// <summary>The readers hub.</summary>
-public sealed class HubTests(TallyApi api) : IClassFixture<TallyApi>
+public sealed class HubTests(SharedApiFactory api)
 {
     private const char End = '\u001e';
 

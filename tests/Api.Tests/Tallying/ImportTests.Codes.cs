@@ -4,20 +4,6 @@ namespace Actors.Api.Tests.Tallying;
 
 public sealed partial class ImportTests
 {
-    public static TheoryData<string> Formats => [.. LabelFormat.All.Select(format => format.Name)];
-
-    [Theory]
-    [MemberData(nameof(Formats))]
-    public async Task PrintCodes_FullSheet_EveryCodeDecodesFromThePicture(string format)
-    {
-        string[] names = ["Zoé Müller", "Marie-Charlotte de La Rochefoucauld-Montbel", "Пётр Чайковский", "Łukasz Dvořák"];
-        await ImportAsync("Name;Ticket #;Category\n" + string.Join('\n', Enumerable.Range(0, LabelFormat.Named(format).PerSheet).Select(i => $"{names[i % 4]};{i};Tarif réduit")));
-
-        var scanned = await (await PrintAsync($"format={format}")).ScanAsync($"codes-{format}");
-
-        Assert.Equal((await PeopleAsync()).Select(person => person.QrText).ToHashSet(), scanned.ToHashSet());
-    }
-
     /// <summary>The corners, in points, follow from the Avery templates of gLabels 3.4.1.</summary>
     [Theory]
     [InlineData("l7160", 395.6, 691.9)]
@@ -29,19 +15,6 @@ public sealed partial class ImportTests
         var format = LabelFormat.Named(name);
         var label = format.PlaceOf(format.PerSheet - 1);
         Assert.InRange(double.Hypot(label.X - left, label.Y - top) / LabelFormat.PointsPerMillimetre, 0, 0.5);
-    }
-
-    [Fact]
-    public async Task PrintCodes_HasNamesAndShortCodesInOrder_WithoutTheRevoked()
-    {
-        await ImportAsync("Name\nПётр Чайковский\nZoé Dvořák\nÉlise Nguyễn\nBob");
-        var people = await PeopleAsync();
-        await _campaign.RevokeAsync($"{people[0].Id}");
-        var zoe = $"The fair Zoé Dvořák {(await _campaign.LinksAsync($"{people[1].Id}")).Code} ";
-
-        Assert.Equal(
-            [$"The fair Élise Nguyen {people[2].Code} ", $"{zoe}The fair Пётр Чайковский {people[3].Code} "], await (await PrintAsync("skip=9")).ReadPagesAsync());
-        Assert.Equal([zoe], await (await PrintAsync($"certificate={people[1].Id}")).ReadPagesAsync());
     }
 
     [Theory]
@@ -85,6 +58,4 @@ public sealed partial class ImportTests
         await Task.WhenAll(answers.Select(answer => answer.ShouldBeProblemAsync(HttpStatusCode.ServiceUnavailable, "busy")));
         Assert.Equal("1 new", await ImportAsync("Name\nAda"));
     }
-
-    private async Task<Printout> PrintAsync(string query) => new(await _campaign.Staff.GetByteArrayAsync(Route($"codes.pdf?{query}"), Stop));
 }

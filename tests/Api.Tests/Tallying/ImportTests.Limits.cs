@@ -51,7 +51,15 @@ public sealed partial class ImportTests
     [InlineData("<row><x a='", "a", 3_000_000, "'/></row>")]
     public async Task Import_SmallWorkbookWithAHugeSheet_IsTooLarge(string start, string part, int times, string end)
     {
-        var rows = HeaderRow + AdaRow + start + new StringBuilder().Insert(0, part, times) + end;
+        const int PartsPerChunk = 10_000;
+        var chunk = string.Concat(Enumerable.Repeat(part, PartsPerChunk));
+        string[] rows =
+        [
+            HeaderRow, AdaRow, start,
+            .. Enumerable.Repeat(chunk, times / PartsPerChunk),
+            .. Enumerable.Repeat(part, times % PartsPerChunk),
+            end,
+        ];
 
         using var answer = await PostAsync(await WorkbookAsync(SheetPart, SheetOf(rows)), "");
 
@@ -106,20 +114,33 @@ public sealed partial class ImportTests
             () => ImportFile.ReadAsync(Encoding.Latin1.GetBytes("Name\nZoé"), charset, caller.Token));
     }
 
-    private static string SheetOf(string rows) => $"<worksheet {Namespace}><sheetData>{rows}</sheetData></worksheet>";
+    private static string[] SheetOf(params string[] rows) => [$"<worksheet {Namespace}><sheetData>", .. rows, "</sheetData></worksheet>"];
 
-    /// <summary>A workbook with one person, in which one part is replaced.</summary>
-    private static async Task<ByteArrayContent> WorkbookAsync(string part, string xml)
+    /// <summary>A workbook with one person, in which one part is replaced. The part is compressed chunk by chunk.</summary>
+    private static async Task<ByteArrayContent> WorkbookAsync(string part, params string[] xmlChunks)
     {
         using var book = new XLWorkbook();
-        using var file = new MemoryStream();
+        using var template = new MemoryStream();
         book.AddWorksheet().FirstCell().InsertData((string[])["Name", "Ada"]);
-        book.SaveAs(file);
-        await using (var zip = new ZipArchive(file, ZipArchiveMode.Update, leaveOpen: true))
+        book.SaveAs(template);
+        await using var source = new ZipArchive(template);
+        Assert.NotNull(source.GetEntry(part));
+
+        using var file = new MemoryStream();
+        await using (var zip = new ZipArchive(file, ZipArchiveMode.Create, leaveOpen: true))
         {
-            zip.GetEntry(part)!.Delete();
-            await using var writer = new StreamWriter(await zip.CreateEntry(part).OpenAsync(Stop));
-            await writer.WriteAsync(xml);
+            foreach (var entry in source.Entries.Where(entry => entry.FullName != part))
+            {
+                await using var original = await entry.OpenAsync(Stop);
+                await using var copy = await zip.CreateEntry(entry.FullName).OpenAsync(Stop);
+                await original.CopyToAsync(copy, Stop);
+            }
+
+            await using var replaced = await zip.CreateEntry(part).OpenAsync(Stop);
+            foreach (var chunk in xmlChunks)
+            {
+                await replaced.WriteAsync(Encoding.UTF8.GetBytes(chunk), Stop);
+            }
         }
 
         return new ByteArrayContent(file.ToArray());

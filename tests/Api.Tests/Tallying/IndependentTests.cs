@@ -1,7 +1,7 @@
 namespace Actors.Api.Tests.Tallying;
 
 /// <summary>A certificate's picture as the server draws it, read and verified by libraries that know nothing of this project.</summary>
-public sealed class IndependentTests(TallyApi api) : IClassFixture<TallyApi>, IDisposable
+public sealed class IndependentTests(SharedApiFactory api) : IDisposable
 {
     private readonly string _folder = Directory.CreateTempSubdirectory("actors-independent-").FullName;
 

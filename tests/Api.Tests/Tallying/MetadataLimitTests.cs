@@ -1,7 +1,7 @@
 namespace Actors.Api.Tests.Tallying;
 
 /// <summary>A reader reads the metadata of only as many tickets as a door can scan.</summary>
-public sealed class MetadataLimitTests(TallyApi api) : IClassFixture<TallyApi>
+public sealed class MetadataLimitTests(SharedApiFactory api)
 {
     private static CancellationToken Cancel => TestContext.Current.CancellationToken;
 

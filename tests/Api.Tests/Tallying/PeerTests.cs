@@ -2,7 +2,7 @@ using System.Security.Cryptography;
 
 namespace Actors.Api.Tests.Tallying;
 
-public sealed class PeerTests(TallyApi api) : IClassFixture<TallyApi>
+public sealed class PeerTests(SharedApiFactory api)
 {
     private static CancellationToken Cancel => TestContext.Current.CancellationToken;
 
@@ -220,14 +220,14 @@ public sealed class PeerTests(TallyApi api) : IClassFixture<TallyApi>
 
     private static async Task<string> UntilAsync(Func<Task<string>> ask, string part)
     {
-        using var patience = CancellationTokenSource.CreateLinkedTokenSource(Cancel);
-        patience.CancelAfter(TimeSpan.FromMinutes(2));
-        string answer;
-        while (!(answer = await ask()).Contains(part, StringComparison.Ordinal))
-        {
-            await Task.Delay(TimeSpan.FromMilliseconds(250), TimeProvider.System, patience.Token);
-        }
-
+        var answer = "";
+        await Eventually.TrueAsync(
+            async () =>
+            {
+                answer = await ask();
+                return answer.Contains(part, StringComparison.Ordinal);
+            },
+            () => $"{part} is not in {answer}");
         return answer;
     }
 

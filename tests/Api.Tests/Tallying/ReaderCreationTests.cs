@@ -1,7 +1,7 @@
 namespace Actors.Api.Tests.Tallying;
 
 /// <summary>No scan counts earlier than its reader was created.</summary>
-public sealed class ReaderCreationTests(TallyApi api) : IClassFixture<TallyApi>
+public sealed class ReaderCreationTests(SharedApiFactory api)
 {
     private const double In2001 = 1e9;
 

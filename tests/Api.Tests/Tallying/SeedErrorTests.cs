@@ -1,7 +1,7 @@
 namespace Actors.Api.Tests.Tallying;
 
 /// <summary>Errors on the seed's own routes are in its envelope, also those that no route of ours makes.</summary>
-public sealed class SeedErrorTests(TallyApi api) : IClassFixture<TallyApi>
+public sealed class SeedErrorTests(SharedApiFactory api)
 {
     private static CancellationToken Stop => TestContext.Current.CancellationToken;
 

@@ -10,7 +10,7 @@ public sealed class SlowCertificateTests
     [Fact]
     public async Task Scan_DecidedOnlyAfterItsReadersGrainGaveUp_IsAnsweredInTheSameRequest()
     {
-        await using var server = await ApiProcess.StartAsync(Cancel, "--Tally:CallTimeout", "00:00:03");
+        await using var server = await ApiServer.StartAsync("--Tally:CallTimeout", "00:00:01");
         using var client = server.CreateClient();
         var (reader, certificate) = (Guid.NewGuid(), Guid.NewGuid().ToString());
         (await client.PutAsJsonAsync("/api/campaigns/fair", new { name = "Fair" }, Cancel)).EnsureSuccessStatusCode().Dispose();
@@ -18,20 +18,17 @@ public sealed class SlowCertificateTests
         await PostAsync($"/qrcode/fair/save-certificate/{certificate}", new { data = new { name = "Ada" } });
         Assert.Equal("first", await ScanAsync());
 
+        var logLength = server.Log.Length;
         Task<string?> scanning;
         await using (var database = new SqliteConnection($"Data Source={Path.Combine(server.DataPath, "actors.db")};Pooling=false"))
         {
             await database.OpenAsync(Cancel);
             await using var writing = await database.BeginTransactionAsync(Cancel);
             scanning = ScanAsync();
-            while (!scanning.IsCompleted && !server.Output.Contains("did not decide", StringComparison.Ordinal))
-            {
-                await Task.Delay(TimeSpan.FromMilliseconds(10), TimeProvider.System, Cancel);
-            }
+            await Eventually.TrueAsync(() => server.Log[logLength..].Contains("did not decide", StringComparison.Ordinal));
         }
 
         Assert.Equal("duplicate", await scanning);
-        Assert.Contains("did not decide", server.Output, StringComparison.Ordinal);
 
         async Task<JsonNode> PostAsync(string path, object body) => await TallyCampaign.DataAsync(await client.PostAsJsonAsync(path, body, Cancel));
 

@@ -4,7 +4,7 @@ using System.Security.Cryptography;
 namespace Actors.Api.Tests.Tallying;
 
 /// <summary>Readers know the uuids of all certificates of their campaign; a uuid alone must be no ticket.</summary>
-public sealed class TicketTests(TallyApi api) : IClassFixture<TallyApi>
+public sealed class TicketTests(SharedApiFactory api)
 {
     private static CancellationToken Stop => TestContext.Current.CancellationToken;
 

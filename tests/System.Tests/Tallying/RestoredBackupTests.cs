@@ -1,34 +1,37 @@
-namespace Actors.Api.Tests.Tallying;
+using Actors.Api.Tests.Tallying;
+
+namespace Actors.SystemTests.Tallying;
 
 /// <summary>A phone that knows more of the log than the server does, since a backup was restored.</summary>
 public sealed class RestoredBackupTests
 {
     private static CancellationToken Cancel => TestContext.Current.CancellationToken;
 
-    [Theory]
-    [InlineData("""{"events":[],"since":"CURSOR"}""")]
-    [InlineData("""{"events":[],"since":CURSOR}""")]
-    public async Task Sync_WithACursorOfAfterTheBackup_GetsEveryEvent(string question)
+    [Fact]
+    public async Task Sync_WithACursorOfAfterTheBackup_GetsEveryEvent()
     {
         await using var server = await ApiProcess.StartAsync(Cancel);
         using var client = server.CreateClient();
         var (reader, certificates) = await PrepareAsync(client);
-        var isNumber = !question.Contains('"' + "CURSOR", StringComparison.Ordinal);
-
         var kept = await ScanAsync(client, reader, certificates[0]);
         await RunAsync(server, "backup - >evening.backup");
         await ScanAsync(client, reader, certificates[1]);
-        var cursor = (await SyncAsync(client, reader, isNumber ? """{"events":[],"since":1}""" : """{"events":[],"since":""}"""))["timestamp"]!.ToString();
+        var textCursor = (await SyncAsync(client, reader, since: ""))["timestamp"]!;
+        var numericCursor = (await SyncAsync(client, reader, since: 1))["timestamp"]!;
+        Assert.Equal((JsonValueKind.String, JsonValueKind.Number), (textCursor.GetValueKind(), numericCursor.GetValueKind()));
 
         await server.KillAsync();
         Assert.StartsWith("Restored and compared", await RunAsync(server, "restore - --replace <evening.backup"), StringComparison.Ordinal);
         await server.RestartAsync(Cancel);
-        var later = (await SyncAsync(client, reader, question.Replace("CURSOR", cursor, StringComparison.Ordinal)))["events"]!.AsArray().Select(e => (string)e!["event"]!).ToList();
-        var next = await ScanAsync(client, reader, certificates[2]);
-        var last = (await SyncAsync(client, reader, question.Replace("CURSOR", cursor, StringComparison.Ordinal)))["events"]!.AsArray().Select(e => (string)e!["event"]!);
 
-        Assert.Equal([kept], later);
-        Assert.Contains(next, last);
+        Assert.Equal([kept], await ReadEventsAsync(textCursor));
+        Assert.Equal([kept], await ReadEventsAsync(numericCursor));
+        var next = await ScanAsync(client, reader, certificates[2]);
+        Assert.Contains(next, await ReadEventsAsync(textCursor));
+        Assert.Contains(next, await ReadEventsAsync(numericCursor));
+
+        async Task<List<string>> ReadEventsAsync(JsonNode cursor) =>
+            [.. (await SyncAsync(client, reader, cursor))["events"]!.AsArray().Select(row => (string)row!["event"]!)];
     }
 
     private static async Task<(string Reader, string[] Certificates)> PrepareAsync(HttpClient client)
@@ -54,9 +57,9 @@ public sealed class RestoredBackupTests
         return id;
     }
 
-    private static async Task<JsonNode> SyncAsync(HttpClient client, string reader, string body)
+    private static async Task<JsonNode> SyncAsync(HttpClient client, string reader, object since)
     {
-        using var answer = await client.PostAsync($"/pointage/?uuid={reader}".ToUri(), TallyCampaign.Json(body), Cancel);
+        using var answer = await client.PostAsJsonAsync($"/pointage/?uuid={reader}".ToUri(), new { events = Array.Empty<object>(), since }, Cancel);
         return await TallyCampaign.DataAsync(answer);
     }
 

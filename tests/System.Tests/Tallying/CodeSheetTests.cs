@@ -1,0 +1,69 @@
+using Actors.Api.Tallying;
+using Actors.Api.Tests.Tallying;
+
+namespace Actors.SystemTests.Tallying;
+
+/// <summary>Sheets of ticket codes as Poppler renders them.</summary>
+public sealed class CodeSheetTests(TallyApi api) : IClassFixture<TallyApi>, IAsyncLifetime
+{
+    private TallyCampaign _campaign = null!;
+
+    public static TheoryData<string> Formats => [.. LabelFormat.All.Select(format => format.Name)];
+
+    private static CancellationToken Stop => TestContext.Current.CancellationToken;
+
+    public async ValueTask InitializeAsync()
+    {
+        Prerequisites.Require(Prerequisite.Poppler);
+        _campaign = await api.NewCampaignAsync();
+    }
+
+    public ValueTask DisposeAsync()
+    {
+        _campaign?.Dispose();
+        return ValueTask.CompletedTask;
+    }
+
+    [Theory]
+    [MemberData(nameof(Formats))]
+    public async Task PrintCodes_FullSheet_EveryCodeDecodesFromThePicture(string format)
+    {
+        string[] names = ["Zoé Müller", "Marie-Charlotte de La Rochefoucauld-Montbel", "Пётр Чайковский", "Łukasz Dvořák"];
+        await ImportAsync("Name;Ticket #;Category\n" + string.Join('\n', Enumerable.Range(0, LabelFormat.Named(format).PerSheet).Select(i => $"{names[i % 4]};{i};Tarif réduit")));
+
+        var scanned = await (await PrintAsync($"format={format}")).ScanAsync($"codes-{format}");
+
+        Assert.Equal(LabelFormat.Named(format).PerSheet, scanned.Length);
+        Assert.Equal((await PeopleAsync()).Select(person => person.QrText).ToHashSet(), scanned.ToHashSet());
+    }
+
+    [Fact]
+    public async Task PrintCodes_HasNamesAndShortCodesInOrder_WithoutTheRevoked()
+    {
+        await ImportAsync("Name\nПётр Чайковский\nZoé Dvořák\nÉlise Nguyễn\nBob");
+        var people = await PeopleAsync();
+        await _campaign.RevokeAsync($"{people[0].Id}");
+        var zoe = $"The fair Zoé Dvořák {(await _campaign.LinksAsync($"{people[1].Id}")).Code} ";
+
+        Assert.Equal(
+            [$"The fair Élise Nguyen {people[2].Code} ", $"{zoe}The fair Пётр Чайковский {people[3].Code} "], await (await PrintAsync("skip=9")).ReadPagesAsync());
+        Assert.Equal([zoe], await (await PrintAsync($"certificate={people[1].Id}")).ReadPagesAsync());
+    }
+
+    private Uri Route(string path) => $"/api/campaigns/{_campaign.Slug}/{path}".ToUri();
+
+    private async Task ImportAsync(string csv)
+    {
+        using var file = Answers.Encode(csv, "text/csv", "utf-8");
+        using var answer = await _campaign.Staff.PostAsync(Route("import"), file, Stop);
+        answer.EnsureSuccessStatusCode();
+    }
+
+    private async Task<Holder[]> PeopleAsync()
+    {
+        var people = await api.Services.GetRequiredService<HolderStore>().ListAsync(_campaign.Slug, since: null, Stop);
+        return [.. people.OrderBy(person => person.Name, StringComparer.Ordinal)];
+    }
+
+    private async Task<Printout> PrintAsync(string query) => new(await _campaign.Staff.GetByteArrayAsync(Route($"codes.pdf?{query}"), Stop));
+}
