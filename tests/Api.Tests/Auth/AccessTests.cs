@@ -10,7 +10,7 @@ namespace Actors.Api.Tests.Auth;
 /// Who gets in where: every route and every method of every hub, for every kind of caller. The routes come from the framework
 /// and the methods from the hubs' classes, so that one that is added without a row here fails.
 /// </summary>
-public sealed class AccessTests : IAsyncLifetime
+public sealed class AccessTests(AccessTests.PermissiveApi api) : IClassFixture<AccessTests.PermissiveApi>
 {
     /// <summary>
     /// <c>anyone</c>: no credential, or one in the path that is given here, such as a pin. <c>token</c>: any token. <c>user</c>: a
@@ -309,28 +309,22 @@ public sealed class AccessTests : IAsyncLifetime
 
     private static readonly HttpStatusCode[] s_refusals = [HttpStatusCode.Unauthorized, HttpStatusCode.Forbidden];
 
-    private readonly TallyApi _api = new() { Settings = { ["Limits:Misses"] = "1000000", ["Print:PinMisses"] = "1000000", ["Print:TotalPinMisses"] = "1000000", ["Bbb:Demo"] = "true", ["Push:Demo"] = "true" } };
-
     private static CancellationToken Stop => TestContext.Current.CancellationToken;
-
-    public ValueTask InitializeAsync() => ValueTask.CompletedTask;
-
-    public ValueTask DisposeAsync() => _api.DisposeAsync();
 
     [Fact]
     public async Task EveryRoute_ForEveryCaller_OpensToWhomItShould()
     {
-        using var campaign = await _api.NewCampaignAsync();
+        using var campaign = await api.NewCampaignAsync();
         var callers = await CallersAsync(campaign);
         var rules = Rules(row => row.Method != "HUB");
-        var routes = Routes.Of(_api);
+        var routes = Routes.Of(api);
         Assert.Empty(routes.Select(route => route.ToString()).Except(rules.Keys));
         Assert.Empty(rules.Keys.Except(routes.Select(route => route.ToString())));
 
         var wrong = new List<string>();
         var certificate = await campaign.NewCertificateAsync();
         var (code, _) = await campaign.LinksAsync(certificate);
-        using var client = _api.CreateClient(new() { AllowAutoRedirect = false, HandleCookies = false });
+        using var client = api.CreateClient(new() { AllowAutoRedirect = false, HandleCookies = false });
         foreach (var route in routes)
         {
             var rule = rules[route.ToString()];
@@ -352,10 +346,10 @@ public sealed class AccessTests : IAsyncLifetime
     [Fact]
     public async Task EveryHubMethod_ForEveryCaller_OpensToWhomItShould()
     {
-        using var campaign = await _api.NewCampaignAsync();
+        using var campaign = await api.NewCampaignAsync();
         var callers = await CallersAsync(campaign);
         var rules = Rules(row => row.Method == "HUB");
-        var hubs = _api.Services.GetRequiredService<EndpointDataSource>().Endpoints.OfType<RouteEndpoint>()
+        var hubs = api.Services.GetRequiredService<EndpointDataSource>().Endpoints.OfType<RouteEndpoint>()
             .Where(endpoint => endpoint.Metadata.GetMetadata<HubMetadata>() is not null && endpoint.Metadata.GetMetadata<NegotiateMetadata>() is null)
             .Select(endpoint => (Path: endpoint.RoutePattern.RawText!, endpoint.Metadata.GetMetadata<HubMetadata>()!.HubType))
             .Where(hub => hub.Path != "/_blazor")
@@ -367,7 +361,7 @@ public sealed class AccessTests : IAsyncLifetime
         foreach (var caller in callers)
         {
             // the console's hub opens to any session; what a page may do, its scope and the services decide
-            Assert.Equal(caller.MayPass("token"), await SessionTests.ConnectsAsync(_api, caller.Cookie));
+            Assert.Equal(caller.MayPass("token"), await SessionTests.ConnectsAsync(api, caller.Cookie));
         }
 
         foreach (var (path, hub) in hubs)
@@ -422,7 +416,7 @@ public sealed class AccessTests : IAsyncLifetime
         try
         {
             await using var hub = await HubClient.ConnectAsync(
-                new Uri($"http://localhost{path}?reader={caller.Reader}&access_token={caller.Token}"), Stop, _api.Server.CreateWebSocketClient().ConnectAsync);
+                new Uri($"http://localhost{path}?reader={caller.Reader}&access_token={caller.Token}"), Stop, api.Server.CreateWebSocketClient().ConnectAsync);
             return await IsAnsweredAsync(hub);
         }
         catch (InvalidOperationException refused) when (refused.Message.Contains("status code: 4", StringComparison.Ordinal))
@@ -454,7 +448,7 @@ public sealed class AccessTests : IAsyncLifetime
 
     private async Task<IReadOnlyList<Caller>> CallersAsync(TallyCampaign campaign)
     {
-        using var other = await _api.NewCampaignAsync();
+        using var other = await api.NewCampaignAsync();
         using var minted = await campaign.Staff.PostAsync("/api/users/ada/tokens".ToUri(), content: null, Stop);
         var user = (string)(await minted.ReadJsonAsync())["token"]!;
         var callers = new List<Caller>
@@ -466,16 +460,29 @@ public sealed class AccessTests : IAsyncLifetime
         };
         foreach (var scope in Api.Auth.Scopes.All)
         {
-            using var client = await _api.CreateClientWithScopesAsync(scope);
-            callers.Add(new Caller(scope, client.DefaultRequestHeaders.Authorization!.Parameter, scope, Cookie: await SessionTests.SignInAsync(_api, client)));
+            using var client = await api.CreateClientWithScopesAsync(scope);
+            callers.Add(new Caller(scope, client.DefaultRequestHeaders.Authorization!.Parameter, scope, Cookie: await SessionTests.SignInAsync(api, client)));
         }
 
-        using var revoked = await _api.CreateClientWithScopesAsync("admin");
-        var cookie = await SessionTests.SignInAsync(_api, revoked);
+        using var revoked = await api.CreateClientWithScopesAsync("admin");
+        var cookie = await SessionTests.SignInAsync(api, revoked);
         using var self = await revoked.GetAsync("/auth/me".ToUri(), Stop);
         using var ended = await revoked.DeleteAsync($"/api/tokens/{(string)(await self.ReadJsonAsync())["id"]!}".ToUri(), Stop);
         Assert.Equal(HttpStatusCode.NoContent, ended.StatusCode);
         return [.. callers, new Caller("a revoked token", revoked.DefaultRequestHeaders.Authorization!.Parameter, Cookie: cookie)];
+    }
+
+    /// <summary>Has the demo routes, and no limit on failed attempts.</summary>
+    public sealed class PermissiveApi : TallyApi
+    {
+        public PermissiveApi()
+        {
+            Settings["Limits:Misses"] = "1000000";
+            Settings["Print:PinMisses"] = "1000000";
+            Settings["Print:TotalPinMisses"] = "1000000";
+            Settings["Bbb:Demo"] = "true";
+            Settings["Push:Demo"] = "true";
+        }
     }
 
     private sealed record Caller(string Name, string? Token = null, string? Scope = null, string? Reader = null, bool IsForeign = false, bool IsUser = false, string? Cookie = null)

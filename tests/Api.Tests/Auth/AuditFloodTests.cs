@@ -3,14 +3,14 @@ using Actors.Api.Auth;
 namespace Actors.Api.Tests.Auth;
 
 /// <summary>The audit log neither floods nor loses events.</summary>
-public sealed class AuditFloodTests
+public sealed class AuditFloodTests(AuditFloodTests.Server server) : IClassFixture<AuditFloodTests.Server>
 {
     private static CancellationToken Stop => TestContext.Current.CancellationToken;
 
     [Fact]
     public async Task Refusals_InAFloodWithVaryingPaths_AreCountedAndHideNoOtherKind()
     {
-        await using var api = await ApiProcess.StartAsync(Stop);
+        var api = server.Api;
         using var client = api.CreateClient();
         string[] scopes = ["console.read"];
         using var created = await client.PostAsJsonAsync("/api/tokens", new { name = "viewer", scopes }, Stop);
@@ -32,10 +32,10 @@ public sealed class AuditFloodTests
     [Fact]
     public async Task Guesses_FromManyAddresses_AreCountedInFewRows()
     {
-        await using var api = await ApiProcess.StartAsync(Stop);
+        var api = server.Api;
         for (var number = 0; number < 400; number++)
         {
-            using var client = api.CreateClientFrom($"127.1.{number / 200}.{1 + (number % 200)}");
+            using var client = api.CreateClientFrom($"10.1.{number / 200}.{1 + (number % 200)}");
             client.DefaultRequestHeaders.Authorization = new("Bearer", $"act_wrong_{number}");
             using var refused = await client.GetAsync("/api/tokens".ToUri(), Stop);
         }
@@ -48,7 +48,7 @@ public sealed class AuditFloodTests
     [Fact]
     public async Task Tickets_IssuedByAProgram_AreCountedAtShutdown()
     {
-        await using var api = await ApiProcess.StartAsync(Stop);
+        var api = server.Api;
         using var client = api.CreateClient();
         using var campaign = await client.PutAsJsonAsync("/api/campaigns/fair", new { name = "Fair" }, Stop);
         for (var number = 0; number < 30; number++)
@@ -98,11 +98,20 @@ public sealed class AuditFloodTests
     private static int CountOf(AuditLine line) =>
         line.About.Split(' ') is [var count, "more", ..] ? int.Parse(count, CultureInfo.InvariantCulture) : 1;
 
-    private static async Task<IReadOnlyList<AuditLine>> RestartAndReadAsync(ApiProcess api)
+    private static async Task<IReadOnlyList<AuditLine>> RestartAndReadAsync(ApiServer api)
     {
-        await api.StopAsync();
-        await api.RestartAsync(Stop);
+        await api.RestartAsync();
         using var admin = api.CreateClient();
         return (await admin.GetFromJsonAsync<AuditAnswer>("/api/audit?limit=1000", Stop))!.Events;
+    }
+
+    /// <summary>Each test that uses this server floods a different kind of event.</summary>
+    public sealed class Server : IAsyncLifetime
+    {
+        public ApiServer Api { get; private set; } = null!;
+
+        public async ValueTask InitializeAsync() => Api = await ApiServer.StartAsync();
+
+        public ValueTask DisposeAsync() => Api.DisposeAsync();
     }
 }

@@ -1,7 +1,7 @@
 namespace Actors.Api.Tests.Auth;
 
 /// <summary>A browser that was once given a password sends it along with whatever another site has it ask.</summary>
-public sealed class CrossSiteTests(ApiFactory api) : IClassFixture<ApiFactory>
+public sealed class CrossSiteTests(SharedApiFactory api)
 {
     private const string Act = "/api/20190501/alerts/sync-all";
 
@@ -23,7 +23,8 @@ public sealed class CrossSiteTests(ApiFactory api) : IClassFixture<ApiFactory>
 
         var socket = api.Server.CreateWebSocketClient();
         socket.ConfigureRequest = request => (request.Headers.Authorization, request.Headers[header]) = (s_password, value);
-        await Assert.ThrowsAnyAsync<Exception>(async () => (await socket.ConnectAsync(new Uri("ws://localhost/hubs/terminals"), Stop)).Dispose());
+        var refused = await Assert.ThrowsAsync<InvalidOperationException>(() => socket.ConnectAsync(new Uri("ws://localhost/hubs/terminals"), Stop));
+        Assert.Contains("status code: 401", refused.Message, StringComparison.Ordinal);
     }
 
     [Fact]

@@ -22,12 +22,12 @@ public sealed class OpenConnectionsTests
         await open.StartAsync(TestContext.Current.CancellationToken);
 
         _clock.Advance(Lifetime);
-        while (!expired.Task.IsCompleted)
+        await Eventually.TrueAsync(() =>
         {
-            // the service looks once a second from when it has begun, on a thread of its own
+            // The service creates its one-second timer on another thread, possibly after the clock has moved.
             _clock.Advance(TimeSpan.FromSeconds(1));
-            await Task.Delay(TimeSpan.FromMilliseconds(10), TimeProvider.System, TestContext.Current.CancellationToken);
-        }
+            return expired.Task.IsCompleted;
+        });
 
         Assert.False(other.Task.IsCompleted);
         await open.StopAsync(TestContext.Current.CancellationToken);

@@ -5,25 +5,24 @@ using System.Web;
 namespace Actors.Api.Tests.Auth;
 
 /// <summary>Sign-in and sign-out against npm's oidc-provider.</summary>
-public sealed class OpenIdConnectTests : IAsyncDisposable
+public sealed class OpenIdConnectTests(OidcSites sites) : IClassFixture<OidcSites>
 {
     private const string LogoutEvent = "http://schemas.openid.net/event/backchannel-logout";
 
-    private readonly ClockedApi _api = new();
+    /// <summary>The API remembers the logins of each user, so each test has its own.</summary>
+    private readonly string _user = $"Ada-{Guid.NewGuid():N}";
 
     private static CancellationToken Stop => TestContext.Current.CancellationToken;
-
-    public ValueTask DisposeAsync() => _api.DisposeAsync();
 
     [Theory]
     [InlineData(false)]
     [InlineData(true)]
     public async Task SignIn_AfterSignOutWithoutPromptLogin_IsRefused(bool alwaysSendsAuthTime)
     {
-        await using var provider = new IdentityProvider { AlwaysSendsAuthTime = alwaysSendsAuthTime };
-        using var browser = await StartAsync(provider);
+        var site = await sites.GetAsync(new(AlwaysSendsAuthTime: alwaysSendsAuthTime));
+        using var browser = new ProviderBrowser(site.Api);
         var preparedEarlier = await browser.ChallengeAsync();
-        await browser.SignInAsync("Ada");
+        await browser.SignInAsync(_user);
         Assert.True(await browser.IsSignedInAsync());
         await browser.SignOutAsync();
 
@@ -39,10 +38,10 @@ public sealed class OpenIdConnectTests : IAsyncDisposable
     [Fact]
     public async Task SignIn_WithAnEarlierLoginThatWasNeverUsedHere_IsRefused()
     {
-        await using var provider = new IdentityProvider { AlwaysSendsAuthTime = true };
-        using var browser = await StartAsync(provider);
-        await browser.SignInAsync("Ada", returnToSite: false);
-        await provider.AdvanceClockAsync(seconds: 120);
+        var site = await sites.GetAsync(new(AlwaysSendsAuthTime: true));
+        using var browser = new ProviderBrowser(site.Api);
+        await browser.SignInAsync(_user, returnToSite: false);
+        await site.AdvanceProviderClockAsync(seconds: 120);
 
         await browser.OpenAsync(ProviderBrowser.WithoutLoginDemand(await browser.ChallengeAsync()));
 
@@ -52,11 +51,11 @@ public sealed class OpenIdConnectTests : IAsyncDisposable
     [Fact]
     public async Task SignIn_WithAChallengeKeptForLong_IsRefused()
     {
-        await using var provider = new IdentityProvider { AlwaysSendsAuthTime = true };
-        using var browser = await StartAsync(provider);
+        var site = await sites.GetAsync(new(AlwaysSendsAuthTime: true));
+        using var browser = new ProviderBrowser(site.Api);
         var kept = await browser.ChallengeAsync();
-        await browser.SignInAsync("Ada", returnToSite: false);
-        _api.Advance(TimeSpan.FromMinutes(20));
+        await browser.SignInAsync(_user, returnToSite: false);
+        site.Api.Advance(TimeSpan.FromMinutes(20));
 
         await browser.OpenAsync(ProviderBrowser.WithoutLoginDemand(kept));
 
@@ -68,17 +67,17 @@ public sealed class OpenIdConnectTests : IAsyncDisposable
     [InlineData(true, 200)]
     public async Task SignIn_WithANewLogin_SucceedsEachTimeDespiteClockSkew(bool pushedRequests, int skewSeconds)
     {
-        await using var provider = new IdentityProvider { PushedRequests = pushedRequests };
-        using var browser = await StartAsync(provider);
-        await provider.AdvanceClockAsync(skewSeconds);
-        await browser.SignInAsync("Ada");
+        var site = await sites.GetAsync(new(PushedRequests: pushedRequests));
+        using var browser = new ProviderBrowser(site.Api);
+        await site.AdvanceProviderClockAsync(skewSeconds);
+        await browser.SignInAsync(_user);
         Assert.True(await browser.IsSignedInAsync());
         await browser.SignOutAsync();
-        await provider.AdvanceClockAsync(seconds: 5);
+        await site.AdvanceProviderClockAsync(seconds: 5);
 
         var challenge = await browser.ChallengeAsync();
         Assert.Equal(pushedRequests, challenge.Query.Contains("request_uri=", StringComparison.Ordinal));
-        await browser.SignInAsync("Ada");
+        await browser.SignInAsync(_user);
 
         Assert.True(await browser.IsSignedInAsync());
     }
@@ -86,9 +85,9 @@ public sealed class OpenIdConnectTests : IAsyncDisposable
     [Fact]
     public async Task SignOut_ByDefault_LeadsToTheProviderWithAHintAndNoUnregisteredAddress()
     {
-        await using var provider = new IdentityProvider();
-        using var browser = await StartAsync(provider);
-        await browser.SignInAsync("Ada");
+        var site = await sites.GetAsync(new());
+        using var browser = new ProviderBrowser(site.Api);
+        await browser.SignInAsync(_user);
 
         await browser.SignOutAsync();
 
@@ -103,9 +102,9 @@ public sealed class OpenIdConnectTests : IAsyncDisposable
     [Fact]
     public async Task SignOut_ProviderWithoutEndSessionEndpoint_EndsTheLocalSession()
     {
-        await using var provider = new IdentityProvider { EndSession = false };
-        using var browser = await StartAsync(provider);
-        await browser.SignInAsync("Ada");
+        var site = await sites.GetAsync(new(EndSession: false));
+        using var browser = new ProviderBrowser(site.Api);
+        await browser.SignInAsync(_user);
 
         var end = await browser.SignOutAsync();
 
@@ -116,42 +115,42 @@ public sealed class OpenIdConnectTests : IAsyncDisposable
     [Fact]
     public async Task BackchannelLogout_BySubject_EndsOnlyEarlierSessionsOfThatUser()
     {
-        await using var provider = new IdentityProvider();
-        using var ada = await StartAsync(provider);
-        using var bob = new ProviderBrowser(_api);
-        await ada.SignInAsync("Ada");
+        var site = await sites.GetAsync(new());
+        using var ada = new ProviderBrowser(site.Api);
+        using var bob = new ProviderBrowser(site.Api);
+        await ada.SignInAsync(_user);
         await bob.SignInAsync("Bob");
-        var token = provider.Sign(LogoutClaims(provider));
-        var otherSession = LogoutClaims(provider);
+        var token = site.Provider.Sign(LogoutClaims(site));
+        var otherSession = LogoutClaims(site);
         otherSession["sid"] = "another-browser";
 
-        Assert.Equal(HttpStatusCode.OK, await PostLogoutAsync(provider.Sign(otherSession)));
+        Assert.Equal(HttpStatusCode.OK, await PostLogoutAsync(site, site.Provider.Sign(otherSession)));
         Assert.True(await ada.IsSignedInAsync());
-        Assert.Equal(HttpStatusCode.OK, await PostLogoutAsync(token));
+        Assert.Equal(HttpStatusCode.OK, await PostLogoutAsync(site, token));
         Assert.False(await ada.IsSignedInAsync());
         Assert.True(await bob.IsSignedInAsync());
 
-        await provider.AdvanceClockAsync(seconds: 5);
-        await ada.SignInAsync("Ada");
-        await PostLogoutAsync(token);
+        await site.AdvanceProviderClockAsync(seconds: 5);
+        await ada.SignInAsync(_user);
+        await PostLogoutAsync(site, token);
         Assert.True(await ada.IsSignedInAsync());
     }
 
     [Fact]
     public async Task BackchannelLogout_WithAnInvalidToken_IsRefused()
     {
-        await using var provider = new IdentityProvider();
-        using var browser = await StartAsync(provider);
-        await browser.SignInAsync("Ada");
+        var site = await sites.GetAsync(new());
+        using var browser = new ProviderBrowser(site.Api);
+        await browser.SignInAsync(_user);
         using var otherKey = RSA.Create(2048);
-        var now = _api.Now.ToUnixTimeSeconds();
-        var payload = provider.Sign(LogoutClaims(provider)).Split('.')[1];
+        var now = site.Api.Now.ToUnixTimeSeconds();
+        var payload = site.Provider.Sign(LogoutClaims(site)).Split('.')[1];
         var tokens = new Dictionary<string, string>
         {
             ["empty"] = "",
             ["no JWT"] = "a.b.c",
             ["unsigned"] = $"{Base64Url.EncodeToString("""{"alg":"none"}"""u8)}.{payload}.",
-            ["other key"] = provider.Sign(LogoutClaims(provider), otherKey),
+            ["other key"] = site.Provider.Sign(LogoutClaims(site), otherKey),
             ["other issuer"] = With("iss", "https://elsewhere.example"),
             ["other audience"] = With("aud", "another-client"),
             ["expired"] = With("exp", now - 3_600),
@@ -169,50 +168,40 @@ public sealed class OpenIdConnectTests : IAsyncDisposable
 
         foreach (var (fault, token) in tokens)
         {
-            Assert.Equal((fault, HttpStatusCode.BadRequest), (fault, await PostLogoutAsync(token)));
+            Assert.Equal((fault, HttpStatusCode.BadRequest), (fault, await PostLogoutAsync(site, token)));
         }
 
         Assert.True(await browser.IsSignedInAsync());
 
         string With(string name, JsonNode? value)
         {
-            var claims = LogoutClaims(provider);
+            var claims = LogoutClaims(site);
             claims.Remove(name);
             if (value is not null)
             {
                 claims[name] = value;
             }
 
-            return provider.Sign(claims);
+            return site.Provider.Sign(claims);
         }
     }
 
-    private JsonObject LogoutClaims(IdentityProvider provider) => new()
+    private JsonObject LogoutClaims(OidcSite site) => new()
     {
-        ["iss"] = provider.Issuer,
+        ["iss"] = site.Provider.Issuer,
         ["aud"] = "actors",
-        ["sub"] = "id-Ada",
-        ["iat"] = _api.Now.ToUnixTimeSeconds(),
-        ["exp"] = _api.Now.ToUnixTimeSeconds() + 120,
+        ["sub"] = $"id-{_user}",
+        ["iat"] = site.Api.Now.ToUnixTimeSeconds(),
+        ["exp"] = site.Api.Now.ToUnixTimeSeconds() + 120,
         ["jti"] = Guid.NewGuid().ToString(),
         ["events"] = new JsonObject { [LogoutEvent] = new JsonObject() },
     };
 
-    private async Task<HttpStatusCode> PostLogoutAsync(string token)
+    private static async Task<HttpStatusCode> PostLogoutAsync(OidcSite site, string token)
     {
-        using var client = _api.CreateClient();
+        using var client = site.Api.CreateClient();
         using var form = new FormUrlEncodedContent([new("logout_token", token)]);
         using var response = await client.PostAsync("/console/oidc/backchannel-logout".ToUri(), form, Stop);
         return response.StatusCode;
-    }
-
-    private async Task<ProviderBrowser> StartAsync(IdentityProvider provider)
-    {
-        await provider.StartAsync(new Uri(ProviderBrowser.Site));
-        _api.Settings["Oidc:Authority"] = provider.Issuer;
-        _api.Settings["Oidc:ClientId"] = "actors";
-        _api.Settings["Oidc:ClientSecret"] = IdentityProvider.Secret;
-        _api.Settings["Oidc:Roles"] = "staff=admin";
-        return new ProviderBrowser(_api);
     }
 }

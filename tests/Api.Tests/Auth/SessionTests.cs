@@ -1,7 +1,7 @@
 namespace Actors.Api.Tests.Auth;
 
 /// <summary>What the cookie of the console opens, and what it must not.</summary>
-public sealed class SessionTests(ApiFactory api) : IClassFixture<ApiFactory>
+public sealed class SessionTests(SharedApiFactory api)
 {
     private static CancellationToken Stop => TestContext.Current.CancellationToken;
 

@@ -1,6 +1,6 @@
 namespace Actors.Api.Tests.Auth;
 
-public sealed class TokenEndpointsTests(ApiFactory api) : IClassFixture<ApiFactory>
+public sealed class TokenEndpointsTests(SharedApiFactory api)
 {
     private static readonly string[] TallyRead = ["tally.read"];
     private static CancellationToken Stop => TestContext.Current.CancellationToken;

@@ -8,9 +8,9 @@ public sealed class TokenGuessTests
     [Fact]
     public async Task Get_GoodTokenFromAnAddressThatGuesses_IsAnswered()
     {
-        await using var api = new ApiFactory();
+        await using var api = new ClockedApi();
         api.Settings["Limits:Misses"] = "2";
-        await GuessWindow.BeginAsync(Stop);
+        api.AdvanceToNext(AttemptTable.Window);
         HttpStatusCode[] expected = [HttpStatusCode.Unauthorized, HttpStatusCode.Unauthorized, HttpStatusCode.TooManyRequests];
         using var stranger = api.CreateClientWith("a-wrong-token-of-some-length");
         foreach (var status in expected)

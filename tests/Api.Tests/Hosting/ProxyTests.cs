@@ -1,23 +1,40 @@
 namespace Actors.Api.Tests.Hosting;
 
-/// <summary>Over a real connection, which has an address that is known or is not.</summary>
-public sealed class ProxyTests
+/// <summary>Forwarded headers count only if they come from a configured proxy.</summary>
+public sealed class ProxyTests(SharedApiFactory withoutProxies)
 {
-    [Theory]
-    [InlineData("127.0.0.1", true)]
-    [InlineData("127.0.0.0/8", true)]
-    [InlineData("10.0.0.0/8", false)]
-    [InlineData(null, false)]
-    public async Task Get_ForwardedHeaders_CountFromKnownProxiesOnly(string? known, bool counts)
+    [Fact]
+    public async Task Get_ForwardedHeaders_CountFromKnownProxiesOnly()
     {
-        await using var api = await ApiProcess.StartAsync(TestContext.Current.CancellationToken, known is null ? [] : ["--Proxy:Known", known]);
-        using var client = api.CreateClient(admin: false);
+        await using var api = await ApiServer.StartAsync("--Proxy:Known=192.0.2.7,10.0.0.0/8");
+        using var knownAddress = api.CreateClientFrom("192.0.2.7");
+        using var knownNetwork = api.CreateClientFrom("10.1.2.3");
+        using var stranger = api.CreateClientFrom("192.0.2.8");
+        using var loopback = api.CreateClient(admin: false);
+
+        Assert.True(await IsForwardedAsync(knownAddress));
+        Assert.True(await IsForwardedAsync(knownNetwork));
+        Assert.False(await IsForwardedAsync(stranger));
+        // ASP.NET Core trusts the loopback address by default.
+        Assert.False(await IsForwardedAsync(loopback));
+    }
+
+    [Fact]
+    public async Task Get_ForwardedHeadersWithoutKnownProxies_AreIgnored()
+    {
+        using var client = withoutProxies.CreateClient();
+
+        Assert.False(await IsForwardedAsync(client));
+    }
+
+    private static async Task<bool> IsForwardedAsync(HttpClient client)
+    {
         using var request = new HttpRequestMessage(HttpMethod.Get, "/healthz".ToUri());
         request.Headers.Add("X-Forwarded-For", "192.0.2.1");
         request.Headers.Add("X-Forwarded-Proto", "https");
         request.Headers.Add("X-Forwarded-Host", "counter.example.org");
         using var answer = await client.SendAsync(request, TestContext.Current.CancellationToken);
 
-        Assert.Equal(counts, answer.Headers.Contains("Strict-Transport-Security"));
+        return answer.EnsureSuccessStatusCode().Headers.Contains("Strict-Transport-Security");
     }
 }

@@ -1,6 +1,6 @@
 namespace Actors.Api.Tests.Mail;
 
-public sealed class MailPreviewTests(ApiFactory api) : IClassFixture<ApiFactory>
+public sealed class MailPreviewTests(SharedApiFactory api)
 {
     private static CancellationToken Stop => TestContext.Current.CancellationToken;
 

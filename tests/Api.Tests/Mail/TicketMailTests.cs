@@ -4,26 +4,20 @@ using Actors.Api.Tests.Tallying;
 namespace Actors.Api.Tests.Mail;
 
 /// <summary>Ticket emails, from the import to a real SMTP server.</summary>
-public sealed class TicketMailTests
+public sealed class TicketMailTests(TicketMailTests.Servers shared) : IClassFixture<TicketMailTests.Servers>
 {
     private static CancellationToken Stop => TestContext.Current.CancellationToken;
 
-    [Theory]
-    [InlineData(false)]
-    [InlineData(true)]
-    public async Task Mailing_WithAnAccentedDomain_DeliversAllEmails(bool hideSMTPUTF8)
+    [Fact]
+    public Task Mailing_WithAnAccentedDomain_DeliversAllEmails() => DeliverAccentedDomainAsync(shared.Api, shared.Smtp);
+
+    [Fact]
+    public async Task Mailing_WithAnAccentedDomainWithoutSmtpUtf8_DeliversAllEmails()
     {
-        await using var smtp = await MailServer.StartAsync(settings: new { hideSMTPUTF8 });
+        await using var smtp = await MailServer.StartAsync(settings: new { hideSMTPUTF8 = true });
         await using var api = CreateApi(smtp.Port);
-        using var campaign = await api.NewCampaignAsync();
-        using var file = new ByteArrayContent(Samples.Read("import/mail-idn.csv"));
-        using var imported = await campaign.Staff.PostAsync(Route(campaign, "import").ToUri(), file, Stop);
-        imported.EnsureSuccessStatusCode();
 
-        Assert.Equal((30, 0), await SendAsync(campaign));
-
-        // The mail server decodes punycode.
-        Assert.Contains("jo@müller.example", await ReadRecipientsAsync(smtp, 30));
+        await DeliverAccentedDomainAsync(api, smtp);
     }
 
     [Fact]
@@ -40,8 +34,7 @@ public sealed class TicketMailTests
             $"a@{new string('a', 64)}.example", $"a@{new string('ü', 60)}.example", "a@ｅxample.org", "a@b..example",
             "a@b\u200D.example", "a@\uFFFD.example",
         ];
-        await using var smtp = await MailServer.StartAsync();
-        await using var api = CreateApi(smtp.Port);
+        var api = shared.Api;
         using var campaign = await api.NewCampaignAsync();
         foreach (var email in invalid.Concat(deliverable))
         {
@@ -53,7 +46,7 @@ public sealed class TicketMailTests
 
         Assert.Equal(
             ["a@müller.example", "b@müller.example", "c@пример.example", "d@example.org", "e'e@example.org"],
-            await ReadRecipientsAsync(smtp, deliverable.Length));
+            await ReadRecipientsAsync(shared.Smtp, deliverable.Length));
         var failures = await campaign.Staff.GetFromJsonAsync<JsonNode>(Route(campaign, "mails?failed=true"), Stop);
         Assert.Equal(invalid.Length, (int)failures!["total"]!);
     }
@@ -61,14 +54,14 @@ public sealed class TicketMailTests
     [Fact]
     public async Task Mailing_WhenOneEmailCannotBeQueued_FailsItWithAReason()
     {
-        await using var smtp = await MailServer.StartAsync();
-        await using var api = CreateApi(smtp.Port);
+        var api = shared.Api;
         using var campaign = await api.NewCampaignAsync();
         await AddAttendeesAsync(campaign, "bad@example.org", "good@example.org");
         await api.RejectRowsAsync("mail", "NEW.id LIKE '%>bad@example.org'");
 
         Assert.Equal((1, 1), await SendAsync(campaign));
 
+        Assert.Equal(["good@example.org"], await ReadRecipientsAsync(shared.Smtp, 1));
         var failures = await campaign.Staff.GetFromJsonAsync<JsonNode>(Route(campaign, "mails?failed=true"), Stop);
         Assert.Equal("bad@example.org", (string?)Assert.Single(failures!["items"]!.AsArray())!["email"]);
         await campaign.Staff.WaitForFindingAsync("CodeMailer");
@@ -77,8 +70,7 @@ public sealed class TicketMailTests
     [Fact]
     public async Task Mailing_BehindAnUnreadableQueueEntry_IsDelivered()
     {
-        await using var smtp = await MailServer.StartAsync();
-        await using var api = CreateApi(smtp.Port);
+        var api = shared.Api;
         using var campaign = await api.NewCampaignAsync();
         await AddAttendeesAsync(campaign, "good@example.org");
         var queue = api.Services.GetRequiredService<MailStore>();
@@ -86,6 +78,7 @@ public sealed class TicketMailTests
 
         Assert.Equal((1, 0), await SendAsync(campaign));
 
+        Assert.Equal(["good@example.org"], await ReadRecipientsAsync(shared.Smtp, 1));
         Assert.Equal(MailState.Failed, (await queue.ReadAsync("bad", Stop))!.State);
     }
 
@@ -104,6 +97,19 @@ public sealed class TicketMailTests
 
         await api.ExecuteSqlAsync($"UPDATE tally_letter SET revised_at = revised_at - {TimeSpan.TicksPerHour}");
         await campaign.Staff.WaitForFindingAsync("Ticket emails");
+    }
+
+    private static async Task DeliverAccentedDomainAsync(TallyApi api, MailServer smtp)
+    {
+        using var campaign = await api.NewCampaignAsync();
+        using var file = new ByteArrayContent(Samples.Read("import/mail-idn.csv"));
+        using var imported = await campaign.Staff.PostAsync(Route(campaign, "import").ToUri(), file, Stop);
+        imported.EnsureSuccessStatusCode();
+
+        Assert.Equal((30, 0), await SendAsync(campaign));
+
+        // The mail server decodes punycode.
+        Assert.Contains("jo@müller.example", await ReadRecipientsAsync(smtp, 30));
     }
 
     private static TallyApi CreateApi(int port) => new()
@@ -153,5 +159,25 @@ public sealed class TicketMailTests
 
         recipients.Sort(StringComparer.Ordinal);
         return recipients;
+    }
+
+    /// <summary>Each test reads all the emails that it sends, so that the next one finds none.</summary>
+    public sealed class Servers : IAsyncLifetime
+    {
+        public MailServer Smtp { get; private set; } = null!;
+
+        public TallyApi Api { get; private set; } = null!;
+
+        public async ValueTask InitializeAsync()
+        {
+            Smtp = await MailServer.StartAsync();
+            Api = CreateApi(Smtp.Port);
+        }
+
+        public async ValueTask DisposeAsync()
+        {
+            await Api.DisposeAsync();
+            await Smtp.DisposeAsync();
+        }
     }
 }

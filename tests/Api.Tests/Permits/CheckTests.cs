@@ -1,14 +1,15 @@
 namespace Actors.Api.Tests.Permits;
 
 /// <summary>The public route of seed 002.</summary>
-public sealed class CheckTests(PermitApi api) : IClassFixture<PermitApi>
+[Collection(PermitCollection.Name)]
+public sealed class CheckTests(PermitApi api)
 {
     private static readonly DateTimeOffset s_decided = new(2026, 1, 6, 10, 0, 0, TimeSpan.Zero);
 
     [Fact]
     public async Task Check_OfAValidPermit_AnswersAsTheSeed()
     {
-        var (first, last) = (PermitApi.Today.AddDays(-10), PermitApi.Today.AddDays(20));
+        var (first, last) = (api.Today.AddDays(-10), api.Today.AddDays(20));
         await api.PutAsync(new SampleDossier().Numbered(200_001).In("closed", s_decided).Lasting(first, last));
 
         var answer = await CheckAsync("200001", "1990-12-10");
@@ -24,7 +25,7 @@ public sealed class CheckTests(PermitApi api) : IClassFixture<PermitApi>
     public async Task Check_OfAPermitThatIsNotYetOrNoMore_IsInvalid(int first, int last)
     {
         var number = 200_100 + last;
-        await api.PutAsync(new SampleDossier().Numbered(number).In("closed", s_decided).Lasting(PermitApi.Today.AddDays(first), PermitApi.Today.AddDays(last)));
+        await api.PutAsync(new SampleDossier().Numbered(number).In("closed", s_decided).Lasting(api.Today.AddDays(first), api.Today.AddDays(last)));
 
         Assert.Equal("""{"status":"invalid","data":[]}""", await CheckAsync($"{number}", "1990-12-10"));
     }
@@ -41,7 +42,7 @@ public sealed class CheckTests(PermitApi api) : IClassFixture<PermitApi>
     [Fact]
     public async Task Check_IsNoted()
     {
-        await api.PutAsync(new SampleDossier().Numbered(200_300).In("closed", s_decided).Lasting(PermitApi.Today, PermitApi.Today));
+        await api.PutAsync(new SampleDossier().Numbered(200_300).In("closed", s_decided).Lasting(api.Today, api.Today));
         await CheckAsync("200300", "1990-12-10");
 
         var noted = (await api.GetAsync("/api/permits/checks?number=200300"))["items"]!.AsArray();

@@ -1,16 +1,19 @@
 namespace Actors.Api.Tests.Permits;
 
 /// <summary>The back office over HTTP.</summary>
-public sealed class PermitApi : ApiFactory
+public sealed class PermitApi : ClockedApi
 {
     public const string Prefix = "/api/20190501";
     private HttpClient? _staff;
+
+    /// <summary>Starts at 00:00 UTC, an hour or two into the same day in Paris, so that no test crosses midnight.</summary>
+    public PermitApi() => AdvanceToNext(TimeSpan.FromDays(1));
 
     /// <summary>A client with every scope.</summary>
     public HttpClient Staff => _staff ??= CreateClientWith();
 
     /// <summary>Today by the clocks of Paris.</summary>
-    public static DateOnly Today => DateOnly.FromDateTime(TimeZoneInfo.ConvertTime(TimeProvider.System.GetUtcNow(), TimeZones.Find("Europe/Paris")).DateTime);
+    public DateOnly Today => DateOnly.FromDateTime(Now.UtcDateTime);
 
     /// <summary>Puts a dossier in.</summary>
     public async Task<JsonNode> PutAsync(SampleDossier dossier)

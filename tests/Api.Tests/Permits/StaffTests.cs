@@ -1,7 +1,8 @@
 namespace Actors.Api.Tests.Permits;
 
 /// <summary>What the staff asks for.</summary>
-public sealed class StaffTests(PermitApi api) : IClassFixture<PermitApi>
+[Collection(PermitCollection.Name)]
+public sealed class StaffTests(PermitApi api)
 {
     private static readonly DateOnly s_first = new(2026, 1, 15);
     private static readonly DateTimeOffset s_decided = new(2026, 1, 6, 10, 0, 0, TimeSpan.Zero);
@@ -123,11 +124,11 @@ public sealed class StaffTests(PermitApi api) : IClassFixture<PermitApi>
 
         Assert.Equal(HttpStatusCode.Accepted, started.StatusCode);
         var run = (string?)(await started.ReadJsonAsync())["run"];
-        while ((await api.GetAsync("/api/schedules")).AsArray().Single(schedule => (string?)schedule!["name"] == "validity-cleaning")!["runs"]!.AsArray()
-            .FirstOrDefault(ended => (string?)ended!["id"] == run)?["ended"] is null)
+        await api.Staff.GetUntilAsync("/api/schedules", schedules =>
         {
-            await Task.Delay(TimeSpan.FromMilliseconds(20), TimeProvider.System, TestContext.Current.CancellationToken);
-        }
+            var cleaning = schedules.AsArray().Single(schedule => (string?)schedule!["name"] == "validity-cleaning")!;
+            return cleaning["runs"]!.AsArray().Any(one => (string?)one!["id"] == run && one["ended"] is not null);
+        });
     }
 
     [Theory]

@@ -2,7 +2,7 @@ using Microsoft.AspNetCore.Http;
 
 namespace Actors.Api.Tests.Problems;
 
-public sealed class ProblemTests(ApiFactory api) : IClassFixture<ApiFactory>
+public sealed class ProblemTests(SharedApiFactory api)
 {
     private static CancellationToken Stop => TestContext.Current.CancellationToken;
 

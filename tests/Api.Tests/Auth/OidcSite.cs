@@ -1,0 +1,45 @@
+namespace Actors.Api.Tests.Auth;
+
+/// <summary>An OpenID Connect provider and an API that trusts it.</summary>
+internal sealed class OidcSite(OidcFeatures features) : IAsyncDisposable
+{
+    private int _providerOffsetSeconds;
+
+    public IdentityProvider Provider { get; } = new()
+    {
+        AlwaysSendsAuthTime = features.AlwaysSendsAuthTime,
+        PushedRequests = features.PushedRequests,
+        EndSession = features.EndSession,
+    };
+
+    public ClockedApi Api { get; } = new();
+
+    public Task StartAsync()
+    {
+        Api.Settings["Oidc:Authority"] = Provider.Issuer;
+        Api.Settings["Oidc:ClientId"] = "actors";
+        Api.Settings["Oidc:ClientSecret"] = IdentityProvider.Secret;
+        Api.Settings["Oidc:Roles"] = "staff=admin";
+        return Task.WhenAll(Provider.StartAsync(new Uri(ProviderBrowser.Site)), Api.StartAsync());
+    }
+
+    public Task AdvanceProviderClockAsync(int seconds)
+    {
+        _providerOffsetSeconds += seconds;
+        return Provider.AdvanceClockAsync(seconds);
+    }
+
+    public Task ResetClocksAsync()
+    {
+        Api.ResetClock();
+        return AdvanceProviderClockAsync(-_providerOffsetSeconds);
+    }
+
+    public async ValueTask DisposeAsync()
+    {
+        await Api.DisposeAsync();
+        await Provider.DisposeAsync();
+    }
+}
+
+internal sealed record OidcFeatures(bool AlwaysSendsAuthTime = false, bool PushedRequests = false, bool EndSession = true);

@@ -1,0 +1,29 @@
+namespace Actors.Api.Tests.Auth;
+
+/// <summary>Starts one <see cref="OidcSite"/> for each provider configuration that the tests of a class ask for.</summary>
+public sealed class OidcSites : IAsyncDisposable
+{
+    private readonly Dictionary<OidcFeatures, OidcSite> _sites = [];
+
+    /// <summary>Returns the site with both of its clocks at the real time.</summary>
+    internal async Task<OidcSite> GetAsync(OidcFeatures features)
+    {
+        if (!_sites.TryGetValue(features, out var site))
+        {
+            site = new OidcSite(features);
+            _sites.Add(features, site);
+            await site.StartAsync();
+        }
+
+        await site.ResetClocksAsync();
+        return site;
+    }
+
+    public async ValueTask DisposeAsync()
+    {
+        foreach (var site in _sites.Values)
+        {
+            await site.DisposeAsync();
+        }
+    }
+}
