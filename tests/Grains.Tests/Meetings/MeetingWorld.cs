@@ -86,12 +86,7 @@ internal sealed class MeetingWorld : IAsyncDisposable
     /// <summary>Lets time pass until something is done that waits for it.</summary>
     public async Task<T> PassUntilAsync<T>(Task<T> waits)
     {
-        while (!waits.IsCompleted)
-        {
-            PassSeconds(0.1);
-            await Task.Delay(TimeSpan.FromMilliseconds(1), TimeProvider.System, TestContext.Current.CancellationToken);
-        }
-
+        await Cluster.AdvanceUntilAsync(() => Task.FromResult(waits.IsCompleted), TimeSpan.FromMilliseconds(100), TestContext.Current.CancellationToken);
         return await waits;
     }
 
@@ -116,13 +111,7 @@ internal sealed class MeetingWorld : IAsyncDisposable
     public async Task ForgetMailsAsync() =>
         await Cluster.Services.GetRequiredService<MailStore>().DeleteDoneAsync(DateTimeOffset.MaxValue, 100, TestContext.Current.CancellationToken);
 
-    public static async Task UntilAsync(Func<Task<bool>> condition)
-    {
-        while (!await condition())
-        {
-            await Task.Delay(TimeSpan.FromMilliseconds(5), TimeProvider.System, TestContext.Current.CancellationToken);
-        }
-    }
+    public static Task UntilAsync(Func<Task<bool>> condition) => Poll.UntilAsync(condition, TestContext.Current.CancellationToken);
 
     public ValueTask DisposeAsync() => Cluster.DisposeAsync();
 

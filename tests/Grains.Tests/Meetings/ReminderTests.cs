@@ -67,14 +67,8 @@ public sealed class ReminderTests
     }
 
     /// <summary>A message is told in a turn of its own, which the clock begins.</summary>
-    private static async Task UntilRemindedAsync(MeetingWorld world, string user)
-    {
-        while ((await ListAsync(world, user)).Count == 0)
-        {
-            world.PassSeconds(0.1);
-            await Task.Delay(TimeSpan.FromMilliseconds(1), TimeProvider.System, TestContext.Current.CancellationToken);
-        }
-    }
+    private static Task UntilRemindedAsync(MeetingWorld world, string user) => world.Cluster.AdvanceUntilAsync(
+        async () => (await ListAsync(world, user)).Count > 0, TimeSpan.FromMilliseconds(100), TestContext.Current.CancellationToken);
 
     private static async Task PassAsync(MeetingWorld world, TimeSpan time)
     {

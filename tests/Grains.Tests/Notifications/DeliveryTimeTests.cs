@@ -17,13 +17,28 @@ public sealed class DeliveryTimeTests
         var began = world.Now;
 
         var id = await world.SendAsync("ada", "Ready");
-        await world.PassUntilAsync(async () => (await world.DeliveriesAsync(id)) is [{ State: DeliveryState.Expired }], Minute);
+        // Small steps measure the first waits. After that the clock jumps to each retry.
+        await world.PassUntilAsync(() => Task.FromResult(world.Sender.Sent.Count >= 5), Second * 2.5);
+        await world.PassUntilAsync(JumpToRetryAsync, Second);
 
         var times = world.Sender.Sent.Select(sent => sent.At - began).ToList();
         var waits = times.Zip(times.Skip(1), (one, next) => next - one).ToList();
         Assert.True(times[^1] < TimeSpan.FromHours(24), $"{times[^1]}");
         Assert.All(waits.Take(4).Zip([7.5, 15, 30, 60]), wait => Assert.True(wait.First >= TimeSpan.FromSeconds(wait.Second), $"{wait}"));
-        Assert.InRange(times.Count, 2, 60);
+        Assert.True(times[^1] > TimeSpan.FromHours(22), $"{times[^1]}");
+        Assert.InRange(times.Count, 24, 60);
+
+        async Task<bool> JumpToRetryAsync()
+        {
+            var queue = new PushQueueKey(NotificationWorld.Service, DeliveryRules.PartOf("ada"));
+            var due = await world.Cluster.Services.GetRequiredService<DeliveryStore>().NextDueAsync(queue, TestContext.Current.CancellationToken);
+            if (due > world.Now)
+            {
+                world.Cluster.Clock.SetUtcNow(due.Value);
+            }
+
+            return await world.DeliveriesAsync(id) is [{ State: DeliveryState.Expired }];
+        }
     }
 
     [Fact]
@@ -79,14 +94,11 @@ public sealed class DeliveryTimeTests
         await using var world = await NotificationWorld.StartAsync();
         world.Sender.Answer = _ => ScriptedSender.Down;
         var users = Enumerable.Range(0, 200).Select(i => $"user-{i}").ToList();
-        foreach (var user in users)
-        {
-            await world.SubscribeAsync(user);
-            await world.SendAsync(user, "Ready");
-        }
+        await Task.WhenAll(users.Select(user => world.SubscribeAsync(user)));
+        await Task.WhenAll(users.Select(user => world.SendAsync(user, "Ready")));
 
         var began = world.Now;
-        await world.PassUntilAsync(() => Task.FromResult(world.Now - began > Minute * 10), Second / 2);
+        await world.PassUntilAsync(() => Task.FromResult(world.Now - began > Minute * 10), Second * 2.5);
         var inVain = world.Sender.Sent.Count;
         Assert.True(inVain < users.Count * 4, $"{inVain} tries in vain");
         world.Sender.Answer = _ => ScriptedSender.Taken;
@@ -109,6 +121,7 @@ public sealed class DeliveryTimeTests
         await world.SendAsync("ada", "Calm");
         await world.SendAsync("ada", "Urgent", content => content with { Urgency = Urgency.High });
         await world.PassUntilTakenAsync(Moment, "Urgent");
+        await world.PassUntilAsync(() => Task.FromResult(world.Now - began >= Minute * 58), Minute);
         await world.PassUntilTakenAsync(Second * 10, "Urgent", "Calm");
 
         Assert.True(world.Sender.Sent.Last().At - began >= TimeSpan.FromHours(1), "before they ended");

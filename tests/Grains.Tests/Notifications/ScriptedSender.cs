@@ -22,10 +22,11 @@ internal sealed class ScriptedSender : IPushSender
 
     public async Task<PushAnswer> SendAsync(PushMessage message, CancellationToken cancellationToken)
     {
+        var sentAt = Time.GetUtcNow();
         // no service answers before it is asked
         await Task.Yield();
         var answer = Answer(message);
-        Sent.Enqueue((Time.GetUtcNow(), message));
+        Sent.Enqueue((sentAt, message));
         if (answer.Kind is PushAnswerKind.Accepted)
         {
             Accepted.Enqueue((string?)JsonNode.Parse(message.Payload.Span)!["summary"] ?? "removed");

@@ -11,7 +11,7 @@ public sealed class KintoTests : IAsyncLifetime
     public async ValueTask InitializeAsync()
     {
         _kinto = await KintoDouble.StartAsync();
-        _world = await PermitWorld.StartAsync(settings => (settings.Source, settings.SourceLogin, settings.SourcePassword, settings.ChecksCron) = (_kinto.Address, "wif", "sécret", "-"), isReal: true);
+        _world = await PermitWorld.StartAsync(settings => (settings.Source, settings.SourceLogin, settings.SourcePassword, settings.ChecksCron) = (_kinto.Address, "wif", "sécret", "-"), usesKinto: true);
     }
 
     public async ValueTask DisposeAsync()
@@ -27,7 +27,7 @@ public sealed class KintoTests : IAsyncLifetime
         Assert.Equal((1_100, null), Ended(await _world.RunAsync(PermitJobs.Checks)));
         Assert.Equal(3, _kinto.Requests.Count);
 
-        _kinto.Put(new SampleDossier().Numbered(100_005).In("refused", _world.Now), _world.Now);
+        _kinto.Put(new SampleDossier().Numbered(100_005).In("refused", _world.Now.AddDays(2)), _world.Now);
         _kinto.Delete(new SampleDossier().Numbered(100_006), _world.Now);
         Assert.Equal((2, null), Ended(await _world.RunAsync(PermitJobs.Checks)));
         Assert.Equal(DossierState.Refused, (await _world.Case(new SampleDossier().Numbered(100_005)).GetAsync())!.Record.State);
@@ -102,14 +102,25 @@ public sealed class KintoTests : IAsyncLifetime
         PutMany(3);
         _kinto.Fault = (before, http) =>
         {
-            (http.Response.StatusCode, http.Response.Headers.RetryAfter) = before < 2 ? (StatusCodes.Status503ServiceUnavailable, "1") : (StatusCodes.Status200OK, default);
-            http.Response.Headers["Backoff"] = "1";
+            (http.Response.StatusCode, http.Response.Headers.RetryAfter) = before < 2 ? (StatusCodes.Status503ServiceUnavailable, "7") : (StatusCodes.Status200OK, default);
+            http.Response.Headers["Backoff"] = "11";
             return Task.FromResult(before < 2);
         };
 
-        Assert.Equal((3, null), Ended(await _world.RunAsync(PermitJobs.Checks)));
+        var running = _world.RunAsync(PermitJobs.Checks);
+        await EndPauseAsync(afterRequest: 1, TimeSpan.FromSeconds(7));
+        await EndPauseAsync(afterRequest: 2, TimeSpan.FromSeconds(7));
+        await EndPauseAsync(afterRequest: 3, TimeSpan.FromSeconds(11));
 
+        Assert.Equal((3, null), Ended(await running));
         Assert.Equal(3, _kinto.Requests.Count);
+
+        async Task EndPauseAsync(int afterRequest, TimeSpan pause)
+        {
+            await _world.UntilAsync(() => Task.FromResult(_world.Cluster.Clock.IsAwaited(_world.Now + pause)));
+            Assert.Equal(afterRequest, _kinto.Requests.Count);
+            _world.Cluster.Clock.Advance(pause);
+        }
     }
 
     [Theory]
@@ -131,6 +142,7 @@ public sealed class KintoTests : IAsyncLifetime
 
         await _world.RunAsync(PermitJobs.Checks);
 
+        Assert.NotEmpty(_kinto.Requests);
         Assert.Empty(thief.Requests);
     }
 

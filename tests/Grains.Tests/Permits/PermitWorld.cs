@@ -3,7 +3,15 @@ namespace Actors.Grains.Tests.Permits;
 /// <summary>A cluster with the back office of permits; its time stands still until told, and its mails are written down.</summary>
 internal sealed class PermitWorld : IAsyncDisposable
 {
-    private PermitWorld(GrainCluster cluster, RecordedMails mails, ScriptedSource source) => (Cluster, Mails, Source) = (cluster, mails, source);
+    private readonly TimeSpan _step;
+
+    private PermitWorld(GrainCluster cluster, RecordedMails mails, ScriptedSource source, TimeSpan step)
+    {
+        Cluster = cluster;
+        Mails = mails;
+        Source = source;
+        _step = step;
+    }
 
     public GrainCluster Cluster { get; }
 
@@ -14,26 +22,26 @@ internal sealed class PermitWorld : IAsyncDisposable
     public DateTimeOffset Now => Cluster.Services.GetRequiredService<TimeProvider>().GetUtcNow();
 
     /// <param name="configure">Changes the settings.</param>
-    /// <param name="isReal">Whether dossiers come from the source of the settings, and time is the machine's: answers over HTTP take their own.</param>
-    public static async Task<PermitWorld> StartAsync(Action<PermitOptions>? configure = null, bool isReal = false)
+    /// <param name="usesKinto">Whether dossiers come from the Kinto server in the settings instead of <see cref="Source"/>.</param>
+    public static async Task<PermitWorld> StartAsync(Action<PermitOptions>? configure = null, bool usesKinto = false)
     {
         var (mails, source) = (new RecordedMails(), new ScriptedSource());
         var settings = new PermitOptions();
         configure?.Invoke(settings);
         var cluster = await GrainCluster.StartAsync(options =>
         {
-            options.RealTime = isReal;
             options.Services = services =>
             {
                 services.AddSingleton(Options.Create(settings));
                 services.AddSingleton<IPermitMails>(mails);
-                if (!isReal)
+                if (!usesKinto)
                 {
                     services.AddSingleton<IDossierSource>(source);
                 }
             };
         });
-        return new PermitWorld(cluster, mails, source);
+        // A clock that advances while a real HTTP request is under way would time the request out.
+        return new PermitWorld(cluster, mails, source, usesKinto ? TimeSpan.Zero : TimeSpan.FromSeconds(5));
     }
 
     public IDossierGrain Case(SampleDossier dossier) => Cluster.Grains.GetDossierGrain(dossier.Key);
@@ -65,14 +73,7 @@ internal sealed class PermitWorld : IAsyncDisposable
     }
 
     /// <summary>Waits for what the sweep or a schedule does.</summary>
-    public async Task UntilAsync(Func<Task<bool>> condition)
-    {
-        while (!await condition())
-        {
-            Cluster.Clock.Advance(TimeSpan.FromSeconds(5));
-            await Task.Delay(TimeSpan.FromMilliseconds(5), TimeProvider.System, TestContext.Current.CancellationToken);
-        }
-    }
+    public Task UntilAsync(Func<Task<bool>> condition) => Cluster.AdvanceUntilAsync(condition, _step, TestContext.Current.CancellationToken);
 
     /// <summary>Runs of a schedule that ended, the latest first.</summary>
     public async Task<IReadOnlyList<ScheduleRun>> RunsAsync(string schedule) =>

@@ -23,12 +23,7 @@ public sealed class PrintFileTimeTests
         cluster.Clock.Advance(TimeSpan.FromHours(1.1));
 
         Assert.Null(await grain.GetAsync());
-        while (await files.OpenAsync(StoredName, Cancel) is { } still)
-        {
-            await still.DisposeAsync();
-            await Task.Delay(TimeSpan.FromMilliseconds(5), TimeProvider.System, Cancel);
-        }
-
+        await Poll.UntilAsync(async () => !await ExistsAsync(files), Cancel);
         Assert.NotNull(await grain.ReserveAsync(New()));
     }
 
@@ -49,11 +44,7 @@ public sealed class PrintFileTimeTests
 
         cluster.Clock.Advance(TimeSpan.FromMinutes(1));
 
-        while ((await ListAsync()).Count(file => file.State is not null) < 2)
-        {
-            await Task.Delay(TimeSpan.FromMilliseconds(5), TimeProvider.System, Cancel);
-        }
-
+        await Poll.UntilAsync(async () => (await ListAsync()).Count(file => file.State is not null) >= 2, Cancel);
         Assert.Equal(before, await ListAsync());
 
         async Task<IReadOnlyList<ListedFile>> ListAsync() => (await list.SearchAsync(new(), stage: null, Cancel)).Items;
@@ -66,6 +57,12 @@ public sealed class PrintFileTimeTests
     }
 
     private static ReservePrintFile New() => new(Guid.NewGuid(), "a.pdf", Source: "", Member: null, PrintOptions.Default);
+
+    private static async Task<bool> ExistsAsync(IFileStore files)
+    {
+        await using var content = await files.OpenAsync(StoredName, Cancel);
+        return content is not null;
+    }
 
     private static async Task SaveAsync(IFileStore files)
     {

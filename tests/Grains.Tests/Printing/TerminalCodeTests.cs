@@ -146,11 +146,5 @@ public sealed class TerminalCodeTests
 
     private static Task<bool> IsStoredAsync(GrainCluster cluster, string code) => cluster.IsStoredAsync(cluster.Grains.GetQrTokenGrain(code), "qr-token");
 
-    private static async Task UntilAsync(Func<Task<bool>> condition)
-    {
-        while (!await condition())
-        {
-            await Task.Delay(TimeSpan.FromMilliseconds(5), TimeProvider.System, TestContext.Current.CancellationToken);
-        }
-    }
+    private static Task UntilAsync(Func<Task<bool>> condition) => Poll.UntilAsync(condition, TestContext.Current.CancellationToken);
 }

@@ -19,25 +19,23 @@ public sealed class ContactTests
 
         await world.SyncAsync(south);
         var later = world.Now;
-        while ((await ReadAsync(world, 2)).Single(contact => contact.Reader == south).At != later)
-        {
-            TestContext.Current.CancellationToken.ThrowIfCancellationRequested();
-        }
+        await Poll.UntilAsync(
+            async () => (await ReadAsync(world, 2)).Single(contact => contact.Reader == south).At == later, TestContext.Current.CancellationToken);
     }
 
     /// <summary>Processes report in intervals: the clock goes on until so many are known.</summary>
     private static async Task<ImmutableArray<ReaderContact>> ReadAsync(TallyWorld world, int count)
     {
         var directory = world.Cluster.Grains.GetReaderDirectoryGrain(TallyWorld.Campaign);
-        while (true)
+        var contacts = ImmutableArray<ReaderContact>.Empty;
+        await Poll.UntilAsync(AreAllKnownAsync, TestContext.Current.CancellationToken);
+        return contacts;
+
+        async Task<bool> AreAllKnownAsync()
         {
-            TestContext.Current.CancellationToken.ThrowIfCancellationRequested();
             world.PassSeconds(1);
-            var contacts = await directory.ReadContactsAsync();
-            if (contacts.Length >= count)
-            {
-                return contacts;
-            }
+            contacts = await directory.ReadContactsAsync();
+            return contacts.Length >= count;
         }
     }
 }

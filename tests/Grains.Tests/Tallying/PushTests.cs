@@ -113,19 +113,16 @@ public sealed class PushTests
         }
 
         var log = (await world.LogAsync()).Select(tallied => tallied.EventId).ToHashSet();
+        Assert.Equal(readers.Count, log.Count);
         faults.Reads = int.MaxValue;
         foreach (var reader in readers)
         {
-            EventPage page;
-            do
-            {
-                world.PassSeconds(1);
-                page = await world.ReadAsync(reader, 0, 1_000);
-            }
-            while (!log.SetEquals(page.Events.Select(tallied => tallied.EventId)));
-
-            Assert.False(page.More);
+            await world.Cluster.AdvanceUntilAsync(() => ListsAllAsync(reader), TimeSpan.FromSeconds(1), TestContext.Current.CancellationToken);
+            Assert.False((await world.ReadAsync(reader, 0, 1_000)).More);
         }
+
+        async Task<bool> ListsAllAsync(Guid reader) =>
+            log.SetEquals((await world.ReadAsync(reader, 0, 1_000)).Events.Select(tallied => tallied.EventId));
     }
 
     [Fact]
@@ -154,7 +151,12 @@ public sealed class PushTests
         var log = (await world.LogAsync()).Select(tallied => tallied.EventId).ToList();
 
         var known = new List<Guid>();
-        while (known.Count < log.Count)
+        await Poll.UntilAsync(ListsAllAsync, TestContext.Current.CancellationToken);
+
+        Assert.Equal(10, log.Count);
+        Assert.Equal(log, known);
+
+        async Task<bool> ListsAllAsync()
         {
             // the readers look into the log now and then
             faults.Reads = 0;
@@ -170,8 +172,7 @@ public sealed class PushTests
             }
 
             known.AddRange(page.Events.Select(tallied => tallied.EventId));
+            return known.Count >= log.Count;
         }
-
-        Assert.Equal(log, known);
     }
 }

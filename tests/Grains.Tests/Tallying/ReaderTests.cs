@@ -107,7 +107,7 @@ public sealed class ReaderTests
 
         await world.ScanAsync(reader, world.Scan(certificate, scannedAt));
 
-        Assert.All(await world.LogAsync(), e => Assert.Equal(scannedAt, e.Time));
+        Assert.Equal([scannedAt, scannedAt], (await world.LogAsync()).Select(e => e.Time));
     }
 
     [Fact]

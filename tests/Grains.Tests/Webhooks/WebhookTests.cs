@@ -177,5 +177,5 @@ public sealed class WebhookTests : IAsyncLifetime
     {
         _world.PassSeconds(1);
         return holds();
-    }).WaitAsync(TimeSpan.FromMinutes(1), Cancel);
+    });
 }

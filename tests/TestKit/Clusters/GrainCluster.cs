@@ -3,6 +3,7 @@ using Actors.Silo.Hosting;
 using Actors.Storage;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Logging;
+using Orleans.Configuration;
 using Orleans.Providers;
 using Orleans.Reminders;
 using Orleans.Storage;
@@ -14,9 +15,11 @@ namespace Actors.TestKit;
 public sealed class GrainCluster : IAsyncDisposable
 {
     private const short Silos = 2;
+    private const int DirectoryCacheSize = 1_000;
 
     private readonly GrainClusterOptions _options;
     private readonly DirectoryInfo _folder = Directory.CreateTempSubdirectory("actors-grains-");
+    private readonly SiloSystemClock _systemClock = new();
     private readonly ServiceProvider _storage;
     private readonly ServiceDescriptor[] _stores;
     private InProcessTestCluster _cluster;
@@ -31,7 +34,8 @@ public sealed class GrainCluster : IAsyncDisposable
             return;
         }
 
-        var storage = new ServiceCollection().AddSingleton(Time).AddLogging().AddSqliteStorage(_folder.FullName);
+        TestStorage.CopyEmptyDatabase(_folder.FullName);
+        var storage = new ServiceCollection().AddSingleton(Time).AddLogging().AddActorsStorage(_folder.FullName, connectionString: null, exclusive: true);
         _stores = [.. storage.Where(service => service.ServiceType.Namespace!.StartsWith("Actors.", StringComparison.Ordinal))];
         _storage = storage.BuildServiceProvider();
         _cluster = Build();
@@ -69,11 +73,31 @@ public sealed class GrainCluster : IAsyncDisposable
         return stored.RecordExists;
     }
 
+    /// <summary>Advances the clock in steps until the condition holds. Grains get a moment to react to each step.</summary>
+    /// <exception cref="TimeoutException">The condition is still false after <see cref="Poll.Timeout"/> of real time.</exception>
+    public Task AdvanceUntilAsync(Func<Task<bool>> condition, TimeSpan step, CancellationToken cancellationToken)
+    {
+        return Poll.UntilAsync(CheckOrAdvanceAsync, cancellationToken, "the condition of AdvanceUntilAsync");
+
+        async Task<bool> CheckOrAdvanceAsync()
+        {
+            if (await condition())
+            {
+                return true;
+            }
+
+            Clock.Advance(step);
+            return false;
+        }
+    }
+
     /// <summary>Waits until a reminder that rang is ready for its next time.</summary>
-    public async Task ReminderSettledAsync(IAddressable grain, string name)
+    public Task ReminderSettledAsync(IAddressable grain, string name)
     {
         var reminders = Services.GetRequiredService<IReminderTable>();
-        while (true)
+        return Poll.UntilAsync(IsSettledAsync, CancellationToken.None);
+
+        async Task<bool> IsSettledAsync()
         {
             // what rang may have set it to another time meanwhile
             var row = await reminders.ReadRow(grain.GetGrainId(), name);
@@ -83,24 +107,24 @@ public sealed class GrainCluster : IAsyncDisposable
                 next += row.Period;
             }
 
-            if (Clock.IsAwaited(next))
-            {
-                return;
-            }
-
-            await Task.Delay(TimeSpan.FromMilliseconds(1), TimeProvider.System);
+            return Clock.IsAwaited(next);
         }
     }
 
     /// <summary>Ends the silos, orderly or as if killed.</summary>
     public async Task StopAsync(bool orderly = true)
     {
+        await _cluster.StopClusterClientAsync();
         foreach (var silo in _cluster.Silos)
         {
             await (orderly ? _cluster.StopSiloAsync(silo) : _cluster.KillSiloAsync(silo));
         }
 
+        // Only this removes the cluster's handler from the AppDomain. Each silo's start forces full garbage collections,
+        // so a cluster that stays reachable slows down every later test.
+        await _cluster.StopAllSilosAsync();
         await _cluster.DisposeAsync();
+        _systemClock.CancelTimers();
     }
 
     /// <summary>Starts others on the same storage and clock, after <see cref="StopAsync"/>.</summary>
@@ -119,6 +143,7 @@ public sealed class GrainCluster : IAsyncDisposable
 
     public async ValueTask DisposeAsync()
     {
+        IgnoreStoppedPeers();
         await StopAsync();
         if (_options.SharedWith is null)
         {
@@ -126,6 +151,22 @@ public sealed class GrainCluster : IAsyncDisposable
         }
 
         _folder.Delete(recursive: true);
+    }
+
+    /// <summary>
+    /// When a peer stops, Orleans waits ten real seconds to close the connection, and that timer keeps both silos in memory.
+    /// This only saves time: if Orleans renames the class, the tests still pass.
+    /// </summary>
+    private void IgnoreStoppedPeers()
+    {
+        foreach (var services in _cluster.Silos.Select(silo => silo.ServiceProvider))
+        {
+            var listeners = services.GetServices<ILifecycleParticipant<ISiloLifecycle>>().OfType<ISiloStatusListener>();
+            foreach (var listener in listeners.Where(listener => listener.GetType().Name is "SiloConnectionMaintainer"))
+            {
+                services.GetRequiredService<ISiloStatusOracle>().UnSubscribeFromSiloStatusEvents(listener);
+            }
+        }
     }
 
     private InProcessTestCluster Build()
@@ -145,9 +186,12 @@ public sealed class GrainCluster : IAsyncDisposable
 
             silo.Services.AddSingleton(new MailOptions()).AddMail(sends: false);
             silo.AddActorsGrains();
+            SharedSerialization.Silos.AddTo(silo.Services);
+            // The default allocates a table for a million grains, and walks it at each change of membership.
+            silo.Configure<GrainDirectoryOptions>(directory => directory.CacheSize = DirectoryCacheSize);
+            silo.Services.UseTimeProviderForBackgroundAreas(_systemClock);
             if (!_options.RealTime)
             {
-                silo.Services.UseTimeProviderForBackgroundAreas(TimeProvider.System);
                 silo.Services.AddKeyedSingleton<TimeProvider>(ReminderTimeProviderNames.Reminders, new ReminderClock(Clock));
                 // the clock jumps further than reminders are looked at ahead
                 silo.Configure<ReminderOptions>(reminders => reminders.ReminderLoadingWindow = TimeSpan.FromDays(3_650));
@@ -155,7 +199,11 @@ public sealed class GrainCluster : IAsyncDisposable
 
             _options.Services(silo.Services);
         });
-        builder.ConfigureClient(client => client.Services.AddExceptionTypes());
-        return builder.Build();
+        builder.ConfigureClient(client =>
+        {
+            client.Services.AddExceptionTypes();
+            SharedSerialization.Clients.AddTo(client.Services);
+        });
+        return new InProcessTestCluster(builder.Options, new InMemoryPorts());
     }
 }
