@@ -142,7 +142,7 @@ public sealed class UnfinishedBodyTests(UnfinishedBodyTests.Server server)
     [Fact]
     public async Task Hub_NegotiationsThatNeverConnect_AreLimited()
     {
-        using var client = server.Api.CreateClient(admin: false, isPatient: false);
+        using var client = server.Api.CreateClient(admin: false);
         var status = HttpStatusCode.OK;
 
         for (var i = 0; i < 20_000 && status is HttpStatusCode.OK; i++)
@@ -231,7 +231,7 @@ public sealed class UnfinishedBodyTests(UnfinishedBodyTests.Server server)
 
     private async Task<HttpStatusCode> SyncAsync(string reader, int padding, bool retries)
     {
-        using var page = server.Api.CreateClient(admin: false, isPatient: retries);
+        using var page = server.Api.CreateClient(admin: false);
         using var body = TallyCampaign.Json(new string(' ', padding) + """{"events":[]}""");
         using var answer = await page.PostAsync($"/pointage/?uuid={reader}".ToUri(), body, Stop);
         return answer.StatusCode;

@@ -62,7 +62,7 @@ public sealed class WatchedClusterTests
             await killed.KillAsync();
             await load.UntilServedAsync(5, Cancel);
             await postgres.StopAsync();
-            using var stranger = api.CreateClient(admin: false, isPatient: false);
+            using var stranger = api.CreateClient(admin: false);
             Assert.Equal(HttpStatusCode.ServiceUnavailable, (await stranger.GetAsync($"/api/v1/apt_validity_check/900001/{BirthDate}", Cancel)).StatusCode);
             await prometheus.UntilAsync(
                 "ALERTS{alertname='ActorsProcessDown'}", "ALERTS{alertname='ActorsDatabaseDown'}", "ALERTS{alertname='ActorsScansUnconfirmed'}",

@@ -22,7 +22,7 @@ public sealed class ClusterCalmTests(FaultFixture fixture)
             (isRefused ? (Action<int[]>)silo.Gateway.Refuse : silo.Gateway.Cut)([lonely.Id]);
         }
 
-        using var client = lonely.CreateClient(isPatient: false);
+        using var client = lonely.CreateClient();
         var lasts = run.LastAsync(LongerThanADeath);
         using var answer = await client.GetAsync(new Uri("/api/campaigns/nobody", UriKind.Relative), run.Cancel);
         Assert.Equal(System.Net.HttpStatusCode.ServiceUnavailable, answer.StatusCode);

@@ -50,7 +50,7 @@ public sealed class ClusterMeetingTests(FaultFixture fixture)
     {
         using var bound = CancellationTokenSource.CreateLinkedTokenSource(TestContext.Current.CancellationToken);
         bound.CancelAfter(Patience);
-        using var admin = Cluster.Apis[0].Process.CreateClient(isPatient: false);
+        using var admin = Cluster.Apis[0].Process.CreateClient();
         await Cluster.Silos[1].Process.FreezeAsync();
 
         var meetings = Task.WhenAll(Enumerable.Range(Meetings, Meetings).Select(number => CreateAsync(admin, number, bound.Token)));

@@ -145,12 +145,11 @@ public sealed class ApiProcess : IAsyncDisposable
     /// <summary>It goes on where it was frozen.</summary>
     public Task ThawAsync() => SignalAsync("CONT");
 
-    /// <summary>A client of this process; with the admin token unless told otherwise.</summary>
-    /// <param name="admin">Whether it has that token.</param>
-    /// <param name="isPatient">Whether it repeats what is answered with 503; false to see that answer.</param>
-    public HttpClient CreateClient(bool admin = true, bool isPatient = true)
+    /// <summary>Creates a client of this process. It never retries a request.</summary>
+    /// <param name="admin">Whether it sends the admin token.</param>
+    public HttpClient CreateClient(bool admin = true)
     {
-        var client = new HttpClient(isPatient ? new PatientHandler() : new SocketsHttpHandler()) { BaseAddress = BaseAddress };
+        var client = new HttpClient { BaseAddress = BaseAddress };
         if (admin)
         {
             client.DefaultRequestHeaders.Authorization = new AuthenticationHeaderValue("Bearer", AdminToken);
@@ -195,7 +194,7 @@ public sealed class ApiProcess : IAsyncDisposable
     {
         using var timeout = CancellationTokenSource.CreateLinkedTokenSource(cancellationToken);
         timeout.CancelAfter(StartTimeout);
-        using var client = CreateClient(admin: false, isPatient: false);
+        using var client = CreateClient(admin: false);
         while (true)
         {
             try
