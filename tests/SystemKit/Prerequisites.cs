@@ -27,6 +27,9 @@ public static class Prerequisites
         }
     }
 
+    /// <summary>For helpers that use bash, signals or <c>/proc</c>. Every other prerequisite implies Linux.</summary>
+    public static void RequireLinux() => Require();
+
     public static bool AreMet(params Prerequisite[] prerequisites) => FindMissing(prerequisites) is null;
 
     private static string? FindMissing(Prerequisite[] prerequisites)

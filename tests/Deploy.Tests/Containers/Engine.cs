@@ -5,13 +5,24 @@ public sealed class Engine : IAsyncLifetime
 {
     private const string Script = "tests/Deploy.Tests/Containers/engine.sh";
     private static readonly TimeSpan s_patience = TimeSpan.FromMinutes(3);
+    private static readonly Prerequisite[] s_prerequisites =
+        [Prerequisite.Root, Prerequisite.Podman, Prerequisite.Debootstrap, Prerequisite.Shell];
 
-    public Engine() => Shell = new Shell(Clone);
+    private readonly Shell _shell;
+
+    public Engine() => _shell = new Shell(Clone);
 
     public string Clone { get; } = Directory.CreateTempSubdirectory("actors-containers-").FullName;
 
     /// <summary>In the copy; <c>docker</c> reaches this engine.</summary>
-    public Shell Shell { get; }
+    public Shell Shell
+    {
+        get
+        {
+            Prerequisites.Require(s_prerequisites);
+            return _shell;
+        }
+    }
 
     private static CancellationToken Cancel => TestContext.Current.CancellationToken;
 
@@ -27,6 +38,11 @@ public sealed class Engine : IAsyncLifetime
 
     public async ValueTask InitializeAsync()
     {
+        if (!Prerequisites.AreMet(s_prerequisites))
+        {
+            return;
+        }
+
         await new Shell().RunAsync($"git ls-files -zco --exclude-standard | tar -c --null --ignore-failed-read -T - | tar -xC '{Clone}'", Cancel);
         foreach (var variable in (await new Shell().RunAsync($"{Script} start", Cancel)).Split('\n').Select(line => line.Split('=', 2)))
         {
@@ -36,12 +52,17 @@ public sealed class Engine : IAsyncLifetime
 
     public async ValueTask DisposeAsync()
     {
-        await new Shell().RunAsync($"{Script} stop", CancellationToken.None);
+        if (Prerequisites.AreMet(s_prerequisites))
+        {
+            await new Shell().RunAsync($"{Script} stop", CancellationToken.None);
+        }
+
         Directory.Delete(Clone, recursive: true);
     }
 
     public Document Open(string name)
     {
+        Prerequisites.Require(s_prerequisites);
         var document = new Document(name, Clone);
         foreach (var variable in Shell.Variables)
         {

@@ -7,6 +7,7 @@ public sealed class BackupGuideTests
     [Fact]
     public async Task Guide_Runs_AndAScanOutlivesTheRestoreAndTheMove()
     {
+        Prerequisites.Require(Prerequisite.Gpg, Prerequisite.Shell);
         await using var database = await PostgresServer.StartAsync();
         await using var guide = new Document("docs/operate/backup.md")
         {

@@ -33,6 +33,8 @@ public sealed class ClusterGuideTests
     [Fact]
     public async Task Cluster_UpgradedBrokenScaledAndRestored_LosesNothing()
     {
+        // local-cluster.sh would install what is missing. It needs socat, which is listed with the converter.
+        Prerequisites.Require(Prerequisite.PostgreSql, Prerequisite.HaProxy, Prerequisite.Converter, Prerequisite.Shell);
         var release = await BuildLastReleaseAsync();
         var folder = Directory.CreateTempSubdirectory("actors-cluster-").FullName;
         await using var guide = new Document(Guide, Repository.Root)

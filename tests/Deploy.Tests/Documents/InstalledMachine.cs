@@ -8,7 +8,18 @@ public class InstalledMachine : IAsyncLifetime
     public const string Ready =
         "curl -fs --retry 90 --retry-delay 1 --retry-all-errors localhost:5080/readyz || { journalctl -n 20 -u 'actors*'; false; }";
 
-    private static readonly string s_asRoot = Environment.IsPrivilegedProcess ? "" : "sudo ";
+    /// <summary>The container boots this machine's <c>/usr</c>, so it has the packages that are installed here.</summary>
+    private static readonly Prerequisite[] s_prerequisites =
+    [
+        Prerequisite.Root,
+        Prerequisite.Nspawn,
+        Prerequisite.Shell,
+        Prerequisite.PostgreSql,
+        Prerequisite.Converter,
+        Prerequisite.LibreOffice,
+        Prerequisite.Cups,
+    ];
+
     private static Task? s_release;
     private readonly DirectoryInfo _folder = Directory.CreateTempSubdirectory("actors-machine-");
     private Process? _container;
@@ -21,10 +32,15 @@ public class InstalledMachine : IAsyncLifetime
     public static string Until(string command) =>
         $"SECONDS=0; until {command}; do [ $SECONDS -lt 90 ] || {{ journalctl -n 20; false; }}; sleep 0.5; done";
 
-    public virtual async ValueTask InitializeAsync()
+    public async ValueTask InitializeAsync()
     {
+        if (!Prerequisites.AreMet(s_prerequisites))
+        {
+            return;
+        }
+
         await (s_release ??= new Shell().RunAsync("deploy/release.sh linux-x64", Cancel));
-        var boot = $"exec {s_asRoot}unshare --mount tests/Deploy.Tests/Documents/machine.sh \"$0\" \"$PWD\" \"$(node -p process.execPath)\"";
+        var boot = $"exec unshare --mount tests/Deploy.Tests/Documents/machine.sh \"$0\" \"$PWD\" \"$(node -p process.execPath)\"";
         _container = Process.Start(new ProcessStartInfo("bash", ["-c", boot, _folder.FullName])
         {
             WorkingDirectory = Repository.Root,
@@ -40,6 +56,7 @@ public class InstalledMachine : IAsyncLifetime
         await guide.RunSectionAsync("Install", Cancel);
         await guide.TypeAsync(Until("[ -f /var/lib/actors/admin-token ]"), Cancel);
         await CreateTokenAsync(guide);
+        await ConfigureAsync();
     }
 
     /// <summary>Opens a document in root's shell there, in the folder of the release, with an admin token in TOKEN.</summary>
@@ -62,29 +79,16 @@ public class InstalledMachine : IAsyncLifetime
         GC.SuppressFinalize(this);
     }
 
+    /// <summary>Runs once, after the release is installed.</summary>
+    protected virtual Task ConfigureAsync() => Task.CompletedTask;
+
     protected async Task CreateTokenAsync(Document guide) => _token = await guide.TypeAsync("api token create --name tests --scope admin", Cancel);
 
     // without the capability to set the clock, which is this machine's too
-    private string Enter(string namespaces) =>
-        $"{s_asRoot}nsenter --target {_init} {namespaces} setpriv --bounding-set -sys_time env -i -C /mnt/artifacts/release "
-        + "HOME=/root LANG=C.UTF-8 DEBIAN_FRONTEND=noninteractive PATH=/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin bash";
-}
-
-/// <summary>The same with Debian's PostgreSQL and a silo.</summary>
-public sealed class InstalledCluster : InstalledMachine
-{
-    public override async ValueTask InitializeAsync()
+    private string Enter(string namespaces)
     {
-        await base.InitializeAsync();
-        await using var guide = Open("deploy/README.md");
-        await guide.TypeAsync("""
-            pg_createcluster "$(ls /usr/lib/postgresql | sort -V | tail -n 1)" main
-            systemctl daemon-reload && systemctl start postgresql
-            runuser -u postgres -- psql -c "CREATE USER actors PASSWORD 'right one'" -c 'CREATE DATABASE actors OWNER actors'
-            DATABASE='Host=127.0.0.1;Database=actors;Username=actors;Password=right one' ADDRESS=127.0.0.1
-            """, Cancel);
-        await guide.RunSectionAsync("A silo", Cancel);
-        await guide.TypeAsync(Ready, Cancel);
-        await CreateTokenAsync(guide);
+        Prerequisites.Require(s_prerequisites);
+        return $"nsenter --target {_init} {namespaces} setpriv --bounding-set -sys_time env -i -C /mnt/artifacts/release "
+            + "HOME=/root LANG=C.UTF-8 DEBIAN_FRONTEND=noninteractive PATH=/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin bash";
     }
 }

@@ -6,6 +6,7 @@ public sealed class MonitoringGuideTests
     [Fact]
     public async Task Guide_AsWritten_Runs()
     {
+        Prerequisites.Require(Prerequisite.Prometheus);
         await using var guide = new Document("docs/operate/monitoring.md") { Variables = { ["ASPNETCORE_URLS"] = $"http://127.0.0.1:{LoopbackPorts.Next()}" } };
         Directory.CreateSymbolicLink(Path.Combine(guide.Folder, "deploy"), Repository.PathOf("deploy"));
 

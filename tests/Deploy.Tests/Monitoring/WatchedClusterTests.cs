@@ -15,6 +15,7 @@ public sealed class WatchedClusterTests
     [Fact(Timeout = 600_000)]
     public async Task Cluster_UsedAndBroken_ShowsItInMetricsTracesAndLogs()
     {
+        Prerequisites.Require(Prerequisite.Prometheus);
         await using var postgres = await PostgresServer.StartAsync();
         await using var collector = await TraceCollector.StartAsync();
         await using var bbb = await BbbDouble.StartAsync();
@@ -99,7 +100,9 @@ public sealed class WatchedClusterTests
 
     private static async Task AssertKnownAsync(Prometheus prometheus, IEnumerable<(string Query, string Legend)> queries)
     {
-        var unknown = (await Task.WhenAll(queries.Select(query => prometheus.FindUnknownAsync(query.Query, query.Legend)))).SelectMany(names => names).ToList();
+        var results = await Task.WhenAll(queries.Select(query => prometheus.FindUnknownAsync(query.Query, query.Legend)));
+        Assert.NotEmpty(results);
+        var unknown = results.SelectMany(names => names).ToList();
         Assert.True(unknown.Count == 0, $"Prometheus has no\n{string.Join('\n', unknown)}");
     }
 

@@ -71,18 +71,3 @@ public sealed class HowToTests(HowToServer server) : IClassFixture<HowToServer>
         return guide;
     }
 }
-
-/// <summary>A server after its first start, without settings.</summary>
-public sealed class HowToServer : IAsyncLifetime
-{
-    public ApiProcess Api { get; private set; } = null!;
-
-    public async ValueTask InitializeAsync()
-    {
-        Api = await ApiProcess.StartWithoutTokenAsync(TestContext.Current.CancellationToken);
-        // the token is made a moment after the server listens
-        await new Shell(Api.DataPath).RunAsync("timeout 120 sh -c 'until [ -f admin-token ]; do sleep 0.1; done'", TestContext.Current.CancellationToken);
-    }
-
-    public ValueTask DisposeAsync() => Api.DisposeAsync();
-}

@@ -15,7 +15,7 @@ public sealed class Document(string name, string? folder = null) : IAsyncDisposa
 {
     private static readonly TimeSpan s_patience = TimeSpan.FromMinutes(9);
     private readonly List<CommandBlock> _left = [.. new MarkdownFile(name).Blocks];
-    private readonly DirectoryInfo _temporary = Directory.CreateTempSubdirectory("actors-document-");
+    private readonly DirectoryInfo _temporary = CreateTemporaryFolder();
     private readonly Dictionary<string, string> _exported = [];
     private Process? _bash;
 
@@ -60,6 +60,12 @@ public sealed class Document(string name, string? folder = null) : IAsyncDisposa
 
         _temporary.Delete(recursive: true);
         CommandList.Write();
+    }
+
+    private static DirectoryInfo CreateTemporaryFolder()
+    {
+        Prerequisites.Require(Prerequisite.Shell);
+        return Directory.CreateTempSubdirectory("actors-document-");
     }
 
     private static string Quote(string text) => $"'{text.Replace("'", @"'\''", StringComparison.Ordinal)}'";

@@ -16,10 +16,11 @@ public sealed class ApiProcess : IAsyncDisposable
     private string? _copy;
     private bool _makesToken;
 
-    private ApiProcess(string dataPath, int port)
+    private ApiProcess()
     {
-        DataPath = dataPath;
-        BaseAddress = new Uri($"http://127.0.0.1:{port}");
+        Prerequisites.RequireLinux();
+        DataPath = Directory.CreateTempSubdirectory("actors-api-").FullName;
+        BaseAddress = new Uri($"http://127.0.0.1:{LoopbackPorts.Next()}");
     }
 
     /// <summary>The data folder; it outlives a kill, so that a second start finds what the first one stored.</summary>
@@ -59,7 +60,7 @@ public sealed class ApiProcess : IAsyncDisposable
     /// <summary>Starts the api and returns once it is ready.</summary>
     public static async Task<ApiProcess> StartAsync(CancellationToken cancellationToken, params string[] arguments)
     {
-        var api = new ApiProcess(Directory.CreateTempSubdirectory("actors-api-").FullName, LoopbackPorts.Next());
+        var api = new ApiProcess();
         try
         {
             await api.RestartAsync(cancellationToken, arguments);
@@ -75,7 +76,7 @@ public sealed class ApiProcess : IAsyncDisposable
     /// <summary>The same, but it is given no admin token, so that it makes one if there is none.</summary>
     public static async Task<ApiProcess> StartWithoutTokenAsync(CancellationToken cancellationToken, params string[] arguments)
     {
-        var api = new ApiProcess(Directory.CreateTempSubdirectory("actors-api-").FullName, LoopbackPorts.Next()) { _makesToken = true };
+        var api = new ApiProcess { _makesToken = true };
         await api.RestartAsync(cancellationToken, arguments);
         return api;
     }
@@ -83,6 +84,7 @@ public sealed class ApiProcess : IAsyncDisposable
     /// <summary>Starts a copy of the program, so that a test may change its files.</summary>
     public static async Task<ApiProcess> StartCopyAsync(CancellationToken cancellationToken)
     {
+        Prerequisites.RequireLinux();
         var program = Path.GetDirectoryName(Programs.PathOf(Programs.Api))!;
         var copy = Directory.CreateTempSubdirectory("actors-copy-").FullName;
         foreach (var file in Directory.EnumerateFiles(program, "*", SearchOption.AllDirectories))
@@ -92,7 +94,7 @@ public sealed class ApiProcess : IAsyncDisposable
             File.Copy(file, target);
         }
 
-        var api = new ApiProcess(Directory.CreateTempSubdirectory("actors-api-").FullName, LoopbackPorts.Next()) { _copy = copy };
+        var api = new ApiProcess { _copy = copy };
         await api.RestartAsync(cancellationToken);
         return api;
     }

@@ -20,6 +20,7 @@ public sealed class Shell(string? folder = null)
     /// <summary>Stops at the first command that fails. What is left running in the background must write elsewhere.</summary>
     public async Task<(int Code, string Output)> TryAsync(string commands, CancellationToken cancellationToken)
     {
+        Prerequisites.RequireLinux();
         var start = new ProcessStartInfo("bash", ["-eo", "pipefail", "-c", $"exec 2>&1 </dev/null\n{commands}"])
         {
             WorkingDirectory = folder ?? Repository.Root,

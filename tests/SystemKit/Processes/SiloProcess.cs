@@ -8,12 +8,14 @@ public sealed class SiloProcess : IAsyncDisposable
     private const string ActiveMark = " is active.";
     private readonly StringBuilder _output = new();
     private readonly List<(string Text, TaskCompletionSource Seen)> _awaited = [];
-    private readonly string _folder = Directory.CreateTempSubdirectory("actors-silo-").FullName;
+    private readonly string _folder;
     private readonly Process _process;
     private volatile bool _isToEnd;
 
     private SiloProcess(string program, string database, string[] arguments)
     {
+        Prerequisites.RequireLinux();
+        _folder = Directory.CreateTempSubdirectory("actors-silo-").FullName;
         var start = new ProcessStartInfo("dotnet")
         {
             WorkingDirectory = _folder,

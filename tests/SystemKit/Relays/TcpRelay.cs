@@ -77,6 +77,12 @@ public sealed class TcpRelay : IDisposable
 
     private void Begin(Fault fault, int[] processes)
     {
+        if (processes.Length > 0)
+        {
+            // The owner of a connection is read from /proc.
+            Prerequisites.RequireLinux();
+        }
+
         lock (_lock)
         {
             (_fault, _processes) = (fault, processes);

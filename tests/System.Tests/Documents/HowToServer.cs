@@ -1,0 +1,30 @@
+namespace Actors.SystemTests.Documents;
+
+/// <summary>A server after its first start, without settings.</summary>
+public sealed class HowToServer : IAsyncLifetime
+{
+    private ApiProcess? _api;
+
+    public ApiProcess Api
+    {
+        get
+        {
+            Prerequisites.Require(Prerequisite.Shell);
+            return _api!;
+        }
+    }
+
+    public async ValueTask InitializeAsync()
+    {
+        if (!Prerequisites.AreMet(Prerequisite.Shell))
+        {
+            return;
+        }
+
+        _api = await ApiProcess.StartWithoutTokenAsync(TestContext.Current.CancellationToken);
+        // the token is made a moment after the server listens
+        await new Shell(Api.DataPath).RunAsync("timeout 120 sh -c 'until [ -f admin-token ]; do sleep 0.1; done'", TestContext.Current.CancellationToken);
+    }
+
+    public ValueTask DisposeAsync() => _api?.DisposeAsync() ?? ValueTask.CompletedTask;
+}
