@@ -3,7 +3,6 @@ using System.Security.Cryptography.X509Certificates;
 namespace Actors.Deploy.Tests.Containers;
 
 /// <summary>The Dockerfile and the compose stack as their guide has them, used through the proxy.</summary>
-[Trait(Slow.Trait, Slow.Value)]
 public sealed class ComposeTests(Engine engine, ITestOutputHelper output) : IClassFixture<Engine>, IDisposable
 {
     private const string Compose = "docker compose -f deploy/compose.yaml";

@@ -4,7 +4,6 @@ using k8s.Models;
 namespace Actors.Deploy.Tests.Containers;
 
 /// <summary>deploy/kubernetes on a real control plane. It has no node: the test starts the containers of the pods that it makes.</summary>
-[Trait(Slow.Trait, Slow.Value)]
 public sealed class KubernetesTests(Engine engine) : IClassFixture<Engine>
 {
     private const string Silos = "-l app.kubernetes.io/name=actors-silo";

@@ -1,7 +1,6 @@
 namespace Actors.Deploy.Tests.Documents;
 
 /// <summary>docs/operate/cluster.md: a cluster is upgraded from the last release, broken, scaled and restored while doors scan.</summary>
-[Trait(Slow.Trait, Slow.Value)]
 public sealed class ClusterGuideTests
 {
     private const string Guide = "docs/operate/cluster.md";

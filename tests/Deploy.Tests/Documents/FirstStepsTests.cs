@@ -9,7 +9,7 @@ public sealed class FirstStepsTests : IDisposable
 
     public void Dispose() => _data.Delete(recursive: true);
 
-    [Fact, Trait(Slow.Trait, Slow.Value)]
+    [Fact]
     public async Task Readme_StartsTheServerTheDemoAndHttps()
     {
         await using var readme = new Document("README.md", Repository.Root) { Variables = { ["Data__Path"] = _data.FullName } };

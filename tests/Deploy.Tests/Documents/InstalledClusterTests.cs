@@ -3,7 +3,6 @@ using static Actors.Deploy.Tests.Documents.InstalledMachine;
 namespace Actors.Deploy.Tests.Documents;
 
 /// <summary>A server, a silo and PostgreSQL under systemd: each fault is made, then found and mended by the guide's commands.</summary>
-[Trait(Slow.Trait, Slow.Value)]
 public sealed class InstalledClusterTests(InstalledCluster machine) : IClassFixture<InstalledCluster>
 {
     private static CancellationToken Cancel => TestContext.Current.CancellationToken;

@@ -3,7 +3,6 @@ using static Actors.Deploy.Tests.Documents.InstalledMachine;
 namespace Actors.Deploy.Tests.Documents;
 
 /// <summary>One server under systemd: each fault is made, then found and mended by the guide's commands.</summary>
-[Trait(Slow.Trait, Slow.Value)]
 public sealed class InstalledServerTests(InstalledMachine machine) : IClassFixture<InstalledMachine>
 {
     private static CancellationToken Cancel => TestContext.Current.CancellationToken;

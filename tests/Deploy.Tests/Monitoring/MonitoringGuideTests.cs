@@ -15,18 +15,4 @@ public sealed class MonitoringGuideTests
         var second = await guide.TypeAsync("timeout 60 api --Data:Path other --Prometheus:Listen 127.0.0.1:9464 # fails", TestContext.Current.CancellationToken);
         Assert.EndsWith("address already in use: choose another Prometheus:Listen.", second, StringComparison.Ordinal);
     }
-
-    [Fact]
-    public void Alerts_All_HaveATestAndASectionOfTheFaults()
-    {
-        var tests = Prometheus.Read("alerts.test.yml") + Prometheus.Read("alerts.week.test.yml");
-        var sections = File.ReadLines(Repository.PathOf("docs/operate/faults.md")).Where(line => line.StartsWith("## ", StringComparison.Ordinal))
-            .Select(line => $"runbook: docs/operate/faults.md#{line[3..].Replace(' ', '-')}\n").ToList();
-
-        Assert.All(Prometheus.Read("alerts.yml").Split("- alert: ")[1..], alert =>
-        {
-            Assert.Contains($"alertname=\"{alert.Split('\n')[0]}\"", tests, StringComparison.Ordinal);
-            Assert.Contains(sections, section => alert.Contains(section, StringComparison.OrdinalIgnoreCase));
-        });
-    }
 }

@@ -8,9 +8,11 @@ public static class CommandList
     /// <summary>Commands that no test runs, by how they begin, and why.</summary>
     public static IReadOnlyDictionary<string, string> Exceptions { get; } = new Dictionary<string, string>
     {
-        ["./test.sh"] = "it runs these tests",
+        ["dotnet test"] = "it runs the tests",
+        [".ci/run"] = "it runs the tests",
+        ["tests/install-prerequisites.sh"] = "it installs system packages",
         ["bench "] = "measurements take minutes each and need an idle machine",
-        ["kill -9"] = "it is the name of a fault, which tests/Api.Tests/Cluster makes",
+        ["kill -9"] = "it is the name of a fault, which tests/System.Tests/Cluster injects",
     };
 
     public static bool IsExcepted(string commands) =>
@@ -28,7 +30,7 @@ public static class CommandList
         string[] lines =
         [
             "# Executed commands\n",
-            $"{blocks.Count(row => row.Outcome is not null)} of {blocks.Count} blocks ran; the slow ones need `./test.sh all`. No test runs:",
+            $"{blocks.Count(row => row.Outcome is not null)} of {blocks.Count} blocks ran; those of the deployment tests need `.ci/run --deployment`. No test runs:",
             .. Exceptions.Select(exception => $"- `{exception.Key}`: {exception.Value}"),
             .. blocks.Select(row => $"\n**{row.Block.Place}**, {row.Block.Sections.LastOrDefault()}: {row.Outcome ?? "NOT RUN"}\n```sh\n{row.Block.Commands}\n```"),
         ];

@@ -1,0 +1,25 @@
+namespace Actors.SystemTests.Documents;
+
+public sealed class AlertRulesTests
+{
+    [Fact]
+    public void Alerts_All_HaveATestAndASectionOfTheFaults()
+    {
+        var tests = Read("alerts.test.yml") + Read("alerts.week.test.yml");
+        var sections = File.ReadLines(Repository.PathOf("docs/operate/faults.md"))
+            .Where(line => line.StartsWith("## ", StringComparison.Ordinal))
+            .Select(line => $"runbook: docs/operate/faults.md#{line[3..].Replace(' ', '-')}\n")
+            .ToList();
+        var alerts = Read("alerts.yml").Split("- alert: ")[1..];
+
+        Assert.NotEmpty(alerts);
+        Assert.All(alerts, alert =>
+        {
+            Assert.Contains($"alertname=\"{alert.Split('\n')[0]}\"", tests, StringComparison.Ordinal);
+            Assert.Contains(sections, section => alert.Contains(section, StringComparison.OrdinalIgnoreCase));
+        });
+    }
+
+    private static string Read(string file) =>
+        File.ReadAllText(Repository.PathOf($"deploy/monitoring/{file}")).ReplaceLineEndings("\n");
+}
