@@ -47,6 +47,7 @@ public sealed class TcpRelayTests : IDisposable
         var received = ReceiveAsync(server);
         var late = new Socket(SocketType.Stream, ProtocolType.Tcp);
         await late.ConnectAsync(_relay.Endpoint, Cancel);
+        await AllowTimeToPassOnAsync();
         Assert.False(_server.Pending());
         Assert.False(received.IsCompleted);
 
@@ -71,6 +72,7 @@ public sealed class TcpRelayTests : IDisposable
         _relay.Cut(Environment.ProcessId);
         await client.SendAsync(new byte[] { 1 }, Cancel);
         var received = ReceiveAsync(server);
+        await AllowTimeToPassOnAsync();
         Assert.False(received.IsCompleted);
         _relay.Heal();
         Assert.Equal(1, await received);
@@ -86,6 +88,22 @@ public sealed class TcpRelayTests : IDisposable
         Assert.Equal(-1, await ReceiveAsync(client));
         Assert.Equal(-1, await ReceiveAsync(server));
         Assert.Equal(-1, await ConnectAndReceiveAsync());
+    }
+
+    /// <summary>Sends bytes through a second relay, which takes longer than a leaking relay would need for one byte.</summary>
+    private static async Task AllowTimeToPassOnAsync()
+    {
+        using var listener = new TcpListener(IPAddress.Loopback, 0);
+        listener.Start();
+        using var relay = TcpRelay.Start((IPEndPoint)listener.LocalEndpoint);
+        using var client = new Socket(SocketType.Stream, ProtocolType.Tcp) { NoDelay = true };
+        await client.ConnectAsync(relay.Endpoint, Cancel);
+        using var server = await listener.AcceptSocketAsync(Cancel);
+        for (var i = 0; i < 20; i++)
+        {
+            await client.SendAsync(new byte[] { 1 }, Cancel);
+            Assert.Equal(1, await ReceiveAsync(server));
+        }
     }
 
     private async Task<int> ConnectAndReceiveAsync()
