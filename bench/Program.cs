@@ -19,6 +19,7 @@ Scenario[] scenarios =
     new("answer-on-screen", "from the first camera frame with a code to the answer on the screen (arguments: online or offline; both without)", AnswerOnScreen.RunAsync),
     new("phones", "three phones in network namespaces without a server: from a scan at one door to the answer at another, beside the way over the server; a link at rest; 10,000 events made up (needs root)", _ => LinkedPhones.RunAsync()),
     new("chaos", "the programs while silos are killed, frozen and cut off and the database restarted; ends with 1 when anything was lost or first twice (arguments: --kills N, --seed S)", Chaos.RunAsync),
+    new("faults", "each long fault once under load: freezes, partitions, outages, a rolling restart, ten processes that start at once; ends with 1 when a check fails (arguments: names of faults; all without)", Faults.RunAsync),
     new("gossip", "200 readers and 10,000 certificates on 2 silos: from an acknowledgement to the other pages, beside asking every 10 s", _ => GossipBench.RunAsync()),
     new("gossip-wire", "bytes between two silos per event, counted by relays; processor time of 1,000 connected pages at which nothing happens", _ => GossipWire.RunAsync()),
     new("double-entry", "two pages in Chromium that both let the same person in without a network: from the return of the second until both show it, beside asking every 10 s", _ => DoubleEntry.RunAsync()),

@@ -25,7 +25,7 @@ internal sealed class ChaosFaults(ProcessCluster cluster, Random random)
         return new ChaosFault("silos killed", silo.Name, async () =>
         {
             await silo.Process.KillAsync();
-            await silo.StartAsync(CancellationToken.None);
+            await silo.StartWithRetriesAsync(CancellationToken.None);
         });
     }
 
@@ -92,26 +92,15 @@ internal sealed class ChaosFaults(ProcessCluster cluster, Random random)
         await end();
     }
 
-    // The others are those of this moment: one that is started meanwhile gets through.
     private Task CutAsync(ClusterSilo silo)
     {
-        var others = cluster.Silos.Remove(silo);
-        silo.Network.Cut([.. others.Select(other => other.Process.Id)]);
-        foreach (var other in others)
-        {
-            other.Network.Cut(silo.Process.Id);
-        }
-
+        cluster.Partition(silo);
         return Task.CompletedTask;
     }
 
     private Task HealAsync()
     {
-        foreach (var silo in cluster.Silos)
-        {
-            silo.Network.Heal();
-        }
-
+        cluster.HealNetwork();
         return Task.CompletedTask;
     }
 }

@@ -1,5 +1,4 @@
 using System.Net.WebSockets;
-using Actors.Api.Chaos;
 using Microsoft.AspNetCore.SignalR;
 
 namespace Actors.Bench.Cluster;

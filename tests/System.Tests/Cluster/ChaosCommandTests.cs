@@ -1,8 +1,8 @@
 namespace Actors.SystemTests.Cluster;
 
 /// <summary><c>api chaos</c> must fail where there is a reason. <c>Deploy.Tests</c> has the runs that pass.</summary>
-[Collection(FaultFixture.Name)]
-public sealed class ChaosCommandTests(FaultFixture fixture)
+[Collection(ClusterFixture.Name)]
+public sealed class ChaosCommandTests(ClusterFixture fixture)
 {
     [Fact]
     public async Task Chaos_AFaultThatDeletesScans_ReportsThemAsLost()

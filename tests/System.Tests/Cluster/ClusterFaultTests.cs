@@ -1,99 +1,85 @@
 namespace Actors.SystemTests.Cluster;
 
-/// <summary>What breaks on machines and networks, under load on the built programs: every fault is overcome without help.</summary>
-[Collection(FaultFixture.Name)]
-public sealed class ClusterFaultTests(FaultFixture fixture)
+/// <summary>
+/// Processes are killed while doors scan. A restart takes seconds, so the capabilities share one kill. The faults that
+/// take longer are in bench/Cluster.
+/// </summary>
+[Collection(ClusterFixture.Name)]
+public sealed class ClusterFaultTests(ClusterFixture fixture)
 {
-    private static readonly TimeSpan Outage = TimeSpan.FromSeconds(10);
-
     private ProcessCluster Cluster => fixture.Cluster;
 
-    private ClusterSilo Silo => Cluster.Silos[0];
-
     [Fact]
-    public async Task Silo_FrozenUntilItIsDeclaredDead_EndsAndIsStartedAgain()
+    public async Task Silo_KilledUnderLoad_ScansPagesMeetingsPrintJobsAndPushesSurvive()
     {
-        await using var run = await FaultRun.StartAsync(Cluster);
+        await using var run = await FaultRun.StartAsync(Cluster, TestContext.Current.CancellationToken);
+        var silo = Cluster.Silos[1];
+        var api = Cluster.Apis[1].Process;
+        await using var pages = await HubScenario.ConnectAsync(api, run.Cancel);
+        using var meetings = await MeetingScenario.StartAsync(Cluster, fixture.Bbb, run.Cancel);
+        await using var printing = await PrintScenario.UploadAsync(api, PdfBuilder.Pages(1), run.Cancel);
+        // enough terminals that each silo holds the grains of some
+        await printing.ConnectTerminalsAsync(api, count: 9, run.Cancel);
+        await printing.SubmitJobsAsync(api, run.Cancel);
+        await using var pushes = await PushScenario.StartSendingAsync(Cluster.Apis[0].Process, run.Cancel);
 
-        await Silo.Process.FreezeAsync();
-        await OutAsync(run);
-        await run.ServesAsync();
-        await Silo.Process.ThawAsync();
+        // The freeze keeps these requests in flight until the kill.
+        await silo.Process.FreezeAsync();
+        var creating = meetings.AssertNewMeetingsAreCreatedAsync(run.Cancel);
+        await silo.Process.KillAsync();
 
-        await run.IsOvercomeAsync();
+        await Task.WhenAll(
+            creating,
+            run.WaitUntilServedAsync(),
+            pages.AssertUpdatesArriveAsync(api, run.Cancel),
+            meetings.AssertUsersJoinTheSameConferencesAsync(run.Cancel),
+            printing.AssertJobsArriveAsync(run.Cancel),
+            pushes.AssertAllAreDeliveredAsync(api, run.Cancel));
+        await Cluster.UntilEvictedAsync(silo, run.Cancel);
+
+        await silo.StartAsync(run.Cancel);
+        await run.AssertRecoveredAsync();
+        await pages.AssertUpdatesArriveAsync(api, run.Cancel);
     }
 
     [Fact]
-    public async Task Silo_Killed_IsReplacedAndComesBackUnderItsName()
+    public async Task Api_Killed_TheOtherServesItsTokensFilesAndPages()
     {
-        await using var run = await FaultRun.StartAsync(Cluster);
+        using var deadline = Deadline.Start();
+        var killed = Cluster.Apis[0].Process;
+        var survivor = Cluster.Apis[1].Process;
+        using var client = killed.CreateClient();
+        using var created = await client.PostAsJsonAsync("/api/tokens", new { name = "box-office", scopes = new[] { "tally.read" } }, deadline.Token);
+        created.EnsureSuccessStatusCode();
+        await using var pages = await HubScenario.ConnectAsync(survivor, deadline.Token);
+        await using var printing = await PrintScenario.UploadAsync(killed, PdfBuilder.OfLength(600_000), deadline.Token);
+        await printing.ConnectTerminalsAsync(survivor, count: 1, deadline.Token);
 
-        await Silo.Process.KillAsync();
-        await OutAsync(run);
-        await run.ServesAsync();
-        await Silo.StartAsync(run.Cancel);
+        await killed.KillAsync();
 
-        await run.IsOvercomeAsync();
+        using var other = survivor.CreateClient();
+        Assert.Contains("box-office", await other.GetStringAsync("/api/tokens", deadline.Token), StringComparison.Ordinal);
+        await printing.SubmitJobsAsync(survivor, deadline.Token);
+        await printing.AssertJobsArriveAsync(deadline.Token);
+        await pages.AssertUpdatesArriveAsync(survivor, deadline.Token);
+        Assert.False(File.Exists(Path.Combine(killed.DataPath, "actors.db")));
+        Assert.DoesNotContain("Username=", killed.Output + Cluster.Silos[0].Process.Output, StringComparison.OrdinalIgnoreCase);
+
+        await Cluster.Apis[0].StartAsync(deadline.Token);
+        await Cluster.UntilWholeAsync(deadline.Token);
+        await pages.AssertUpdatesArriveAsync(Cluster.Apis[0].Process, deadline.Token);
     }
 
-    [Theory]
-    [InlineData("fast")]
-    [InlineData("immediate")]
-    public async Task Database_StoppedAndRestarted_IsSurvived(string mode)
+    [Fact]
+    public async Task Database_CrashesUnderLoad_NoScanIsLostAndNoSiloRestarts()
     {
-        await using var run = await FaultRun.StartAsync(Cluster);
+        await using var run = await FaultRun.StartAsync(Cluster, TestContext.Current.CancellationToken);
         var members = await Cluster.MembersAsync(run.Cancel);
 
-        await Cluster.Server.StopAsync(mode);
-        await run.LastAsync(mode == "fast" ? Outage : TimeSpan.Zero);
+        await Cluster.Server.StopAsync("immediate");
         await Cluster.Server.StartAgainAsync();
 
-        await run.IsOvercomeAsync();
+        await run.AssertRecoveredAsync();
         Assert.Equal(members.Select(member => member.Generation), (await Cluster.MembersAsync(run.Cancel)).Select(member => member.Generation));
     }
-
-    [Theory]
-    [InlineData(true)]
-    [InlineData(false)]
-    public async Task Silo_CutOffFromTheOthersButNotFromTheDatabase_IsOutvoted(bool fromServersToo)
-    {
-        await using var run = await FaultRun.StartAsync(Cluster);
-        Silo.Network.Cut([.. Cluster.Silos.Skip(1).Select(silo => silo.Process.Id)]);
-        if (fromServersToo)
-        {
-            Silo.Gateway.Cut([.. Cluster.Apis.Select(api => api.Process.Id)]);
-        }
-
-        foreach (var other in Cluster.Silos.Skip(1))
-        {
-            other.Network.Cut(Silo.Process.Id);
-        }
-
-        await OutAsync(run);
-        await run.ServesAsync();
-        foreach (var silo in Cluster.Silos)
-        {
-            silo.Network.Heal();
-            silo.Gateway.Heal();
-        }
-
-        await run.IsOvercomeAsync();
-    }
-
-    [Fact]
-    public async Task Silo_ThatAloneHasLostTheDatabase_StopsItselfAndIsReplaced()
-    {
-        await using var run = await FaultRun.StartAsync(Cluster);
-        var silo = Silo.Process;
-
-        Silo.Database.Cut();
-        await silo.EndsAsync(run.Cancel);
-        await run.ServesAsync();
-        Silo.Database.Heal();
-
-        await run.IsOvercomeAsync();
-    }
-
-    private Task OutAsync(FaultRun run) =>
-        Cluster.UntilMembersAsync(members => !members.Any(member => member.Id == Silo.Name && member.Status is SiloStatus.Active), "the silo is out", run.Cancel);
 }

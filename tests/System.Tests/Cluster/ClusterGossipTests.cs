@@ -3,12 +3,11 @@ using Npgsql;
 namespace Actors.SystemTests.Cluster;
 
 /// <summary>Fifty readers on three silos tell each other what they saw: nothing is lost with a silo, and nobody needs the log to learn it.</summary>
-[Collection(FaultFixture.Name)]
-public sealed class ClusterGossipTests(FaultFixture fixture)
+[Collection(ClusterFixture.Name)]
+public sealed class ClusterGossipTests(ClusterFixture fixture)
 {
     private const int Readers = 50;
     private const int Scans = 5;
-    private static readonly TimeSpan Patience = TimeSpan.FromMinutes(6);
     private static readonly TimeSpan Hidden = TimeSpan.FromSeconds(20);
     private static readonly TimeSpan Shown = TimeSpan.FromSeconds(5);
     private static readonly TimeSpan BetweenTries = TimeSpan.FromMilliseconds(200);
@@ -20,33 +19,26 @@ public sealed class ClusterGossipTests(FaultFixture fixture)
     [Fact]
     public async Task Readers_ASiloIsKilledWhileEventsArrive_AllKnowEverythingWithoutTheLog()
     {
-        using var bound = Bound();
-        var venue = await Venue.OpenAsync(Cluster.Apis[0].Process.BaseAddress, ApiProcess.AdminToken, _campaign, Readers, bound.Token);
+        using var deadline = Deadline.Start();
+        var venue = await Venue.OpenAsync(Cluster.Apis[0].Process.BaseAddress, ApiProcess.AdminToken, _campaign, Readers, deadline.Token);
         var history = new ScanHistory();
         await using (var load = ScanLoad.Start(venue, [.. Cluster.Apis.Select(api => api.Process.BaseAddress)], history))
         {
-            await load.UntilServedAsync(Scans, bound.Token);
+            await load.UntilServedAsync(Scans, deadline.Token);
             await Cluster.Silos[1].Process.KillAsync();
-            await load.UntilServedAsync(Scans, bound.Token);
-            await load.StopAsync(bound.Token);
+            await load.UntilServedAsync(Scans, deadline.Token);
+            await load.StopAsync(deadline.Token);
         }
 
-        var stored = await StoredLog.ReadAsync(Cluster.Database, _campaign, bound.Token);
+        var stored = await StoredLog.ReadAsync(Cluster.Database, _campaign, deadline.Token);
         Assert.Empty(history.Check(stored));
-        await using (await HideLogOnceKnownAsync(venue, stored, bound.Token))
+        await using (await HideLogOnceKnownAsync(venue, stored, deadline.Token))
         {
             // a process that starts without the log has it all from the others
-            await Cluster.Silos[1].StartAsync(bound.Token);
-            await Cluster.UntilWholeAsync(bound.Token);
-            await AllKnowAsync(venue, stored, bound.Token);
+            await Cluster.Silos[1].StartAsync(deadline.Token);
+            await Cluster.UntilWholeAsync(deadline.Token);
+            await AllKnowAsync(venue, stored, deadline.Token);
         }
-    }
-
-    private static CancellationTokenSource Bound()
-    {
-        var bound = CancellationTokenSource.CreateLinkedTokenSource(TestContext.Current.CancellationToken);
-        bound.CancelAfter(Patience);
-        return bound;
     }
 
     /// <summary>

@@ -4,6 +4,7 @@ using Actors.Api.Operations;
 namespace Actors.SystemTests.Cluster;
 
 /// <summary>Settings, their tests and the status where api and silos are processes with settings of their own.</summary>
+[Collection(ExclusiveCollection.Name)]
 public sealed class ClusterOperationsTests
 {
     private static readonly Caller s_admin = new("1", "ada", [Scopes.Admin]);

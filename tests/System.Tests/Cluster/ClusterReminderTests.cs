@@ -2,96 +2,59 @@ using Actors.TestSilo;
 
 namespace Actors.SystemTests.Cluster;
 
-/// <summary>Reminders while silos die and the database restarts: each is delivered at least once.</summary>
-public sealed class ClusterReminderTests(AlarmFixture fixture) : IClassFixture<AlarmFixture>, IDisposable
+/// <summary>Each reminder is delivered at least once, also when a silo is killed or the database restarts.</summary>
+[Collection(ExclusiveCollection.Name)]
+public sealed class ClusterReminderTests
 {
+    private const string Program = "Actors.TestSilo";
     private const int Alarms = 60;
-    private static readonly TimeSpan Due = TimeSpan.FromSeconds(3);
-
-    private static readonly TimeSpan Patience = TimeSpan.FromMinutes(6);
-    private static readonly TimeSpan Pause = TimeSpan.FromMilliseconds(100);
-
-    private readonly CancellationTokenSource _bound = CancellationTokenSource.CreateLinkedTokenSource(TestContext.Current.CancellationToken);
-
-    public void Dispose() => _bound.Dispose();
+    private static readonly TimeSpan s_dueTime = TimeSpan.FromSeconds(3);
 
     [Fact]
-    public async Task Reminders_ASiloDiesBeforeTheyAreDue_AllAreDelivered()
+    public async Task Reminders_DatabaseRestartedThenSiloKilled_AllAreDelivered()
     {
-        var alarms = await SetAsync("before");
+        using var deadline = Deadline.Start();
+        await using var postgres = await PostgresServer.StartAsync();
+        var database = await postgres.CreateDatabaseAsync();
+        await using var survivor = await SiloProcess.StartProgramAsync(Program, database, deadline.Token);
+        await using var killed = await SiloProcess.StartProgramAsync(Program, database, deadline.Token);
+        using var client = AlarmHost.Build(["--ConnectionStrings:Actors", database, "--Logging:LogLevel:Default", "None"], holdsGrains: false);
+        await client.StartAsync(deadline.Token);
+        var grains = client.Services.GetRequiredService<IGrainFactory>();
 
-        await fixture.Silo.KillAsync();
+        // The outage lasts until these are due.
+        var dueDuringOutage = await SetAsync(grains, "outage", s_dueTime);
+        await postgres.StopAsync();
+        await Task.Delay(s_dueTime, TimeProvider.System, deadline.Token);
+        await postgres.StartAgainAsync();
+        await WaitUntilAllRangAsync(dueDuringOutage);
 
-        await AllRingAsync(alarms);
-        await fixture.ReplaceAsync(_bound.Token);
+        // The silo dies while the first set is being delivered and before the second is due.
+        var dueDuringKill = await SetAsync(grains, "during", s_dueTime);
+        var dueAfterKill = await SetAsync(grains, "after", 2 * s_dueTime);
+        await Eventually.TrueAsync(async () => await CountRungAsync(dueDuringKill) > 0);
+        await killed.KillAsync();
+        await WaitUntilAllRangAsync([.. dueDuringKill, .. dueAfterKill]);
+
+        await client.StopAsync(deadline.Token);
     }
 
-    [Fact]
-    public async Task Reminders_ASiloDiesWhileTheyAreDelivered_AllAreDelivered()
+    private static async Task<IAlarmGrain[]> SetAsync(IGrainFactory grains, string name, TimeSpan dueTime)
     {
-        var alarms = await SetAsync("while");
-
-        while (await RungAsync(alarms) == 0)
-        {
-            await Task.Delay(Pause, TimeProvider.System, _bound.Token);
-        }
-
-        await fixture.Silo.KillAsync();
-
-        await AllRingAsync(alarms);
-        await fixture.ReplaceAsync(_bound.Token);
-    }
-
-    [Fact]
-    public async Task Reminders_DueWhileTheDatabaseIsAway_AreDeliveredAfterwards()
-    {
-        var alarms = await SetAsync("away");
-
-        await fixture.Server.StopAsync();
-        await Task.Delay(Due, TimeProvider.System, _bound.Token);
-        await fixture.Server.StartAgainAsync();
-
-        await AllRingAsync(alarms);
-    }
-
-    private async Task<IAlarmGrain[]> SetAsync(string name)
-    {
-        _bound.CancelAfter(Patience);
         var alarms = Enumerable.Range(0, Alarms)
-            .Select(i => fixture.Grains.GetGrain<IAlarmGrain>(string.Create(CultureInfo.InvariantCulture, $"alarm:{name}:{i}"))).ToArray();
-        await Task.WhenAll(alarms.Select(SetAsync));
+            .Select(i => grains.GetGrain<IAlarmGrain>(string.Create(CultureInfo.InvariantCulture, $"alarm:{name}:{i}")))
+            .ToArray();
+        await Task.WhenAll(alarms.Select(alarm => alarm.SetAsync(dueTime)));
         return alarms;
     }
 
-    // A silo that has just stood still asks to try again.
-    private async Task SetAsync(IAlarmGrain alarm)
-    {
-        while (true)
-        {
-            try
-            {
-                await alarm.SetAsync(Due);
-                return;
-            }
-            catch (SiloUnavailableException)
-            {
-                await Task.Delay(Pause, TimeProvider.System, _bound.Token);
-            }
-        }
-    }
+    private static Task WaitUntilAllRangAsync(IAlarmGrain[] alarms) =>
+        Eventually.TrueAsync(async () => await CountRungAsync(alarms) == alarms.Length);
 
-    private async Task AllRingAsync(IAlarmGrain[] alarms)
-    {
-        while (await RungAsync(alarms) < alarms.Length)
-        {
-            await Task.Delay(Pause, TimeProvider.System, _bound.Token);
-        }
-    }
-
-    private static async Task<int> RungAsync(IAlarmGrain[] alarms) =>
+    private static async Task<int> CountRungAsync(IAlarmGrain[] alarms) =>
         (await Task.WhenAll(alarms.Select(HasRungAsync))).Count(static rang => rang);
 
-    // A silo that is away at the moment says nothing of its alarms.
+    // Calls fail until the cluster has recovered; the caller polls.
     private static async Task<bool> HasRungAsync(IAlarmGrain alarm)
     {
         try

@@ -3,8 +3,8 @@ using System.Net.WebSockets;
 namespace Actors.SystemTests.Cluster;
 
 /// <summary>Whoever is thrown out at one server hears nothing more at another one, however he came in.</summary>
-[Collection(FaultFixture.Name)]
-public sealed class ClusterRevocationTests(FaultFixture fixture)
+[Collection(ClusterFixture.Name)]
+public sealed class ClusterRevocationTests(ClusterFixture fixture)
 {
     private static readonly TimeSpan Patience = TimeSpan.FromMinutes(1);
 

@@ -1,6 +1,7 @@
 using System.Buffers.Binary;
 using System.Net.Security;
 using System.Net.Sockets;
+using System.Security.Authentication;
 using System.Security.Cryptography;
 using System.Security.Cryptography.X509Certificates;
 using Npgsql;
@@ -8,8 +9,8 @@ using Npgsql;
 namespace Actors.SystemTests.Cluster;
 
 /// <summary>Who does not belong, on the port of a real silo at work: he gets nothing, and nobody notices him.</summary>
-[Collection(CalmCollection.Name)]
-public sealed class ClusterStrangerTests(FaultFixture fixture)
+[Collection(ClusterFixture.Name)]
+public sealed class ClusterStrangerTests(ClusterFixture fixture)
 {
     private const int Strangers = 40;
 
@@ -22,29 +23,30 @@ public sealed class ClusterStrangerTests(FaultFixture fixture)
     [Fact]
     public async Task Strangers_OnASilosPort_GetNothingAndDisturbNobody()
     {
-        await using var run = await FaultRun.StartAsync(Cluster);
+        await using var run = await FaultRun.StartAsync(Cluster, TestContext.Current.CancellationToken);
         var random = new Random(1);
         var huge = new byte[64];
         BinaryPrimitives.WriteInt32LittleEndian(huge, int.MaxValue);
 
+        var ports = Cluster.Silos[0].Listens;
         var received = await Task.WhenAll(
         [
-            .. Enumerable.Range(0, Strangers).Select(_ => TalkAsync(Garbage(random), run.Cancel)),
-            TalkAsync(huge, run.Cancel),
-            TalkAsync([], run.Cancel),
-            LoiterAsync(run.Cancel),
+            .. Enumerable.Range(0, Strangers).Select(i => TalkAsync(ports[i % ports.Length], Garbage(random), run.Cancel)),
+            .. ports.Select(port => TalkAsync(port, huge, run.Cancel)),
+            .. ports.Select(port => TalkAsync(port, [], run.Cancel)),
+            .. ports.Select(port => LoiterAsync(port, run.Cancel)),
         ]);
 
         Assert.All(received, count => Assert.Equal(0, count));
-        await run.ServesAsync();
-        await run.IsOvercomeAsync();
-        run.WasCalm();
+        await run.WaitUntilServedAsync();
+        await run.AssertRecoveredAsync();
+        run.AssertNoRequestFailed();
     }
 
     [Fact]
     public async Task Silo_WithAnotherCertificate_StaysOutAndEvictsNobody()
     {
-        await using var run = await FaultRun.StartAsync(Cluster);
+        await using var run = await FaultRun.StartAsync(Cluster, TestContext.Current.CancellationToken);
         var members = await Cluster.MembersAsync(run.Cancel);
         var file = Path.GetTempFileName();
         using (var key = ECDsa.Create(ECCurve.NamedCurves.nistP256))
@@ -56,21 +58,21 @@ public sealed class ClusterStrangerTests(FaultFixture fixture)
         await using (var stranger = SiloProcess.Start(Cluster.Database, "--Cluster:Certificate", file))
         {
             await stranger.PrintsAsync(Alone).WaitAsync(run.Cancel);
-            await run.ServesAsync();
+            await run.WaitUntilServedAsync();
             var now = await Cluster.MembersAsync(run.Cancel);
             Assert.All(members, member => Assert.Contains(now, other => other.Generation == member.Generation && other.Status is SiloStatus.Active));
             Assert.Equal(members.Length, now.Count(member => member.Status is SiloStatus.Active));
         }
 
         File.Delete(file);
-        await run.IsOvercomeAsync();
-        run.WasCalm();
+        await run.AssertRecoveredAsync();
+        run.AssertNoRequestFailed();
     }
 
     [Fact]
     public async Task Silo_StartedASecondTimeForItsAddress_EndsAndLeavesTheFirstAlone()
     {
-        await using var run = await FaultRun.StartAsync(Cluster);
+        await using var run = await FaultRun.StartAsync(Cluster, TestContext.Current.CancellationToken);
         var members = await Cluster.MembersAsync(run.Cancel);
         var first = Cluster.Silos[0];
 
@@ -80,10 +82,10 @@ public sealed class ClusterStrangerTests(FaultFixture fixture)
             Assert.Contains("address already in use", second.Output, StringComparison.OrdinalIgnoreCase);
         }
 
-        await run.ServesAsync();
+        await run.WaitUntilServedAsync();
         Assert.Equal(members.Select(member => member.Generation), (await Cluster.MembersAsync(run.Cancel)).Select(member => member.Generation));
-        await run.IsOvercomeAsync();
-        run.WasCalm();
+        await run.AssertRecoveredAsync();
+        run.AssertNoRequestFailed();
     }
 
     /// <summary>Silos dial a silo by the life they know. Orleans would take the next one for it, and hang up later with calls under way.</summary>
@@ -97,7 +99,8 @@ public sealed class ClusterStrangerTests(FaultFixture fixture)
 
         using var current = await DialAsync(silo.Listens[0], certificate, $"{life}.actors", cancel);
         Assert.True(current.IsMutuallyAuthenticated);
-        await Assert.ThrowsAnyAsync<Exception>(() => DialAsync(silo.Listens[0], certificate, $"{life - 1}.actors", cancel));
+        var refusal = await Record.ExceptionAsync(() => DialAsync(silo.Listens[0], certificate, $"{life - 1}.actors", cancel));
+        Assert.True(refusal is IOException or AuthenticationException, $"Expected a failed handshake, but got: {refusal}");
     }
 
     private async Task<X509Certificate2> ReadCertificateAsync(CancellationToken cancellationToken)
@@ -138,9 +141,9 @@ public sealed class ClusterStrangerTests(FaultFixture fixture)
         return bytes;
     }
 
-    private async Task<int> TalkAsync(byte[] bytes, CancellationToken cancellationToken)
+    private static async Task<int> TalkAsync(IPEndPoint port, byte[] bytes, CancellationToken cancellationToken)
     {
-        using var stranger = await ConnectAsync(cancellationToken);
+        using var stranger = await ConnectAsync(port, cancellationToken);
         try
         {
             await stranger.SendAsync(bytes, cancellationToken);
@@ -153,9 +156,9 @@ public sealed class ClusterStrangerTests(FaultFixture fixture)
     }
 
     // The first bytes of a frame, one at a time: slowly enough never to end.
-    private async Task<int> LoiterAsync(CancellationToken cancellationToken)
+    private static async Task<int> LoiterAsync(IPEndPoint port, CancellationToken cancellationToken)
     {
-        using var stranger = await ConnectAsync(cancellationToken);
+        using var stranger = await ConnectAsync(port, cancellationToken);
         var answer = stranger.ReceiveAsync(new byte[1], cancellationToken).AsTask();
         try
         {
@@ -173,10 +176,10 @@ public sealed class ClusterStrangerTests(FaultFixture fixture)
         }
     }
 
-    private async Task<Socket> ConnectAsync(CancellationToken cancellationToken)
+    private static async Task<Socket> ConnectAsync(IPEndPoint port, CancellationToken cancellationToken)
     {
         var socket = new Socket(SocketType.Stream, ProtocolType.Tcp);
-        await socket.ConnectAsync(Cluster.Silos[0].Listens[Random.Shared.Next(2)], cancellationToken);
+        await socket.ConnectAsync(port, cancellationToken);
         return socket;
     }
 }

@@ -1,8 +1,8 @@
 namespace Actors.SystemTests.Cluster;
 
 /// <summary>Webhooks of a cluster: a server registers them, and one of the silos sends.</summary>
-[Collection(FaultFixture.Name)]
-public sealed class ClusterWebhookTests(FaultFixture fixture)
+[Collection(ClusterFixture.Name)]
+public sealed class ClusterWebhookTests(ClusterFixture fixture)
 {
     private static CancellationToken Stop => TestContext.Current.CancellationToken;
 
@@ -13,6 +13,7 @@ public sealed class ClusterWebhookTests(FaultFixture fixture)
         using var admin = fixture.Cluster.Apis[0].Process.CreateClient();
         var hook = new Api.Webhooks.WebhookBody("CRM", receiver.Url, ["alert.opened"], "it@example.org");
         using var created = await admin.PostAsJsonAsync("/api/webhooks", hook, Stop);
+        created.EnsureSuccessStatusCode();
         var dossiers = Enumerable.Range(9_000, 10).Select(number => new SampleDossier().Numbered(number).Lasting(new(2026, 1, 1), ends: null)).ToList();
         foreach (var dossier in dossiers)
         {

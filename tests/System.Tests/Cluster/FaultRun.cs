@@ -1,83 +1,95 @@
 namespace Actors.SystemTests.Cluster;
 
-/// <summary>Work that goes on while something breaks, and what must hold afterwards whatever it was.</summary>
+/// <summary>Scans that go on while a fault is injected, and the checks that must hold after any fault.</summary>
+/// <remarks>bench/ compiles this file too, so it reports failures by exceptions and does not use xUnit.</remarks>
 internal sealed class FaultRun : IAsyncDisposable
 {
     private const int Doors = 6;
     private const int Scans = 10;
-    private static readonly TimeSpan Patience = TimeSpan.FromMinutes(6);
-    private static int s_runs;
+    private static readonly TimeSpan s_timeout = TimeSpan.FromMinutes(3);
 
-    private readonly CancellationTokenSource _bound;
+    private readonly CancellationTokenSource _deadline;
     private readonly ProcessCluster _cluster;
     private readonly Venue _venue;
-    private readonly long _started = TimeProvider.System.GetTimestamp();
+    private readonly ScanLoad _load;
+    private int _warmUpFailures;
 
-    private FaultRun(ProcessCluster cluster, Venue venue, CancellationTokenSource bound)
+    private FaultRun(ProcessCluster cluster, Venue venue, CancellationTokenSource deadline)
     {
-        (_cluster, _venue, _bound) = (cluster, venue, bound);
-        Standstill.Begin();
-        Load = ScanLoad.Start(venue, [.. cluster.Apis.Select(api => api.Process.BaseAddress)], new ScanHistory());
+        _cluster = cluster;
+        _venue = venue;
+        _deadline = deadline;
+        _load = ScanLoad.Start(venue, [.. cluster.Apis.Select(api => api.Process.BaseAddress)], new ScanHistory());
     }
 
-    /// <summary>The doors at work.</summary>
-    public ScanLoad Load { get; }
+    /// <summary>Ends every wait of the run if the cluster never recovers.</summary>
+    public CancellationToken Cancel => _deadline.Token;
 
-    /// <summary>What they saw.</summary>
-    public ScanHistory History => Load.History;
-
-    /// <summary>Ends every wait of the run, lest a fault that is never overcome hangs the tests.</summary>
-    public CancellationToken Cancel => _bound.Token;
-
-    private bool StoodStill => Standstill.WasWithin(TimeProvider.System.GetElapsedTime(_started));
-
-    /// <summary>Opens the doors; every one of them has been served when this returns.</summary>
-    public static async Task<FaultRun> StartAsync(ProcessCluster cluster)
+    /// <summary>Starts the load, and returns when every door has been served.</summary>
+    public static async Task<FaultRun> StartAsync(ProcessCluster cluster, CancellationToken cancellationToken)
     {
-        var bound = CancellationTokenSource.CreateLinkedTokenSource(TestContext.Current.CancellationToken);
-        bound.CancelAfter(Patience);
-        var venue = await Venue.OpenAsync(cluster.Apis[0].Process.BaseAddress, ApiProcess.AdminToken, $"door-{Interlocked.Increment(ref s_runs)}", Doors, bound.Token);
-        var run = new FaultRun(cluster, venue, bound);
-        await run.ServesAsync();
+        var deadline = CancellationTokenSource.CreateLinkedTokenSource(cancellationToken);
+        deadline.CancelAfter(s_timeout);
+        var venue = await Venue.OpenAsync(cluster.Apis[0].Process.BaseAddress, ApiProcess.AdminToken, $"door-{Guid.NewGuid():N}", Doors, deadline.Token);
+        var run = new FaultRun(cluster, venue, deadline);
+        await run.WaitUntilServedAsync();
+        run._warmUpFailures = run._load.History.Failures.Count;
         return run;
     }
 
-    /// <summary>Ends when every door was served again.</summary>
-    /// <param name="by">Only those that ask this server.</param>
-    public Task ServesAsync(ApiProcess? by = null) => Load.UntilServedAsync(Scans, Cancel, by?.BaseAddress);
-
-    /// <summary>The length of a fault; nothing is taken to have happened when it is over.</summary>
-    public Task LastAsync(TimeSpan fault) => Task.Delay(fault, TimeProvider.System, Cancel);
+    /// <summary>Waits until every door has had more scans acknowledged.</summary>
+    /// <param name="by">Waits only for the doors that use this API process.</param>
+    public Task WaitUntilServedAsync(ApiProcess? by = null) => _load.UntilServedAsync(Scans, Cancel, by?.BaseAddress);
 
     /// <summary>
-    /// The fault is over: the cluster is whole by itself, all doors are served, nothing that was acknowledged is lost, no
-    /// certificate was first twice, and every call had an answer or a clear refusal in time.
+    /// Waits until the cluster is whole and serves all doors, then stops the load and checks its history: no acknowledged
+    /// scan is lost, no certificate was first twice, and every request got an answer or a 503.
     /// </summary>
-    public async Task IsOvercomeAsync()
+    /// <returns>The totals of the run.</returns>
+    public async Task<string> AssertRecoveredAsync()
     {
         await _cluster.UntilWholeAsync(Cancel);
-        await ServesAsync();
-        await Load.StopAsync(Cancel);
-        var violations = History.Check(await StoredLog.ReadAsync(_cluster.Database, _venue.Campaign, Cancel));
-        Assert.Empty(violations.RemoveAll(violation => violation.Kind is ViolationKind.NoAnswer && StoodStill));
-        Assert.Contains(History.Answers, answer => answer is { IsOnline: true, Outcome: AnsweredScan.First });
-        TestContext.Current.TestOutputHelper?.WriteLine(History.Report(violations, History.Gaps.TakeLongest().Length));
+        await WaitUntilServedAsync();
+        await _load.StopAsync(Cancel);
+
+        var history = _load.History;
+        var violations = history.Check(await StoredLog.ReadAsync(_cluster.Database, _venue.Campaign, Cancel));
+        var report = history.Report(violations, history.Gaps.TakeLongest().Length);
+        if (!violations.IsEmpty)
+        {
+            throw new InvalidOperationException($"The history has violations:\n{report}");
+        }
+
+        if (!history.Answers.Any(answer => answer is { IsOnline: true, Outcome: AnsweredScan.First }))
+        {
+            throw new InvalidOperationException($"No online scan was answered as first:\n{report}");
+        }
+
+        return report;
     }
 
-    /// <summary>Whoever was served noticed nothing of what went on. Of a machine that stood still itself, nobody can ask that.</summary>
-    public void WasCalm()
+    /// <summary>
+    /// Checks that no request had to be sent again since <see cref="StartAsync"/> returned. Before that, a new silo is
+    /// still compiling its code and may leave its first scans unconfirmed.
+    /// </summary>
+    public void AssertNoRequestFailed()
     {
-        if (!StoodStill)
+        var failures = _load.History.Failures.Skip(_warmUpFailures).ToList();
+        if (failures.Count == 0)
         {
-            Assert.True(History.Failures.Count == 0, string.Join('\n', _cluster.Apis.Select(api => api.Process.Output)
-                .Concat(_cluster.Silos.Select(silo => silo.Output))
-                .SelectMany(output => output.Split('\n')).Where(line => line.Contains("could not be served", StringComparison.Ordinal) || line.Contains("did not decide", StringComparison.Ordinal))));
+            return;
         }
+
+        var causes = _cluster.Apis.Select(api => api.Process.Output)
+            .Concat(_cluster.Silos.Select(silo => silo.Output))
+            .SelectMany(output => output.Split('\n'))
+            .Where(line => line.Contains("could not be served", StringComparison.Ordinal) || line.Contains("did not decide", StringComparison.Ordinal));
+        throw new InvalidOperationException($"{failures.Count} requests failed:\n{string.Join('\n', failures.Concat(causes))}");
     }
 
     public async ValueTask DisposeAsync()
     {
-        await Load.DisposeAsync();
-        _bound.Dispose();
+        await _load.DisposeAsync();
+        _deadline.Dispose();
     }
 }

@@ -1,8 +1,8 @@
 namespace Actors.SystemTests.Cluster;
 
 /// <summary>The checker of histories on a real run: it must tell what is planted in the database behind the programs.</summary>
-[Collection(FaultFixture.Name)]
-public sealed class PlantedFaultTests(FaultFixture fixture)
+[Collection(ClusterFixture.Name)]
+public sealed class PlantedFaultTests(ClusterFixture fixture)
 {
     private readonly ScanHistory _history = new();
     private readonly Guid _reader = Guid.NewGuid();

@@ -6,8 +6,7 @@ public sealed class SiloHealthTests
     [Fact]
     public async Task Silo_WithoutItsDatabase_IsAliveButNotReady()
     {
-        using var bound = CancellationTokenSource.CreateLinkedTokenSource(TestContext.Current.CancellationToken);
-        bound.CancelAfter(TimeSpan.FromMinutes(4));
+        using var deadline = Deadline.Start();
         await using var postgres = await PostgresServer.StartAsync();
         var database = await postgres.CreateDatabaseAsync();
         await postgres.StopAsync();
@@ -16,7 +15,7 @@ public sealed class SiloHealthTests
         client.DefaultRequestHeaders.ConnectionClose = true;
         await using var silo = SiloProcess.Start(database, "--Cluster:HealthPort", $"{port}");
 
-        await silo.PrintsAsync("The start waits for it.").WaitAsync(bound.Token);
+        await silo.PrintsAsync("The start waits for it.").WaitAsync(deadline.Token);
         await UntilAsync(HttpStatusCode.ServiceUnavailable, "The silo has not joined the cluster yet.");
         await postgres.StartAgainAsync();
         await UntilAsync(HttpStatusCode.OK, "ready");
@@ -27,14 +26,14 @@ public sealed class SiloHealthTests
         {
             while (true)
             {
-                Assert.Equal("alive", await client.GetStringAsync("/healthz", bound.Token));
-                using var answer = await client.GetAsync("/readyz", bound.Token);
-                if (answer.StatusCode == status && await answer.Content.ReadAsStringAsync(bound.Token) == text)
+                Assert.Equal("alive", await client.GetStringAsync("/healthz", deadline.Token));
+                using var answer = await client.GetAsync("/readyz", deadline.Token);
+                if (answer.StatusCode == status && await answer.Content.ReadAsStringAsync(deadline.Token) == text)
                 {
                     return;
                 }
 
-                await Task.Delay(TimeSpan.FromMilliseconds(200), TimeProvider.System, bound.Token);
+                await Task.Delay(TimeSpan.FromMilliseconds(200), TimeProvider.System, deadline.Token);
             }
         }
     }

@@ -106,7 +106,7 @@ public sealed class PostgresServer : IAsyncDisposable
         var start = Start("sh", ["-c", "cat >/dev/null; \"$0\" stop -D \"$1/data\" -m immediate -w >/dev/null 2>&1; rm -rf \"$1\"", PostgresPrograms.Find("pg_ctl"), _folder]);
         var apart = new ProcessStartInfo("setsid", ["--wait", start.FileName, .. start.ArgumentList]) { WorkingDirectory = _folder, RedirectStandardInput = true, UseShellExecute = false };
         _watchdog = Process.Start(apart)!;
-        await RunAsync(PostgresPrograms.Find("initdb"), "-D", Data, "-U", "actors", "-A", "trust", "-E", "UTF8", "--locale=C", "--no-instructions");
+        await RunAsync(PostgresPrograms.Find("initdb"), "-D", Data, "-U", "actors", "-A", "trust", "-E", "UTF8", "--locale=C", "--no-instructions", "--no-sync");
     }
 
     private static string User => File.ReadLines("/etc/passwd").Any(line => line.StartsWith("postgres:", StringComparison.Ordinal)) ? "postgres" : "nobody";

@@ -73,6 +73,31 @@ public sealed class ProcessCluster : IAsyncDisposable
     public Task UntilMembersAsync(Func<ImmutableArray<ClusterMemberRow>, bool> condition, string what, CancellationToken cancellationToken) =>
         UntilAsync(async token => condition(await MembersAsync(token)), what, cancellationToken);
 
+    /// <summary>Waits until the other silos have declared this one dead.</summary>
+    public Task UntilEvictedAsync(ClusterSilo silo, CancellationToken cancellationToken) => UntilMembersAsync(
+        members => !members.Any(member => member.Id == silo.Name && member.Status is SiloStatus.Active), "the silo is evicted", cancellationToken);
+
+    /// <summary>Cuts the network between a silo and the other running silos. One that starts later gets through.</summary>
+    public void Partition(ClusterSilo silo)
+    {
+        var others = Silos.Remove(silo);
+        silo.Network.Cut([.. others.Select(other => other.Process.Id)]);
+        foreach (var other in others)
+        {
+            other.Network.Cut(silo.Process.Id);
+        }
+    }
+
+    /// <summary>Restores the connections to all silos, from silos and from API processes.</summary>
+    public void HealNetwork()
+    {
+        foreach (var silo in Silos)
+        {
+            silo.Network.Heal();
+            silo.Gateway.Heal();
+        }
+    }
+
     /// <summary>Ends when every silo is an active member that was heard of lately and every server is ready: nobody has helped.</summary>
     public async Task UntilWholeAsync(CancellationToken cancellationToken)
     {

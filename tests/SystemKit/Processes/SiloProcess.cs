@@ -12,6 +12,9 @@ public sealed class SiloProcess : IAsyncDisposable
     private readonly Process _process;
     private volatile bool _isToEnd;
 
+    /// <summary>Standard output and standard error. The last lines can arrive after the process has exited.</summary>
+    private int _openStreams = 2;
+
     private SiloProcess(string program, string database, string[] arguments)
     {
         Prerequisites.RequireLinux();
@@ -29,10 +32,9 @@ public sealed class SiloProcess : IAsyncDisposable
             start.ArgumentList.Add(argument);
         }
 
-        _process = new Process { StartInfo = start, EnableRaisingEvents = true };
+        _process = new Process { StartInfo = start };
         _process.OutputDataReceived += (_, line) => Append(line.Data);
         _process.ErrorDataReceived += (_, line) => Append(line.Data);
-        _process.Exited += (_, _) => GiveUp();
         Started = PrintsAsync(ActiveMark);
         _process.Start();
         Id = _process.Id;
@@ -80,13 +82,14 @@ public sealed class SiloProcess : IAsyncDisposable
     /// <summary>Starts a silo and waits for nothing.</summary>
     public static SiloProcess Start(string database, params string[] arguments) => new(Programs.Silo, database, arguments);
 
-    /// <summary>Ends when it prints a line with these words, from now on; fails when it ends before.</summary>
+    /// <summary>Completes when the output contains these words; fails if the process exits without printing them.</summary>
     public Task PrintsAsync(string words)
     {
         var seen = new TaskCompletionSource(TaskCreationOptions.RunContinuationsAsynchronously);
         lock (_output)
         {
             _awaited.Add((words, seen));
+            CompleteWaits(_output.ToString());
         }
 
         return seen.Task;
@@ -153,25 +156,30 @@ public sealed class SiloProcess : IAsyncDisposable
     {
         lock (_output)
         {
-            _output.AppendLine(line);
-            foreach (var (text, seen) in _awaited)
+            if (line is null)
             {
-                if (line?.Contains(text, StringComparison.Ordinal) == true)
-                {
-                    seen.TrySetResult();
-                }
+                _openStreams--;
             }
 
-            _awaited.RemoveAll(awaited => awaited.Seen.Task.IsCompleted);
+            _output.AppendLine(line);
+            CompleteWaits(line ?? "");
         }
     }
 
-    private void GiveUp()
+    private void CompleteWaits(string printed)
     {
-        var ended = new InvalidOperationException($"The silo ended. It printed:\n{Output}");
-        lock (_output)
+        foreach (var (text, seen) in _awaited)
         {
-            _awaited.ForEach(awaited => awaited.Seen.TrySetException(ended));
+            if (printed.Contains(text, StringComparison.Ordinal))
+            {
+                seen.TrySetResult();
+            }
+            else if (_openStreams == 0)
+            {
+                seen.TrySetException(new InvalidOperationException($"The silo ended. It printed:\n{_output}"));
+            }
         }
+
+        _awaited.RemoveAll(awaited => awaited.Seen.Task.IsCompleted);
     }
 }

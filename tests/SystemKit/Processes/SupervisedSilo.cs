@@ -17,8 +17,11 @@ public sealed class SupervisedSilo(Func<CancellationToken, Task<SiloProcess>> st
     /// <summary>The process of the moment.</summary>
     public SiloProcess Process => _process ?? throw new InvalidOperationException("The silo was never started.");
 
-    /// <summary>Starts a process in the stead of the one that was there.</summary>
-    public Task StartAsync(CancellationToken cancellationToken) => ReplaceAsync(_process, cancellationToken);
+    /// <summary>Starts a process, replacing the current one. Fails if it exits before it joins the cluster.</summary>
+    public Task StartAsync(CancellationToken cancellationToken) => ReplaceAsync(_process, start, cancellationToken);
+
+    /// <summary>Starts processes until one joins. A start may fail while another fault is in effect.</summary>
+    public Task StartWithRetriesAsync(CancellationToken cancellationToken) => ReplaceAsync(_process, RetryStartAsync, cancellationToken);
 
     public async ValueTask DisposeAsync()
     {
@@ -30,7 +33,7 @@ public sealed class SupervisedSilo(Func<CancellationToken, Task<SiloProcess>> st
     }
 
     /// <summary>Unless somebody else has replaced it meanwhile.</summary>
-    private async Task ReplaceAsync(SiloProcess? before, CancellationToken cancellationToken)
+    private async Task ReplaceAsync(SiloProcess? before, Func<CancellationToken, Task<SiloProcess>> startNext, CancellationToken cancellationToken)
     {
         await _turn.WaitAsync(cancellationToken);
         try
@@ -45,7 +48,7 @@ public sealed class SupervisedSilo(Func<CancellationToken, Task<SiloProcess>> st
                 await before.KillAsync();
             }
 
-            var next = await TryAsync(cancellationToken);
+            var next = await startNext(cancellationToken);
             _process = next;
             if (before is not null)
             {
@@ -67,7 +70,7 @@ public sealed class SupervisedSilo(Func<CancellationToken, Task<SiloProcess>> st
         }
     }
 
-    private async Task<SiloProcess> TryAsync(CancellationToken cancellationToken)
+    private async Task<SiloProcess> RetryStartAsync(CancellationToken cancellationToken)
     {
         while (true)
         {
@@ -87,7 +90,7 @@ public sealed class SupervisedSilo(Func<CancellationToken, Task<SiloProcess>> st
     {
         if (await process.EndsByItselfAsync())
         {
-            await ReplaceAsync(process, CancellationToken.None);
+            await ReplaceAsync(process, RetryStartAsync, CancellationToken.None);
         }
     }
 }

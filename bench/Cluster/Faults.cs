@@ -1,0 +1,165 @@
+using System.Net;
+using Actors.SystemTests.Cluster;
+
+namespace Actors.Bench.Cluster;
+
+/// <summary>
+/// The faults that take too long for the system tests. Each is injected once, into a new cluster under load, and has an
+/// expected outcome besides a correct history. <see cref="Chaos"/> combines faults at random instead.
+/// </summary>
+internal sealed class Faults(ProcessCluster cluster, FaultRun run)
+{
+    private const int Silos = 3;
+    private const int Apis = 2;
+    private static readonly TimeSpan s_databaseOutage = TimeSpan.FromSeconds(10);
+    private static readonly TimeSpan s_longerThanAnEviction = TimeSpan.FromSeconds(6);
+
+    private static readonly (string Name, Func<Task<string>> RunAsync)[] s_all =
+    [
+        UnderLoad("silo-frozen", faults => faults.FreezeSiloAsync()),
+        UnderLoad("silo-partitioned", faults => faults.PartitionSiloAsync(fromApisToo: false)),
+        UnderLoad("silo-isolated", faults => faults.PartitionSiloAsync(fromApisToo: true)),
+        UnderLoad("silo-loses-database", faults => faults.CutSiloFromDatabaseAsync()),
+        UnderLoad("silo-killed-one-leaves", faults => faults.KillOneSiloAndStopAnotherAsync()),
+        UnderLoad("database-outage", faults => faults.StopDatabaseAsync()),
+        UnderLoad("api-refused-by-silos", faults => faults.CutApiFromSilosAsync((gateway, api) => gateway.Refuse(api))),
+        UnderLoad("api-cut-from-silos", faults => faults.CutApiFromSilosAsync((gateway, api) => gateway.Cut(api))),
+        UnderLoad("rolling-restart", faults => faults.RestartSilosInTurnAsync(), allowsFailedRequests: false),
+        ("simultaneous-start", SimultaneousStart.RunAsync),
+    ];
+
+    private ClusterSilo Silo => cluster.Silos[0];
+
+    /// <param name="names">The faults to run; all if there are none.</param>
+    public static async Task RunAsync(string[] names)
+    {
+        var known = s_all.Select(fault => fault.Name).ToList();
+        if (names.Except(known, StringComparer.Ordinal).FirstOrDefault() is { } unknown)
+        {
+            await Console.Error.WriteLineAsync($"There is no fault '{unknown}'. Choose from: {string.Join(", ", known)}.");
+            Environment.ExitCode = 2;
+            return;
+        }
+
+        foreach (var fault in s_all.Where(fault => names.Length == 0 || names.Contains(fault.Name, StringComparer.Ordinal)))
+        {
+            Console.WriteLine($"\n{fault.Name}");
+            try
+            {
+                Console.WriteLine($"{await fault.RunAsync()}\nPASSED");
+            }
+#pragma warning disable CA1031 // Any failure is reported, and the remaining faults still run.
+            catch (Exception failure)
+#pragma warning restore CA1031
+            {
+                Console.WriteLine($"{failure}\nFAILED");
+                Environment.ExitCode = 1;
+            }
+        }
+    }
+
+    private static (string Name, Func<Task<string>> RunAsync) UnderLoad(string name, Func<Faults, Task> inject, bool allowsFailedRequests = true) =>
+        (name, () => RunUnderLoadAsync(inject, allowsFailedRequests));
+
+    private static async Task<string> RunUnderLoadAsync(Func<Faults, Task> inject, bool allowsFailedRequests)
+    {
+        await using var cluster = await ProcessCluster.StartAsync(Silos, Apis, CancellationToken.None);
+        await using var run = await FaultRun.StartAsync(cluster, CancellationToken.None);
+        await inject(new Faults(cluster, run));
+        var report = await run.AssertRecoveredAsync();
+        if (!allowsFailedRequests)
+        {
+            run.AssertNoRequestFailed();
+        }
+
+        return report;
+    }
+
+    /// <summary>The silo is evicted. When it resumes, it exits and its supervisor restarts it.</summary>
+    private async Task FreezeSiloAsync()
+    {
+        await Silo.Process.FreezeAsync();
+        await cluster.UntilEvictedAsync(Silo, run.Cancel);
+        await run.WaitUntilServedAsync();
+        await Silo.Process.ThawAsync();
+    }
+
+    /// <summary>The silo still reaches the database, and the other two outvote it.</summary>
+    private async Task PartitionSiloAsync(bool fromApisToo)
+    {
+        cluster.Partition(Silo);
+        if (fromApisToo)
+        {
+            Silo.Gateway.Cut([.. cluster.Apis.Select(api => api.Process.Id)]);
+        }
+
+        await cluster.UntilEvictedAsync(Silo, run.Cancel);
+        await run.WaitUntilServedAsync();
+        cluster.HealNetwork();
+    }
+
+    /// <summary>The silo stops itself, because the others still reach the database.</summary>
+    private async Task CutSiloFromDatabaseAsync()
+    {
+        var process = Silo.Process;
+        Silo.Database.Cut();
+        await process.EndsAsync(run.Cancel);
+        await run.WaitUntilServedAsync();
+        Silo.Database.Heal();
+    }
+
+    /// <summary>The last silo serves all doors.</summary>
+    private async Task KillOneSiloAndStopAnotherAsync()
+    {
+        await cluster.Silos[0].Process.KillAsync();
+        await run.WaitUntilServedAsync();
+        await cluster.Silos[1].Process.LeaveAsync();
+        await run.WaitUntilServedAsync();
+        await Task.WhenAll(cluster.Silos.Take(2).Select(silo => silo.StartAsync(run.Cancel)));
+    }
+
+    /// <summary>No silo stops, because none of them reaches the database.</summary>
+    private async Task StopDatabaseAsync()
+    {
+        var before = await ReadGenerationsAsync();
+        await cluster.Server.StopAsync();
+        await Task.Delay(s_databaseOutage, TimeProvider.System, run.Cancel);
+        await cluster.Server.StartAgainAsync();
+        await cluster.UntilWholeAsync(run.Cancel);
+        await run.WaitUntilServedAsync();
+        Check.That(before.SequenceEqual(await ReadGenerationsAsync()));
+    }
+
+    /// <summary>The API process answers 503 and evicts no silo, although it still reaches the membership table.</summary>
+    private async Task CutApiFromSilosAsync(Action<TcpRelay, int> cut)
+    {
+        var before = await ReadGenerationsAsync();
+        var isolated = cluster.Apis[1].Process;
+        foreach (var silo in cluster.Silos)
+        {
+            cut(silo.Gateway, isolated.Id);
+        }
+
+        var outage = Task.Delay(s_longerThanAnEviction, TimeProvider.System, run.Cancel);
+        using var client = isolated.CreateClient();
+        using var response = await client.GetAsync(new Uri("/api/campaigns/unknown", UriKind.Relative), run.Cancel);
+        Check.That(response.StatusCode is HttpStatusCode.ServiceUnavailable);
+        Check.That(response.Headers.RetryAfter is not null);
+        await outage;
+        await run.WaitUntilServedAsync(cluster.Apis[0].Process);
+        Check.That(before.SequenceEqual(await ReadGenerationsAsync()));
+        cluster.HealNetwork();
+    }
+
+    private async Task RestartSilosInTurnAsync()
+    {
+        foreach (var silo in cluster.Silos)
+        {
+            await silo.Process.LeaveAsync();
+            await silo.StartAsync(run.Cancel);
+            await run.WaitUntilServedAsync();
+        }
+    }
+
+    private async Task<int[]> ReadGenerationsAsync() => [.. (await cluster.MembersAsync(run.Cancel)).Select(member => member.Generation)];
+}

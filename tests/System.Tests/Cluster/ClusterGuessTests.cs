@@ -1,0 +1,33 @@
+namespace Actors.SystemTests.Cluster;
+
+[Collection(ClusterFixture.Name)]
+public sealed class ClusterGuessTests(ClusterFixture fixture)
+{
+    /// <summary>No other test uses this address, so the lockout affects none of them.</summary>
+    private const string Address = "127.0.0.77";
+
+    [Fact]
+    public async Task Guesses_AtOneApiProcess_CountAtTheOther()
+    {
+        using var first = fixture.Cluster.Apis[0].Process.CreateClientFrom(Address);
+        using var other = fixture.Cluster.Apis[1].Process.CreateClientFrom(Address);
+
+        Assert.InRange(await CountGuessesUntilRefusedAsync(first), 2, int.MaxValue);
+
+        // The count slides with the real clock: if a window has just ended, it allows one more guess.
+        Assert.InRange(await CountGuessesUntilRefusedAsync(other), 0, 1);
+    }
+
+    private static async Task<int> CountGuessesUntilRefusedAsync(HttpClient client)
+    {
+        using var deadline = Deadline.Start();
+        for (var guesses = 0; ; guesses++)
+        {
+            using var response = await client.GetAsync($"/pointage/configuration?uuid={Guid.NewGuid()}".ToUri(), deadline.Token);
+            if (response.StatusCode is HttpStatusCode.TooManyRequests)
+            {
+                return guesses;
+            }
+        }
+    }
+}

@@ -1,0 +1,75 @@
+namespace Actors.SystemTests.Cluster;
+
+/// <summary>Reader pages that stay connected to an API process while another process is killed.</summary>
+internal sealed class HubScenario : IAsyncDisposable
+{
+    // Enough that each silo holds the grains of some.
+    private const int Pages = 12;
+    private static readonly TimeSpan s_interval = TimeSpan.FromMilliseconds(200);
+
+    private readonly string _campaign = $"pages-{Guid.NewGuid():N}";
+    private readonly List<(Guid Reader, HubClient Page)> _pages = [];
+
+    public static async Task<HubScenario> ConnectAsync(ApiProcess api, CancellationToken cancellationToken)
+    {
+        var scenario = new HubScenario();
+        using var client = api.CreateClient();
+        using var created = await client.PutAsJsonAsync($"/api/campaigns/{scenario._campaign}", new { name = "Door" }, cancellationToken);
+        created.EnsureSuccessStatusCode();
+        for (var i = 0; i < Pages; i++)
+        {
+            var reader = Guid.NewGuid();
+            using var saved = await scenario.RenameAsync(client, reader, "new", cancellationToken);
+            saved.EnsureSuccessStatusCode();
+            scenario._pages.Add((reader, await HubClient.ConnectAsync(new Uri(api.BaseAddress, $"/hubs/readers?reader={reader}"), cancellationToken)));
+        }
+
+        await scenario.AssertUpdatesArriveAsync(api, cancellationToken);
+        return scenario;
+    }
+
+    /// <summary>
+    /// Renames each reader through this API process until its page receives one of the names. Pushes are hints, so those
+    /// sent before a subscription has moved to another silo are lost.
+    /// </summary>
+    public async Task AssertUpdatesArriveAsync(ApiProcess through, CancellationToken cancellationToken)
+    {
+        var name = $"{Guid.NewGuid():N}";
+        using var client = through.CreateClient();
+        await Task.WhenAll(_pages.Select(async page =>
+        {
+            var received = ReceiveAsync(page.Page, name, cancellationToken);
+            for (var i = 0; !received.IsCompleted; i++)
+            {
+                using var saved = await RenameAsync(client, page.Reader, $"{name} {i}", cancellationToken);
+                saved.EnsureSuccessStatusCode();
+                await Task.WhenAny(received, Task.Delay(s_interval, TimeProvider.System, cancellationToken));
+            }
+
+            await received;
+        }));
+    }
+
+    public async ValueTask DisposeAsync()
+    {
+        foreach (var (_, page) in _pages)
+        {
+            await page.DisposeAsync();
+        }
+    }
+
+    private static async Task ReceiveAsync(HubClient page, string name, CancellationToken cancellationToken)
+    {
+        while (true)
+        {
+            var received = await page.Events.ReadAsync(cancellationToken);
+            if (received.Argument.ToString().Contains(name, StringComparison.Ordinal))
+            {
+                return;
+            }
+        }
+    }
+
+    private Task<HttpResponseMessage> RenameAsync(HttpClient client, Guid reader, string name, CancellationToken cancellationToken) =>
+        client.PostAsJsonAsync($"/qrcode/{_campaign}/save-reader/{reader}", new { name, tally = true }, cancellationToken);
+}

@@ -1,0 +1,100 @@
+namespace Actors.SystemTests.Cluster;
+
+/// <summary>Meetings that are created at one API process and joined at the other while a silo is killed.</summary>
+internal sealed class MeetingScenario : IDisposable
+{
+    // enough that each silo holds the grains of some
+    private const int Meetings = 12;
+    private static readonly TimeSpan s_interval = TimeSpan.FromMilliseconds(100);
+
+    private readonly HttpClient _browser = new(new SocketsHttpHandler { AllowAutoRedirect = false });
+    private readonly ProcessCluster _cluster;
+    private readonly BbbDouble _bbb;
+    private readonly List<(JsonNode Meeting, long CreateTime)> _running = [];
+
+    private MeetingScenario(ProcessCluster cluster, BbbDouble bbb)
+    {
+        _cluster = cluster;
+        _bbb = bbb;
+        _browser.DefaultRequestHeaders.Add("Accept", "text/html");
+    }
+
+    /// <summary>Creates the meetings, and lets an agent join each.</summary>
+    public static async Task<MeetingScenario> StartAsync(ProcessCluster cluster, BbbDouble bbb, CancellationToken cancellationToken)
+    {
+        var scenario = new MeetingScenario(cluster, bbb);
+        using var admin = cluster.Apis[0].Process.CreateClient();
+        var meetings = await Task.WhenAll(Enumerable.Range(0, Meetings).Select(number => CreateAsync(admin, number, cancellationToken)));
+        await Task.WhenAll(meetings.Select(meeting => JoinAsync(scenario._browser, new Uri((string)meeting["join_agent_url"]!), cancellationToken)));
+        scenario._running.AddRange(meetings.Select(meeting => (meeting, bbb.Conferences[(string)meeting["guid"]!].CreateTime)));
+        return scenario;
+    }
+
+    /// <summary>Creates further meetings. Each must be answered at the first request.</summary>
+    public async Task AssertNewMeetingsAreCreatedAsync(CancellationToken cancellationToken)
+    {
+        using var admin = _cluster.Apis[0].Process.CreateClient();
+        var meetings = await Task.WhenAll(Enumerable.Range(Meetings, Meetings).Select(number => CreateAsync(admin, number, cancellationToken)));
+        Assert.All(meetings, meeting => Assert.Contains((string)meeting["guid"]!, _bbb.Conferences));
+    }
+
+    public async Task AssertUsersJoinTheSameConferencesAsync(CancellationToken cancellationToken)
+    {
+        await Task.WhenAll(_running.Select(running => JoinAsync(_browser, AtTheOther(running.Meeting["join_user_url"]!), cancellationToken)));
+        foreach (var (meeting, createTime) in _running)
+        {
+            var conference = _bbb.Conferences[(string)meeting["guid"]!];
+            Assert.Equal(createTime, conference.CreateTime);
+            Assert.Equal([("Agent", "MODERATOR"), ("Usager", "VIEWER")], conference.People);
+            await UntilRunningAsync(_browser, AtTheOther(meeting["is_running_url"]!), cancellationToken);
+        }
+
+        // The same request returns the same meeting at the other API process.
+        using var other = _cluster.Apis[1].Process.CreateClient();
+        var repeated = await CreateAsync(other, 0, cancellationToken);
+        Assert.Equal((string)_running[0].Meeting["guid"]!, (string)repeated["guid"]!);
+    }
+
+    public void Dispose() => _browser.Dispose();
+
+    private Uri AtTheOther(JsonNode link) => new(_cluster.Apis[1].Process.BaseAddress, new Uri((string)link!).AbsolutePath);
+
+    private static async Task<JsonNode> CreateAsync(HttpClient admin, int number, CancellationToken cancellationToken)
+    {
+        using var made = await admin.PostAsJsonAsync("/bbb/visio/meeting/".ToUri(), new { name = "Rendez-vous", idempotent_id = $"fault-{number}" }, cancellationToken);
+        Assert.Equal(HttpStatusCode.OK, made.StatusCode);
+        return (await made.ReadJsonAsync())["data"]!;
+    }
+
+    /// <summary>Follows a join link. It retries 503, because that page reloads itself in a browser.</summary>
+    private static async Task JoinAsync(HttpClient browser, Uri link, CancellationToken cancellationToken)
+    {
+        while (true)
+        {
+            using var answer = await browser.GetAsync(link, cancellationToken);
+            if (answer.StatusCode is HttpStatusCode.Redirect)
+            {
+                var page = await browser.GetStringAsync(answer.Headers.Location, cancellationToken);
+                Assert.Contains("id=\"person\"", page, StringComparison.Ordinal);
+                return;
+            }
+
+            Assert.Equal(HttpStatusCode.ServiceUnavailable, answer.StatusCode);
+            await Task.Delay(s_interval, TimeProvider.System, cancellationToken);
+        }
+    }
+
+    private static async Task UntilRunningAsync(HttpClient browser, Uri isRunning, CancellationToken cancellationToken)
+    {
+        while (true)
+        {
+            using var answer = await browser.GetAsync(isRunning, cancellationToken);
+            if (answer.StatusCode is HttpStatusCode.OK && (bool)(await answer.ReadJsonAsync())["data"]!)
+            {
+                return;
+            }
+
+            await Task.Delay(s_interval, TimeProvider.System, cancellationToken);
+        }
+    }
+}

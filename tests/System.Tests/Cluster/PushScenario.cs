@@ -1,0 +1,89 @@
+namespace Actors.SystemTests.Cluster;
+
+/// <summary>A notification whose requests to the push service are in flight when a silo is killed.</summary>
+internal sealed class PushScenario : IAsyncDisposable
+{
+    // enough that each silo has some to send
+    private const int Users = 48;
+    private static readonly TimeSpan s_interval = TimeSpan.FromMilliseconds(100);
+
+    private readonly TaskCompletionSource _responses = new(TaskCreationOptions.RunContinuationsAsynchronously);
+    private readonly PushServiceDouble _service;
+    private string _path = "";
+
+    private PushScenario(PushServiceDouble service)
+    {
+        _service = service;
+        service.Answer = (_, _) => _responses.Task;
+    }
+
+    /// <summary>Returns when the push service has a request for every user. It answers none of them yet.</summary>
+    public static async Task<PushScenario> StartSendingAsync(ApiProcess api, CancellationToken cancellationToken)
+    {
+        var service = await PushServiceDouble.StartAsync();
+        var scenario = new PushScenario(service);
+        using var portal = api.CreateClient();
+        var users = Enumerable.Range(0, Users).Select(number => $"cluster-{number}").ToList();
+        foreach (var user in users)
+        {
+            await SubscribeAsync(portal, service, user, cancellationToken);
+        }
+
+        using var sent = await portal.PostAsJsonAsync("/api/notifications".ToUri(), new { users, origin = "permits", summary = "Closed on Monday" }, cancellationToken);
+        scenario._path = $"/api/notifications/{(string)(await sent.ReadJsonAsync())["id"]!}";
+        await UntilAsync(portal, scenario._path, body => (bool)body["done"]! && service.Requests >= Users, cancellationToken);
+        return scenario;
+    }
+
+    /// <summary>Lets the push service answer, and waits until the notification counts as sent to every user.</summary>
+    public async Task AssertAllAreDeliveredAsync(ApiProcess api, CancellationToken cancellationToken)
+    {
+        _responses.SetResult();
+        using var client = api.CreateClient();
+        await UntilAsync(client, _path, body => (long?)body["counts"]!["sent"] == Users, cancellationToken);
+
+        var topics = new Dictionary<string, string>(StringComparer.Ordinal);
+        var keys = new HashSet<string>(StringComparer.Ordinal);
+        while (topics.Count < Users || _service.HasMore)
+        {
+            var message = await _service.NextAsync(cancellationToken);
+            keys.Add(VapidProof.Read(message.Headers["authorization"], _service.Origin, TimeProvider.System.GetUtcNow()).Key);
+
+            // A message that was sent twice has the same topic, so the browser shows it once.
+            topics.TryAdd(message.Endpoint, message.Headers["topic"]);
+            Assert.Equal(topics[message.Endpoint], message.Headers["topic"]);
+        }
+
+        Assert.Single(keys);
+        Assert.Empty(_service.Wrong);
+    }
+
+    public async ValueTask DisposeAsync()
+    {
+        _responses.TrySetResult();
+        await _service.DisposeAsync();
+    }
+
+    private static async Task SubscribeAsync(HttpClient portal, PushServiceDouble service, string user, CancellationToken cancellationToken)
+    {
+        using var minted = await portal.PostAsync($"/api/users/{user}/tokens".ToUri(), content: null, cancellationToken);
+        using var request = new HttpRequestMessage(HttpMethod.Post, "/push/subscriptions") { Content = JsonContent.Create(service.Subscribe().ToJson()) };
+        request.Headers.Authorization = new AuthenticationHeaderValue("Bearer", (string)(await minted.ReadJsonAsync())["token"]!);
+        using var answer = await portal.SendAsync(request, cancellationToken);
+        Assert.True(answer.IsSuccessStatusCode, await answer.Content.ReadAsStringAsync(cancellationToken));
+    }
+
+    private static async Task UntilAsync(HttpClient client, string path, Predicate<JsonNode> holds, CancellationToken cancellationToken)
+    {
+        while (true)
+        {
+            using var answer = await client.GetAsync(path.ToUri(), cancellationToken);
+            if (answer.IsSuccessStatusCode && holds(await answer.ReadJsonAsync()))
+            {
+                return;
+            }
+
+            await Task.Delay(s_interval, TimeProvider.System, cancellationToken);
+        }
+    }
+}
