@@ -1,0 +1,48 @@
+namespace Actors.SystemTests.Cluster;
+
+/// <summary>A cluster with <c>ConnectionStrings:Redis</c> keeps its membership there, and its data in PostgreSQL.</summary>
+[Collection(ExclusiveCollection.Name)]
+public sealed class RedisClusterTests
+{
+    private const int Doors = 6;
+    private const int Scans = 10;
+
+    [Fact]
+    public async Task Silo_KilledUnderLoad_IsDeclaredDeadInRedisAndNoScanIsLost()
+    {
+        using var deadline = Deadline.Start();
+        await using var redis = await RedisServer.StartAsync(deadline.Token);
+        var postgres = await PostgresServer.SharedAsync();
+        var database = await postgres.CreateDatabaseAsync();
+        var useRedis = $"--ConnectionStrings:Redis={redis.ConnectionString}";
+        await using var survivor = await SiloProcess.StartAsync(database, deadline.Token, useRedis);
+        await using var killed = await SiloProcess.StartAsync(database, deadline.Token, useRedis);
+        await using var api = await ApiProcess.StartAsync(deadline.Token, $"--ConnectionStrings:Actors={database}", useRedis);
+        Assert.Equal([SiloStatus.Active, SiloStatus.Active], await ReadMembersAsync(redis, deadline.Token));
+        Assert.Equal(0, await StoredRows.CountAsync(database, "SELECT count(*) FROM silo", deadline.Token));
+        var venue = await Venue.OpenAsync(api.BaseAddress, ApiProcess.AdminToken, "redis", Doors, deadline.Token);
+        await using var load = ScanLoad.Start(venue, [api.BaseAddress], new ScanHistory());
+        await load.UntilServedAsync(Scans, deadline.Token);
+
+        await killed.KillAsync();
+
+        await Eventually.TrueAsync(async () => await ReadMembersAsync(redis, deadline.Token) is [SiloStatus.Active, SiloStatus.Dead]);
+        await load.UntilServedAsync(Scans, deadline.Token);
+        await load.StopAsync(deadline.Token);
+        Assert.Empty(load.History.Check(await StoredLog.ReadAsync(database, venue.Campaign, deadline.Token)));
+    }
+
+    /// <summary>Orleans keeps one hash, with a JSON entry for each silo and a version number.</summary>
+    private static async Task<SiloStatus[]> ReadMembersAsync(RedisServer redis, CancellationToken cancellationToken)
+    {
+        var key = Assert.Single(await redis.ExecuteAsync("KEYS '*'", cancellationToken));
+        var values = await redis.ExecuteAsync($"HVALS '{key}'", cancellationToken);
+        return
+        [
+            .. values.Select(value => JsonNode.Parse(value))
+                .OfType<JsonObject>()
+                .Select(entry => Enum.Parse<SiloStatus>(entry["Status"]!.ToString()))
+                .Order(),
+        ];
+    }
+}

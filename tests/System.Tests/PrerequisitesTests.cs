@@ -1,0 +1,34 @@
+namespace Actors.SystemTests;
+
+public sealed class PrerequisitesTests
+{
+    /// <summary>A prerequisite without a row would count as met on every machine.</summary>
+    [Fact]
+    public void PrerequisitesFile_EveryPrerequisite_HasAProbe()
+    {
+        var listed = File.ReadLines(Repository.PathOf("tests/prerequisites.txt"))
+            .Where(line => line.Length > 0 && !line.StartsWith('#'))
+            .Select(line => line.Split(' ', StringSplitOptions.RemoveEmptyEntries)[1])
+            .Select(name => Enum.Parse<Prerequisite>(name, ignoreCase: true));
+
+        Assert.Equal([Prerequisite.Root], Enum.GetValues<Prerequisite>().Except(listed));
+    }
+
+    /// <summary>Runs a test that needs Redis in a child process, with an empty <c>PATH</c>.</summary>
+    [Theory]
+    [InlineData("", 0, "Failed: 0, Skipped: 1")]
+    [InlineData("true", 1, "Failed: 1, Skipped: 0")]
+    public async Task Require_MissingPackage_SkipsLocallyAndFailsInCi(string ci, int exitCode, string totals)
+    {
+        var assembly = typeof(PrerequisitesTests).Assembly.Location;
+        var testClass = typeof(Cluster.RedisClusterTests).FullName;
+
+        var (code, output) = await new Shell().TryAsync(
+            $"""dotnet=$(command -v dotnet); CI={ci} PATH=/nonexistent "$dotnet" '{assembly}' -noColor -class {testClass}""",
+            TestContext.Current.CancellationToken);
+
+        Assert.Contains("This test needs the package redis-server. Run tests/install-prerequisites.sh system.", output, StringComparison.Ordinal);
+        Assert.Contains(totals, output, StringComparison.Ordinal);
+        Assert.Equal(exitCode, code);
+    }
+}
