@@ -17,7 +17,7 @@ internal static class HubExtensions
         services.AddSingleton<HubFailures>();
         services.AddSingleton<HubCredentials>();
         services.AddSingleton<HubCallBudget>();
-        services.AddSingleton<NegotiationLimiter>();
+        services.AddSingleton(_ => new NegotiationLimiter(replenishmentPeriod: TimeSpan.FromSeconds(1)));
         services.AddLogging(logging => logging.AddFilter("Microsoft.AspNetCore.SignalR.Internal.DefaultHubDispatcher", LogLevel.Critical));
         services.AddSignalR(hubs =>
         {

@@ -8,15 +8,20 @@ namespace Actors.Api.Hubs;
 /// </summary>
 internal sealed class NegotiationLimiter : IDisposable
 {
-    private static readonly TokenBucketRateLimiterOptions s_bucket = new()
-    {
-        TokenLimit = 1_000,
-        TokensPerPeriod = 50,
-        ReplenishmentPeriod = TimeSpan.FromSeconds(1),
-    };
+    private readonly PartitionedRateLimiter<string> _buckets;
 
-    private readonly PartitionedRateLimiter<string> _buckets = PartitionedRateLimiter.Create<string, string>(
-        key => RateLimitPartition.GetTokenBucketLimiter(key, static _ => s_bucket));
+    /// <param name="replenishmentPeriod">How often a caller regains 50 of its 1,000 requests.</param>
+    public NegotiationLimiter(TimeSpan replenishmentPeriod)
+    {
+        var bucket = new TokenBucketRateLimiterOptions
+        {
+            TokenLimit = 1_000,
+            TokensPerPeriod = 50,
+            ReplenishmentPeriod = replenishmentPeriod,
+        };
+        _buckets = PartitionedRateLimiter.Create<string, string>(
+            key => RateLimitPartition.GetTokenBucketLimiter(key, _ => bucket));
+    }
 
     public bool TryAcquire(string hub, HttpContext http)
     {
