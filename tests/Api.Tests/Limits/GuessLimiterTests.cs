@@ -95,20 +95,6 @@ public sealed class GuessLimiterTests
         Assert.Null((await holder).Wait);
     }
 
-    [Fact]
-    public async Task Get_WithManyWrongTokens_IsRefusedWithRetryAfterButGoodOnesElsewherePass()
-    {
-        await using var api = new ApiFactory { Settings = { ["Limits:Misses"] = "2" } };
-        using var client = api.CreateClientWith("act_wrong");
-        await client.GetAsync("/api/tokens".ToUri(), TestContext.Current.CancellationToken);
-        await client.GetAsync("/api/tokens".ToUri(), TestContext.Current.CancellationToken);
-        using var answer = await client.GetAsync("/api/tokens".ToUri(), TestContext.Current.CancellationToken);
-
-        await answer.ShouldBeProblemAsync(HttpStatusCode.TooManyRequests, "too_many_misses");
-        Assert.True(answer.Headers.RetryAfter!.Delta > TimeSpan.Zero);
-        Assert.Equal(HttpStatusCode.OK, (await client.GetAsync("/healthz".ToUri(), TestContext.Current.CancellationToken)).StatusCode);
-    }
-
     private GuessLimiter Limiter(LimitsOptions limits) => new(new AttemptCounter(_time), limits, _time);
 
     private static Task<Guess<bool>> JudgeAsync(GuessLimiter limiter, string address) =>

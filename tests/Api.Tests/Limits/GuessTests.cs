@@ -1,35 +1,32 @@
 namespace Actors.Api.Tests.Limits;
 
 /// <summary>What is short enough to be tried one after the other, by strangers with many addresses.</summary>
-public sealed class GuessTests : IAsyncLifetime
+public sealed class GuessTests : IClassFixture<GuessTests.GuessApi>, IDisposable
 {
     private const int Many = 60;
     private const string Surname = "LOVELACE";
     private const string Number = "4711";
 
-    private ApiProcess _api = null!;
-    private HttpClient _staff = null!;
+    private static readonly int s_pinMisses = new PrintingOptions().PinMisses;
+
+    private readonly ApiServer _api;
+    private readonly HttpClient _staff;
+
+    public GuessTests(GuessApi fixture)
+    {
+        fixture.Clock.ForgetGuesses();
+        _api = fixture.Server;
+        _staff = _api.CreateClient();
+    }
 
     private static CancellationToken Stop => TestContext.Current.CancellationToken;
 
-    public async ValueTask InitializeAsync()
-    {
-        _api = await ApiProcess.StartAsync(CancellationToken.None, "--Limits:Misses", "8");
-        _staff = _api.CreateClient();
-        using var put = await _staff.PostAsJsonAsync("/print/is_union_member", new { users = new[] { new { username = Surname, union_number = Number, student_number = (string?)null } } }, CancellationToken.None);
-        put.EnsureSuccessStatusCode();
-    }
-
-    public async ValueTask DisposeAsync()
-    {
-        _staff.Dispose();
-        await _api.DisposeAsync();
-    }
+    public void Dispose() => _staff.Dispose();
 
     [Fact]
     public async Task UnionNumbers_CannotBeTriedOneAfterTheOther_OnWhateverRoute()
     {
-        using var stranger = _api.CreateClientFrom("127.0.0.2");
+        using var stranger = _api.CreateClientFrom("192.0.2.2");
         await UntilRefusedAsync(i => stranger.GetAsync($"/print/is_union_member?surname={Surname}&number={i}".ToUri(), Stop), HttpStatusCode.NotFound);
 
         // the right one is refused as well, or trying on would tell it
@@ -43,7 +40,7 @@ public sealed class GuessTests : IAsyncLifetime
         Assert.NotNull(bot.Headers.RetryAfter);
 
         // nobody has locked the member out
-        using var member = _api.CreateClientFrom("127.0.0.3");
+        using var member = _api.CreateClientFrom("192.0.2.3");
         using var registered = await RegisterAsync(member);
         Assert.Equal(HttpStatusCode.OK, registered.StatusCode);
     }
@@ -51,7 +48,7 @@ public sealed class GuessTests : IAsyncLifetime
     [Fact]
     public async Task RightPin_PardonsNoWrongOnes()
     {
-        using var stranger = _api.CreateClientFrom("127.0.0.4");
+        using var stranger = _api.CreateClientFrom("192.0.2.4");
         var pin = await UploadAsync(stranger);
         await UntilRefusedAsync(
             async i =>
@@ -67,15 +64,15 @@ public sealed class GuessTests : IAsyncLifetime
     [Fact]
     public async Task Strangers_WhoTryManyPins_StopNobodyWhoGivesTheOwnersSurname()
     {
-        using var owner = _api.CreateClientFrom("127.0.0.5");
+        using var owner = _api.CreateClientFrom("192.0.2.5");
         var pin = await UploadAsync(owner);
-        foreach (var address in (string[])["127.0.0.6", "127.0.0.7", "127.0.0.8"])
+        foreach (var address in (string[])["192.0.2.6", "192.0.2.7", "192.0.2.8"])
         {
             using var stranger = _api.CreateClientFrom(address);
             await UntilRefusedAsync(i => stranger.GetAsync($"/print/file/GUES{i:00}".ToUri(), Stop), HttpStatusCode.NotFound);
         }
 
-        using var phone = _api.CreateClientFrom("127.0.0.9");
+        using var phone = _api.CreateClientFrom("192.0.2.9");
         using var nameless = await phone.GetAsync($"/print/file/{pin}".ToUri(), Stop);
         await ShouldWaitAsync(nameless);
         using var wrong = await phone.GetAsync($"/print/file/{pin}?surname=Byron".ToUri(), Stop);
@@ -95,17 +92,48 @@ public sealed class GuessTests : IAsyncLifetime
     }
 
     [Fact]
+    public async Task Strangers_WhoGuessTooMuch_LockOutNoTerminal()
+    {
+        using var anyone = _api.CreateClient(admin: false);
+        using var made = await _staff.PostAsJsonAsync("/api/print/terminals", new { name = "Hall" }, Stop);
+        using var terminal = _api.CreateClient(admin: false);
+        terminal.DefaultRequestHeaders.Authorization = new("Bearer", (string)(await made.ReadJsonAsync())["token"]!);
+
+        var answered = await UntilRefusedAsync(i => anyone.GetAsync($"/print/file/GUESS{i % 10}", Stop), HttpStatusCode.NotFound);
+
+        Assert.Equal(s_pinMisses, answered);
+        using var atTerminal = await terminal.GetAsync("/print/file/GUESSX", Stop);
+        Assert.Equal(HttpStatusCode.NotFound, atTerminal.StatusCode);
+    }
+
+    [Fact]
+    public async Task Files_ThatAreGone_AreNoGuessesOfWhoeverAsksForThem()
+    {
+        using var anyone = _api.CreateClient(admin: false);
+        using var registered = await RegisterAsync(anyone);
+        var pin = (string)(await registered.ReadJsonAsync())["pin"]!;
+        using var deleted = await anyone.DeleteAsync($"/print/file/{pin}?surname={Surname}&number={Number}", Stop);
+        deleted.EnsureSuccessStatusCode();
+
+        for (var i = 0; i < 2 * s_pinMisses; i++)
+        {
+            using var gone = await anyone.GetAsync($"/print/file/{(i % 2 == 0 ? pin : pin.ToLowerInvariant())}", Stop);
+            Assert.Equal(HttpStatusCode.NotFound, gone.StatusCode);
+        }
+    }
+
+    [Fact]
     public async Task Strangers_WhoTryBirthDates_LockNobodyElseOutOfThePermit()
     {
         using var put = await _staff.PutAsJsonAsync("/api/dossiers/123-456789", new SampleDossier().Lasting(new DateOnly(2026, 1, 1), new DateOnly(2100, 1, 1)).Json, Stop);
         put.EnsureSuccessStatusCode();
-        using var stranger = _api.CreateClientFrom("127.0.0.10");
+        using var stranger = _api.CreateClientFrom("192.0.2.10");
         await UntilRefusedAsync(i => CheckAsync(stranger, $"1980-{1 + (i / 28):00}-{1 + (i % 28):00}"), HttpStatusCode.OK);
 
         // another permit is refused as well: he is locked out of the kind
         using var another = await stranger.GetAsync("/api/v1/apt_validity_check/456790/1990-12-10".ToUri(), Stop);
         await ShouldWaitAsync(another);
-        using var employer = _api.CreateClientFrom("127.0.0.11");
+        using var employer = _api.CreateClientFrom("192.0.2.11");
         using var seen = await CheckAsync(employer, "1990-12-10");
         Assert.Equal((HttpStatusCode.OK, "valid"), (seen.StatusCode, (string)(await seen.ReadJsonAsync())["status"]!));
     }
@@ -124,22 +152,21 @@ public sealed class GuessTests : IAsyncLifetime
         }
     }
 
-    /// <summary>Guesses until there is no answer any more, which comes well before many.</summary>
-    private static async Task UntilRefusedAsync(Func<int, Task<HttpResponseMessage>> guess, HttpStatusCode wrong)
+    /// <summary>Guesses until a guess is refused, and returns how many were answered.</summary>
+    private static async Task<int> UntilRefusedAsync(Func<int, Task<HttpResponseMessage>> guess, HttpStatusCode wrong)
     {
-        await GuessWindow.BeginAsync(Stop);
         for (var i = 0; i < Many; i++)
         {
             using var answer = await guess(i);
             if (answer.StatusCode == HttpStatusCode.TooManyRequests)
             {
-                return;
+                return i;
             }
 
             Assert.Equal(wrong, answer.StatusCode);
         }
 
-        Assert.Fail($"{Many} wrong guesses were answered.");
+        throw new InvalidOperationException($"{Many} wrong guesses were answered.");
     }
 
     private static async Task ShouldWaitAsync(HttpResponseMessage answer)
@@ -163,5 +190,22 @@ public sealed class GuessTests : IAsyncLifetime
         using var uploaded = await client.PostAsync($"/print/file/{pin}".ToUri(), body, Stop);
         Assert.Equal(HttpStatusCode.OK, uploaded.StatusCode);
         return pin;
+    }
+
+    public sealed class GuessApi : IAsyncLifetime
+    {
+        public ApiServer Server { get; private set; } = null!;
+
+        internal GuessClock Clock { get; } = new();
+
+        public async ValueTask InitializeAsync()
+        {
+            Server = await ApiServer.StartAsync(Clock.Install, "--Limits:Misses=8");
+            using var staff = Server.CreateClient();
+            using var added = await staff.PostAsJsonAsync("/api/print/members", new { surname = Surname, unionNumber = Number }, Stop);
+            added.EnsureSuccessStatusCode();
+        }
+
+        public ValueTask DisposeAsync() => Server.DisposeAsync();
     }
 }

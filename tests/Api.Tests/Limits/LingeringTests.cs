@@ -3,7 +3,8 @@ using System.Net.Sockets;
 namespace Actors.Api.Tests.Limits;
 
 /// <summary>Clients that read no answer before they have sent everything.</summary>
-public sealed class LingeringTests
+[Collection(BudgetCollection.Name)]
+public sealed class LingeringTests(BudgetApi server)
 {
     private const int Part = 1 << 20;
     private const int Parts = 32;
@@ -13,7 +14,7 @@ public sealed class LingeringTests
     [Fact]
     public async Task Refusal_OfABodyThatIsStillSent_IsReadAfterItsEnd()
     {
-        var api = await SharedApi.GetAsync();
+        var api = server.Api;
 
         await SendAsync(api, "/api/tokens", "application/json", isChunked: false, "HTTP/1.1 413");
         await SendAsync(api, "/print/file/NOSUCH", "multipart/form-data; boundary=x", isChunked: false, "HTTP/1.1 404");
@@ -21,16 +22,17 @@ public sealed class LingeringTests
         await SendAsync(api, "/no/such/route", "text/plain", isChunked: false, "HTTP/1.1 404");
     }
 
-    private static async Task SendAsync(ApiProcess api, string path, string type, bool isChunked, string expected)
+    private static async Task SendAsync(ApiServer api, string path, string type, bool isChunked, string expected)
     {
         using var client = new TcpClient();
         await client.ConnectAsync(api.BaseAddress.Host, api.BaseAddress.Port, Stop);
         var stream = client.GetStream();
         var length = isChunked ? "Transfer-Encoding: chunked" : string.Create(CultureInfo.InvariantCulture, $"Content-Length: {Part * Parts}");
-        await WriteAsync($"POST {path} HTTP/1.1\r\nHost: a\r\nAuthorization: Bearer {ApiProcess.AdminToken}\r\nContent-Type: {type}\r\n{length}\r\n\r\n");
+        await WriteAsync($"POST {path} HTTP/1.1\r\nHost: a\r\nAuthorization: Bearer {ApiFactory.AdminToken}\r\nContent-Type: {type}\r\n{length}\r\n\r\n");
 
         // the refusal is there before the body, and nobody looks at it yet
-        Assert.True(client.Client.Poll(TimeSpan.FromMinutes(1), SelectMode.SelectRead));
+        var peeking = client.Client.ReceiveAsync(new byte[1], SocketFlags.Peek, Stop).AsTask();
+        Assert.Equal(1, await peeking.WaitAsync(Eventually.Timeout, Stop));
         var part = new byte[Part];
         for (var i = 0; i < Parts; i++)
         {

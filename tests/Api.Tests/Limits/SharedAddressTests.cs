@@ -3,15 +3,17 @@ using Actors.Api.Tests.Tallying;
 namespace Actors.Api.Tests.Limits;
 
 /// <summary>All phones at a door share one address: what one of them gets wrong must not stop the others.</summary>
-public sealed class SharedAddressTests : IAsyncLifetime
+public sealed class SharedAddressTests : IClassFixture<SharedAddressTests.Fixture>
 {
-    private readonly TallyApi _api = new() { Settings = { ["Limits:Misses"] = "2" } };
+    private readonly TallyApi _api;
+
+    public SharedAddressTests(Fixture fixture)
+    {
+        fixture.Clock.ForgetGuesses();
+        _api = fixture.Api;
+    }
 
     private static CancellationToken Stop => TestContext.Current.CancellationToken;
-
-    public async ValueTask InitializeAsync() => await GuessWindow.BeginAsync(Stop);
-
-    public ValueTask DisposeAsync() => _api.DisposeAsync();
 
     [Fact]
     public async Task Ask_KnownReaderBesideAGuesser_IsAnsweredOnEveryRoute()
@@ -50,10 +52,51 @@ public sealed class SharedAddressTests : IAsyncLifetime
         Assert.Equal(HttpStatusCode.OK, await StatusAsync(campaign, $"/pointage/configuration?uuid={clumsy}"));
     }
 
+    [Fact]
+    public async Task Get_WithManyWrongTokens_IsRefusedWithRetryAfterButGoodOnesElsewherePass()
+    {
+        using var client = _api.CreateClientWith("act_wrong");
+        await client.GetAsync("/api/tokens".ToUri(), Stop);
+        await client.GetAsync("/api/tokens".ToUri(), Stop);
+        using var answer = await client.GetAsync("/api/tokens".ToUri(), Stop);
+
+        await answer.ShouldBeProblemAsync(HttpStatusCode.TooManyRequests, "too_many_misses");
+        Assert.True(answer.Headers.RetryAfter!.Delta > TimeSpan.Zero);
+        Assert.Equal(HttpStatusCode.OK, (await client.GetAsync("/healthz".ToUri(), Stop)).StatusCode);
+    }
+
+    [Fact]
+    public async Task Keys_TooManyUnknownCampaigns_AreRefusedWhileKnownOnesAreServed()
+    {
+        using var campaign = await _api.NewCampaignAsync();
+        var statuses = new List<int>();
+
+        foreach (var slug in (string[])["a1", "a2", "a3", campaign.Slug])
+        {
+            using var answer = await campaign.Page.GetAsync($"/api/campaigns/{slug}/keys".ToUri(), Stop);
+            statuses.Add((int)answer.StatusCode);
+        }
+
+        Assert.Equal([404, 404, 429, 200], statuses);
+    }
+
     private static async Task<HttpStatusCode> StatusAsync(TallyCampaign campaign, string path)
     {
         using var answer = await campaign.Page.GetAsync(path.ToUri(), Stop);
         Assert.Equal(answer.StatusCode == HttpStatusCode.TooManyRequests, answer.Headers.RetryAfter is not null);
         return answer.StatusCode;
+    }
+
+    public sealed class Fixture : IAsyncLifetime
+    {
+        public Fixture() => Api = new TallyApi { ConfigureServices = Clock.Install, Settings = { ["Limits:Misses"] = "2" } };
+
+        public TallyApi Api { get; }
+
+        internal GuessClock Clock { get; } = new();
+
+        public async ValueTask InitializeAsync() => await Api.StartAsync();
+
+        public ValueTask DisposeAsync() => Api.DisposeAsync();
     }
 }

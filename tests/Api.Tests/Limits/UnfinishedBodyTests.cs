@@ -4,8 +4,8 @@ using Actors.Api.Tests.Tallying;
 namespace Actors.Api.Tests.Limits;
 
 /// <summary>Bodies and hub messages that never end must not exhaust the server's memory.</summary>
-public sealed class UnfinishedBodyTests(UnfinishedBodyTests.Server server)
-    : IClassFixture<UnfinishedBodyTests.Server>, IDisposable
+[Collection(BudgetCollection.Name)]
+public sealed class UnfinishedBodyTests(BudgetApi server) : IAsyncLifetime
 {
     private const int MiB = 1 << 20;
 
@@ -16,11 +16,9 @@ public sealed class UnfinishedBodyTests(UnfinishedBodyTests.Server server)
 
     private static CancellationToken Stop => TestContext.Current.CancellationToken;
 
-    public void Dispose()
-    {
-        _requests.ForEach(request => request.Dispose());
-        _sockets.ForEach(socket => socket.Dispose());
-    }
+    public ValueTask InitializeAsync() => ValueTask.CompletedTask;
+
+    public async ValueTask DisposeAsync() => await CloseConnectionsAsync();
 
     [Theory]
     [InlineData("/pointage/?uuid={0}", 8 * MiB)]
@@ -67,10 +65,10 @@ public sealed class UnfinishedBodyTests(UnfinishedBodyTests.Server server)
         }
 
         AssertUnavailable(await FirstAnswersAsync(3));
-        Assert.Equal(HttpStatusCode.OK, await SyncAsync(honest, 7 * MiB, retries: false));
+        Assert.Equal(HttpStatusCode.OK, await SyncAsync(honest, 7 * MiB));
 
-        _requests.ForEach(request => request.Dispose());
-        Assert.Equal(HttpStatusCode.OK, await SyncAsync(greedy, 7 * MiB, retries: true));
+        await CloseConnectionsAsync();
+        Assert.Equal(HttpStatusCode.OK, await SyncAsync(greedy, 7 * MiB));
     }
 
     [Fact]
@@ -90,14 +88,14 @@ public sealed class UnfinishedBodyTests(UnfinishedBodyTests.Server server)
 
         for (var i = 0; i < 8; i++)
         {
-            await StartAsync("/api/notifications", 8 * MiB, 32 << 10, ApiProcess.AdminToken);
+            await StartAsync("/api/notifications", 8 * MiB, 32 << 10, ApiFactory.AdminToken);
         }
 
         AssertUnavailable(await FirstAnswersAsync(8));
-        Assert.Equal(HttpStatusCode.OK, await SyncAsync(honest, padding: 0, retries: false));
+        Assert.Equal(HttpStatusCode.OK, await SyncAsync(honest, padding: 0));
 
-        _requests.ForEach(request => request.Dispose());
-        Assert.Equal(HttpStatusCode.OK, await SyncAsync(honest, 7 * MiB, retries: true));
+        await CloseConnectionsAsync();
+        Assert.Equal(HttpStatusCode.OK, await SyncAsync(honest, 7 * MiB));
     }
 
     [Fact]
@@ -142,16 +140,17 @@ public sealed class UnfinishedBodyTests(UnfinishedBodyTests.Server server)
     [Fact]
     public async Task Hub_NegotiationsThatNeverConnect_AreLimited()
     {
+        var route = "/hubs/meetings/negotiate".ToUri();
         using var client = server.Api.CreateClient(admin: false);
-        var status = HttpStatusCode.OK;
-
-        for (var i = 0; i < 20_000 && status is HttpStatusCode.OK; i++)
+        for (var i = 0; i < 1_000; i++)
         {
-            using var answer = await client.PostAsync("/hubs/meetings/negotiate".ToUri(), null, Stop);
-            status = answer.StatusCode;
+            using var answer = await client.PostAsync(route, null, Stop);
+            Assert.Equal(HttpStatusCode.OK, answer.StatusCode);
         }
 
-        Assert.Equal(HttpStatusCode.ServiceUnavailable, status);
+        using var excess = await client.PostAsync(route, null, Stop);
+
+        Assert.Equal(HttpStatusCode.ServiceUnavailable, excess.StatusCode);
     }
 
     [Fact]
@@ -210,6 +209,13 @@ public sealed class UnfinishedBodyTests(UnfinishedBodyTests.Server server)
         }
     }
 
+    private Task CloseConnectionsAsync()
+    {
+        _requests.ForEach(request => request.Dispose());
+        _sockets.ForEach(socket => socket.Dispose());
+        return server.WaitForUnusedBudgetAsync();
+    }
+
     private async Task<ClientWebSocket> ConnectAsync(string path)
     {
         var socket = new ClientWebSocket();
@@ -229,35 +235,11 @@ public sealed class UnfinishedBodyTests(UnfinishedBodyTests.Server server)
             .AsTask()
             .WaitAsync(s_timeout, Stop);
 
-    private async Task<HttpStatusCode> SyncAsync(string reader, int padding, bool retries)
+    private async Task<HttpStatusCode> SyncAsync(string reader, int padding)
     {
         using var page = server.Api.CreateClient(admin: false);
         using var body = TallyCampaign.Json(new string(' ', padding) + """{"events":[]}""");
         using var answer = await page.PostAsync($"/pointage/?uuid={reader}".ToUri(), body, Stop);
         return answer.StatusCode;
-    }
-
-    /// <summary>A process of its own, because these tests use up its budget.</summary>
-    public sealed class Server : IAsyncLifetime
-    {
-        public ApiProcess Api { get; private set; } = null!;
-
-        public async ValueTask InitializeAsync()
-        {
-            Api = await ApiProcess.StartAsync(Stop);
-            using var staff = Api.CreateClient();
-            using var answer = await staff.PutAsJsonAsync("/api/campaigns/fair".ToUri(), new { name = "Fair" }, Stop);
-            answer.EnsureSuccessStatusCode();
-        }
-
-        public async Task<string> CreateReaderAsync(string? validityEnd = null)
-        {
-            using var staff = Api.CreateClient();
-            var reader = new { name = "Door", enable_tallying = true, validity_end = validityEnd };
-            var answer = await staff.PostAsJsonAsync("/qrcode/fair/save-reader".ToUri(), reader, Stop);
-            return (string)(await TallyCampaign.DataAsync(answer))["uuid"]!;
-        }
-
-        public ValueTask DisposeAsync() => Api.DisposeAsync();
     }
 }

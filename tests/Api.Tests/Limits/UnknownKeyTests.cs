@@ -1,5 +1,3 @@
-using Actors.Api.Tests.Tallying;
-
 namespace Actors.Api.Tests.Limits;
 
 /// <summary>Requests for things that do not exist must not leave a grain activation each.</summary>
@@ -36,23 +34,6 @@ public sealed class UnknownKeyTests(UnknownKeyTests.UnlimitedApi api) : IClassFi
         }
 
         Assert.InRange(await management.GetTotalActivationCount(Stop) - before, int.MinValue, Requests / 2);
-    }
-
-    [Fact]
-    public async Task Keys_TooManyUnknownCampaigns_AreRefusedWhileKnownOnesAreServed()
-    {
-        await using var limited = new TallyApi();
-        limited.Settings["Limits:Misses"] = "3";
-        using var campaign = await limited.NewCampaignAsync();
-        var statuses = new List<int>();
-
-        foreach (var slug in (string[])["a1", "a2", "a3", "a4", "a5", campaign.Slug])
-        {
-            using var answer = await campaign.Page.GetAsync($"/api/campaigns/{slug}/keys".ToUri(), Stop);
-            statuses.Add((int)answer.StatusCode);
-        }
-
-        Assert.Equal((404, 429, 200), (statuses[0], statuses[^2], statuses[^1]));
     }
 
     /// <summary>Stands for an attacker with many addresses, whom the failed-attempt limiter does not stop.</summary>

@@ -36,9 +36,9 @@ public sealed partial class FileRouteTests(PrintApi api)
 
     [Theory]
     [InlineData("x", "1")]
-    [InlineData(PrintApi.Surname, "1")]
+    [InlineData(PrintClient.Surname, "1")]
     [InlineData("Student", "S-2")]
-    [InlineData(null, PrintApi.Number)]
+    [InlineData(null, PrintClient.Number)]
     public async Task Register_NobodysFile_IsRefused(string? surname, string? number)
     {
         using var answer = await api.Anyone.PostAsJsonAsync("/print/file".ToUri(), new { surname, number, filename = "a.pdf" }, Cancel);
@@ -75,7 +75,7 @@ public sealed partial class FileRouteTests(PrintApi api)
     [InlineData("")]
     public async Task Register_ANameWithoutAnEnd_IsUnprocessable(string filename)
     {
-        using var answer = await api.Anyone.PostAsJsonAsync("/print/file".ToUri(), new { surname = PrintApi.Surname, number = PrintApi.Number, filename }, Cancel);
+        using var answer = await api.Anyone.PostAsJsonAsync("/print/file".ToUri(), new { surname = PrintClient.Surname, number = PrintClient.Number, filename }, Cancel);
 
         await PrintApi.IsErrorAsync(answer, HttpStatusCode.UnprocessableEntity, "Unprocessable file instance");
     }
@@ -151,7 +151,7 @@ public sealed partial class FileRouteTests(PrintApi api)
 
         using var stranger = await api.Anyone.DeleteAsync($"/print/file/{pin}".ToUri(), Cancel);
         await PrintApi.IsErrorAsync(stranger, HttpStatusCode.Forbidden);
-        using var owner = await api.Anyone.DeleteAsync($"/print/file/{pin}?surname={PrintApi.Surname}&number={PrintApi.Number}".ToUri(), Cancel);
+        using var owner = await api.Anyone.DeleteAsync($"/print/file/{pin}?surname={PrintClient.Surname}&number={PrintClient.Number}".ToUri(), Cancel);
         Assert.Equal("""{"status":"ok"}""", await owner.Content.ReadAsStringAsync(Cancel));
 
         using var gone = await api.Anyone.GetAsync($"/print/file/{pin}".ToUri(), Cancel);

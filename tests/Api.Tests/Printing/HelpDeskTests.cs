@@ -15,7 +15,7 @@ public sealed class HelpDeskTests(PrintApi api)
         var (member, file, pin) = await NewMemberWithFileAsync("Refunded");
         await SendAsync(Conflict, "POST", $"{member}/grants", new { sheets = 1 });
         await SendAsync(NoContent, "PUT", $"{member}/limit", new { monthlySheets = 3 });
-        await using var terminal = await WindowsTerminal.ConnectAsync(api.Process.BaseAddress, (await api.NewTerminalAsync()).Token, Cancel);
+        await using var terminal = await WindowsTerminal.ConnectAsync(api.BaseAddress, (await api.NewTerminalAsync()).Token, Cancel);
         using var taken = await terminal.AskAsync(pin, Cancel);
         var print = (await FindAsync("desk/files?stage=printed&search=refunded"))["charges"]![0]!["id"];
         var grant = new { sheets = -2, id = Guid.NewGuid() };
@@ -29,7 +29,7 @@ public sealed class HelpDeskTests(PrintApi api)
 
         await SendAsync(OK, "POST", "/print/is_union_member", new { users = new[] { new { username = "Married", union_number = "Refunded-1" } } });
         Assert.Equal(1, (int)(await FindAsync("members/search?search=married"))["left"]!);
-        await using var other = await WindowsTerminal.ConnectAsync(api.Process.BaseAddress, (await api.NewTerminalAsync()).Token, Cancel);
+        await using var other = await WindowsTerminal.ConnectAsync(api.BaseAddress, (await api.NewTerminalAsync()).Token, Cancel);
         using var refused = await other.AskAsync(pin, Cancel);
         await PrintApi.IsErrorAsync(refused, Forbidden, "3 sheets a month are allowed");
         await SendAsync(NoContent, "PUT", $"{member}/limit", new { monthlySheets = (int?)null });
@@ -43,7 +43,7 @@ public sealed class HelpDeskTests(PrintApi api)
         var (member, file, pin) = await NewMemberWithFileAsync("Stuck");
         await SendAsync(NoContent, "PUT", $"{member}/limit", new { monthlySheets = 2 });
         var (id, token) = await api.NewTerminalAsync();
-        await using var kiosk = await KioskPage.OpenAsync(api.Process, token);
+        await using var kiosk = await KioskPage.OpenAsync(api.BaseAddress, token);
         var job = (string)(await kiosk.PrintAsync(pin))["id"]!;
         await kiosk.AcknowledgeAsync(job);
         await kiosk.ProgressAsync(job, "stopped", reason: "paper-out");
@@ -67,10 +67,10 @@ public sealed class HelpDeskTests(PrintApi api)
         var (member, _, pin) = await NewMemberWithFileAsync("Moved");
         await SendAsync(NoContent, "PUT", $"{member}/limit", new { monthlySheets = 4 });
         var (id, token) = await api.NewTerminalAsync();
-        await using var jammed = await KioskPage.OpenAsync(api.Process, token);
+        await using var jammed = await KioskPage.OpenAsync(api.BaseAddress, token);
         var job = (string)(await jammed.PrintAsync(pin))["id"]!;
         await jammed.AcknowledgeAsync(job);
-        await using var other = await WindowsTerminal.ConnectAsync(api.Process.BaseAddress, (await api.NewTerminalAsync()).Token, Cancel);
+        await using var other = await WindowsTerminal.ConnectAsync(api.BaseAddress, (await api.NewTerminalAsync()).Token, Cancel);
         using var taken = await other.AskAsync(pin, Cancel);
         Assert.True((bool)(await SendAsync(OK, "GET", $"terminals/{id}"))["jobs"]![0]!["isOpen"]!);
 
@@ -100,7 +100,7 @@ public sealed class HelpDeskTests(PrintApi api)
     {
         var staff = await SendAsync(Created, "POST", "/api/tokens", new { name = "staff", scopes = new[] { "print.terminal.service" } });
         var mixed = await SendAsync(Created, "POST", "/api/tokens", new { name = "mixed", scopes = new[] { "print.qr_task.get", "tally.read" } });
-        using var client = api.Process.CreateClient(admin: false);
+        using var client = api.Server.CreateClient(admin: false);
         client.DefaultRequestHeaders.Authorization = new("Bearer", (string)staff["token"]!);
 
         await SendAsync(Forbidden, "DELETE", $"terminals/{mixed["id"]}", client: client);

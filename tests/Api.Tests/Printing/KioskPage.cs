@@ -3,22 +3,20 @@ namespace Actors.Api.Tests.Printing;
 /// <summary>A kiosk's page, as the hub knows it.</summary>
 internal sealed class KioskPage : IAsyncDisposable
 {
-    private static readonly TimeSpan Patience = TimeSpan.FromMinutes(4);
-
     private readonly HubClient _hub;
 
     private KioskPage(HubClient hub) => _hub = hub;
 
     private static CancellationToken Cancel => TestContext.Current.CancellationToken;
 
-    public static async Task<KioskPage> OpenAsync(ApiProcess process, string token) =>
-        new(await HubClient.ConnectAsync(new Uri(process.BaseAddress, $"/hubs/terminals?access_token={token}"), Cancel));
+    public static async Task<KioskPage> OpenAsync(Uri server, string token) =>
+        new(await HubClient.ConnectAsync(new Uri(server, $"/hubs/terminals?access_token={token}"), Cancel));
 
     /// <summary>The next message of a kind; others are passed over.</summary>
     public async Task<JsonNode> NextAsync(string kind)
     {
         using var late = CancellationTokenSource.CreateLinkedTokenSource(Cancel);
-        late.CancelAfter(Patience);
+        late.CancelAfter(Eventually.Timeout);
         while (true)
         {
             var heard = await _hub.Events.ReadAsync(late.Token);
@@ -32,7 +30,7 @@ internal sealed class KioskPage : IAsyncDisposable
     /// <summary>Waits until the server ends the connection; why it does.</summary>
     public async Task<string?> ClosedAsync()
     {
-        while (await _hub.Events.WaitToReadAsync(Cancel).AsTask().WaitAsync(Patience, Cancel))
+        while (await _hub.Events.WaitToReadAsync(Cancel).AsTask().WaitAsync(Eventually.Timeout, Cancel))
         {
             _hub.Events.TryRead(out _);
         }

@@ -12,7 +12,7 @@ public sealed class KioskTests(PrintApi api)
     public async Task Job_ByQrToken_IsAcknowledgedReportedAndCountedOnce()
     {
         var (id, token) = await api.NewTerminalAsync();
-        await using var kiosk = await KioskPage.OpenAsync(api.Process, token);
+        await using var kiosk = await KioskPage.OpenAsync(api.BaseAddress, token);
         var pin = await api.NewFileAsync(new { pages = "1,2,1", copies = 2, two_sided = true });
         using var printed = await api.PrintAsync((string)(await kiosk.NextAsync("Token"))["qrToken"]!, pin);
         Assert.Equal(HttpStatusCode.OK, printed.StatusCode);
@@ -34,14 +34,14 @@ public sealed class KioskTests(PrintApi api)
         var sums = await StatisticsAsync("terminal");
         var row = sums["rows"]!.AsArray().Single(part => (string)part!["key"]! == id)!;
         Assert.Equal(("Corridor", 1, 4), ((string)row["label"]!, (int)row["prints"]!, (int)row["sheets"]!));
-        Assert.Contains($"{PrintApi.Surname.ToUpperInvariant()} …00", (await StatisticsAsync("member"))["rows"]!.AsArray().Select(part => (string)part!["label"]!));
+        Assert.Contains($"{PrintClient.Surname.ToUpperInvariant()} …00", (await StatisticsAsync("member"))["rows"]!.AsArray().Select(part => (string)part!["label"]!));
     }
 
     [Fact]
     public async Task Print_ByPinAtTheKiosk_QueuesItThere()
     {
         var (_, token) = await api.NewTerminalAsync();
-        await using var kiosk = await KioskPage.OpenAsync(api.Process, token);
+        await using var kiosk = await KioskPage.OpenAsync(api.BaseAddress, token);
         var pin = await api.NewFileAsync(pages: 3);
 
         var job = await kiosk.PrintAsync(pin.ToLowerInvariant());
@@ -61,18 +61,18 @@ public sealed class KioskTests(PrintApi api)
     [Fact]
     public async Task Connection_Again_GetsWhatWasNotAcknowledgedAndNothingElse()
     {
-        var (_, token) = await api.NewTerminalAsync();
+        var (id, token) = await api.NewTerminalAsync();
         var pin = await api.NewFileAsync();
         string taken, left;
-        await using (var kiosk = await KioskPage.OpenAsync(api.Process, token))
+        await using (var kiosk = await KioskPage.OpenAsync(api.BaseAddress, token))
         {
             taken = (string)(await kiosk.PrintAsync(pin))["id"]!;
             left = (string)(await kiosk.PrintAsync(pin))["id"]!;
             Assert.True(await kiosk.AcknowledgeAsync(taken));
         }
 
-        await api.RestartAsync();
-        await using var again = await KioskPage.OpenAsync(api.Process, token);
+        await api.WaitForDisconnectAsync(id);
+        await using var again = await KioskPage.OpenAsync(api.BaseAddress, token);
         Assert.Equal(left, (string)(await again.NextAsync("Job"))["id"]!);
         // how the first one ended is told by the terminal, or by nobody
         await again.ProgressAsync(taken, "failed", reason: "reloaded");
@@ -84,7 +84,7 @@ public sealed class KioskTests(PrintApi api)
     public async Task Cancel_BeforeTheKioskHasIt_IsToldToItAndAfterwardsRefused()
     {
         var (_, token) = await api.NewTerminalAsync();
-        await using var kiosk = await KioskPage.OpenAsync(api.Process, token);
+        await using var kiosk = await KioskPage.OpenAsync(api.BaseAddress, token);
         var pin = await api.NewFileAsync();
         using var nothing = await api.Anyone.DeleteAsync($"/api/print/files/{pin}/job".ToUri(), Cancel);
         Assert.Equal("job_unknown", (string)(await nothing.ReadJsonAsync())["code"]!);
@@ -106,11 +106,11 @@ public sealed class KioskTests(PrintApi api)
     public async Task Delete_OfAFileThatWaits_TakesItsJobBack()
     {
         var (_, token) = await api.NewTerminalAsync();
-        await using var kiosk = await KioskPage.OpenAsync(api.Process, token);
+        await using var kiosk = await KioskPage.OpenAsync(api.BaseAddress, token);
         var pin = await api.NewFileAsync();
         var job = (string)(await kiosk.PrintAsync(pin))["id"]!;
 
-        using var deleted = await api.Anyone.DeleteAsync($"/print/file/{pin}?surname={PrintApi.Surname}&number={PrintApi.Number}".ToUri(), Cancel);
+        using var deleted = await api.Anyone.DeleteAsync($"/print/file/{pin}?surname={PrintClient.Surname}&number={PrintClient.Number}".ToUri(), Cancel);
 
         Assert.Equal(HttpStatusCode.OK, deleted.StatusCode);
         Assert.Equal(job, (string)(await kiosk.NextAsync("Cancelled"))!);
@@ -124,12 +124,13 @@ public sealed class KioskTests(PrintApi api)
         using var sent = await api.Admin.PostAsJsonAsync($"/api/print/terminals/{id}/commands".ToUri(), new { command = "reboot" }, Cancel);
         Assert.Equal(HttpStatusCode.Accepted, sent.StatusCode);
 
-        await using (var kiosk = await KioskPage.OpenAsync(api.Process, token))
+        await using (var kiosk = await KioskPage.OpenAsync(api.BaseAddress, token))
         {
             Assert.Equal("reboot", (string)(await kiosk.NextAsync("Command"))["command"]!);
         }
 
-        await using var again = await KioskPage.OpenAsync(api.Process, token);
+        await api.WaitForDisconnectAsync(id);
+        await using var again = await KioskPage.OpenAsync(api.BaseAddress, token);
         Assert.True(await again.AcknowledgeAsync((string)(await again.NextAsync("Command"))["id"]!));
         Assert.Equal(0, (int)(await api.SeeAsync(id))["waiting"]!);
     }
@@ -137,13 +138,16 @@ public sealed class KioskTests(PrintApi api)
     [Fact]
     public async Task Connection_WhileAnotherLives_IsRefused()
     {
-        var (_, token) = await api.NewTerminalAsync();
-        await using var kiosk = await KioskPage.OpenAsync(api.Process, token);
+        var (id, token) = await api.NewTerminalAsync();
+        await using var kiosk = await KioskPage.OpenAsync(api.BaseAddress, token);
         await kiosk.NextAsync("Token");
 
-        await using var other = await KioskPage.OpenAsync(api.Process, token);
+        await using var other = await KioskPage.OpenAsync(api.BaseAddress, token);
+        await api.WaitForProbeAnswerAsync(id);
+        await api.EndProbeAsync();
 
         Assert.StartsWith("token_used: ", await other.ClosedAsync(), StringComparison.Ordinal);
+        await api.RotateCodesAsync();
         await kiosk.NextAsync("Token");
     }
 

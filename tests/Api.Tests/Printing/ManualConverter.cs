@@ -1,26 +1,66 @@
 using System.Net.Sockets;
+using System.Threading.Channels;
 
 namespace Actors.Api.Tests.Printing;
 
-/// <summary>Lets a test play the converter, so that it decides when a conversion ends.</summary>
-internal static class ManualConverter
+/// <summary>Stands in for the converter. It lists its formats by itself, and leaves each conversion to the test.</summary>
+internal sealed class ManualConverter : IAsyncDisposable
 {
-    private static CancellationToken Cancel => TestContext.Current.CancellationToken;
+    private readonly TcpListener _listener = new(IPAddress.Loopback, 0);
+    private readonly Channel<TcpClient> _conversions = Channel.CreateUnbounded<TcpClient>();
+    private readonly CancellationTokenSource _stop = new();
+    private readonly Task _listening;
 
-    /// <summary>Answers the request for the list of formats, and returns the connection of the next request.</summary>
-    public static async Task<TcpClient> AcceptConversionAsync(this TcpListener converter)
+    public ManualConverter()
     {
-        while (true)
-        {
-            var connection = await converter.AcceptTcpClientAsync(Cancel);
-            using var reader = new StreamReader(connection.GetStream(), leaveOpen: true);
-            if (await reader.ReadLineAsync(Cancel) is not "list")
-            {
-                return connection;
-            }
+        _listener.Start();
+        _listening = ListenAsync(_stop.Token);
+    }
 
-            await connection.GetStream().WriteAsync("4\njpeg"u8.ToArray(), Cancel);
+    /// <summary>The argument that makes an API use this converter.</summary>
+    public string Setting => $"--Print:Converter={_listener.LocalEndpoint}";
+
+    /// <summary>Returns the connection of the next conversion request.</summary>
+    public Task<TcpClient> AcceptConversionAsync()
+    {
+        var cancellationToken = TestContext.Current.CancellationToken;
+        return _conversions.Reader.ReadAsync(cancellationToken).AsTask().WaitAsync(Eventually.Timeout, cancellationToken);
+    }
+
+    public async ValueTask DisposeAsync()
+    {
+        await _stop.CancelAsync();
+        await _listening.WaitAsync(CancellationToken.None);
+        _listener.Dispose();
+        _stop.Dispose();
+        while (_conversions.Reader.TryRead(out var connection))
+        {
             connection.Dispose();
+        }
+    }
+
+    private async Task ListenAsync(CancellationToken cancellationToken)
+    {
+        try
+        {
+            while (true)
+            {
+                var connection = await _listener.AcceptTcpClientAsync(cancellationToken);
+                using var reader = new StreamReader(connection.GetStream(), leaveOpen: true);
+                if (await reader.ReadLineAsync(cancellationToken) is "list")
+                {
+                    await connection.GetStream().WriteAsync("9\njpeg gray"u8.ToArray(), cancellationToken);
+                    connection.Dispose();
+                }
+                else
+                {
+                    await _conversions.Writer.WriteAsync(connection, cancellationToken);
+                }
+            }
+        }
+        catch (OperationCanceledException) when (cancellationToken.IsCancellationRequested)
+        {
+            // Disposed.
         }
     }
 }

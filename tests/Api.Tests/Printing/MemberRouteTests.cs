@@ -100,7 +100,7 @@ public sealed class MemberRouteTests(PrintApi api)
     public async Task Put_WithoutItsScopes_IsRefused()
     {
         using var made = await api.Admin.PostAsJsonAsync("/api/tokens".ToUri(), new { name = "half", scopes = new[] { "print.user.create", "print.user.update" } }, Cancel);
-        using var half = new HttpClient { BaseAddress = api.Process.BaseAddress };
+        using var half = new HttpClient { BaseAddress = api.BaseAddress };
         half.DefaultRequestHeaders.TryAddWithoutValidation("Authorization", $"token {(string)(await made.ReadJsonAsync())["token"]!}");
 
         using var refused = await half.PostAsJsonAsync("/print/is_union_member".ToUri(), new { users = Array.Empty<object>() }, Cancel);

@@ -1,4 +1,3 @@
-using System.Diagnostics;
 using Actors.Api.Printing;
 
 namespace Actors.Api.Tests.Printing;
@@ -27,24 +26,5 @@ public sealed class PdfCheckerTests : IDisposable
         _clock.Advance(2 * Allowed);
 
         Assert.Equal(new PdfCheck(3), await counting);
-    }
-
-    [Fact]
-    public async Task CountPages_WithoutAnAnswer_SaysNothingOfTheFile()
-    {
-        // nobody ever writes to it, so that opening it waits for good
-        using (var made = Process.Start("mkfifo", _path))
-        {
-            await made.WaitForExitAsync(TestContext.Current.CancellationToken);
-        }
-
-        var counting = _checker.CountPagesAsync(_path, Allowed, _clock, TestContext.Current.CancellationToken);
-        while (!counting.IsCompleted)
-        {
-            _clock.Advance(Allowed);
-            await Task.Delay(TimeSpan.FromMilliseconds(10), TimeProvider.System, TestContext.Current.CancellationToken);
-        }
-
-        await Assert.ThrowsAsync<TimeoutException>(() => counting);
     }
 }

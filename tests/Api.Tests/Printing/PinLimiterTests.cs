@@ -76,53 +76,6 @@ public sealed class PinLimiterTests
     }
 
     [Fact]
-    public async Task Strangers_WhoGuessTooMuch_LockOutNoTerminal()
-    {
-        var server = await ApiProcess.StartAsync(Cancel);
-        await using var _ = server;
-        using var admin = server.CreateClient();
-        using var anyone = server.CreateClient(admin: false);
-        using var made = await admin.PostAsJsonAsync("/api/print/terminals", new { name = "Hall" }, Cancel);
-        var token = (string)(await made.ReadJsonAsync())["token"]!;
-        using var terminal = server.CreateClient(admin: false);
-        terminal.DefaultRequestHeaders.Authorization = new("Bearer", token);
-
-        HttpStatusCode last;
-        var tries = 0;
-        do
-        {
-            using var guess = await anyone.GetAsync($"/print/file/GUESS{tries % 10}", Cancel);
-            last = guess.StatusCode;
-        }
-        while (last == HttpStatusCode.NotFound && ++tries < 100);
-
-        Assert.Equal((HttpStatusCode.TooManyRequests, _options.PinMisses), (last, tries));
-        using var atTerminal = await terminal.GetAsync("/print/file/GUESSX", Cancel);
-        Assert.Equal(HttpStatusCode.NotFound, atTerminal.StatusCode);
-    }
-
-    [Fact]
-    public async Task Files_ThatAreGone_AreNoGuessesOfWhoeverAsksForThem()
-    {
-        var server = await ApiProcess.StartAsync(Cancel);
-        await using var _ = server;
-        using var admin = server.CreateClient();
-        using var anyone = server.CreateClient(admin: false);
-        using var put = await admin.PostAsJsonAsync("/print/is_union_member", new { users = new[] { new { username = "ADA", union_number = "7", student_number = (string?)null } } }, Cancel);
-        put.EnsureSuccessStatusCode();
-        using var registered = await anyone.PostAsJsonAsync("/print/file", new { surname = "ADA", number = "7", filename = "a.pdf", options = new { } }, Cancel);
-        var pin = (string)(await registered.ReadJsonAsync())["pin"]!;
-        using var deleted = await anyone.DeleteAsync($"/print/file/{pin}?surname=ADA&number=7", Cancel);
-        deleted.EnsureSuccessStatusCode();
-
-        for (var i = 0; i < 2 * _options.PinMisses; i++)
-        {
-            using var gone = await anyone.GetAsync($"/print/file/{(i % 2 == 0 ? pin : pin.ToLowerInvariant())}", Cancel);
-            Assert.Equal(HttpStatusCode.NotFound, gone.StatusCode);
-        }
-    }
-
-    [Fact]
     public void RecentPins_OfMoreThanAreKept_AreTheLast()
     {
         var pins = new RecentPins();

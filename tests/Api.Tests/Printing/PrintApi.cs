@@ -1,99 +1,40 @@
 namespace Actors.Api.Tests.Printing;
 
-/// <summary>A server of its own, reached over real HTTP and websockets as print-api's clients do.</summary>
-public sealed class PrintApi : IAsyncLifetime
+/// <summary>The API in this process, for printing tests. QR codes change and probes end only when a test says so.</summary>
+public class PrintApi : PrintClient, IAsyncLifetime
 {
-    public const string Surname = "Иванов";
-    public const string Number = "1015000";
+    // No other timer has these due times, so the clock can fire exactly these timers.
+    private static readonly TimeSpan s_codeLifetime = TimeSpan.FromSeconds(3_607);
+    private static readonly TimeSpan s_probeTime = TimeSpan.FromSeconds(59);
 
-    private static CancellationToken Cancel => TestContext.Current.CancellationToken;
+    private readonly TriggerClock _clock = new();
+    private readonly TerminalCalls _calls = new();
+    private readonly string[] _settings;
 
-    public ApiProcess Process { get; private set; } = null!;
-
-    /// <summary>Somebody without a token.</summary>
-    public HttpClient Anyone { get; private set; } = null!;
-
-    /// <summary>Somebody with the admin's.</summary>
-    public HttpClient Admin { get; private set; } = null!;
-
-    public async ValueTask InitializeAsync()
+    public PrintApi()
+        : this(["--MAX_SIZE=1000000"])
     {
-        Process = await ApiProcess.StartAsync(CancellationToken.None, [.. Settings]);
-        (Anyone, Admin) = (Process.CreateClient(admin: false), Process.CreateClient());
-        var members = new { users = new[] { new { username = Surname, union_number = (string?)Number, student_number = (string?)"s-1" }, new { username = "Student", union_number = (string?)null, student_number = (string?)"s-2" } } };
-        using var put = await Admin.PostAsJsonAsync("/print/is_union_member".ToUri(), members, CancellationToken.None);
-        put.EnsureSuccessStatusCode();
     }
 
-    public async ValueTask DisposeAsync()
+    protected PrintApi(string[] settings) => _settings = settings;
+
+    public ApiServer Server { get; private set; } = null!;
+
+    /// <summary>The folder of unfinished uploads.</summary>
+    public string SpoolPath => Path.Combine(Server.DataPath, "files", ".spool");
+
+    internal ManualConverter Converter { get; } = new();
+
+    /// <summary>Whether the API runs convert.sh instead of using <see cref="Converter"/>.</summary>
+    protected virtual bool UsesRealConverter => false;
+
+    /// <summary>Starts an API for a single test.</summary>
+    public static async Task<PrintApi> StartAsync(params string[] settings)
     {
-        Anyone.Dispose();
-        Admin.Dispose();
-        await Process.DisposeAsync();
+        var api = new PrintApi(settings);
+        await api.InitializeAsync();
+        return api;
     }
-
-    /// <summary>kill -9, and a start on what it had stored.</summary>
-    public async Task RestartAsync()
-    {
-        await Process.KillAsync();
-        await Process.RestartAsync(Cancel, [.. Settings]);
-    }
-
-    /// <summary>The arguments of the server: QR tokens that leave the screen after two seconds and stay good for long, and room for tests that guess.</summary>
-    private static IEnumerable<string> Settings => ["--Print:QR_TOKEN_TTL", "2", "--QR_TOKEN_DELAY", "300", "--Limits:Misses", "100000", "--Print:PinMisses", "100000", "--Print:TotalPinMisses", "1000000", "--Print:TerminalPinMisses", "100000", "--Print:TotalTerminalPinMisses", "1000000", "--MAX_SIZE", "1000000"];
-
-    /// <summary>A pin for a file.</summary>
-    public async Task<string> RegisterAsync(object? options = null, string filename = "file.pdf", string surname = Surname, string number = Number)
-    {
-        using var answer = await Anyone.PostAsJsonAsync("/print/file".ToUri(), new { surname, number, filename, options = options ?? new { } }, Cancel);
-        Assert.Equal(HttpStatusCode.OK, answer.StatusCode);
-        return (string)(await answer.ReadJsonAsync())["pin"]!;
-    }
-
-    /// <summary>Sends a content.</summary>
-    public async Task<HttpResponseMessage> UploadAsync(string pin, byte[] content, string type = "application/pdf")
-    {
-        using var part = new ByteArrayContent(content) { Headers = { ContentType = MediaTypeHeaderValue.Parse(type) } };
-        using var body = new MultipartFormDataContent { { part, "file", "file.pdf" } };
-        return await Anyone.PostAsync($"/print/file/{pin}".ToUri(), body, Cancel);
-    }
-
-    /// <summary>The pin of a file that is uploaded.</summary>
-    public async Task<string> NewFileAsync(object? options = null, int pages = 2)
-    {
-        var pin = await RegisterAsync(options);
-        using var uploaded = await UploadAsync(pin, PdfBuilder.Pages(pages));
-        Assert.Equal(HttpStatusCode.OK, uploaded.StatusCode);
-        return pin;
-    }
-
-    /// <summary>A file as its page sees it, and its content as terminals get it.</summary>
-    public async Task<(JsonNode File, byte[] Content)> FetchAsync(string pin)
-    {
-        var file = (await Anyone.GetFromJsonAsync<JsonNode>($"/api/print/files/{pin}", Cancel))!;
-        Assert.EndsWith(".pdf", (string?)file["storedName"], StringComparison.Ordinal);
-        return (file, await Anyone.GetByteArrayAsync($"/print/static/{file["storedName"]}", Cancel));
-    }
-
-    /// <summary>A terminal's id and token.</summary>
-    public async Task<(string Id, string Token)> NewTerminalAsync()
-    {
-        using var made = await Admin.PostAsJsonAsync("/api/print/terminals".ToUri(), new { name = "Corridor" }, Cancel);
-        Assert.Equal(HttpStatusCode.Created, made.StatusCode);
-        var terminal = await made.ReadJsonAsync();
-        return ((string)terminal["id"]!, (string)terminal["token"]!);
-    }
-
-    /// <summary>A terminal as the staff see it.</summary>
-    public async Task<JsonNode> SeeAsync(string id)
-    {
-        var list = await Admin.GetFromJsonAsync<JsonNode>("/api/print/terminals".ToUri(), Cancel);
-        return list!["terminals"]!.AsArray().Single(terminal => (string)terminal!["id"]! == id)!;
-    }
-
-    /// <summary>Prints at the terminal that shows a QR token.</summary>
-    public Task<HttpResponseMessage> PrintAsync(string qrToken, params string[] pins) =>
-        Anyone.PostAsJsonAsync("/print/qr".ToUri(), new { qr_token = qrToken, files = pins }, Cancel);
 
     /// <summary>The answer is an error as print-api tells them.</summary>
     public static async Task IsErrorAsync(HttpResponseMessage answer, HttpStatusCode status, string? message = null)
@@ -118,10 +59,44 @@ public sealed class PrintApi : IAsyncLifetime
         Assert.NotEqual("", (string)fault["msg"]!);
         Assert.NotEqual("", (string)fault["type"]!);
     }
-}
 
-[CollectionDefinition(Name)]
-public sealed class PrintCollection : ICollectionFixture<PrintApi>
-{
-    public const string Name = "printing";
+    public async ValueTask InitializeAsync()
+    {
+        string[] converter = UsesRealConverter ? [] : [Converter.Setting];
+        Server = await ApiServer.StartAsync(
+            services => services.AddSingleton<TimeProvider>(_clock).AddSingleton<IIncomingGrainCallFilter>(_calls),
+            [
+                $"--Print:QR_TOKEN_TTL={s_codeLifetime.TotalSeconds}", "--QR_TOKEN_DELAY=300", $"--Print:ProbeTime={s_probeTime}",
+                // The tests share one address, so their wrong PINs must not add up to a limit.
+                "--Limits:Misses=100000", "--Print:PinMisses=100000", "--Print:TotalPinMisses=1000000",
+                "--Print:TerminalPinMisses=100000", "--Print:TotalTerminalPinMisses=1000000",
+                .. converter, .. _settings,
+            ]);
+        await ConnectAsync(Server.BaseAddress, ApiFactory.AdminToken);
+    }
+
+    public async ValueTask DisposeAsync()
+    {
+        Disconnect();
+        await Server.DisposeAsync();
+        await Converter.DisposeAsync();
+        GC.SuppressFinalize(this);
+    }
+
+    /// <summary>Ends the lifetime of the QR code of every connected terminal.</summary>
+    public Task RotateCodesAsync() => _clock.FireAsync(s_codeLifetime);
+
+    /// <summary>Ends the time in which a terminal's old connection can answer before a new one replaces it.</summary>
+    public Task EndProbeAsync() => _clock.FireAsync(s_probeTime);
+
+    /// <summary>Waits until the terminal's old connection has answered the probe.</summary>
+    public Task WaitForProbeAnswerAsync(string terminal) => WaitForCallAsync(terminal, nameof(ITerminalGrain.MarkSeenAsync));
+
+    public Task WaitForHelloAsync(string terminal) => WaitForCallAsync(terminal, nameof(ITerminalGrain.HelloAsync));
+
+    /// <summary>Waits until the API has noticed a closed connection, so that the next one needs no probe.</summary>
+    public Task WaitForDisconnectAsync(string terminal) => WaitForCallAsync(terminal, nameof(ITerminalGrain.DisconnectAsync));
+
+    private Task WaitForCallAsync(string terminal, string method) =>
+        _calls.WaitAsync(Server.Services.GetRequiredService<IGrainFactory>().GetTerminalGrain(terminal), method);
 }

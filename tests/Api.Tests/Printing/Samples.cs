@@ -1,38 +1,9 @@
 namespace Actors.Api.Tests.Printing;
 
-/// <summary>The files of tests/samples, and a folder in which programs look at what was made of them.</summary>
-internal sealed class Samples : IDisposable
+/// <summary>The files of tests/samples.</summary>
+internal static class Samples
 {
-    private readonly DirectoryInfo _folder = Directory.CreateTempSubdirectory("actors-samples-");
-
-    public string Folder => _folder.FullName;
-
-    private static CancellationToken Cancel => TestContext.Current.CancellationToken;
-
-    public static string PathOf(string name) => Path.Combine(Repository.Root, "tests/samples", name);
+    public static string PathOf(string name) => Repository.PathOf($"tests/samples/{name}");
 
     public static byte[] Read(string name) => File.ReadAllBytes(PathOf(name));
-
-    public Task<string> RunAsync(string commands) => new Shell(Folder).RunAsync(commands, Cancel);
-
-    public Task WriteAsync(string name, byte[] content) => File.WriteAllBytesAsync(Path.Combine(Folder, name), content, Cancel);
-
-    /// <summary>How far a PDF's first page is from a picture of expected/: the mean over pixels and colours, 0 to 255.</summary>
-    public async Task<double> DistanceAsync(byte[] pdf, string expected)
-    {
-        await WriteAsync("made.pdf", pdf);
-        return double.Parse(
-            await RunAsync($"pdftoppm -r 16 -singlefile made.pdf made; vips subtract made.ppm '{PathOf($"expected/{expected}.png")}' a.v; vips abs a.v b.v; vips avg b.v"),
-            CultureInfo.InvariantCulture);
-    }
-
-    /// <summary>Whether a PDF's first page has any colour.</summary>
-    public async Task<bool> HasColourAsync(byte[] pdf)
-    {
-        await WriteAsync("made.pdf", pdf);
-        await RunAsync("pdftoppm -r 16 -singlefile made.pdf made; vips rawsave made.ppm made.rgb");
-        return (await File.ReadAllBytesAsync(Path.Combine(Folder, "made.rgb"), Cancel)).Chunk(3).Any(pixel => pixel.Max() - pixel.Min() > 16);
-    }
-
-    public void Dispose() => _folder.Delete(recursive: true);
 }

@@ -4,8 +4,6 @@ namespace Actors.Api.Tests.Printing;
 [Collection(PrintCollection.Name)]
 public sealed class TerminalTests(PrintApi api)
 {
-    private static readonly TimeSpan Pause = TimeSpan.FromMilliseconds(50);
-
     private static CancellationToken Cancel => TestContext.Current.CancellationToken;
 
     [Theory]
@@ -34,8 +32,7 @@ public sealed class TerminalTests(PrintApi api)
             await PrintApi.IsErrorAsync(again, HttpStatusCode.BadRequest, "Terminal not found by QR");
         }
 
-        await using var later = await ConnectAsync(token);
-        await ReadsNothingButTokensAsync(later, 2);
+        await ReconnectsToNothingAsync(id, token);
         var seen = await api.SeeAsync(id);
         Assert.Equal((2, 7), ((int)seen["jobs"]![0]!["files"]!, (int)seen["jobs"]![0]!["sheets"]!));
         Assert.Equal("taken", (string)seen["jobs"]![0]!["state"]!);
@@ -56,7 +53,8 @@ public sealed class TerminalTests(PrintApi api)
             await ReadCodesUntilAsync("manual_update");
         }
 
-        // codes also change by time, so frames are not counted: a second frame would repeat a code
+        // One code at the start, and one for each job and each command.
+        Assert.Equal(21, codes.Count);
         Assert.Distinct(codes);
 
         async Task ReadCodesUntilAsync(string member)
@@ -74,7 +72,7 @@ public sealed class TerminalTests(PrintApi api)
     [Fact]
     public async Task Job_NotFetchedBeforeTheConnectionBroke_ComesAgainAndWhatWasFetchedDoesNot()
     {
-        var (_, token) = await api.NewTerminalAsync();
+        var (id, token) = await api.NewTerminalAsync();
         var (first, second) = (await api.NewFileAsync(), await api.NewFileAsync(pages: 4));
         await using (var terminal = await ConnectAsync(token))
         {
@@ -85,6 +83,7 @@ public sealed class TerminalTests(PrintApi api)
             terminal.Abort();
         }
 
+        await api.WaitForDisconnectAsync(id);
         await using var later = await ConnectAsync(token);
         var rest = await later.ReadUntilAsync("files", Cancel);
         Assert.Single(rest["files"]!.AsArray());
@@ -94,7 +93,7 @@ public sealed class TerminalTests(PrintApi api)
     [Fact]
     public async Task Job_OfWhichOnlyTheHeadersWereAsked_ComesAgain()
     {
-        var (_, token) = await api.NewTerminalAsync();
+        var (id, token) = await api.NewTerminalAsync();
         var pin = await api.NewFileAsync();
         await using (var terminal = await ConnectAsync(token))
         {
@@ -106,26 +105,10 @@ public sealed class TerminalTests(PrintApi api)
             terminal.Abort();
         }
 
+        await api.WaitForDisconnectAsync(id);
         await using var later = await ConnectAsync(token);
         var job = await later.ReadUntilAsync("files", Cancel);
         Assert.Equal([PdfBuilder.Pages(2)], await later.FetchAsync(job, Cancel));
-    }
-
-    [Fact]
-    public async Task Job_AServerIsKilledOver_ComesAgain()
-    {
-        var (_, token) = await api.NewTerminalAsync();
-        var pin = await api.NewFileAsync();
-        await using (var terminal = await ConnectAsync(token))
-        {
-            using var printed = await api.PrintAsync(await ShownAsync(terminal), pin);
-            Assert.Equal(HttpStatusCode.OK, printed.StatusCode);
-        }
-
-        await api.RestartAsync();
-
-        await using var later = await ConnectAsync(token);
-        Assert.Single((await later.ReadUntilAsync("files", Cancel))["files"]!.AsArray());
     }
 
     [Fact]
@@ -135,7 +118,7 @@ public sealed class TerminalTests(PrintApi api)
         var pin = await api.NewFileAsync();
         await using var terminal = await ConnectAsync(token);
         var before = await ShownAsync(terminal);
-        var current = await ShownAsync(terminal);
+        var current = await NextCodeAsync(terminal);
 
         using var good = await api.PrintAsync(current, pin);
         Assert.Equal(HttpStatusCode.OK, good.StatusCode);
@@ -143,7 +126,7 @@ public sealed class TerminalTests(PrintApi api)
 
         // the job changed the code at once; both are good now
         var next = (string)(await terminal.ReadUntilAsync("files", Cancel))["qr_token"]!;
-        var after = await ShownAsync(terminal);
+        var after = await NextCodeAsync(terminal);
         using var one = await api.PrintAsync(next, pin);
         using var other = await api.PrintAsync(after, pin);
         Assert.Equal([HttpStatusCode.OK, HttpStatusCode.OK], new[] { one.StatusCode, other.StatusCode });
@@ -158,7 +141,7 @@ public sealed class TerminalTests(PrintApi api)
         var pin = await api.NewFileAsync();
         await using var terminal = await ConnectAsync(token);
         var shown = await ShownAsync(terminal);
-        Assert.Equal($"{api.Process.BaseAddress}print#qr=", shown[..^6]);
+        Assert.Equal($"{api.BaseAddress}print#qr=", shown[..^6]);
         foreach (var prefix in (string[])["", "https://print.example/print#qr="])
         {
             using var printed = await api.PrintAsync(prefix + shown[^6..], pin);
@@ -213,18 +196,20 @@ public sealed class TerminalTests(PrintApi api)
     [Fact]
     public async Task Connect_WhileAnotherLives_IsRefusedAndTheOtherStays()
     {
-        var (_, token) = await api.NewTerminalAsync();
+        var (id, token) = await api.NewTerminalAsync();
         await using var first = await ConnectAsync(token);
         await ShownAsync(first);
-        var reading = first.ReadUntilAsync("files", Cancel);
+        var reading = first.ReadUntilAsync("reboot", Cancel);
 
         await using var second = await ConnectAsync(token);
+        await api.WaitForProbeAnswerAsync(id);
+        await api.EndProbeAsync();
+
         Assert.Equal("""{"error":"Token already used"}""", (await second.ReadAsync(Cancel))!.ToJsonString());
         Assert.Null(await second.ReadAsync(Cancel));
 
-        var (id, _) = (await FindAsync(token), 0);
         using var rebooted = await api.Admin.PostAsJsonAsync($"/api/print/terminals/{id}/commands".ToUri(), new { command = "reboot" }, Cancel);
-        Assert.False(reading.IsFaulted);
+        Assert.True((bool)(await reading)["reboot"]!);
         Assert.True((bool)(await api.SeeAsync(id))["connected"]!);
     }
 
@@ -238,6 +223,7 @@ public sealed class TerminalTests(PrintApi api)
 
         // nobody reads the first connection any more: its pings are not answered
         await using var next = await ConnectAsync(token);
+        await api.EndProbeAsync();
 
         var job = await next.ReadUntilAsync("files", Cancel);
         Assert.Single(await next.FetchAsync(job, Cancel));
@@ -246,7 +232,7 @@ public sealed class TerminalTests(PrintApi api)
     [Fact]
     public async Task Commands_ComeInOrderOnceEachAndWaitForTheTerminal()
     {
-        var (_, token) = await api.NewTerminalAsync();
+        var (id, token) = await api.NewTerminalAsync();
         await CommandAsync("update", token);
         await CommandAsync("reboot", token);
         await using (var terminal = await ConnectAsync(token))
@@ -254,11 +240,10 @@ public sealed class TerminalTests(PrintApi api)
             Assert.True((bool)(await terminal.ReadUntilAsync("manual_update", Cancel))["manual_update"]!);
             var reboot = await terminal.ReadUntilAsync("reboot", Cancel);
             Assert.NotNull(reboot["qr_token"]);
-            await ReadsNothingButTokensAsync(terminal, 1);
+            await NextCodeAsync(terminal);
         }
 
-        await using var later = await ConnectAsync(token);
-        await ReadsNothingButTokensAsync(later, 2);
+        await ReconnectsToNothingAsync(id, token);
         using var unknown = await api.Admin.PostAsJsonAsync("/admin/reboot".ToUri(), new { terminal_token = "act_nobody" }, Cancel);
         await PrintApi.IsErrorAsync(unknown, HttpStatusCode.BadRequest, "Terminal not found by token");
         using var stranger = await api.Anyone.PostAsJsonAsync("/print/admin/update".ToUri(), new { terminal_token = token }, Cancel);
@@ -274,41 +259,27 @@ public sealed class TerminalTests(PrintApi api)
         await using (var terminal = await ConnectAsync(token))
         {
             await terminal.SendAsync("""{"hello":{"ack":true,"progress":true}}""", Cancel);
-            var job = await PrintAsync(terminal, await ShownAsync(terminal), first);
+            await api.WaitForHelloAsync(id);
+            using var one = await api.PrintAsync(await ShownAsync(terminal), first);
+            var job = await terminal.ReadUntilAsync("files", Cancel);
             taken = (string)job["id"]!;
             using var two = await api.PrintAsync((string)job["qr_token"]!, second);
             other = ContentOf(await terminal.ReadUntilAsync("id", Cancel));
             await terminal.SendAsync($$"""{"ack":"{{taken}}"}""", Cancel);
             await terminal.SendAsync($$"""{"id":"{{taken}}","state":"stopped","sheet":1,"of":2,"reason":"paper-out"}""", Cancel);
-            await UntilAsync(async () => (string?)(await JobAsync(id, taken))?["reason"] == "paper-out");
+            await Eventually.TrueAsync(async () => (string?)(await JobAsync(id, taken))?["reason"] == "paper-out");
             terminal.Abort();
         }
 
-        await UntilAsync(async () => (string?)(await JobAsync(id, taken))?["state"] == "unknown");
+        await api.WaitForDisconnectAsync(id);
+        Assert.Equal("unknown", (string?)(await JobAsync(id, taken))?["state"]);
         await using var later = await ConnectAsync(token);
         await later.SendAsync("""{"hello":{"ack":true}}""", Cancel);
         Assert.Equal(other, ContentOf(await later.ReadUntilAsync("files", Cancel)));
 
         // it had printed the first one meanwhile, and says so
         await later.SendAsync($$"""{"id":"{{taken}}","state":"done"}""", Cancel);
-        await UntilAsync(async () => (string?)(await JobAsync(id, taken))?["state"] == "done");
-    }
-
-    /// <summary>Prints until the terminal's hello has been heard: what is sent before has no id, and is taken by fetching it.</summary>
-    private async Task<JsonNode> PrintAsync(WindowsTerminal terminal, string qrToken, string file)
-    {
-        while (true)
-        {
-            using var printed = await api.PrintAsync(qrToken, file);
-            var job = await terminal.ReadUntilAsync("files", Cancel);
-            if (job["id"] is not null)
-            {
-                return job;
-            }
-
-            await terminal.FetchAsync(job, Cancel);
-            qrToken = (string)job["qr_token"]!;
-        }
+        await Eventually.TrueAsync(async () => (string?)(await JobAsync(id, taken))?["state"] == "done");
     }
 
     [Fact]
@@ -324,15 +295,14 @@ public sealed class TerminalTests(PrintApi api)
             using var late = await api.PrintAsync((string)plain["qr_token"]!, await api.NewFileAsync());
             var lateId = (string)(await api.SeeAsync(id))["jobs"]![0]!["id"]!;
             await terminal.SendAsync($$"""{"ack":"{{lateId}}"}""", Cancel);
-            await UntilAsync(async () => (string?)(await JobAsync(id, lateId))?["state"] == "taken");
+            await Eventually.TrueAsync(async () => (string?)(await JobAsync(id, lateId))?["state"] == "taken");
 
             await terminal.FetchAsync(plain, Cancel);
 
-            await UntilAsync(async () => (string?)(await JobAsync(id, earlyId))?["state"] == "taken");
+            await Eventually.TrueAsync(async () => (string?)(await JobAsync(id, earlyId))?["state"] == "taken");
         }
 
-        await using var later = await ConnectAsync(token);
-        await ReadsNothingButTokensAsync(later, 2);
+        await ReconnectsToNothingAsync(id, token);
     }
 
     [Theory]
@@ -343,13 +313,16 @@ public sealed class TerminalTests(PrintApi api)
     [InlineData("""{"hello":true}""")]
     public async Task Terminal_ThatSaysWhatNobodyKnows_StaysConnected(string text)
     {
-        var (_, token) = await api.NewTerminalAsync();
+        var (id, token) = await api.NewTerminalAsync();
         await using var terminal = await ConnectAsync(token);
         await ShownAsync(terminal);
 
         await terminal.SendAsync(text, Cancel);
 
-        await ShownAsync(terminal);
+        // Messages are handled in order, so the API has read past the text once it has handled the hello.
+        await terminal.SendAsync("""{"hello":{"ack":true}}""", Cancel);
+        await api.WaitForHelloAsync(id);
+        await NextCodeAsync(terminal);
     }
 
     [Fact]
@@ -361,7 +334,7 @@ public sealed class TerminalTests(PrintApi api)
 
         await terminal.SendAsync(new string('x', 100_000), Cancel);
 
-        await UntilAsync(async () =>
+        await Eventually.TrueAsync(async () =>
         {
             try
             {
@@ -377,7 +350,7 @@ public sealed class TerminalTests(PrintApi api)
     [Fact]
     public async Task Pin_TypedAtTheTerminal_CountsOnceForAMinuteAndABotsLookDoesNot()
     {
-        var (_, token) = await api.NewTerminalAsync();
+        var (id, token) = await api.NewTerminalAsync();
         var pin = await api.NewFileAsync();
         await using var terminal = await ConnectAsync(token);
         using var bot = await api.Anyone.GetAsync($"/print/file/{pin}".ToUri(), Cancel);
@@ -388,6 +361,9 @@ public sealed class TerminalTests(PrintApi api)
         var expected = (await bot.Content.ReadAsStringAsync(Cancel)).Replace("\"pages\":\"\"", "\"pages\":\"1-2\"", StringComparison.Ordinal);
         Assert.Equal(expected, await typed.Content.ReadAsStringAsync(Cancel));
         Assert.Equal(expected, await retried.Content.ReadAsStringAsync(Cancel));
+        var statistics = (await api.Admin.GetFromJsonAsync<JsonNode>("/api/print/statistics?by=terminal", Cancel))!;
+        var row = Assert.Single(statistics["rows"]!.AsArray(), part => (string?)part!["key"] == id)!;
+        Assert.Equal((1, 2), ((int)row["prints"]!, (int)row["sheets"]!));
     }
 
     [Fact]
@@ -400,37 +376,37 @@ public sealed class TerminalTests(PrintApi api)
 
     private static async Task<string> ShownAsync(WindowsTerminal terminal) => (string)(await terminal.ReadUntilAsync("qr_token", Cancel))["qr_token"]!;
 
+    private static async Task<string> ReadCodeOnlyAsync(WindowsTerminal terminal)
+    {
+        var frame = (await terminal.ReadAsync(Cancel))!.AsObject();
+        Assert.Equal(["qr_token"], frame.Select(member => member.Key));
+        return (string)frame["qr_token"]!;
+    }
+
     private static string ContentOf(JsonNode job) => (string)job["files"]![0]!["filename"]!;
 
-    private static async Task ReadsNothingButTokensAsync(WindowsTerminal terminal, int messages)
+    /// <summary>Makes the code change, and checks that no job or command arrives before the new code.</summary>
+    private async Task<string> NextCodeAsync(WindowsTerminal terminal)
     {
-        for (var i = 0; i < messages; i++)
-        {
-            Assert.Equal(["qr_token"], (await terminal.ReadAsync(Cancel))!.AsObject().Select(member => member.Key));
-        }
+        await api.RotateCodesAsync();
+        return await ReadCodeOnlyAsync(terminal);
     }
 
-    private static async Task UntilAsync(Func<Task<bool>> holds)
+    /// <summary>Checks that a terminal whose connection was closed receives only codes on its next connection.</summary>
+    private async Task ReconnectsToNothingAsync(string id, string token)
     {
-        while (!await holds())
-        {
-            await Task.Delay(Pause, TimeProvider.System, Cancel);
-        }
+        await api.WaitForDisconnectAsync(id);
+        await using var terminal = await ConnectAsync(token);
+        await ReadCodeOnlyAsync(terminal);
+        await NextCodeAsync(terminal);
     }
 
-    private Task<WindowsTerminal> ConnectAsync(string? token) => WindowsTerminal.ConnectAsync(api.Process.BaseAddress, token, Cancel);
+    private Task<WindowsTerminal> ConnectAsync(string? token) => WindowsTerminal.ConnectAsync(api.BaseAddress, token, Cancel);
 
     private async Task CommandAsync(string command, string token)
     {
         using var answer = await api.Admin.PostAsJsonAsync($"/admin/{command}".ToUri(), new { terminal_token = token }, Cancel);
         Assert.Equal("""{"status":"ok"}""", await answer.Content.ReadAsStringAsync(Cancel));
-    }
-
-    private async Task<string> FindAsync(string token)
-    {
-        using var client = new HttpClient { BaseAddress = api.Process.BaseAddress };
-        client.DefaultRequestHeaders.TryAddWithoutValidation("Authorization", token);
-        return (string)(await client.GetFromJsonAsync<JsonNode>("/auth/me".ToUri(), Cancel))!["id"]!;
     }
 
     private async Task<JsonNode?> JobAsync(string terminal, string job) =>

@@ -6,21 +6,24 @@ namespace Actors.Api.Tests.Printing;
 [Collection(PrintCollection.Name)]
 public sealed class UploadTests(PrintApi api)
 {
+    /// <summary>Built on demand: test discovery would otherwise compress 800 MiB for the bomb in every run.</summary>
+    private static readonly Dictionary<string, Func<byte[]>> s_hostile = new(StringComparer.Ordinal)
+    {
+        ["empty"] = () => [],
+        ["no PDF"] = () => Encoding.UTF8.GetBytes("Hello, printer!"),
+        ["needs a password"] = () => PdfBuilder.Encrypted(),
+        ["read as text"] = PdfBuilder.ReadAsText,
+        ["only its empty page is readable"] = PdfBuilder.EmptyAndDamaged,
+        ["declares no pages"] = () => PdfBuilder.Branches(1, 1, declared: 0),
+        ["declares more pages than objects"] = () => PdfBuilder.Branches(60, 1),
+        ["a loop"] = PdfBuilder.Loop,
+        ["deep"] = () => PdfBuilder.Deep(200_000),
+        ["a bomb"] = () => PdfBuilder.Bomb(800L << 20),
+    };
+
     private static CancellationToken Cancel => TestContext.Current.CancellationToken;
 
-    public static TheoryData<string, byte[]> Hostile => new()
-    {
-        { "empty", [] },
-        { "no PDF", Encoding.UTF8.GetBytes("Hello, printer!") },
-        { "needs a password", PdfBuilder.Encrypted() },
-        { "read as text", PdfBuilder.ReadAsText() },
-        { "only its empty page is readable", PdfBuilder.EmptyAndDamaged() },
-        { "declares no pages", PdfBuilder.Branches(1, 1, declared: 0) },
-        { "declares more pages than objects", PdfBuilder.Branches(60, 1) },
-        { "a loop", PdfBuilder.Loop() },
-        { "deep", PdfBuilder.Deep(200_000) },
-        { "a bomb", PdfBuilder.Bomb(800L << 20) },
-    };
+    public static TheoryData<string> Hostile => new(s_hostile.Keys);
 
     public static TheoryData<string, byte[], int> Printable => new()
     {
@@ -64,8 +67,9 @@ public sealed class UploadTests(PrintApi api)
 
     [Theory]
     [MemberData(nameof(Hostile))]
-    public async Task Upload_WhatIsNoGoodPdf_IsRefusedAndThePinStaysGood(string what, byte[] content)
+    public async Task Upload_WhatIsNoGoodPdf_IsRefusedAndThePinStaysGood(string what)
     {
+        var content = s_hostile[what]();
         Assert.True(content.Length < 1_000_000, what);
         var pin = await api.RegisterAsync();
 
@@ -92,6 +96,14 @@ public sealed class UploadTests(PrintApi api)
         await PrintApi.IsErrorAsync(type, HttpStatusCode.UnsupportedMediaType, "Only application/pdf files allowed, but image/png was recieved");
         using var taken = await api.UploadAsync(pin, PdfBuilder.Pages(1), "Application/PDF; name=x");
         Assert.Equal(HttpStatusCode.OK, taken.StatusCode);
+    }
+
+    [Fact]
+    public async Task ContractsUpload_OfAPhoto_IsRefusedAsBefore()
+    {
+        using var answer = await api.UploadAsync(await api.RegisterAsync(), Samples.Read("photo.jpg"));
+
+        await PrintApi.IsErrorAsync(answer, HttpStatusCode.UnsupportedMediaType, "File is corrupted");
     }
 
     [Fact]
@@ -152,25 +164,16 @@ public sealed class UploadTests(PrintApi api)
         var pin = await api.RegisterAsync();
         using (var socket = new TcpClient())
         {
-            await socket.ConnectAsync(api.Process.BaseAddress.Host, api.Process.BaseAddress.Port, Cancel);
-            var head = $"POST /print/file/{pin} HTTP/1.1\r\nHost: x\r\nContent-Type: multipart/form-data; boundary=x\r\nContent-Length: 100000\r\n\r\n"
+            await socket.ConnectAsync(api.BaseAddress.Host, api.BaseAddress.Port, Cancel);
+            var head = $"POST /print/file/{pin} HTTP/1.1\r\nHost: x\r\nContent-Type: multipart/form-data; boundary=x\r\nContent-Length: 900000\r\n\r\n"
                 + "--x\r\nContent-Disposition: form-data; name=\"file\"; filename=\"a.pdf\"\r\nContent-Type: application/pdf\r\n\r\n%PDF-1.4";
             await socket.GetStream().WriteAsync(Encoding.Latin1.GetBytes(head), Cancel);
+            await socket.GetStream().WriteAsync(new byte[200_000], Cancel);
+            await Eventually.TrueAsync(() => Directory.GetFiles(api.SpoolPath).Length == 1);
         }
 
+        await Eventually.TrueAsync(() => Directory.GetFiles(api.SpoolPath).Length == 0);
         using var taken = await api.UploadAsync(pin, PdfBuilder.Pages(1));
         Assert.Equal(HttpStatusCode.OK, taken.StatusCode);
-    }
-
-    [Fact]
-    public async Task Upload_KilledRightAfter_IsThere()
-    {
-        var pin = await api.NewFileAsync();
-
-        await api.RestartAsync();
-
-        using var answer = await api.Anyone.GetAsync($"/print/file/{pin}".ToUri(), Cancel);
-        var name = (string)(await answer.ReadJsonAsync())["filename"]!;
-        Assert.Equal(PdfBuilder.Pages(2), await api.Anyone.GetByteArrayAsync($"/print/static/{name}".ToUri(), Cancel));
     }
 }

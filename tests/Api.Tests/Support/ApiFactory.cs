@@ -1,6 +1,7 @@
 using Actors.Api.Auth;
 using Microsoft.AspNetCore.Hosting;
 using Microsoft.AspNetCore.Mvc.Testing;
+using Microsoft.AspNetCore.TestHost;
 using Microsoft.Extensions.Hosting;
 
 namespace Actors.Api.Tests.Support;
@@ -24,6 +25,9 @@ public class ApiFactory : WebApplicationFactory<NewToken>
 
     /// <summary>Settings beside those that every test needs.</summary>
     public IDictionary<string, string> Settings { get; } = new Dictionary<string, string>(StringComparer.OrdinalIgnoreCase);
+
+    /// <summary>Replaces services of the API.</summary>
+    public Action<IServiceCollection> ConfigureServices { get; init; } = _ => { };
 
     /// <summary>Starts the API now instead of at its first use. The base class blocks until then, so this takes a thread of its own.</summary>
     public Task StartAsync() =>
@@ -50,6 +54,7 @@ public class ApiFactory : WebApplicationFactory<NewToken>
         // the test server knows no body limits, and says so at each request
         builder.UseSetting("Logging:LogLevel:Microsoft.AspNetCore.Routing", "Error");
         builder.ConfigureServices(services => services.AddSingleton<DisposalSignal>());
+        builder.ConfigureTestServices(ConfigureServices);
         foreach (var (name, value) in Settings)
         {
             builder.UseSetting(name, value);

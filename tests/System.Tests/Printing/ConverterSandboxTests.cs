@@ -1,4 +1,4 @@
-namespace Actors.Api.Tests.Printing;
+namespace Actors.SystemTests.Printing;
 
 /// <summary>What a document can do after it has taken over a conversion, in both modes of convert.sh.</summary>
 public sealed class ConverterSandboxTests : IDisposable
@@ -14,7 +14,7 @@ public sealed class ConverterSandboxTests : IDisposable
     private const string Ask =
         "echo 'pdf 0 fit color' | socat -t 60 - UNIX-CONNECT:socket,shut-none,retry=300,interval=0.1";
 
-    private readonly Samples _folder = new();
+    private readonly ScratchFolder _folder = new(Prerequisite.Converter);
 
     public void Dispose() => _folder.Dispose();
 
@@ -54,7 +54,7 @@ public sealed class ConverterSandboxTests : IDisposable
     /// <summary>A command prefix that switches to a user without any other process.</summary>
     private static string AsNewUser()
     {
-        Assert.SkipUnless(Environment.IsPrivilegedProcess, "Switching to another user needs root.");
+        Prerequisites.Require(Prerequisite.Root);
         var id = Random.Shared.Next(40_000, 60_000);
         return $"setpriv --reuid {id} --regid {id} --clear-groups";
     }

@@ -1,9 +1,8 @@
-using System.Net.Sockets;
 using System.Security.Cryptography;
-using Actors.Api.Printing;
+using Actors.Api.Tests.Printing;
 using MailKit.Search;
 
-namespace Actors.Api.Tests.Printing;
+namespace Actors.SystemTests.Printing;
 
 /// <summary>Printing by mail, with Dovecot as the mailbox and a real SMTP server for the answers.</summary>
 public sealed class MailboxTests : IAsyncDisposable
@@ -22,6 +21,7 @@ public sealed class MailboxTests : IAsyncDisposable
     [Fact]
     public async Task Member_WithAConfirmedAddress_IsAnsweredWithPins_AndOtherSendersAreNot()
     {
+        Prerequisites.Require(Prerequisite.Converter);
         await _server.StartAsync();
         var page = await _server.CreatePrinterAsync();
         await _server.DeliverAsync(Passed + Ann, "not confirmed yet", Essay);
@@ -52,9 +52,8 @@ public sealed class MailboxTests : IAsyncDisposable
     public async Task Message_WithSlowAttachments_DoesNotHoldUpOtherMembers()
     {
         var cancellationToken = TestContext.Current.CancellationToken;
-        using var converter = new TcpListener(IPAddress.Loopback, 0);
-        converter.Start();
-        await _server.StartAsync($"--Print:Converter={converter.LocalEndpoint}");
+        await using var converter = new ManualConverter();
+        await _server.StartAsync(converter.Setting);
         var bob = new { surname = "Bob", unionNumber = "8" };
         using var added = await _server.Client.PostAsJsonAsync("/api/print/members", bob, cancellationToken);
         await _server.BindAsync(await _server.CreatePrinterAsync(), "ann@example.org");
@@ -67,41 +66,9 @@ public sealed class MailboxTests : IAsyncDisposable
             await _server.DeliverAsync(Passed + "From: bob@example.org\r\n", "quick", Essay);
 
             // The first conversion outlasts Mailbox:Interval. The second one is never answered.
-            await Task.Delay(TimeSpan.FromSeconds(1.5), TimeProvider.System, cancellationToken);
+            _server.AddElapsedTime(1.5 * PrintMailboxServer.Interval);
             await first.GetStream().WriteAsync("0\n"u8.ToArray(), cancellationToken);
             Assert.Equal("""["bob@example.org"]""", (await _server.NextMailAsync())["to"]!.ToJsonString());
-        }
-    }
-
-    [Fact]
-    public async Task Code_RequestedByAStranger_ChangesNothingAndCannotBeGuessedOrUsedForSpam()
-    {
-        await _server.StartAsync();
-        var own = await _server.CreatePrinterAsync();
-        var strangers = await _server.CreatePrinterAsync();
-        await _server.BindAsync(own, "ann@example.org");
-
-        var code = await _server.ReceiveCodeAsync(strangers, "ann@example.org");
-        foreach (var guess in Enumerable.Repeat("0", MailCodeStore.MaxAttempts).Append(code))
-        {
-            using var refused = await _server.ConfirmAsync(strangers, guess);
-            await refused.ShouldBeProblemAsync(HttpStatusCode.BadRequest, "mail_code_invalid");
-        }
-
-        for (var sent = 2; sent < MailCodeStore.MaxPerRecipient; sent++)
-        {
-            await _server.ReceiveCodeAsync(strangers, $"ANN+{sent}@example.org");
-        }
-
-        using var excess = await _server.RequestCodeAsync(strangers, "ann@example.org");
-        await excess.ShouldBeProblemAsync(HttpStatusCode.TooManyRequests, "mail_codes_too_many");
-        Assert.Equal("ann@example.org", await _server.BoundAddressAsync(own));
-        Assert.Null(await _server.BoundAddressAsync(strangers));
-        string[] invalid = ["ann", "a@b.org, c@d.org", "a@b.org\r\nBcc: c@d.org", "é@b.org", "a@\0"];
-        foreach (var address in invalid)
-        {
-            using var refused = await _server.RequestCodeAsync(strangers, address);
-            await refused.ShouldBeProblemAsync(HttpStatusCode.BadRequest, "mail_address_invalid");
         }
     }
 
@@ -118,14 +85,6 @@ public sealed class MailboxTests : IAsyncDisposable
 
         Assert.Matches("^PIN .*: essay.pdf", (string?)(await _server.NextMailAsync())["text"]);
     }
-
-    [Theory]
-    [InlineData("Ann@Université.example")]
-    [InlineData("ann@UNIVERSITÉ.example")]
-    [InlineData("ann@xn--universit-j4a.example")]
-    [InlineData(" ann@XN--UNIVERSIT-J4A.example ")]
-    public void Normalize_AnAccentedDomainInAnyForm_IsOneAddress(string address) =>
-        Assert.Equal("ann@université.example", PrinterMailService.Normalize(address));
 
     [Fact]
     public async Task Reply_WithAStrangersCodeInTheSubject_DoesNotMoveTheAddress()

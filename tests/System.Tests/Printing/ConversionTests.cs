@@ -1,18 +1,19 @@
 using System.IO.Compression;
 using System.IO.Hashing;
 using System.Net.Sockets;
+using Actors.Api.Tests.Printing;
 
-namespace Actors.Api.Tests.Printing;
+namespace Actors.SystemTests.Printing;
 
 /// <summary>Photos and office files, by the real programs in their box.</summary>
-public sealed class ConversionTests(PrintApi api) : IClassFixture<PrintApi>, IDisposable
+public sealed class ConversionTests(ConvertingApi api) : IClassFixture<ConvertingApi>, IDisposable
 {
     private const double Alike = 3;
-    private readonly Samples _samples = new();
+    private readonly ScratchFolder _scratch = new(Prerequisite.Converter, Prerequisite.Poppler);
 
     private static CancellationToken Cancel => TestContext.Current.CancellationToken;
 
-    public void Dispose() => _samples.Dispose();
+    public void Dispose() => _scratch.Dispose();
 
     [Theory]
     [InlineData("photo.jpg")]
@@ -29,11 +30,16 @@ public sealed class ConversionTests(PrintApi api) : IClassFixture<PrintApi>, IDi
     [InlineData("slides.odp")]
     public async Task Sample_OfEachKind_IsUprightOnA4_AndLooksAsExpected(string name)
     {
+        if (!name.StartsWith("photo", StringComparison.Ordinal))
+        {
+            Prerequisites.Require(Prerequisite.LibreOffice);
+        }
+
         var pdf = await ConvertAsync(name, Samples.Read(name));
 
-        Assert.InRange(await _samples.DistanceAsync(pdf, name), 0, Alike);
-        Assert.True(await _samples.DistanceAsync(pdf, name.StartsWith("letter", StringComparison.Ordinal) ? "table.ods" : "letter.odt") > Alike);
-        Assert.Contains("(A4)", await _samples.RunAsync("pdfinfo made.pdf"), StringComparison.Ordinal);
+        Assert.InRange(await _scratch.DistanceAsync(pdf, name), 0, Alike);
+        Assert.True(await _scratch.DistanceAsync(pdf, name.StartsWith("letter", StringComparison.Ordinal) ? "table.ods" : "letter.odt") > Alike);
+        Assert.Contains("(A4)", await _scratch.RunAsync("pdfinfo made.pdf"), StringComparison.Ordinal);
     }
 
     [Fact]
@@ -41,8 +47,8 @@ public sealed class ConversionTests(PrintApi api) : IClassFixture<PrintApi>, IDi
     {
         var pdf = await ConvertAsync("photo.docx", Samples.Read("photo.jpg"), "?fill=true");
 
-        Assert.InRange(await _samples.DistanceAsync(pdf, "photo.jpg.fill"), 0, Alike);
-        Assert.True(await _samples.DistanceAsync(pdf, "photo.jpg") > Alike);
+        Assert.InRange(await _scratch.DistanceAsync(pdf, "photo.jpg.fill"), 0, Alike);
+        Assert.True(await _scratch.DistanceAsync(pdf, "photo.jpg") > Alike);
     }
 
     [Theory]
@@ -51,6 +57,7 @@ public sealed class ConversionTests(PrintApi api) : IClassFixture<PrintApi>, IDi
     [InlineData("utf-16", "<html><b>Zoé Привет</b>")]
     public async Task Text_OfOtherPrograms_IsPrintedAsWritten(string charset, string text)
     {
+        Prerequisites.Require(Prerequisite.LibreOffice);
         using var saved = Answers.Encode(text, "text/plain", charset);
 
         var pdf = await ConvertAsync("a.txt", await saved.ReadAsByteArrayAsync(Cancel));
@@ -61,14 +68,15 @@ public sealed class ConversionTests(PrintApi api) : IClassFixture<PrintApi>, IDi
     [Fact]
     public async Task Document_ThatLinksToTheServersFilesAndNetwork_GetsNeither()
     {
+        Prerequisites.Require(Prerequisite.LibreOffice);
         using var inside = new TcpListener(IPAddress.Loopback, 0);
         inside.Start();
-        await _samples.WriteAsync("secret.txt", "the-secret"u8.ToArray());
+        await _scratch.WriteAsync("secret.txt", "the-secret"u8.ToArray());
         var links = ((string[])[$"file://{Samples.PathOf("photo.png")}", $"http://{inside.LocalEndpoint}/a.png"]).Select(link =>
             $"""<text:p><draw:frame svg:width="9cm" svg:height="9cm"><draw:image xlink:href="{link}" xlink:type="simple" xlink:actuate="onLoad"/></draw:frame></text:p>""");
         var hostile = Letter($"""
             <text:p>harmless</text:p>{string.Concat(links)}
-            <text:section text:name="s"><text:section-source xlink:href="file://{_samples.Folder}/secret.txt" text:filter-name="Text"/><text:p/></text:section>
+            <text:section text:name="s"><text:section-source xlink:href="file://{_scratch.Folder}/secret.txt" text:filter-name="Text"/><text:p/></text:section>
             """);
 
         var pdf = await ConvertAsync("a.odt", hostile);
@@ -76,7 +84,7 @@ public sealed class ConversionTests(PrintApi api) : IClassFixture<PrintApi>, IDi
         var text = string.Concat(await new Printout(pdf).ReadPagesAsync());
         Assert.Contains("harmless", text, StringComparison.Ordinal);
         Assert.DoesNotContain("the-secret", text, StringComparison.Ordinal);
-        Assert.True(await _samples.DistanceAsync(pdf, "letter.odt") < 15, "the photo is on the page");
+        Assert.True(await _scratch.DistanceAsync(pdf, "letter.odt") < 15, "the photo is on the page");
         Assert.False(inside.Pending());
     }
 
@@ -98,6 +106,7 @@ public sealed class ConversionTests(PrintApi api) : IClassFixture<PrintApi>, IDi
     [Fact]
     public async Task File_ThatIsNotWhatItSays_OrBroken_OrHuge_IsRefused_AndItsPinStaysFree()
     {
+        Prerequisites.Require(Prerequisite.LibreOffice);
         // 60,000 by 60,000 pixels, interlaced, so that all of them must be in memory
         var huge = Samples.Read("photo.png");
         ((byte[])[0, 0, 0xEA, 0x60, 0, 0, 0xEA, 0x60, 8, 2, 0, 0, 1]).CopyTo(huge, 16);
@@ -122,23 +131,6 @@ public sealed class ConversionTests(PrintApi api) : IClassFixture<PrintApi>, IDi
 
         using var taken = await PutAsync(pin, Samples.Read("photo.jpg"));
         Assert.Equal(HttpStatusCode.NoContent, taken.StatusCode);
-    }
-
-    [Theory]
-    [InlineData(1_000, "docx")]
-    [InlineData(60_000, null)]
-    public void Archive_WhoseDirectoryWouldFillTheServersMemory_IsNotRead(int entries, string? format)
-    {
-        var path = Path.Combine(_samples.Folder, "a.docx");
-        using (var archive = ZipFile.Open(path, ZipArchiveMode.Create))
-        {
-            for (var number = 0; number < entries; number++)
-            {
-                archive.CreateEntry($"word/{number}");
-            }
-        }
-
-        Assert.Equal(format, Api.Printing.DocumentFormats.Of(path, "a.docx"));
     }
 
     [Fact]
@@ -167,22 +159,14 @@ public sealed class ConversionTests(PrintApi api) : IClassFixture<PrintApi>, IDi
     }
 
     [Fact]
-    public async Task ContractsUpload_OfAPhoto_IsRefusedAsBefore()
-    {
-        using var answer = await api.UploadAsync(await api.RegisterAsync(), Samples.Read("photo.jpg"));
-
-        await PrintApi.IsErrorAsync(answer, HttpStatusCode.UnsupportedMediaType, "File is corrupted");
-    }
-
-    [Fact]
     public async Task Server_WhoseConverterLacksLibreOffice_SaysWhatItTakes()
     {
         var port = LoopbackPorts.Next();
-        await _samples.RunAsync($"sed 's/^has_office() .*/has_office() {{ false; }}/' '{Script}' >convert.sh");
-        using var converter = System.Diagnostics.Process.Start("socat", [$"TCP-LISTEN:{port},bind=127.0.0.1,fork", $"EXEC:bash {_samples.Folder}/convert.sh --box,nofork"]);
+        await _scratch.RunAsync($"sed 's/^has_office() .*/has_office() {{ false; }}/' '{Script}' >convert.sh");
+        using var converter = System.Diagnostics.Process.Start("socat", [$"TCP-LISTEN:{port},bind=127.0.0.1,fork", $"EXEC:bash {_scratch.Folder}/convert.sh --box,nofork"]);
         try
         {
-            await _samples.RunAsync($"socat -u /dev/null TCP:127.0.0.1:{port},retry=100,interval=0.1");
+            await _scratch.RunAsync($"socat -u /dev/null TCP:127.0.0.1:{port},retry=100,interval=0.1");
             await using var server = new ApiFactory { Settings = { ["Print:Converter"] = $"localhost:{port}" } };
             using var client = server.CreateClientWith();
             using var registered = await client.PostAsJsonAsync("/print/file".ToUri(), new { filename = "a" }, Cancel);
@@ -222,7 +206,7 @@ public sealed class ConversionTests(PrintApi api) : IClassFixture<PrintApi>, IDi
     }
 
     /// <summary>The answer of the script with commands in the place of a conversion, and three seconds for them.</summary>
-    private Task<string> InBoxAsync(string commands) => _samples.RunAsync($"""
+    private Task<string> InBoxAsync(string commands) => _scratch.RunAsync($"""
         sed 's/^seconds=45/seconds=3/; s#^    --convert).*#--convert) {commands} ;;#' '{Script}' >convert.sh
         echo 'pdf 0 fit color' | env -i PATH=/usr/bin bash convert.sh --box 2>/dev/null
         """);

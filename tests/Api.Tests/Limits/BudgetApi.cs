@@ -1,0 +1,42 @@
+using Actors.Api.Hubs;
+using Actors.Api.Limits;
+using Actors.Api.Tests.Tallying;
+
+namespace Actors.Api.Tests.Limits;
+
+/// <summary>The API for the tests that use up its <see cref="BodyBudget"/>, with the campaign "fair".</summary>
+public sealed class BudgetApi : IAsyncLifetime
+{
+    private const int BudgetBytes = 256 << 20;
+
+    public ApiServer Api { get; private set; } = null!;
+
+    private static CancellationToken Stop => TestContext.Current.CancellationToken;
+
+    public async ValueTask InitializeAsync()
+    {
+        // The limiter does not replenish during a test, so reaching it does not depend on the machine's speed.
+        Api = await ApiServer.StartAsync(services => services.AddSingleton(_ => new NegotiationLimiter(TimeSpan.FromDays(1))));
+        using var staff = Api.CreateClient();
+        using var answer = await staff.PutAsJsonAsync("/api/campaigns/fair".ToUri(), new { name = "Fair" }, Stop);
+        answer.EnsureSuccessStatusCode();
+    }
+
+    public async Task<string> CreateReaderAsync(string? validityEnd = null)
+    {
+        using var staff = Api.CreateClient();
+        var reader = new { name = "Door", enable_tallying = true, validity_end = validityEnd };
+        var answer = await staff.PostAsJsonAsync("/qrcode/fair/save-reader".ToUri(), reader, Stop);
+        return (string)(await TallyCampaign.DataAsync(answer))["uuid"]!;
+    }
+
+    /// <summary>Waits until closed connections have returned all their bytes, which is when the whole budget fits.</summary>
+    public async Task WaitForUnusedBudgetAsync()
+    {
+        var budget = Api.Services.GetRequiredService<BodyBudget>();
+        await Eventually.TrueAsync(() => budget.TryAdd(caller: null, BudgetBytes));
+        budget.TryAdd(caller: null, -BudgetBytes);
+    }
+
+    public ValueTask DisposeAsync() => Api.DisposeAsync();
+}

@@ -1,0 +1,55 @@
+using Actors.Api.Printing;
+
+namespace Actors.Api.Tests.Printing;
+
+/// <summary>Creates personal printers and sends IPP requests to them.</summary>
+internal sealed class IppClient(PrintClient api)
+{
+    /// <summary>The surname of the members that this client adds.</summary>
+    public const string Surname = "Ann";
+
+    private static CancellationToken Cancel => TestContext.Current.CancellationToken;
+
+    public static byte[] Request(TestPrinter printer, IppPrinter.Operation operation, IppValues[] attributes)
+    {
+        List<IppValues> all =
+            [new(IppTag.Charset, "attributes-charset", "utf-8"), new(IppTag.Language, "attributes-natural-language", "en"), new(IppTag.Uri, "printer-uri", printer.Address), .. attributes];
+        return [.. new IppMessage(0x0200, (ushort)operation, 1, [(IppTag.Operation, all)]).Write()];
+    }
+
+    /// <summary>Creates a printer for the member, by default for a new one.</summary>
+    public async Task<TestPrinter> NewPrinterAsync(string language = "en", (long Id, string Number)? member = null)
+    {
+        if (member is null)
+        {
+            var number = $"{Random.Shared.NextInt64()}";
+            using var added = await api.Admin.PostAsJsonAsync("/api/print/members", new { surname = Surname, unionNumber = number }, Cancel);
+            member = ((long)(await added.ReadJsonAsync())["id"]!, number);
+        }
+
+        using var made = await api.Anyone.PostAsJsonAsync("/api/print/printers", new { surname = "ann", number = member.Value.Number, language }, Cancel);
+        var page = $"/api/print/printers/{(await made.ReadJsonAsync())["secret"]}";
+        return new(page, (string)(await api.Anyone.GetFromJsonAsync<JsonNode>(page, Cancel))!["address"]!, member.Value);
+    }
+
+    public async Task<JsonArray> JobsAsync(TestPrinter printer) => (await api.Anyone.GetFromJsonAsync<JsonNode>(printer.Page, Cancel))!["jobs"]!.AsArray();
+
+    public async Task<IppMessage> PrintAsync(TestPrinter printer, byte[] document, params IppValues[] attributes)
+    {
+        var answer = await AskAsync(printer, IppPrinter.Operation.PrintJob, document, attributes);
+        Assert.Equal(0, answer.Code);
+        return answer;
+    }
+
+    public async Task<IppMessage> AskAsync(TestPrinter printer, IppPrinter.Operation operation, byte[] document, params IppValues[] attributes)
+    {
+        using var request = new ByteArrayContent([.. Request(printer, operation, attributes), .. document]);
+        using var answer = await api.Anyone.PostAsync(new Uri(printer.Address).AbsolutePath.ToUri(), request, Cancel);
+        return await IppMessage.ReadAsync(await answer.EnsureSuccessStatusCode().Content.ReadAsStreamAsync(Cancel), Cancel);
+    }
+}
+
+/// <summary>A personal printer and its member.</summary>
+/// <param name="Page">The path of the printer's page.</param>
+/// <param name="Address">Its IPP address.</param>
+internal sealed record TestPrinter(string Page, string Address, (long Id, string Number) Member);

@@ -1,0 +1,113 @@
+namespace Actors.Api.Tests.Printing;
+
+/// <summary>The base of fixtures that reach the printing routes over real HTTP, as print-api's clients do.</summary>
+public abstract class PrintClient
+{
+    public const string Surname = "Иванов";
+    public const string Number = "1015000";
+
+    public Uri BaseAddress => Anyone.BaseAddress!;
+
+    /// <summary>A client without a token.</summary>
+    public HttpClient Anyone { get; private set; } = null!;
+
+    /// <summary>A client with the admin token.</summary>
+    public HttpClient Admin { get; private set; } = null!;
+
+    private static CancellationToken Cancel => TestContext.Current.CancellationToken;
+
+    /// <summary>Adds a member named <see cref="Surname"/> whose quotas are unused, and returns the member's number.</summary>
+    public async Task<string> NewMemberAsync()
+    {
+        var number = $"{Random.Shared.NextInt64()}";
+        using var added = await Admin.PostAsJsonAsync("/api/print/members", new { surname = Surname, unionNumber = number }, Cancel);
+        added.EnsureSuccessStatusCode();
+        return number;
+    }
+
+    /// <summary>A pin for a file.</summary>
+    public async Task<string> RegisterAsync(object? options = null, string filename = "file.pdf", string surname = Surname, string number = Number)
+    {
+        using var answer = await Anyone.PostAsJsonAsync("/print/file".ToUri(), new { surname, number, filename, options = options ?? new { } }, Cancel);
+        Assert.Equal(HttpStatusCode.OK, answer.StatusCode);
+        return (string)(await answer.ReadJsonAsync())["pin"]!;
+    }
+
+    /// <summary>Sends a content.</summary>
+    public async Task<HttpResponseMessage> UploadAsync(string pin, byte[] content, string type = "application/pdf")
+    {
+        using var part = new ByteArrayContent(content) { Headers = { ContentType = MediaTypeHeaderValue.Parse(type) } };
+        using var body = new MultipartFormDataContent { { part, "file", "file.pdf" } };
+        return await Anyone.PostAsync($"/print/file/{pin}".ToUri(), body, Cancel);
+    }
+
+    /// <summary>The pin of a file that is uploaded.</summary>
+    public async Task<string> NewFileAsync(object? options = null, int pages = 2, string number = Number)
+    {
+        var pin = await RegisterAsync(options, number: number);
+        using var uploaded = await UploadAsync(pin, PdfBuilder.Pages(pages));
+        Assert.Equal(HttpStatusCode.OK, uploaded.StatusCode);
+        return pin;
+    }
+
+    /// <summary>A file as its page sees it, and its content as terminals get it.</summary>
+    public async Task<(JsonNode File, byte[] Content)> FetchAsync(string pin)
+    {
+        var file = (await Anyone.GetFromJsonAsync<JsonNode>($"/api/print/files/{pin}", Cancel))!;
+        Assert.EndsWith(".pdf", (string?)file["storedName"], StringComparison.Ordinal);
+        return (file, await Anyone.GetByteArrayAsync($"/print/static/{file["storedName"]}", Cancel));
+    }
+
+    /// <summary>A terminal's id and token.</summary>
+    public async Task<(string Id, string Token)> NewTerminalAsync()
+    {
+        using var made = await Admin.PostAsJsonAsync("/api/print/terminals".ToUri(), new { name = "Corridor" }, Cancel);
+        Assert.Equal(HttpStatusCode.Created, made.StatusCode);
+        var terminal = await made.ReadJsonAsync();
+        return ((string)terminal["id"]!, (string)terminal["token"]!);
+    }
+
+    /// <summary>A terminal as the staff see it.</summary>
+    public async Task<JsonNode> SeeAsync(string id)
+    {
+        var list = await Admin.GetFromJsonAsync<JsonNode>("/api/print/terminals".ToUri(), Cancel);
+        return list!["terminals"]!.AsArray().Single(terminal => (string)terminal!["id"]! == id)!;
+    }
+
+    /// <summary>Prints at the terminal that shows a QR token.</summary>
+    public Task<HttpResponseMessage> PrintAsync(string qrToken, params string[] pins) =>
+        Anyone.PostAsJsonAsync("/print/qr".ToUri(), new { qr_token = qrToken, files = pins }, Cancel);
+
+    /// <summary>Sends a document to the route that also takes photos and office files.</summary>
+    public async Task<HttpResponseMessage> PutDocumentAsync(string pin, byte[] document, CancellationToken cancellationToken)
+    {
+        using var content = new ByteArrayContent(document);
+        return await Anyone.PutAsync($"/api/print/files/{pin}/document", content, cancellationToken);
+    }
+
+    /// <summary>Requests a file as a terminal does when its PIN is typed.</summary>
+    public async Task<HttpResponseMessage> TypePinAsync(string terminalToken, string pin)
+    {
+        using var request = new HttpRequestMessage(HttpMethod.Get, $"/print/file/{pin}");
+        request.Headers.Authorization = new AuthenticationHeaderValue("Bearer", terminalToken);
+        return await Anyone.SendAsync(request, Cancel);
+    }
+
+    /// <summary>Creates the clients, and adds one union member and one student.</summary>
+    protected async Task ConnectAsync(Uri address, string adminToken)
+    {
+        Anyone = new HttpClient { BaseAddress = address };
+        Admin = new HttpClient { BaseAddress = address };
+        Admin.DefaultRequestHeaders.Authorization = new AuthenticationHeaderValue("Bearer", adminToken);
+        var member = new { username = Surname, union_number = (string?)Number, student_number = "s-1" };
+        var student = new { username = "Student", union_number = (string?)null, student_number = "s-2" };
+        using var put = await Admin.PostAsJsonAsync("/print/is_union_member", new { users = new[] { member, student } }, Cancel);
+        put.EnsureSuccessStatusCode();
+    }
+
+    protected void Disconnect()
+    {
+        Anyone?.Dispose();
+        Admin?.Dispose();
+    }
+}

@@ -1,0 +1,85 @@
+using System.Text.RegularExpressions;
+
+namespace Actors.Api.Tests.Printing;
+
+/// <summary>The API with printing by mail enabled, the member Ann, and a real SMTP server for its emails.</summary>
+internal partial class PrinterMailApi : IAsyncDisposable
+{
+    private MailServer? _smtp;
+    private ApiServer? _server;
+
+    public HttpClient Client { get; private set; } = null!;
+
+    private static CancellationToken Cancel => TestContext.Current.CancellationToken;
+
+    [GeneratedRegex("[0-9]{8}", RegexOptions.NonBacktracking)]
+    private static partial Regex Code { get; }
+
+    /// <param name="settings">Without <c>Mailbox:Port</c> and <c>Mailbox:Interval</c>, the mailbox is not read.</param>
+    public async Task StartApiAsync(TimeProvider clock, params string[] settings)
+    {
+        _smtp = await MailServer.StartAsync();
+        _server = await ApiServer.StartAsync(
+            services => services.AddSingleton(clock),
+            [
+                "--Mailbox:Host=127.0.0.1", "--Mailbox:Address=print@counter.test", "--Mailbox:Password=right",
+                "--Mailbox:AuthServId=mx.test", "--Mailbox:Trust=AboveReceived", "--Mailbox:Interval=01:00:00",
+                "--Mail:Host=127.0.0.1", $"--Mail:Port={_smtp.Port}", "--Mail:Security=none",
+                "--Mail:From=counter@counter.test", .. settings,
+            ]);
+        Client = _server.CreateClient();
+        var member = new { surname = "Ann", unionNumber = "7" };
+        using var added = await Client.PostAsJsonAsync("/api/print/members", member, Cancel);
+        added.EnsureSuccessStatusCode();
+    }
+
+    /// <summary>Creates a printer, by default for Ann, and returns the path of its page.</summary>
+    public async Task<string> CreatePrinterAsync(string surname = "Ann", string number = "7")
+    {
+        var owner = new { surname, number };
+        using var created = await Client.PostAsJsonAsync("/api/print/printers", owner, Cancel);
+        return $"/api/print/printers/{(await created.ReadJsonAsync())["secret"]}";
+    }
+
+    public async Task<JsonNode> GetAsync(string path) => (await Client.GetFromJsonAsync<JsonNode>(path, Cancel))!;
+
+    public async Task<string?> BoundAddressAsync(string printer) => (string?)(await GetAsync(printer))["mail"]!["from"];
+
+    public Task<HttpResponseMessage> RequestCodeAsync(string printer, string address) =>
+        Client.PostAsJsonAsync($"{printer}/mail/codes", new { address }, Cancel);
+
+    /// <summary>Requests a code and reads it from the email.</summary>
+    public async Task<string> ReceiveCodeAsync(string printer, string address)
+    {
+        using var requested = await RequestCodeAsync(printer, address);
+        Assert.Equal(HttpStatusCode.Accepted, requested.StatusCode);
+        return Code.Match((string)(await NextMailAsync())["text"]!).Value;
+    }
+
+    public Task<HttpResponseMessage> ConfirmAsync(string printer, string code) =>
+        Client.PutAsJsonAsync($"{printer}/mail", new { code }, Cancel);
+
+    public async Task BindAsync(string printer, string address)
+    {
+        using var confirmed = await ConfirmAsync(printer, await ReceiveCodeAsync(printer, address));
+        Assert.Equal(HttpStatusCode.NoContent, confirmed.StatusCode);
+    }
+
+    public Task<JsonNode> NextMailAsync() => _smtp!.NextMailAsync().WaitAsync(Eventually.Timeout, Cancel);
+
+    public virtual async ValueTask DisposeAsync()
+    {
+        Client?.Dispose();
+        if (_server is not null)
+        {
+            await _server.DisposeAsync();
+        }
+
+        if (_smtp is not null)
+        {
+            await _smtp.DisposeAsync();
+        }
+
+        GC.SuppressFinalize(this);
+    }
+}

@@ -1,0 +1,48 @@
+using Actors.Api.Printing;
+
+namespace Actors.Api.Tests.Printing;
+
+/// <summary>Binding an email address to a personal printer.</summary>
+public sealed class PrinterMailTests
+{
+    [Fact]
+    public async Task Code_RequestedByAStranger_ChangesNothingAndCannotBeGuessedOrUsedForSpam()
+    {
+        await using var api = new PrinterMailApi();
+        await api.StartApiAsync(TimeProvider.System);
+        var own = await api.CreatePrinterAsync();
+        var strangers = await api.CreatePrinterAsync();
+        await api.BindAsync(own, "ann@example.org");
+
+        var code = await api.ReceiveCodeAsync(strangers, "ann@example.org");
+        foreach (var guess in Enumerable.Repeat("0", MailCodeStore.MaxAttempts).Append(code))
+        {
+            using var refused = await api.ConfirmAsync(strangers, guess);
+            await refused.ShouldBeProblemAsync(HttpStatusCode.BadRequest, "mail_code_invalid");
+        }
+
+        for (var sent = 2; sent < MailCodeStore.MaxPerRecipient; sent++)
+        {
+            await api.ReceiveCodeAsync(strangers, $"ANN+{sent}@example.org");
+        }
+
+        using var excess = await api.RequestCodeAsync(strangers, "ann@example.org");
+        await excess.ShouldBeProblemAsync(HttpStatusCode.TooManyRequests, "mail_codes_too_many");
+        Assert.Equal("ann@example.org", await api.BoundAddressAsync(own));
+        Assert.Null(await api.BoundAddressAsync(strangers));
+        string[] invalid = ["ann", "a@b.org, c@d.org", "a@b.org\r\nBcc: c@d.org", "é@b.org", "a@\0"];
+        foreach (var address in invalid)
+        {
+            using var refused = await api.RequestCodeAsync(strangers, address);
+            await refused.ShouldBeProblemAsync(HttpStatusCode.BadRequest, "mail_address_invalid");
+        }
+    }
+
+    [Theory]
+    [InlineData("Ann@Université.example")]
+    [InlineData("ann@UNIVERSITÉ.example")]
+    [InlineData("ann@xn--universit-j4a.example")]
+    [InlineData(" ann@XN--UNIVERSIT-J4A.example ")]
+    public void Normalize_AnAccentedDomainInAnyForm_IsOneAddress(string address) =>
+        Assert.Equal("ann@université.example", PrinterMailService.Normalize(address));
+}

@@ -1,0 +1,87 @@
+using System.Net.Sockets;
+using Actors.Api.Printing;
+
+namespace Actors.Api.Tests.Printing;
+
+/// <summary>Uploads whose bodies never end, each on a connection of its own.</summary>
+/// <param name="dataPath">The data folder of the API.</param>
+/// <param name="sentBytes">How much of each document is sent.</param>
+internal sealed class StalledUploads(Uri server, string dataPath, int sentBytes) : IDisposable
+{
+    private readonly List<TcpClient> _connections = [];
+    private readonly List<Task> _requests = [];
+
+    /// <summary>The least that is on disk of each upload. The API holds the last partial buffer in memory.</summary>
+    public int StoredBytes => sentBytes - (128 << 10);
+
+    private static CancellationToken Cancel => TestContext.Current.CancellationToken;
+
+    /// <summary>A complete document of an exact length.</summary>
+    public static byte[] PaddedPdf(int length)
+    {
+        var pdf = PdfBuilder.Pages(1);
+        Array.Resize(ref pdf, length);
+        return pdf;
+    }
+
+    public Task BeginDocumentAsync(string pin, string? token = null) =>
+        BeginAsync($"PUT /api/print/files/{pin}/document", [], token: token);
+
+    public Task BeginMultipartAsync(string pin) => BeginAsync(
+        $"POST /print/file/{pin}",
+        [.. "--x\r\nContent-Disposition: form-data; name=\"file\"\r\nContent-Type: application/pdf\r\n\r\n"u8],
+        "multipart/form-data; boundary=x");
+
+    public Task BeginPrintJobAsync(TestPrinter printer) => BeginAsync(
+        $"POST {new Uri(printer.Address).AbsolutePath}", IppClient.Request(printer, IppPrinter.Operation.PrintJob, []));
+
+    public List<long> SpoolSizes() =>
+    [
+        .. Directory.GetFiles(Path.Combine(dataPath, "files", ".spool"))
+            .Select(path => new FileInfo(path))
+            .Where(file => file.Exists)
+            .Select(file => file.Length),
+    ];
+
+    /// <summary>Closes the connections, and waits until the API has removed their files.</summary>
+    public Task AbortAsync()
+    {
+        Dispose();
+        return Eventually.TrueAsync(() => SpoolSizes().Count == 0);
+    }
+
+    public void Dispose() => _connections.ForEach(connection => connection.Dispose());
+
+    private static async Task SendUntilAnsweredAsync(NetworkStream stream, byte[] request)
+    {
+        try
+        {
+            await stream.WriteAsync(request, Cancel);
+            await stream.ReadExactlyAsync(new byte[1], Cancel);
+        }
+        catch (IOException)
+        {
+            // Closing the connection also ends the request.
+        }
+    }
+
+    /// <summary>Sends a body without its end, and waits until every request has either ended or been stored.</summary>
+    private async Task BeginAsync(
+        string route, byte[] prefix, string type = "application/octet-stream", string? token = null)
+    {
+        var connection = new TcpClient();
+        _connections.Add(connection);
+        await connection.ConnectAsync(server.Host, server.Port, Cancel);
+        var head = $"{route} HTTP/1.1\r\nHost: localhost\r\nContent-Type: {type}\r\nTransfer-Encoding: chunked\r\n"
+            + (token is null ? "\r\n" : $"Authorization: Bearer {token}\r\n\r\n")
+            + $"{prefix.Length + sentBytes:x}\r\n";
+        byte[] request = [.. Encoding.ASCII.GetBytes(head), .. prefix, .. new byte[sentBytes], .. "\r\n"u8];
+        _requests.Add(SendUntilAnsweredAsync(connection.GetStream(), request));
+        await Eventually.TrueAsync(() =>
+        {
+            var open = _requests.Count(sent => !sent.IsCompleted);
+            var sizes = SpoolSizes();
+            return open > 0 && sizes.Count == open && sizes.TrueForAll(size => size >= StoredBytes);
+        });
+    }
+}

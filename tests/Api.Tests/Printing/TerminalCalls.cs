@@ -1,0 +1,25 @@
+using System.Collections.Concurrent;
+
+namespace Actors.Api.Tests.Printing;
+
+/// <summary>Records which methods of each terminal grain have completed, for events that the API does not show.</summary>
+internal sealed class TerminalCalls : IIncomingGrainCallFilter
+{
+    private readonly ConcurrentDictionary<(GrainId Grain, string Method), TaskCompletionSource> _calls = new();
+
+    public async Task Invoke(IIncomingGrainCallContext context)
+    {
+        await context.Invoke();
+        if (context.Grain is ITerminalGrain)
+        {
+            SignalOf(context.TargetId, context.MethodName).TrySetResult();
+        }
+    }
+
+    /// <summary>Waits until the method has completed at least once.</summary>
+    public Task WaitAsync(ITerminalGrain grain, string method) =>
+        SignalOf(grain.GetGrainId(), method).Task.WaitAsync(Eventually.Timeout, TestContext.Current.CancellationToken);
+
+    private TaskCompletionSource SignalOf(GrainId grain, string method) =>
+        _calls.GetOrAdd((grain, method), static _ => new(TaskCreationOptions.RunContinuationsAsynchronously));
+}

@@ -1,0 +1,49 @@
+using System.Collections.Concurrent;
+
+namespace Actors.Api.Tests.Printing;
+
+/// <summary>The real clock, except that a test can fire timers early. All other timers of the host are unaffected.</summary>
+internal sealed class TriggerClock : TimeProvider
+{
+    private readonly ConcurrentDictionary<Timer, TimeSpan> _dueTimes = new();
+
+    public override ITimer CreateTimer(TimerCallback callback, object? state, TimeSpan dueTime, TimeSpan period)
+    {
+        var timer = new Timer(this, base.CreateTimer(callback, state, dueTime, period));
+        _dueTimes[timer] = dueTime;
+        return timer;
+    }
+
+    /// <summary>Waits until a timer is set to exactly this due time, and fires all such timers once.</summary>
+    public async Task FireAsync(TimeSpan dueTime)
+    {
+        List<Timer> timers = [];
+        await Eventually.TrueAsync(() =>
+        {
+            timers = [.. _dueTimes.Where(pair => pair.Value == dueTime).Select(pair => pair.Key)];
+            return timers.Count > 0;
+        });
+        timers.ForEach(timer => timer.Change(TimeSpan.Zero, Timeout.InfiniteTimeSpan));
+    }
+
+    private sealed class Timer(TriggerClock clock, ITimer inner) : ITimer
+    {
+        public bool Change(TimeSpan dueTime, TimeSpan period)
+        {
+            clock._dueTimes[this] = dueTime;
+            return inner.Change(dueTime, period);
+        }
+
+        public void Dispose()
+        {
+            clock._dueTimes.TryRemove(this, out _);
+            inner.Dispose();
+        }
+
+        public ValueTask DisposeAsync()
+        {
+            clock._dueTimes.TryRemove(this, out _);
+            return inner.DisposeAsync();
+        }
+    }
+}

@@ -1,0 +1,89 @@
+using Actors.Api.Tests.Printing;
+
+namespace Actors.SystemTests.Printing;
+
+/// <summary>An API process that was killed with work in every state, and started again on the same data folder.</summary>
+public sealed class KilledApi : PrintClient, IAsyncLifetime
+{
+    public const int MemberBytes = 3_000_000;
+    public const int UnfinishedBytes = 2_000_000;
+
+    private static readonly string[] s_settings = ["--Print:MonthlySheets=5", $"--Print:MemberBytes={MemberBytes}"];
+
+    public ApiProcess Process { get; private set; } = null!;
+
+    /// <summary>A file whose upload was the last request before the kill.</summary>
+    public string UploadedPin { get; private set; } = null!;
+
+    /// <summary>The token of a terminal that did not fetch its job.</summary>
+    public string UnfetchedTerminal { get; private set; } = null!;
+
+    /// <summary>A kiosk with one job that it acknowledged and one that it did not.</summary>
+    public (string Token, string Taken, string Left) Kiosk { get; private set; }
+
+    /// <summary>A file of four sheets that was printed once.</summary>
+    public (string Token, string Number, string Pin) Printed { get; private set; }
+
+    /// <summary>A file whose upload was in progress.</summary>
+    public (string Number, string Pin) Unfinished { get; private set; }
+
+    private static CancellationToken Cancel => TestContext.Current.CancellationToken;
+
+    public async ValueTask InitializeAsync()
+    {
+        Process = await ApiProcess.StartAsync(Cancel, s_settings);
+        await ConnectAsync(Process.BaseAddress, ApiProcess.AdminToken);
+
+        var number = await NewMemberAsync();
+        Unfinished = (number, await RegisterAsync(number: number));
+        using var uploads = new StalledUploads(BaseAddress, Process.DataPath, UnfinishedBytes);
+        await uploads.BeginMultipartAsync(Unfinished.Pin);
+        Printed = await PrintFourSheetsAsync();
+        Kiosk = await QueueAtKioskAsync();
+        UnfetchedTerminal = await QueueAtTerminalAsync();
+        UploadedPin = await NewFileAsync();
+
+        await Process.KillAsync();
+        await Process.RestartAsync(Cancel, s_settings);
+    }
+
+    public async ValueTask DisposeAsync()
+    {
+        Disconnect();
+        await Process.DisposeAsync();
+    }
+
+    private async Task<(string Token, string Number, string Pin)> PrintFourSheetsAsync()
+    {
+        var number = await NewMemberAsync();
+        var pin = await NewFileAsync(pages: 4, number: number);
+        var (_, token) = await NewTerminalAsync();
+        await using var kiosk = await KioskPage.OpenAsync(BaseAddress, token);
+        var job = (string)(await kiosk.PrintAsync(pin))["id"]!;
+        Assert.True(await kiosk.AcknowledgeAsync(job));
+        await kiosk.ProgressAsync(job, "done", 4, 4);
+        return (token, number, pin);
+    }
+
+    private async Task<(string Token, string Taken, string Left)> QueueAtKioskAsync()
+    {
+        var pin = await NewFileAsync(number: await NewMemberAsync());
+        var (_, token) = await NewTerminalAsync();
+        await using var kiosk = await KioskPage.OpenAsync(BaseAddress, token);
+        var taken = (string)(await kiosk.PrintAsync(pin))["id"]!;
+        var left = (string)(await kiosk.PrintAsync(pin))["id"]!;
+        Assert.True(await kiosk.AcknowledgeAsync(taken));
+        return (token, taken, left);
+    }
+
+    private async Task<string> QueueAtTerminalAsync()
+    {
+        var pin = await NewFileAsync();
+        var (_, token) = await NewTerminalAsync();
+        await using var terminal = await WindowsTerminal.ConnectAsync(BaseAddress, token, Cancel);
+        var code = (string)(await terminal.ReadUntilAsync("qr_token", Cancel))["qr_token"]!;
+        using var printed = await PrintAsync(code, pin);
+        Assert.Equal(HttpStatusCode.OK, printed.StatusCode);
+        return token;
+    }
+}

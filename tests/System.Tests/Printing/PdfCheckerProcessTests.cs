@@ -1,0 +1,82 @@
+using Actors.Api.Printing;
+using Microsoft.Extensions.Logging.Abstractions;
+
+namespace Actors.SystemTests.Printing;
+
+/// <summary>The processes that open uploaded files. A named pipe without a writer blocks such a process forever.</summary>
+public sealed class PdfCheckerProcessTests : IDisposable
+{
+    private static readonly TimeSpan s_allowed = TimeSpan.FromSeconds(5);
+
+    private readonly ScratchFolder _scratch = new();
+
+    private static CancellationToken Cancel => TestContext.Current.CancellationToken;
+
+    public void Dispose() => _scratch.Dispose();
+
+    [Fact]
+    public async Task FilesOfOnePerson_ThatNeverEnd_HoldUpNobodyElses()
+    {
+        // The clock stands still, so no check times out.
+        using var checkers = new PdfCheckers(new FakeTimeProvider(), NullLogger<PdfCheckers>.Instance);
+        using var end = new CancellationTokenSource();
+        await _scratch.WriteAsync("good.pdf", PdfBuilder.Pages(3));
+        await _scratch.RunAsync("mkfifo {1..20}");
+
+        var held = Enumerable.Range(1, 20).Select(i => checkers.CountPagesAsync(PathOf($"{i}"), "mallory", end.Token)).ToList();
+
+        var good = checkers.CountPagesAsync(PathOf("good.pdf"), "ada", Cancel);
+        Assert.Equal(new PdfCheck(3), await good.WaitAsync(Eventually.Timeout, Cancel));
+        Assert.DoesNotContain(held, file => file.IsCompleted);
+        await end.CancelAsync();
+    }
+
+    [Fact]
+    public async Task Check_ThatNeverEnds_IsCancelledWhenTheClientLeaves()
+    {
+        using var checkers = new PdfCheckers(TimeProvider.System, NullLogger<PdfCheckers>.Instance);
+        using var leaving = new CancellationTokenSource();
+        await _scratch.RunAsync("mkfifo endless");
+        var check = checkers.CountPagesAsync(PathOf("endless"), "ada", leaving.Token);
+
+        await leaving.CancelAsync();
+
+        await Assert.ThrowsAnyAsync<OperationCanceledException>(() => check.WaitAsync(Eventually.Timeout / 2, Cancel));
+    }
+
+    [Fact]
+    public async Task CountPages_WithoutAnAnswer_SaysNothingOfTheFile()
+    {
+        var clock = new FakeTimeProvider();
+        using var checker = PdfChecker.Start();
+        await _scratch.RunAsync("mkfifo endless");
+
+        var counting = checker.CountPagesAsync(PathOf("endless"), s_allowed, clock, Cancel);
+        clock.Advance(TimeSpan.FromMinutes(2));
+
+        await Assert.ThrowsAsync<TimeoutException>(() => counting);
+    }
+
+    [Fact]
+    public async Task Checker_IsGivenNoSecretOfTheServer()
+    {
+        const string Secret = "s3cret-of-the-server";
+        Environment.SetEnvironmentVariable("ACTORS_TEST_PASSWORD", Secret);
+        using var checker = PdfChecker.Start();
+        Environment.SetEnvironmentVariable("ACTORS_TEST_PASSWORD", null);
+        await _scratch.WriteAsync("good.pdf", PdfBuilder.Pages(1));
+        Assert.Equal(new PdfCheck(1), await checker.CountPagesAsync(PathOf("good.pdf"), s_allowed, new FakeTimeProvider(), Cancel));
+
+        // The checkers of other tests are listed too, and may end at any moment.
+        var environments = await _scratch.RunAsync("""
+            for process in /proc/[0-9]*; do
+                if grep -qszx check-pdf $process/cmdline; then tr '\0' '\n' <$process/environ || true; fi
+            done
+            """);
+
+        Assert.Contains("DOTNET_GCHeapHardLimit=", environments, StringComparison.Ordinal);
+        Assert.DoesNotContain(Secret, environments, StringComparison.Ordinal);
+    }
+
+    private string PathOf(string name) => Path.Combine(_scratch.Folder, name);
+}

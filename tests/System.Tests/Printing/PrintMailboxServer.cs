@@ -1,0 +1,137 @@
+using System.Diagnostics;
+using System.Net.Sockets;
+using Actors.Api.Tests.Printing;
+using MailKit;
+using MailKit.Net.Imap;
+using MailKit.Search;
+using MailKit.Security;
+using MimeKit;
+
+namespace Actors.SystemTests.Printing;
+
+/// <summary>The API with Dovecot as its print mailbox.</summary>
+internal sealed class PrintMailboxServer : PrinterMailApi
+{
+    /// <summary>How often the mailbox is read, which is also the length of one member's turn.</summary>
+    public static readonly TimeSpan Interval = TimeSpan.FromSeconds(1);
+
+    private readonly ScratchFolder _folder = new(Prerequisite.Dovecot);
+    private readonly ElapsedTimeClock _clock = new();
+    private readonly ImapClient _imap = new();
+    private Process? _dovecot;
+
+    private static CancellationToken Cancel => TestContext.Current.CancellationToken;
+
+    public async Task StartAsync(params string[] settings)
+    {
+        var port = LoopbackPorts.Next();
+        _dovecot = await StartDovecotAsync(_folder, port);
+        await StartApiAsync(_clock, [$"--Mailbox:Port={port}", $"--Mailbox:Interval={Interval}", .. settings]);
+        await _imap.ConnectAsync("127.0.0.1", port, SecureSocketOptions.None, Cancel);
+        await _imap.AuthenticateAsync("print@counter.test", "right", Cancel);
+        await _imap.Inbox!.OpenAsync(FolderAccess.ReadOnly, Cancel);
+    }
+
+    /// <summary>Makes the work that is in progress appear to have taken this much longer.</summary>
+    public void AddElapsedTime(TimeSpan time) => _clock.Advance(time);
+
+    /// <summary>Puts a message with an inline logo into the mailbox.</summary>
+    public async Task DeliverAsync(string headers, string subject, params (string Name, byte[] Content)[] files)
+    {
+        using var head = new MemoryStream(Encoding.UTF8.GetBytes($"{headers}Subject: {subject}\r\n\r\n"));
+        using var message = await MimeMessage.LoadAsync(head, Cancel);
+        var body = new BodyBuilder { HtmlBody = """<img src="cid:logo">""" };
+        body.LinkedResources.Add("logo.png", Samples.Read("photo.png")).ContentId = "logo";
+        Array.ForEach(files, file => body.Attachments.Add(file.Name, file.Content));
+        message.Body = body.ToMessageBody();
+        await _imap.Inbox!.AppendAsync(new AppendRequest(message), Cancel);
+    }
+
+    public async Task<int> CountAsync(SearchQuery query)
+    {
+        await _imap.NoOpAsync(Cancel);
+        return (await _imap.Inbox!.SearchAsync(query, Cancel)).Count;
+    }
+
+    public Task WaitUntilReadAsync() => Eventually.TrueAsync(async () => await CountAsync(SearchQuery.NotSeen) == 0);
+
+    public override async ValueTask DisposeAsync()
+    {
+        _imap.Dispose();
+        await base.DisposeAsync();
+        if (_dovecot is not null)
+        {
+            _dovecot.Kill(entireProcessTree: true);
+            await _dovecot.WaitForExitAsync(CancellationToken.None);
+            _dovecot.Dispose();
+        }
+
+        _folder.Dispose();
+    }
+
+    /// <summary>As one user without rights, who is nobody where the tests are root.</summary>
+    private static async Task<Process> StartDovecotAsync(ScratchFolder folder, int port)
+    {
+        await folder.RunAsync($$"""
+            user=$([ $(id -u) = 0 ] && echo nobody || id -un)
+            cat >dovecot.conf <<END
+            base_dir = $PWD/run
+            state_dir = $PWD/run
+            log_path = $PWD/log
+            protocols = imap
+            listen = 127.0.0.1
+            ssl = no
+            mail_location = maildir:$PWD/mail
+            first_valid_uid = 1
+            default_login_user = $user
+            default_internal_user = $user
+            default_internal_group = $(id -gn $user)
+            service anvil {
+              chroot =
+            }
+            service imap-login {
+              chroot =
+              inet_listener imap {
+                port = {{port}}
+              }
+            }
+            passdb {
+              driver = static
+              args = password=right
+            }
+            userdb {
+              driver = static
+              args = uid=$user gid=$(id -gn $user) home=$PWD
+            }
+            END
+            chown $user .
+            """);
+        var dovecot = Process.Start("/usr/sbin/dovecot", ["-F", "-c", Path.Combine(folder.Folder, "dovecot.conf")]);
+        await Eventually.TrueAsync(() => IsListeningAsync(port));
+        return dovecot;
+    }
+
+    private static async Task<bool> IsListeningAsync(int port)
+    {
+        using var client = new TcpClient();
+        try
+        {
+            await client.ConnectAsync(IPAddress.Loopback, port, Cancel);
+            return true;
+        }
+        catch (SocketException)
+        {
+            return false;
+        }
+    }
+
+    /// <summary>The real clock, with an offset on the timestamps that measure elapsed time.</summary>
+    private sealed class ElapsedTimeClock : TimeProvider
+    {
+        private long _offset;
+
+        public void Advance(TimeSpan time) => Interlocked.Add(ref _offset, (long)(time.TotalSeconds * TimestampFrequency));
+
+        public override long GetTimestamp() => base.GetTimestamp() + Interlocked.Read(ref _offset);
+    }
+}
