@@ -33,6 +33,9 @@ export class Door {
   keys: SigningKey[] = [];
   /** Answers "unconfirmed" instead of deciding. */
   undecided = false;
+  private readonly byEvent = new Map<string, DoorEvent>();
+  private readonly byCertificate = new Map<string, DoorEvent[]>();
+  private indexed = 0;
 
   addReader(uuid: string, name: string, tally = true, validityEnd: string | null = null): void {
     this.readers.set(uuid, { name, tally, validityEnd });
@@ -58,10 +61,9 @@ export class Door {
 
   decide(reader: string, scan: Scan): { outcome: string; first?: unknown } {
     if (this.undecided) return { outcome: 'unconfirmed' };
-    const known = this.log.find(({ event }) => event === scan.event);
-    const others = this.log.filter(
-      ({ certificate, event }) => certificate === scan.certificate && event !== scan.event,
-    );
+    this.updateIndexes();
+    const known = this.byEvent.get(scan.event);
+    const others = (this.byCertificate.get(scan.certificate) ?? []).filter((entry) => entry !== known);
     const first = others.toSorted((a, b) => a.timestamp - b.timestamp)[0];
     const outcome = known?.outcome ?? (first ? 'duplicate' : 'first');
     if (!known) {
@@ -69,5 +71,15 @@ export class Door {
       this.log.push({ ...scan, reader, reader_name, type: 'seen', outcome });
     }
     return { outcome, ...(outcome === 'duplicate' && first ? { first } : {}) };
+  }
+
+  /** Tests append to the log directly, so the indexes catch up before each lookup. */
+  private updateIndexes(): void {
+    for (const entry of this.log.slice(this.indexed)) {
+      const earlier = this.byCertificate.get(entry.certificate) ?? [];
+      this.byCertificate.set(entry.certificate, [...earlier, entry]);
+      this.byEvent.set(entry.event, entry);
+    }
+    this.indexed = this.log.length;
   }
 }

@@ -1,4 +1,4 @@
-import { describe, expect, it } from 'vitest';
+import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { decodeCbor } from '../../src/shared/cbor';
 import { decodeBase45, decodeClaims, parseCoseSign1 } from '../../src/shared/certificate';
 import { encodeClaims, Issuer } from '../kit/issuer';
@@ -22,13 +22,20 @@ function damage(bytes: Uint8Array, random: (below: number) => number): Uint8Arra
 
 /** Anything but a value or null would be an exception that reaches the person at the door. */
 describe('a million damaged inputs', () => {
+  // The decoder rejects most inputs with an internal exception, and capturing its stack takes most of the time.
+  const { stackTraceLimit } = Error;
+  beforeAll(() => void (Error.stackTraceLimit = 0));
+  afterAll(() => void (Error.stackTraceLimit = stackTraceLimit));
+
   it('of random bytes do not break the CBOR decoder', () => {
     const random = randomFrom(1);
     const bytes = new Uint8Array(48);
+    let decoded = 0;
     for (let i = 0; i < inputs; i++) {
       for (let at = 0; at < bytes.length; at++) bytes[at] = random(256);
-      decodeCbor(bytes.subarray(0, random(49)));
+      if (decodeCbor(bytes.subarray(0, random(49))) !== null) decoded++;
     }
+    expect(decoded).toBeGreaterThan(0);
   });
 
   it('of damaged messages do not break the COSE reader', async () => {
@@ -61,6 +68,7 @@ describe('a million damaged inputs', () => {
 
   it('of damaged texts do not break base45', () => {
     const random = randomFrom(4);
+    let decoded = 0;
     for (let i = 0; i < inputs; i++) {
       const length = random(40);
       let text = '';
@@ -68,6 +76,8 @@ describe('a million damaged inputs', () => {
         text += String.fromCharCode(32 + random(random(20) === 0 ? 400 : 59));
       const bytes = decodeBase45(text);
       if (bytes && bytes.length > (length * 2) / 3 + 1) throw new Error(`too long: ${text}`);
+      if (bytes?.length) decoded++;
     }
+    expect(decoded).toBeGreaterThan(0);
   });
 });

@@ -23,10 +23,11 @@ const placeholders = (text: string) => [...text.matchAll(/\{(\w+)\}/g)].map(([, 
 describe('the words', () => {
   it.each(Object.entries(pages))('of %s are there in each language, with the same values', (_, words) => {
     const [first, ...others] = Object.values(words);
+    expect(others).not.toEqual([]);
     for (const [key, text] of Object.entries(first!)) {
       expect(text.trim(), key).not.toBe('');
       for (const other of others) {
-        expect(other[key]?.trim(), key).not.toBe('');
+        expect(other[key] ?? '', key).toMatch(/\S/);
         // a single sheet, scan or point is not always counted
         if (!key.endsWith('.one')) expect(placeholders(other[key]!), key).toEqual(placeholders(text));
       }
@@ -34,8 +35,12 @@ describe('the words', () => {
   });
 
   it('are all there for the pages', () => {
-    for (const page of readdirSync('.').filter((name) => name.endsWith('.html'))) {
-      for (const [, key] of readFileSync(page, 'utf8').matchAll(/data-(?:text|label)="([^"]+)"/g)) {
+    const root = new URL('../../', import.meta.url);
+    const files = readdirSync(root).filter((name) => name.endsWith('.html'));
+    expect(files.sort()).toEqual(Object.keys(pages).sort());
+    for (const page of files) {
+      const html = readFileSync(new URL(page, root), 'utf8');
+      for (const [, key] of html.matchAll(/data-(?:text|label)="([^"]+)"/g)) {
         expect(Object.keys(pages[page]!['en']!), `${page}: ${key}`).toContain(key);
       }
     }

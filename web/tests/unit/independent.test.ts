@@ -1,12 +1,13 @@
 import { execFileSync } from 'node:child_process';
-import { mkdtempSync, writeFileSync } from 'node:fs';
+import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
+import { fileURLToPath } from 'node:url';
 import { encode as encodeBase45 } from 'base45';
 import cbor from 'cbor';
 import cose from 'cose-js';
 import QRCode from 'qrcode';
-import { beforeAll, describe, expect, it } from 'vitest';
+import { beforeAll, describe, expect, it, onTestFinished } from 'vitest';
 import { CertificateVerifier, type SigningKey } from '../../src/shared/certificate';
 import { verify } from '../independent/verify.mjs';
 import { Issuer } from '../kit/issuer';
@@ -62,15 +63,15 @@ describe('an independent library and the page', () => {
 describe('verify.mjs', () => {
   it('prints the claims of a picture', async () => {
     const folder = mkdtempSync(join(tmpdir(), 'verify-'));
+    onTestFinished(() => rmSync(folder, { recursive: true }));
     const [picture, keys] = [join(folder, 'code.png'), join(folder, 'keys.json')];
     writeFileSync(
       picture,
       await QRCode.toBuffer([{ data: token, mode: 'alphanumeric' }], { errorCorrectionLevel: 'Q' }),
     );
     writeFileSync(keys, JSON.stringify({ keys: [jwk] }));
-    const output = execFileSync('node', ['tests/independent/verify.mjs', picture, keys], {
-      encoding: 'utf8',
-    });
+    const script = fileURLToPath(new URL('../independent/verify.mjs', import.meta.url));
+    const output = execFileSync(process.execPath, [script, picture, keys], { encoding: 'utf8' });
     expect(JSON.parse(output)).toMatchObject({
       text: token,
       keyId: jwk.kid,

@@ -2,7 +2,8 @@ import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { matchesName, nameWords } from '../../src/shared/names';
 
-const names = JSON.parse(readFileSync('../tests/names.json', 'utf8')) as string[][];
+const namesFile = new URL('../../../tests/names.json', import.meta.url);
+const names = JSON.parse(readFileSync(namesFile, 'utf8')) as string[][];
 
 test('the spellings of a name are equal, and no others', () => {
   const keys = names.map((spellings) => [...new Set(spellings.map((name) => nameWords(name).join('')))]);

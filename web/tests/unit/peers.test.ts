@@ -180,7 +180,7 @@ describe('passes', () => {
     await a.ledger.acceptNews(await office.news(a));
     passTime(61);
     await a.scan();
-    await until(() => b.ended.length > 0);
+    await until(() => a.ended.length > 0 && b.ended.length > 0);
     await a.link(b);
     expect(a.ended).toEqual(['ended', 'ended']);
     expect(await b.heard()).toEqual([]);
