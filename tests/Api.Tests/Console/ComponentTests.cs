@@ -1,0 +1,136 @@
+using Actors.Api.StaffConsole.Components;
+using BarChart = Actors.Api.StaffConsole.Components.BarChart;
+
+namespace Actors.Api.Tests.StaffConsole;
+
+[Collection(nameof(ConsoleHost))]
+public sealed class ComponentTests(ConsoleHost host)
+{
+    private readonly List<string> _rows = [.. Enumerable.Range(10, 21).Select(number => $"row {number}")];
+
+    [Fact]
+    public async Task ActionButton_WithAQuestion_ActsOnlyAfterConfirmation()
+    {
+        var calls = 0;
+        await using var page = await host.RenderAsync<ActionButton>(button => button
+            .Add(x => x.Label, "Delete").Add(x => x.Confirm, "Really?").Add(x => x.Done, "Deleted.").Add(x => x.OnClick, new Action(() => calls++)));
+
+        await page.ClickAsync("Delete");
+        await page.ClickAsync("Cancel");
+        Assert.Equal(0, calls);
+
+        await page.ConfirmAsync("Delete", "Really?");
+        Assert.Equal(1, calls);
+        Assert.Empty(page.Texts("dialog"));
+        Assert.Equal(["Deleted."], page.Texts("#notice .good span"));
+    }
+
+    [Fact]
+    public async Task ActionButton_ClickedWhileBusy_ActsOnce()
+    {
+        var calls = 0;
+        var release = new TaskCompletionSource();
+        await using var page = await host.RenderAsync<ActionButton>(button => button.Add(x => x.Label, "Send").Add(x => x.OnClick, new Func<Task>(SendAsync)));
+
+        var first = page.ClickAsync("Send");
+        await page.WaitUntilAsync(() => page.Texts("[aria-disabled]") is ["Send"]);
+        await page.ClickAsync("Send");
+        release.SetResult();
+        await first;
+
+        Assert.Equal(1, calls);
+
+        Task SendAsync()
+        {
+            calls++;
+            return release.Task.WaitAsync(Eventually.Timeout, TestContext.Current.CancellationToken);
+        }
+    }
+
+    [Theory]
+    [InlineData(typeof(OperationCanceledException), "The service does not answer at the moment.")]
+    [InlineData(typeof(InvalidOperationException), "give your administrator the reference")]
+    public async Task FormDialog_WhenItsActionThrows_StaysOpenAndHidesTheException(Type exception, string message)
+    {
+        await using var page = await host.RenderAsync<FormDialog>(dialog => dialog
+            .Add(x => x.Label, "Edit").Add(x => x.Done, "Saved.")
+            .Add(x => x.OnSubmit, () => Task.FromException((Exception)Activator.CreateInstance(exception, "internal detail")!)));
+
+        await page.ClickAsync("Edit");
+        await page.SubmitInvalidAsync(message);
+
+        Assert.False(page.Shows("internal detail"));
+        Assert.Empty(page.Texts("#notice p"));
+    }
+
+    [Theory]
+    [InlineData("12", 12)]
+    [InlineData("1e3", 1000)]
+    [InlineData("10.0", 10)]
+    [InlineData("", null)]
+    public async Task Field_OfANumber_ParsesWhatABrowserSends(string typed, int? expected)
+    {
+        int? value = -1;
+        await using var page = await host.RenderAsync<Field<int?>>(field => field
+            .Add(x => x.Label, "Limit").Add(x => x.ValueChanged, changed => { value = changed; }));
+
+        await page.FillAsync("Limit", typed);
+
+        Assert.Equal(expected, value);
+        Assert.Equal("number", page.Field("Limit").GetAttribute("type"));
+    }
+
+    [Fact]
+    public async Task DataTable_WithTwoPages_PagesSortsAndSearches()
+    {
+        await using var page = await RenderTableAsync();
+        page.ShouldShow("1–20 of 21");
+
+        await page.ClickAsync("Next");
+        Assert.Equal(["row 30"], page.Texts("tbody tr"));
+
+        await page.ClickAsync("Name");
+        await page.ClickAsync("Name");
+        page.ShouldShow("1–20 of 21");
+        Assert.Equal("row 30", page.Texts("tbody tr")[0]);
+
+        await page.FillAsync("Search", "17");
+        Assert.Equal(["row 17"], page.Texts("tbody tr"));
+        await page.FillAsync("Search", "other");
+        page.ShouldShow("Nothing matches.");
+    }
+
+    [Fact]
+    public async Task DataTable_WhenItsRowsDisappear_GoesBackAPageAndThenShowsItsEmptyText()
+    {
+        await using var page = await RenderTableAsync();
+        await page.ClickAsync("Next");
+
+        _rows.Remove("row 30");
+        await page.RefreshAsync();
+        Assert.Equal(_rows, page.Texts("tbody tr"));
+
+        _rows.Clear();
+        await page.RefreshAsync();
+        page.ShouldShow("No rows yet.");
+    }
+
+    [Fact]
+    public async Task BarChart_WithAnEmptyStep_DrawsOnlyTheOthers()
+    {
+        IReadOnlyList<(string Name, long Value)> bars = [("Mon", 1_200), ("Tue", 0), ("Wed", 3)];
+        await using var page = await host.RenderAsync<BarChart>(chart => chart.Add(x => x.Label, "Entries").Add(x => x.Bars, bars));
+
+        Assert.Equal(["Mon: 1,200"], page.Texts("rect[height='100']"));
+        Assert.Equal(["Mon: 1,200", "Wed: 3"], page.Texts("rect"));
+        page.ShouldShow("highest: 1,200");
+    }
+
+    private Task<ConsolePage> RenderTableAsync() => host.RenderAsync<DataTable<string>>(table => table
+        .Add(x => x.Label, "Rows")
+        .Add(x => x.Search, "Name")
+        .Add(x => x.Empty, "No rows yet.")
+        .Add(x => x.Key, row => row)
+        .Add(x => x.Load, query => Task.FromResult(_rows.Page(query, row => row, ("name", row => row))))
+        .Add<Column<string>>(x => x.Columns, column => column.Add(x => x.Title, "Name").Add(x => x.Sort, "name").Add(x => x.ChildContent, row => row)));
+}

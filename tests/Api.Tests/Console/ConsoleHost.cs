@@ -1,0 +1,116 @@
+using System.Security.Claims;
+using Actors.Api.Auth;
+using Actors.Api.StaffConsole.Shell;
+using Bunit;
+using Microsoft.AspNetCore.Components;
+using Microsoft.AspNetCore.Http;
+using ConsoleRoutes = Actors.Api.StaffConsole.Shell.Routes;
+using TestContext = Xunit.TestContext;
+
+// Not Actors.Api.Tests.Console, which would hide System.Console.
+namespace Actors.Api.Tests.StaffConsole;
+
+/// <summary>
+/// The API that all console tests share. Its tests run one at a time and in any order, so each uses names of its own.
+/// </summary>
+[CollectionDefinition(nameof(ConsoleHost))]
+public sealed class ConsoleHost : IAsyncLifetime, ICollectionFixture<ConsoleHost>
+{
+    internal const string MailPassword = "planted-password";
+
+    private readonly ApiFactory _api = new()
+    {
+        Settings =
+        {
+            // Mails are queued but never sent.
+            ["Mail:Enabled"] = "false",
+            ["Mail:Host"] = "mail.example.org",
+            ["Mail:From"] = "desk@example.org",
+            ["Mail:User"] = "desk",
+            ["Mail:Password"] = MailPassword,
+            ["Webhooks:InternalHosts"] = "127.0.0.1",
+        },
+    };
+
+    private ClaimsPrincipal _admin = null!;
+    private Task<SampleData>? _samples;
+
+    /// <summary>Calls the HTTP API as the administrator.</summary>
+    internal HttpClient Client { get; private set; } = null!;
+
+    /// <summary>The BigBlueButton server of the pool <c>visio</c>.</summary>
+    internal BbbDouble Bbb { get; private set; } = null!;
+
+    private static CancellationToken Token => TestContext.Current.CancellationToken;
+
+    public async ValueTask InitializeAsync()
+    {
+        Bbb = await BbbDouble.StartAsync();
+        _api.Settings["Bbb:Servers:visio:Url"] = Bbb.Address.AbsoluteUri;
+        _api.Settings["Bbb:Servers:visio:Secret"] = Bbb.Secret;
+        await _api.StartAsync();
+        Client = _api.CreateClientWith();
+        _admin = await SignInAsync(ApiFactory.AdminToken);
+    }
+
+    public async ValueTask DisposeAsync()
+    {
+        await _api.DisposeAsync();
+        await Bbb.DisposeAsync();
+    }
+
+    /// <summary>Opens a page through the console's router and waits until it has loaded.</summary>
+    /// <param name="user">The administrator by default; see <see cref="SignInWithScopesAsync"/>.</param>
+    internal Task<ConsolePage> OpenAsync(string path, string language = "en", ClaimsPrincipal? user = null) =>
+        ConsolePage.OpenAsync<ConsoleRoutes>(
+            _api.Services, user ?? _admin, path, language, routes => routes.Add(x => x.Language, language));
+
+    /// <summary>Renders one component inside the console's layout.</summary>
+    internal Task<ConsolePage> RenderAsync<TComponent>(Action<ComponentParameterCollectionBuilder<TComponent>> parameters)
+        where TComponent : IComponent =>
+        ConsolePage.OpenAsync<Layout>(_api.Services, _admin, "/console", "en", layout => layout.Add(x => x.Body, parameters));
+
+    internal async Task<ClaimsPrincipal> SignInWithScopesAsync(params string[] scopes)
+    {
+        var created = await PostAsync("/api/tokens", new { name = "Colleague", scopes });
+        return await SignInAsync((string)created["token"]!);
+    }
+
+    /// <summary>Posts the sign-in form and returns the user that its cookie authenticates.</summary>
+    internal async Task<ClaimsPrincipal> SignInAsync(string token)
+    {
+        using var browser = _api.CreateClient(new() { AllowAutoRedirect = false });
+        using var form = new FormUrlEncodedContent([new("token", token)]);
+        using var response = await browser.PostAsync(SessionService.SignInPath.ToUri(), form, Token);
+
+        var http = new DefaultHttpContext { RequestServices = _api.Services };
+        http.Request.Scheme = "http";
+        http.Request.Host = new HostString("localhost");
+        http.Request.Headers.Cookie = Assert.Single(response.Headers.GetValues("Set-Cookie")).Split(';')[0];
+        http.SetEndpoint(new Endpoint(requestDelegate: null, new EndpointMetadataCollection(new RequiresSession()), "console"));
+        var user = await _api.Services.GetRequiredService<SessionService>().AuthenticateAsync(http);
+        Assert.NotNull(user);
+        return user;
+    }
+
+    internal Task<SampleData> GetSamplesAsync() => _samples ??= SampleData.CreateAsync(this);
+
+    internal Task<JsonNode> GetAsync(string path) => SendAsync(HttpMethod.Get, path, body: null);
+
+    /// <summary>Returns the items of a paged list.</summary>
+    internal async Task<List<JsonNode>> ListAsync(string path) => [.. (await GetAsync(path))["items"]!.AsArray().OfType<JsonNode>()];
+
+    internal Task<JsonNode> PostAsync(string path, object body) => SendAsync(HttpMethod.Post, path, body);
+
+    internal Task<JsonNode> PutAsync(string path, object body) => SendAsync(HttpMethod.Put, path, body);
+
+    private async Task<JsonNode> SendAsync(HttpMethod method, string path, object? body)
+    {
+        using var request = new HttpRequestMessage(method, path);
+        request.Content = body is null ? null : JsonContent.Create(body);
+        using var response = await Client.SendAsync(request, Token);
+        var text = await response.Content.ReadAsStringAsync(Token);
+        Assert.True(response.IsSuccessStatusCode, $"{method} {path} returned {response.StatusCode}: {text}");
+        return text is "" ? new JsonObject() : JsonNode.Parse(text)!;
+    }
+}

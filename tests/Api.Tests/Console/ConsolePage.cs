@@ -1,0 +1,237 @@
+using System.Security.Claims;
+using Actors.Api.StaffConsole;
+using AngleSharp.Dom;
+using Bunit;
+using Microsoft.AspNetCore.Authorization;
+using Microsoft.AspNetCore.Components;
+using Microsoft.AspNetCore.Components.Authorization;
+using Microsoft.AspNetCore.Components.Forms;
+using Microsoft.AspNetCore.Components.Server;
+using Microsoft.AspNetCore.Components.Web;
+using TestContext = Xunit.TestContext;
+
+namespace Actors.Api.Tests.StaffConsole;
+
+/// <summary>
+/// One open console, rendered by bUnit with the services of the API. Controls are found by their labels, in the open
+/// dialog if there is one. Each action returns when its result is rendered, so assertions need no waiting.
+/// </summary>
+/// <remarks>
+/// There is no browser: scripts, drafts, focus and attributes such as <c>required</c> are left to Browser.Tests.
+/// The page does not poll by itself; <see cref="RefreshUntilAsync"/> shows the results of background work.
+/// </remarks>
+internal sealed class ConsolePage : IErrorBoundaryLogger, IAsyncDisposable
+{
+    private readonly BunitContext _context = new();
+    private readonly FakeTimeProvider _pollingClock = new(TimeProvider.System.GetUtcNow());
+    private ConsoleState _state = null!;
+    private IRenderedComponent<IComponent> _root = null!;
+    private Exception? _renderError;
+
+    public string Path => _state.Path;
+
+    private NavigationManager Navigation => _context.Services.GetRequiredService<NavigationManager>();
+
+    private IElement Front => _root.FindAll("dialog") is [.., var dialog] ? dialog : _root.Find("main");
+
+    public static async Task<ConsolePage> OpenAsync<TRoot>(
+        IServiceProvider api, ClaimsPrincipal user, string path, string language, Action<ComponentParameterCollectionBuilder<TRoot>> parameters)
+        where TRoot : IComponent
+    {
+        var page = new ConsolePage();
+        await page.OpenCircuitAsync(api, user, language);
+        page.Navigation.NavigateTo(path);
+        page._root = (IRenderedComponent<IComponent>)page._context.Render(parameters);
+        await page.RefreshAsync();
+        return page;
+    }
+
+    /// <summary>Returns the visible text of each element that matches a CSS selector.</summary>
+    public string[] Texts(string selector) => [.. _root.FindAll(selector).Select(TextOf)];
+
+    /// <summary>Returns the value of a figure or of an entry in a description list.</summary>
+    public string Value(string name) => TextOf(FindOne(_root.FindAll("dt").Where(term => TextOf(term) == name), name).NextElementSibling!);
+
+    public IElement Field(string label) => FindOne(Front.QuerySelectorAll("[name]").Where(field => field.GetAttribute("name") == label), label);
+
+    public void ShouldShow(string text) => Assert.True(Shows(text), $"'{text}' is not in: {TextOf(Front)}");
+
+    public bool Shows(string text) => Contains(Front, text);
+
+    /// <summary>Asserts that exactly one table row contains all the texts.</summary>
+    public void ShouldHaveRow(params string[] texts) =>
+        FindOne(_root.FindAll("tbody tr").Where(row => texts.All(text => Contains(row, text))), string.Join(", ", texts));
+
+    public void ShouldHaveNoRow(string text) => Assert.DoesNotContain(_root.FindAll("tbody tr"), row => Contains(row, text));
+
+    /// <summary>Clicks a button or follows a link.</summary>
+    /// <param name="within">A text of the table row or of the card that holds it.</param>
+    public Task ClickAsync(string label, string? within = null) => ActAsync(async () =>
+    {
+        var scope = within is null ? Front : FindOne(_root.FindAll("tbody tr, section.card").Where(part => Contains(part, within)), within);
+        var control = FindOne(scope.QuerySelectorAll("a, button").Where(control => TextOf(control) == label), label);
+        if (control.GetAttribute("href") is { } href)
+        {
+            Navigation.NavigateTo(href);
+        }
+        else if (control.HasAttribute("data-close"))
+        {
+            await Front.TriggerEventAsync("onclose", EventArgs.Empty);
+        }
+        else
+        {
+            await control.ClickAsync(new MouseEventArgs());
+        }
+    });
+
+    public Task FillAsync(string label, string text) => ActAsync(() => Field(label).InputAsync(new ChangeEventArgs { Value = text }));
+
+    public Task CheckAsync(string label, bool isChecked = true) =>
+        ActAsync(() => Field(label).ChangeAsync(new ChangeEventArgs { Value = isChecked }));
+
+    public Task SelectAsync(string label, string option) => ActAsync(() =>
+    {
+        var chosen = FindOne(Field(label).Children.Where(child => TextOf(child) == option), option);
+        return Field(label).ChangeAsync(new ChangeEventArgs { Value = chosen.GetAttribute("value") });
+    });
+
+    public async Task ChooseFileAsync(string name, byte[] content)
+    {
+        _root.FindComponent<InputFile>().UploadFiles(InputFileContent.CreateFromBinary(content, name));
+        await WaitUntilAsync(() => _root.FindAll("progress").Count == 0);
+    }
+
+    /// <summary>Submits a form and asserts that it is accepted.</summary>
+    /// <param name="button">Its button, if there are several forms.</param>
+    public async Task SubmitAsync(string? button = null)
+    {
+        await SendFormAsync(button);
+        Assert.Empty(Texts("[role=alert]"));
+    }
+
+    /// <summary>Submits a form and asserts that it stays open and shows the error.</summary>
+    public async Task SubmitInvalidAsync(string error)
+    {
+        await SendFormAsync(button: null);
+        Assert.Contains(error, Assert.Single(Texts("form [role=alert]")), StringComparison.Ordinal);
+    }
+
+    /// <summary>Clicks a destructive button, asserts that it asks the question first, and confirms.</summary>
+    public async Task ConfirmAsync(string label, string question, string? within = null)
+    {
+        await ClickAsync(label, within);
+        Assert.Contains(question, Assert.Single(Texts("dialog")), StringComparison.Ordinal);
+        await SubmitAsync();
+    }
+
+    /// <summary>Reloads the page's data, as its polling does.</summary>
+    public async Task RefreshAsync()
+    {
+        // A load can render further components that load data of their own.
+        LiveComponent[] loaded = [];
+        while (await _root.InvokeAsync(() => _state.Live.Except(loaded).Any()))
+        {
+            await _root.InvokeAsync(() =>
+            {
+                loaded = [.. _state.Live];
+                return _state.RefreshAsync();
+            });
+        }
+
+        await WaitForTablesAsync();
+    }
+
+    public Task RefreshUntilAsync(Func<bool> condition) => Eventually.TrueAsync(
+        async () =>
+        {
+            await RefreshAsync();
+            return condition();
+        },
+        () => $"The page still shows: {TextOf(Front)}");
+
+    /// <summary>Lets the console's own polling loop run until the condition is met.</summary>
+    public async Task PollUntilAsync(Func<bool> condition)
+    {
+        await _state.OnConnectionUpAsync(circuit: null!, TestContext.Current.CancellationToken);
+        await Eventually.TrueAsync(() =>
+        {
+            _pollingClock.Advance(TimeSpan.FromSeconds(30));
+            return _root.InvokeAsync(condition);
+        });
+    }
+
+    /// <summary>Waits for the page to change by itself.</summary>
+    public async Task WaitUntilAsync(Func<bool> condition)
+    {
+        await _root.WaitForStateAsync(condition, Eventually.Timeout);
+        // The condition can become true in the middle of a series of renders. This call queues behind the series.
+        await _root.InvokeAsync(() => Assert.True(_renderError is null, _renderError?.ToString()));
+    }
+
+    public ValueTask DisposeAsync() => _context.DisposeAsync();
+
+    ValueTask IErrorBoundaryLogger.LogErrorAsync(Exception exception)
+    {
+        _renderError ??= exception;
+        return ValueTask.CompletedTask;
+    }
+
+    private static string TextOf(INode node) => node switch
+    {
+        IText text => string.Join(' ', text.Data.Split(default(char[]), StringSplitOptions.RemoveEmptyEntries)),
+        IElement element when element.HasAttribute("hidden") => "",
+        _ => string.Join(' ', node.ChildNodes.Select(TextOf).Where(text => text is not "")),
+    };
+
+    private static bool Contains(INode node, string text) => TextOf(node).Contains(text, StringComparison.Ordinal);
+
+    private async Task OpenCircuitAsync(IServiceProvider api, ClaimsPrincipal user, string language)
+    {
+        var authentication = new ServerAuthenticationStateProvider();
+        authentication.SetAuthenticationState(Task.FromResult(new AuthenticationState(user)));
+
+        _context.JSInterop.Mode = JSRuntimeMode.Loose;
+        var services = _context.Services;
+        services.AddFallbackServiceProvider(api);
+        services.AddCascadingAuthenticationState();
+        services.AddSingleton<AuthenticationStateProvider>(authentication);
+        services.AddSingleton(api.GetRequiredService<IAuthorizationService>());
+        services.AddSingleton(api.GetRequiredService<IAuthorizationPolicyProvider>());
+        services.AddSingleton<IErrorBoundaryLogger>(this);
+        services.AddSingleton(_ => ActivatorUtilities.CreateInstance<ConsoleState>(api, authentication, Navigation, _pollingClock));
+        // bUnit's container would create options with their default values.
+        services.AddSingleton(api.GetRequiredService<IOptions<PrintingOptions>>());
+
+        _state = services.GetRequiredService<ConsoleState>();
+        _state.Language = language;
+        await _state.OnCircuitOpenedAsync(circuit: null!, TestContext.Current.CancellationToken);
+    }
+
+    private async Task ActAsync(Func<Task> action)
+    {
+        var path = Path;
+        await _root.InvokeAsync(action);
+        // Refresh only a new page, so that tests notice an action that leaves stale data on the screen.
+        if (Path != path)
+        {
+            await RefreshAsync();
+        }
+
+        await WaitForTablesAsync();
+    }
+
+    private Task SendFormAsync(string? button) => ActAsync(() =>
+    {
+        var buttons = Front.QuerySelectorAll("[type=submit]").Where(submit => button is null || TextOf(submit) == button);
+        return FindOne(buttons, button ?? "submit button").Closest("form")!.TriggerEventAsync("onsubmit", EventArgs.Empty);
+    });
+
+    private Task WaitForTablesAsync() => WaitUntilAsync(() => _root.FindAll("[aria-busy]").Count == 0);
+
+    private IElement FindOne(IEnumerable<IElement> matches, string description)
+    {
+        var found = matches.ToList();
+        Assert.True(found.Count == 1, $"Found '{description}' {found.Count} times in: {TextOf(_root.Find("main"))}");
+        return found[0];
+    }
+}

@@ -1,0 +1,60 @@
+namespace Actors.Api.Tests.StaffConsole;
+
+[Collection(nameof(ConsoleHost))]
+public sealed class MeetingsConsoleTests(ConsoleHost host)
+{
+    [Fact]
+    public async Task Meeting_CreatedWithInvitations_IsListedAndClosed()
+    {
+        await using var page = await host.OpenAsync("/console/meetings");
+        await page.ClickAsync("New meeting");
+        await page.FillAsync("Subject", "Permit interview");
+        await page.FillAsync("Start", "2099-05-06T10:00");
+        await page.FillAsync("To have at hand", "Passport\nContract");
+        await page.SubmitAsync();
+        Assert.Equal("Passport, Contract", page.Value("To have at hand"));
+
+        await page.ClickAsync("Invite people");
+        await page.FillAsync("People", "Marie Dupont <marie@example.org>\nOmar omar@");
+        await page.SubmitInvalidAsync("Correct the line “Omar omar@”");
+        await page.FillAsync("People", "Marie Dupont <marie@example.org>\nOmar Haddad");
+        await page.SubmitAsync();
+        page.ShouldHaveRow("Marie Dupont", "marie@example.org");
+        page.ShouldHaveRow("Omar Haddad", "link only");
+        await page.ConfirmAsync("Revoke", "Revoke the link of Omar Haddad?", within: "Omar Haddad");
+        page.ShouldHaveRow("Omar Haddad", "revoked");
+
+        await page.ConfirmAsync("Close for good", "Close this meeting?");
+        await page.ClickAsync("All meetings");
+        page.ShouldHaveRow("Permit interview", "6 May 2099 10:00", "closed");
+        var meeting = Assert.Single(await host.ListAsync("/api/meetings?search=interview"));
+        Assert.Equal(new DateTimeOffset(2099, 5, 6, 8, 0, 0, TimeSpan.Zero), (DateTimeOffset?)meeting["start"]);
+        Assert.NotNull(meeting["closed"]);
+    }
+
+    [Fact]
+    public async Task Server_AddedWithAWrongSecret_IsCorrectedDrainedAndRemoved()
+    {
+        await using var page = await host.OpenAsync("/console/meetings/servers");
+        await page.ClickAsync("Add server");
+        await page.FillAsync("Name", "bbb-2");
+        await page.FillAsync("Address", host.Bbb.Address.AbsoluteUri);
+        await page.FillAsync("Secret", "a typo");
+        await page.FillAsync("Pool", "without-meetings");
+        await page.SubmitAsync();
+        page.ShouldShow("The secret is wrong.");
+
+        await page.ClickAsync("Change", within: "bbb-2");
+        Assert.Equal("", page.Field("Secret").GetAttribute("value"));
+        await page.FillAsync("Secret", host.Bbb.Secret);
+        await page.FillAsync("Weight", "2.5");
+        await page.SubmitAsync();
+        page.ShouldShow("It works: BigBlueButton");
+        page.ShouldHaveRow("bbb-2", "weight 2.5", "in service");
+
+        await page.ClickAsync("Drain", within: "bbb-2");
+        page.ShouldHaveRow("bbb-2", "drained");
+        await page.ConfirmAsync("Remove", "Remove bbb-2?", within: "bbb-2");
+        Assert.Equal("visio", (string?)Assert.Single(await host.ListAsync("/api/meetings/servers/status"))["name"]);
+    }
+}

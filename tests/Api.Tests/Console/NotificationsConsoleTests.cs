@@ -1,0 +1,50 @@
+namespace Actors.Api.Tests.StaffConsole;
+
+[Collection(nameof(ConsoleHost))]
+public sealed class NotificationsConsoleTests(ConsoleHost host)
+{
+    [Fact]
+    public async Task Group_CreatedAndEdited_RefusesADuplicateName()
+    {
+        await using var page = await host.OpenAsync("/console/notifications/groups");
+        await FillNewGroupAsync();
+        await page.SubmitAsync();
+        await FillNewGroupAsync();
+        await page.SubmitInvalidAsync("This group exists.");
+        await page.ClickAsync("Cancel");
+
+        await page.ClickAsync("Parents 6/B");
+        await page.ConfirmAsync("Remove", "Remove omar from the group Parents 6/B?", within: "omar");
+
+        Assert.Equal(["ada", "grace"], page.Texts("tbody a").Order(StringComparer.Ordinal));
+        Assert.Equal(2, (int?)Assert.Single(await host.ListAsync("/api/push/groups?search=Parents"))["members"]);
+
+        async Task FillNewGroupAsync()
+        {
+            await page.ClickAsync("New group");
+            await page.FillAsync("Name", "Parents 6/B");
+            await page.FillAsync("People", "ada\ngrace\nomar");
+        }
+    }
+
+    [Fact]
+    public async Task Notification_ToAGroup_IsPreviewedSentAndExplainsWhyItDidNotArrive()
+    {
+        await host.PutAsync("/api/groups/teachers/members", new { users = new[] { "lina", "tom" } });
+        await using var page = await host.OpenAsync("/console/notifications/write");
+        await page.SelectAsync("To", "Group teachers");
+        await page.FillAsync("Title", "School closed");
+        await page.FillAsync("Text", "No classes on Monday.");
+        Assert.Equal(["No classes on Monday.", "People in this group: 2."], page.Texts("[aria-labelledby=preview] p"));
+        Assert.True(page.Field("Send it to everybody in teachers").HasAttribute("required"));
+
+        await page.CheckAsync("Send it to everybody in teachers");
+        await page.SubmitAsync();
+
+        Assert.Equal(["School closed"], page.Texts("h1"));
+        await page.RefreshUntilAsync(() => page.Value("State") == "sent · 2 people");
+        await page.ClickAsync("lina");
+        page.ShouldHaveRow("School closed", "No device was registered then.");
+        Assert.Equal("teachers", (string?)Assert.Single(await host.ListAsync("/api/push/messages?search=School"))["group"]);
+    }
+}

@@ -1,0 +1,63 @@
+using Actors.Api.Auth;
+using Actors.Api.Permits;
+
+namespace Actors.Api.Tests.StaffConsole;
+
+[Collection(nameof(ConsoleHost))]
+public sealed class PermitsConsoleTests(ConsoleHost host)
+{
+    [Fact]
+    public async Task Alert_HandledCommentedAndSnoozed_IsSavedAndLeavesTheList()
+    {
+        var key = await OpenAlertAsync(378401);
+        await using var page = await host.OpenAsync("/console/permits");
+
+        await page.ClickAsync("Mark handled", within: key);
+        await page.ClickAsync("Comment", within: key);
+        await page.FillAsync("Comment, for your colleagues", new string('x', PermitService.MaxComment + 1));
+        await page.SubmitInvalidAsync("A comment has 2000 characters at most");
+        await page.FillAsync("Comment, for your colleagues", "Seen on <b>Monday</b>");
+        await page.SubmitAsync();
+        page.ShouldHaveRow(key, "Seen on <b>Monday</b>", "Not handled yet");
+        var alert = Assert.Single(await host.ListAsync($"/api/alerts/search?search={key}"));
+        Assert.Equal(("admin", "Seen on <b>Monday</b>"), ((string?)alert["handledBy"], (string?)alert["comment"]));
+
+        await page.ClickAsync("Snooze", within: key);
+        await page.SubmitAsync();
+        page.ShouldHaveNoRow(key);
+        await page.CheckAsync("Show the snoozed ones too (1)");
+        await page.ClickAsync("Wake up", within: key);
+        page.ShouldShow("Show the snoozed ones too (0)");
+    }
+
+    [Fact]
+    public async Task Schedule_ThatDeletesPermits_AsksBeforeItRuns()
+    {
+        await using var page = await host.OpenAsync("/console/permits/schedules");
+
+        await page.ConfirmAsync("Run now", "Delete expired permits from the public check now?", within: "Clearing expired permits");
+
+        await page.RefreshUntilAsync(() => page.Texts("[aria-label='Clearing expired permits'] details dd").Any(run => run.StartsWith("succeeded", StringComparison.Ordinal)));
+    }
+
+    [Fact]
+    public async Task Pages_ForAReadOnlyUser_OfferNoActions()
+    {
+        var key = await OpenAlertAsync(378402);
+        await using var page = await host.OpenAsync("/console/permits", user: await host.SignInWithScopesAsync(Scopes.PermitsRead));
+
+        page.ShouldHaveRow(key, "first day of the permit missing");
+        Assert.Empty(page.Texts("tbody button"));
+        await page.ClickAsync("Schedules");
+        page.ShouldShow("Monthly reports");
+        Assert.Empty(page.Texts("main button"));
+    }
+
+    private async Task<string> OpenAlertAsync(int number)
+    {
+        var dossier = new SampleDossier().Numbered(number).Lasting(starts: null, new DateOnly(2026, 7, 14));
+        await host.PutAsync($"/api/dossiers/{dossier.Key}", dossier.Json);
+        await host.Client.GetUntilAsync($"/api/alerts/search?search={dossier.Key}", alerts => (int?)alerts["total"] == 1);
+        return dossier.Key;
+    }
+}

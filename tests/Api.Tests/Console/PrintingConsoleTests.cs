@@ -1,0 +1,91 @@
+namespace Actors.Api.Tests.StaffConsole;
+
+[Collection(nameof(ConsoleHost))]
+public sealed class PrintingConsoleTests(ConsoleHost host)
+{
+    [Fact]
+    public async Task Member_AddedLimitedAndRemoved_HasTheQuotaThatWasSet()
+    {
+        const string Search = "/api/print/members/search?search=9000017";
+        await using var page = await host.OpenAsync("/console/print/members");
+        await page.ClickAsync("Add a member");
+        await page.FillAsync("Surname", "Nguessan");
+        await page.FillAsync("Union card number", "9000017");
+        await page.SubmitAsync();
+
+        await page.ClickAsync("Set limit", within: "9000017");
+        await page.FillAsync("Sheets a month", "5");
+        await page.SubmitAsync();
+        await page.ClickAsync("Give or take", within: "9000017");
+        await page.SelectAsync("Action", "Take");
+        await page.FillAsync("Sheets", "6");
+        await page.SubmitInvalidAsync("Take fewer.");
+        await page.FillAsync("Sheets", "3");
+        await page.SubmitAsync();
+        page.ShouldHaveRow("9000017", "2 sheets left");
+        Assert.Equal(2, (int?)Assert.Single(await host.ListAsync(Search))["left"]);
+
+        await page.ConfirmAsync("Remove", "This person can upload no more files", within: "9000017");
+        page.ShouldHaveNoRow("9000017");
+        Assert.Empty(await host.ListAsync(Search));
+    }
+
+    [Fact]
+    public async Task MemberImport_OfACyrillicFile_AsksForTheCharacterSet()
+    {
+        await using var page = await host.OpenAsync("/console/print/members/import", "fr");
+        await page.ChooseFileAsync("members.csv", CodePagesEncodingProvider.Instance.GetEncoding(1251)!.GetBytes("Фамилия;Номер\nЧайковский;7730001\nГлинка;"));
+        page.ShouldShow("n’a pas été reconnu");
+
+        await page.SelectAsync("Jeu de caractères", "Cyrillique");
+        page.ShouldHaveRow("ГЛИНКА", "Il faut un numéro");
+        await page.SubmitAsync();
+
+        page.ShouldShow("L’import est terminé.");
+        Assert.True((bool)await host.GetAsync("/print/is_union_member?surname=Чайковский&number=7730001&v=1"));
+    }
+
+    [Fact]
+    public async Task File_AtTheHelpDesk_ShowsItsPinAndIsRemoved()
+    {
+        await host.PostAsync("/api/print/members", new { surname = "Lefèvre", unionNumber = "8000042" });
+        var pin = (string)(await host.PostAsync("/print/file", new { surname = "Lefèvre", number = "8000042", filename = "thesis.pdf" }))["pin"]!;
+        using var pdf = new ByteArrayContent(PdfBuilder.Pages(3)) { Headers = { ContentType = new("application/pdf") } };
+        using var form = new MultipartFormDataContent { { pdf, "file", "thesis.pdf" } };
+        using var uploaded = await host.Client.PostAsync($"/print/file/{pin}".ToUri(), form, TestContext.Current.CancellationToken);
+        uploaded.EnsureSuccessStatusCode();
+        await using var page = await host.OpenAsync("/console/print/files");
+        await page.RefreshUntilAsync(() => page.Shows("thesis.pdf"));
+
+        await page.ClickAsync("Show PIN", within: "thesis.pdf");
+        Assert.Equal(pin, page.Value("PIN"));
+        await page.ClickAsync("Close");
+
+        await page.ConfirmAsync("Remove", "Remove “thesis.pdf”", within: "thesis.pdf");
+        page.ShouldHaveNoRow("thesis.pdf");
+        Assert.Empty(await host.ListAsync("/api/print/desk/files?search=thesis"));
+    }
+
+    [Fact]
+    public async Task Terminal_AddedRenamedAndRemoved_ShowsItsTokenOnlyWhileItExists()
+    {
+        await using var page = await host.OpenAsync("/console/print/terminals");
+        await page.ClickAsync("Add with a token");
+        await page.FillAsync("Name", "Basement");
+        await page.SubmitAsync();
+        Assert.StartsWith("act_", Assert.Single(page.Texts(".copyable code")), StringComparison.Ordinal);
+
+        await page.ClickAsync("Rename", within: "Basement");
+        await page.FillAsync("Name", "East wing");
+        await page.SubmitAsync();
+        page.ShouldHaveRow("East wing", "never connected");
+        Assert.Contains("East wing", await ListTerminalsAsync());
+
+        await page.ConfirmAsync("Remove", "Remove “East wing”?", within: "East wing");
+        Assert.Empty(page.Texts(".copyable"));
+        Assert.DoesNotContain("East wing", await ListTerminalsAsync());
+    }
+
+    private async Task<List<string?>> ListTerminalsAsync() =>
+        [.. (await host.GetAsync("/api/print/terminals"))["terminals"]!.AsArray().Select(terminal => (string?)terminal!["name"])];
+}

@@ -1,0 +1,45 @@
+namespace Actors.Api.Tests.StaffConsole;
+
+/// <summary>One item of each kind, so that every page has something to render.</summary>
+internal sealed class SampleData
+{
+    private const string Name = "sample";
+
+    private readonly Dictionary<string, string> _routeValues = new(StringComparer.Ordinal);
+
+    public static async Task<SampleData> CreateAsync(ConsoleHost host)
+    {
+        var samples = new SampleData();
+        var values = samples._routeValues;
+
+        var campaign = await SampleEvent.CreateAsync(host, Name);
+        await campaign.ScanAsync();
+        values["{slug}"] = Name;
+        values["{uuid}"] = campaign.Certificate;
+
+        await host.PostAsync("/api/print/members", new { surname = Name, unionNumber = "1000001" });
+        values["{terminalId}"] = (await host.PostAsync("/api/print/terminals", new { name = Name }))["id"]!.ToString();
+
+        await host.PostAsync("/bbb/visio/meeting", new { name = Name, idempotent_id = Name });
+        values["{reference:int}"] = Assert.Single(await host.ListAsync($"/api/meetings?search={Name}"))["number"]!.ToString();
+
+        await host.PutAsync($"/api/groups/{Name}/members", new { users = new[] { Name } });
+        await host.PostAsync("/api/notifications", new { user = Name, origin = Name, summary = Name });
+        values["{reference}"] = Assert.Single(await host.ListAsync($"/api/push/messages?search={Name}"))["reference"]!.ToString();
+
+        var dossier = new SampleDossier().Lasting(new DateOnly(2026, 1, 1), ends: null);
+        await host.PutAsync($"/api/dossiers/{dossier.Key}", dossier.Json);
+
+        var webhook = new { name = Name, url = "http://127.0.0.1:1/", events = new[] { "alert.opened" }, email = "it@example.org" };
+        values["{id}"] = (await host.PostAsync("/api/webhooks", webhook))["id"]!.ToString();
+        await host.PostAsync($"/api/webhooks/{values["{id}"]}/disable", new { });
+        return samples;
+    }
+
+    /// <summary>Fills in a route template. The pages of a person and of a group take their id from the query.</summary>
+    public string PathOf(string template)
+    {
+        var segments = template.Split('/').Select(segment => segment.StartsWith('{') ? _routeValues[segment] : segment);
+        return $"{string.Join('/', segments)}?id={Name}";
+    }
+}

@@ -1,0 +1,92 @@
+using System.Reflection;
+using Actors.Api.Auth;
+using Actors.Api.StaffConsole;
+using Microsoft.AspNetCore.Components;
+
+namespace Actors.Api.Tests.StaffConsole;
+
+[Collection(nameof(ConsoleHost))]
+public sealed class ShellTests(ConsoleHost host)
+{
+    public static TheoryData<string> Templates =>
+        [.. typeof(ConsoleState).Assembly.GetTypes().SelectMany(type => type.GetCustomAttributes<RouteAttribute>()).Select(route => route.Template)];
+
+    [Theory]
+    [MemberData(nameof(Templates))]
+    public async Task Page_ForAnAdministrator_RendersInEnglishAndFrench(string template)
+    {
+        var path = (await host.GetSamplesAsync()).PathOf(template);
+
+        await using var english = await host.OpenAsync(path, "en");
+        await using var french = await host.OpenAsync(path, "fr");
+
+        Assert.All([english, french], page =>
+        {
+            Assert.Empty(page.Texts("[role=alert]"));
+            Assert.NotEmpty(Assert.Single(page.Texts("h1")));
+        });
+        Assert.False(english.Shows("This page is restricted"));
+        Assert.NotEqual(Assert.Single(english.Texts("main[lang=en]")), Assert.Single(french.Texts("main[lang=fr]")));
+    }
+
+    [Fact]
+    public async Task Pages_WithoutTheirScope_AreRestrictedExceptTheStartPage()
+    {
+        var samples = await host.GetSamplesAsync();
+        var program = await host.SignInWithScopesAsync(Scopes.PushUser);
+        var unrestricted = new List<string>();
+
+        foreach (var template in Templates.Select(row => row.Data))
+        {
+            await using var page = await host.OpenAsync(samples.PathOf(template), user: program);
+            if (!page.Shows("This page is restricted"))
+            {
+                unrestricted.Add(template);
+            }
+        }
+
+        Assert.Equal(["/console"], unrestricted);
+    }
+
+    [Theory]
+    [InlineData("tallying", "Campaigns")]
+    [InlineData("printing", "Files, Members, Terminals")]
+    [InlineData("meetings", "Meetings")]
+    [InlineData("notifications", "Notifications, Status")]
+    [InlineData("permits", "Work permits")]
+    [InlineData("auditor", "Security log")]
+    [InlineData("admin", "Campaigns, Files, Members, Terminals, Meetings, Notifications, Work permits, Status, Settings, Tokens, Webhooks, Security log")]
+    public async Task Menu_ForARole_OffersOnlyPagesThatItCanOpen(string role, string entries)
+    {
+        var user = await host.SignInWithScopesAsync(Role.All.Single(known => known.Name == role).Grants);
+        await using var start = await host.OpenAsync("/console", user: user);
+
+        Assert.Equal($"Start, {entries}", string.Join(", ", start.Texts("#menu a")));
+        Assert.Equal(entries, string.Join(", ", start.Texts("a.card strong")));
+        foreach (var entry in MenuGroup.For(Caller.Of(user)).SelectMany(group => group.Entries))
+        {
+            await using var page = await host.OpenAsync($"/console/{entry.Path}", user: user);
+            Assert.False(page.Shows("This page is restricted"), entry.Path);
+            Assert.Empty(page.Texts("[role=alert]"));
+        }
+    }
+
+    [Theory]
+    [InlineData("/console/print/members", "ru", "Пользователи")]
+    [InlineData("/console/audit", "en", "Security log")]
+    public async Task Page_InRussian_FallsBackToEnglishOutsidePrinting(string path, string language, string title)
+    {
+        await using var page = await host.OpenAsync(path, "ru");
+
+        Assert.Equal([title], page.Texts($"main[lang={language}] h1"));
+        Assert.Contains("Главная", page.Texts("#menu a"));
+    }
+
+    [Fact]
+    public async Task Page_OfAnUnknownItem_ShowsTheProblem()
+    {
+        await using var page = await host.OpenAsync("/console/webhooks/unknown", "fr");
+
+        Assert.Contains("n’existe pas", Assert.Single(page.Texts("[role=alert]")), StringComparison.Ordinal);
+    }
+}

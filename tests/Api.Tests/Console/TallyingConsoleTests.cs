@@ -1,0 +1,117 @@
+namespace Actors.Api.Tests.StaffConsole;
+
+[Collection(nameof(ConsoleHost))]
+public sealed class TallyingConsoleTests(ConsoleHost host)
+{
+    [Fact]
+    public async Task Campaign_CreatedAndConfigured_HasItsLimitAndAReaderAtAGate()
+    {
+        await using var page = await host.OpenAsync("/console/campaigns");
+        await page.ClickAsync("New campaign");
+        await page.FillAsync("Name", "Fête d’été");
+        await page.SubmitAsync();
+        Assert.Equal("/console/campaigns/fete-d-ete", page.Path);
+        page.ShouldShow("Next steps");
+
+        await page.ClickAsync("Settings");
+        await page.FillAsync("Limit", "800");
+        await page.FillAsync("Gates", "North\nSouth\n");
+        await page.SubmitAsync("Save");
+        Assert.Equal(800, (int?)(await host.GetAsync("/api/campaigns/fete-d-ete"))["capacity"]);
+
+        await page.ClickAsync("Readers");
+        await page.ClickAsync("New reader");
+        await page.FillAsync("Name", "Paul");
+        await page.SelectAsync("Gate", "South");
+        await page.SubmitAsync();
+        Assert.StartsWith("http://localhost/", Assert.Single(page.Texts("dialog code")), StringComparison.Ordinal);
+        await page.ClickAsync("Close");
+        page.ShouldHaveRow("Paul", "South", "Not opened yet");
+
+        await page.ConfirmAsync("End", "End “Paul”?");
+        page.ShouldHaveRow("Paul", "Ended");
+        Assert.Equal("ended", (string?)Assert.Single(await host.ListAsync("/api/campaigns/fete-d-ete/readers"))["status"]);
+    }
+
+    [Fact]
+    public async Task Attendee_AddedByHand_NeedsANameAndIsListed()
+    {
+        await host.PutAsync("/api/campaigns/by-hand", new { name = "By hand" });
+        await using var page = await host.OpenAsync("/console/campaigns/by-hand/people");
+        await page.ClickAsync("Add a person");
+        await page.FillAsync("Name", " ");
+        await page.FillAsync("Email", "grace@example.org");
+        await page.SubmitInvalidAsync("Enter a name.");
+        await page.FillAsync("Name", "Grace Hopper");
+        await page.SubmitAsync();
+        Assert.Equal("grace@example.org", page.Value("Email"));
+
+        await page.ClickAsync("People");
+        page.ShouldHaveRow("Grace Hopper", "Expected");
+        Assert.Equal("Grace Hopper", (string?)Assert.Single(await host.ListAsync("/api/campaigns/by-hand/certificates"))["name"]);
+    }
+
+    [Fact]
+    public async Task Attendee_ScanUndoneAndCodeRevoked_ChangesWhatTheReaderIsAnswered()
+    {
+        var campaign = await SampleEvent.CreateAsync(host, "undo");
+        await campaign.ScanAsync();
+        await using var page = await host.OpenAsync($"/console/campaigns/undo/people/{campaign.Certificate}");
+
+        await page.ConfirmAsync("Undo", "Undo this entry?");
+        Assert.Equal("Expected", page.Value("Status"));
+        Assert.Equal("first", await campaign.ScanAsync());
+
+        await page.ConfirmAsync("Revoke", "Revoke the code of Ada Lovelace?");
+        page.ShouldShow("The code is revoked. Replace it");
+        Assert.Equal("revoked", await campaign.ScanAsync());
+    }
+
+    [Fact]
+    public async Task LivePage_WhileOpen_PollsForNewScans()
+    {
+        var campaign = await SampleEvent.CreateAsync(host, "live");
+        await using var page = await host.OpenAsync("/console/campaigns/live", "fr");
+        Assert.Equal("0 sur 1", page.Value("Déjà venus"));
+
+        await campaign.ScanAsync();
+        await page.PollUntilAsync(() => page.Value("Déjà venus") == "1 sur 1");
+    }
+
+    [Fact]
+    public async Task Conflict_MarkedAsDealtWith_IsClosed()
+    {
+        var campaign = await SampleEvent.CreateAsync(host, "conflict");
+        await campaign.ScanAsync();
+        await campaign.ScanAsync(offline: true);
+        await using var page = await host.OpenAsync("/console/campaigns/conflict", "fr");
+        await page.RefreshUntilAsync(() => page.Shows("Ada Lovelace"));
+
+        await page.ClickAsync("Traité");
+
+        page.ShouldShow("Aucun conflit à traiter");
+        Assert.Empty(await host.ListAsync("/api/campaigns/conflict/conflicts/open"));
+    }
+
+    [Fact]
+    public async Task Import_WithARefusedRow_PreviewsThenSavesAndMailsTheOthers()
+    {
+        await host.PutAsync("/api/campaigns/gala", new { name = "Gala" });
+        await using var page = await host.OpenAsync("/console/campaigns/gala/import");
+        await page.ChooseFileAsync("gala.csv", Encoding.UTF8.GetBytes("Invité;Courriel\nZoé Müller;zoe@example.org\nInès Roy;at home"));
+        await page.SelectAsync("Name or last name", "A – Invité");
+        page.ShouldHaveRow("Inès Roy", "The mail address is not valid");
+        Assert.Empty(await host.ListAsync("/api/campaigns/gala/certificates"));
+
+        await page.SubmitAsync();
+        Assert.Equal(("1", "1"), (page.Value("New"), page.Value("Refused")));
+
+        await page.ClickAsync("Print or send the codes");
+        await page.ClickAsync("Write the mail");
+        await page.SubmitAsync("Send 1 mail");
+        page.ShouldHaveRow("Zoé Müller", "Under way");
+        Assert.Equal("zoe@example.org", (string?)Assert.Single(await host.ListAsync("/api/campaigns/gala/mails"))["email"]);
+        await page.ClickAsync("Stop sending");
+        Assert.Equal("1", page.Value("Not sent yet"));
+    }
+}
