@@ -11,7 +11,7 @@ internal static class LinkedPhones
     {
         await using var api = await ApiProcess.StartAsync(CancellationToken.None);
         using var door = await Door.OpenAsync(api, "bench", CancellationToken.None);
-        await using var wifi = await Wifi.OpenAsync(api);
+        await using var wifi = await Wifi.OpenAsync(api.BaseAddress);
         var guests = new Queue<(string Id, string QrText)>();
         while (guests.Count < 3 * Rounds)
         {

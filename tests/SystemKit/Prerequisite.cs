@@ -8,6 +8,7 @@ public enum Prerequisite
     Browser,
     Firefox,
     Display,
+    Network,
     PostgreSql,
     Redis,
     Shell,

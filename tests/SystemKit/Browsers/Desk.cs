@@ -6,9 +6,6 @@ namespace Actors.SystemKit;
 /// <summary>One of the staff at the console, who finds things by their words. All desks share one Chromium, each with cookies of its own.</summary>
 public sealed class Desk : IAsyncDisposable
 {
-    private static readonly Lock s_lock = new();
-    private static Task<IBrowser>? s_browser;
-
     private Desk(IPage page) => Page = page;
 
     public IPage Page { get; }
@@ -27,8 +24,7 @@ public sealed class Desk : IAsyncDisposable
     /// <param name="token">What to sign in with; null to stay signed out.</param>
     public static async Task<Desk> OpenAsync(Uri site, string path = "/console", string? token = ApiProcess.AdminToken, string locale = "en-GB")
     {
-        var browser = await GetBrowserAsync();
-        var context = await browser.NewContextAsync(
+        var context = await SharedBrowser.NewContextAsync(
             new() { BaseURL = site.ToString(), IgnoreHTTPSErrors = true, Locale = locale, ViewportSize = new() { Width = 1280, Height = 800 } });
         context.SetDefaultTimeout(Phone.PatienceMs);
         if (token is not null)
@@ -87,21 +83,5 @@ public sealed class Desk : IAsyncDisposable
         }
 
         await Page.Context.CloseAsync();
-    }
-
-    private static Task<IBrowser> GetBrowserAsync()
-    {
-        lock (s_lock)
-        {
-            return s_browser ??= LaunchAsync();
-        }
-    }
-
-    /// <summary>Chromium without its window, which opens a page in a quarter of the time.</summary>
-    private static async Task<IBrowser> LaunchAsync()
-    {
-        SetDefaultExpectTimeout(Phone.PatienceMs);
-        var playwright = await Phone.GetDriverAsync();
-        return await playwright.Chromium.LaunchAsync(new() { ExecutablePath = Environment.GetEnvironmentVariable("CHROMIUM") ?? "/usr/bin/chromium-headless-shell" });
     }
 }

@@ -12,7 +12,28 @@ public sealed partial class Firefox : IAsyncDisposable
         user_pref("intl.accept_languages", "en-GB");
         """;
 
+    /// <summary>Spare processes, built-in pages and background services that only cost processor time.</summary>
+    private const string LeanSettings = """
+        user_pref("dom.ipc.processPrelaunch.enabled", false);
+        user_pref("fission.autostart", false);
+        user_pref("dom.ipc.processCount", 1);
+        user_pref("browser.tabs.remote.separatePrivilegedContentProcess", false);
+        user_pref("extensions.webextensions.remote", false);
+        user_pref("browser.startup.page", 0);
+        user_pref("browser.startup.homepage_override.mstone", "ignore");
+        user_pref("browser.aboutwelcome.enabled", false);
+        user_pref("browser.newtabpage.enabled", false);
+        user_pref("browser.newtab.preload", false);
+        user_pref("browser.pagethumbnails.capturing_disabled", true);
+        user_pref("browser.translations.enable", false);
+        user_pref("places.history.enabled", false);
+        user_pref("app.normandy.enabled", false);
+        user_pref("layout.frame_rate", 10);
+        user_pref("ui.prefersReducedMotion", 1);
+        """;
+
     private const string CameraSettings = """
+        user_pref("media.navigator.video.default_fps", 5);
         user_pref("media.navigator.streams.fake", true);
         user_pref("media.navigator.permission.disabled", true);
         user_pref("permissions.default.camera", 1);
@@ -28,7 +49,7 @@ public sealed partial class Firefox : IAsyncDisposable
 
     private Firefox(string program, int port, string settings)
     {
-        File.WriteAllText(Path.Combine(_profile, "user.js"), $"{CommonSettings}\n{settings}");
+        File.WriteAllText(Path.Combine(_profile, "user.js"), $"{CommonSettings}\n{LeanSettings}\n{settings}");
         _process = Process.Start(new ProcessStartInfo(program, ["--headless", "--no-remote", "--remote-allow-system-access", $"--remote-debugging-port={port}", "--profile", _profile])
         {
             UseShellExecute = false,
@@ -45,12 +66,25 @@ public sealed partial class Firefox : IAsyncDisposable
     /// <summary>Starts one.</summary>
     /// <param name="pushPort">The port of its push service on 127.0.0.1.</param>
     /// <param name="cancellationToken">Ends the wait.</param>
-    public static Task<Firefox> StartAsync(int pushPort, CancellationToken cancellationToken) =>
-        ConnectAsync(new Firefox(ProgramPath, port: 0, PushSettings(pushPort)), cancellationToken);
+    public static Task<Firefox> StartAsync(int pushPort, CancellationToken cancellationToken)
+    {
+        Require();
+        return ConnectAsync(new Firefox(ProgramPath, port: 0, PushSettings(pushPort)), cancellationToken);
+    }
+
+    /// <summary>Skips the test unless Firefox is installed or the variable FIREFOX names one.</summary>
+    public static void Require()
+    {
+        if (Environment.GetEnvironmentVariable("FIREFOX") is null)
+        {
+            Prerequisites.Require(Prerequisite.Firefox);
+        }
+    }
 
     /// <summary>Starts one as a phone in a Wi-Fi, whose owner has allowed the camera.</summary>
     public static async Task<Firefox> StartOnAsync(WifiHost host)
     {
+        Require();
         var port = LoopbackPorts.Next();
         await host.ExposeAsync(port);
         var firefox = await ConnectAsync(new Firefox(await host.WrapAsync(ProgramPath), port, CameraSettings), CancellationToken.None);

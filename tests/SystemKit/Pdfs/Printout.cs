@@ -34,6 +34,7 @@ public sealed class Printout(byte[] pdf)
 
     private static async Task<byte[]> RunAsync(byte[] input, string program, params string[] arguments)
     {
+        Prerequisites.Require(Prerequisite.Poppler);
         using var process = Process.Start(new ProcessStartInfo(program, arguments)
         {
             WorkingDirectory = Repository.PathOf("web"),

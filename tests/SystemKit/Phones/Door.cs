@@ -1,14 +1,18 @@
 namespace Actors.SystemKit;
 
 /// <summary>A campaign on a running server, as its staff prepares it over HTTP.</summary>
-public sealed class Door(ApiProcess api, string campaign) : IDisposable
+public sealed class Door(HttpClient admin, string campaign) : IDisposable
 {
-    private readonly HttpClient _client = api.CreateClient();
+    private readonly HttpClient _client = admin;
 
     /// <summary>Makes the campaign.</summary>
-    public static async Task<Door> OpenAsync(ApiProcess api, string campaign, CancellationToken cancellationToken)
+    public static Task<Door> OpenAsync(ApiProcess api, string campaign, CancellationToken cancellationToken) =>
+        OpenAsync(api.CreateClient(), campaign, cancellationToken);
+
+    /// <summary>Makes the campaign, and takes ownership of the client.</summary>
+    public static async Task<Door> OpenAsync(HttpClient admin, string campaign, CancellationToken cancellationToken)
     {
-        var door = new Door(api, campaign);
+        var door = new Door(admin, campaign);
         using var answer = await door._client.PutAsJsonAsync($"/api/campaigns/{campaign}", new { name = "Concert" }, cancellationToken);
         answer.EnsureSuccessStatusCode();
         return door;

@@ -142,6 +142,34 @@ public sealed class DoorPhone : IAsyncDisposable
         await Task.WhenAll(StopCameraAsync(), other.StopCameraAsync());
     }
 
+    /// <summary>Starts to record the spare connections that are announced on each data channel.</summary>
+    public Task WatchSparesAsync() => RunAsync("""
+        (() => {
+          const channels = self.watchedChannels = new Map();
+          const { send } = RTCDataChannel.prototype;
+          const note = (channel, direction, text) => {
+            const { kind, generation } = JSON.parse(text);
+            if (kind === 'spares') channels.get(channel)[direction] = generation;
+          };
+          RTCDataChannel.prototype.send = function (text) {
+            if (!channels.has(this)) {
+              channels.set(this, {});
+              this.addEventListener('message', ({ data }) => note(this, 'received', data));
+            }
+            note(this, 'sent', text);
+            send.call(this, text);
+          };
+        })()
+        """);
+
+    /// <summary>Waits until one link is left, and both sides have exchanged spares on it since <see cref="WatchSparesAsync"/>.</summary>
+    public Task UntilSparesExchangedAsync() => UntilAsync("""
+        (() => {
+          const open = [...watchedChannels].filter(([channel]) => channel.readyState === 'open').map(([, spares]) => spares);
+          return open.length === 1 && open[0].sent !== undefined && open[0].sent === open[0].received;
+        })()
+        """);
+
     /// <summary>Films nothing any more.</summary>
     public Task StopCameraAsync() => RunAsync($"clearInterval(self.filming), {Element("stop")}.click()");
 

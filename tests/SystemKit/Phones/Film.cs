@@ -8,6 +8,9 @@ public static class Film
     private const int Width = 640;
     private const int Height = 480;
     private const int FramesPerSecond = 10;
+
+    // The page decodes every frame, so a film without a code has few of them.
+    private const int EmptyFramesPerSecond = 2;
     private const byte Table = 96;
     private const byte White = 235;
     private const byte Black = 20;
@@ -20,14 +23,15 @@ public static class Film
     /// <summary>Films the scenes one after the other.</summary>
     public static void Write(string path, params FilmedScene[] scenes)
     {
+        var rate = scenes.All(scene => scene.Text is null) ? EmptyFramesPerSecond : FramesPerSecond;
         using var file = File.Create(path);
-        file.Write(Encoding.ASCII.GetBytes($"YUV4MPEG2 W{Width} H{Height} F{FramesPerSecond}:1 Ip A1:1 C420jpeg\n"));
+        file.Write(Encoding.ASCII.GetBytes($"YUV4MPEG2 W{Width} H{Height} F{rate}:1 Ip A1:1 C420jpeg\n"));
         var colour = new byte[Width * Height / 2];
         Array.Fill(colour, NoColour);
         foreach (var scene in scenes)
         {
             var picture = Draw(scene.Text);
-            for (var frame = 0; frame < scene.Seconds * FramesPerSecond; frame++)
+            for (var frame = 0; frame < scene.Seconds * rate; frame++)
             {
                 file.Write("FRAME\n"u8);
                 file.Write(picture);

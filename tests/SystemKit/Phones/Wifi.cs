@@ -16,9 +16,10 @@ public sealed class Wifi : IAsyncDisposable
 
     private Wifi(int serverPort) => _serverPort = serverPort;
 
-    public static async Task<Wifi> OpenAsync(ApiProcess server)
+    public static async Task<Wifi> OpenAsync(Uri server)
     {
-        var wifi = new Wifi(server.BaseAddress.Port);
+        Prerequisites.Require(Prerequisite.Network, Prerequisite.Root);
+        var wifi = new Wifi(server.Port);
         wifi._namespaces.Add(wifi._name);
         await RunAsync($"""
             ip netns add {wifi._name} || (echo "Network namespaces need root."; exit 1)

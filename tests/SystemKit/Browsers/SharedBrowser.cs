@@ -1,0 +1,36 @@
+using Microsoft.Playwright;
+
+namespace Actors.SystemKit;
+
+/// <summary>One headless Chromium without cameras for the whole run. Contexts share nothing but its clipboard.</summary>
+internal static class SharedBrowser
+{
+    private static readonly Lock s_lock = new();
+    private static Task<IBrowser>? s_browser;
+
+    public static async Task<IBrowserContext> NewContextAsync(BrowserNewContextOptions options)
+    {
+        Phone.RequireChromium();
+        var browser = await GetAsync();
+        return await browser.NewContextAsync(options);
+    }
+
+    private static Task<IBrowser> GetAsync()
+    {
+        lock (s_lock)
+        {
+            return s_browser ??= LaunchAsync();
+        }
+    }
+
+    private static async Task<IBrowser> LaunchAsync()
+    {
+        Assertions.SetDefaultExpectTimeout(Phone.PatienceMs);
+        var playwright = await Phone.GetDriverAsync();
+        return await playwright.Chromium.LaunchAsync(new()
+        {
+            ExecutablePath = Phone.HeadlessShellPath,
+            Args = [.. Phone.ArgumentsFor(cameras: 0), .. Phone.NoLocalNetwork],
+        });
+    }
+}
