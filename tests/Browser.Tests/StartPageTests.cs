@@ -7,7 +7,7 @@ public sealed class StartPageTests
     [Fact]
     public async Task Visitor_WhoBlocksSiteData_FindsHisWayFromAWrongAddress_InHisLanguage()
     {
-        var api = await SharedApi.GetAsync();
+        var api = await SharedServer.GetAsync();
         await using var phone = await Phone.CreateAsync();
         await phone.BlockSiteDataAsync();
         await phone.OpenAsync("en-GB", cameras: 0);

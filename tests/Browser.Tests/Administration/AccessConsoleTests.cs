@@ -7,7 +7,7 @@ public sealed class AccessConsoleTests
     [Fact]
     public async Task Task16_Token_IsMadeAndShowsItsLastUse_AndRevokedEndsItsOpenPage()
     {
-        var api = await SharedApi.GetAsync();
+        await using var api = await TestApi.StartAsync();
         await using var desk = await Desk.OpenAsync(api.BaseAddress, "/console/tokens");
         await desk.ClickAsync("New token");
         await desk.Field("Name").FillAsync("Zoé Auditor");
@@ -51,7 +51,7 @@ public sealed class AccessConsoleTests
     [Fact]
     public async Task Task18_SecurityLog_IsSearchedSortedAndPaged_InFrench()
     {
-        var api = await SharedApi.GetAsync();
+        await using var api = await TestApi.StartAsync();
         using var client = api.CreateClient();
         for (var i = 10; i < 35; i++)
         {

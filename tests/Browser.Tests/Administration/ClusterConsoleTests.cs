@@ -7,6 +7,7 @@ public sealed class ClusterConsoleTests
     [Fact]
     public async Task Console_WhosePageAndSocketReachDifferentServers_OpensEveryPlace_UntilSignedOutAtTheOther()
     {
+        Prerequisites.Require(Prerequisite.PostgreSql);
         await using var cluster = await ProcessCluster.StartAsync(silos: 1, apis: 2, TestContext.Current.CancellationToken);
         var other = cluster.Apis[1].Process.BaseAddress;
         await using var desk = await Desk.OpenAsync(cluster.Apis[0].Process.BaseAddress, "/console/sign-in");

@@ -40,6 +40,7 @@ public sealed class OperationsConsoleTests(OperationsConsoleTests.Site site) : I
         using var browser = site.Api.CreateClient(admin: false);
         browser.DefaultRequestHeaders.Authorization = new("Bearer", (await desk.Main.GetByText("Open this page").GetAttributeAsync("href"))!.Split("#token=")[1]);
         using var subscribed = await browser.PostAsJsonAsync("/push/subscriptions", device.ToJson(), Stop);
+        subscribed.EnsureSuccessStatusCode();
         await PressAsync("Send a test notification", "The push service took the notification.");
         Assert.Contains("This device receives", (await push.NextAsync(Stop)).Text, StringComparison.Ordinal);
         push.End(device);
@@ -71,8 +72,9 @@ public sealed class OperationsConsoleTests(OperationsConsoleTests.Site site) : I
         await desk.Main.Locator("summary").ClickAsync();
         await desk.Page.CheckAppearanceAsync("console-status");
 
-        using var script = Process.Start("dotnet", [Path.Combine(site.Api.ProgramPath, "Actors.Api.dll"), "backup", Path.Combine(site.Api.DataPath, "nightly.backup"), $"--Data:Path={site.Api.DataPath}"]);
+        using var script = Process.Start("dotnet", [Programs.PathOf(Programs.Api), "backup", Path.Combine(site.Api.DataPath, "nightly.backup"), $"--Data:Path={site.Api.DataPath}"]);
         await script.WaitForExitAsync(Stop);
+        Assert.Equal(0, script.ExitCode);
         await mails.MarkSentAsync("late", Stop);
         await desk.ClickAsync("Oublier");
         await desk.SubmitAsync();
@@ -87,7 +89,7 @@ public sealed class OperationsConsoleTests(OperationsConsoleTests.Site site) : I
     {
         private readonly string _authority = Path.GetTempFileName();
 
-        internal ApiProcess Api { get; private set; } = null!;
+        internal ApiServer Api { get; private set; } = null!;
 
         internal MailServer Mail { get; private set; } = null!;
 
@@ -97,8 +99,8 @@ public sealed class OperationsConsoleTests(OperationsConsoleTests.Site site) : I
         {
             Mail = await MailServer.StartAsync(_authority, new { user = "counter", password = Password });
             Bbb = await BbbDouble.StartAsync();
-            Api = await ApiProcess.StartAsync(
-                Stop, "--MAIL_HOST=127.0.0.1", $"--Mail:Port={Mail.Port}", $"--Mail:Authority={_authority}", "--Mail:From=counter@example.org",
+            Api = await TestApi.StartAsync(
+                "--MAIL_HOST=127.0.0.1", $"--Mail:Port={Mail.Port}", $"--Mail:Authority={_authority}", "--Mail:From=counter@example.org",
                 "--Mail:User=counter", $"--Mail:Password={Password}", "--Push:AllowPrivateEndpoints=true",
                 $"--Bbb:Servers:visio:Url={Bbb.Address}", $"--Bbb:Servers:visio:Secret={Bbb.Secret}");
         }

@@ -13,8 +13,8 @@ public sealed class SignInTests
     {
         await using var provider = new IdentityProvider();
         var authority = provider.Issuer;
-        await using var api = await ApiProcess.StartAsync(
-            Stop, $"--Oidc:Authority={authority}", "--Oidc:ClientId=actors", $"--Oidc:ClientSecret={IdentityProvider.Secret}",
+        await using var api = await TestApi.StartAsync(
+            $"--Oidc:Authority={authority}", "--Oidc:ClientId=actors", $"--Oidc:ClientSecret={IdentityProvider.Secret}",
             "--Oidc:Roles:0=events=tallying", "--Oidc:Roles:1=security=audit.read");
         await using var desk = await Desk.OpenAsync(api.BaseAddress, "/console/audit", token: null);
         await desk.ClickAsync(WithAccount);
@@ -49,8 +49,7 @@ public sealed class SignInTests
     public async Task SignOut_HereOrAtTheProvider_EndsBothSessions()
     {
         await using var provider = new IdentityProvider { PushedRequests = true };
-        await using var api = await ApiProcess.StartAsync(
-            Stop,
+        await using var api = await TestApi.StartAsync(
             $"--Oidc:Authority={provider.Issuer}",
             "--Oidc:ClientId=actors",
             $"--Oidc:ClientSecret={IdentityProvider.Secret}",
@@ -84,7 +83,7 @@ public sealed class SignInTests
     [Fact]
     public async Task OpenPage_PostponesTheIdleTimeoutByInteraction_ButNotByPolling()
     {
-        await using var api = await ApiProcess.StartAsync(Stop, "--Sessions:IdleTimeout=00:00:20");
+        await using var api = await TestApi.StartAsync("--Sessions:IdleTimeout=00:00:20");
         using var admin = api.CreateClient();
         await using var desk = await Desk.OpenAsync(api.BaseAddress, "/console/tokens");
 
@@ -106,14 +105,14 @@ public sealed class SignInTests
     [Fact]
     public async Task Task20_StartPage_LeadsStaffToEveryPlace_OnAPhone()
     {
-        var api = await SharedApi.GetAsync();
+        await using var api = await TestApi.StartAsync();
         await using var desk = await Desk.OpenAsync(api.BaseAddress, "/", token: null);
         await desk.Page.SetViewportSizeAsync(360, 740);
         await desk.ClickAsync("Open the console");
         await desk.Field("Token").FillAsync("act_wrong");
         await desk.Page.Keyboard.PressAsync("Enter");
         await Expect(desk.Main).ToContainTextAsync("This token is unknown");
-        await desk.Field("Token").FillAsync($" {ApiProcess.AdminToken} ");
+        await desk.Field("Token").FillAsync($" {ApiFactory.AdminToken} ");
         await desk.Page.Keyboard.PressAsync("Enter");
         await Expect(desk.Main.Locator("h1")).ToHaveTextAsync("What would you like to do?");
         await desk.Page.CheckAppearanceAsync("console-start");

@@ -11,12 +11,12 @@ public sealed class DemoMeetingTests
     [Fact]
     public async Task Demo_UserFromTheLobbyAndAgent_MeetInTheSimulatedRoom()
     {
-        await using var api = await ApiProcess.StartAsync(Token);
+        await using var api = await TestApi.StartAsync();
         var links = await DemoAsync(api);
         await using var user = await Phone.CreateAsync();
-        await user.OpenAsync("fr-FR");
+        await user.OpenAsync("fr-FR", cameras: 0);
         await using var agent = await Phone.CreateAsync();
-        await agent.OpenAsync("en-GB");
+        await agent.OpenAsync("en-GB", cameras: 0);
 
         await user.Page.GotoAsync(links.Single(link => link.Contains("/meeting/", StringComparison.Ordinal) && !link.Contains("/join/", StringComparison.Ordinal)));
         await Expect(user.Page.Locator("#enter-button")).ToBeVisibleAsync();
@@ -39,12 +39,13 @@ public sealed class DemoMeetingTests
         await Expect(user.Page.Locator("#enter-button")).ToBeVisibleAsync();
     }
 
-    private static async Task<IReadOnlyList<string>> DemoAsync(ApiProcess api)
+    private static async Task<IReadOnlyList<string>> DemoAsync(ApiServer api)
     {
         var start = new ProcessStartInfo("dotnet", [Programs.PathOf(Programs.Api), "demo", "--Data:Path", api.DataPath]) { UseShellExecute = false, RedirectStandardOutput = true };
         using var demo = Process.Start(start)!;
         var output = await demo.StandardOutput.ReadToEndAsync(Token);
         await demo.WaitForExitAsync(Token);
+        Assert.Equal(0, demo.ExitCode);
         return [.. output.Split([' ', '\n'], StringSplitOptions.RemoveEmptyEntries).Where(word => word.StartsWith("http", StringComparison.Ordinal))];
     }
 }

@@ -11,12 +11,12 @@ public sealed class LobbyPageTests
     public async Task User_WaitsInTheLobby_AndBothArriveWhenTheAgentHasStarted()
     {
         await using var bbb = await BbbDouble.StartAsync();
-        await using var api = await ApiProcess.StartAsync(
-            Token, $"--Bbb:Servers:visio:Url={bbb.Address}", $"--Bbb:Servers:visio:Secret={bbb.Secret}", "--Bbb:PollInterval=00:00:00.3");
+        await using var api = await TestApi.StartAsync(
+            $"--Bbb:Servers:visio:Url={bbb.Address}", $"--Bbb:Servers:visio:Secret={bbb.Secret}", "--Bbb:PollInterval=00:00:00.3");
         var meeting = await CreateAsync(api, hours: 48);
         await using var user = await Phone.CreateAsync();
         await user.BlockSiteDataAsync();
-        await user.OpenAsync("fr-FR");
+        await user.OpenAsync("fr-FR", cameras: 0);
         await user.Page.GotoAsync(new Uri(api.BaseAddress, $"/meeting/{meeting.GetProperty("guid").GetString()}").ToString());
 
         await Expect(user.Page.Locator("#name")).ToHaveTextAsync("Rendez-vous <b>état civil</b>");
@@ -26,7 +26,7 @@ public sealed class LobbyPageTests
         await user.PictureAsync("lobby-other-day");
 
         await using var agent = await Phone.CreateAsync();
-        await agent.OpenAsync("fr-FR");
+        await agent.OpenAsync("fr-FR", cameras: 0);
         await agent.Page.GotoAsync(meeting.GetProperty("join_agent_url").GetString()!);
         await Expect(agent.Page.Locator("#person")).ToHaveTextAsync("Agent");
 
@@ -46,10 +46,10 @@ public sealed class LobbyPageTests
     public async Task Lobby_OfNoMeetingOrOfOneThatIsOver_SaysSo()
     {
         await using var bbb = await BbbDouble.StartAsync();
-        await using var api = await ApiProcess.StartAsync(Token, $"--Bbb:Servers:visio:Url={bbb.Address}", $"--Bbb:Servers:visio:Secret={bbb.Secret}");
+        await using var api = await TestApi.StartAsync($"--Bbb:Servers:visio:Url={bbb.Address}", $"--Bbb:Servers:visio:Secret={bbb.Secret}");
         var over = await CreateAsync(api, hours: -5, closed: true);
         await using var user = await Phone.CreateAsync();
-        await user.OpenAsync("en-GB");
+        await user.OpenAsync("en-GB", cameras: 0);
 
         await user.Page.GotoAsync(new Uri(api.BaseAddress, $"/meeting/{Guid.NewGuid()}").ToString());
         await Expect(user.Page.Locator("#words")).ToHaveTextAsync("This link leads to no meeting.");
@@ -64,12 +64,12 @@ public sealed class LobbyPageTests
     public async Task Person_WithALinkOfOneUse_PressesItsButton_AndNobodyElseCan()
     {
         await using var bbb = await BbbDouble.StartAsync();
-        await using var api = await ApiProcess.StartAsync(
-            Token, $"--Bbb:Servers:visio:Url={bbb.Address}", $"--Bbb:Servers:visio:Secret={bbb.Secret}", "--Bbb:PollInterval=00:00:00.3");
+        await using var api = await TestApi.StartAsync(
+            $"--Bbb:Servers:visio:Url={bbb.Address}", $"--Bbb:Servers:visio:Secret={bbb.Secret}", "--Bbb:PollInterval=00:00:00.3");
         var meeting = await CreateAsync(api, hours: 0);
         var link = await AddLinkAsync(api, meeting, new { id = "marie", name = "Marie Dupont", use = "single" });
         await using var marie = await Phone.CreateAsync();
-        await marie.OpenAsync("fr-FR");
+        await marie.OpenAsync("fr-FR", cameras: 0);
 
         await marie.Page.GotoAsync(link);
         await Expect(marie.Page.Locator("h1")).ToHaveTextAsync("Votre lien personnel");
@@ -78,7 +78,7 @@ public sealed class LobbyPageTests
         await Expect(marie.Page.Locator("#person")).ToHaveTextAsync("Marie Dupont");
 
         await using var other = await Phone.CreateAsync();
-        await other.OpenAsync("en-GB");
+        await other.OpenAsync("en-GB", cameras: 0);
         await other.Page.GotoAsync(link);
         await Expect(other.Page.Locator("h1")).ToHaveTextAsync("This link has been used");
         await other.PictureAsync("link-used");
@@ -89,31 +89,38 @@ public sealed class LobbyPageTests
     public async Task Person_WhoComesBeforeTheTimeOfHisLink_WaitsInTheLobbyAsHimself()
     {
         await using var bbb = await BbbDouble.StartAsync();
-        await using var api = await ApiProcess.StartAsync(Token, $"--Bbb:Servers:visio:Url={bbb.Address}", $"--Bbb:Servers:visio:Secret={bbb.Secret}");
+        var clock = new ServerClock();
+        var wait = TimeSpan.FromMinutes(5);
+        await using var api = await TestApi.StartAsync(clock, $"--Bbb:Servers:visio:Url={bbb.Address}", $"--Bbb:Servers:visio:Secret={bbb.Secret}");
         var meeting = await CreateAsync(api, hours: 0);
-        var opens = TimeProvider.System.GetUtcNow().AddSeconds(20);
+        var opens = clock.GetUtcNow() + wait;
         var link = await AddLinkAsync(api, meeting, new { id = "marie", name = "Marie Dupont", not_before = Format(opens) });
         await using var marie = await Phone.CreateAsync();
-        await marie.OpenAsync("fr-FR");
+        await marie.OpenAsync("fr-FR", cameras: 0);
+        await marie.Page.Clock.InstallAsync();
 
         await marie.Page.GotoAsync(link);
         await Expect(marie.Page.Locator("#countdown")).ToBeVisibleAsync();
         await marie.PictureAsync("link-early");
+        await Expect(marie.Page.Locator("#enter-button")).ToBeHiddenAsync();
+
         // the button appears by itself
+        clock.Advance(wait);
+        await marie.Page.Clock.FastForwardAsync((long)wait.TotalMilliseconds);
         await Expect(marie.Page.Locator("#enter-button")).ToBeVisibleAsync();
         await Expect(marie.Page.Locator("#enter-button")).ToHaveTextAsync("Entrer en tant que Marie Dupont");
         await marie.Page.Locator("#enter-button").ClickAsync();
         await Expect(marie.Page.Locator("#person")).ToHaveTextAsync("Marie Dupont");
     }
 
-    private static async Task<string> AddLinkAsync(ApiProcess api, JsonElement meeting, object body)
+    private static async Task<string> AddLinkAsync(ApiServer api, JsonElement meeting, object body)
     {
         using var admin = api.CreateClient();
         using var made = await admin.PostAsJsonAsync(new Uri(meeting.GetProperty("url").GetString() + "links/"), body, Token);
         return (await made.Content.ReadFromJsonAsync<JsonElement>(Token)).GetProperty("data").GetProperty("url").GetString()!;
     }
 
-    private static async Task<JsonElement> CreateAsync(ApiProcess api, double hours, bool closed = false)
+    private static async Task<JsonElement> CreateAsync(ApiServer api, double hours, bool closed = false)
     {
         using var admin = api.CreateClient();
         var start = TimeProvider.System.GetUtcNow().AddHours(hours);

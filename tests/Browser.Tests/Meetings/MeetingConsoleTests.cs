@@ -11,8 +11,8 @@ public sealed class MeetingConsoleTests
     {
         await using var bbb = await BbbDouble.StartAsync();
         await using var smtp = await MailServer.StartAsync();
-        await using var api = await ApiProcess.StartAsync(
-            Cancel, "--Bbb:PollInterval=00:00:00.2", "--Mail:Host=127.0.0.1", $"--Mail:Port={smtp.Port}", "--Mail:Security=None", "--Mail:From=a@example.org");
+        await using var api = await TestApi.StartAsync(
+            "--Bbb:PollInterval=00:00:00.2", "--Mail:Host=127.0.0.1", $"--Mail:Port={smtp.Port}", "--Mail:Security=None", "--Mail:From=a@example.org");
         await using var desk = await Desk.OpenAsync(api.BaseAddress, "/console/meetings");
         await AddServerAsync(desk, bbb);
         await InviteAsync(desk);

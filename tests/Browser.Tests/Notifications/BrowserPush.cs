@@ -1,3 +1,5 @@
+using System.Threading.Channels;
+
 namespace Actors.Browser.Tests.Notifications;
 
 /// <summary>
@@ -38,6 +40,7 @@ internal sealed class BrowserPush
     private readonly IPage _page;
     private readonly ICDPSession _tools;
     private readonly TaskCompletionSource<string> _registration = new();
+    private readonly Channel<string> _completedEvents = Channel.CreateUnbounded<string>();
     private readonly string _origin;
 
     private BrowserPush(IPage page, ICDPSession tools, string origin)
@@ -53,6 +56,14 @@ internal sealed class BrowserPush
                 }
             }
         };
+        _tools.Event("BackgroundService.backgroundServiceEventReceived").OnEvent += (_, message) =>
+        {
+            var recorded = message!.Value.GetProperty("backgroundServiceEvent");
+            if (recorded.GetProperty("eventName").GetString() == "Push event completed")
+            {
+                _completedEvents.Writer.TryWrite(recorded.GetProperty("eventMetadata").ToString());
+            }
+        };
     }
 
     /// <summary>Has the phone's pages of this origin subscribe at our push service.</summary>
@@ -63,23 +74,25 @@ internal sealed class BrowserPush
         await phone.Page.AddInitScriptAsync($"({Subscribe})({JsonSerializer.Serialize(device.ToJson())})");
         var push = new BrowserPush(phone.Page, await phone.Browser.NewCDPSessionAsync(phone.Page), origin);
         await push._tools.SendAsync("ServiceWorker.enable");
+        await push._tools.SendAsync("BackgroundService.setRecording", new() { ["service"] = "pushMessaging", ["shouldRecord"] = true });
+        await push._tools.SendAsync("BackgroundService.startObserving", new() { ["service"] = "pushMessaging" });
         return push;
     }
 
-    /// <summary>Hands what the push service took to the service worker, once there is one: before, the tools drop it.</summary>
+    /// <summary>Delivers a message to the service worker once it is active, and waits until the worker has handled it.</summary>
+    /// <remarks>Do not list the notifications earlier: Chromium then discards one that is stored but not yet displayed.</remarks>
     public async Task DeliverAsync(PushedMessage message)
     {
         await _page.EvaluateAsync(Activated);
         await _tools.SendAsync(
             "ServiceWorker.deliverPushMessage",
             new Dictionary<string, object> { ["origin"] = _origin, ["registrationId"] = await _registration.Task, ["data"] = message.Text });
+        var outcome = await _completedEvents.Reader.ReadAsync(TestContext.Current.CancellationToken).AsTask()
+            .WaitAsync(TimeSpan.FromMilliseconds(Phone.PatienceMs), TimeProvider.System, TestContext.Current.CancellationToken);
+        Assert.Contains("Success", outcome, StringComparison.Ordinal);
     }
 
     /// <summary>The notifications that the browser shows.</summary>
     public static Task<string[]> ShownAsync(Phone phone) => phone.Page.EvaluateAsync<string[]>(
         "async () => (await (await navigator.serviceWorker.ready).getNotifications()).map((shown) => `${shown.title}|${shown.body}|${shown.tag}`)");
-
-    /// <summary>What the browser says of permission and worker: for a test that waits in vain.</summary>
-    public static Task<string> StateAsync(Phone phone) => phone.Page.EvaluateAsync<string>(
-        "async () => { const worker = await navigator.serviceWorker.ready; return `${Notification.permission} ${worker.active?.scriptURL} ${worker.active?.state} ${worker.waiting?.state} ${(await worker.getNotifications()).length}`; }");
 }

@@ -6,7 +6,6 @@ namespace Actors.Browser.Tests.Notifications;
 public sealed class NotificationPageTests
 {
     private static readonly TimeSpan Patience = TimeSpan.FromMinutes(1);
-    private const int TriesPerDelivery = 30;
     private static readonly TimeSpan Pause = TimeSpan.FromMilliseconds(100);
 
     private static CancellationToken Token => TestContext.Current.CancellationToken;
@@ -16,7 +15,8 @@ public sealed class NotificationPageTests
     {
         await using var portal = await Portal.StartAsync();
         await using var phone = await Phone.CreateAsync();
-        await phone.OpenAsync("fr-FR");
+        phone.UsesFullBrowser = true;
+        await phone.OpenAsync("fr-FR", cameras: 0);
         using var device = portal.Service.Subscribe();
         var push = await BrowserPush.OnAsync(phone, portal.Api.BaseAddress, device);
         var page = phone.Page;
@@ -58,7 +58,8 @@ public sealed class NotificationPageTests
     {
         await using var portal = await Portal.StartAsync();
         await using var phone = await Phone.CreateAsync();
-        await phone.OpenAsync("en-GB");
+        phone.UsesFullBrowser = true;
+        await phone.OpenAsync("en-GB", cameras: 0);
         using var device = portal.Service.Subscribe();
         await BrowserPush.OnAsync(phone, portal.Api.BaseAddress, device);
         var page = phone.Page;
@@ -103,7 +104,8 @@ public sealed class NotificationPageTests
     {
         await using var portal = await Portal.StartAsync();
         await using var phone = await Phone.CreateAsync();
-        await phone.OpenAsync("en-GB");
+        phone.UsesFullBrowser = true;
+        await phone.OpenAsync("en-GB", cameras: 0);
         using var device = portal.Service.Subscribe();
         var push = await BrowserPush.OnAsync(phone, portal.Api.BaseAddress, device);
         await phone.Page.GotoAsync(await portal.PageOfAsync("ada"));
@@ -114,11 +116,11 @@ public sealed class NotificationPageTests
         await Expect(phone.Page.Locator("#items h3")).ToHaveTextAsync(["Ready"]);
 
         // the server is gone while the push arrives
-        await portal.Api.KillAsync();
+        await portal.Api.StopAsync();
         await DeliverAsync(phone, push, message, shown => shown.Length == 1);
         await UntilAsync(async () => await phone.Page.EvaluateAsync<int>(
             "() => new Promise((resolve) => { indexedDB.open('actors-push').onsuccess = ({ target }) => { target.result.transaction('outbox').objectStore('outbox').count().onsuccess = (event) => resolve(event.target.result); }; })") > 0);
-        await portal.Api.RestartAsync(Token, "--Push:AllowPrivateEndpoints=true");
+        await portal.Api.RestartAsync("--Push:AllowPrivateEndpoints=true");
         await phone.Page.ReloadAsync();
 
         using var http = portal.Api.CreateClient();
@@ -131,7 +133,7 @@ public sealed class NotificationPageTests
         await using var portal = await Portal.StartAsync();
         await using var phone = await Phone.CreateAsync();
         await phone.BlockSiteDataAsync();
-        await phone.OpenAsync("en-GB");
+        await phone.OpenAsync("en-GB", cameras: 0);
 
         await phone.Page.GotoAsync(await portal.PageOfAsync("ada"));
         await Expect(phone.Page.Locator("#push-words")).ToContainTextAsync("blocks the site data");
@@ -149,27 +151,11 @@ public sealed class NotificationPageTests
         await phone.PictureAsync("notifications-over");
     }
 
-    /// <summary>Delivers until the browser shows what it should: the developer tools drop a push that finds the worker busy, which a push service says again.</summary>
+    /// <summary>Delivers the message once, and waits for the expected notifications.</summary>
     private static async Task DeliverAsync(Phone phone, BrowserPush push, PushedMessage message, Predicate<string[]> holds)
     {
-        using var patience = new CancellationTokenSource(Patience);
-        for (var tries = 0; ; tries++)
-        {
-            if (tries % TriesPerDelivery == 0)
-            {
-                await push.DeliverAsync(message);
-            }
-
-            var shown = await BrowserPush.ShownAsync(phone);
-            if (holds(shown))
-            {
-                return;
-            }
-
-            var worker = patience.IsCancellationRequested ? await BrowserPush.StateAsync(phone) : "";
-            Assert.False(patience.IsCancellationRequested, $"{string.Join("; ", shown)}\n{worker}\n{string.Join('\n', phone.Diary)}");
-            await Task.Delay(Pause, TimeProvider.System, Token);
-        }
+        await push.DeliverAsync(message);
+        await UntilAsync(async () => holds(await BrowserPush.ShownAsync(phone)));
     }
 
     private static async Task UntilAsync(Func<Task<bool>> holds)

@@ -10,9 +10,9 @@ internal sealed class Portal : IAsyncDisposable
 
     private readonly HttpClient _http;
 
-    private Portal(ApiProcess api, PushServiceDouble service) => (Api, Service, _http) = (api, service, api.CreateClient());
+    private Portal(ApiServer api, PushServiceDouble service) => (Api, Service, _http) = (api, service, api.CreateClient());
 
-    public ApiProcess Api { get; }
+    public ApiServer Api { get; }
 
     public PushServiceDouble Service { get; }
 
@@ -21,7 +21,7 @@ internal sealed class Portal : IAsyncDisposable
     public static async Task<Portal> StartAsync(params string[] settings)
     {
         var service = await PushServiceDouble.StartAsync();
-        return new Portal(await ApiProcess.StartAsync(Token, ["--Push:AllowPrivateEndpoints=true", .. settings]), service);
+        return new Portal(await TestApi.StartAsync(["--Push:AllowPrivateEndpoints=true", .. settings]), service);
     }
 
     /// <summary>A token of a user.</summary>

@@ -73,10 +73,10 @@ public sealed class RealPushTests
         await UntilShownAsync(firefox, "Late|");
 
         // the server is gone while its user wants to see it no more
-        await portal.Api.KillAsync();
+        await portal.Api.StopAsync();
         await firefox.ClickNotificationAsync("Late", "forget");
         await UntilShownAsync(firefox);
-        await portal.Api.RestartAsync(Token, "--Push:AllowPrivateEndpoints=true");
+        await portal.Api.RestartAsync("--Push:AllowPrivateEndpoints=true");
         Assert.Equal(1, (int)(await portal.GetAsync("ada", "/push/notifications"))["unread"]!);
 
         // the next push wakes the worker, which says what it has to say
@@ -145,11 +145,19 @@ public sealed class RealPushTests
     private static async Task<Firefox> SubscribedAsync(Portal portal, BrowserPushService service)
     {
         var firefox = await Firefox.StartAsync(service.Port, Token);
-        await firefox.AllowNotificationsAsync(OriginOf(portal));
-        await firefox.GoToAsync($"{OriginOf(portal)}/notifications#token={await portal.TokenOfAsync("ada")}");
-        await firefox.ClickAsync("#push-on");
-        await firefox.UntilAsync("String(document.querySelectorAll('#device-items h3').length)", "1");
-        return firefox;
+        try
+        {
+            await firefox.AllowNotificationsAsync(OriginOf(portal));
+            await firefox.GoToAsync($"{OriginOf(portal)}/notifications#token={await portal.TokenOfAsync("ada")}");
+            await firefox.ClickAsync("#push-on");
+            await firefox.UntilAsync("String(document.querySelectorAll('#device-items h3').length)", "1");
+            return firefox;
+        }
+        catch
+        {
+            await firefox.DisposeAsync();
+            throw;
+        }
     }
 
     private static Task UntilShownAsync(Firefox firefox, params string[] expected) =>

@@ -4,18 +4,28 @@ namespace Actors.Browser.Tests.Permits;
 internal sealed class Office : IAsyncDisposable
 {
     private readonly HttpClient _http;
+    private readonly TimeProvider _clock;
 
-    private Office(ApiProcess api) => (Api, _http) = (api, api.CreateClient());
+    private Office(ApiServer api, TimeProvider clock)
+    {
+        Api = api;
+        _http = api.CreateClient();
+        _clock = clock;
+    }
 
-    public ApiProcess Api { get; }
+    public ApiServer Api { get; }
 
     /// <summary>Today, where the office is.</summary>
-    public static DateOnly Today { get; } =
-        DateOnly.FromDateTime(TimeZoneInfo.ConvertTime(TimeProvider.System.GetUtcNow(), TimeZoneInfo.FindSystemTimeZoneById("Europe/Paris")).DateTime);
+    public DateOnly Today =>
+        DateOnly.FromDateTime(TimeZoneInfo.ConvertTime(_clock.GetUtcNow(), TimeZoneInfo.FindSystemTimeZoneById("Europe/Paris")).DateTime);
 
     private static CancellationToken Token => TestContext.Current.CancellationToken;
 
-    public static async Task<Office> OpenAsync(params string[] settings) => new(await ApiProcess.StartAsync(Token, settings));
+    public static async Task<Office> OpenAsync(params string[] settings)
+    {
+        var clock = new ServerClock();
+        return new Office(await TestApi.StartAsync(clock, settings), clock);
+    }
 
     public string AddressOf(string page) => new Uri(Api.BaseAddress, page).AbsoluteUri;
 
@@ -29,7 +39,7 @@ internal sealed class Office : IAsyncDisposable
     public async Task AcceptAsync(
         int number, (string Id, string Label) group, DateOnly? starts, DateOnly ends, DateTimeOffset? processedAt = null, string born = "1990-12-10")
     {
-        var now = TimeProvider.System.GetUtcNow().ToUnixTimeMilliseconds();
+        var now = _clock.GetUtcNow().ToUnixTimeMilliseconds();
         var processed = processedAt?.ToUnixTimeMilliseconds() ?? now;
         object[] days = starts is { } first ? [Field("Date de début APT", $"{first:yyyy-MM-dd}")] : [];
         var dossier = new

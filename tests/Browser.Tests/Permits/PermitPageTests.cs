@@ -12,9 +12,11 @@ public sealed class PermitPageTests
     public async Task Employer_TypesNumberAndDate_LearnsWhetherThePermitIsValid_AndSharesIt()
     {
         await using var office = await Office.OpenAsync();
-        await office.AcceptAsync(Number, s_paris, Office.Today.AddDays(-30), Office.Today.AddDays(60));
-        await office.AcceptAsync(Number + 1, s_paris, Office.Today.AddDays(-60), Office.Today.AddDays(-1));
+        await office.AcceptAsync(Number, s_paris, office.Today.AddDays(-30), office.Today.AddDays(60));
+        await office.AcceptAsync(Number + 1, s_paris, office.Today.AddDays(-60), office.Today.AddDays(-1));
         await using var phone = await Phone.CreateAsync();
+        // for a clipboard that no other test writes to
+        phone.UsesFullBrowser = true;
         await phone.OpenAsync("fr-FR", cameras: 0);
         var page = phone.Page;
         await page.SetViewportSizeAsync(390, 844);
@@ -62,7 +64,7 @@ public sealed class PermitPageTests
     public async Task WhatCannotBeAnswered_IsNeverSaidToBeInvalid()
     {
         await using var office = await Office.OpenAsync("--Limits:Misses=2");
-        await office.AcceptAsync(Number, s_paris, Office.Today.AddDays(-30), Office.Today.AddDays(60));
+        await office.AcceptAsync(Number, s_paris, office.Today.AddDays(-30), office.Today.AddDays(60));
         await using var phone = await Phone.CreateAsync();
         await phone.OpenAsync("en-GB", cameras: 0);
         var page = phone.Page;
@@ -81,7 +83,7 @@ public sealed class PermitPageTests
         await Expect(page.Locator("#steps")).ToContainTextAsync("Try again from");
         await phone.PictureAsync("permit-limited");
 
-        await office.Api.KillAsync();
+        await office.Api.StopAsync();
         await page.Locator("#again").ClickAsync();
         await Expect(page.Locator("#verdict")).ToHaveTextAsync("No network");
         await phone.PictureAsync("permit-offline");

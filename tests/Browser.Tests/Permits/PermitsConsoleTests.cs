@@ -6,7 +6,6 @@ public sealed class PermitsConsoleTests
 {
     private static readonly (string, string) s_paris = ("75", "Paris");
     private static readonly (string, string) s_nord = ("59", "Nord");
-    private static readonly DateOnly s_lastMonth = new DateOnly(Office.Today.Year, Office.Today.Month, 1).AddDays(-5);
 
     [Fact]
     public async Task Task14_Staff_HandlesAlerts_SeesImportProblems_RunsASchedule_AndReadsReports()
@@ -14,16 +13,17 @@ public sealed class PermitsConsoleTests
         await using var office = await Office.OpenAsync();
         await using var desk = await Desk.OpenAsync(office.Api.BaseAddress, "/permits", locale: "fr-FR");
         await Expect(desk.Main).ToContainTextAsync("Aucun dossier pour l’instant");
-        var decided = new DateTimeOffset(s_lastMonth, new TimeOnly(10, 0), TimeSpan.Zero);
-        await office.AcceptAsync(378400, s_paris, starts: null, Office.Today.AddDays(60), decided, born: "1990-02-31");
-        await office.AcceptAsync(378401, s_nord, starts: null, Office.Today.AddDays(60));
-        await office.AcceptAsync(378402, s_nord, Office.Today, Office.Today.AddDays(700));
-        await office.AcceptAsync(378403, s_paris, s_lastMonth, s_lastMonth.AddDays(200), decided);
+        var lastMonth = new DateOnly(office.Today.Year, office.Today.Month, 1).AddDays(-5);
+        var decided = new DateTimeOffset(lastMonth, new TimeOnly(10, 0), TimeSpan.Zero);
+        await office.AcceptAsync(378400, s_paris, starts: null, office.Today.AddDays(60), decided, born: "1990-02-31");
+        await office.AcceptAsync(378401, s_nord, starts: null, office.Today.AddDays(60));
+        await office.AcceptAsync(378402, s_nord, office.Today, office.Today.AddDays(700));
+        await office.AcceptAsync(378403, s_paris, lastMonth, lastMonth.AddDays(200), decided);
 
         await desk.ClickAsync("Problèmes d’import");
         await Expect(desk.Row("123-378400")).ToContainTextAsync("Date de naissance");
         await desk.Page.CheckAppearanceAsync("console-permits-problems");
-        await ReadReportsAsync(desk);
+        await ReadReportsAsync(desk, lastMonth);
         await HandleAlertsAsync(desk, office);
         await desk.GoAsync("Journal de sécurité");
         await Expect(desk.Row("123-378401/100")).ToContainTextAsync(["woken", "snoozed until", "comment", "handled"]);
@@ -36,7 +36,7 @@ public sealed class PermitsConsoleTests
         await Expect(reader.Main.Locator("button")).ToHaveCountAsync(0);
     }
 
-    private static async Task ReadReportsAsync(Desk desk)
+    private static async Task ReadReportsAsync(Desk desk, DateOnly lastMonth)
     {
         await desk.ClickAsync("Tâches planifiées");
         var schedule = desk.Main.GetByLabel("Rapports mensuels");
@@ -48,7 +48,7 @@ public sealed class PermitsConsoleTests
 
         await desk.ClickAsync("Rapports");
         await Expect(desk.Row("Paris").Locator(".number")).ToHaveTextAsync(["1", "1", "0", "0"]);
-        await Expect(desk.Main.GetByLabel($"Acceptés, plus de 3 mois: {s_lastMonth:MM/yyyy}: 1")).ToBeVisibleAsync();
+        await Expect(desk.Main.GetByLabel($"Acceptés, plus de 3 mois: {lastMonth:MM/yyyy}: 1")).ToBeVisibleAsync();
         await desk.Page.CheckAppearanceAsync("console-permits-reports");
         await desk.Field("Département").SelectOptionAsync("Paris");
         await Expect(desk.Row()).ToHaveCountAsync(1);
@@ -85,7 +85,7 @@ public sealed class PermitsConsoleTests
         await desk.ClickAsync("Reprendre");
         await desk.Field("Montrer aussi celles reportées (0)").UncheckAsync();
 
-        await office.AcceptAsync(378401, s_nord, Office.Today, Office.Today.AddDays(60));
+        await office.AcceptAsync(378401, s_nord, office.Today, office.Today.AddDays(60));
         await desk.Field("État").SelectOptionAsync("Fermées");
         await Expect(alert).ToContainTextAsync("les dates de l'APT ont été corrigées");
         Assert.Equal("PK"u8.ToArray(), (await desk.DownloadAsync("Télécharger les alertes ouvertes (XLSX)"))[..2]);

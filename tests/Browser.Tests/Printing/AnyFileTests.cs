@@ -18,6 +18,7 @@ public sealed class AnyFileTests
     [Fact]
     public async Task TurnedPhotoAndTable_AreShownAsTheyWillBePrinted_BeforeTheirPins()
     {
+        Prerequisites.Require(Prerequisite.Converter, Prerequisite.LibreOffice);
         await using var api = await PrintHall.StartAsync();
         await PrintHall.PrepareAsync(api);
         await using var phone = await Phone.CreateAsync();
@@ -50,6 +51,7 @@ public sealed class AnyFileTests
     [Fact]
     public async Task Printer_AddedByItsAddress_BringsItsPinToThePage_AndToThePhoneThatScannedIt()
     {
+        Prerequisites.Require(Prerequisite.Converter, Prerequisite.Cups);
         await using var api = await PrintHall.StartAsync();
         await PrintHall.PrepareAsync(api);
         await using var phone = await Phone.CreateAsync();
@@ -101,6 +103,7 @@ public sealed class AnyFileTests
         using var stranger = api.CreateClient(admin: false);
         var owner = new { surname = "Ivanov", number = "1015000" };
         using var created = await stranger.PostAsJsonAsync("/api/print/printers", owner, Token);
+        created.EnsureSuccessStatusCode();
         var secret = (await created.Content.ReadFromJsonAsync<JsonNode>(Token))!["secret"];
 
         await phone.Page.GotoAsync(new Uri(api.BaseAddress, $"/print#printer={secret}").ToString());
@@ -142,9 +145,11 @@ public sealed class AnyFileTests
         using var stranger = api.CreateClient(admin: false);
         var owner = new { surname = "Ivanov", number = "1015000" };
         using var created = await stranger.PostAsJsonAsync("/api/print/printers", owner, Token);
+        created.EnsureSuccessStatusCode();
         var secret = (await created.Content.ReadFromJsonAsync<JsonNode>(Token))!["secret"];
         var address = new { address = "ivanov@example.org" };
         using var requested = await stranger.PostAsJsonAsync($"/api/print/printers/{secret}/mail/codes", address, Token);
+        requested.EnsureSuccessStatusCode();
         phone.Page.Dialog += (_, dialog) => _ = dialog.AcceptAsync();
         await phone.Page.Locator("#forget").ClickAsync();
         await Expect(phone.Page.Locator("#owner")).ToBeVisibleAsync();

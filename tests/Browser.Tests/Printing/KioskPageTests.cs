@@ -18,7 +18,7 @@ public sealed partial class KioskPageTests
         var tooLong = await NewFileAsync(admin, pages: 2, options: new { pages = "2,1,1,2" });
         await using var kiosk = await Phone.CreateAsync();
         await kiosk.BlockSiteDataAsync();
-        await kiosk.OpenAsync("en-GB");
+        await kiosk.OpenAsync("en-GB", cameras: 0);
         await kiosk.Page.SetViewportSizeAsync(1280, 800);
         await kiosk.Page.GotoAsync(new Uri(api.BaseAddress, "/terminal#simulate").ToString());
         await Expect(kiosk.Page.Locator("#pairing-code")).ToHaveTextAsync(Code());
@@ -86,7 +86,7 @@ public sealed partial class KioskPageTests
 
         await Expect(answer).ToContainTextAsync("Too many wrong PINs");
         Assert.DoesNotContain(kiosk.Diary, line => line.StartsWith("error:", StringComparison.Ordinal));
-        await api.KillAsync();
+        await api.StopAsync();
         await EnterAsync(kiosk.Page, "NOSUCH");
         await Expect(answer).ToContainTextAsync("No connection");
     }
@@ -94,6 +94,7 @@ public sealed partial class KioskPageTests
     [Fact]
     public async Task Kiosk_StartedAsOnAMachineOfItsOwn_PrintsWithoutADialogAndObeys()
     {
+        Prerequisites.Require(Prerequisite.Browser, Prerequisite.Display, Prerequisite.Shell);
         await using var api = await PrintHall.StartAsync();
         using var admin = api.CreateClient();
         var pin = await NewFileAsync(admin, pages: 4, options: new { pages = "4,2", copies = 2 });
@@ -116,6 +117,7 @@ public sealed partial class KioskPageTests
     [Fact]
     public async Task Kiosk_WhosePrinterHasNoPaper_IsSeenToStandOnThePhone()
     {
+        Prerequisites.Require(Prerequisite.Browser, Prerequisite.Display, Prerequisite.Shell);
         await using var api = await PrintHall.StartAsync();
         var token = await PrintHall.PrepareAsync(api);
         await using var phone = await Phone.CreateAsync();
@@ -137,7 +139,7 @@ public sealed partial class KioskPageTests
     }
 
     /// <summary>A job that waits for the terminal, printed by a code that it showed.</summary>
-    private static async Task QueueAsync(ApiProcess api, HttpClient client, string token, string pin)
+    private static async Task QueueAsync(ApiServer api, HttpClient client, string token, string pin)
     {
         await using var before = await WindowsTerminal.ConnectAsync(api.BaseAddress, token, Token);
         var code = (string)(await before.ReadUntilAsync("qr_token", Token))["qr_token"]!;

@@ -43,7 +43,7 @@ internal sealed class KioskProcess : IAsyncDisposable
         }
 
         SetPrinter("none", jobs: 0);
-        _process = Process.Start(new ProcessStartInfo("xvfb-run", ["-a", "-s", "-screen 0 1080x1920x24", Path.Combine(Root(), Launcher)])
+        _process = Process.Start(new ProcessStartInfo("xvfb-run", ["-a", "-s", "-screen 0 1080x1920x24", Repository.PathOf(Launcher)])
         {
             // whoever waits for the tests' output does not wait for the kiosk
             UseShellExecute = false,
@@ -98,17 +98,5 @@ internal sealed class KioskProcess : IAsyncDisposable
         {
             // a browser that is just ending still writes; the folder is a temporary one
         }
-    }
-
-    /// <summary>The checkout: paths in the program are not those of the disk where builds are reproducible.</summary>
-    private static string Root()
-    {
-        var folder = AppContext.BaseDirectory;
-        while (!File.Exists(Path.Combine(folder, Launcher)))
-        {
-            folder = Path.GetDirectoryName(folder) ?? throw new InvalidOperationException($"There is no {Launcher} above {AppContext.BaseDirectory}.");
-        }
-
-        return folder;
     }
 }

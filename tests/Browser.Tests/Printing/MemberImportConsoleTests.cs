@@ -7,7 +7,7 @@ public sealed class MemberImportConsoleTests
     [Fact]
     public async Task Task09_ImportMembers_FromACyrillicFile_LetsThemPrint()
     {
-        var api = await SharedApi.GetAsync();
+        await using var api = await TestApi.StartAsync();
         await using var desk = await Desk.OpenAsync(api.BaseAddress, "/console/print/members/import", locale: "fr-FR");
         await desk.ChooseFileAsync("members.csv", CodePagesEncodingProvider.Instance.GetEncoding(1251)!.GetBytes("Фамилия;Номер\nЧайковский;7730001\nГлинка;"));
         await Expect(desk.Main).ToContainTextAsync("n’a pas été reconnu");

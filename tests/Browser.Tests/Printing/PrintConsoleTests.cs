@@ -6,6 +6,7 @@ namespace Actors.Browser.Tests.Printing;
 
 public sealed class PrintConsoleTests : IAsyncLifetime
 {
+    private ApiServer _api = null!;
     private Uri _site = null!;
     private HttpClient _admin = null!;
 
@@ -13,14 +14,15 @@ public sealed class PrintConsoleTests : IAsyncLifetime
 
     public async ValueTask InitializeAsync()
     {
-        var api = await SharedApi.GetAsync();
-        (_site, _admin) = (api.BaseAddress, api.CreateClient());
+        _api = await TestApi.StartAsync();
+        _site = _api.BaseAddress;
+        _admin = _api.CreateClient();
     }
 
     public ValueTask DisposeAsync()
     {
         _admin.Dispose();
-        return ValueTask.CompletedTask;
+        return _api.DisposeAsync();
     }
 
     [Fact]

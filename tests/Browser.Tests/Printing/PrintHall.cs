@@ -5,11 +5,14 @@ internal static class PrintHall
 {
     private static CancellationToken Token => TestContext.Current.CancellationToken;
 
+    public static Task<ApiServer> StartAsync(params string[] settings) => StartAsync(TimeProvider.System, settings);
+
     /// <summary>A server whose terminals show a code for so long that no test is too slow for it.</summary>
-    public static Task<ApiProcess> StartAsync(params string[] settings) => ApiProcess.StartAsync(Token, ["--Print:QR_TOKEN_TTL", "300", .. settings]);
+    public static Task<ApiServer> StartAsync(TimeProvider clock, params string[] settings) =>
+        TestApi.StartAsync(clock, ["--Print:QR_TOKEN_TTL", "300", .. settings]);
 
     /// <summary>The member Ivanov, 1015000, and a terminal called Hall, whose token is returned.</summary>
-    public static async Task<string> PrepareAsync(ApiProcess api)
+    public static async Task<string> PrepareAsync(ApiServer api)
     {
         using var client = api.CreateClient();
         using var members = await client.PostAsJsonAsync(

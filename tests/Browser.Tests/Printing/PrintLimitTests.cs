@@ -38,7 +38,7 @@ public sealed partial class PrintLimitTests
     [Fact]
     public async Task Page_OnANetworkThatGuessedPins_SaysHowLongToWait()
     {
-        await using var api = await PrintHall.StartAsync("--Print:PinMisses", "3");
+        await using var api = await PrintHall.StartAsync(new ServerClock(), "--Print:PinMisses", "3");
         var token = await PrintHall.PrepareAsync(api);
         await using var terminal = await WindowsTerminal.ConnectAsync(api.BaseAddress, token, Token);
         await using var phone = await Phone.CreateAsync();
@@ -46,7 +46,6 @@ public sealed partial class PrintLimitTests
         await page.FillOwnerAsync("Ivanov", "1015000");
         await page.ChooseAsync(("essay.pdf", PdfBuilder.Pages(4)));
         await page.ExpectAsync("#selection-words", "Sheets: 4");
-        await GuessWindow.BeginAsync(Token);
         await GuessAsync(api);
 
         await page.PrintAsync((string)(await terminal.ReadUntilAsync("qr_token", Token))["qr_token"]!);
@@ -57,7 +56,6 @@ public sealed partial class PrintLimitTests
         await phone.Page.Locator("#print-close").ClickAsync();
 
         // what is sent meanwhile can be sent again later
-        await GuessWindow.BeginAsync(Token);
         await GuessAsync(api);
         await page.ChooseAsync(("letter.pdf", PdfBuilder.Pages(1)));
         await page.ExpectFirstAsync(".problem", "Too many wrong PINs or codes from your network");
@@ -68,7 +66,7 @@ public sealed partial class PrintLimitTests
     private static partial Regex Time();
 
     /// <summary>Somebody else behind the same address tries pins until he gets no answer.</summary>
-    private static async Task GuessAsync(ApiProcess api)
+    private static async Task GuessAsync(ApiServer api)
     {
         using var client = api.CreateClient(admin: false);
         HttpStatusCode answered;

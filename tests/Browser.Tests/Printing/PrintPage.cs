@@ -11,7 +11,7 @@ internal sealed class PrintPage(Phone phone)
     public ILocator Pins => Page.Locator(".file .pin:not(:empty)");
 
     /// <summary>Opens the browser and the page in it.</summary>
-    public static async Task<PrintPage> OpenAsync(Phone phone, ApiProcess api, string language = "en-GB", int cameras = 0, string path = "/print")
+    public static async Task<PrintPage> OpenAsync(Phone phone, ApiServer api, string language = "en-GB", int cameras = 0, string path = "/print")
     {
         await phone.OpenAsync(language, cameras);
         await phone.Page.SetViewportSizeAsync(390, 844);

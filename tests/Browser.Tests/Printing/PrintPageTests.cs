@@ -63,6 +63,7 @@ public sealed class PrintPageTests
     [Fact]
     public async Task File_ThatCannotBePrinted_SaysWhatToDo()
     {
+        Prerequisites.Require(Prerequisite.Converter);
         await using var api = await PrintHall.StartAsync("--Print:MAX_PAGE_COUNT", "5");
         await PrintHall.PrepareAsync(api);
         await using var phone = await Phone.CreateAsync();

@@ -49,11 +49,14 @@ public sealed class PrintShareTests
         await using var api = await PrintHall.StartAsync();
         await PrintHall.PrepareAsync(api);
         await using var phone = await Phone.CreateAsync();
+        // for a clipboard that no other test writes to
+        phone.UsesFullBrowser = true;
         await phone.OpenAsync("en-GB", cameras: 0);
         await phone.Browser.GrantPermissionsAsync(["clipboard-read", "clipboard-write"]);
         // Chromium shares only where a system offers something to share to
         await phone.Browser.AddInitScriptAsync("navigator.share = (data) => { window.shared = data; return Promise.resolve(); }");
         await phone.Page.GotoAsync(new Uri(api.BaseAddress, "/print").ToString());
+        await Expect(phone.Page.Locator("#picker")).ToBeEnabledAsync();
         var page = new PrintPage(phone);
         await page.FillOwnerAsync("Ivanov", "1015000");
         await page.ChooseAsync(("essay.pdf", PdfBuilder.Pages(1)));

@@ -7,8 +7,8 @@ public sealed class BackgroundSyncTests
     [Fact]
     public async Task ScannedOffline_PageClosedBeforeTheNetworkIsBack_TheWorkerSendsIt()
     {
-        await using var api = await ApiProcess.StartAsync(Token);
-        using var door = await Door.OpenAsync(api, "concert", Token);
+        await using var api = await TestApi.StartAsync();
+        using var door = await api.OpenDoorAsync("concert");
         var (certificate, code) = await door.AddCertificateAsync("Ada Lovelace", Token);
         await using var phone = await Phone.CreateAsync();
         await phone.OpenAsync(cameras: 0);
@@ -16,7 +16,7 @@ public sealed class BackgroundSyncTests
         await page.OpenAsync(await door.AddReaderAsync("Porte nord", Token));
         await page.WaitUntilInstalledAsync();
         await page.WaitUntilSynchronisedAsync();
-        await api.KillAsync();
+        await api.StopAsync();
         await page.ScanByWedgeAsync(code);
         await page.ExpectAnswerAsync("first");
         await page.ExpectTextAsync("#pending", "1 scan");
@@ -24,7 +24,7 @@ public sealed class BackgroundSyncTests
         var empty = await phone.Browser.NewPageAsync();
         var worker = await ServiceWorkerControls.AttachAsync(phone.Browser, empty);
         await phone.Page.CloseAsync();
-        await api.RestartAsync(Token);
+        await api.RestartAsync();
         await worker.DispatchSyncAsync(api.BaseAddress, "tally-outbox");
 
         var seen = await WaitForEventAsync(door);

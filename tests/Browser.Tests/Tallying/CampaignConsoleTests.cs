@@ -5,18 +5,23 @@ namespace Actors.Browser.Tests.Tallying;
 
 public sealed class CampaignConsoleTests : IAsyncLifetime
 {
-    private readonly string _slug = SharedApi.NewCampaign();
-    private ApiProcess _api = null!;
+    private readonly string _slug = TestApi.NewCampaign();
+    private ApiServer _api = null!;
     private Door _door = null!;
 
     private static CancellationToken Token => TestContext.Current.CancellationToken;
 
-    public async ValueTask InitializeAsync() => _door = await Door.OpenAsync(_api = await SharedApi.GetAsync(), _slug, Token);
+    public async ValueTask InitializeAsync()
+    {
+        // Not the shared server: the link of a replaced reader counts as a wrong guess.
+        _api = await TestApi.StartAsync();
+        _door = await _api.OpenDoorAsync(_slug);
+    }
 
     public ValueTask DisposeAsync()
     {
         _door.Dispose();
-        return ValueTask.CompletedTask;
+        return _api.DisposeAsync();
     }
 
     [Fact]

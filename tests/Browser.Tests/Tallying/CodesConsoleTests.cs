@@ -19,8 +19,8 @@ public sealed class CodesConsoleTests
     [Fact]
     public async Task Task02_ImportPeople_MapsPreviewsReturnsRefusedRowsAndUpdates()
     {
-        var (api, slug) = (await SharedApi.GetAsync(), SharedApi.NewCampaign());
-        using var door = await Door.OpenAsync(api, slug, Stop);
+        var (api, slug) = (await SharedServer.GetAsync(), TestApi.NewCampaign());
+        using var door = await api.OpenDoorAsync(slug);
         await using var desk = await Desk.OpenAsync(api.BaseAddress, $"/console/campaigns/{slug}/codes");
         await desk.ClickAsync("Import people first.");
         var file = CodePagesEncodingProvider.Instance.GetEncoding(1252)!.GetBytes(People);

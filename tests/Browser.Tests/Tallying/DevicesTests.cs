@@ -9,21 +9,22 @@ public sealed class DevicesTests
     [Fact]
     public async Task OneCameraWithoutLight_OffersNeitherSwitchNorLight()
     {
-        var api = await SharedApi.GetAsync();
+        var api = await SharedServer.GetAsync();
         await using var phone = await Phone.CreateAsync();
         Film.Write(phone.FilmPath, new FilmedScene(null, 1));
         await phone.OpenAsync();
         await OpenReaderAsync(api, phone);
 
+        await Expect(phone.Page.Locator("#panel-scan")).ToHaveAttributeAsync("data-camera", "on");
         await Expect(phone.Page.Locator("#stop")).ToBeVisibleAsync();
-        await Expect(phone.Page.Locator("#torch")).Not.ToBeVisibleAsync();
-        await Expect(phone.Page.Locator("#switch")).Not.ToBeVisibleAsync();
+        await Expect(phone.Page.Locator("#torch")).ToHaveJSPropertyAsync("hidden", true);
+        await Expect(phone.Page.Locator("#switch")).ToHaveJSPropertyAsync("hidden", true);
     }
 
     [Fact]
     public async Task TwoCameras_SwitchFilmsWithTheOther()
     {
-        var api = await SharedApi.GetAsync();
+        var api = await SharedServer.GetAsync();
         await using var phone = await Phone.CreateAsync();
         await phone.OpenAsync(cameras: 2);
         await OpenReaderAsync(api, phone);
@@ -40,7 +41,7 @@ public sealed class DevicesTests
     [Fact]
     public async Task NoCamera_SaysSoAndWhatElseWorks()
     {
-        var api = await SharedApi.GetAsync();
+        var api = await SharedServer.GetAsync();
         await using var phone = await Phone.CreateAsync();
         await phone.OpenAsync(cameras: 0);
         var page = await OpenReaderAsync(api, phone);
@@ -50,9 +51,9 @@ public sealed class DevicesTests
         await page.PictureAsync("no-camera");
     }
 
-    private static async Task<ReaderPage> OpenReaderAsync(ApiProcess api, Phone phone)
+    private static async Task<ReaderPage> OpenReaderAsync(ApiServer api, Phone phone)
     {
-        using var door = await Door.OpenAsync(api, SharedApi.NewCampaign(), Token);
+        using var door = await api.OpenDoorAsync();
         var page = new ReaderPage(phone);
         await page.OpenAsync(await door.AddReaderAsync("Porte nord", Token));
         return page;

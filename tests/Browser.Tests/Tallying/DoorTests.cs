@@ -5,11 +5,13 @@ namespace Actors.Browser.Tests.Tallying;
 /// <summary>The reader on phones, scanners and networks that are not as they should be.</summary>
 public sealed class DoorTests : IAsyncLifetime
 {
-    private ApiProcess _api = null!;
+    private ApiServer _api = null!;
     private Door _door = null!;
     private Phone _phone = null!;
     private ReaderPage _reader = null!;
     private Uri _address = null!;
+
+    public DoorTests() => Phone.RequireChromium();
 
     private static CancellationToken Token => TestContext.Current.CancellationToken;
 
@@ -17,8 +19,8 @@ public sealed class DoorTests : IAsyncLifetime
 
     public async ValueTask InitializeAsync()
     {
-        _api = await SharedApi.GetAsync();
-        _door = await Door.OpenAsync(_api, SharedApi.NewCampaign(), Token);
+        _api = await SharedServer.GetAsync();
+        _door = await _api.OpenDoorAsync();
         _address = await _door.AddReaderAsync("Porte nord", Token, direction: "both");
         _phone = await Phone.CreateAsync();
         _reader = new ReaderPage(_phone);

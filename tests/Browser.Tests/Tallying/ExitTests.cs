@@ -9,8 +9,8 @@ public sealed class ExitTests
     [Fact]
     public async Task Visitors_InAndOut_AreCountedOnEachPageUntilItIsFull()
     {
-        await using var api = await ApiProcess.StartAsync(Token);
-        using var door = await Door.OpenAsync(api, "concert", Token);
+        var api = await SharedServer.GetAsync();
+        using var door = await api.OpenDoorAsync();
         await door.LimitAsync(2, Token);
         var (_, ada) = await door.AddCertificateAsync("Ada Lovelace", Token);
         var (_, grace) = await door.AddCertificateAsync("Grace Hopper", Token);
@@ -58,8 +58,8 @@ public sealed class ExitTests
     [Fact]
     public async Task Kiosk_Locked_ScansAloneAndOpensByItsCode()
     {
-        var api = await SharedApi.GetAsync();
-        using var door = await Door.OpenAsync(api, SharedApi.NewCampaign(), Token);
+        var api = await SharedServer.GetAsync();
+        using var door = await api.OpenDoorAsync();
         var (_, ada) = await door.AddCertificateAsync("Ada Lovelace", Token);
         await using var phone = await Phone.CreateAsync();
         var page = await OpenAsync(phone, await door.AddReaderAsync("Borne", Token));

@@ -10,8 +10,8 @@ public sealed class IncompleteDownloadTests
     [Fact]
     public async Task Reader_NetworkCutAfterTwoPagesOfTheLog_WarnsUntilItHasEverything()
     {
-        var api = await SharedApi.GetAsync();
-        using var door = await Door.OpenAsync(api, SharedApi.NewCampaign(), Token);
+        var api = await SharedServer.GetAsync();
+        using var door = await api.OpenDoorAsync();
         var (usedId, used) = await door.AddCertificateAsync("Ada Lovelace", Token);
         var (_, unused) = await door.AddCertificateAsync("Grace Hopper", Token);
         var otherDoor = await door.AddReaderAsync("Porte sud", Token);
@@ -57,15 +57,16 @@ public sealed class IncompleteDownloadTests
     [Fact]
     public async Task VerifyingReader_WithoutTheRevocations_DoesNotCallATicketValid()
     {
-        var api = await SharedApi.GetAsync();
-        var campaign = SharedApi.NewCampaign();
-        using var door = await Door.OpenAsync(api, campaign, Token);
+        var api = await SharedServer.GetAsync();
+        var campaign = TestApi.NewCampaign();
+        using var door = await api.OpenDoorAsync(campaign);
         var (id, code) = await door.AddCertificateAsync("Ada Lovelace", Token);
         await door.RevokeAsync(id, Token);
         var address = await door.AddReaderAsync("Accueil", Token);
         using var staff = api.CreateClient();
         using var saved = await staff.PostAsJsonAsync(
             $"/qrcode/{campaign}/save-reader/{address.Segments[^1]}", new { enable_tallying = false }, Token);
+        saved.EnsureSuccessStatusCode();
         await using var phone = await Phone.CreateAsync();
         await phone.OpenAsync("en-GB", cameras: 0);
         await phone.Browser.RouteAsync("**/pointage/certificates?*", route => route.AbortAsync());
@@ -80,7 +81,7 @@ public sealed class IncompleteDownloadTests
         await Expect(phone.Page.Locator("#last-sync")).ToBeVisibleAsync();
     }
 
-    private static async Task FillLogAsync(ApiProcess api, Uri reader, int count)
+    private static async Task FillLogAsync(ApiServer api, Uri reader, int count)
     {
         using var client = api.CreateClient();
         var timestamp = TimeProvider.System.GetUtcNow().ToUnixTimeSeconds();

@@ -12,7 +12,7 @@ public sealed class LanguageTests
     [InlineData("de-DE", "fr", "Lien de lecteur")]
     public async Task StartPage_SpeaksTheBrowsersLanguage_ElseFrench(string locale, string language, string label)
     {
-        var api = await SharedApi.GetAsync();
+        var api = await SharedServer.GetAsync();
         await using var phone = await Phone.CreateAsync();
         await phone.OpenAsync(locale, cameras: 0);
         await phone.Page.GotoAsync(api.BaseAddress.ToString());
@@ -24,7 +24,7 @@ public sealed class LanguageTests
     [Fact]
     public async Task ErrorScreen_LanguageSwitched_SaysTheSameInTheOther()
     {
-        var api = await SharedApi.GetAsync();
+        await using var api = await TestApi.StartAsync();
         await using var phone = await Phone.CreateAsync();
         await phone.OpenAsync("fr-FR", cameras: 0);
         await phone.Page.GotoAsync(new Uri(api.BaseAddress, $"/qrcode/concert/open-reader/{Guid.NewGuid()}").ToString());
@@ -39,8 +39,8 @@ public sealed class LanguageTests
     [Fact]
     public async Task StartPage_LinksTheReadersOfThisDevice()
     {
-        var api = await SharedApi.GetAsync();
-        using var door = await Door.OpenAsync(api, SharedApi.NewCampaign(), Token);
+        var api = await SharedServer.GetAsync();
+        using var door = await api.OpenDoorAsync();
         await using var phone = await Phone.CreateAsync();
         await phone.OpenAsync(cameras: 0);
         var address = await door.AddReaderAsync("Porte nord", Token);

@@ -9,8 +9,8 @@ public sealed class OfflineTests
     [Fact]
     public async Task TwoReaders_BothScanOffline_BothAreToldOnceBack()
     {
-        await using var api = await ApiProcess.StartAsync(Token);
-        using var door = await Door.OpenAsync(api, "concert", Token);
+        await using var api = await TestApi.StartAsync();
+        using var door = await api.OpenDoorAsync("concert");
         var (certificate, code) = await door.AddCertificateAsync("Ada Lovelace", Token);
         await using var north = await Phone.CreateAsync();
         await using var south = await Phone.CreateAsync();
@@ -19,7 +19,7 @@ public sealed class OfflineTests
         await InstallAsync(north, northAddress);
         await InstallAsync(south, southAddress);
 
-        await api.KillAsync();
+        await api.StopAsync();
         var northPage = await ScanOfflineAsync(north, northAddress, code);
         await northPage.PictureAsync("answer-offline");
         await north.CloseAsync();
@@ -34,7 +34,7 @@ public sealed class OfflineTests
         await northPage.ExpectTextAsync("#pending", "1 scan");
         await northPage.PictureAsync("reader-offline");
 
-        await api.RestartAsync(Token);
+        await api.RestartAsync();
         await Expect(northPage.Review).ToBeVisibleAsync();
         await Expect(southPage.Review).ToBeVisibleAsync();
         await northPage.OpenReviewAsync();
@@ -58,8 +58,8 @@ public sealed class OfflineTests
     [Fact]
     public async Task FirstOpening_ThatLosesAFile_StillGetsReadyToWorkOffline()
     {
-        await using var api = await ApiProcess.StartAsync(Token);
-        using var door = await Door.OpenAsync(api, "concert", Token);
+        var api = await SharedServer.GetAsync();
+        using var door = await api.OpenDoorAsync();
         await using var phone = await Phone.CreateAsync();
         await phone.OpenAsync(cameras: 0);
         // only the worker asks for this one
@@ -74,8 +74,8 @@ public sealed class OfflineTests
     [Fact]
     public async Task TypedCode_WithoutANetwork_IsToldToNeedOne()
     {
-        await using var api = await ApiProcess.StartAsync(Token);
-        using var door = await Door.OpenAsync(api, "concert", Token);
+        await using var api = await TestApi.StartAsync();
+        using var door = await api.OpenDoorAsync("concert");
         var (certificate, _) = await door.AddCertificateAsync("Ada Lovelace", Token);
         var code = await door.ReadCodeAsync(certificate, Token);
         await using var phone = await Phone.CreateAsync();
@@ -86,7 +86,7 @@ public sealed class OfflineTests
         await page.ExpectAnswerAsync("first");
         await page.DismissAsync();
 
-        await api.KillAsync();
+        await api.StopAsync();
         await page.TypeCodeAsync(code);
         await page.ExpectTextAsync("#code-error", "besoin du réseau");
         await page.PictureAsync("typed-code-offline");

@@ -7,8 +7,8 @@ public sealed class ScanTests
     [Fact]
     public async Task Camera_FilmsCertificateTwice_SaysFirstThenSeen()
     {
-        var api = await SharedApi.GetAsync();
-        using var door = await Door.OpenAsync(api, SharedApi.NewCampaign(), Token);
+        var api = await SharedServer.GetAsync();
+        using var door = await api.OpenDoorAsync();
         var (_, code) = await door.AddCertificateAsync("Ada Lovelace", Token);
         await using var phone = await Phone.CreateAsync();
         Film.Write(phone.FilmPath, new(null, 1), new(code, 2), new(null, 3));
@@ -31,19 +31,19 @@ public sealed class ScanTests
     [Fact]
     public async Task Camera_FilmsCodeOfAnotherCampaign_Refuses()
     {
-        var api = await SharedApi.GetAsync();
-        using var elsewhere = await Door.OpenAsync(api, SharedApi.NewCampaign(), Token);
+        var api = await SharedServer.GetAsync();
+        using var elsewhere = await api.OpenDoorAsync();
         var (_, foreign) = await elsewhere.AddCertificateAsync("Mallory", Token);
 
-        await RefusesAsync(api, SharedApi.NewCampaign(), foreign, "foreign");
+        await RefusesAsync(api, TestApi.NewCampaign(), foreign, "foreign");
     }
 
     [Fact]
     public async Task Camera_FilmsForgedCode_Refuses()
     {
-        var api = await SharedApi.GetAsync();
-        var campaign = SharedApi.NewCampaign();
-        using var door = await Door.OpenAsync(api, campaign, Token);
+        var api = await SharedServer.GetAsync();
+        var campaign = TestApi.NewCampaign();
+        using var door = await api.OpenDoorAsync(campaign);
         var (_, code) = await door.AddCertificateAsync("Ada Lovelace", Token);
 
         // The last characters are the signature's.
@@ -51,9 +51,9 @@ public sealed class ScanTests
         await RefusesAsync(api, campaign, forged, "forged");
     }
 
-    private static async Task RefusesAsync(ApiProcess api, string campaign, string code, string reason)
+    private static async Task RefusesAsync(ApiServer api, string campaign, string code, string reason)
     {
-        using var door = await Door.OpenAsync(api, campaign, Token);
+        using var door = await api.OpenDoorAsync(campaign);
         await using var phone = await Phone.CreateAsync();
         Film.Write(phone.FilmPath, new FilmedScene(code, 2));
         await phone.OpenAsync();

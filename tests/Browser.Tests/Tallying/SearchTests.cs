@@ -9,8 +9,8 @@ public sealed class SearchTests
     [Fact]
     public async Task ScannedMeanwhile_AppearsInTheOpenList_AndIsCheckedByKeyboard()
     {
-        var api = await SharedApi.GetAsync();
-        using var door = await Door.OpenAsync(api, SharedApi.NewCampaign(), Token);
+        var api = await SharedServer.GetAsync();
+        using var door = await api.OpenDoorAsync();
         var (_, code) = await door.AddCertificateAsync("Ada Lovelace, Jean-Pierre O’Brien", Token);
         await using var phone = await Phone.CreateAsync();
         await phone.OpenAsync(cameras: 0);

@@ -1,0 +1,3 @@
+namespace Actors.Browser.Tests.Tallying;
+
+public sealed class FirefoxPairedPhonesTests() : PairedPhonesTests(isFirefox: true);
