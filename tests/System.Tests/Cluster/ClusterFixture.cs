@@ -35,7 +35,6 @@ public sealed class ClusterFixture : IAsyncLifetime, ICollectionFixture<ClusterF
             deadline.Token,
             $"--Bbb:Servers:visio:Url={_bbb.Address}",
             $"--Bbb:Servers:visio:Secret={_bbb.Secret}",
-            "--Permits:SweepInterval=00:00:01",
             "--Push:AllowPrivateEndpoints=true",
             "--Webhooks:InternalHosts=127.0.0.1");
     }

@@ -1,24 +1,22 @@
 namespace Actors.SystemTests.Cluster;
 
-[Collection(ClusterFixture.Name)]
-public sealed class ClusterJobStatusTests(ClusterFixture fixture)
+public sealed class ClusterJobStatusTests
 {
+    private static CancellationToken Stop => TestContext.Current.CancellationToken;
+
     [Fact]
     public async Task Status_WhileASweepKeepsFailingInASilo_HasAFinding()
     {
-        var database = fixture.Cluster.Server;
-        using var client = fixture.Cluster.Apis[0].Process.CreateClient();
+        var server = await PostgresServer.SharedAsync();
+        var database = await server.CreateDatabaseAsync($"jobs_{Guid.NewGuid():N}");
+        await using var silo = await SiloProcess.StartAsync(database, Stop, "--Permits:SweepInterval=00:00:00.5");
+        await using var api = new ApiFactory { Settings = { ["ConnectionStrings:Actors"] = database } };
+        using var client = api.CreateClientWith();
 
-        await database.ExecuteAsync("ALTER TABLE permit_case RENAME TO permit_case_away", "actors");
-        try
-        {
-            await client.WaitForFindingAsync("PermitScheduler");
-        }
-        finally
-        {
-            await database.ExecuteAsync("ALTER TABLE permit_case_away RENAME TO permit_case", "actors");
-        }
+        await api.ExecuteSqlAsync("ALTER TABLE permit_case RENAME TO permit_case_away");
+        await client.WaitForFindingAsync("PermitScheduler");
 
+        await api.ExecuteSqlAsync("ALTER TABLE permit_case_away RENAME TO permit_case");
         await client.GetUntilAsync(
             "/api/status", status => !status.ToJsonString().Contains("PermitScheduler", StringComparison.Ordinal));
     }

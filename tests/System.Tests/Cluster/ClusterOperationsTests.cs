@@ -16,8 +16,9 @@ public sealed class ClusterOperationsTests
     {
         var (server, name, port) = (await PostgresServer.SharedAsync(), $"status_{Guid.NewGuid():N}", LoopbackPorts.Next());
         var database = await server.CreateDatabaseAsync(name);
-        await using var mailing = await SiloProcess.StartAsync(database, Stop, "--Mail:Host=127.0.0.1", $"--Mail:Port={port}", "--Mail:From=a@example.org");
-        await using var other = await SiloProcess.StartAsync(database, Stop);
+        await using var mailing = SiloProcess.Start(database, "--Mail:Host=127.0.0.1", $"--Mail:Port={port}", "--Mail:From=a@example.org");
+        await using var other = SiloProcess.Start(database);
+        await Task.WhenAll(mailing.WaitUntilActiveAsync(Stop), other.WaitUntilActiveAsync(Stop));
         await using var api = new ApiFactory { Settings = { ["ConnectionStrings:Actors"] = database } };
         using var client = api.CreateClientWith();
         var service = api.Services.GetRequiredService<StatusService>();

@@ -11,31 +11,30 @@ public sealed class ClusterReminderTests
     private static readonly TimeSpan s_dueTime = TimeSpan.FromSeconds(3);
 
     [Fact]
-    public async Task Reminders_DatabaseRestartedThenSiloKilled_AllAreDelivered()
+    public async Task Reminders_SiloKilledThenDatabaseRestarted_AllAreDelivered()
     {
         using var deadline = Deadline.Start();
         await using var postgres = await PostgresServer.StartAsync();
         var database = await postgres.CreateDatabaseAsync();
-        await using var survivor = await SiloProcess.StartProgramAsync(Program, database, deadline.Token);
-        await using var killed = await SiloProcess.StartProgramAsync(Program, database, deadline.Token);
+        await using var survivor = SiloProcess.StartProgram(Program, database);
+        await using var killed = SiloProcess.StartProgram(Program, database);
+        await Task.WhenAll(survivor.WaitUntilActiveAsync(deadline.Token), killed.WaitUntilActiveAsync(deadline.Token));
         using var client = AlarmHost.Build(["--ConnectionStrings:Actors", database, "--Logging:LogLevel:Default", "None"], holdsGrains: false);
         await client.StartAsync(deadline.Token);
         var grains = client.Services.GetRequiredService<IGrainFactory>();
 
-        // The outage lasts until these are due.
-        var dueDuringOutage = await SetAsync(grains, "outage", s_dueTime);
-        await postgres.StopAsync();
-        await Task.Delay(s_dueTime, TimeProvider.System, deadline.Token);
-        await postgres.StartAgainAsync();
-        await WaitUntilAllRangAsync(dueDuringOutage);
+        var dueDuringKill = await SetAsync(grains, "kill", s_dueTime);
+        var dueDuringOutage = await SetAsync(grains, "outage", 2 * s_dueTime);
+        var allAreDue = Task.Delay(2 * s_dueTime, TimeProvider.System, deadline.Token);
 
-        // The silo dies while the first set is being delivered and before the second is due.
-        var dueDuringKill = await SetAsync(grains, "during", s_dueTime);
-        var dueAfterKill = await SetAsync(grains, "after", 2 * s_dueTime);
+        // The silo dies while the first set is being delivered. The second set becomes due while the database is down.
         await Eventually.TrueAsync(async () => await CountRungAsync(dueDuringKill) > 0);
         await killed.KillAsync();
-        await WaitUntilAllRangAsync([.. dueDuringKill, .. dueAfterKill]);
+        await postgres.StopAsync();
+        await allAreDue;
+        await postgres.StartAgainAsync();
 
+        await WaitUntilAllRangAsync([.. dueDuringKill, .. dueDuringOutage]);
         await client.StopAsync(deadline.Token);
     }
 

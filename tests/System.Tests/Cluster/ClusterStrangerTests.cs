@@ -21,33 +21,67 @@ public sealed class ClusterStrangerTests(ClusterFixture fixture)
     private ProcessCluster Cluster => fixture.Cluster;
 
     [Fact]
-    public async Task Strangers_OnASilosPort_GetNothingAndDisturbNobody()
-    {
-        await using var run = await FaultRun.StartAsync(Cluster, TestContext.Current.CancellationToken);
-        var random = new Random(1);
-        var huge = new byte[64];
-        BinaryPrimitives.WriteInt32LittleEndian(huge, int.MaxValue);
-
-        var ports = Cluster.Silos[0].Listens;
-        var received = await Task.WhenAll(
-        [
-            .. Enumerable.Range(0, Strangers).Select(i => TalkAsync(ports[i % ports.Length], Garbage(random), run.Cancel)),
-            .. ports.Select(port => TalkAsync(port, huge, run.Cancel)),
-            .. ports.Select(port => TalkAsync(port, [], run.Cancel)),
-            .. ports.Select(port => LoiterAsync(port, run.Cancel)),
-        ]);
-
-        Assert.All(received, count => Assert.Equal(0, count));
-        await run.WaitUntilServedAsync();
-        await run.AssertRecoveredAsync();
-        run.AssertNoRequestFailed();
-    }
-
-    [Fact]
-    public async Task Silo_WithAnotherCertificate_StaysOutAndEvictsNobody()
+    public async Task Strangers_AtASiloUnderLoad_GetNothingAndNoRequestFails()
     {
         await using var run = await FaultRun.StartAsync(Cluster, TestContext.Current.CancellationToken);
         var members = await Cluster.MembersAsync(run.Cancel);
+
+        // The silent connections last until the handshake times out, so the other strangers come meanwhile.
+        var connections = AssertConnectionsReceiveNothingAsync(run.Cancel);
+        await AssertSecondSiloForAnAddressExitsAsync(run, members);
+        await AssertSiloWithAnotherCertificateStaysOutAsync(run, members);
+        await connections;
+
+        await run.AssertRecoveredAsync();
+        run.AssertNoRequestFailed();
+        Assert.Equal(members.Select(member => member.Generation), (await Cluster.MembersAsync(run.Cancel)).Select(member => member.Generation));
+    }
+
+    /// <summary>Silos dial a silo by the life they know. Orleans would take the next one for it, and hang up later with calls under way.</summary>
+    [Fact]
+    public async Task Connection_MeantForTheSiloThatWasThereBefore_IsRefused()
+    {
+        var cancel = TestContext.Current.CancellationToken;
+        var silo = Cluster.Silos[0];
+        var life = (await Cluster.MembersAsync(cancel)).Single(member => member.Id == silo.Name).Generation;
+        using var certificate = await ReadCertificateAsync(cancel);
+
+        using var current = await DialAsync(silo.Listens[0], certificate, $"{life}.actors", cancel);
+        Assert.True(current.IsMutuallyAuthenticated);
+        var refusal = await Record.ExceptionAsync(() => DialAsync(silo.Listens[0], certificate, $"{life - 1}.actors", cancel));
+        Assert.True(refusal is IOException or AuthenticationException, $"Expected a failed handshake, but got: {refusal}");
+    }
+
+    private async Task AssertConnectionsReceiveNothingAsync(CancellationToken cancellationToken)
+    {
+        var random = new Random(1);
+        var huge = new byte[64];
+        BinaryPrimitives.WriteInt32LittleEndian(huge, int.MaxValue);
+        var ports = Cluster.Silos[0].Listens;
+
+        var received = await Task.WhenAll(
+        [
+            .. Enumerable.Range(0, Strangers).Select(i => TalkAsync(ports[i % ports.Length], Garbage(random), cancellationToken)),
+            .. ports.Select(port => TalkAsync(port, huge, cancellationToken)),
+            .. ports.Select(port => TalkAsync(port, [], cancellationToken)),
+            .. ports.Select(port => LoiterAsync(port, cancellationToken)),
+        ]);
+
+        Assert.All(received, count => Assert.Equal(0, count));
+    }
+
+    private async Task AssertSecondSiloForAnAddressExitsAsync(FaultRun run, ImmutableArray<ClusterMemberRow> members)
+    {
+        await using var second = SiloProcess.Start(Cluster.Database, Cluster.Silos[0].Arguments);
+
+        Assert.NotEqual(0, await second.EndsAsync(run.Cancel));
+        Assert.Contains("address already in use", second.Output, StringComparison.OrdinalIgnoreCase);
+        await run.WaitUntilServedAsync();
+        Assert.Equal(members.Select(member => member.Generation), (await Cluster.MembersAsync(run.Cancel)).Select(member => member.Generation));
+    }
+
+    private async Task AssertSiloWithAnotherCertificateStaysOutAsync(FaultRun run, ImmutableArray<ClusterMemberRow> members)
+    {
         var file = Path.GetTempFileName();
         using (var key = ECDsa.Create(ECCurve.NamedCurves.nistP256))
         using (var own = new CertificateRequest("CN=actors", key, HashAlgorithmName.SHA256).CreateSelfSigned(DateTimeOffset.UnixEpoch, DateTimeOffset.MaxValue.AddYears(-1)))
@@ -65,42 +99,6 @@ public sealed class ClusterStrangerTests(ClusterFixture fixture)
         }
 
         File.Delete(file);
-        await run.AssertRecoveredAsync();
-        run.AssertNoRequestFailed();
-    }
-
-    [Fact]
-    public async Task Silo_StartedASecondTimeForItsAddress_EndsAndLeavesTheFirstAlone()
-    {
-        await using var run = await FaultRun.StartAsync(Cluster, TestContext.Current.CancellationToken);
-        var members = await Cluster.MembersAsync(run.Cancel);
-        var first = Cluster.Silos[0];
-
-        await using (var second = SiloProcess.Start(Cluster.Database, first.Arguments))
-        {
-            Assert.NotEqual(0, await second.EndsAsync(run.Cancel));
-            Assert.Contains("address already in use", second.Output, StringComparison.OrdinalIgnoreCase);
-        }
-
-        await run.WaitUntilServedAsync();
-        Assert.Equal(members.Select(member => member.Generation), (await Cluster.MembersAsync(run.Cancel)).Select(member => member.Generation));
-        await run.AssertRecoveredAsync();
-        run.AssertNoRequestFailed();
-    }
-
-    /// <summary>Silos dial a silo by the life they know. Orleans would take the next one for it, and hang up later with calls under way.</summary>
-    [Fact]
-    public async Task Connection_MeantForTheSiloThatWasThereBefore_IsRefused()
-    {
-        var cancel = TestContext.Current.CancellationToken;
-        var silo = Cluster.Silos[0];
-        var life = (await Cluster.MembersAsync(cancel)).Single(member => member.Id == silo.Name).Generation;
-        using var certificate = await ReadCertificateAsync(cancel);
-
-        using var current = await DialAsync(silo.Listens[0], certificate, $"{life}.actors", cancel);
-        Assert.True(current.IsMutuallyAuthenticated);
-        var refusal = await Record.ExceptionAsync(() => DialAsync(silo.Listens[0], certificate, $"{life - 1}.actors", cancel));
-        Assert.True(refusal is IOException or AuthenticationException, $"Expected a failed handshake, but got: {refusal}");
     }
 
     private async Task<X509Certificate2> ReadCertificateAsync(CancellationToken cancellationToken)

@@ -15,8 +15,9 @@ public sealed class RedisClusterTests
         var postgres = await PostgresServer.SharedAsync();
         var database = await postgres.CreateDatabaseAsync();
         var useRedis = $"--ConnectionStrings:Redis={redis.ConnectionString}";
-        await using var survivor = await SiloProcess.StartAsync(database, deadline.Token, useRedis);
-        await using var killed = await SiloProcess.StartAsync(database, deadline.Token, useRedis);
+        await using var survivor = SiloProcess.Start(database, useRedis);
+        await using var killed = SiloProcess.Start(database, useRedis);
+        await Task.WhenAll(survivor.WaitUntilActiveAsync(deadline.Token), killed.WaitUntilActiveAsync(deadline.Token));
         await using var api = await ApiProcess.StartAsync(deadline.Token, $"--ConnectionStrings:Actors={database}", useRedis);
         Assert.Equal([SiloStatus.Active, SiloStatus.Active], await ReadMembersAsync(redis, deadline.Token));
         Assert.Equal(0, await StoredRows.CountAsync(database, "SELECT count(*) FROM silo", deadline.Token));

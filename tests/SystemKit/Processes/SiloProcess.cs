@@ -35,7 +35,6 @@ public sealed class SiloProcess : IAsyncDisposable
         _process = new Process { StartInfo = start };
         _process.OutputDataReceived += (_, line) => Append(line.Data);
         _process.ErrorDataReceived += (_, line) => Append(line.Data);
-        Started = PrintsAsync(ActiveMark);
         _process.Start();
         Id = _process.Id;
         _process.BeginOutputReadLine();
@@ -44,8 +43,6 @@ public sealed class SiloProcess : IAsyncDisposable
 
     /// <summary>The process's number.</summary>
     public int Id { get; }
-
-    private Task Started { get; }
 
     /// <summary>All it has printed so far.</summary>
     public string Output
@@ -60,16 +57,12 @@ public sealed class SiloProcess : IAsyncDisposable
     }
 
     /// <summary>Starts a silo and returns once it holds grains.</summary>
-    public static Task<SiloProcess> StartAsync(string database, CancellationToken cancellationToken, params string[] arguments) =>
-        StartProgramAsync(Programs.Silo, database, cancellationToken, arguments);
-
-    /// <summary>The same with another program, which takes the same settings and says the same when it is active.</summary>
-    public static async Task<SiloProcess> StartProgramAsync(string program, string database, CancellationToken cancellationToken, params string[] arguments)
+    public static async Task<SiloProcess> StartAsync(string database, CancellationToken cancellationToken, params string[] arguments)
     {
-        var silo = new SiloProcess(program, database, arguments);
+        var silo = Start(database, arguments);
         try
         {
-            await silo.Started.WaitAsync(cancellationToken);
+            await silo.WaitUntilActiveAsync(cancellationToken);
             return silo;
         }
         catch
@@ -81,6 +74,12 @@ public sealed class SiloProcess : IAsyncDisposable
 
     /// <summary>Starts a silo and waits for nothing.</summary>
     public static SiloProcess Start(string database, params string[] arguments) => new(Programs.Silo, database, arguments);
+
+    /// <summary>Starts another program that takes the settings of a silo, and waits for nothing.</summary>
+    public static SiloProcess StartProgram(string program, string database) => new(program, database, []);
+
+    /// <summary>Waits until the silo has joined the cluster.</summary>
+    public Task WaitUntilActiveAsync(CancellationToken cancellationToken) => PrintsAsync(ActiveMark).WaitAsync(cancellationToken);
 
     /// <summary>Completes when the output contains these words; fails if the process exits without printing them.</summary>
     public Task PrintsAsync(string words)
