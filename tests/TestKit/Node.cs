@@ -12,6 +12,7 @@ public static class Node
     public static Process Start(string script, params string[] arguments) =>
         Process.Start(new ProcessStartInfo("node", [Repository.PathOf(script), .. arguments])
         {
+            UseShellExecute = false,
             RedirectStandardInput = true,
             RedirectStandardOutput = true,
             RedirectStandardError = true,

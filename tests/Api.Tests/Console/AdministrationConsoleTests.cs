@@ -1,5 +1,3 @@
-using Actors.Operations;
-
 namespace Actors.Api.Tests.StaffConsole;
 
 [Collection(nameof(ConsoleHost))]

@@ -95,7 +95,7 @@ describe('a check', () => {
     [429, '{}', {}, { kind: 'limited', waitSeconds: 60 }],
     [500, '', {}, { kind: 'busy' }],
     [503, '{"status":"invalid","data":[]}', {}, { kind: 'busy' }],
-  ] as const)('answered with %i %s and %j takes no failure for a no', async (status, body, headers, outcome) => {
+  ] as const)('answered with %i %s %j takes no failure for a no', async (status, body, headers, outcome) => {
     answer(status, body, headers);
     expect(await check(question)).toEqual(outcome);
   });
