@@ -1,3 +1,5 @@
+using Actors.Api.Printing;
+
 namespace Actors.Api.Tests.Printing;
 
 /// <summary>The API in this process, for printing tests. QR codes change and probes end only when a test says so.</summary>
@@ -73,6 +75,9 @@ public class PrintApi : PrintClient, IAsyncLifetime
                 .. converter, .. _settings,
             ]);
         await ConnectAsync(Server.BaseAddress, ApiFactory.AdminToken);
+
+        // Printer descriptions wait only two seconds for the converter's first list of formats.
+        await Server.Services.GetRequiredService<DocumentConverter>().TakesAsync("jpeg", CancellationToken.None);
     }
 
     public async ValueTask DisposeAsync()
