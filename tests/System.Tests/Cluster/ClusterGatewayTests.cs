@@ -3,6 +3,9 @@ namespace Actors.SystemTests.Cluster;
 [Collection(ClusterFixture.Name)]
 public sealed class ClusterGatewayTests(ClusterFixture fixture)
 {
+    // enough that each silo holds the grains of some
+    private const int Campaigns = 30;
+
     private ProcessCluster Cluster => fixture.Cluster;
 
     [Fact]
@@ -15,6 +18,8 @@ public sealed class ClusterGatewayTests(ClusterFixture fixture)
         Cluster.Silos[0].Gateway.Refuse(api.Id);
         try
         {
+            // A response that is routed through the lost gateway is dropped, until that silo has forgotten the API process.
+            await Eventually.TrueAsync(() => AreAllAnsweredAsync(client));
             await AskEverySiloAsync();
         }
         finally
@@ -22,10 +27,29 @@ public sealed class ClusterGatewayTests(ClusterFixture fixture)
             Cluster.Silos[0].Gateway.Heal();
         }
 
-        Task AskEverySiloAsync() => Task.WhenAll(Enumerable.Range(0, 30).Select(async i =>
+        Task AskEverySiloAsync() => Task.WhenAll(Enumerable.Range(0, Campaigns).Select(async i =>
         {
             using var answer = await client.GetAsync($"/api/campaigns/nobody-{i}".ToUri(), TestContext.Current.CancellationToken);
             Assert.Equal(HttpStatusCode.NotFound, answer.StatusCode);
         }));
+    }
+
+    /// <summary>Probes for recovery, without waiting ten seconds for the 503 of a call whose response was dropped.</summary>
+    private static async Task<bool> AreAllAnsweredAsync(HttpClient client)
+    {
+        using var timeout = new CancellationTokenSource(TimeSpan.FromSeconds(2));
+        try
+        {
+            var answered = await Task.WhenAll(Enumerable.Range(0, Campaigns).Select(async i =>
+            {
+                using var response = await client.GetAsync($"/api/campaigns/nobody-{i}".ToUri(), timeout.Token);
+                return response.StatusCode is HttpStatusCode.NotFound;
+            }));
+            return answered.All(isAnswered => isAnswered);
+        }
+        catch (OperationCanceledException)
+        {
+            return false;
+        }
     }
 }

@@ -14,7 +14,7 @@ internal sealed class PushScenario : IAsyncDisposable
     private PushScenario(PushServiceDouble service)
     {
         _service = service;
-        service.Answer = (_, _) => _responses.Task;
+        service.Answer = (_, _) => _responses.Task.WaitAsync(CancellationToken.None);
     }
 
     /// <summary>Returns when the push service has a request for every user. It answers none of them yet.</summary>
