@@ -25,6 +25,7 @@ internal sealed class Faults(ProcessCluster cluster, FaultRun run)
         UnderLoad("api-refused-by-silos", faults => faults.CutApiFromSilosAsync((gateway, api) => gateway.Refuse(api))),
         UnderLoad("api-cut-from-silos", faults => faults.CutApiFromSilosAsync((gateway, api) => gateway.Cut(api))),
         UnderLoad("rolling-restart", faults => faults.RestartSilosInTurnAsync(), allowsFailedRequests: false),
+        ("database-restored", DatabaseRestore.RunAsync),
         ("simultaneous-start", SimultaneousStart.RunAsync),
     ];
 
@@ -127,7 +128,8 @@ internal sealed class Faults(ProcessCluster cluster, FaultRun run)
         await cluster.Server.StartAgainAsync();
         await cluster.UntilWholeAsync(run.Cancel);
         await run.WaitUntilServedAsync();
-        Check.That(before.SequenceEqual(await ReadGenerationsAsync()));
+        var after = await ReadGenerationsAsync();
+        Check.That(before.SequenceEqual(after));
     }
 
     /// <summary>The API process answers 503 and evicts no silo, although it still reaches the membership table.</summary>
@@ -147,7 +149,8 @@ internal sealed class Faults(ProcessCluster cluster, FaultRun run)
         Check.That(response.Headers.RetryAfter is not null);
         await outage;
         await run.WaitUntilServedAsync(cluster.Apis[0].Process);
-        Check.That(before.SequenceEqual(await ReadGenerationsAsync()));
+        var after = await ReadGenerationsAsync();
+        Check.That(before.SequenceEqual(after));
         cluster.HealNetwork();
     }
 

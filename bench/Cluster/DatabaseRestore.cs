@@ -1,14 +1,14 @@
-namespace Actors.SystemTests.Cluster;
+namespace Actors.Bench.Cluster;
 
-/// <summary>A backup that is restored behind running programs: they must not go on with what they remember.</summary>
-public sealed class ClusterRestoreTests
+/// <summary>A backup is restored while the processes run. They must not continue with the state they have in memory.</summary>
+internal static class DatabaseRestore
 {
     private const string Problem = "The database was replaced behind this process";
+    private static readonly TimeSpan s_timeout = TimeSpan.FromMinutes(3);
 
-    [Fact]
-    public async Task Database_RestoredBehindASilo_EndsItAndIsServedByANewOne()
+    public static async Task<string> RunAsync()
     {
-        using var deadline = Deadline.Start();
+        using var deadline = new CancellationTokenSource(s_timeout);
         await using var cluster = await ProcessCluster.StartAsync(silos: 1, apis: 1, deadline.Token);
         await cluster.Server.StopAsync();
         await cluster.Server.BackUpAsync();
@@ -26,5 +26,6 @@ public sealed class ClusterRestoreTests
         await cluster.Apis[0].StartAsync(deadline.Token);
         await cluster.UntilWholeAsync(deadline.Token);
         await Venue.OpenAsync(cluster.Apis[0].Process.BaseAddress, ApiProcess.AdminToken, "kept", 1, deadline.Token);
+        return "The silo stopped itself, and a new one serves the restored database.";
     }
 }
