@@ -10,6 +10,7 @@ public sealed class ClusterGuideTests
     [Fact]
     public async Task Programs_StartedByHand_FindEachOther()
     {
+        Prerequisites.Require(Prerequisite.Shell);
         await using var database = await PostgresServer.StartAsync();
         var port = LoopbackPorts.Next();
         await using var guide = new Document(Guide)

@@ -1,0 +1,21 @@
+namespace Actors.SystemTests.Documents;
+
+/// <summary>docs/operate/README.md. Its first command starts the API on the default port, 5080.</summary>
+public sealed class OperateGuideTests
+{
+    private static CancellationToken Cancel => TestContext.Current.CancellationToken;
+
+    [Fact]
+    public async Task OperateGuide_Runs()
+    {
+        var port = LoopbackPorts.Next();
+        await using var guide = new Document("docs/operate/README.md") { Replacements = { ["*:443"] = $"localhost:{port}" } };
+        await guide.RunUntilAsync("https", Cancel);
+        await guide.StopServersAsync(Cancel);
+        await guide.TypeAsync("openssl req -x509 -newkey rsa:2048 -nodes -subj /CN=localhost -keyout key.pem -out cert.pem", Cancel);
+
+        await guide.RunToEndAsync(Cancel);
+
+        await guide.TypeAsync($"curl --cacert cert.pem https://localhost:{port}/healthz", Cancel);
+    }
+}
