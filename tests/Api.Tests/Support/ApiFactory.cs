@@ -53,9 +53,6 @@ public class ApiFactory : WebApplicationFactory<NewToken>
         builder.UseEnvironment("Production");
         // the test server knows no body limits, and says so at each request
         builder.UseSetting("Logging:LogLevel:Microsoft.AspNetCore.Routing", "Error");
-        builder.UseSetting("Logging:Console:LogLevel:Default", "Error");
-        // On a busy machine, the default of 1.5 seconds would leave scans unconfirmed.
-        builder.UseSetting("Tally:CallTimeout", "00:00:20");
         builder.ConfigureServices(services => services.AddSingleton<DisposalSignal>());
         builder.ConfigureTestServices(ConfigureServices);
         foreach (var (name, value) in Settings)

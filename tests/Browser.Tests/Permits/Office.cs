@@ -17,7 +17,7 @@ internal sealed class Office : IAsyncDisposable
 
     /// <summary>Today, where the office is.</summary>
     public DateOnly Today =>
-        DateOnly.FromDateTime(TimeZoneInfo.ConvertTime(_clock.GetUtcNow(), TimeZoneInfo.FindSystemTimeZoneById("Europe/Paris")).DateTime);
+        DateOnly.FromDateTime(TimeZoneInfo.ConvertTime(_clock.GetUtcNow(), TimeZones.Find("Europe/Paris")).DateTime);
 
     private static CancellationToken Token => TestContext.Current.CancellationToken;
 

@@ -1,8 +1,10 @@
-namespace Actors.SystemTests.Cluster;
+using Actors.Api.Chaos;
+
+namespace Actors.SystemKit;
 
 /// <summary>Scans that go on while a fault is injected, and the checks that must hold after any fault.</summary>
-/// <remarks>bench/ compiles this file too, so it reports failures by exceptions and does not use xUnit.</remarks>
-internal sealed class FaultRun : IAsyncDisposable
+/// <remarks>bench/ uses this class too, so it reports failures by exceptions and does not use xUnit.</remarks>
+public sealed class FaultRun : IAsyncDisposable
 {
     private const int Doors = 6;
     private const int Scans = 10;
