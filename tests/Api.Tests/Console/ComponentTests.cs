@@ -43,7 +43,7 @@ public sealed class ComponentTests(ConsoleHost host)
         Task SendAsync()
         {
             calls++;
-            return release.Task.WaitAsync(Eventually.Timeout, TestContext.Current.CancellationToken);
+            return release.Task.WaitAsync(Poll.Timeout, TestContext.Current.CancellationToken);
         }
     }
 

@@ -163,7 +163,7 @@ internal sealed class ConsolePage : IErrorBoundaryLogger, IAsyncDisposable
     /// <summary>Waits for the page to change by itself.</summary>
     public async Task WaitUntilAsync(Func<bool> condition)
     {
-        await _root.WaitForStateAsync(condition, Eventually.Timeout);
+        await _root.WaitForStateAsync(condition, Poll.Timeout);
         // The condition can become true in the middle of a series of renders. This call queues behind the series.
         await _root.InvokeAsync(() => Assert.True(_renderError is null, _renderError?.ToString()));
     }

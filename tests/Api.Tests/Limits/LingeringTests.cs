@@ -32,7 +32,7 @@ public sealed class LingeringTests(BudgetApi server)
 
         // the refusal is there before the body, and nobody looks at it yet
         var peeking = client.Client.ReceiveAsync(new byte[1], SocketFlags.Peek, Stop).AsTask();
-        Assert.Equal(1, await peeking.WaitAsync(Eventually.Timeout, Stop));
+        Assert.Equal(1, await peeking.WaitAsync(Poll.Timeout, Stop));
         var part = new byte[Part];
         for (var i = 0; i < Parts; i++)
         {

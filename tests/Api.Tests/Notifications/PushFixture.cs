@@ -88,7 +88,7 @@ public abstract class PushFixture : IAsyncLifetime
     public async Task<PushedMessage> NextAsync(PushServiceDouble? service = null)
     {
         using var timeout = CancellationTokenSource.CreateLinkedTokenSource(Cancel);
-        timeout.CancelAfter(Eventually.Timeout);
+        timeout.CancelAfter(Poll.Timeout);
         return await (service ?? Service).NextAsync(timeout.Token);
     }
 

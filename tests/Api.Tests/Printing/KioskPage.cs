@@ -16,7 +16,7 @@ internal sealed class KioskPage : IAsyncDisposable
     public async Task<JsonNode> NextAsync(string kind)
     {
         using var late = CancellationTokenSource.CreateLinkedTokenSource(Cancel);
-        late.CancelAfter(Eventually.Timeout);
+        late.CancelAfter(Poll.Timeout);
         while (true)
         {
             var heard = await _hub.Events.ReadAsync(late.Token);
@@ -30,7 +30,7 @@ internal sealed class KioskPage : IAsyncDisposable
     /// <summary>Waits until the server ends the connection; why it does.</summary>
     public async Task<string?> ClosedAsync()
     {
-        while (await _hub.Events.WaitToReadAsync(Cancel).AsTask().WaitAsync(Eventually.Timeout, Cancel))
+        while (await _hub.Events.WaitToReadAsync(Cancel).AsTask().WaitAsync(Poll.Timeout, Cancel))
         {
             _hub.Events.TryRead(out _);
         }

@@ -24,7 +24,7 @@ internal sealed class ManualConverter : IAsyncDisposable
     public Task<TcpClient> AcceptConversionAsync()
     {
         var cancellationToken = TestContext.Current.CancellationToken;
-        return _conversions.Reader.ReadAsync(cancellationToken).AsTask().WaitAsync(Eventually.Timeout, cancellationToken);
+        return _conversions.Reader.ReadAsync(cancellationToken).AsTask().WaitAsync(Poll.Timeout, cancellationToken);
     }
 
     public async ValueTask DisposeAsync()

@@ -65,7 +65,7 @@ internal partial class PrinterMailApi : IAsyncDisposable
         Assert.Equal(HttpStatusCode.NoContent, confirmed.StatusCode);
     }
 
-    public Task<JsonNode> NextMailAsync() => _smtp!.NextMailAsync().WaitAsync(Eventually.Timeout, Cancel);
+    public Task<JsonNode> NextMailAsync() => _smtp!.NextMailAsync().WaitAsync(Poll.Timeout, Cancel);
 
     public virtual async ValueTask DisposeAsync()
     {

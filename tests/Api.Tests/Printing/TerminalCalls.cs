@@ -18,7 +18,7 @@ internal sealed class TerminalCalls : IIncomingGrainCallFilter
 
     /// <summary>Waits until the method has completed at least once.</summary>
     public Task WaitAsync(ITerminalGrain grain, string method) =>
-        SignalOf(grain.GetGrainId(), method).Task.WaitAsync(Eventually.Timeout, TestContext.Current.CancellationToken);
+        SignalOf(grain.GetGrainId(), method).Task.WaitAsync(Poll.Timeout, TestContext.Current.CancellationToken);
 
     private TaskCompletionSource SignalOf(GrainId grain, string method) =>
         _calls.GetOrAdd((grain, method), static _ => new(TaskCreationOptions.RunContinuationsAsynchronously));

@@ -91,7 +91,7 @@ public sealed class UnfinishedUploadTests(UnfinishedUploadTests.MemberQuotaApi a
 
         await Assert.ThrowsAnyAsync<OperationCanceledException>(() => upload);
         // Ends when the server closes the connection.
-        await conversion.GetStream().CopyToAsync(Stream.Null, Cancel).WaitAsync(Eventually.Timeout, Cancel);
+        await conversion.GetStream().CopyToAsync(Stream.Null, Cancel).WaitAsync(Poll.Timeout, Cancel);
         await Eventually.TrueAsync(() => Directory.GetFiles(api.SpoolPath).Length == 0);
     }
 
@@ -107,7 +107,7 @@ public sealed class UnfinishedUploadTests(UnfinishedUploadTests.MemberQuotaApi a
         byte[] unfinished = [.. "9000000\n"u8, .. new byte[((Quota / ReadBufferBytes) + 1) * ReadBufferBytes]];
         await conversion.GetStream().WriteAsync(unfinished, Cancel);
 
-        using var refused = await upload.WaitAsync(Eventually.Timeout, Cancel);
+        using var refused = await upload.WaitAsync(Poll.Timeout, Cancel);
         await refused.ShouldBeProblemAsync(HttpStatusCode.RequestEntityTooLarge, "files_too_many");
     }
 

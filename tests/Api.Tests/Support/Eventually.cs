@@ -1,29 +1,13 @@
 namespace Actors.Api.Tests.Support;
 
-/// <summary>Waits for the result of background work or of another process.</summary>
+/// <summary><see cref="Poll"/> with the test's cancellation token, and for HTTP responses.</summary>
 internal static class Eventually
 {
-    public static readonly TimeSpan Timeout = TimeSpan.FromMinutes(1);
-
     public static Task TrueAsync(Func<bool> condition) => TrueAsync(() => Task.FromResult(condition()));
 
     /// <param name="describe">Returns the failure message.</param>
-    public static async Task TrueAsync(Func<Task<bool>> condition, Func<string>? describe = null)
-    {
-        var time = TimeProvider.System;
-        var started = time.GetTimestamp();
-        var pauseMilliseconds = 2;
-        while (!await condition())
-        {
-            if (time.GetElapsedTime(started) > Timeout)
-            {
-                Assert.Fail(describe?.Invoke() ?? "The condition did not become true.");
-            }
-
-            await Task.Delay(TimeSpan.FromMilliseconds(pauseMilliseconds), time, TestContext.Current.CancellationToken);
-            pauseMilliseconds = Math.Min(2 * pauseMilliseconds, 100);
-        }
-    }
+    public static Task TrueAsync(Func<Task<bool>> condition, Func<string>? describe = null) =>
+        Poll.UntilAsync(condition, describe ?? (() => "the condition"), TimeSpan.FromMilliseconds(100), TestContext.Current.CancellationToken);
 
     /// <summary>Reads a route until its response meets the condition, and fails with the last response.</summary>
     public static async Task<JsonNode> GetUntilAsync(

@@ -26,7 +26,7 @@ public sealed class PdfCheckerProcessTests : IDisposable
         var held = Enumerable.Range(1, 20).Select(i => checkers.CountPagesAsync(PathOf($"{i}"), "mallory", end.Token)).ToList();
 
         var good = checkers.CountPagesAsync(PathOf("good.pdf"), "ada", Cancel);
-        Assert.Equal(new PdfCheck(3), await good.WaitAsync(Eventually.Timeout, Cancel));
+        Assert.Equal(new PdfCheck(3), await good.WaitAsync(Poll.Timeout, Cancel));
         Assert.DoesNotContain(held, file => file.IsCompleted);
         await end.CancelAsync();
     }
@@ -41,7 +41,7 @@ public sealed class PdfCheckerProcessTests : IDisposable
 
         await leaving.CancelAsync();
 
-        await Assert.ThrowsAnyAsync<OperationCanceledException>(() => check.WaitAsync(Eventually.Timeout / 2, Cancel));
+        await Assert.ThrowsAnyAsync<OperationCanceledException>(() => check.WaitAsync(Poll.Timeout / 2, Cancel));
     }
 
     [Fact]

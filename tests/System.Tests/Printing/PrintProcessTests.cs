@@ -21,7 +21,7 @@ public sealed class PrintProcessTests(KilledApi api) : IClassFixture<KilledApi>
     {
         await using var terminal = await WindowsTerminal.ConnectAsync(api.BaseAddress, api.UnfetchedTerminal, Cancel);
 
-        var job = await terminal.ReadUntilAsync("files", Cancel).WaitAsync(Eventually.Timeout, Cancel);
+        var job = await terminal.ReadUntilAsync("files", Cancel).WaitAsync(Poll.Timeout, Cancel);
 
         Assert.Single(job["files"]!.AsArray());
     }

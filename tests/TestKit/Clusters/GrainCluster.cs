@@ -77,7 +77,7 @@ public sealed class GrainCluster : IAsyncDisposable
     /// <exception cref="TimeoutException">The condition is still false after <see cref="Poll.Timeout"/> of real time.</exception>
     public Task AdvanceUntilAsync(Func<Task<bool>> condition, TimeSpan step, CancellationToken cancellationToken)
     {
-        return Poll.UntilAsync(CheckOrAdvanceAsync, cancellationToken, "the condition of AdvanceUntilAsync");
+        return Poll.UntilAsync(CheckOrAdvanceAsync, () => $"the clock has reached {Clock.GetUtcNow():u}", TimeSpan.FromMilliseconds(1), cancellationToken);
 
         async Task<bool> CheckOrAdvanceAsync()
         {
