@@ -1,5 +1,4 @@
 using System.Net;
-using Actors.SystemTests.Cluster;
 
 namespace Actors.Bench.Cluster;
 

@@ -1,5 +1,3 @@
-using Actors.Api.Printing;
-
 namespace Actors.Api.Tests.Printing;
 
 /// <summary>Documents count against the quotas while they arrive, and work on them stops with their client.</summary>

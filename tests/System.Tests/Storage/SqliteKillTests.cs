@@ -45,6 +45,7 @@ public sealed class SqliteKillTests
     private static Process StartWriter(string folder) =>
         Process.Start(new ProcessStartInfo("dotnet", [typeof(SqliteWriter).Assembly.Location, SqliteWriter.Command, folder])
         {
+            UseShellExecute = false,
             RedirectStandardInput = true,
             RedirectStandardOutput = true,
         })!;

@@ -16,6 +16,7 @@ public sealed class RedisServer : IAsyncDisposable
         var start = new ProcessStartInfo("sh", ["-c", Script, _port.ToString(CultureInfo.InvariantCulture)])
         {
             WorkingDirectory = Path.GetTempPath(),
+            UseShellExecute = false,
             RedirectStandardInput = true,
         };
         _shell = Process.Start(start)!;
