@@ -5,8 +5,6 @@ namespace Actors.Api.Tests.Tallying;
 /// <summary>A reader's page, as the hub knows it.</summary>
 internal sealed class ReaderPage : IAsyncDisposable
 {
-    private static readonly TimeSpan Patience = TimeSpan.FromMinutes(4);
-
     private readonly HubClient _hub;
     private readonly List<HubEvent> _passed = [];
 
@@ -14,8 +12,16 @@ internal sealed class ReaderPage : IAsyncDisposable
 
     private static CancellationToken Cancel => TestContext.Current.CancellationToken;
 
-    public static async Task<ReaderPage> OpenAsync(TallyApi api, string reader) => new(await HubClient.ConnectAsync(
-        new Uri($"http://localhost/hubs/readers?reader={reader}"), Cancel, api.Server.CreateWebSocketClient().ConnectAsync));
+    /// <summary>Connects, and returns once the page receives pushes.</summary>
+    public static async Task<ReaderPage> OpenAsync(TallyApi api, string reader)
+    {
+        var page = new ReaderPage(await HubClient.ConnectAsync(
+            new Uri($"http://localhost/hubs/readers?reader={reader}"), Cancel, api.Server.CreateWebSocketClient().ConnectAsync));
+
+        // The handshake ends before OnConnectedAsync has subscribed the page, but calls are answered only after it.
+        await page.CallAsync("NoSuchMethod", new { });
+        return page;
+    }
 
     /// <summary>Calls a method; the result, or the error as a text.</summary>
     public async Task<(JsonNode? Result, string? Error)> CallAsync(string method, object argument)
@@ -41,7 +47,7 @@ internal sealed class ReaderPage : IAsyncDisposable
 
         while (true)
         {
-            var push = await _hub.Events.ReadAsync(Cancel).AsTask().WaitAsync(Patience, Cancel);
+            var push = await _hub.Events.ReadAsync(Cancel).AsTask().WaitAsync(Eventually.Timeout, Cancel);
             if (push.Method == method)
             {
                 return ToNode(push.Argument)!;
