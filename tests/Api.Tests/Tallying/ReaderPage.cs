@@ -47,7 +47,7 @@ internal sealed class ReaderPage : IAsyncDisposable
 
         while (true)
         {
-            var push = await _hub.Events.ReadAsync(Cancel).AsTask().WaitAsync(Eventually.Timeout, Cancel);
+            var push = await _hub.Events.ReadAsync(Cancel).AsTask().WaitAsync(Poll.Timeout, Cancel);
             if (push.Method == method)
             {
                 return ToNode(push.Argument)!;
