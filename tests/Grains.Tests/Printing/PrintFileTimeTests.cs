@@ -44,7 +44,7 @@ public sealed class PrintFileTimeTests
 
         cluster.Clock.Advance(TimeSpan.FromMinutes(1));
 
-        await Poll.UntilAsync(async () => (await ListAsync()).Count(file => file.State is not null) >= 2, Cancel);
+        await cluster.AdvanceUntilAsync(async () => (await ListAsync()).Count(file => file.State is not null) >= 2, TimeSpan.FromSeconds(1), Cancel);
         Assert.Equal(before, await ListAsync());
 
         async Task<IReadOnlyList<ListedFile>> ListAsync() => (await list.SearchAsync(new(), stage: null, Cancel)).Items;

@@ -43,6 +43,8 @@ public sealed class TerminalCodeTests
 
         cluster.Clock.Advance(shown);
         var second = (await screen.NextAsync()).Text;
+        // The code is pushed before the grain sets its timer again, and the timer counts from the time when it is set.
+        await Poll.UntilAsync(() => cluster.Clock.IsAwaited(cluster.Clock.GetUtcNow() + shown), TestContext.Current.CancellationToken);
         cluster.Clock.Advance(goodAfter + aSecond);
         Assert.Equal(QueueStatus.UnknownToken, await PrintAsync(cluster, first));
 

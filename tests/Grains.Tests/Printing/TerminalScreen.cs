@@ -8,7 +8,8 @@ internal sealed class TerminalScreen : IPushObserver
     private readonly Channel<QrToken> _tokens = Channel.CreateUnbounded<QrToken>();
 
     /// <summary>The next code that comes.</summary>
-    public ValueTask<QrToken> NextAsync() => _tokens.Reader.ReadAsync(TestContext.Current.CancellationToken);
+    public Task<QrToken> NextAsync() =>
+        _tokens.Reader.ReadAsync(TestContext.Current.CancellationToken).AsTask().WaitAsync(Poll.Timeout, TimeProvider.System);
 
     public Task OnPushAsync(Push push)
     {
