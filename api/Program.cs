@@ -34,12 +34,16 @@ if (arguments.Command == ChaosCommand.Command)
 }
 
 // settings are read once; watching their files would mean to be told of every write to a database below the same folder
-string[] https = arguments.Parsed.GetResult(Commands.Https) is { Implicit: false } ? [$"--Https:Enabled={arguments.Parsed.GetValue(Commands.Https)}"] : [];
-var builder = WebApplication.CreateSlimBuilder(new WebApplicationOptions
-{
-    Args = ["--HostBuilder:ReloadConfigOnChange=false", .. https, .. arguments.Settings],
-    WebRootPath = StaticPages.Root,
-});
+string[] https = arguments.Parsed.GetResult(Commands.Https) is { Implicit: false }
+    ? [$"--Https:Enabled={arguments.Parsed.GetValue(Commands.Https)}"]
+    : [];
+var builder = WebApplication.CreateSlimBuilder(
+    new WebApplicationOptions
+    {
+        Args = ["--HostBuilder:ReloadConfigOnChange=false", .. https, .. arguments.Settings],
+        WebRootPath = StaticPages.Root,
+    }
+);
 if (builder.AddSettings() is { Count: > 0 } problems)
 {
     return Exit.With(Exit.Refused, problems);

@@ -67,11 +67,12 @@ internal sealed class AttemptTable(TimeProvider time, int capacity)
     [StructLayout(LayoutKind.Auto)]
     private readonly record struct Entry(long Window, int Before, int Now, bool IsKept)
     {
-        public AttemptTally At(long window, double elapsed) => (window - Window) switch
-        {
-            0 => new AttemptTally(Before, Now, elapsed),
-            1 => new AttemptTally(Now, 0, elapsed),
-            _ => new AttemptTally(0, 0, elapsed),
-        };
+        public AttemptTally At(long window, double elapsed) =>
+            (window - Window) switch
+            {
+                0 => new AttemptTally(Before, Now, elapsed),
+                1 => new AttemptTally(Now, 0, elapsed),
+                _ => new AttemptTally(0, 0, elapsed),
+            };
     }
 }

@@ -11,7 +11,8 @@ namespace Actors;
 /// </summary>
 internal sealed partial class Charset(Encoding? declared)
 {
-    public const string Unreadable = "The text is not in UTF-8 or the declared charset. Save it as UTF-8, or name its charset in Content-Type.";
+    public const string Unreadable =
+        "The text is not in UTF-8 or the declared charset. Save it as UTF-8, or name its charset in Content-Type.";
 
     private static readonly Encoding s_western = CodePagesEncodingProvider.Instance.GetEncoding(1252)!;
 
@@ -20,8 +21,14 @@ internal sealed partial class Charset(Encoding? declared)
     {
         try
         {
-            name = name?.Trim('"').ToLowerInvariant().Replace("utf8", "utf-8", StringComparison.Ordinal).Replace("cp125", "windows-125", StringComparison.Ordinal);
-            var encoding = string.IsNullOrEmpty(name) ? null : CodePagesEncodingProvider.Instance.GetEncoding(name) ?? Encoding.GetEncoding(name);
+            name = name
+                ?.Trim('"')
+                .ToLowerInvariant()
+                .Replace("utf8", "utf-8", StringComparison.Ordinal)
+                .Replace("cp125", "windows-125", StringComparison.Ordinal);
+            var encoding = string.IsNullOrEmpty(name)
+                ? null
+                : CodePagesEncodingProvider.Instance.GetEncoding(name) ?? Encoding.GetEncoding(name);
             // as in the WHATWG Encoding standard
             return new(encoding?.WebName is "iso-8859-1" or "us-ascii" ? s_western : encoding);
         }
@@ -64,16 +71,17 @@ internal sealed partial class Charset(Encoding? declared)
     }
 
     /// <summary>The encoding if it is neither UTF-8 nor of single bytes, and the length of the byte order mark.</summary>
-    private (Encoding? Wide, int Mark) Sniff(ReadOnlySequence<byte> start) => start.Slice(0, Math.Min(4, start.Length)).ToArray() switch
-    {
-        [0xEF, 0xBB, 0xBF, ..] => (null, 3),
-        [0xFF, 0xFE, 0, 0] => (Encoding.UTF32, 4),
-        [0xFF, 0xFE, ..] => (Encoding.Unicode, 2),
-        [0xFE, 0xFF, ..] => (Encoding.BigEndianUnicode, 2),
-        [not 0, 0, not 0, 0] => (Encoding.Unicode, 0),
-        [0, not 0, 0, not 0] => (Encoding.BigEndianUnicode, 0),
-        _ => (declared is { IsSingleByte: false } and not UTF8Encoding ? declared : null, 0),
-    };
+    private (Encoding? Wide, int Mark) Sniff(ReadOnlySequence<byte> start) =>
+        start.Slice(0, Math.Min(4, start.Length)).ToArray() switch
+        {
+            [0xEF, 0xBB, 0xBF, ..] => (null, 3),
+            [0xFF, 0xFE, 0, 0] => (Encoding.UTF32, 4),
+            [0xFF, 0xFE, ..] => (Encoding.Unicode, 2),
+            [0xFE, 0xFF, ..] => (Encoding.BigEndianUnicode, 2),
+            [not 0, 0, not 0, 0] => (Encoding.Unicode, 0),
+            [0, not 0, 0, not 0] => (Encoding.BigEndianUnicode, 0),
+            _ => (declared is { IsSingleByte: false } and not UTF8Encoding ? declared : null, 0),
+        };
 
     /// <summary>
     /// How other charsets look when read as Windows-1252: unassigned bytes; words of accented letters alone (Cyrillic, Greek);
@@ -81,6 +89,7 @@ internal sealed partial class Charset(Encoding? declared)
     /// </summary>
     [GeneratedRegex(
         @"[\u0080-\u009F]|[À-ÿ]{4}|\b([À-ÿ]{3}|[À-ÆÈ-ß][À-ÿ])\b|[A-Za-z][³¹¿±‚ƒ„†‡ˆ‰]+[a-zà-ÿ]|[£ƒ¯][a-z]{2}|[a-z]{3}[³¹]|[A-Z][ŽŸ][a-z]|[a-z][ŽŠŸ‚]|Ã[\u00A0-¿]",
-        RegexOptions.NonBacktracking | RegexOptions.ExplicitCapture)]
+        RegexOptions.NonBacktracking | RegexOptions.ExplicitCapture
+    )]
     private static partial Regex NotWestern();
 }

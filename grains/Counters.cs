@@ -5,7 +5,12 @@ namespace Actors;
 /// <summary>Counters that exist before their first event: Prometheus sees no increase in a series that begins at 1.</summary>
 internal static class Counters
 {
-    public static Counter<long> CreateCounterAtZero(this Meter meter, string name, string description, params IReadOnlyCollection<string> outcomes)
+    public static Counter<long> CreateCounterAtZero(
+        this Meter meter,
+        string name,
+        string description,
+        params IReadOnlyCollection<string> outcomes
+    )
     {
         var counter = meter.CreateCounter<long>(name, description: description);
         if (outcomes.Count == 0)

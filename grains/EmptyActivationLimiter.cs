@@ -13,7 +13,9 @@ internal sealed class EmptyActivationLimiter : IIncomingGrainCallFilter
     private const int Capacity = 100;
 
     private static readonly DeactivationReason s_reason = new(
-        DeactivationReasonCode.ApplicationRequested, "Too many empty activations.");
+        DeactivationReasonCode.ApplicationRequested,
+        "Too many empty activations."
+    );
 
     private readonly Lock _lock = new();
     private readonly Queue<IMayBeEmpty> _oldestFirst = new();

@@ -7,15 +7,16 @@ namespace Actors;
 internal static class Failures
 {
     /// <summary>Whether the same item would fail again although storage, network and silos work.</summary>
-    public static bool IsBadItem(Exception failure) => failure switch
-    {
-        RowRefusedException => true,
-        // Orleans wraps the error of an unreadable grain state in the type that it also uses for outages.
-        OrleansException => failure.GetBaseException() is JsonException,
-        IOException or TimeoutException or DbException or SocketException => false,
-        OperationCanceledException or ObjectDisposedException or OutOfMemoryException => false,
-        Orleans.Serialization.UnavailableExceptionFallbackException => false,
-        { InnerException: { } cause } => IsBadItem(cause),
-        _ => true,
-    };
+    public static bool IsBadItem(Exception failure) =>
+        failure switch
+        {
+            RowRefusedException => true,
+            // Orleans wraps the error of an unreadable grain state in the type that it also uses for outages.
+            OrleansException => failure.GetBaseException() is JsonException,
+            IOException or TimeoutException or DbException or SocketException => false,
+            OperationCanceledException or ObjectDisposedException or OutOfMemoryException => false,
+            Orleans.Serialization.UnavailableExceptionFallbackException => false,
+            { InnerException: { } cause } => IsBadItem(cause),
+            _ => true,
+        };
 }

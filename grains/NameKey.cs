@@ -24,12 +24,19 @@ internal static class NameKey
             }
             else if (IsLatinOrGreek(letter))
             {
-                key.AppendJoin("", letter.ToString().Transliterate().ToUpperInvariant().Where(char.IsAsciiLetterOrDigit));
+                key.AppendJoin(
+                    "",
+                    letter.ToString().Transliterate().ToUpperInvariant().Where(char.IsAsciiLetterOrDigit)
+                );
             }
             else
             {
                 var other = letter.ToString();
-                key.Append(MarkedCyrillic.IndexOf(other, StringComparison.Ordinal) is >= 0 and var at ? PlainCyrillic.AsSpan(at, 1) : other);
+                key.Append(
+                    MarkedCyrillic.IndexOf(other, StringComparison.Ordinal) is >= 0 and var at
+                        ? PlainCyrillic.AsSpan(at, 1)
+                        : other
+                );
             }
         }
 

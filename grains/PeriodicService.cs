@@ -4,7 +4,12 @@ namespace Actors;
 
 /// <summary>Work that a process repeats as long as it runs. A round that fails is logged, and the next one runs all the same.</summary>
 /// <param name="first">How long after the start the first round runs; null for one interval.</param>
-internal abstract partial class PeriodicService(TimeSpan interval, TimeProvider time, ILogger log, TimeSpan? first = null) : BackgroundService
+internal abstract partial class PeriodicService(
+    TimeSpan interval,
+    TimeProvider time,
+    ILogger log,
+    TimeSpan? first = null
+) : BackgroundService
 {
     private const int FailuresBeforeReport = 3;
     private static readonly TimeSpan s_retryDelay = TimeSpan.FromMinutes(1);
@@ -45,7 +50,8 @@ internal abstract partial class PeriodicService(TimeSpan interval, TimeProvider 
                 await RunOnceAsync(stoppingToken);
                 _failing = null;
             }
-            catch (Exception failure) when (failure is not OutOfMemoryException && !stoppingToken.IsCancellationRequested)
+            catch (Exception failure)
+                when (failure is not OutOfMemoryException && !stoppingToken.IsCancellationRequested)
             {
                 var since = _failing?.Since ?? time.GetUtcNow();
                 var count = (_failing?.Count ?? 0) + 1;

@@ -9,7 +9,11 @@ internal static class Retry
     /// <summary>Sends until an answer comes or the time is over; then the last failure goes to the caller, who answers 503.</summary>
     /// <param name="command">Sends the command; it must be the same each time, id included.</param>
     public static async Task<T> UntilAnsweredAsync<T>(
-        Func<CancellationToken, Task<T>> command, TimeSpan deadline, TimeProvider time, CancellationToken cancellationToken)
+        Func<CancellationToken, Task<T>> command,
+        TimeSpan deadline,
+        TimeProvider time,
+        CancellationToken cancellationToken
+    )
     {
         var end = time.GetUtcNow() + deadline;
         for (var pause = FirstPause; ; pause = TimeSpan.FromTicks(Math.Min(pause.Ticks * 2, LongestPause.Ticks)))
@@ -18,7 +22,8 @@ internal static class Retry
             {
                 // a call that gets no answer has the time that is left, not Orleans' own
                 var left = end - time.GetUtcNow();
-                return await command(cancellationToken).WaitAsync(left > TimeSpan.Zero ? left : TimeSpan.Zero, time, cancellationToken);
+                return await command(cancellationToken)
+                    .WaitAsync(left > TimeSpan.Zero ? left : TimeSpan.Zero, time, cancellationToken);
             }
             catch (Exception failure) when (IsUnknown(failure) && time.GetUtcNow() + pause < end)
             {

@@ -10,16 +10,20 @@ internal static class Times
 
     private static readonly string[] Formats =
     [
-        "yyyy-MM-dd", "yyyyMMdd'T'HHmmssK",
+        "yyyy-MM-dd",
+        "yyyyMMdd'T'HHmmssK",
         .. from day in (string[])["yyyy-MM-dd'T'", "yyyy-MM-dd' '"]
-           from hour in (string[])["HH:mm:ss.FFFFFFF", "HH:mm"]
-           from offset in (string[])["K", "zz"]
-           select day + hour + offset,
+        from hour in (string[])["HH:mm:ss.FFFFFFF", "HH:mm"]
+        from offset in (string[])["K", "zz"]
+        select day + hour + offset,
     ];
 
     /// <summary>Seconds of a reader's clock; a clock that shows an impossible time is not refused, its scans count by our clock.</summary>
     public static DateTimeOffset FromSeconds(double seconds) =>
-        DateTimeOffset.UnixEpoch.AddTicks((long)(Math.Clamp(double.IsNaN(seconds) ? 0 : seconds, 0, MaxSeconds) * 1_000_000d) * TimeSpan.TicksPerMicrosecond);
+        DateTimeOffset.UnixEpoch.AddTicks(
+            (long)(Math.Clamp(double.IsNaN(seconds) ? 0 : seconds, 0, MaxSeconds) * 1_000_000d)
+                * TimeSpan.TicksPerMicrosecond
+        );
 
     /// <summary>Seconds with up to six decimals.</summary>
     public static decimal ToSeconds(DateTimeOffset time) =>
@@ -30,19 +34,28 @@ internal static class Times
         time?.UtcDateTime.ToString("yyyy-MM-dd'T'HH:mm:ss'Z'", CultureInfo.InvariantCulture);
 
     /// <summary>What the clocks of a zone show at a moment.</summary>
-    public static DateTime LocalOf(this TimeZoneInfo zone, DateTimeOffset time) => TimeZoneInfo.ConvertTime(time, zone).DateTime;
+    public static DateTime LocalOf(this TimeZoneInfo zone, DateTimeOffset time) =>
+        TimeZoneInfo.ConvertTime(time, zone).DateTime;
 
     /// <summary>When the clocks of a zone show a time: an hour later if they skip it in spring, the second time if they repeat it in autumn.</summary>
     public static DateTimeOffset InstantOf(this TimeZoneInfo zone, DateTime local)
     {
         var real = zone.IsInvalidTime(local) ? local.AddHours(1) : local;
-        return new DateTimeOffset(Math.Clamp(real.Ticks - zone.GetUtcOffset(real).Ticks, 0, DateTime.MaxValue.Ticks), TimeSpan.Zero);
+        return new DateTimeOffset(
+            Math.Clamp(real.Ticks - zone.GetUtcOffset(real).Ticks, 0, DateTime.MaxValue.Ticks),
+            TimeSpan.Zero
+        );
     }
 
     /// <summary>Reads ISO 8601, from 1970 on. A date alone is its first moment; empty is none.</summary>
     /// <param name="zone">The zone of a time that has no offset.</param>
     /// <param name="more">Formats that a source has besides.</param>
-    public static bool TryParse(string? text, TimeZoneInfo zone, out DateTimeOffset? time, params ReadOnlySpan<string> more)
+    public static bool TryParse(
+        string? text,
+        TimeZoneInfo zone,
+        out DateTimeOffset? time,
+        params ReadOnlySpan<string> more
+    )
     {
         time = null;
         if (string.IsNullOrEmpty(text))
@@ -56,7 +69,16 @@ internal static class Times
         var decimals = point < 0 ? 0 : text.Skip(point + 1).TakeWhile(char.IsAsciiDigit).Count();
         var exact = decimals > 7 ? text.Remove(point + 8, decimals - 7) : text;
         string[] formats = [.. Formats, .. more];
-        if (text.Length > 40 || !DateTime.TryParseExact(exact, formats, CultureInfo.InvariantCulture, DateTimeStyles.AdjustToUniversal, out var parsed))
+        if (
+            text.Length > 40
+            || !DateTime.TryParseExact(
+                exact,
+                formats,
+                CultureInfo.InvariantCulture,
+                DateTimeStyles.AdjustToUniversal,
+                out var parsed
+            )
+        )
         {
             return false;
         }
@@ -81,16 +103,24 @@ internal sealed class TimeConverter : JsonConverter<DateTimeOffset?>
     private TimeZoneInfo Zone { get; init; } = TimeZoneInfo.Utc;
 
     /// <summary>The same contracts, in which a time without an offset is of this zone.</summary>
-    public static IJsonTypeInfoResolver In(TimeZoneInfo zone, IJsonTypeInfoResolver contracts) => contracts.WithAddedModifier(type =>
-    {
-        foreach (var property in type.Properties.Where(property => property.CustomConverter is TimeConverter))
+    public static IJsonTypeInfoResolver In(TimeZoneInfo zone, IJsonTypeInfoResolver contracts) =>
+        contracts.WithAddedModifier(type =>
         {
-            property.CustomConverter = new TimeConverter { Zone = zone };
-        }
-    });
+            foreach (var property in type.Properties.Where(property => property.CustomConverter is TimeConverter))
+            {
+                property.CustomConverter = new TimeConverter { Zone = zone };
+            }
+        });
 
-    public override DateTimeOffset? Read(ref Utf8JsonReader reader, Type typeToConvert, JsonSerializerOptions options) =>
-        reader.TokenType is JsonTokenType.String && Times.TryParse(reader.GetString(), Zone, out var time) ? time : throw new JsonException(Hint);
+    public override DateTimeOffset? Read(
+        ref Utf8JsonReader reader,
+        Type typeToConvert,
+        JsonSerializerOptions options
+    ) =>
+        reader.TokenType is JsonTokenType.String && Times.TryParse(reader.GetString(), Zone, out var time)
+            ? time
+            : throw new JsonException(Hint);
 
-    public override void Write(Utf8JsonWriter writer, DateTimeOffset? value, JsonSerializerOptions options) => writer.WriteStringValue(Times.Format(value));
+    public override void Write(Utf8JsonWriter writer, DateTimeOffset? value, JsonSerializerOptions options) =>
+        writer.WriteStringValue(Times.Format(value));
 }

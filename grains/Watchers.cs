@@ -8,7 +8,10 @@ internal sealed class Watchers(TimeProvider time, ILogger log)
     /// <summary>How long a process is told without saying again that it watches.</summary>
     public static readonly TimeSpan Lifetime = TimeSpan.FromMinutes(1);
 
-    private readonly ObserverManager<IPushObserver> _observers = new(Lifetime, log) { GetDateTime = () => time.GetUtcNow().UtcDateTime };
+    private readonly ObserverManager<IPushObserver> _observers = new(Lifetime, log)
+    {
+        GetDateTime = () => time.GetUtcNow().UtcDateTime,
+    };
 
     /// <summary>Tells this activation of the grain from others.</summary>
     public Guid Activation { get; } = Guid.NewGuid();

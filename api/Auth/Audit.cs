@@ -15,26 +15,48 @@ internal static class AuditExtensions
 
     public static void MapAudit(this IEndpointRouteBuilder app)
     {
-        app.MapGet("/api/audit", ReadAsync).RequireScope(Scopes.AuditRead)
-            .WithTags("Tokens").WithName("readAudit")
+        app.MapGet("/api/audit", ReadAsync)
+            .RequireScope(Scopes.AuditRead)
+            .WithTags("Tokens")
+            .WithName("readAudit")
             .WithSummary("The security log: wrong credentials, administrative actions and access to personal data.")
-            .Produces<AuditAnswer>().ProducesProblem(StatusCodes.Status400BadRequest);
-        app.MapGet("/api/audit/search", SearchAsync).RequireScope(Scopes.AuditRead)
-            .WithTags("Tokens").WithName("searchAudit").WithSummary("Searches the security log, the newest first; sorts by time or who.")
+            .Produces<AuditAnswer>()
+            .ProducesProblem(StatusCodes.Status400BadRequest);
+        app.MapGet("/api/audit/search", SearchAsync)
+            .RequireScope(Scopes.AuditRead)
+            .WithTags("Tokens")
+            .WithName("searchAudit")
+            .WithSummary("Searches the security log, the newest first; sorts by time or who.")
             .ProducesProblem(StatusCodes.Status400BadRequest);
     }
 
     private static Task<ListPage<AuditLine>> SearchAsync(
-        Caller caller, AuditTrail trail, [AsParameters] ListQuery query, string? from, string? before, bool? refused, HttpContext http) =>
+        Caller caller,
+        AuditTrail trail,
+        [AsParameters] ListQuery query,
+        string? from,
+        string? before,
+        bool? refused,
+        HttpContext http
+    ) =>
         Times.TryParse(from, http.Zone(), out var start) && Times.TryParse(before, http.Zone(), out var end)
             ? trail.SearchAsync(caller, query, start, end, refused ?? false, http.RequestAborted)
             : throw new ProblemException(Problem.Invalid, $"'from' or 'before' is wrong. {TimeConverter.Hint}");
 
-    private static async Task<AuditAnswer> ReadAsync(Caller caller, AuditTrail trail, string? cursor, int? limit, CancellationToken cancellationToken)
+    private static async Task<AuditAnswer> ReadAsync(
+        Caller caller,
+        AuditTrail trail,
+        string? cursor,
+        int? limit,
+        CancellationToken cancellationToken
+    )
     {
         if (!Cursors.TryParse(cursor, out var after, kind: 'a'))
         {
-            throw new ProblemException(Problem.Invalid, "'cursor' is no cursor: neither a text that was handed out nor a number of seconds.");
+            throw new ProblemException(
+                Problem.Invalid,
+                "'cursor' is no cursor: neither a text that was handed out nor a number of seconds."
+            );
         }
 
         if (limit is < 1 or > 1_000)
@@ -48,7 +70,8 @@ internal static class AuditExtensions
         return new AuditAnswer(
             [.. page.Select(AuditLine.Of)],
             Cursors.Format(page is [.., var last] ? last.Place : after, kind: 'a'),
-            events.Length > page.Count);
+            events.Length > page.Count
+        );
     }
 }
 
@@ -83,7 +106,13 @@ internal sealed class AuditTrail(AuditLog audited, AuditOptions options, TimePro
     /// <param name="action">The service's method. It stands in place of the HTTP method for what is done on a page of the console.</param>
     /// <exception cref="ProblemException">He may not, or it cannot be done.</exception>
     public async Task<T> DoAsync<T>(
-        Caller caller, string scope, string about, Func<Task<T>> act, Func<T, string>? describe = null, [CallerMemberName] string action = "")
+        Caller caller,
+        string scope,
+        string about,
+        Func<Task<T>> act,
+        Func<T, string>? describe = null,
+        [CallerMemberName] string action = ""
+    )
     {
         caller = WithAction(caller, action);
         var outcome = StatusCodes.Status500InternalServerError;
@@ -91,7 +120,9 @@ internal sealed class AuditTrail(AuditLog audited, AuditOptions options, TimePro
         {
             caller.Needs(scope);
             var done = await act();
-            (outcome, about) = describe is null ? (StatusCodes.Status200OK, about) : (StatusCodes.Status201Created, describe(done));
+            (outcome, about) = describe is null
+                ? (StatusCodes.Status200OK, about)
+                : (StatusCodes.Status201Created, describe(done));
             return done;
         }
         catch (Exception failure)
@@ -117,16 +148,29 @@ internal sealed class AuditTrail(AuditLog audited, AuditOptions options, TimePro
     }
 
     /// <summary>The same for what programs do by the thousand, such as sending a message: it is logged only when done at the console.</summary>
-    public Task<T> DoRoutineAsync<T>(Caller caller, string scope, string about, Func<Task<T>> act, [CallerMemberName] string action = "") =>
-        caller.IsAtConsole || !caller.HasScope(scope) ? DoAsync(caller, scope, about, act, describe: null, action) : act();
+    public Task<T> DoRoutineAsync<T>(
+        Caller caller,
+        string scope,
+        string about,
+        Func<Task<T>> act,
+        [CallerMemberName] string action = ""
+    ) =>
+        caller.IsAtConsole || !caller.HasScope(scope)
+            ? DoAsync(caller, scope, about, act, describe: null, action)
+            : act();
 
     /// <summary>
     /// Like <see cref="DoRoutineAsync"/>, but a program's first call is logged and its repeats are counted.
     /// </summary>
     /// <param name="collection">What the calls are counted by, such as the slug of a campaign.</param>
     public async Task<T> DoCountedAsync<T>(
-        Caller caller, string scope, string collection, string about, Func<Task<T>> act,
-        [CallerMemberName] string action = "")
+        Caller caller,
+        string scope,
+        string collection,
+        string about,
+        Func<Task<T>> act,
+        [CallerMemberName] string action = ""
+    )
     {
         if (caller.IsAtConsole || !caller.HasScope(scope))
         {
@@ -153,7 +197,11 @@ internal sealed class AuditTrail(AuditLog audited, AuditOptions options, TimePro
     /// <param name="collection">What was listed, such as the slug of an existing campaign; or empty.</param>
     /// <param name="subject">The id of a single record that was read, or empty.</param>
     public Task AddAccessAsync(
-        Caller caller, string collection = "", string subject = "", [CallerMemberName] string action = "")
+        Caller caller,
+        string collection = "",
+        string subject = "",
+        [CallerMemberName] string action = ""
+    )
     {
         caller = WithAction(caller, action);
         var happened = EventOf(caller, StatusCodes.Status200OK, subject.Length > 0 ? subject : collection);
@@ -170,14 +218,25 @@ internal sealed class AuditTrail(AuditLog audited, AuditOptions options, TimePro
     }
 
     /// <summary>What happened after a place, the oldest first.</summary>
-    public ValueTask<ImmutableArray<(long Place, AuditEvent Event)>> ReadAsync(Caller caller, long after, int limit, CancellationToken cancellationToken)
+    public ValueTask<ImmutableArray<(long Place, AuditEvent Event)>> ReadAsync(
+        Caller caller,
+        long after,
+        int limit,
+        CancellationToken cancellationToken
+    )
     {
         caller.Needs(Scopes.AuditRead);
         return audited.ReadAsync(after, limit, cancellationToken);
     }
 
     public async Task<ListPage<AuditLine>> SearchAsync(
-        Caller caller, ListQuery query, DateTimeOffset? from, DateTimeOffset? before, bool refused, CancellationToken cancellationToken)
+        Caller caller,
+        ListQuery query,
+        DateTimeOffset? from,
+        DateTimeOffset? before,
+        bool refused,
+        CancellationToken cancellationToken
+    )
     {
         caller.Needs(Scopes.AuditRead);
         return (await audited.SearchAsync(query, from, before, refused, cancellationToken)).Select(AuditLine.Of);
@@ -242,16 +301,28 @@ internal sealed class AuditTrail(AuditLog audited, AuditOptions options, TimePro
         about = Masking.Keys(about);
         var isInPath = !caller.IsAtConsole && caller.Via.Contains(about, StringComparison.Ordinal);
         return new AuditEvent(
-            $"{caller.Name} ({caller.Id})", caller.Address, caller.Via, isInPath ? "" : about,
-            outcome.ToString(CultureInfo.InvariantCulture));
+            $"{caller.Name} ({caller.Id})",
+            caller.Address,
+            caller.Via,
+            isInPath ? "" : about,
+            outcome.ToString(CultureInfo.InvariantCulture)
+        );
     }
 
     private static AuditEvent KindOf(Caller caller, AuditEvent happened, string about) =>
-        happened with { What = caller.Route.Length > 0 ? caller.Route : caller.Via, About = about };
+        happened with
+        {
+            What = caller.Route.Length > 0 ? caller.Route : caller.Via,
+            About = about,
+        };
 
     private async Task AddOrCountAsync(
-        AuditSummaries summaries, AuditEvent happened, AuditEvent kind, string subject = "",
-        int maxBacklog = RoutineBacklog)
+        AuditSummaries summaries,
+        AuditEvent happened,
+        AuditEvent kind,
+        string subject = "",
+        int maxBacklog = RoutineBacklog
+    )
     {
         var canWrite = _writer.Backlog < maxBacklog;
         if (_isStopped || summaries.Admit(kind, subject, canWrite, Time.GetUtcNow()))
@@ -284,9 +355,22 @@ public sealed record AuditAnswer(IReadOnlyList<AuditLine> Events, string Cursor,
 /// count and period: <c>150 more from … to …</c>.
 /// </param>
 /// <param name="Outcome">An HTTP status, or <c>wrong</c>.</param>
-public sealed record AuditLine(DateTimeOffset Time, string Who, string Address, string What, string About, string Outcome)
+public sealed record AuditLine(
+    DateTimeOffset Time,
+    string Who,
+    string Address,
+    string What,
+    string About,
+    string Outcome
+)
 {
-    internal static AuditLine Of((long Place, AuditEvent Event) logged) => new(
-        DateTimeOffset.UnixEpoch.AddTicks(logged.Place * TimeSpan.TicksPerMicrosecond),
-        logged.Event.Who, logged.Event.Address, logged.Event.What, logged.Event.About, logged.Event.Outcome);
+    internal static AuditLine Of((long Place, AuditEvent Event) logged) =>
+        new(
+            DateTimeOffset.UnixEpoch.AddTicks(logged.Place * TimeSpan.TicksPerMicrosecond),
+            logged.Event.Who,
+            logged.Event.Address,
+            logged.Event.What,
+            logged.Event.About,
+            logged.Event.Outcome
+        );
 }

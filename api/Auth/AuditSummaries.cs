@@ -37,7 +37,11 @@ internal sealed class AuditSummaries(int allowance, int maxKinds)
             }
 
             period.Sources[source] = period.Sources.GetValueOrDefault(source) is { } known
-                ? known with { Count = known.Count + 1, Last = now }
+                ? known with
+                {
+                    Count = known.Count + 1,
+                    Last = now,
+                }
                 : new Repeats(Count: 1, now, now);
             return false;
         }

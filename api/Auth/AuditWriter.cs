@@ -30,8 +30,12 @@ internal sealed partial class AuditWriter(AuditLog store, TimeProvider time, ILo
     {
         Interlocked.Increment(ref _backlog);
         var clean = new AuditEvent(
-            Clean(happened.Who), Clean(happened.Address), Clean(happened.What), Clean(happened.About),
-            happened.Outcome);
+            Clean(happened.Who),
+            Clean(happened.Address),
+            Clean(happened.What),
+            Clean(happened.About),
+            happened.Outcome
+        );
 
         // A row has the time of its write, so a retried event carries its own.
         var forRetry = clean with { About = $"{clean.About} (occurred {time.GetUtcNow():u})".TrimStart() };

@@ -24,13 +24,17 @@ internal sealed class FreshLogin(SessionStore store, TimeProvider time)
     /// <summary>Checks the ID token, which the handler has validated, and marks its login as used.</summary>
     /// <exception cref="AuthenticationFailureException">The login is not provably new.</exception>
     public async Task<ProviderLogin> VerifyAsync(
-        string subject, AuthenticationProperties properties, CancellationToken cancellationToken)
+        string subject,
+        AuthenticationProperties properties,
+        CancellationToken cancellationToken
+    )
     {
         var idToken = new JsonWebToken(properties.GetTokenValue("id_token"));
         if (!idToken.TryGetPayloadValue("auth_time", out long authTime))
         {
             throw new AuthenticationFailureException(
-                "The ID token has no auth_time. Either the URL was edited, or the provider must be set up to send it.");
+                "The ID token has no auth_time. Either the URL was edited, or the provider must be set up to send it."
+            );
         }
 
         var challengedAt = long.Parse(properties.GetString(ChallengedAtKey) ?? "0", CultureInfo.InvariantCulture);

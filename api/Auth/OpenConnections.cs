@@ -7,12 +7,19 @@ namespace Actors.Api.Auth;
 /// judged when they come; what stays open is judged here once a second, and ended when its credential is good no more.
 /// </summary>
 internal sealed partial class OpenConnections(
-    TokenService tokens, SessionStore sessions, IGrainFactory grains, TimeProvider time, ILogger<OpenConnections> log) : BackgroundService
+    TokenService tokens,
+    SessionStore sessions,
+    IGrainFactory grains,
+    TimeProvider time,
+    ILogger<OpenConnections> log
+) : BackgroundService
 {
     private const int ParallelCalls = 32;
     private static readonly TimeSpan Interval = TimeSpan.FromSeconds(1);
 
-    private readonly ConcurrentDictionary<string, (Credential Credential, Action End)> _open = new(StringComparer.Ordinal);
+    private readonly ConcurrentDictionary<string, (Credential Credential, Action End)> _open = new(
+        StringComparer.Ordinal
+    );
 
     public void Add(string connection, Credential credential, Action end) => _open[connection] = (credential, end);
 
@@ -32,7 +39,9 @@ internal sealed partial class OpenConnections(
                 Parallel.ForEachAsync(
                     credentials.Where(credential => credential is not (TokenCredential or SessionCredential)),
                     new ParallelOptions { MaxDegreeOfParallelism = ParallelCalls, CancellationToken = stoppingToken },
-                    (credential, _) => new ValueTask(TryAsync(() => CheckAsync(credential)))));
+                    (credential, _) => new ValueTask(TryAsync(() => CheckAsync(credential)))
+                )
+            );
         }
     }
 
@@ -53,14 +62,19 @@ internal sealed partial class OpenConnections(
         End((await tokens.FindEndedAsync(ids, CancellationToken.None)).Select(id => new TokenCredential(id)));
 
     private async Task CheckSessionsAsync(IReadOnlyCollection<string> ids) =>
-        End(ids.Except(await sessions.FindValidAsync(ids, CancellationToken.None)).Select(id => new SessionCredential(id)));
+        End(
+            ids.Except(await sessions.FindValidAsync(ids, CancellationToken.None))
+                .Select(id => new SessionCredential(id))
+        );
 
     private async Task CheckAsync(Credential credential)
     {
         var isGood = credential switch
         {
-            ReaderCredential { Reader: var reader } =>
-                ReaderRules.MayOpen(await grains.GetReaderGrain(reader).GetAsync(), time.GetUtcNow()) is ReaderStatus.Usable,
+            ReaderCredential { Reader: var reader } => ReaderRules.MayOpen(
+                await grains.GetReaderGrain(reader).GetAsync(),
+                time.GetUtcNow()
+            ) is ReaderStatus.Usable,
             UserCredential { Expires: var expires } => time.GetUtcNow() < expires,
             _ => true,
         };

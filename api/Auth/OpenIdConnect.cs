@@ -40,7 +40,13 @@ internal sealed class OidcOptions : ISettings
     public bool ReturnAfterSignOut { get; set; }
 
     public ImmutableArray<string> ScopesOf(ClaimsPrincipal person) =>
-        [.. Roles.Select(Parse).Where(role => person.HasClaim(RoleClaim, role.Value)).SelectMany(role => role.Grants).Distinct()];
+        [
+            .. Roles
+                .Select(Parse)
+                .Where(role => person.HasClaim(RoleClaim, role.Value))
+                .SelectMany(role => role.Grants)
+                .Distinct(),
+        ];
 
     public IEnumerable<string> Problems()
     {
@@ -49,7 +55,10 @@ internal sealed class OidcOptions : ISettings
             yield return "Oidc:Authority must be an https address.";
         }
 
-        if ((Authority is not null || ClientId is not null) && (Authority is null || ClientId is null || Roles.Count == 0))
+        if (
+            (Authority is not null || ClientId is not null)
+            && (Authority is null || ClientId is null || Roles.Count == 0)
+        )
         {
             yield return "Oidc:Authority, Oidc:ClientId and Oidc:Roles (such as it-team=admin) are needed together.";
         }
@@ -64,7 +73,10 @@ internal sealed class OidcOptions : ISettings
     {
         var at = text.LastIndexOf('=');
         var name = text[(at + 1)..].Trim();
-        return (text[..Math.Max(at, 0)].Trim(), Role.All.FirstOrDefault(role => role.Name == name)?.Grants ?? (Auth.Scopes.IsKnown(name) ? [name] : []));
+        return (
+            text[..Math.Max(at, 0)].Trim(),
+            Role.All.FirstOrDefault(role => role.Name == name)?.Grants ?? (Auth.Scopes.IsKnown(name) ? [name] : [])
+        );
     }
 }
 
@@ -76,46 +88,55 @@ internal static class OpenIdConnect
     public const string Scheme = "Oidc";
     public const string Failed = SessionService.SignInPath + "?problem=provider";
 
-    public static void AddProvider(this IServiceCollection services, OidcOptions provider) => services.AddAuthentication().AddOpenIdConnect(Scheme, oidc =>
-    {
-        (oidc.Authority, oidc.ClientId, oidc.ClientSecret) = (provider.Authority!.AbsoluteUri, provider.ClientId, provider.ClientSecret);
-        (oidc.ResponseType, oidc.ResponseMode, oidc.CallbackPath) = ("code", "query", "/console/oidc/callback");
-        (oidc.RemoteSignOutPath, oidc.SignedOutCallbackPath) = (PathString.Empty, PathString.Empty);
-        oidc.RequireHttpsMetadata = !provider.Authority.IsLoopback;
-        oidc.BackchannelTimeout = TimeSpan.FromSeconds(15);
-        // computers at a counter are shared: after a sign-out the provider must not let the next person in unasked
-        oidc.Prompt = "login";
-        // max_age obliges the provider to send auth_time, which FreshLogin checks.
-        oidc.MaxAge = TimeSpan.Zero;
-        oidc.SaveTokens = true;
-        oidc.MapInboundClaims = false;
-        oidc.GetClaimsFromUserInfoEndpoint = true;
-        oidc.ClaimActions.MapJsonKey(provider.RoleClaim, provider.RoleClaim);
-        oidc.NonceCookie.SameSite = oidc.CorrelationCookie.SameSite = SameSiteMode.Lax;
-        oidc.NonceCookie.SecurePolicy = oidc.CorrelationCookie.SecurePolicy = CookieSecurePolicy.SameAsRequest;
-        foreach (var scope in provider.Scopes)
-        {
-            oidc.Scope.Add(scope);
-        }
+    public static void AddProvider(this IServiceCollection services, OidcOptions provider) =>
+        services
+            .AddAuthentication()
+            .AddOpenIdConnect(Scheme, oidc =>
+            {
+                (oidc.Authority, oidc.ClientId, oidc.ClientSecret) = (
+                    provider.Authority!.AbsoluteUri,
+                    provider.ClientId,
+                    provider.ClientSecret
+                );
+                (oidc.ResponseType, oidc.ResponseMode, oidc.CallbackPath) = ("code", "query", "/console/oidc/callback");
+                (oidc.RemoteSignOutPath, oidc.SignedOutCallbackPath) = (PathString.Empty, PathString.Empty);
+                oidc.RequireHttpsMetadata = !provider.Authority.IsLoopback;
+                oidc.BackchannelTimeout = TimeSpan.FromSeconds(15);
+                // computers at a counter are shared: after a sign-out the provider must not let the next person in unasked
+                oidc.Prompt = "login";
+                // max_age obliges the provider to send auth_time, which FreshLogin checks.
+                oidc.MaxAge = TimeSpan.Zero;
+                oidc.SaveTokens = true;
+                oidc.MapInboundClaims = false;
+                oidc.GetClaimsFromUserInfoEndpoint = true;
+                oidc.ClaimActions.MapJsonKey(provider.RoleClaim, provider.RoleClaim);
+                oidc.NonceCookie.SameSite = oidc.CorrelationCookie.SameSite = SameSiteMode.Lax;
+                oidc.NonceCookie.SecurePolicy = oidc.CorrelationCookie.SecurePolicy = CookieSecurePolicy.SameAsRequest;
+                foreach (var scope in provider.Scopes)
+                {
+                    oidc.Scope.Add(scope);
+                }
 
-        oidc.Events = new OpenIdConnectEvents
-        {
-            OnRedirectToIdentityProvider = context =>
-            {
-                var site = context.HttpContext.RequestServices.GetRequiredService<PublicAddress>().Of(context.Request);
-                context.ProtocolMessage.RedirectUri = site + oidc.CallbackPath;
-                context.HttpContext.RequestServices.GetRequiredService<FreshLogin>().Begin(context.Properties);
-                return Task.CompletedTask;
-            },
-            OnTicketReceived = context => SignInAsync(context, provider),
-            OnRemoteFailure = async context =>
-            {
-                await RecordFailureAsync(context.HttpContext, context.Failure);
-                context.Response.Redirect(Failed);
-                context.HandleResponse();
-            },
-        };
-    });
+                oidc.Events = new OpenIdConnectEvents
+                {
+                    OnRedirectToIdentityProvider = context =>
+                    {
+                        var site = context
+                            .HttpContext.RequestServices.GetRequiredService<PublicAddress>()
+                            .Of(context.Request);
+                        context.ProtocolMessage.RedirectUri = site + oidc.CallbackPath;
+                        context.HttpContext.RequestServices.GetRequiredService<FreshLogin>().Begin(context.Properties);
+                        return Task.CompletedTask;
+                    },
+                    OnTicketReceived = context => SignInAsync(context, provider),
+                    OnRemoteFailure = async context =>
+                    {
+                        await RecordFailureAsync(context.HttpContext, context.Failure);
+                        context.Response.Redirect(Failed);
+                        context.HandleResponse();
+                    },
+                };
+            });
 
     public static string CallerIdOf(string subject) => ColumnText.Cut($"oidc:{subject}");
 
@@ -124,20 +145,36 @@ internal static class OpenIdConnect
         token.TryGetPayloadValue("sid", out string? sid) && !string.IsNullOrEmpty(sid) ? ColumnText.Cut(sid) : null;
 
     /// <summary>The reason goes to the security log; the visitor reads only that it failed.</summary>
-    public static Task RecordFailureAsync(HttpContext http, Exception? failure) => http.RequestServices.GetRequiredService<AuditTrail>().AddProblemAsync(
-        new AuditEvent("", http.Connection.RemoteIpAddress?.ToString() ?? "", "OpenID Connect", ColumnText.Cut(failure?.Message ?? ""), "401"));
+    public static Task RecordFailureAsync(HttpContext http, Exception? failure) =>
+        http
+            .RequestServices.GetRequiredService<AuditTrail>()
+            .AddProblemAsync(
+                new AuditEvent(
+                    "",
+                    http.Connection.RemoteIpAddress?.ToString() ?? "",
+                    "OpenID Connect",
+                    ColumnText.Cut(failure?.Message ?? ""),
+                    "401"
+                )
+            );
 
     private static async Task SignInAsync(TicketReceivedContext context, OidcOptions provider)
     {
         var (http, person) = (context.HttpContext, context.Principal!);
         var subject = person.FindFirstValue("sub")!;
-        var name = person.FindFirstValue("name") ?? person.FindFirstValue("preferred_username") ?? person.FindFirstValue("email") ?? subject;
+        var name = person.FindFirstValue("name")
+            ?? person.FindFirstValue("preferred_username")
+            ?? person.FindFirstValue("email")
+            ?? subject;
         var caller = new Caller(CallerIdOf(subject), ColumnText.Cut(name), provider.ScopesOf(person));
         context.HandleResponse();
         if (caller.Scopes.IsEmpty)
         {
-            var claimed = $"{provider.RoleClaim}: {string.Join(", ", person.FindAll(provider.RoleClaim).Select(claim => claim.Value))}";
-            await http.RequestServices.GetRequiredService<AuditTrail>().AddAsync(caller.At(http), StatusCodes.Status403Forbidden, claimed);
+            var claimed =
+                $"{provider.RoleClaim}: {string.Join(", ", person.FindAll(provider.RoleClaim).Select(claim => claim.Value))}";
+            await http
+                .RequestServices.GetRequiredService<AuditTrail>()
+                .AddAsync(caller.At(http), StatusCodes.Status403Forbidden, claimed);
             http.Response.Redirect(SessionService.SignInPath + "?problem=role");
             return;
         }

@@ -14,7 +14,8 @@ internal sealed class ProviderLogout(
     SessionStore sessions,
     AuditTrail audit,
     PublicAddress address,
-    TimeProvider time)
+    TimeProvider time
+)
 {
     private const string LogoutEvent = "http://schemas.openid.net/event/backchannel-logout";
 
@@ -89,14 +90,17 @@ internal sealed class ProviderLogout(
     /// <summary>Back-Channel Logout 1.0, section 2.6.</summary>
     private async Task<JsonWebToken> ValidateAsync(string logoutToken)
     {
-        var result = await new JsonWebTokenHandler().ValidateTokenAsync(logoutToken, new TokenValidationParameters
-        {
-            // Supplies the issuer and the signing keys, and reloads the keys after a rotation.
-            ConfigurationManager = (BaseConfigurationManager)Handler.ConfigurationManager!,
-            ValidAudience = provider.ClientId,
-            // exp became mandatory only with the errata of 2023. It is validated when present.
-            RequireExpirationTime = false,
-        });
+        var result = await new JsonWebTokenHandler().ValidateTokenAsync(
+            logoutToken,
+            new TokenValidationParameters
+            {
+                // Supplies the issuer and the signing keys, and reloads the keys after a rotation.
+                ConfigurationManager = (BaseConfigurationManager)Handler.ConfigurationManager!,
+                ValidAudience = provider.ClientId,
+                // exp became mandatory only with the errata of 2023. It is validated when present.
+                RequireExpirationTime = false,
+            }
+        );
         Require(result.IsValid, $"is invalid: {result.Exception?.Message}");
 
         var token = (JsonWebToken)result.SecurityToken;

@@ -31,9 +31,28 @@ internal static class Scopes
 
     public static IReadOnlyList<string> All { get; } =
     [
-        Admin, AuditRead, TallyAdmin, TallyRead, TallyWrite, ConsoleRead,
-        PrintUserCreate, PrintUserUpdate, PrintUserDelete, PrintTerminalService, PrintQrTaskGet, PrintFileSend, PrintFileService,
-        MeetingsRead, MeetingsWrite, MeetingsManage, PushUser, PushSend, PushManage, PermitsRead, PermitsWrite, PermitsAdmin,
+        Admin,
+        AuditRead,
+        TallyAdmin,
+        TallyRead,
+        TallyWrite,
+        ConsoleRead,
+        PrintUserCreate,
+        PrintUserUpdate,
+        PrintUserDelete,
+        PrintTerminalService,
+        PrintQrTaskGet,
+        PrintFileSend,
+        PrintFileService,
+        MeetingsRead,
+        MeetingsWrite,
+        MeetingsManage,
+        PushUser,
+        PushSend,
+        PushManage,
+        PermitsRead,
+        PermitsWrite,
+        PermitsAdmin,
     ];
 
     public static bool IsKnown(string scope) => All.Contains(scope, StringComparer.Ordinal);
@@ -45,12 +64,48 @@ internal sealed record Role(string Name, string English, string French, params s
 {
     public static IReadOnlyList<Role> All { get; } =
     [
-        new("tallying", "Organises events", "Organise des événements", Scopes.TallyRead, Scopes.TallyWrite, Scopes.TallyAdmin),
-        new("printing", "Looks after printing", "S’occupe de l’impression",
-            Scopes.PrintFileService, Scopes.PrintTerminalService, Scopes.PrintUserCreate, Scopes.PrintUserUpdate, Scopes.PrintUserDelete),
-        new("meetings", "Arranges meetings", "Organise des réunions", Scopes.MeetingsRead, Scopes.MeetingsWrite, Scopes.MeetingsManage),
-        new("notifications", "Sends notifications", "Envoie des notifications", Scopes.PushSend, Scopes.PushManage, Scopes.ConsoleRead),
-        new("permits", "Handles work permits", "Traite les permis de travail", Scopes.PermitsRead, Scopes.PermitsWrite, Scopes.PermitsAdmin),
+        new(
+            "tallying",
+            "Organises events",
+            "Organise des événements",
+            Scopes.TallyRead,
+            Scopes.TallyWrite,
+            Scopes.TallyAdmin
+        ),
+        new(
+            "printing",
+            "Looks after printing",
+            "S’occupe de l’impression",
+            Scopes.PrintFileService,
+            Scopes.PrintTerminalService,
+            Scopes.PrintUserCreate,
+            Scopes.PrintUserUpdate,
+            Scopes.PrintUserDelete
+        ),
+        new(
+            "meetings",
+            "Arranges meetings",
+            "Organise des réunions",
+            Scopes.MeetingsRead,
+            Scopes.MeetingsWrite,
+            Scopes.MeetingsManage
+        ),
+        new(
+            "notifications",
+            "Sends notifications",
+            "Envoie des notifications",
+            Scopes.PushSend,
+            Scopes.PushManage,
+            Scopes.ConsoleRead
+        ),
+        new(
+            "permits",
+            "Handles work permits",
+            "Traite les permis de travail",
+            Scopes.PermitsRead,
+            Scopes.PermitsWrite,
+            Scopes.PermitsAdmin
+        ),
         new("auditor", "Reads the security log", "Lit le journal de sécurité", Scopes.AuditRead),
         new("admin", "Administers everything", "Administre tout", Scopes.Admin),
     ];
@@ -74,12 +129,18 @@ internal static class AuthExtensions
         services.AddHostedService(provider => provider.GetRequiredService<TokenUses>());
         services.AddSingleton<OpenConnections>();
         services.AddHostedService(provider => provider.GetRequiredService<OpenConnections>());
-        services.AddAuthentication(TokenAuthenticationHandler.SchemeName)
-            .AddScheme<AuthenticationSchemeOptions, TokenAuthenticationHandler>(TokenAuthenticationHandler.SchemeName, configureOptions: null);
+        services
+            .AddAuthentication(TokenAuthenticationHandler.SchemeName)
+            .AddScheme<AuthenticationSchemeOptions, TokenAuthenticationHandler>(
+                TokenAuthenticationHandler.SchemeName,
+                configureOptions: null
+            );
         var authorization = services.AddAuthorizationBuilder();
         foreach (var scope in Scopes.All)
         {
-            authorization.AddPolicy(scope, policy => policy.RequireAuthenticatedUser().RequireAssertion(context => Caller.HasScope(context.User, scope)));
+            authorization.AddPolicy(scope, policy =>
+                policy.RequireAuthenticatedUser().RequireAssertion(context => Caller.HasScope(context.User, scope))
+            );
         }
     }
 

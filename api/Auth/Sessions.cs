@@ -7,8 +7,14 @@ internal sealed record RequiresSession;
 
 /// <summary>Sessions of the console: a random cookie whose hash is stored, so that any process can check it and end it.</summary>
 internal sealed partial class SessionService(
-    SessionStore store, TokenService tokens, AuditTrail audit, PublicAddress address, ConsoleSessionOptions options,
-    TimeProvider time, ILogger<SessionService> log)
+    SessionStore store,
+    TokenService tokens,
+    AuditTrail audit,
+    PublicAddress address,
+    ConsoleSessionOptions options,
+    TimeProvider time,
+    ILogger<SessionService> log
+)
 {
     public const string SignInPath = "/console/sign-in";
     public const string AddressClaim = "address";
@@ -32,10 +38,16 @@ internal sealed partial class SessionService(
             return null;
         }
 
-        var isOwnRead = HttpMethods.IsGet(request.Method) && route?.GetMetadata<RequiredScope>() is not null && route.GetMetadata<HubMetadata>() is null
+        var isOwnRead =
+            HttpMethods.IsGet(request.Method)
+            && route?.GetMetadata<RequiredScope>() is not null
+            && route.GetMetadata<HubMetadata>() is null
             && request.Headers["Sec-Fetch-Site"].ToString() is "" or "none" or "same-origin";
-        if (!(isOwnRead || route?.GetMetadata<RequiresSession>() is not null) || IsFromAnotherSite(request)
-            || await store.FindAsync([.. TokenSecret.Hash(secret)], http.RequestAborted) is not { } session)
+        if (
+            !(isOwnRead || route?.GetMetadata<RequiresSession>() is not null)
+            || IsFromAnotherSite(request)
+            || await store.FindAsync([.. TokenSecret.Hash(secret)], http.RequestAborted) is not { } session
+        )
         {
             return null;
         }
@@ -48,7 +60,12 @@ internal sealed partial class SessionService(
 
         var caller = new Caller(session.Subject, session.Name, [.. session.Scopes]).At(http);
         var user = caller.ToPrincipal("Session");
-        user.Identities.First().AddClaims([new(ClaimTypes.Sid, session.Id), new(AddressClaim, caller.Address), new(SiteClaim, caller.Site)]);
+        user.Identities.First()
+            .AddClaims([
+                new(ClaimTypes.Sid, session.Id),
+                new(AddressClaim, caller.Address),
+                new(SiteClaim, caller.Site),
+            ]);
         return user;
     }
 
@@ -66,12 +83,16 @@ internal sealed partial class SessionService(
     }
 
     /// <summary>Behind a proxy that rewrites the host, our own origin is Public:Url.</summary>
-    public bool IsFromAnotherSite(HttpRequest request) => BasicPassword.IsSentByAnotherSite(request) && request.Headers.Origin != address.Of(request);
+    public bool IsFromAnotherSite(HttpRequest request) =>
+        BasicPassword.IsSentByAnotherSite(request) && request.Headers.Origin != address.Of(request);
 
     public async Task SignInAsync(HttpContext http, Caller caller, ProviderLogin? login = null)
     {
         // other tabs may still run on the session that this cookie replaces, and signing out would no longer reach them
-        if (http.Request.Cookies[CookieName(http.Request)] is { } old && await store.FindAsync([.. TokenSecret.Hash(old)], http.RequestAborted) is { } replaced)
+        if (
+            http.Request.Cookies[CookieName(http.Request)] is { } old
+            && await store.FindAsync([.. TokenSecret.Hash(old)], http.RequestAborted) is { } replaced
+        )
         {
             await store.DeleteAsync(replaced.Id, http.RequestAborted);
         }
@@ -84,7 +105,11 @@ internal sealed partial class SessionService(
             IdleExpiresAt = time.GetUtcNow() + options.IdleTimeout,
         };
         await store.InsertAsync(session, [.. TokenSecret.Hash(secret)], login, http.RequestAborted);
-        await audit.AddAsync(caller.At(http), StatusCodes.Status200OK, $"session {session.Id}: {string.Join(' ', caller.Scopes)}");
+        await audit.AddAsync(
+            caller.At(http),
+            StatusCodes.Status200OK,
+            $"session {session.Id}: {string.Join(' ', caller.Scopes)}"
+        );
         http.Response.Cookies.Append(CookieName(http.Request), secret, Cookie(http.Request));
     }
 
@@ -109,8 +134,10 @@ internal sealed partial class SessionService(
     }
 
     /// <summary>Signs somebody out, for an administrator; his pages close within a second.</summary>
-    public Task EndAsync(Caller caller, string id, CancellationToken cancellationToken) => audit.DoAsync(
-        caller, Scopes.Admin, id, async () => await store.DeleteAsync(id, cancellationToken) ? true : throw new ProblemException(Problem.NotFound));
+    public Task EndAsync(Caller caller, string id, CancellationToken cancellationToken) =>
+        audit.DoAsync(caller, Scopes.Admin, id, async () =>
+            await store.DeleteAsync(id, cancellationToken) ? true : throw new ProblemException(Problem.NotFound)
+        );
 
     /// <summary>Also where a proxy that is not in Proxy:Known ends TLS.</summary>
     private bool IsSecure(HttpRequest request) => request.IsHttps || address.Of(request) == $"https://{request.Host}";
@@ -118,7 +145,13 @@ internal sealed partial class SessionService(
     /// <summary>The prefix keeps sibling hosts and plain HTTP from setting the cookie (RFC 6265bis, 4.1.3).</summary>
     private string CookieName(HttpRequest request) => IsSecure(request) ? "__Host-actors-session" : "actors-session";
 
-    private CookieOptions Cookie(HttpRequest request) => new() { HttpOnly = true, SameSite = SameSiteMode.Lax, Secure = IsSecure(request) };
+    private CookieOptions Cookie(HttpRequest request) =>
+        new()
+        {
+            HttpOnly = true,
+            SameSite = SameSiteMode.Lax,
+            Secure = IsSecure(request),
+        };
 
     [LoggerMessage(Level = LogLevel.Debug, Message = "The activity of a session could not be recorded: {Reason}")]
     private partial void LogActivityNotRecorded(string reason);

@@ -9,9 +9,14 @@ namespace Actors.Api.Auth;
 /// browser clients cannot set headers, <c>?access_token=…</c>. The console has the cookie of a session in their place.
 /// </summary>
 internal sealed class TokenAuthenticationHandler(
-    IOptionsMonitor<AuthenticationSchemeOptions> options, ILoggerFactory loggers, UrlEncoder encoder,
-    TokenService tokens, TokenUses uses, SessionService sessions, AuditTrail audit)
-    : AuthenticationHandler<AuthenticationSchemeOptions>(options, loggers, encoder)
+    IOptionsMonitor<AuthenticationSchemeOptions> options,
+    ILoggerFactory loggers,
+    UrlEncoder encoder,
+    TokenService tokens,
+    TokenUses uses,
+    SessionService sessions,
+    AuditTrail audit
+) : AuthenticationHandler<AuthenticationSchemeOptions>(options, loggers, encoder)
 {
     public const string SchemeName = "Bearer";
     public const string HubPrefix = "/hubs";
@@ -49,7 +54,9 @@ internal sealed class TokenAuthenticationHandler(
     {
         if (IsConsole && SmallPage.IsNavigation(Context))
         {
-            Response.Redirect(SessionService.SignInPath + QueryString.Create("next", Request.Path + Request.QueryString));
+            Response.Redirect(
+                SessionService.SignInPath + QueryString.Create("next", Request.Path + Request.QueryString)
+            );
             return;
         }
 
@@ -60,22 +67,32 @@ internal sealed class TokenAuthenticationHandler(
         }
 
         var failed = (await HandleAuthenticateOnceSafeAsync()).Failure is not null;
-        Response.Headers.WWWAuthenticate = failed ? "Bearer realm=\"actors\", error=\"invalid_token\"" : "Bearer realm=\"actors\"";
-        if (Context.GetEndpoint()?.Metadata.GetMetadata<BasicPassword>() is not null
-            && !Request.Headers.Authorization.ToString().StartsWith("Bearer", StringComparison.OrdinalIgnoreCase))
+        Response.Headers.WWWAuthenticate = failed
+            ? "Bearer realm=\"actors\", error=\"invalid_token\""
+            : "Bearer realm=\"actors\"";
+        if (
+            Context.GetEndpoint()?.Metadata.GetMetadata<BasicPassword>() is not null
+            && !Request.Headers.Authorization.ToString().StartsWith("Bearer", StringComparison.OrdinalIgnoreCase)
+        )
         {
             // pages send the header themselves, and want no dialog
             Response.Headers.Append("WWW-Authenticate", "Basic realm=\"actors\", charset=\"UTF-8\"");
         }
 
-        await Context.WriteProblemAsync(Problem.Unauthenticated, failed ? "The token is unknown, expired or revoked." : "Send a token: Authorization: Bearer …");
+        await Context.WriteProblemAsync(
+            Problem.Unauthenticated,
+            failed ? "The token is unknown, expired or revoked." : "Send a token: Authorization: Bearer …"
+        );
     }
 
     protected override async Task HandleForbiddenAsync(AuthenticationProperties properties)
     {
         await audit.AddAsync((await Caller.BindAsync(Context))!, StatusCodes.Status403Forbidden);
         var needed = Context.GetEndpoint()?.Metadata.GetOrderedMetadata<RequiredScope>() ?? [];
-        if (needed.FirstOrDefault(required => !Caller.HasScope(Context.User, required.Scope)) is not { Scope: var scope })
+        if (
+            needed.FirstOrDefault(required => !Caller.HasScope(Context.User, required.Scope))
+            is not { Scope: var scope }
+        )
         {
             await Context.WriteProblemAsync(Problem.Forbidden);
             return;
@@ -99,7 +116,9 @@ internal sealed class TokenAuthenticationHandler(
         }
 
         return header.Length > 0 && !header.Contains(' ', StringComparison.Ordinal) ? header
-            : request.Path.StartsWithSegments(HubPrefix, StringComparison.Ordinal) && request.Query["access_token"] is [{ Length: > 0 } token] ? token
+            : request.Path.StartsWithSegments(HubPrefix, StringComparison.Ordinal)
+            && request.Query["access_token"] is [{ Length: > 0 } token]
+                ? token
             : null;
     }
 }
@@ -118,18 +137,25 @@ internal sealed record BasicPassword
         var site = request.Headers["Sec-Fetch-Site"].ToString();
         if (site.Length > 0)
         {
-            return site is not ("same-origin" or "none") && !(HttpMethods.IsGet(request.Method) && request.Headers["Sec-Fetch-Mode"] == "navigate");
+            return site is not ("same-origin" or "none")
+                && !(HttpMethods.IsGet(request.Method) && request.Headers["Sec-Fetch-Mode"] == "navigate");
         }
 
         return request.Headers.Origin.ToString() is { Length: > 0 } origin
-            && !(Uri.TryCreate(origin, UriKind.Absolute, out var from) && from.Authority.Equals(request.Host.Value, StringComparison.OrdinalIgnoreCase));
+            && !(
+                Uri.TryCreate(origin, UriKind.Absolute, out var from)
+                && from.Authority.Equals(request.Host.Value, StringComparison.OrdinalIgnoreCase)
+            );
     }
 
     public static string? Read(string header)
     {
         var bytes = new byte[header.Length];
-        return header.StartsWith(Scheme, StringComparison.OrdinalIgnoreCase)
+        return
+            header.StartsWith(Scheme, StringComparison.OrdinalIgnoreCase)
             && Convert.TryFromBase64String(header[Scheme.Length..].Trim(), bytes, out var count)
-            && Encoding.UTF8.GetString(bytes, 0, count).Split(':', 2) is [_, var password] ? password : null;
+            && Encoding.UTF8.GetString(bytes, 0, count).Split(':', 2) is [_, var password]
+            ? password
+            : null;
     }
 }

@@ -4,22 +4,36 @@ using Actors.Silo.Telemetry;
 namespace Actors.Api.Auth;
 
 /// <summary>What each token was last used for. It is stored every ten seconds, so that no request waits for it.</summary>
-internal sealed class TokenUses(TokenStore store, TimeProvider time, ILogger<TokenUses> log) : PeriodicService(TimeSpan.FromSeconds(10), time, log)
+internal sealed class TokenUses(TokenStore store, TimeProvider time, ILogger<TokenUses> log)
+    : PeriodicService(TimeSpan.FromSeconds(10), time, log)
 {
-    private readonly ConcurrentDictionary<string, (DateTimeOffset At, string What)> _unsaved = new(StringComparer.Ordinal);
+    private readonly ConcurrentDictionary<string, (DateTimeOffset At, string What)> _unsaved = new(
+        StringComparer.Ordinal
+    );
 
-    public void Add(string token, HttpRequest request) => _unsaved[token] = (Time.GetUtcNow(), $"{request.Method} {request.Path.Value}");
+    public void Add(string token, HttpRequest request) =>
+        _unsaved[token] = (Time.GetUtcNow(), $"{request.Method} {request.Path.Value}");
 
     /// <summary>A stored token with its last use in this process, if that is not stored yet.</summary>
     public ApiToken Complete(ApiToken token) =>
-        _unsaved.TryGetValue(token.Id, out var use) ? token with { UsedAt = use.At, UsedFor = ColumnText.Cut(Masking.Keys(use.What)) } : token;
+        _unsaved.TryGetValue(token.Id, out var use)
+            ? token with
+            {
+                UsedAt = use.At,
+                UsedFor = ColumnText.Cut(Masking.Keys(use.What)),
+            }
+            : token;
 
     protected override async Task RunOnceAsync(CancellationToken cancellationToken)
     {
-        await FanOut.EachAsync(_unsaved.ToArray(), async use =>
-        {
-            await store.RecordUseAsync(use.Key, use.Value.At, Masking.Keys(use.Value.What), cancellationToken);
-            _unsaved.TryRemove(use);
-        }, cancellationToken);
+        await FanOut.EachAsync(
+            _unsaved.ToArray(),
+            async use =>
+            {
+                await store.RecordUseAsync(use.Key, use.Value.At, Masking.Keys(use.Value.What), cancellationToken);
+                _unsaved.TryRemove(use);
+            },
+            cancellationToken
+        );
     }
 }

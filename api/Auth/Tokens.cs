@@ -6,13 +6,21 @@ using Actors.Silo.Telemetry;
 namespace Actors.Api.Auth;
 
 /// <summary>Makes, finds and ends tokens.</summary>
-internal sealed class TokenService(TokenStore store, TokenUses uses, MachineKey machine, AuditTrail audit, TimeProvider time)
+internal sealed class TokenService(
+    TokenStore store,
+    TokenUses uses,
+    MachineKey machine,
+    AuditTrail audit,
+    TimeProvider time
+)
 {
     /// <summary>How long an ended token may still open another process: the price of not reading the store at each request.</summary>
     public static readonly TimeSpan CacheTime = TimeSpan.FromSeconds(1);
     public const int MaxNameLength = 100;
     private const int MaxCached = 10_000;
-    private readonly ConcurrentDictionary<string, (Caller Caller, DateTimeOffset Until)> _cache = new(StringComparer.Ordinal);
+    private readonly ConcurrentDictionary<string, (Caller Caller, DateTimeOffset Until)> _cache = new(
+        StringComparer.Ordinal
+    );
 
     /// <summary>The caller behind a secret, or null. Only hits are cached: a flood of wrong ones must not fill the memory.</summary>
     public async ValueTask<Caller?> FindAsync(string secret, CancellationToken cancellationToken)
@@ -61,12 +69,19 @@ internal sealed class TokenService(TokenStore store, TokenUses uses, MachineKey 
     }
 
     /// <summary>Whether a token may be called so: lists show a token a line.</summary>
-    public static bool IsName(string name) => !string.IsNullOrWhiteSpace(name) && name.Length <= MaxNameLength && !name.Any(char.IsControl);
+    public static bool IsName(string name) =>
+        !string.IsNullOrWhiteSpace(name) && name.Length <= MaxNameLength && !name.Any(char.IsControl);
 
     /// <summary>Makes a token for an administrator.</summary>
-    public Task<(ApiToken Token, string Secret)> CreateAsync(Caller caller, NewToken token, CancellationToken cancellationToken) =>
+    public Task<(ApiToken Token, string Secret)> CreateAsync(
+        Caller caller,
+        NewToken token,
+        CancellationToken cancellationToken
+    ) =>
         audit.DoAsync(
-            caller, Scopes.Admin, about: "",
+            caller,
+            Scopes.Admin,
+            about: "",
             async () =>
             {
                 if (Check(token) is { } problems)
@@ -83,7 +98,8 @@ internal sealed class TokenService(TokenStore store, TokenUses uses, MachineKey 
 
                 return await CreateAsync(token.Name, token.Scopes, origin, cancellationToken);
             },
-            static made => Describe(made.Token));
+            static made => Describe(made.Token)
+        );
 
     /// <summary>The origin of a credential that a caller creates: it must not outlive the caller's own token.</summary>
     public async ValueTask<TokenOrigin> GetOriginAsync(Caller caller, CancellationToken cancellationToken) =>
@@ -91,7 +107,11 @@ internal sealed class TokenService(TokenStore store, TokenUses uses, MachineKey 
 
     /// <summary>Creates a token that expires at the latest time that its origin allows.</summary>
     public async ValueTask<(ApiToken Token, string Secret)> CreateAsync(
-        string name, IEnumerable<string> scopes, TokenOrigin origin, CancellationToken cancellationToken)
+        string name,
+        IEnumerable<string> scopes,
+        TokenOrigin origin,
+        CancellationToken cancellationToken
+    )
     {
         var secret = TokenSecret.Create();
         var token = NewToken(name, scopes, secret, origin);
@@ -106,35 +126,55 @@ internal sealed class TokenService(TokenStore store, TokenUses uses, MachineKey 
     /// <summary>Makes the first admin token with this secret, unless there is an admin token already.</summary>
     public ValueTask<bool> CreateFirstAdminAsync(string secret, CancellationToken cancellationToken) =>
         store.InsertFirstAsync(
-            NewToken(AdminToken.Name, [Scopes.Admin], secret, new("server start")), Scopes.Admin, cancellationToken);
+            NewToken(AdminToken.Name, [Scopes.Admin], secret, new("server start")),
+            Scopes.Admin,
+            cancellationToken
+        );
 
     /// <summary>Makes sure that this secret, which the settings gave, is an admin token.</summary>
     public async ValueTask EnsureAdminAsync(string secret, CancellationToken cancellationToken) =>
         await store.InsertAsync(
-            NewToken(AdminToken.Name, [Scopes.Admin], secret, new("Admin:Token")), cancellationToken);
+            NewToken(AdminToken.Name, [Scopes.Admin], secret, new("Admin:Token")),
+            cancellationToken
+        );
 
     /// <summary>The tokens in force, for an administrator.</summary>
     public async Task<IReadOnlyList<TokenInfo>> ListAsync(Caller caller, CancellationToken cancellationToken)
     {
         caller.Needs(Auth.Scopes.Admin);
-        return [.. (await ListAsync(cancellationToken)).Select(uses.Complete)
-            .Select(token => new TokenInfo(
-                token.Id, token.Name, token.Scopes, token.CreatedAt, token.UsedAt, token.UsedFor,
-                token.ExpiresAt, token.CreatedBy))];
+        return
+        [
+            .. (await ListAsync(cancellationToken))
+                .Select(uses.Complete)
+                .Select(token => new TokenInfo(
+                    token.Id,
+                    token.Name,
+                    token.Scopes,
+                    token.CreatedAt,
+                    token.UsedAt,
+                    token.UsedFor,
+                    token.ExpiresAt,
+                    token.CreatedBy
+                )),
+        ];
     }
 
     public async ValueTask<ImmutableArray<ApiToken>> ListAsync(CancellationToken cancellationToken) =>
         [.. (await store.ListAsync(cancellationToken)).Where(token => token.IsValidAt(time.GetUtcNow()))];
 
     /// <summary>Ends a token at once, for an administrator.</summary>
-    public Task<bool> RevokeAsync(Caller caller, string id, CancellationToken cancellationToken) => audit.DoAsync(
-        caller, Scopes.Admin, about: id,
-        async () => await RevokeAsync(id, cancellationToken) ? true : throw new ProblemException(Problem.NotFound));
+    public Task<bool> RevokeAsync(Caller caller, string id, CancellationToken cancellationToken) =>
+        audit.DoAsync(caller, Scopes.Admin, about: id, async () =>
+            await RevokeAsync(id, cancellationToken) ? true : throw new ProblemException(Problem.NotFound)
+        );
 
-    public ValueTask<bool> RenameAsync(string id, string name, CancellationToken cancellationToken) => store.RenameAsync(id, name, cancellationToken);
+    public ValueTask<bool> RenameAsync(string id, string name, CancellationToken cancellationToken) =>
+        store.RenameAsync(id, name, cancellationToken);
 
-    public ValueTask<ImmutableArray<string>> FindEndedAsync(IReadOnlyCollection<string> ids, CancellationToken cancellationToken) =>
-        store.FindEndedAsync(ids, cancellationToken);
+    public ValueTask<ImmutableArray<string>> FindEndedAsync(
+        IReadOnlyCollection<string> ids,
+        CancellationToken cancellationToken
+    ) => store.FindEndedAsync(ids, cancellationToken);
 
     /// <summary>Ends a token at once in this process; false when there is none of this id.</summary>
     public async ValueTask<bool> RevokeAsync(string id, CancellationToken cancellationToken)
@@ -153,10 +193,14 @@ internal sealed class TokenService(TokenStore store, TokenUses uses, MachineKey 
 
     private static Dictionary<string, string[]>? Check(NewToken token)
     {
-        var unknown = token.Scopes.Where(scope => !Auth.Scopes.IsKnown(scope)).Select(scope => $"There is no scope '{scope}'.").ToArray();
+        var unknown = token
+            .Scopes.Where(scope => !Auth.Scopes.IsKnown(scope))
+            .Select(scope => $"There is no scope '{scope}'.")
+            .ToArray();
         return !IsName(token.Name) ? new() { ["name"] = [$"1 to {MaxNameLength} characters in one line."] }
             : token.Scopes.Count == 0 ? new() { ["scopes"] = ["A token needs at least one scope."] }
-            : unknown.Length > 0 ? new() { ["scopes"] = [.. unknown, $"The scopes are: {string.Join(", ", Auth.Scopes.All)}."] }
+            : unknown.Length > 0
+                ? new() { ["scopes"] = [.. unknown, $"The scopes are: {string.Join(", ", Auth.Scopes.All)}."] }
             : null;
     }
 
@@ -170,15 +214,30 @@ internal sealed class TokenService(TokenStore store, TokenUses uses, MachineKey 
     }
 
     private ApiToken NewToken(string name, IEnumerable<string> scopes, string secret, TokenOrigin origin) =>
-        new(TokenSecret.CreateId(), name, [.. scopes.Distinct(StringComparer.Ordinal)], TokenSecret.Hash(secret),
-            time.GetUtcNow(), RevokedAt: null, origin.NotAfter, origin.CreatedBy);
+        new(
+            TokenSecret.CreateId(),
+            name,
+            [.. scopes.Distinct(StringComparer.Ordinal)],
+            TokenSecret.Hash(secret),
+            time.GetUtcNow(),
+            RevokedAt: null,
+            origin.NotAfter,
+            origin.CreatedBy
+        );
 }
 
 /// <summary>Who calls: a token in force, or somebody who is signed in at the console.</summary>
 /// <param name="Address">Where from, or empty.</param>
 /// <param name="Via">By what, for the security log: a method and a path without keys; or empty.</param>
 /// <param name="Site">The beginning of our addresses as he reaches us, without a slash at the end.</param>
-internal sealed record Caller(string Id, string Name, ImmutableArray<string> Scopes, string Address = "", string Via = "", string Site = "")
+internal sealed record Caller(
+    string Id,
+    string Name,
+    ImmutableArray<string> Scopes,
+    string Address = "",
+    string Via = "",
+    string Site = ""
+)
 {
     private const string ScopeClaim = "scope";
 
@@ -191,23 +250,38 @@ internal sealed record Caller(string Id, string Name, ImmutableArray<string> Sco
     /// <summary>For auditing a route whose path has a portal's user id, which may be a name or an address.</summary>
     public Caller WithoutPath() => this with { Via = IsAtConsole ? "" : Route };
 
-    public ClaimsPrincipal ToPrincipal(string scheme) => new(new ClaimsIdentity(
-        [new Claim(ClaimTypes.NameIdentifier, Id), new Claim(ClaimTypes.Name, Name), .. Scopes.Select(scope => new Claim(ScopeClaim, scope))], scheme));
+    public ClaimsPrincipal ToPrincipal(string scheme) =>
+        new(
+            new ClaimsIdentity(
+                [
+                    new Claim(ClaimTypes.NameIdentifier, Id),
+                    new Claim(ClaimTypes.Name, Name),
+                    .. Scopes.Select(scope => new Claim(ScopeClaim, scope)),
+                ],
+                scheme
+            )
+        );
 
     /// <summary>The caller of a request, without scopes where nobody needs a token; endpoints take him as a parameter.</summary>
-    public static ValueTask<Caller?> BindAsync(HttpContext http) => ValueTask.FromResult<Caller?>(Of(http.User).At(http));
+    public static ValueTask<Caller?> BindAsync(HttpContext http) =>
+        ValueTask.FromResult<Caller?>(Of(http.User).At(http));
 
     public static Caller Of(ClaimsPrincipal user) =>
-        new(IdOf(user) ?? "", user.FindFirst(ClaimTypes.Name)?.Value ?? "", [.. user.FindAll(ScopeClaim).Select(claim => claim.Value)]);
+        new(
+            IdOf(user) ?? "",
+            user.FindFirst(ClaimTypes.Name)?.Value ?? "",
+            [.. user.FindAll(ScopeClaim).Select(claim => claim.Value)]
+        );
 
     /// <summary>The same caller as the sender of a request.</summary>
-    public Caller At(HttpContext http) => this with
-    {
-        Address = http.Connection.RemoteIpAddress?.ToString() ?? "",
-        Via = $"{http.Request.Method} {Masking.Keys(http.Request.Path.Value ?? "")}",
-        Route = RouteOf(http),
-        Site = http.RequestServices.GetRequiredService<PublicAddress>().Of(http.Request),
-    };
+    public Caller At(HttpContext http) =>
+        this with
+        {
+            Address = http.Connection.RemoteIpAddress?.ToString() ?? "",
+            Via = $"{http.Request.Method} {Masking.Keys(http.Request.Path.Value ?? "")}",
+            Route = RouteOf(http),
+            Site = http.RequestServices.GetRequiredService<PublicAddress>().Of(http.Request),
+        };
 
     /// <exception cref="ProblemException">The caller lacks this scope.</exception>
     public void Needs(string scope)
@@ -218,9 +292,11 @@ internal sealed record Caller(string Id, string Name, ImmutableArray<string> Sco
         }
     }
 
-    public bool HasScope(string scope) => Scopes.Contains(scope, StringComparer.Ordinal) || Scopes.Contains(Auth.Scopes.Admin, StringComparer.Ordinal);
+    public bool HasScope(string scope) =>
+        Scopes.Contains(scope, StringComparer.Ordinal) || Scopes.Contains(Auth.Scopes.Admin, StringComparer.Ordinal);
 
-    public static bool HasScope(ClaimsPrincipal user, string scope) => user.HasClaim(ScopeClaim, scope) || user.HasClaim(ScopeClaim, Auth.Scopes.Admin);
+    public static bool HasScope(ClaimsPrincipal user, string scope) =>
+        user.HasClaim(ScopeClaim, scope) || user.HasClaim(ScopeClaim, Auth.Scopes.Admin);
 
     public static string? IdOf(ClaimsPrincipal user) => user.FindFirst(ClaimTypes.NameIdentifier)?.Value;
 
@@ -248,7 +324,8 @@ internal static class TokenSecret
 
     public static ImmutableArray<byte> Hash(string secret) => [.. SHA256.HashData(Encoding.UTF8.GetBytes(secret))];
 
-    public static bool Equal(ImmutableArray<byte> a, ImmutableArray<byte> b) => CryptographicOperations.FixedTimeEquals(a.AsSpan(), b.AsSpan());
+    public static bool Equal(ImmutableArray<byte> a, ImmutableArray<byte> b) =>
+        CryptographicOperations.FixedTimeEquals(a.AsSpan(), b.AsSpan());
 }
 
 /// <summary>
@@ -278,7 +355,14 @@ internal sealed class AdminToken(TokenService tokens, DataOptions data, AdminOpt
     public static async Task ForgetUnknownAsync(DataOptions data, TokenStore store)
     {
         var path = Path.Combine(data.FullPath, FileName);
-        if (File.Exists(path) && await store.FindByHashAsync(TokenSecret.Hash((await File.ReadAllTextAsync(path)).Trim()).AsMemory(), CancellationToken.None) is null)
+        if (
+            File.Exists(path)
+            && await store.FindByHashAsync(
+                TokenSecret.Hash((await File.ReadAllTextAsync(path)).Trim()).AsMemory(),
+                CancellationToken.None
+            )
+                is null
+        )
         {
             File.Delete(path);
         }

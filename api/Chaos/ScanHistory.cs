@@ -48,24 +48,37 @@ internal sealed class ScanHistory
 
     /// <summary>Everything that went wrong, compared with the log as it is after the last answer.</summary>
     public ImmutableArray<Violation> Check(IEnumerable<(Guid Certificate, Guid Event, string Outcome)> log) =>
-        [.. HistoryChecker.Check(_answers, [.. log.Select(row => new StoredScan(row.Certificate, row.Event, row.Outcome))]), .. _badAnswers];
+        [
+            .. HistoryChecker.Check(
+                _answers,
+                [.. log.Select(row => new StoredScan(row.Certificate, row.Event, row.Outcome))]
+            ),
+            .. _badAnswers,
+        ];
 
     /// <summary>The totals, and the first few of what went wrong.</summary>
     public string Report(ImmutableArray<Violation> violations, TimeSpan longestGap)
     {
         const int Shown = 10;
         var totals = $"""
-            requests         {Requests,9}
-            failed requests  {Failures.Count,9}
-            acknowledged     {Answers.DistinctBy(answer => answer.Event).Count(),9}
-            lost             {Count(ViolationKind.LostWrite),9}
-            first twice      {Count(ViolationKind.DoubleFirst),9}
-            stored twice     {Count(ViolationKind.StoredTwice),9}
-            changed answers  {Count(ViolationKind.OutcomeChanged),9}
-            bad or no answer {Count(ViolationKind.BadAnswer) + Count(ViolationKind.NoAnswer),9}
-            longest gap      {longestGap.TotalSeconds,9:0.00} s
+            requests         {Requests, 9}
+            failed requests  {Failures.Count, 9}
+            acknowledged     {Answers.DistinctBy(answer => answer.Event).Count(), 9}
+            lost             {Count(ViolationKind.LostWrite), 9}
+            first twice      {Count(ViolationKind.DoubleFirst), 9}
+            stored twice     {Count(ViolationKind.StoredTwice), 9}
+            changed answers  {Count(ViolationKind.OutcomeChanged), 9}
+            bad or no answer {Count(ViolationKind.BadAnswer) + Count(ViolationKind.NoAnswer), 9}
+            longest gap      {longestGap.TotalSeconds, 9:0.00} s
             """;
-        return string.Join('\n', violations.Take(Shown).Select(violation => violation.ToString()).Concat(Failures.Take(Shown)).Prepend(totals));
+        return string.Join(
+            '\n',
+            violations
+                .Take(Shown)
+                .Select(violation => violation.ToString())
+                .Concat(Failures.Take(Shown))
+                .Prepend(totals)
+        );
 
         int Count(ViolationKind kind) => violations.Count(violation => violation.Kind == kind);
     }

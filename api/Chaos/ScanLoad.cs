@@ -13,17 +13,25 @@ internal sealed class ScanLoad : IAsyncDisposable
     private ScanLoad(Venue venue, IReadOnlyList<Uri> servers, ScanHistory history)
     {
         History = history;
-        _doors = [.. venue.Readers.Select((reader, i) => new ScanDoor(venue, reader, new LoadClient(servers, i, history), history))];
+        _doors =
+        [
+            .. venue.Readers.Select(
+                (reader, i) => new ScanDoor(venue, reader, new LoadClient(servers, i, history), history)
+            ),
+        ];
         _running = Task.WhenAll(
-            _doors.Select(door => Task.Run(() => door.ScanAsync(_enough.Token, _now.Token)))
-                .Append(Task.Run(() => venue.SupplyAsync(servers, history, _enough.Token, _now.Token))));
+            _doors
+                .Select(door => Task.Run(() => door.ScanAsync(_enough.Token, _now.Token)))
+                .Append(Task.Run(() => venue.SupplyAsync(servers, history, _enough.Token, _now.Token)))
+        );
     }
 
     /// <summary>What the doors saw.</summary>
     public ScanHistory History { get; }
 
     /// <summary>Opens the doors.</summary>
-    public static ScanLoad Start(Venue venue, IReadOnlyList<Uri> servers, ScanHistory history) => new(venue, servers, history);
+    public static ScanLoad Start(Venue venue, IReadOnlyList<Uri> servers, ScanHistory history) =>
+        new(venue, servers, history);
 
     /// <summary>Ends when every door has had so many more of its scans acknowledged.</summary>
     /// <param name="scans">How many.</param>
@@ -31,7 +39,10 @@ internal sealed class ScanLoad : IAsyncDisposable
     /// <param name="by">Only the doors that ask this server at the moment.</param>
     public async Task UntilServedAsync(int scans, CancellationToken cancellationToken, Uri? by = null)
     {
-        var goals = _doors.Where(door => by is null || door.Client.Server == by).Select(door => (Door: door, Goal: door.Acknowledged + scans)).ToList();
+        var goals = _doors
+            .Where(door => by is null || door.Client.Server == by)
+            .Select(door => (Door: door, Goal: door.Acknowledged + scans))
+            .ToList();
         while (goals.Exists(goal => goal.Door.Acknowledged < goal.Goal))
         {
             await Task.WhenAny(_running, Task.Delay(s_pause, TimeProvider.System, cancellationToken));
@@ -100,25 +111,58 @@ internal sealed class ScanDoor(Venue venue, Guid reader, LoadClient client, Scan
     }
 
     // Mostly one at the door; now and then one whose answer got lost, or a few that were scanned offline.
-    private DoorScan[] Choose() => Random.Shared.Next(20) switch
-    {
-        0 or 1 when _known.Count > 0 => [_known[Random.Shared.Next(_known.Count)]],
-        2 => [.. Enumerable.Range(0, OfflineLot).Select(_ => new DoorScan(venue.Next(), Guid.NewGuid(), Seconds - Random.Shared.Next(60), IsOnline: false))],
-        _ => [new DoorScan(venue.Next(), Guid.NewGuid(), Seconds, IsOnline: true)],
-    };
+    private DoorScan[] Choose() =>
+        Random.Shared.Next(20) switch
+        {
+            0 or 1 when _known.Count > 0 => [_known[Random.Shared.Next(_known.Count)]],
+            2 =>
+            [
+                .. Enumerable
+                    .Range(0, OfflineLot)
+                    .Select(_ => new DoorScan(
+                        venue.Next(),
+                        Guid.NewGuid(),
+                        Seconds - Random.Shared.Next(60),
+                        IsOnline: false
+                    )),
+            ],
+            _ => [new DoorScan(venue.Next(), Guid.NewGuid(), Seconds, IsOnline: true)],
+        };
 
     private async Task HandInAsync(DoorScan[] scans, CancellationToken cancellationToken)
     {
-        var events = Array.ConvertAll(scans, scan => new { certificate = scan.Certificate, @event = scan.Event, timestamp = scan.Time });
+        var events = Array.ConvertAll(scans, scan => new
+        {
+            certificate = scan.Certificate,
+            @event = scan.Event,
+            timestamp = scan.Time,
+        });
         while (true)
         {
-            if (await client.TryAsync(HttpMethod.Post, $"pointage/?uuid={reader}", new { events, now = Seconds, limit = 1 }, cancellationToken) is not { } answer)
+            if (
+                await client.TryAsync(
+                    HttpMethod.Post,
+                    $"pointage/?uuid={reader}",
+                    new
+                    {
+                        events,
+                        now = Seconds,
+                        limit = 1,
+                    },
+                    cancellationToken
+                )
+                is not { } answer
+            )
             {
                 continue;
             }
 
             var outcomes = answer.GetProperty("data").GetProperty("outcomes");
-            if (scans.Count(scan => Take(scan, outcomes.GetProperty(scan.Event.ToString()).GetProperty("outcome").GetString()!)) == scans.Length)
+            if (
+                scans.Count(scan =>
+                    Take(scan, outcomes.GetProperty(scan.Event.ToString()).GetProperty("outcome").GetString()!)
+                ) == scans.Length
+            )
             {
                 return;
             }
@@ -136,7 +180,10 @@ internal sealed class ScanDoor(Venue venue, Guid reader, LoadClient client, Scan
 
         if (outcome is not (AnsweredScan.First or "duplicate"))
         {
-            history.Fail($"Certificate {scan.Certificate} was saved, and its scan was answered {outcome}.", ViolationKind.LostWrite);
+            history.Fail(
+                $"Certificate {scan.Certificate} was saved, and its scan was answered {outcome}.",
+                ViolationKind.LostWrite
+            );
         }
 
         history.Gaps.Served(reader);

@@ -15,7 +15,8 @@ internal sealed class Venue
     private readonly string _token;
     private int _scans;
 
-    private Venue(string campaign, string token, ImmutableArray<Guid> readers) => (Campaign, _token, Readers) = (campaign, token, readers);
+    private Venue(string campaign, string token, ImmutableArray<Guid> readers) =>
+        (Campaign, _token, Readers) = (campaign, token, readers);
 
     public string Campaign { get; }
 
@@ -34,21 +35,39 @@ internal sealed class Venue
 
     /// <summary>Makes the campaign, its readers and the first certificates.</summary>
     /// <exception cref="IOException">The server refuses, or does not answer.</exception>
-    public static async Task<Venue> OpenAsync(Uri server, string token, string campaign, int readers, CancellationToken cancellationToken)
+    public static async Task<Venue> OpenAsync(
+        Uri server,
+        string token,
+        string campaign,
+        int readers,
+        CancellationToken cancellationToken
+    )
     {
         using var office = new LoadClient([server], 0, new ScanHistory(), token);
         var venue = new Venue(campaign, token, [.. Enumerable.Range(0, readers).Select(_ => Guid.NewGuid())]);
-        await office.InsistAsync(HttpMethod.Put, $"api/campaigns/{campaign}", new { name = campaign }, cancellationToken);
+        await office.InsistAsync(
+            HttpMethod.Put,
+            $"api/campaigns/{campaign}",
+            new { name = campaign },
+            cancellationToken
+        );
         // a token that cannot read the log is refused before the load, not after it
         await office.InsistAsync(HttpMethod.Get, $"api/campaigns/{campaign}/events", body: null, cancellationToken);
         foreach (var reader in venue.Readers)
         {
-            await office.InsistAsync(HttpMethod.Post, $"qrcode/{campaign}/save-reader/{reader}", new { name = "Door", tally = true }, cancellationToken);
+            await office.InsistAsync(
+                HttpMethod.Post,
+                $"qrcode/{campaign}/save-reader/{reader}",
+                new { name = "Door", tally = true },
+                cancellationToken
+            );
         }
 
         while (venue.NeedsCertificates)
         {
-            await venue.MakeLotAsync(async (path, lot) => await office.InsistAsync(HttpMethod.Post, path, lot, cancellationToken));
+            await venue.MakeLotAsync(
+                async (path, lot) => await office.InsistAsync(HttpMethod.Post, path, lot, cancellationToken)
+            );
         }
 
         return venue;
@@ -71,27 +90,45 @@ internal sealed class Venue
     }
 
     /// <summary>Makes certificates as they are used up, until it is enough.</summary>
-    public async Task SupplyAsync(IReadOnlyList<Uri> servers, ScanHistory history, CancellationToken enough, CancellationToken now)
+    public async Task SupplyAsync(
+        IReadOnlyList<Uri> servers,
+        ScanHistory history,
+        CancellationToken enough,
+        CancellationToken now
+    )
     {
         using var office = new LoadClient(servers, 0, history, _token);
         while (!enough.IsCancellationRequested)
         {
-            await (NeedsCertificates
-                ? MakeLotAsync((path, lot) => office.TryAsync(HttpMethod.Post, path, lot, now))
-                : Task.Delay(s_pause, TimeProvider.System, now));
+            await (
+                NeedsCertificates
+                    ? MakeLotAsync((path, lot) => office.TryAsync(HttpMethod.Post, path, lot, now))
+                    : Task.Delay(s_pause, TimeProvider.System, now)
+            );
         }
     }
 
     /// <summary>All scans of the campaign, as the database has them.</summary>
-    public async Task<List<(Guid Certificate, Guid Event, string Outcome)>> ReadLogAsync(IReadOnlyList<Uri> servers, CancellationToken cancellationToken)
+    public async Task<List<(Guid Certificate, Guid Event, string Outcome)>> ReadLogAsync(
+        IReadOnlyList<Uri> servers,
+        CancellationToken cancellationToken
+    )
     {
         using var office = new LoadClient(servers, 0, new ScanHistory(), _token);
         var scans = new List<(Guid Certificate, Guid Event, string Outcome)>();
-        for (var page = new Tallying.EventsAnswer([], "", More: true); page.More;)
+        for (var page = new Tallying.EventsAnswer([], "", More: true); page.More; )
         {
-            var answer = await office.InsistAsync(HttpMethod.Get, $"api/campaigns/{Campaign}/events?limit=1000&cursor={page.Cursor}", body: null, cancellationToken);
+            var answer = await office.InsistAsync(
+                HttpMethod.Get,
+                $"api/campaigns/{Campaign}/events?limit=1000&cursor={page.Cursor}",
+                body: null,
+                cancellationToken
+            );
             page = answer.Deserialize<Tallying.EventsAnswer>(JsonSerializerOptions.Web)!;
-            scans.AddRange(page.Events.Where(row => row.Type == "seen").Select(row => (row.CertificateId, row.EventId, row.Outcome)));
+            scans.AddRange(
+                page.Events.Where(row => row.Type == "seen")
+                    .Select(row => (row.CertificateId, row.EventId, row.Outcome))
+            );
         }
 
         return scans;
@@ -100,7 +137,10 @@ internal sealed class Venue
     private async Task MakeLotAsync(Func<string, object, Task<JsonElement?>> post)
     {
         var lot = Enumerable.Range(0, Lot).Select(_ => Guid.NewGuid()).ToList();
-        var answer = await post($"api/campaigns/{Campaign}/certificates", lot.ConvertAll(uuid => new { uuid, data = new { name = "Ada" } }));
+        var answer = await post(
+            $"api/campaigns/{Campaign}/certificates",
+            lot.ConvertAll(uuid => new { uuid, data = new { name = "Ada" } })
+        );
         if (answer?.GetProperty("saved").GetInt32() == Lot)
         {
             lock (_certificates)
@@ -112,7 +152,8 @@ internal sealed class Venue
 }
 
 /// <summary>Asks one server and writes down what fails. A server that cannot be reached is left for the next, as by a load balancer.</summary>
-internal sealed class LoadClient(IReadOnlyList<Uri> servers, int first, ScanHistory history, string? token = null) : IDisposable
+internal sealed class LoadClient(IReadOnlyList<Uri> servers, int first, ScanHistory history, string? token = null)
+    : IDisposable
 {
     private const int Attempts = 25;
     private const int ShownCharacters = 300;
@@ -121,7 +162,11 @@ internal sealed class LoadClient(IReadOnlyList<Uri> servers, int first, ScanHist
     private static readonly TimeSpan s_deadline = TimeSpan.FromSeconds(15);
     private static readonly TimeSpan s_afterFailure = TimeSpan.FromMilliseconds(200);
 
-    private readonly HttpClient _http = new() { Timeout = s_deadline, DefaultRequestHeaders = { Authorization = token is null ? null : new("Bearer", token) } };
+    private readonly HttpClient _http = new()
+    {
+        Timeout = s_deadline,
+        DefaultRequestHeaders = { Authorization = token is null ? null : new("Bearer", token) },
+    };
     private int _server = first;
     private (string Why, ViolationKind? Violation) _failure;
 
@@ -129,16 +174,25 @@ internal sealed class LoadClient(IReadOnlyList<Uri> servers, int first, ScanHist
     public Uri Server => servers[_server % servers.Count];
 
     /// <summary>The answer; null, after a pause, when the request failed.</summary>
-    public async Task<JsonElement?> TryAsync(HttpMethod method, string path, object? body, CancellationToken cancellationToken)
+    public async Task<JsonElement?> TryAsync(
+        HttpMethod method,
+        string path,
+        object? body,
+        CancellationToken cancellationToken
+    )
     {
         history.CountRequest();
         var what = $"{method} {new Uri(Server, path).GetLeftPart(UriPartial.Path)}";
         try
         {
-            using var request = new HttpRequestMessage(method, new Uri(Server, path)) { Content = body is null ? null : JsonContent.Create(body) };
+            using var request = new HttpRequestMessage(method, new Uri(Server, path))
+            {
+                Content = body is null ? null : JsonContent.Create(body),
+            };
             using var answer = await _http.SendAsync(request, cancellationToken);
             var text = await answer.Content.ReadAsStringAsync(cancellationToken);
-            var isJson = answer.Content.Headers.ContentType?.MediaType?.EndsWith("json", StringComparison.Ordinal) is true;
+            var isJson =
+                answer.Content.Headers.ContentType?.MediaType?.EndsWith("json", StringComparison.Ordinal) is true;
             if (answer.IsSuccessStatusCode && isJson)
             {
                 return JsonSerializer.Deserialize<JsonElement>(text);
@@ -147,10 +201,16 @@ internal sealed class LoadClient(IReadOnlyList<Uri> servers, int first, ScanHist
             // what is no JSON comes from a proxy
             var isOutage = isJson
                 ? answer is { StatusCode: HttpStatusCode.ServiceUnavailable, Headers.RetryAfter: not null }
-                : answer.StatusCode is HttpStatusCode.BadGateway or HttpStatusCode.ServiceUnavailable or HttpStatusCode.GatewayTimeout;
+                : answer.StatusCode
+                    is HttpStatusCode.BadGateway
+                        or HttpStatusCode.ServiceUnavailable
+                        or HttpStatusCode.GatewayTimeout;
             _failure = isOutage
                 ? ($"{what}: {(int)answer.StatusCode}", null)
-                : ($"{what}: {(int)answer.StatusCode} {text[..Math.Min(text.Length, ShownCharacters)].ReplaceLineEndings(" ")}", ViolationKind.BadAnswer);
+                : (
+                    $"{what}: {(int)answer.StatusCode} {text[..Math.Min(text.Length, ShownCharacters)].ReplaceLineEndings(" ")}",
+                    ViolationKind.BadAnswer
+                );
         }
         catch (HttpRequestException failure)
         {
@@ -169,7 +229,12 @@ internal sealed class LoadClient(IReadOnlyList<Uri> servers, int first, ScanHist
 
     /// <summary>The answer, for which it asks again during a short outage.</summary>
     /// <exception cref="IOException">The server refuses, or does not answer.</exception>
-    public async Task<JsonElement> InsistAsync(HttpMethod method, string path, object? body, CancellationToken cancellationToken)
+    public async Task<JsonElement> InsistAsync(
+        HttpMethod method,
+        string path,
+        object? body,
+        CancellationToken cancellationToken
+    )
     {
         for (var attempt = 1; ; attempt++)
         {

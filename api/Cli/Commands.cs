@@ -6,7 +6,11 @@ namespace Actors.Api.Cli;
 /// <summary>What the program can be asked to do; without a command it serves.</summary>
 internal static class Commands
 {
-    public static readonly Option<string> Name = new("--name") { Description = "what the token is called", Required = true };
+    public static readonly Option<string> Name = new("--name")
+    {
+        Description = "what the token is called",
+        Required = true,
+    };
     public static readonly Option<string[]> Scope = new("--scope")
     {
         Description = $"what it may do; admin is every scope: {string.Join(", ", Auth.Scopes.All)}",
@@ -27,12 +31,21 @@ internal static class Commands
         Recursive = true,
     };
 
-    public static readonly Command Demo = new("demo", "adds a demo campaign and prints its links (starts the server if none runs)");
+    public static readonly Command Demo = new(
+        "demo",
+        "adds a demo campaign and prints its links (starts the server if none runs)"
+    );
     public static readonly Command TokenCreate = new("create", "prints a new token") { Name, Scope, Expires };
     public static readonly Command TokenList = new("list", "the tokens, without their secrets");
     public static readonly Command TokenRevoke = new("revoke", "ends a token") { Id };
-    public static readonly Command CheckStatus = new("check-status", "tries the BigBlueButton servers of the settings: address, secret, clock");
-    public static readonly Command RecordBackup = new("record-backup", "tells the status page of a backup that was made by other means, such as pg_dump");
+    public static readonly Command CheckStatus = new(
+        "check-status",
+        "tries the BigBlueButton servers of the settings: address, secret, clock"
+    );
+    public static readonly Command RecordBackup = new(
+        "record-backup",
+        "tells the status page of a backup that was made by other means, such as pg_dump"
+    );
     public static readonly Command Vapid = new("vapid", "prints a new key pair for web push, as settings");
 
     public static RootCommand Root { get; } = Create();
@@ -41,19 +54,31 @@ internal static class Commands
 
     private static RootCommand Create()
     {
-        var root = new RootCommand($"""
+        var root = new RootCommand(
+            $"""
             The back end of a public counter. Without a command the server starts.
 
             --urls http://0.0.0.0:5080 says where it listens (default http://localhost:{Hosting.Addresses.DefaultPort}).
 
             Any setting may come as an argument (--Data:Path x), from the environment (Data__Path=x) or from appsettings.json:
             {string.Join("\n", KnownSettings.Catalog.Names.Order(StringComparer.Ordinal))}
-            """)
+            """
+        )
         {
             Chaos.ChaosCommand.Command,
             Demo,
-            new Command("token", "token create, token list, token revoke: what programs and staff sign in with") { TokenCreate, TokenList, TokenRevoke },
-            BackupCommands.Backup, BackupCommands.Restore, CheckStatus, RecordBackup, Vapid, Https,
+            new Command("token", "token create, token list, token revoke: what programs and staff sign in with")
+            {
+                TokenCreate,
+                TokenList,
+                TokenRevoke,
+            },
+            BackupCommands.Backup,
+            BackupCommands.Restore,
+            CheckStatus,
+            RecordBackup,
+            Vapid,
+            Https,
         };
         root.SetAction(static _ => Exit.Done);
         return root;

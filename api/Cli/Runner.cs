@@ -10,7 +10,11 @@ internal static class Runner
 {
     private static readonly TimeSpan s_stopPatience = TimeSpan.FromSeconds(5);
 
-    public static async Task<int> RunAsync(Arguments arguments, WebApplicationBuilder builder, Action<WebApplication> pipeline)
+    public static async Task<int> RunAsync(
+        Arguments arguments,
+        WebApplicationBuilder builder,
+        Action<WebApplication> pipeline
+    )
     {
         var data = builder.Services.Find<DataOptions>();
         try
@@ -26,7 +30,10 @@ internal static class Runner
                 return await ToolCommands.RunAsync(arguments.Parsed, builder.Build);
             }
 
-            if (arguments.Command == Commands.Demo && await RunningServer.FindAsync(data, CancellationToken.None) is { } running)
+            if (
+                arguments.Command == Commands.Demo
+                && await RunningServer.FindAsync(data, CancellationToken.None) is { } running
+            )
             {
                 using (running)
                 {
@@ -60,11 +67,19 @@ internal static class Runner
         try
         {
             OwnerFile.MakeFolder(data.FullPath);
-            File.Create(Path.Combine(data.FullPath, $".probe-{Environment.ProcessId}"), bufferSize: 1, FileOptions.DeleteOnClose).Dispose();
+            File.Create(
+                    Path.Combine(data.FullPath, $".probe-{Environment.ProcessId}"),
+                    bufferSize: 1,
+                    FileOptions.DeleteOnClose
+                )
+                .Dispose();
         }
         catch (Exception failure) when (failure is IOException or UnauthorizedAccessException)
         {
-            throw new IOException($"The data folder {data.FullPath} cannot be written to (setting Data:Path).", failure);
+            throw new IOException(
+                $"The data folder {data.FullPath} cannot be written to (setting Data:Path).",
+                failure
+            );
         }
     }
 
@@ -82,7 +97,13 @@ internal static class Runner
                 using var patience = new CancellationTokenSource(s_stopPatience, TimeProvider.System);
                 await app.StopAsync(patience.Token);
             }
-            catch (Exception failure) when (failure is ArgumentNullException or InvalidOperationException or OperationCanceledException or AggregateException)
+            catch (Exception failure)
+                when (failure
+                        is ArgumentNullException
+                            or InvalidOperationException
+                            or OperationCanceledException
+                            or AggregateException
+                )
             {
                 // a host that failed before it started its services has nothing to stop; why it failed is said by the caller
             }

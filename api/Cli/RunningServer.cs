@@ -16,7 +16,10 @@ internal sealed class RunningServer(DataOptions data, MachineKey key)
         if (addresses.Count > 0)
         {
             _written = true;
-            OwnerFile.Write(PathIn(data), JsonSerializer.SerializeToUtf8Bytes(new Content(addresses, publicUrl, key.Secret)));
+            OwnerFile.Write(
+                PathIn(data),
+                JsonSerializer.SerializeToUtf8Bytes(new Content(addresses, publicUrl, key.Secret))
+            );
         }
     }
 
@@ -32,12 +35,18 @@ internal sealed class RunningServer(DataOptions data, MachineKey key)
     /// <summary>A connection to the server that runs on this folder, or null when none does.</summary>
     public static async Task<ServerConnection?> FindAsync(DataOptions data, CancellationToken cancellationToken)
     {
-        if (!File.Exists(PathIn(data)) || JsonSerializer.Deserialize<Content>(await File.ReadAllBytesAsync(PathIn(data), cancellationToken)) is not { } content)
+        if (
+            !File.Exists(PathIn(data))
+            || JsonSerializer.Deserialize<Content>(await File.ReadAllBytesAsync(PathIn(data), cancellationToken))
+                is not { } content
+        )
         {
             return null;
         }
 
-        foreach (var address in content.Addresses.OrderBy(address => address.StartsWith("https", StringComparison.Ordinal)))
+        foreach (
+            var address in content.Addresses.OrderBy(address => address.StartsWith("https", StringComparison.Ordinal))
+        )
         {
             var client = CreateClient(data, address, content.Key);
             try
@@ -74,9 +83,21 @@ internal sealed class RunningServer(DataOptions data, MachineKey key)
         }
 
         var binding = BindingAddress.Parse(address);
-        var host = binding.Host switch { "*" or "+" or "0.0.0.0" => "127.0.0.1", "[::]" => "localhost", var name => name };
-        var client = new HttpClient(handler) { BaseAddress = new Uri($"{binding.Scheme}://{host}:{binding.Port}"), Timeout = s_answerTime };
-        client.DefaultRequestHeaders.Authorization = new AuthenticationHeaderValue(TokenAuthenticationHandler.SchemeName, secret);
+        var host = binding.Host switch
+        {
+            "*" or "+" or "0.0.0.0" => "127.0.0.1",
+            "[::]" => "localhost",
+            var name => name,
+        };
+        var client = new HttpClient(handler)
+        {
+            BaseAddress = new Uri($"{binding.Scheme}://{host}:{binding.Port}"),
+            Timeout = s_answerTime,
+        };
+        client.DefaultRequestHeaders.Authorization = new AuthenticationHeaderValue(
+            TokenAuthenticationHandler.SchemeName,
+            secret
+        );
         return client;
     }
 

@@ -8,7 +8,9 @@ internal static class ToolCommands
     public static async Task<int> RunAsync(ParseResult parsed, Func<WebApplication> build)
     {
         var command = parsed.CommandResult.Command;
-        var scopes = (parsed.GetValue(Commands.Scope) ?? []).SelectMany(text => text.Split([',', ' '], StringSplitOptions.RemoveEmptyEntries)).ToArray();
+        var scopes = (parsed.GetValue(Commands.Scope) ?? [])
+            .SelectMany(text => text.Split([',', ' '], StringSplitOptions.RemoveEmptyEntries))
+            .ToArray();
         if (command == Commands.TokenCreate && ProblemOf(parsed.GetRequiredValue(Commands.Name), scopes) is { } problem)
         {
             return Exit.With(Exit.Refused, problem);
@@ -20,7 +22,10 @@ internal static class ToolCommands
             return Print(await app.Services.GetRequiredService<BbbCheck>().RunAsync(CancellationToken.None));
         }
 
-        var (tokens, audit) = (app.Services.GetRequiredService<TokenService>(), app.Services.GetRequiredService<AuditLog>());
+        var (tokens, audit) = (
+            app.Services.GetRequiredService<TokenService>(),
+            app.Services.GetRequiredService<AuditLog>()
+        );
         if (command == Commands.TokenCreate)
         {
             if (!TryReadExpiry(parsed.GetValue(Commands.Expires), app.Services, out var expiresAt))
@@ -30,7 +35,11 @@ internal static class ToolCommands
 
             var origin = new TokenOrigin($"{Environment.UserName} on the command line", expiresAt);
             var (token, secret) = await tokens.CreateAsync(
-                parsed.GetRequiredValue(Commands.Name), scopes, origin, CancellationToken.None);
+                parsed.GetRequiredValue(Commands.Name),
+                scopes,
+                origin,
+                CancellationToken.None
+            );
             await audit.AddAsync(Here("token create", TokenService.Describe(token)));
             Console.WriteLine(secret);
             return Exit.Done;
@@ -58,7 +67,9 @@ internal static class ToolCommands
 
         var id = parsed.GetRequiredValue(Commands.Id);
         var revoked = await tokens.RevokeAsync(id, CancellationToken.None);
-        await audit.AddAsync(Here("token revoke", id, revoked ? StatusCodes.Status200OK : StatusCodes.Status404NotFound));
+        await audit.AddAsync(
+            Here("token revoke", id, revoked ? StatusCodes.Status200OK : StatusCodes.Status404NotFound)
+        );
         return revoked ? Exit.Done : Exit.With(Exit.Failed, $"No token in force has the id '{id}' (see 'token list').");
     }
 
@@ -69,13 +80,19 @@ internal static class ToolCommands
         Console.WriteLine($"Push:PublicKey={pair.PublicKey}");
         Console.WriteLine($"Push:PrivateKey={pair.PrivateKey}");
         // beside the settings, so that > file has nothing but these
-        Console.Error.WriteLine("A browser's subscription belongs to the pair it was made with: with another pair all of them end, and everybody has to subscribe again.");
-        Console.Error.WriteLine("Without these settings a pair is made and kept in the database. Whoever has the private key can send in your name.");
+        Console.Error.WriteLine(
+            "A browser's subscription belongs to the pair it was made with: with another pair all of them end, and everybody has to subscribe again."
+        );
+        Console.Error.WriteLine(
+            "Without these settings a pair is made and kept in the database. Whoever has the private key can send in your name."
+        );
         return Exit.Done;
     }
 
     public static Task RecordBackupAsync(IServiceProvider stores, DateTimeOffset? madeAt = null) =>
-        stores.GetRequiredService<StatusStore>().RecordBackupAsync($"{Environment.UserName}@{Environment.MachineName}", CancellationToken.None, madeAt);
+        stores
+            .GetRequiredService<StatusStore>()
+            .RecordBackupAsync($"{Environment.UserName}@{Environment.MachineName}", CancellationToken.None, madeAt);
 
     /// <summary>A line of the security log for what a command did.</summary>
     public static AuditEvent Here(string what, string about, int status = StatusCodes.Status200OK) =>
@@ -99,7 +116,10 @@ internal static class ToolCommands
     {
         if (results.IsEmpty)
         {
-            return Exit.With(Exit.Failed, "The settings name no BigBlueButton server (Bbb:Servers:{name}:Url and :Secret).");
+            return Exit.With(
+                Exit.Failed,
+                "The settings name no BigBlueButton server (Bbb:Servers:{name}:Url and :Secret)."
+            );
         }
 
         foreach (var result in results)
@@ -114,7 +134,9 @@ internal static class ToolCommands
             var secret = result.Secret == "previous" ? ", still knows the previous secret" : "";
             var drained = result.Drained ? ", drained" : "";
             Console.WriteLine($"{result.Name}  good  {result.Url}");
-            Console.WriteLine($"  answers in {result.Milliseconds:0} ms{version}{secret}{drained}; {result.Meetings} conferences, {result.Participants} people");
+            Console.WriteLine(
+                $"  answers in {result.Milliseconds:0} ms{version}{secret}{drained}; {result.Meetings} conferences, {result.Participants} people"
+            );
         }
 
         return results.All(result => result.Problem is null) ? Exit.Done : Exit.Failed;

@@ -36,25 +36,31 @@ public abstract class ConsoleComponent : ComponentBase, IHandleEvent, IDisposabl
         StateHasChanged();
     }
 
-    protected virtual string L(string english, string french, string? russian = null) => State.L(english, french, russian);
+    protected virtual string L(string english, string french, string? russian = null) =>
+        State.L(english, french, russian);
 
-    protected string Number(long number) => number.ToString("N0").Replace(",", L(",", "\u202f", "\u202f"), StringComparison.Ordinal);
+    protected string Number(long number) =>
+        number.ToString("N0").Replace(",", L(",", "\u202f", "\u202f"), StringComparison.Ordinal);
 
-    protected string Day(DateOnly? day) => day?.ToString(State.Language == "en-US" ? "MMM d, yyyy" : L("d MMM yyyy", "dd/MM/yyyy", "dd.MM.yyyy")) ?? "–";
+    protected string Day(DateOnly? day) =>
+        day?.ToString(State.Language == "en-US" ? "MMM d, yyyy" : L("d MMM yyyy", "dd/MM/yyyy", "dd.MM.yyyy")) ?? "–";
 
     /// <summary>The time of day in the organisation's zone.</summary>
-    protected string Hour(DateTimeOffset time) => Organisation.Zone.LocalOf(time).ToString(State.Language == "en-US" ? "h:mm tt" : "HH:mm");
+    protected string Hour(DateTimeOffset time) =>
+        Organisation.Zone.LocalOf(time).ToString(State.Language == "en-US" ? "h:mm tt" : "HH:mm");
 
     /// <summary>Day and time in the organisation's zone; a dash for none.</summary>
-    protected string Time(DateTimeOffset? time) => time is { } known
-        ? $"{Day(DateOnly.FromDateTime(Organisation.Zone.LocalOf(known))).Replace(' ', '\u00a0')} {Hour(known).Replace(' ', '\u00a0')}"
-        : "–";
+    protected string Time(DateTimeOffset? time) =>
+        time is { } known
+            ? $"{Day(DateOnly.FromDateTime(Organisation.Zone.LocalOf(known))).Replace(' ', '\u00a0')} {Hour(known).Replace(' ', '\u00a0')}"
+            : "–";
 }
 
 /// <summary>What surrounds the pages. It stays in the user's language where a page falls back to English.</summary>
 public abstract class ShellComponent : ConsoleComponent
 {
-    protected override string L(string english, string french, string? russian = null) => ConsoleState.TextIn(State.Language, english, french, russian);
+    protected override string L(string english, string french, string? russian = null) =>
+        ConsoleState.TextIn(State.Language, english, french, russian);
 }
 
 /// <summary>A page, or a part of one, that shows what changes. Where loading fails, the layout says why and what was loaded before stays.</summary>

@@ -16,7 +16,10 @@ internal static class ConsoleExtensions
     public static void AddStaffConsole(this IServiceCollection services)
     {
         // events and the pieces of an upload must arrive in order
-        services.AddRazorComponents().AddInteractiveServerComponents().AddHubOptions(hub => hub.MaximumParallelInvocationsPerClient = 1);
+        services
+            .AddRazorComponents()
+            .AddInteractiveServerComponents()
+            .AddHubOptions(hub => hub.MaximumParallelInvocationsPerClient = 1);
         services.AddCascadingAuthenticationState();
         services.AddScoped<ConsoleState>();
         services.AddScoped<CircuitHandler>(provider => provider.GetRequiredService<ConsoleState>());
@@ -26,7 +29,9 @@ internal static class ConsoleExtensions
         }
 
         services.AddDataProtection().SetApplicationName("actors").SetDefaultKeyLifetime(TimeSpan.FromDays(36_500));
-        services.AddOptions<KeyManagementOptions>().Configure<SettingStore>((keys, store) => keys.XmlRepository = new SharedKey(store));
+        services
+            .AddOptions<KeyManagementOptions>()
+            .Configure<SettingStore>((keys, store) => keys.XmlRepository = new SharedKey(store));
         // it warns that the key is not encrypted; the database holds the other keys in the same way
         services.AddLogging(logging => logging.AddFilter(typeof(XmlKeyManager).FullName, LogLevel.Error));
         // the key is read when the first page is opened, not at each start
@@ -37,8 +42,11 @@ internal static class ConsoleExtensions
     {
         app.MapSignIn();
         app.MapRazorComponents<App>()
-            .AddInteractiveServerRenderMode(server => (server.DisableWebSocketCompression, server.ContentSecurityFrameAncestorsPolicy) = (true, null))
-            .WithMetadata(new RequiresSession()).RequireAuthorization()
+            .AddInteractiveServerRenderMode(server =>
+                (server.DisableWebSocketCompression, server.ContentSecurityFrameAncestorsPolicy) = (true, null)
+            )
+            .WithMetadata(new RequiresSession())
+            .RequireAuthorization()
             // no form is posted to a page: all that it does goes over its websocket
             .DisableAntiforgery()
             .Add(endpoint =>
@@ -56,10 +64,14 @@ internal static class ConsoleExtensions
         private const string Name = "data-protection-key";
 
         public IReadOnlyCollection<XElement> GetAllElements() =>
-            Wait(() => store.ReadAsync(Name, CancellationToken.None)) is { } key ? [XElement.Parse(Encoding.UTF8.GetString(key))] : [];
+            Wait(() => store.ReadAsync(Name, CancellationToken.None)) is { } key
+                ? [XElement.Parse(Encoding.UTF8.GetString(key))]
+                : [];
 
         public void StoreElement(XElement element, string friendlyName) =>
-            Wait(() => store.GetOrCreateAsync(Name, () => Encoding.UTF8.GetBytes(element.ToString()), CancellationToken.None));
+            Wait(() =>
+                store.GetOrCreateAsync(Name, () => Encoding.UTF8.GetBytes(element.ToString()), CancellationToken.None)
+            );
 
 #pragma warning disable VSTHRD002 // the interface is synchronous, and is called once a day
         private static T Wait<T>(Func<ValueTask<T>> call) => Task.Run(() => call().AsTask()).GetAwaiter().GetResult();

@@ -8,8 +8,12 @@ namespace Actors.Api.StaffConsole;
 
 /// <summary>One open console: who uses it, in which language, its messages, and the components that keep themselves up to date.</summary>
 internal sealed partial class ConsoleState(
-    AuthenticationStateProvider authentication, NavigationManager navigation, SessionService sessions,
-    TimeProvider time, ILogger<ConsoleState> log) : CircuitHandler
+    AuthenticationStateProvider authentication,
+    NavigationManager navigation,
+    SessionService sessions,
+    TimeProvider time,
+    ILogger<ConsoleState> log
+) : CircuitHandler
 {
     private static int s_polling;
     private ClaimsPrincipal _user = new();
@@ -27,15 +31,17 @@ internal sealed partial class ConsoleState(
     public bool IsAtPrinting => Path.StartsWith("/console/print/", StringComparison.OrdinalIgnoreCase);
 
     /// <summary>Only the start page and those of printing have Russian; the others are then in English, their tables and forms included.</summary>
-    public string PageLanguage => Language == "ru" && !IsAtPrinting && Path.TrimEnd('/') != "/console" ? "en" : Language;
+    public string PageLanguage =>
+        Language == "ru" && !IsAtPrinting && Path.TrimEnd('/') != "/console" ? "en" : Language;
 
-    public Caller Caller => Caller.Of(_user) with
-    {
-        Address = _user.FindFirstValue(SessionService.AddressClaim) ?? "",
-        Site = _user.FindFirstValue(SessionService.SiteClaim) ?? "",
-        Via = Masking.Keys(Path),
-        IsAtConsole = true,
-    };
+    public Caller Caller =>
+        Caller.Of(_user) with
+        {
+            Address = _user.FindFirstValue(SessionService.AddressClaim) ?? "",
+            Site = _user.FindFirstValue(SessionService.SiteClaim) ?? "",
+            Via = Masking.Keys(Path),
+            IsAtConsole = true,
+        };
 
     public List<LiveComponent> Live { get; } = [];
 
@@ -46,7 +52,12 @@ internal sealed partial class ConsoleState(
     public (string Text, bool IsProblem)? Notice { get; private set; }
 
     public static string TextIn(string language, string english, string french, string? russian) =>
-        language switch { "fr" => french, "ru" => russian ?? english, _ => english };
+        language switch
+        {
+            "fr" => french,
+            "ru" => russian ?? english,
+            _ => english,
+        };
 
     public override async Task OnCircuitOpenedAsync(Circuit circuit, CancellationToken cancellationToken)
     {
@@ -67,11 +78,14 @@ internal sealed partial class ConsoleState(
         }
     }
 
-    public override Task OnConnectionUpAsync(Circuit circuit, CancellationToken cancellationToken) => Task.FromResult(_isConnected = true);
+    public override Task OnConnectionUpAsync(Circuit circuit, CancellationToken cancellationToken) =>
+        Task.FromResult(_isConnected = true);
 
-    public override Task OnConnectionDownAsync(Circuit circuit, CancellationToken cancellationToken) => Task.FromResult(_isConnected = false);
+    public override Task OnConnectionDownAsync(Circuit circuit, CancellationToken cancellationToken) =>
+        Task.FromResult(_isConnected = false);
 
-    public string L(string english, string french, string? russian = null) => TextIn(PageLanguage, english, french, russian);
+    public string L(string english, string french, string? russian = null) =>
+        TextIn(PageLanguage, english, french, russian);
 
     /// <summary>The lang attribute of a text that falls back to English for lack of Russian, or null.</summary>
     public string? FallbackOf(string? russian) => Language == "ru" && russian is null ? "en" : null;
@@ -102,9 +116,13 @@ internal sealed partial class ConsoleState(
         try
         {
             // the quicker of two refreshes counts: one alone may have met a pause of the process
-            for (var (last, previous) = (0d, 0d); ;)
+            for (var (last, previous) = (0d, 0d); ; )
             {
-                await Task.Delay(TimeSpan.FromSeconds(Math.Clamp(Math.Min(last, previous) * 5 * s_polling, 2, 30)), time, cancellationToken);
+                await Task.Delay(
+                    TimeSpan.FromSeconds(Math.Clamp(Math.Min(last, previous) * 5 * s_polling, 2, 30)),
+                    time,
+                    cancellationToken
+                );
                 var began = time.GetTimestamp();
                 await (_isConnected && OpenDialogs == 0 ? RefreshAsync() : Task.CompletedTask);
                 (last, previous) = (time.GetElapsedTime(began).TotalSeconds, last);
@@ -128,15 +146,19 @@ internal sealed partial class ConsoleState(
         {
             return L(
                 refused.Message,
-                refused.French ?? (refused.Problem.French ?? FrenchOf(refused.Problem.Status)) + (refused.Detail is null ? "" : $" ({refused.Detail})"),
-                refused.Russian ?? refused.Problem.Russian);
+                refused.French
+                    ?? (refused.Problem.French ?? FrenchOf(refused.Problem.Status))
+                        + (refused.Detail is null ? "" : $" ({refused.Detail})"),
+                refused.Russian ?? refused.Problem.Russian
+            );
         }
         catch (Exception failure) when (Outages.Include(failure) || failure is OperationCanceledException)
         {
             return L(
                 "The service does not answer at the moment. Try again shortly.",
                 FrenchOf(StatusCodes.Status503ServiceUnavailable),
-                "Сервис сейчас не отвечает. Попробуйте чуть позже.");
+                "Сервис сейчас не отвечает. Попробуйте чуть позже."
+            );
         }
         catch (Exception failure)
         {
@@ -145,19 +167,21 @@ internal sealed partial class ConsoleState(
             return L(
                 $"Something went wrong. If it happens again, give your administrator the reference {reference}.",
                 $"Une erreur est survenue. Si elle se répète, donnez la référence {reference} à votre administrateur.",
-                $"Произошла ошибка. Если она повторится, сообщите администратору код {reference}.");
+                $"Произошла ошибка. Если она повторится, сообщите администратору код {reference}."
+            );
         }
     }
 
-    private static string FrenchOf(int status) => status switch
-    {
-        401 or 403 => "Vous n’avez pas ce droit. Demandez-le à votre administrateur.",
-        404 or 410 => "Cet élément n’existe pas ou plus. Revenez à la liste.",
-        409 or 412 => "Ce n’est pas possible dans l’état actuel. Vérifiez, puis réessayez.",
-        413 => "C’est trop volumineux. Envoyez-en moins à la fois.",
-        429 or >= 500 => "Le service ne répond pas pour le moment. Réessayez dans un instant.",
-        _ => "Une valeur n’est pas acceptée. Corrigez-la, puis réessayez.",
-    };
+    private static string FrenchOf(int status) =>
+        status switch
+        {
+            401 or 403 => "Vous n’avez pas ce droit. Demandez-le à votre administrateur.",
+            404 or 410 => "Cet élément n’existe pas ou plus. Revenez à la liste.",
+            409 or 412 => "Ce n’est pas possible dans l’état actuel. Vérifiez, puis réessayez.",
+            413 => "C’est trop volumineux. Envoyez-en moins à la fois.",
+            429 or >= 500 => "Le service ne répond pas pour le moment. Réessayez dans un instant.",
+            _ => "Une valeur n’est pas acceptée. Corrigez-la, puis réessayez.",
+        };
 
     private async Task EndIfAnotherAsync(Task<AuthenticationState> state)
     {

@@ -14,18 +14,23 @@ internal static class SignInEndpoints
     public static void MapSignIn(this IEndpointRouteBuilder app)
     {
         var console = app.MapGroup("/console").WithMetadata(new RequiresSession()).ExcludeFromDescription();
-        console.MapGet("sign-in", IResult (string? next, string? problem) => new RazorComponentResult<SignInPage>(new { Next = Local(next), Problem = problem }));
+        console.MapGet("sign-in", IResult (string? next, string? problem) =>
+            new RazorComponentResult<SignInPage>(new { Next = Local(next), Problem = problem })
+        );
         console.MapPost("sign-in", SignInAsync);
         console.MapGet("oidc", ChallengeAsync);
-        console.MapPost("oidc/backchannel-logout", BackchannelLogoutAsync)
+        console
+            .MapPost("oidc/backchannel-logout", BackchannelLogoutAsync)
             .WithMetadata(new RequestSizeLimitAttribute(MaxLogoutBytes));
         console.MapPost("sign-out", SignOutAsync);
     }
 
     private static async Task<IResult> SignOutAsync(HttpContext http, SessionService sessions, ProviderLogout logout)
     {
-        if (await sessions.SignOutAsync(http) is not { } idToken
-            || await logout.GetEndSessionUrlAsync(http, idToken) is not { } url)
+        if (
+            await sessions.SignOutAsync(http) is not { } idToken
+            || await logout.GetEndSessionUrlAsync(http, idToken) is not { } url
+        )
         {
             return Results.Redirect(SessionService.SignInPath);
         }
@@ -35,7 +40,10 @@ internal static class SignInEndpoints
     }
 
     private static async Task<IResult> BackchannelLogoutAsync(
-        HttpContext http, OidcOptions provider, ProviderLogout logout)
+        HttpContext http,
+        OidcOptions provider,
+        ProviderLogout logout
+    )
     {
         if (provider.Authority is null)
         {
@@ -54,15 +62,23 @@ internal static class SignInEndpoints
         }
     }
 
-    private static async Task<IResult> SignInAsync(string? next, HttpContext http, TokenService tokens, TokenUses uses, SessionService sessions)
+    private static async Task<IResult> SignInAsync(
+        string? next,
+        HttpContext http,
+        TokenService tokens,
+        TokenUses uses,
+        SessionService sessions
+    )
     {
         if (sessions.IsFromAnotherSite(http.Request))
         {
             return Problem.Forbidden.ToResult("Sign in on the console's own page.");
         }
 
-        if (http.Request.ContentLength is not <= MaxSignInBytes
-            || await ReadFieldAsync(http.Request, "token") is not { } secret)
+        if (
+            http.Request.ContentLength is not <= MaxSignInBytes
+            || await ReadFieldAsync(http.Request, "token") is not { } secret
+        )
         {
             return Problem.Malformed.ToResult("Send a form with the field 'token'.");
         }
@@ -70,7 +86,9 @@ internal static class SignInEndpoints
         if (await tokens.FindAsync(secret.Trim(), http.RequestAborted) is not { } caller)
         {
             var problem = await http.CountFailedAttemptAsync(GuessKind.Tokens) is null ? "token" : "attempts";
-            return Results.Redirect(SessionService.SignInPath + QueryString.Create("next", Local(next)).Add("problem", problem));
+            return Results.Redirect(
+                SessionService.SignInPath + QueryString.Create("next", Local(next)).Add("problem", problem)
+            );
         }
 
         uses.Add(caller.Id, http.Request);
@@ -113,5 +131,9 @@ internal static class SignInEndpoints
 
     /// <summary>Where to go after signing in: a page of the console, never another site.</summary>
     private static string Local(string? next) =>
-        next is not null && next.StartsWith("/console/", StringComparison.Ordinal) && next.All(sign => sign is > ' ' and <= '~') ? next : "/console";
+        next is not null
+        && next.StartsWith("/console/", StringComparison.Ordinal)
+        && next.All(sign => sign is > ' ' and <= '~')
+            ? next
+            : "/console";
 }

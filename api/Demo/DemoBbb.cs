@@ -27,7 +27,11 @@ internal sealed class DemoBbb(BbbClient real, TimeProvider time) : IBbbApi
     private readonly Lock _lock = new();
     private readonly Dictionary<string, DemoRoom> _rooms = new(StringComparer.Ordinal);
 
-    public Task<BbbCreated> CreateAsync(string server, ImmutableArray<MeetingParameter> parameters, CancellationToken cancellationToken)
+    public Task<BbbCreated> CreateAsync(
+        string server,
+        ImmutableArray<MeetingParameter> parameters,
+        CancellationToken cancellationToken
+    )
     {
         if (server != Server)
         {
@@ -43,13 +47,36 @@ internal sealed class DemoBbb(BbbClient real, TimeProvider time) : IBbbApi
             {
                 var now = time.GetUtcNow();
                 var createTime = $"{now.ToUnixTimeMilliseconds()}";
-                _rooms[id] = room = new DemoRoom(id, ValueOf("name"), attendee, moderator, createTime, ValueOf("meetingEndedURL")) { EmptySince = now };
+                _rooms[id] = room = new DemoRoom(
+                    id,
+                    ValueOf("name"),
+                    attendee,
+                    moderator,
+                    createTime,
+                    ValueOf("meetingEndedURL")
+                )
+                {
+                    EmptySince = now,
+                };
             }
 
-            var problem = room is null ? "tooManyMeetings" : room.AttendeePassword != attendee || room.ModeratorPassword != moderator ? "idNotUnique" : null;
-            return Task.FromResult(problem is null
-                ? new BbbCreated(null, [new("meetingID", id), new("createTime", room!.CreateTime), new("attendeePW", attendee), new("moderatorPW", moderator)])
-                : new BbbCreated(new BbbProblem(problem, "The simulated server refuses it."), []));
+            var problem =
+                room is null ? "tooManyMeetings"
+                : room.AttendeePassword != attendee || room.ModeratorPassword != moderator ? "idNotUnique"
+                : null;
+            return Task.FromResult(
+                problem is null
+                    ? new BbbCreated(
+                        null,
+                        [
+                            new("meetingID", id),
+                            new("createTime", room!.CreateTime),
+                            new("attendeePW", attendee),
+                            new("moderatorPW", moderator),
+                        ]
+                    )
+                    : new BbbCreated(new BbbProblem(problem, "The simulated server refuses it."), [])
+            );
         }
     }
 
@@ -63,11 +90,25 @@ internal sealed class DemoBbb(BbbClient real, TimeProvider time) : IBbbApi
         lock (_lock)
         {
             Tidy();
-            return Task.FromResult(_rooms.Values.Select(room =>
-                new BbbMeeting(room.Id, room.People.Count > 0, room.People.Count, room.People.Values.Count(person => person.IsModerator))
-                {
-                    Attendees = [.. room.People.Values.Select(person => new MeetingAttendee(person.Name, person.IsModerator))],
-                }).ToImmutableArray());
+            return Task.FromResult(
+                _rooms
+                    .Values.Select(room => new BbbMeeting(
+                        room.Id,
+                        room.People.Count > 0,
+                        room.People.Count,
+                        room.People.Values.Count(person => person.IsModerator)
+                    )
+                    {
+                        Attendees =
+                        [
+                            .. room.People.Values.Select(person => new MeetingAttendee(
+                                person.Name,
+                                person.IsModerator
+                            )),
+                        ],
+                    })
+                    .ToImmutableArray()
+            );
         }
     }
 
@@ -101,7 +142,11 @@ internal sealed class DemoBbb(BbbClient real, TimeProvider time) : IBbbApi
     {
         const string name = "&checksum=";
         var at = query.LastIndexOf(name, StringComparison.Ordinal);
-        return at > 0 && CryptographicOperations.FixedTimeEquals(Encoding.UTF8.GetBytes(Checksum(query[..at])), Encoding.UTF8.GetBytes(query[(at + name.Length)..]));
+        return at > 0
+            && CryptographicOperations.FixedTimeEquals(
+                Encoding.UTF8.GetBytes(Checksum(query[..at])),
+                Encoding.UTF8.GetBytes(query[(at + name.Length)..])
+            );
     }
 
     /// <summary>Somebody comes in; his id, or null when there is no such conference any more, or it is full.</summary>
@@ -110,7 +155,11 @@ internal sealed class DemoBbb(BbbClient real, TimeProvider time) : IBbbApi
         lock (_lock)
         {
             Tidy();
-            if (!_rooms.TryGetValue(id, out var room) || room.CreateTime != createTime || room.People.Count >= MaxPeople)
+            if (
+                !_rooms.TryGetValue(id, out var room)
+                || room.CreateTime != createTime
+                || room.People.Count >= MaxPeople
+            )
             {
                 return null;
             }
@@ -134,7 +183,11 @@ internal sealed class DemoBbb(BbbClient real, TimeProvider time) : IBbbApi
             }
 
             var self = room.People[person] = room.People[person] with { Seen = time.GetUtcNow() };
-            return (room.Name, self, [.. room.People.Values.OrderBy(other => other.Name, StringComparer.OrdinalIgnoreCase)]);
+            return (
+                room.Name,
+                self,
+                [.. room.People.Values.OrderBy(other => other.Name, StringComparer.OrdinalIgnoreCase)]
+            );
         }
     }
 
@@ -151,7 +204,9 @@ internal sealed class DemoBbb(BbbClient real, TimeProvider time) : IBbbApi
     {
         lock (_lock)
         {
-            return RoomOf(person) is { } room && room.People[person].IsModerator && _rooms.Remove(room.Id) ? room.EndedUrl : null;
+            return RoomOf(person) is { } room && room.People[person].IsModerator && _rooms.Remove(room.Id)
+                ? room.EndedUrl
+                : null;
         }
     }
 
@@ -180,7 +235,14 @@ internal sealed class DemoBbb(BbbClient real, TimeProvider time) : IBbbApi
         }
     }
 
-    private sealed record DemoRoom(string Id, string Name, string AttendeePassword, string ModeratorPassword, string CreateTime, string EndedUrl)
+    private sealed record DemoRoom(
+        string Id,
+        string Name,
+        string AttendeePassword,
+        string ModeratorPassword,
+        string CreateTime,
+        string EndedUrl
+    )
     {
         public Dictionary<string, DemoPerson> People { get; } = new(StringComparer.Ordinal);
 

@@ -10,9 +10,18 @@ internal static class DemoCommand
     private const string Campaign = "demo";
     private static readonly string[] s_readers = ["Entrée A / Door A", "Entrée B / Door B"];
 
-    public static async Task RunAsync(ServerConnection connection, DataOptions data, TimeProvider time, CancellationToken cancellationToken)
+    public static async Task RunAsync(
+        ServerConnection connection,
+        DataOptions data,
+        TimeProvider time,
+        CancellationToken cancellationToken
+    )
     {
-        var (server, url, now) = (new DemoServer(connection.Client, cancellationToken), connection.PublicUrl, time.GetUtcNow());
+        var (server, url, now) = (
+            new DemoServer(connection.Client, cancellationToken),
+            connection.PublicUrl,
+            time.GetUtcNow()
+        );
         DemoCertificate[] certificates =
         [
             new("Ada Lovelace", "valid"),
@@ -33,7 +42,13 @@ internal static class DemoCommand
 
         foreach (var (name, reader) in s_readers.Zip(links.Readers))
         {
-            var body = new { name, enable_tallying = true, offline_roster = true, readable_metadatas = "seat" };
+            var body = new
+            {
+                name,
+                enable_tallying = true,
+                offline_roster = true,
+                readable_metadatas = "seat",
+            };
             await server.SendAsync(HttpMethod.Post, $"/qrcode/{Campaign}/save-reader/{reader}", body);
         }
 
@@ -44,17 +59,33 @@ internal static class DemoCommand
         Console.WriteLine();
         Print(
             "The demo campaign is ready. Readers, each for a phone or a tab:",
-            [.. s_readers.Zip(links.Readers, (name, reader) => ($"{url}/qrcode/{Campaign}/open-reader/{reader}", name))]);
+            [.. s_readers.Zip(links.Readers, (name, reader) => ($"{url}/qrcode/{Campaign}/open-reader/{reader}", name))]
+        );
         Print(
             "Certificates, to be shown to a reader:",
-            [.. certificates.Zip(codes, (certificate, code) => ($"{url}{code}&label=1", $"{certificate.Name} ({certificate.State})"))]);
+            [
+                .. certificates.Zip(codes, (certificate, code) =>
+                    ($"{url}{code}&label=1", $"{certificate.Name} ({certificate.State})")
+                ),
+            ]
+        );
         Print(
             "A terminal that shows what it prints, and the page to print from:",
-            [($"{url}/terminal#token={links.Terminal}&simulate", ""), ($"{url}/print", $"({DemoContents.Surname}, {DemoContents.Number})")]);
+            [
+                ($"{url}/terminal#token={links.Terminal}&simulate", ""),
+                ($"{url}/print", $"({DemoContents.Surname}, {DemoContents.Number})"),
+            ]
+        );
         Print(
-            "A meeting on a simulated BigBlueButton server:", meeting,
-            "No demo meeting: this server has BigBlueButton servers of its own, or Bbb:Demo is false.");
-        Print("A user of a portal, who is notified:", notifications, "No demo device: this server is part of a cluster, or Push:Demo is false.");
+            "A meeting on a simulated BigBlueButton server:",
+            meeting,
+            "No demo meeting: this server has BigBlueButton servers of its own, or Bbb:Demo is false."
+        );
+        Print(
+            "A user of a portal, who is notified:",
+            notifications,
+            "No demo device: this server is part of a cluster, or Push:Demo is false."
+        );
         Print("Work permits:", permits);
         Print("All of it as the staff see it:", [($"{url}/console", "(sign in with the admin token)")]);
     }
@@ -72,7 +103,12 @@ internal static class DemoCommand
         var isRevoked = certificate.State == "revoked";
         // a revoked one cannot be saved again: it is there from the time before
         HttpStatusCode? unless = isRevoked ? HttpStatusCode.Conflict : null;
-        var saved = await server.SendAsync(HttpMethod.Post, $"/qrcode/{Campaign}/save-certificate/{uuid}", body, unless: unless);
+        var saved = await server.SendAsync(
+            HttpMethod.Post,
+            $"/qrcode/{Campaign}/save-certificate/{uuid}",
+            body,
+            unless: unless
+        );
         if (isRevoked && saved is not null)
         {
             await server.SendAsync(HttpMethod.Post, $"/api/campaigns/{Campaign}/certificates/{uuid}/revoke");
@@ -98,7 +134,13 @@ internal static class DemoCommand
 internal sealed class DemoServer(HttpClient client, CancellationToken cancellationToken)
 {
     /// <summary>What it answers; null when that is the status <paramref name="unless"/>. Every other problem is an exception.</summary>
-    public async Task<JsonNode?> SendAsync(HttpMethod method, string path, object? body = null, string? token = null, HttpStatusCode? unless = null)
+    public async Task<JsonNode?> SendAsync(
+        HttpMethod method,
+        string path,
+        object? body = null,
+        string? token = null,
+        HttpStatusCode? unless = null
+    )
     {
         using var content = body as HttpContent ?? (body is null ? null : JsonContent.Create(body));
         using var request = new HttpRequestMessage(method, new Uri(path, UriKind.Relative)) { Content = content };
@@ -118,21 +160,31 @@ internal sealed class DemoServer(HttpClient client, CancellationToken cancellati
         var problem = json is JsonObject members ? members["err_desc"] ?? members["detail"] ?? members["title"] : null;
         return answer.IsSuccessStatusCode && (json as JsonObject)?["err_class"] is null
             ? json ?? new JsonObject()
-            : throw new InvalidOperationException($"the server answered {(int)answer.StatusCode} to {method} {path}: {problem}");
+            : throw new InvalidOperationException(
+                $"the server answered {(int)answer.StatusCode} to {method} {path}: {problem}"
+            );
     }
 }
 
 /// <summary>The keys of the demo: random, since they open readers and a terminal, and kept, so that asking again gives the same links.</summary>
-internal sealed record DemoLinks(IReadOnlyList<Guid> Readers, IReadOnlyList<Guid> Certificates, string? Terminal = null, string? Device = null)
+internal sealed record DemoLinks(
+    IReadOnlyList<Guid> Readers,
+    IReadOnlyList<Guid> Certificates,
+    string? Terminal = null,
+    string? Device = null
+)
 {
     private const string FileName = "demo.json";
 
     public static DemoLinks LoadOrCreate(DataOptions data, int readers, int certificates)
     {
-        if (Exist(data)
-            && JsonSerializer.Deserialize<DemoLinks>(File.ReadAllBytes(Path.Combine(data.FullPath, FileName))) is { } kept
+        if (
+            Exist(data)
+            && JsonSerializer.Deserialize<DemoLinks>(File.ReadAllBytes(Path.Combine(data.FullPath, FileName)))
+                is { } kept
             && kept.Readers.Count == readers
-            && kept.Certificates.Count == certificates)
+            && kept.Certificates.Count == certificates
+        )
         {
             return kept;
         }
@@ -146,7 +198,8 @@ internal sealed record DemoLinks(IReadOnlyList<Guid> Readers, IReadOnlyList<Guid
     public static bool Exist(DataOptions data) => File.Exists(Path.Combine(data.FullPath, FileName));
 
     /// <summary>Keeps them, for this account only.</summary>
-    public void Save(DataOptions data) => OwnerFile.Write(Path.Combine(data.FullPath, FileName), JsonSerializer.SerializeToUtf8Bytes(this));
+    public void Save(DataOptions data) =>
+        OwnerFile.Write(Path.Combine(data.FullPath, FileName), JsonSerializer.SerializeToUtf8Bytes(this));
 
     private static Guid[] Random(int count) => [.. Enumerable.Range(0, count).Select(_ => Guid.NewGuid())];
 }

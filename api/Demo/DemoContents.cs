@@ -20,14 +20,33 @@ internal static class DemoContents
     public static async Task<DemoLinks> PrintingAsync(DemoServer server, DataOptions data, DemoLinks links)
     {
         var configuration = await server.SendAsync(HttpMethod.Get, "/api/print/configuration");
-        var members = new { users = new[] { new { username = Surname, union_number = Number, student_number = (string?)null } } };
+        var members = new
+        {
+            users = new[]
+            {
+                new
+                {
+                    username = Surname,
+                    union_number = Number,
+                    student_number = (string?)null,
+                },
+            },
+        };
         await server.SendAsync(HttpMethod.Post, $"{configuration!["prefix"]}/is_union_member", members);
-        if (links.Terminal is { } kept && await server.SendAsync(HttpMethod.Get, "/auth/me", token: kept, unless: HttpStatusCode.Unauthorized) is not null)
+        if (
+            links.Terminal is { } kept
+            && await server.SendAsync(HttpMethod.Get, "/auth/me", token: kept, unless: HttpStatusCode.Unauthorized)
+                is not null
+        )
         {
             return links;
         }
 
-        var made = await server.SendAsync(HttpMethod.Post, "/api/print/terminals", new { name = "Borne de démonstration / Demo terminal" });
+        var made = await server.SendAsync(
+            HttpMethod.Post,
+            "/api/print/terminals",
+            new { name = "Borne de démonstration / Demo terminal" }
+        );
         var next = links with { Terminal = (string)made!["token"]! };
         next.Save(data);
         return next;
@@ -40,15 +59,31 @@ internal static class DemoContents
         {
             name = "Rendez-vous de démonstration / Demo meeting",
             idempotent_id = "demo",
-            metadata = new { prepare = new[] { "Une pièce d'identité / An identity card" }, place = "En ligne / On line" },
+            metadata = new
+            {
+                prepare = new[] { "Une pièce d'identité / An identity card" },
+                place = "En ligne / On line",
+            },
         };
-        if (await server.SendAsync(HttpMethod.Post, $"/bbb/{DemoBbb.Server}/meeting/", body, unless: HttpStatusCode.NotFound) is not { } made)
+        if (
+            await server.SendAsync(
+                HttpMethod.Post,
+                $"/bbb/{DemoBbb.Server}/meeting/",
+                body,
+                unless: HttpStatusCode.NotFound
+            )
+            is not { } made
+        )
         {
             return null;
         }
 
         var meeting = made["data"]!;
-        var link = await server.SendAsync(HttpMethod.Post, PathOf(meeting["url"]!) + "links/", new { id = "marie", name = Person });
+        var link = await server.SendAsync(
+            HttpMethod.Post,
+            PathOf(meeting["url"]!) + "links/",
+            new { id = "marie", name = Person }
+        );
         return
         [
             ($"{url}/meeting/{meeting["guid"]}", "the page on which users wait"),
@@ -61,10 +96,17 @@ internal static class DemoContents
     }
 
     /// <summary>A user of a portal with a simulated device, and something that he is notified of.</summary>
-    public static async Task<IReadOnlyList<(string Url, string Text)>?> NotificationsAsync(DemoServer server, string url, DataOptions data, DemoLinks links)
+    public static async Task<IReadOnlyList<(string Url, string Text)>?> NotificationsAsync(
+        DemoServer server,
+        string url,
+        DataOptions data,
+        DemoLinks links
+    )
     {
         var device = links.Device ?? Guid.NewGuid().ToString("n");
-        if (await server.SendAsync(HttpMethod.Get, DemoDevices.Prefix + device, unless: HttpStatusCode.NotFound) is null)
+        if (
+            await server.SendAsync(HttpMethod.Get, DemoDevices.Prefix + device, unless: HttpStatusCode.NotFound) is null
+        )
         {
             return null;
         }
@@ -78,7 +120,9 @@ internal static class DemoContents
                 endpoint = $"https://{DemoPushSender.Host}/{device}",
                 keys = new
                 {
-                    p256dh = Base64Url.EncodeToString(EcPoints.Encode(key.ExportParameters(includePrivateParameters: false).Q)),
+                    p256dh = Base64Url.EncodeToString(
+                        EcPoints.Encode(key.ExportParameters(includePrivateParameters: false).Q)
+                    ),
                     auth = Base64Url.EncodeToString(RandomNumberGenerator.GetBytes(16)),
                 },
             };
@@ -86,20 +130,32 @@ internal static class DemoContents
             (links with { Device = device }).Save(data);
         }
 
-        await server.SendAsync(HttpMethod.Post, "/api/notifications", new
-        {
-            user = User,
-            origin = "demo",
-            summary = "Votre permis est prêt / Your permit is ready",
-            body = "Apportez une pièce d'identité.\nBring an identity card.",
-            url = "https://www.example.org/",
-            actions = new[] { new { action = "ack", title = "OK" } },
-        });
-        return [($"{url}/notifications#token={token}", "his page, for an hour"), ($"{url}{DemoDevices.Prefix}{device}", "what his device shows")];
+        await server.SendAsync(
+            HttpMethod.Post,
+            "/api/notifications",
+            new
+            {
+                user = User,
+                origin = "demo",
+                summary = "Votre permis est prêt / Your permit is ready",
+                body = "Apportez une pièce d'identité.\nBring an identity card.",
+                url = "https://www.example.org/",
+                actions = new[] { new { action = "ack", title = "OK" } },
+            }
+        );
+        return
+        [
+            ($"{url}/notifications#token={token}", "his page, for an hour"),
+            ($"{url}{DemoDevices.Prefix}{device}", "what his device shows"),
+        ];
     }
 
     /// <summary>Dossiers of the back office: a permit to check, alerts, and a month to report.</summary>
-    public static async Task<IReadOnlyList<(string Url, string Text)>> PermitsAsync(DemoServer server, string url, DateTimeOffset now)
+    public static async Task<IReadOnlyList<(string Url, string Text)>> PermitsAsync(
+        DemoServer server,
+        string url,
+        DateTimeOffset now
+    )
     {
         var today = DateOnly.FromDateTime(now.UtcDateTime);
         var month = new DateTimeOffset(today.Year, today.Month, 1, 12, 0, 0, TimeSpan.Zero).AddDays(-10);
@@ -112,47 +168,83 @@ internal static class DemoContents
             Dossier(900_005, "closed", month, today.AddDays(-30), today.AddDays(150)),
             Dossier(900_006, "refused", month),
         ];
-        await server.SendAsync(HttpMethod.Post, "/api/dossiers/import", new StringContent(string.Join('\n', dossiers), Encoding.UTF8, "application/x-ndjson"));
+        await server.SendAsync(
+            HttpMethod.Post,
+            "/api/dossiers/import",
+            new StringContent(string.Join('\n', dossiers), Encoding.UTF8, "application/x-ndjson")
+        );
         return
         [
-            (string.Create(CultureInfo.InvariantCulture, $"{url}/permit#{ValidPermit}/{BirthDate}"), "a valid permit, checked as anybody can"),
+            (
+                string.Create(CultureInfo.InvariantCulture, $"{url}/permit#{ValidPermit}/{BirthDate}"),
+                "a valid permit, checked as anybody can"
+            ),
             ($"{url}/console/permits", "the staff's page, for the admin token: alerts, reports, schedules"),
         ];
     }
 
     private static string Dossier(
-        int number, string state, DateTimeOffset since, DateOnly? starts = null, DateOnly? ends = null, DateTimeOffset? message = null)
+        int number,
+        string state,
+        DateTimeOffset since,
+        DateOnly? starts = null,
+        DateOnly? ends = null,
+        DateTimeOffset? message = null
+    )
     {
         var time = since.ToUnixTimeMilliseconds();
-        return JsonSerializer.Serialize(new
-        {
-            ds_key = $"{Procedure}-{number}",
-            metadata = new
+        return JsonSerializer.Serialize(
+            new
             {
-                state,
-                procedure_id = Procedure,
-                group = new { id = "75", label = "Paris", type = "autorisation" },
-                created_at = time,
-                initiated_at = time,
-                received_at = time,
-                processed_at = state is "received" ? (long?)null : time,
-                updated_at = time,
-                instructors_history = s_instructors,
-            },
-            ds_data = new
-            {
-                id = number,
-                etablissement = new { siret = "12345678900011" },
-                champs = new[]
+                ds_key = $"{Procedure}-{number}",
+                metadata = new
                 {
-                    Field("Prénom", "Ada"), Field("Nom", "Lovelace"), Field("Date de naissance", BirthDate), Field("Nationalité", "Britannique"),
-                    Field("Emploi occupé", "Mathématicienne"),
+                    state,
+                    procedure_id = Procedure,
+                    group = new
+                    {
+                        id = "75",
+                        label = "Paris",
+                        type = "autorisation",
+                    },
+                    created_at = time,
+                    initiated_at = time,
+                    received_at = time,
+                    processed_at = state is "received" ? (long?)null : time,
+                    updated_at = time,
+                    instructors_history = s_instructors,
                 },
-                champs_private = new[] { Field("Date de début APT", starts?.ToString("O")), Field("Date de fin APT", ends?.ToString("O")) },
-                commentaires = message is { } at ? new[] { new { email = "ada@example.org", created_at = at.ToString("O", CultureInfo.InvariantCulture) } } : [],
-                email = "ada@example.org",
-            },
-        });
+                ds_data = new
+                {
+                    id = number,
+                    etablissement = new { siret = "12345678900011" },
+                    champs = new[]
+                    {
+                        Field("Prénom", "Ada"),
+                        Field("Nom", "Lovelace"),
+                        Field("Date de naissance", BirthDate),
+                        Field("Nationalité", "Britannique"),
+                        Field("Emploi occupé", "Mathématicienne"),
+                    },
+                    champs_private = new[]
+                    {
+                        Field("Date de début APT", starts?.ToString("O")),
+                        Field("Date de fin APT", ends?.ToString("O")),
+                    },
+                    commentaires = message is { } at
+                        ? new[]
+                        {
+                            new
+                            {
+                                email = "ada@example.org",
+                                created_at = at.ToString("O", CultureInfo.InvariantCulture),
+                            },
+                        }
+                        : [],
+                    email = "ada@example.org",
+                },
+            }
+        );
     }
 
     private static object Field(string label, string? value) => new { value, type_de_champ = new { libelle = label } };

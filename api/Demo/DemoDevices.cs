@@ -31,7 +31,15 @@ internal sealed class DemoDevices(TimeProvider time)
             shown.RemoveAll(notice => notice.Tag == tag);
             if ((bool?)json["remove"] is not true)
             {
-                shown.Add(new DemoNotice(tag, (string)json["summary"]!, (string?)json["body"] ?? "", (string?)json["url"], time.GetUtcNow()));
+                shown.Add(
+                    new DemoNotice(
+                        tag,
+                        (string)json["summary"]!,
+                        (string?)json["body"] ?? "",
+                        (string?)json["url"],
+                        time.GetUtcNow()
+                    )
+                );
             }
 
             shown.RemoveRange(0, Math.Max(0, shown.Count - MaxShown));
@@ -44,14 +52,24 @@ internal sealed class DemoDevices(TimeProvider time)
         var items = new StringBuilder();
         foreach (var notice in Look(id))
         {
-            var open = notice.Url is null ? "" : $" <a href=\"{WebUtility.HtmlEncode(notice.Url)}\">{(isFrench ? "Ouvrir" : "Open")}</a>";
-            items.Append(CultureInfo.InvariantCulture, $"<li><strong>{WebUtility.HtmlEncode(notice.Summary)}</strong> <small>{notice.At:HH:mm:ss} UTC</small>\n{WebUtility.HtmlEncode(notice.Body)}{open}</li>");
+            var open = notice.Url is null
+                ? ""
+                : $" <a href=\"{WebUtility.HtmlEncode(notice.Url)}\">{(isFrench ? "Ouvrir" : "Open")}</a>";
+            items.Append(
+                CultureInfo.InvariantCulture,
+                $"<li><strong>{WebUtility.HtmlEncode(notice.Summary)}</strong> <small>{notice.At:HH:mm:ss} UTC</small>\n{WebUtility.HtmlEncode(notice.Body)}{open}</li>"
+            );
         }
 
-        var empty = isFrench ? "Rien ne s’affiche. Ce qui est notifié apparaît ici ; ce qui est lu ailleurs disparaît." : "Nothing is shown. What is notified appears here; what is read elsewhere disappears.";
+        var empty = isFrench
+            ? "Rien ne s’affiche. Ce qui est notifié apparaît ici ; ce qui est lu ailleurs disparaît."
+            : "Nothing is shown. What is notified appears here; what is read elsewhere disappears.";
         return SmallPage.Of(
-            http, isFrench ? "Appareil de démonstration" : "Demo device",
-            items.Length == 0 ? $"<p>{empty}</p>" : $"<ul id=\"shown\">{items}</ul>", refreshSeconds: 3);
+            http,
+            isFrench ? "Appareil de démonstration" : "Demo device",
+            items.Length == 0 ? $"<p>{empty}</p>" : $"<ul id=\"shown\">{items}</ul>",
+            refreshSeconds: 3
+        );
     }
 
     /// <summary>What a device shows, the newest first.</summary>

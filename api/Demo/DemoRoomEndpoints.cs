@@ -20,8 +20,16 @@ internal static class DemoRoomEndpoints
     private static IResult Join(HttpContext http, DemoBbb bbb)
     {
         var query = http.Request.Query;
-        if (!bbb.IsSigned(http.Request.QueryString.Value?.TrimStart('?') ?? "")
-            || bbb.Join(query["meetingID"].ToString(), query["createTime"].ToString(), query["fullName"].ToString(), query["role"] == "MODERATOR") is not { } person)
+        if (
+            !bbb.IsSigned(http.Request.QueryString.Value?.TrimStart('?') ?? "")
+            || bbb.Join(
+                query["meetingID"].ToString(),
+                query["createTime"].ToString(),
+                query["fullName"].ToString(),
+                query["role"] == "MODERATOR"
+            )
+                is not { } person
+        )
         {
             return Gone(http);
         }
@@ -41,20 +49,36 @@ internal static class DemoRoomEndpoints
         var people = new StringBuilder();
         foreach (var other in view.People)
         {
-            var role = other.IsModerator ? "agent" : isFrench ? "usager" : "user";
+            var role =
+                other.IsModerator ? "agent"
+                : isFrench ? "usager"
+                : "user";
             var mark = other == view.Self ? " class=\"self\"" : "";
-            people.Append(CultureInfo.InvariantCulture, $"<li{mark}>{WebUtility.HtmlEncode(other.Name)} <small>({role})</small></li>");
+            people.Append(
+                CultureInfo.InvariantCulture,
+                $"<li{mark}>{WebUtility.HtmlEncode(other.Name)} <small>({role})</small></li>"
+            );
         }
 
-        var end = view.Self.IsModerator ? $"<form method=\"post\" action=\"{Prefix}{person}/end{back}\"><button>{(isFrench ? "Terminer pour tous" : "End for all")}</button></form>" : "";
+        var end = view.Self.IsModerator
+            ? $"<form method=\"post\" action=\"{Prefix}{person}/end{back}\"><button>{(isFrench ? "Terminer pour tous" : "End for all")}</button></form>"
+            : "";
         return SmallPage.Of(
-            http, WebUtility.HtmlEncode(view.Name),
+            http,
+            WebUtility.HtmlEncode(view.Name),
             $"""
-            <p>{(isFrench ? "Salle de démonstration : sans image ni son. Y sont :" : "A demonstration room, without picture or sound. In it are:")}</p>
+            <p>{(
+                isFrench
+                    ? "Salle de démonstration : sans image ni son. Y sont :"
+                    : "A demonstration room, without picture or sound. In it are:"
+            )}</p>
             <ul id="people">{people}</ul>
-            <form method="post" action="{Prefix}{person}/leave{back}"><button>{(isFrench ? "Quitter" : "Leave")}</button></form>{end}
+            <form method="post" action="{Prefix}{person}/leave{back}"><button>{(
+                isFrench ? "Quitter" : "Leave"
+            )}</button></form>{end}
             """,
-            refreshSeconds: 4);
+            refreshSeconds: 4
+        );
     }
 
     private static IResult Leave(HttpContext http, DemoBbb bbb, string person)
@@ -67,7 +91,10 @@ internal static class DemoRoomEndpoints
     private static async Task<IResult> EndAsync(HttpContext http, DemoBbb bbb, IGrainFactory grains, string person)
     {
         // …/meeting/{guid}/ended/{token}/
-        if (bbb.End(person)?.TrimEnd('/').Split('/') is [.., var guid, "ended", var token] && MeetingEndpoints.GuidOf(guid) is { } meeting)
+        if (
+            bbb.End(person)?.TrimEnd('/').Split('/') is [.., var guid, "ended", var token]
+            && MeetingEndpoints.GuidOf(guid) is { } meeting
+        )
         {
             await grains.GetMeetingGrain(meeting).EndedAsync(token);
         }
@@ -82,10 +109,13 @@ internal static class DemoRoomEndpoints
             ? $"<p><a href=\"/meeting/{meeting:D}\">{(isFrench ? "Revenir à la page du rendez-vous" : "Back to the meeting's page")}</a></p>"
             : "";
         return SmallPage.Of(
-            http, isFrench ? "Vous n'êtes plus dans la salle" : "You are not in the room any more",
-            $"<p>{(isFrench ? "Pour y revenir, ouvrez de nouveau votre lien." : "To come back, open your link again.")}</p>{lobby}");
+            http,
+            isFrench ? "Vous n'êtes plus dans la salle" : "You are not in the room any more",
+            $"<p>{(isFrench ? "Pour y revenir, ouvrez de nouveau votre lien." : "To come back, open your link again.")}</p>{lobby}"
+        );
     }
 
     /// <summary>Has the pages know the meeting even when its room is gone; what is no guid is dropped.</summary>
-    private static string Back(string meeting) => MeetingEndpoints.GuidOf(meeting) is { } guid ? $"?{Meeting}={guid:D}" : "";
+    private static string Back(string meeting) =>
+        MeetingEndpoints.GuidOf(meeting) is { } guid ? $"?{Meeting}={guid:D}" : "";
 }

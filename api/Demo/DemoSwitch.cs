@@ -30,7 +30,10 @@ internal static class DemoExtensions
         if (meetings.Demo is not false && meetings.Servers.Count == 0)
         {
             // without an address: nothing leads there but what is simulated
-            meetings.Servers = new Dictionary<string, BbbServerOptions>(StringComparer.Ordinal) { [DemoBbb.Server] = new() };
+            meetings.Servers = new Dictionary<string, BbbServerOptions>(StringComparer.Ordinal)
+            {
+                [DemoBbb.Server] = new(),
+            };
             services.AddSingleton<BbbClient>();
             services.AddSingleton<DemoBbb>();
             services.AddSingleton<IBbbApi>(provider => provider.GetRequiredService<DemoBbb>());
@@ -48,13 +51,23 @@ internal static class DemoExtensions
     public static void UseDemoSwitch(this WebApplication app)
     {
         var demo = app.Services.GetRequiredService<DemoSwitch>();
-        string[] conferences = app.Services.GetService<DemoBbb>() is null ? [] : ["/demo/bbb", "/bbb/" + DemoBbb.Server];
-        app.Use((http, next) =>
-        {
-            var isMissing = http.Request.Path.StartsWithSegments(DemoDevices.Prefix.TrimEnd('/'), StringComparison.OrdinalIgnoreCase) ? !demo.HasDevices
-                : Array.Exists(conferences, path => http.Request.Path.StartsWithSegments(path, StringComparison.OrdinalIgnoreCase)) && !demo.HasConferences;
-            return isMissing ? http.WriteProblemAsync(Problem.NotFound) : next(http);
-        });
+        string[] conferences = app.Services.GetService<DemoBbb>() is null
+            ? []
+            : ["/demo/bbb", "/bbb/" + DemoBbb.Server];
+        app.Use(
+            (http, next) =>
+            {
+                var isMissing = http.Request.Path.StartsWithSegments(
+                    DemoDevices.Prefix.TrimEnd('/'),
+                    StringComparison.OrdinalIgnoreCase
+                )
+                    ? !demo.HasDevices
+                    : Array.Exists(conferences, path =>
+                        http.Request.Path.StartsWithSegments(path, StringComparison.OrdinalIgnoreCase)
+                    ) && !demo.HasConferences;
+                return isMissing ? http.WriteProblemAsync(Problem.NotFound) : next(http);
+            }
+        );
     }
 
     public static void MapDemo(this WebApplication app)
@@ -66,7 +79,8 @@ internal static class DemoExtensions
 
         if (app.Services.GetService<DemoDevices>() is { } devices)
         {
-            app.MapGet(DemoDevices.Prefix + "{id}", (HttpContext http, string id) => devices.Show(http, id)).ExcludeFromDescription();
+            app.MapGet(DemoDevices.Prefix + "{id}", (HttpContext http, string id) => devices.Show(http, id))
+                .ExcludeFromDescription();
         }
     }
 }

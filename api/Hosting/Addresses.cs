@@ -33,9 +33,11 @@ internal static class Addresses
 
         // phones must reach a server that was made for them; without https only this machine has use for it
         var urls = (given ?? $"http://{(https.Enabled ? "*" : "localhost")}:{DefaultPort}")
-            .Split(';', StringSplitOptions.RemoveEmptyEntries | StringSplitOptions.TrimEntries).ToList();
+            .Split(';', StringSplitOptions.RemoveEmptyEntries | StringSplitOptions.TrimEntries)
+            .ToList();
         var problems = urls.Where(url => !IsAddress(url))
-            .Select(url => $"urls has '{url}', which is no address such as http://localhost:{DefaultPort}.").ToList();
+            .Select(url => $"urls has '{url}', which is no address such as http://localhost:{DefaultPort}.")
+            .ToList();
         if (problems.Count > 0)
         {
             return problems;
@@ -48,7 +50,10 @@ internal static class Addresses
         }
         else if (secure && !https.Enabled && !configuration.GetSection("Kestrel:Certificates:Default").Exists())
         {
-            return ["urls has an https address, but there is no certificate: name one by Kestrel:Certificates:Default:Path, or let --https make one."];
+            return
+            [
+                "urls has an https address, but there is no certificate: name one by Kestrel:Certificates:Default:Path, or let --https make one.",
+            ];
         }
 
         builder.WebHost.UseUrls([.. urls]);
@@ -62,22 +67,28 @@ internal static class Addresses
         // a request that has not ended by then is cut: whoever stops a process kills it after some 10 to 30 seconds
         builder.Services.Configure<HostOptions>(host => host.ShutdownTimeout = TimeSpan.FromSeconds(5));
         builder.Services.Configure<SocketTransportOptions>(sockets => sockets.MaxReadBufferSize = ReadAheadBytes);
-        builder.Services.AddOptions<KestrelServerOptions>().Configure<LimitsOptions, HttpsOptions>((kestrel, limits, https) =>
-        {
-            kestrel.AddServerHeader = false;
-            kestrel.Limits.MaxRequestBodySize = limits.BodyBytes;
-            kestrel.Limits.Http2.InitialConnectionWindowSize = Http2WindowBytes;
-            kestrel.Limits.Http2.InitialStreamWindowSize = Http2WindowBytes / 2;
-            kestrel.Limits.MaxRequestHeadersTotalSize = 16 << 10;
-            kestrel.Limits.RequestHeadersTimeout = TimeSpan.FromSeconds(15);
-            // a body that trickles for ever ends here
-            kestrel.Limits.MinRequestBodyDataRate = new MinDataRate(240, gracePeriod: TimeSpan.FromSeconds(10));
-            if (https.Enabled)
-            {
-                var certificate = kestrel.ApplicationServices.GetRequiredService<LocalCertificate>();
-                kestrel.ConfigureHttpsDefaults(defaults => defaults.ServerCertificateSelector = (_, _) => certificate.Current);
-            }
-        });
+        builder
+            .Services.AddOptions<KestrelServerOptions>()
+            .Configure<LimitsOptions, HttpsOptions>(
+                (kestrel, limits, https) =>
+                {
+                    kestrel.AddServerHeader = false;
+                    kestrel.Limits.MaxRequestBodySize = limits.BodyBytes;
+                    kestrel.Limits.Http2.InitialConnectionWindowSize = Http2WindowBytes;
+                    kestrel.Limits.Http2.InitialStreamWindowSize = Http2WindowBytes / 2;
+                    kestrel.Limits.MaxRequestHeadersTotalSize = 16 << 10;
+                    kestrel.Limits.RequestHeadersTimeout = TimeSpan.FromSeconds(15);
+                    // a body that trickles for ever ends here
+                    kestrel.Limits.MinRequestBodyDataRate = new MinDataRate(240, gracePeriod: TimeSpan.FromSeconds(10));
+                    if (https.Enabled)
+                    {
+                        var certificate = kestrel.ApplicationServices.GetRequiredService<LocalCertificate>();
+                        kestrel.ConfigureHttpsDefaults(defaults =>
+                            defaults.ServerCertificateSelector = (_, _) => certificate.Current
+                        );
+                    }
+                }
+            );
     }
 
     private static bool IsAddress(string url)
@@ -100,5 +111,6 @@ internal sealed class PublicAddress(PublicOptions options)
 {
     /// <summary>The setting's, or else the one by which this request came; a proxy may hand on any scheme that a visitor made up.</summary>
     public string Of(HttpRequest request) =>
-        options.Url?.GetLeftPart(UriPartial.Authority) ?? $"{(request.IsHttps ? "https" : "http")}://{request.Host.ToUriComponent()}";
+        options.Url?.GetLeftPart(UriPartial.Authority)
+        ?? $"{(request.IsHttps ? "https" : "http")}://{request.Host.ToUriComponent()}";
 }

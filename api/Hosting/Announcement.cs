@@ -8,8 +8,13 @@ namespace Actors.Api.Hosting;
 
 /// <summary>Once the server listens: tells people where, and how phones can trust it, and commands on this machine how to reach it.</summary>
 internal sealed class Announcement(
-    IServer server, AdminToken adminToken, RunningServer running, HttpsOptions https, PublicOptions publicOptions, LocalCertificate certificate)
-    : IHostedLifecycleService
+    IServer server,
+    AdminToken adminToken,
+    RunningServer running,
+    HttpsOptions https,
+    PublicOptions publicOptions,
+    LocalCertificate certificate
+) : IHostedLifecycleService
 {
     public Task StartingAsync(CancellationToken cancellationToken) => Task.CompletedTask;
 
@@ -25,7 +30,8 @@ internal sealed class Announcement(
         [
             // nobody can open http://[::]:5080
             .. bindings.Zip(addresses, (binding, address) =>
-                $"Actors is at {(IsEverywhere(binding) ? $"{binding.Scheme}://localhost:{binding.Port} (and every address of this machine)" : address)}"),
+                $"Actors is at {(IsEverywhere(binding) ? $"{binding.Scheme}://localhost:{binding.Port} (and every address of this machine)" : address)}"
+            ),
             .. bindings.Take(1).Select(_ => $"Staff sign in at {PublicUrl(bindings)}/console"),
             .. admin is null ? Array.Empty<string>() : [admin],
             .. https.Enabled && bindings.Length > 0 ? TrustLines(bindings) : [],
@@ -59,15 +65,19 @@ internal sealed class Announcement(
             "",
             $"On a phone of this network, open {page} once, to trust this server; from then on use {PublicUrl(bindings)}",
             $"Before you trust it, compare the certificate's SHA-256 fingerprint: {certificate.AuthorityFingerprint}",
-            new AsciiQRCode(QRCodeGenerator.GenerateQrCode(page, QRCodeGenerator.ECCLevel.L)).GetGraphicSmall(drawQuietZones: true),
+            new AsciiQRCode(QRCodeGenerator.GenerateQrCode(page, QRCodeGenerator.ECCLevel.L)).GetGraphicSmall(
+                drawQuietZones: true
+            ),
         ];
     }
 
     /// <summary>The address for links: the setting's, with <c>--https</c> one that phones can open, else this machine's own.</summary>
     private string PublicUrl(BindingAddress[] bindings) =>
         publicOptions.Url is { } url ? url.GetLeftPart(UriPartial.Authority)
-        : https.Enabled && Array.Find(bindings, binding => binding.Scheme == "https") is { } secure ? $"https://{OwnHost()}:{secure.Port}"
-        : bindings is [var first, ..] ? $"{first.Scheme}://{(IsEverywhere(first) ? "localhost" : first.Host)}:{first.Port}"
+        : https.Enabled && Array.Find(bindings, binding => binding.Scheme == "https") is { } secure
+            ? $"https://{OwnHost()}:{secure.Port}"
+        : bindings is [var first, ..]
+            ? $"{first.Scheme}://{(IsEverywhere(first) ? "localhost" : first.Host)}:{first.Port}"
         : "";
 
     private static bool IsEverywhere(BindingAddress binding) => binding.Host is "*" or "+" or "[::]" or "0.0.0.0";

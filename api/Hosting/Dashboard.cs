@@ -44,7 +44,8 @@ internal static class Dashboard
         {
             await dashboard.Value(http);
         }
-        catch (Exception failure) when (failure is not OperationCanceledException && !Outages.Include(failure) && !http.Response.HasStarted)
+        catch (Exception failure)
+            when (failure is not OperationCanceledException && !Outages.Include(failure) && !http.Response.HasStarted)
         {
             // it does not look at addresses before it uses them
             http.Response.StatusCode = StatusCodes.Status404NotFound;

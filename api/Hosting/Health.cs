@@ -6,27 +6,57 @@ internal static class HealthEndpoints
     public static void MapHealth(this IEndpointRouteBuilder app)
     {
         app.MapGet("/healthz", () => Results.Ok(new Liveness("ok")))
-            .WithTags("Health").WithName("health").WithSummary("Always ok while the process lives.").Produces<Liveness>();
-        app.MapGet("/readyz", async (ReadinessChecks checks, Printing.DocumentConverter converter, HttpContext http, CancellationToken cancellationToken) =>
-        {
-            var (storage, grains) = (await checks.StorageProblemAsync(cancellationToken), await checks.GrainsProblemAsync(cancellationToken));
-            ReadinessResult[] results = [new("storage", storage is null, storage), new("grains", grains is null, grains)];
-            var printable = await converter.DescribeAsync();
-            if (Array.TrueForAll(results, result => result.Ok))
-            {
-                return Results.Ok(new Readiness("ready", results, printable));
-            }
+            .WithTags("Health")
+            .WithName("health")
+            .WithSummary("Always ok while the process lives.")
+            .Produces<Liveness>();
+        app.MapGet(
+                "/readyz",
+                async (
+                    ReadinessChecks checks,
+                    Printing.DocumentConverter converter,
+                    HttpContext http,
+                    CancellationToken cancellationToken
+                ) =>
+                {
+                    var (storage, grains) = (
+                        await checks.StorageProblemAsync(cancellationToken),
+                        await checks.GrainsProblemAsync(cancellationToken)
+                    );
+                    ReadinessResult[] results =
+                    [
+                        new("storage", storage is null, storage),
+                        new("grains", grains is null, grains),
+                    ];
+                    var printable = await converter.DescribeAsync();
+                    if (Array.TrueForAll(results, result => result.Ok))
+                    {
+                        return Results.Ok(new Readiness("ready", results, printable));
+                    }
 
-            http.Response.Headers.RetryAfter = ProblemServices.RetryAfterSeconds;
-            return Results.Json(new Readiness("unready", results, printable), statusCode: StatusCodes.Status503ServiceUnavailable);
-        }).WithTags("Health").WithName("ready").WithSummary("Whether storage takes writes and grains answer.")
-            .Produces<Readiness>().Produces<Readiness>(StatusCodes.Status503ServiceUnavailable);
+                    http.Response.Headers.RetryAfter = ProblemServices.RetryAfterSeconds;
+                    return Results.Json(
+                        new Readiness("unready", results, printable),
+                        statusCode: StatusCodes.Status503ServiceUnavailable
+                    );
+                }
+            )
+            .WithTags("Health")
+            .WithName("ready")
+            .WithSummary("Whether storage takes writes and grains answer.")
+            .Produces<Readiness>()
+            .Produces<Readiness>(StatusCodes.Status503ServiceUnavailable);
     }
 }
 
 /// <summary>What this process cannot do its work without. Each says why it fails, without anything secret; null when it is fine.</summary>
 internal sealed partial class ReadinessChecks(
-    Tables storage, IGrainFactory grains, IHostApplicationLifetime lifetime, TimeProvider time, ILogger<ReadinessChecks> logger)
+    Tables storage,
+    IGrainFactory grains,
+    IHostApplicationLifetime lifetime,
+    TimeProvider time,
+    ILogger<ReadinessChecks> logger
+)
 {
     private const string Nobody = "readyz";
     private static readonly TimeSpan s_probeInterval = TimeSpan.FromSeconds(1);
@@ -86,7 +116,11 @@ internal sealed record Liveness(string Status);
 
 /// <summary>Whether the process can do its work.</summary>
 /// <param name="Printing">What it can print; a missing converter makes no process unready.</param>
-internal sealed record Readiness(string Status, IReadOnlyList<ReadinessResult> Checks, Printing.PrintableFormats Printing);
+internal sealed record Readiness(
+    string Status,
+    IReadOnlyList<ReadinessResult> Checks,
+    Printing.PrintableFormats Printing
+);
 
 /// <summary>One of the things it needs.</summary>
 internal sealed record ReadinessResult(string Name, bool Ok, string? Reason);

@@ -6,7 +6,8 @@ using System.Security.Cryptography.X509Certificates;
 namespace Actors.Api.Https;
 
 /// <summary>The certificate in use, made anew when the machine's addresses change or its end nears.</summary>
-internal sealed class LocalCertificate(LocalAuthority authority, Func<MachineNames> names, TimeProvider time) : IDisposable
+internal sealed class LocalCertificate(LocalAuthority authority, Func<MachineNames> names, TimeProvider time)
+    : IDisposable
 {
     private static readonly TimeSpan s_checkEvery = TimeSpan.FromMinutes(1);
     private static readonly TimeSpan s_renewBefore = TimeSpan.FromDays(30);
@@ -54,7 +55,11 @@ internal sealed class LocalCertificate(LocalAuthority authority, Func<MachineNam
     {
         var wanted = names();
         var text = string.Join(' ', [.. wanted.Dns, .. wanted.Addresses.Select(address => address.ToString())]);
-        if (_certificate is null || text != _certified || _certificate.NotAfter.ToUniversalTime() <= (now + s_renewBefore).UtcDateTime)
+        if (
+            _certificate is null
+            || text != _certified
+            || _certificate.NotAfter.ToUniversalTime() <= (now + s_renewBefore).UtcDateTime
+        )
         {
             using var signer = authority.OpenOrCreate(wanted);
             // connections that hold the old one may still be in their handshake: the collector ends it, not we
@@ -74,7 +79,8 @@ internal sealed class LocalAuthority(string folder, TimeProvider time)
     /// <summary>How long a certificate is good; browsers take none of over 398 days.</summary>
     public static readonly TimeSpan CertificateLife = TimeSpan.FromDays(200);
 
-    public static LocalAuthority In(DataOptions data, TimeProvider time) => new(Path.Combine(data.FullPath, "https"), time);
+    public static LocalAuthority In(DataOptions data, TimeProvider time) =>
+        new(Path.Combine(data.FullPath, "https"), time);
 
     public string CertificatePath => Path.Combine(folder, "ca.crt");
 
@@ -86,7 +92,10 @@ internal sealed class LocalAuthority(string folder, TimeProvider time)
         if (File.Exists(KeyPath) && File.Exists(CertificatePath))
         {
             var kept = X509Certificate2.CreateFromPemFile(CertificatePath, KeyPath);
-            if (kept.NotAfter.ToUniversalTime() > time.GetUtcNow().UtcDateTime + CertificateLife && NameConstraints.Permit(kept, names))
+            if (
+                kept.NotAfter.ToUniversalTime() > time.GetUtcNow().UtcDateTime + CertificateLife
+                && NameConstraints.Permit(kept, names)
+            )
             {
                 return kept;
             }
@@ -113,12 +122,21 @@ internal sealed class LocalAuthority(string folder, TimeProvider time)
         using var key = ECDsa.Create(ECCurve.NamedCurves.nistP256);
         var request = new CertificateRequest("CN=Actors", key, HashAlgorithmName.SHA256);
         request.CertificateExtensions.Add(new X509BasicConstraintsExtension(false, false, 0, critical: true));
-        request.CertificateExtensions.Add(new X509KeyUsageExtension(X509KeyUsageFlags.DigitalSignature, critical: true));
-        request.CertificateExtensions.Add(new X509EnhancedKeyUsageExtension([new Oid(ServerAuthentication)], critical: false));
+        request.CertificateExtensions.Add(
+            new X509KeyUsageExtension(X509KeyUsageFlags.DigitalSignature, critical: true)
+        );
+        request.CertificateExtensions.Add(
+            new X509EnhancedKeyUsageExtension([new Oid(ServerAuthentication)], critical: false)
+        );
         request.CertificateExtensions.Add(alternatives.Build());
         request.CertificateExtensions.Add(new X509SubjectKeyIdentifierExtension(request.PublicKey, critical: false));
-        request.CertificateExtensions.Add(X509AuthorityKeyIdentifierExtension.CreateFromCertificate(
-            authority, includeKeyIdentifier: true, includeIssuerAndSerial: false));
+        request.CertificateExtensions.Add(
+            X509AuthorityKeyIdentifierExtension.CreateFromCertificate(
+                authority,
+                includeKeyIdentifier: true,
+                includeIssuerAndSerial: false
+            )
+        );
         var now = time.GetUtcNow();
         var serial = RandomNumberGenerator.GetBytes(16);
         // a positive number
@@ -135,7 +153,9 @@ internal sealed class LocalAuthority(string folder, TimeProvider time)
         using var key = ECDsa.Create(ECCurve.NamedCurves.nistP256);
         var request = new CertificateRequest($"CN=Actors on {Environment.MachineName}", key, HashAlgorithmName.SHA256);
         request.CertificateExtensions.Add(new X509BasicConstraintsExtension(true, true, 0, critical: true));
-        request.CertificateExtensions.Add(new X509KeyUsageExtension(X509KeyUsageFlags.KeyCertSign | X509KeyUsageFlags.CrlSign, critical: true));
+        request.CertificateExtensions.Add(
+            new X509KeyUsageExtension(X509KeyUsageFlags.KeyCertSign | X509KeyUsageFlags.CrlSign, critical: true)
+        );
         request.CertificateExtensions.Add(new X509SubjectKeyIdentifierExtension(request.PublicKey, critical: false));
         request.CertificateExtensions.Add(NameConstraints.Create(names));
         var now = time.GetUtcNow();
@@ -153,21 +173,44 @@ internal sealed record MachineNames(IReadOnlyList<string> Dns, IReadOnlyList<IPA
     {
         var host = System.Net.Dns.GetHostName().ToLowerInvariant();
         var given = options.Names.Concat(publicOptions.Url is { } url ? [url.Host] : []).ToArray();
-        string[] dns = ["localhost", host, host.Contains('.', StringComparison.Ordinal) ? host : $"{host}.local", .. given];
-        var addresses = given.Select(name => IPAddress.TryParse(name, out var address) ? address : null).OfType<IPAddress>();
+        string[] dns =
+        [
+            "localhost",
+            host,
+            host.Contains('.', StringComparison.Ordinal) ? host : $"{host}.local",
+            .. given,
+        ];
+        var addresses = given
+            .Select(name => IPAddress.TryParse(name, out var address) ? address : null)
+            .OfType<IPAddress>();
         return new MachineNames(
-            [.. dns.Where(name => Uri.CheckHostName(name) == UriHostNameType.Dns).Select(name => name.ToLowerInvariant()).Distinct(StringComparer.Ordinal)],
-            [.. new[] { IPAddress.Loopback, IPAddress.IPv6Loopback }.Concat(InterfaceAddresses()).Concat(addresses).Distinct()]);
+            [
+                .. dns.Where(name => Uri.CheckHostName(name) == UriHostNameType.Dns)
+                    .Select(name => name.ToLowerInvariant())
+                    .Distinct(StringComparer.Ordinal),
+            ],
+            [
+                .. new[] { IPAddress.Loopback, IPAddress.IPv6Loopback }
+                    .Concat(InterfaceAddresses())
+                    .Concat(addresses)
+                    .Distinct(),
+            ]
+        );
     }
 
     /// <summary>Addresses that a phone on the same network could open, IPv4 first.</summary>
-    public IEnumerable<IPAddress> Reachable => Addresses.Where(address => !IPAddress.IsLoopback(address)).OrderBy(address => address.AddressFamily);
+    public IEnumerable<IPAddress> Reachable =>
+        Addresses.Where(address => !IPAddress.IsLoopback(address)).OrderBy(address => address.AddressFamily);
 
-    private static IEnumerable<IPAddress> InterfaceAddresses() => NetworkInterface.GetAllNetworkInterfaces()
-        .Where(card => card.OperationalStatus is OperationalStatus.Up or OperationalStatus.Unknown)
-        .SelectMany(card => card.GetIPProperties().UnicastAddresses)
-        .Select(unicast => unicast.Address)
-        // link-local IPv6 addresses need a zone, which no browser takes
-        .Where(address => address.AddressFamily is AddressFamily.InterNetwork
-            || (address.AddressFamily is AddressFamily.InterNetworkV6 && !address.IsIPv6LinkLocal));
+    private static IEnumerable<IPAddress> InterfaceAddresses() =>
+        NetworkInterface
+            .GetAllNetworkInterfaces()
+            .Where(card => card.OperationalStatus is OperationalStatus.Up or OperationalStatus.Unknown)
+            .SelectMany(card => card.GetIPProperties().UnicastAddresses)
+            .Select(unicast => unicast.Address)
+            // link-local IPv6 addresses need a zone, which no browser takes
+            .Where(address =>
+                address.AddressFamily is AddressFamily.InterNetwork
+                || (address.AddressFamily is AddressFamily.InterNetworkV6 && !address.IsIPv6LinkLocal)
+            );
 }

@@ -18,9 +18,15 @@ internal static class NameConstraints
 
     private static readonly IPNetwork[] PrivateNetworks =
     [
-        IPNetwork.Parse("127.0.0.0/8"), IPNetwork.Parse("10.0.0.0/8"), IPNetwork.Parse("172.16.0.0/12"), IPNetwork.Parse("192.168.0.0/16"),
-        IPNetwork.Parse("169.254.0.0/16"), IPNetwork.Parse("100.64.0.0/10"),
-        IPNetwork.Parse("::1/128"), IPNetwork.Parse("fc00::/7"), IPNetwork.Parse("fe80::/10"),
+        IPNetwork.Parse("127.0.0.0/8"),
+        IPNetwork.Parse("10.0.0.0/8"),
+        IPNetwork.Parse("172.16.0.0/12"),
+        IPNetwork.Parse("192.168.0.0/16"),
+        IPNetwork.Parse("169.254.0.0/16"),
+        IPNetwork.Parse("100.64.0.0/10"),
+        IPNetwork.Parse("::1/128"),
+        IPNetwork.Parse("fc00::/7"),
+        IPNetwork.Parse("fe80::/10"),
     ];
 
     /// <summary>The extension that permits these names, and addresses of private networks whatever they are.</summary>
@@ -73,20 +79,28 @@ internal static class NameConstraints
             }
         }
 
-        return names.Dns.All(name => dns.Any(permitted => name == permitted || name.EndsWith("." + permitted, StringComparison.OrdinalIgnoreCase)))
+        return names.Dns.All(name =>
+                dns.Any(permitted =>
+                    name == permitted || name.EndsWith("." + permitted, StringComparison.OrdinalIgnoreCase)
+                )
+            )
             && names.Addresses.All(address => networks.Exists(network => Contains(network, address.GetAddressBytes())));
     }
 
     private static bool Contains(byte[] network, byte[] address)
     {
         var length = address.Length;
-        return network.Length == 2 * length && Enumerable.Range(0, length).All(i => ((network[i] ^ address[i]) & network[length + i]) == 0);
+        return network.Length == 2 * length
+            && Enumerable.Range(0, length).All(i => ((network[i] ^ address[i]) & network[length + i]) == 0);
     }
 
     private static bool IsPublic(IPAddress address) => !PrivateNetworks.Any(network => network.Contains(address));
 
-    private static IPNetwork Single(IPAddress address) => new(address, address.AddressFamily is AddressFamily.InterNetwork ? 32 : 128);
+    private static IPNetwork Single(IPAddress address) =>
+        new(address, address.AddressFamily is AddressFamily.InterNetwork ? 32 : 128);
 
-    private static IEnumerable<byte> Mask(IPNetwork network) => Enumerable.Range(1, network.BaseAddress.GetAddressBytes().Length)
-        .Select(octet => (byte)(0xFF << Math.Clamp((8 * octet) - network.PrefixLength, 0, 8)));
+    private static IEnumerable<byte> Mask(IPNetwork network) =>
+        Enumerable
+            .Range(1, network.BaseAddress.GetAddressBytes().Length)
+            .Select(octet => (byte)(0xFF << Math.Clamp((8 * octet) - network.PrefixLength, 0, 8)));
 }

@@ -11,44 +11,68 @@ internal static class TrustEndpoints
         }
 
         app.MapGet("/ca.crt", (LocalCertificate certificate) =>
-        {
-            _ = certificate.Current;
-            return Results.File(certificate.AuthorityPath, "application/x-x509-ca-cert", "actors-ca.crt");
-        }).ExcludeFromDescription();
-        app.MapGet("/ca", (HttpContext http, LocalCertificate certificate) => Page(http, certificate.AuthorityFingerprint)).ExcludeFromDescription();
+            {
+                _ = certificate.Current;
+                return Results.File(certificate.AuthorityPath, "application/x-x509-ca-cert", "actors-ca.crt");
+            })
+            .ExcludeFromDescription();
+        app.MapGet("/ca", (HttpContext http, LocalCertificate certificate) =>
+                Page(http, certificate.AuthorityFingerprint)
+            )
+            .ExcludeFromDescription();
     }
 
-    private static IResult Page(HttpContext http, string fingerprint) => SmallPage.IsFrench(http)
-        ? Page(http, "Faire confiance à ce serveur",
-            "Le navigateur n'ouvre la caméra que sur un site de confiance. Une seule fois, sur ce téléphone :",
-            "Télécharger le certificat",
-            [
-                "<b>Android</b> : Paramètres › Sécurité › Chiffrement et identifiants › Installer un certificat › Certificat CA, puis choisir le fichier téléchargé.",
-                "<b>iPhone, iPad</b> : autoriser le téléchargement, puis Réglages › Général › VPN et gestion de l'appareil › installer le profil ; enfin Réglages › Général › Informations › Réglages des certificats : l'activer.",
-                "<b>Ordinateur</b> : l'importer dans les autorités du navigateur ou du système.",
-            ],
-            "Cette page est venue sans chiffrement : avant de faire confiance au certificat, comparez son empreinte SHA-256, que le téléphone montre dans les détails, avec celle qu'affiche le terminal du serveur. Si elles diffèrent, arrêtez-vous là.",
-            fingerprint,
-            "Ce certificat ne vaut que pour cette machine et pour les réseaux privés. Retirez-le quand vous n'en avez plus besoin.")
-        : Page(http, "Trust this server",
-            "A browser opens the camera on trusted sites only. Once, on this phone:",
-            "Download the certificate",
-            [
-                "<b>Android</b>: Settings › Security › Encryption &amp; credentials › Install a certificate › CA certificate, then choose the downloaded file.",
-                "<b>iPhone, iPad</b>: allow the download, then Settings › General › VPN &amp; Device Management › install the profile; last, Settings › General › About › Certificate Trust Settings: switch it on.",
-                "<b>Computer</b>: import it into the browser's or the system's authorities.",
-            ],
-            "This page came unencrypted: before you trust the certificate, compare its SHA-256 fingerprint, which the phone shows among the details, with the one on the server's terminal. If they differ, stop here.",
-            fingerprint,
-            "This certificate is good for this machine and for private networks only. Remove it when you need it no more.");
+    private static IResult Page(HttpContext http, string fingerprint) =>
+        SmallPage.IsFrench(http)
+            ? Page(
+                http,
+                "Faire confiance à ce serveur",
+                "Le navigateur n'ouvre la caméra que sur un site de confiance. Une seule fois, sur ce téléphone :",
+                "Télécharger le certificat",
+                [
+                    "<b>Android</b> : Paramètres › Sécurité › Chiffrement et identifiants › Installer un certificat › Certificat CA, puis choisir le fichier téléchargé.",
+                    "<b>iPhone, iPad</b> : autoriser le téléchargement, puis Réglages › Général › VPN et gestion de l'appareil › installer le profil ; enfin Réglages › Général › Informations › Réglages des certificats : l'activer.",
+                    "<b>Ordinateur</b> : l'importer dans les autorités du navigateur ou du système.",
+                ],
+                "Cette page est venue sans chiffrement : avant de faire confiance au certificat, comparez son empreinte SHA-256, que le téléphone montre dans les détails, avec celle qu'affiche le terminal du serveur. Si elles diffèrent, arrêtez-vous là.",
+                fingerprint,
+                "Ce certificat ne vaut que pour cette machine et pour les réseaux privés. Retirez-le quand vous n'en avez plus besoin."
+            )
+            : Page(
+                http,
+                "Trust this server",
+                "A browser opens the camera on trusted sites only. Once, on this phone:",
+                "Download the certificate",
+                [
+                    "<b>Android</b>: Settings › Security › Encryption &amp; credentials › Install a certificate › CA certificate, then choose the downloaded file.",
+                    "<b>iPhone, iPad</b>: allow the download, then Settings › General › VPN &amp; Device Management › install the profile; last, Settings › General › About › Certificate Trust Settings: switch it on.",
+                    "<b>Computer</b>: import it into the browser's or the system's authorities.",
+                ],
+                "This page came unencrypted: before you trust the certificate, compare its SHA-256 fingerprint, which the phone shows among the details, with the one on the server's terminal. If they differ, stop here.",
+                fingerprint,
+                "This certificate is good for this machine and for private networks only. Remove it when you need it no more."
+            );
 
-    private static IResult Page(HttpContext http, string title, string why, string link, string[] steps, string compare, string fingerprint, string end) =>
-        SmallPage.Of(http, title, $"""
+    private static IResult Page(
+        HttpContext http,
+        string title,
+        string why,
+        string link,
+        string[] steps,
+        string compare,
+        string fingerprint,
+        string end
+    ) =>
+        SmallPage.Of(
+            http,
+            title,
+            $"""
             <p>{why}</p>
             <p><a class="go" href="/ca.crt" download>{link}</a></p>
             <ul>{string.Concat(steps.Select(step => $"<li>{step}</li>"))}</ul>
             <p>{compare}</p>
             <p><code>{fingerprint.Replace(":", ":<wbr>", StringComparison.Ordinal)}</code></p>
             <p>{end}</p>
-            """);
+            """
+        );
 }

@@ -16,9 +16,17 @@ internal sealed class BudgetedHubConnectionHandler<THub>(
     IOptions<HubOptions<THub>> hubOptions,
     ILoggerFactory loggerFactory,
     IUserIdProvider userIdProvider,
-    IServiceScopeFactory scopeFactory)
+    IServiceScopeFactory scopeFactory
+)
     : HubConnectionHandler<THub>(
-        lifetimeManager, protocolResolver, globalHubOptions, hubOptions, loggerFactory, userIdProvider, scopeFactory)
+        lifetimeManager,
+        protocolResolver,
+        globalHubOptions,
+        hubOptions,
+        loggerFactory,
+        userIdProvider,
+        scopeFactory
+    )
     where THub : Hub
 {
     public override async Task OnConnectedAsync(ConnectionContext connection)

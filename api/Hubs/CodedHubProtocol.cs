@@ -30,14 +30,22 @@ internal sealed class CodedHubProtocol(IOptions<JsonHubProtocolOptions> options)
 
     public ReadOnlyMemory<byte> GetMessageBytes(HubMessage message) => _json.GetMessageBytes(WithCode(message));
 
-    public void WriteMessage(HubMessage message, IBufferWriter<byte> output) => _json.WriteMessage(WithCode(message), output);
+    public void WriteMessage(HubMessage message, IBufferWriter<byte> output) =>
+        _json.WriteMessage(WithCode(message), output);
 
     /// <summary>Ends the connection of who sends too much or no message: what follows could not be told from the rest of it.</summary>
-    public bool TryParseMessage(ref ReadOnlySequence<byte> input, IInvocationBinder binder, [NotNullWhen(true)] out HubMessage? message)
+    public bool TryParseMessage(
+        ref ReadOnlySequence<byte> input,
+        IInvocationBinder binder,
+        [NotNullWhen(true)] out HubMessage? message
+    )
     {
         if (input.Length > MaxMessageBytes && input.Slice(0, MaxMessageBytes).PositionOf(HubRecords.Separator) is null)
         {
-            throw HubProblems.Refuse(Problem.TooLarge, $"A message has {MaxMessageBytes} bytes at most; hand in more scans by HTTP.");
+            throw HubProblems.Refuse(
+                Problem.TooLarge,
+                $"A message has {MaxMessageBytes} bytes at most; hand in more scans by HTTP."
+            );
         }
 
         try
@@ -50,13 +58,24 @@ internal sealed class CodedHubProtocol(IOptions<JsonHubProtocolOptions> options)
         }
     }
 
-    private static HubMessage WithCode(HubMessage message) => message switch
-    {
-        CompletionMessage { Error: { } error, InvocationId: { } id } completion =>
-            new CompletionMessage(id, WithCode(error, Problem.Invalid), result: null, hasResult: false) { Headers = completion.Headers },
-        CloseMessage { Error: { } error } close => new CloseMessage(WithCode(error, Problem.Internal), close.AllowReconnect),
-        _ => message,
-    };
+    private static HubMessage WithCode(HubMessage message) =>
+        message switch
+        {
+            CompletionMessage { Error: { } error, InvocationId: { } id } completion => new CompletionMessage(
+                id,
+                WithCode(error, Problem.Invalid),
+                result: null,
+                hasResult: false
+            )
+            {
+                Headers = completion.Headers,
+            },
+            CloseMessage { Error: { } error } close => new CloseMessage(
+                WithCode(error, Problem.Internal),
+                close.AllowReconnect
+            ),
+            _ => message,
+        };
 
     private static string WithCode(string error, Problem otherwise)
     {
@@ -80,14 +99,15 @@ internal static class HubRecords
 
     /// <summary>A call of a method of the page, whose one argument is an object.</summary>
     public static SerializedHubMessage Invocation(string target, Action<Utf8JsonWriter> members) => Call(target, json =>
-    {
-        json.WriteStartObject();
-        members(json);
-        json.WriteEndObject();
-    });
+        {
+            json.WriteStartObject();
+            members(json);
+            json.WriteEndObject();
+        });
 
     /// <summary>A call of a method of the page with one argument, whose members are in camel case.</summary>
-    public static SerializedHubMessage Call(string target, object argument) => Call(target, json => JsonSerializer.Serialize(json, argument, JsonSerializerOptions.Web));
+    public static SerializedHubMessage Call(string target, object argument) =>
+        Call(target, json => JsonSerializer.Serialize(json, argument, JsonSerializerOptions.Web));
 
     public static SerializedHubMessage Call(string target, Action<Utf8JsonWriter> argument)
     {

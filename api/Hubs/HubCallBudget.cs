@@ -9,9 +9,12 @@ internal sealed class HubCallBudget(BodyBudget budget) : IHubFilter
     private const int ParsedBytesPerByte = 7;
 
     public async ValueTask<object?> InvokeMethodAsync(
-        HubInvocationContext invocationContext, Func<HubInvocationContext, ValueTask<object?>> next)
+        HubInvocationContext invocationContext,
+        Func<HubInvocationContext, ValueTask<object?>> next
+    )
     {
-        var bytes = invocationContext.HubMethodArguments.OfType<JsonElement>()
+        var bytes = invocationContext
+            .HubMethodArguments.OfType<JsonElement>()
             .Sum(argument => JsonMarshal.GetRawUtf8Value(argument).Length);
         using var lease = new BodyLease(budget, invocationContext.Context.GetHttpContext()!);
         lease.Hold(ParsedBytesPerByte * bytes);

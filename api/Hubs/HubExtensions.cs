@@ -18,7 +18,9 @@ internal static class HubExtensions
         services.AddSingleton<HubCredentials>();
         services.AddSingleton<HubCallBudget>();
         services.AddSingleton(_ => new NegotiationLimiter(replenishmentPeriod: TimeSpan.FromSeconds(1)));
-        services.AddLogging(logging => logging.AddFilter("Microsoft.AspNetCore.SignalR.Internal.DefaultHubDispatcher", LogLevel.Critical));
+        services.AddLogging(logging =>
+            logging.AddFilter("Microsoft.AspNetCore.SignalR.Internal.DefaultHubDispatcher", LogLevel.Critical)
+        );
         services.AddSignalR(hubs =>
         {
             // the protocol refuses by its own, smaller limit, and says so
@@ -61,11 +63,13 @@ internal static class HubExtensions
 /// <summary>Problems of hubs: the message starts with the same code as on HTTP.</summary>
 internal static class HubProblems
 {
-    public static HubException Refuse(Problem problem, string? detail = null) => new($"{problem.Code}: {detail ?? problem.Title}");
+    public static HubException Refuse(Problem problem, string? detail = null) =>
+        new($"{problem.Code}: {detail ?? problem.Title}");
 }
 
 /// <summary>Lets a hub reach its connections themselves, which take bytes that are written already.</summary>
-internal sealed class HubLifetimes<THub>(ILogger<DefaultHubLifetimeManager<THub>> log) : DefaultHubLifetimeManager<THub>(log)
+internal sealed class HubLifetimes<THub>(ILogger<DefaultHubLifetimeManager<THub>> log)
+    : DefaultHubLifetimeManager<THub>(log)
     where THub : Hub
 {
     public override Task OnConnectedAsync(HubConnectionContext connection)
@@ -81,7 +85,10 @@ internal sealed class HubLifetimes<THub>(ILogger<DefaultHubLifetimeManager<THub>
 /// </summary>
 internal sealed partial class HubFailures(ILogger<HubFailures> log) : IHubFilter
 {
-    public async ValueTask<object?> InvokeMethodAsync(HubInvocationContext invocationContext, Func<HubInvocationContext, ValueTask<object?>> next)
+    public async ValueTask<object?> InvokeMethodAsync(
+        HubInvocationContext invocationContext,
+        Func<HubInvocationContext, ValueTask<object?>> next
+    )
     {
         try
         {
@@ -122,7 +129,11 @@ internal sealed class HubCredentials(OpenConnections connections) : IHubFilter
         }
     }
 
-    public Task OnDisconnectedAsync(HubLifetimeContext context, Exception? exception, Func<HubLifetimeContext, Exception?, Task> next)
+    public Task OnDisconnectedAsync(
+        HubLifetimeContext context,
+        Exception? exception,
+        Func<HubLifetimeContext, Exception?, Task> next
+    )
     {
         connections.Remove(context.Context.ConnectionId);
         return next(context, exception);
@@ -130,9 +141,11 @@ internal sealed class HubCredentials(OpenConnections connections) : IHubFilter
 
     /// <summary>What let it in; null for what cannot be taken back, such as the guid of a meeting.</summary>
     private static Credential? CredentialOf(HttpContext http) =>
-        http.Items.TryGetValue(typeof(UserCaller), out var caller) && caller is UserCaller { Expires: { } expires } user ? new UserCredential(user.User, expires)
+        http.Items.TryGetValue(typeof(UserCaller), out var caller) && caller is UserCaller { Expires: { } expires } user
+            ? new UserCredential(user.User, expires)
         : SessionService.IdOf(http.User) is { } session ? new SessionCredential(session)
-        : http.GetEndpoint()?.Metadata.GetMetadata<RequiredScope>() is not null && Caller.IdOf(http.User) is { } token ? new TokenCredential(token)
+        : http.GetEndpoint()?.Metadata.GetMetadata<RequiredScope>() is not null && Caller.IdOf(http.User) is { } token
+            ? new TokenCredential(token)
         : Uuids.TryParse(http.Request.Query["reader"], out var reader) ? new ReaderCredential(reader)
         : null;
 }

@@ -19,8 +19,9 @@ internal sealed class NegotiationLimiter : IDisposable
             TokensPerPeriod = 50,
             ReplenishmentPeriod = replenishmentPeriod,
         };
-        _buckets = PartitionedRateLimiter.Create<string, string>(
-            key => RateLimitPartition.GetTokenBucketLimiter(key, _ => bucket));
+        _buckets = PartitionedRateLimiter.Create<string, string>(key =>
+            RateLimitPartition.GetTokenBucketLimiter(key, _ => bucket)
+        );
     }
 
     public bool TryAcquire(string hub, HttpContext http)

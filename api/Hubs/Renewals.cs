@@ -17,13 +17,23 @@ internal sealed class Renewals(SiloLosses losses, TimeProvider time)
     public async Task RunAsync<T>(Func<IEnumerable<T>> all, Func<T, Task> renew, CancellationToken cancellationToken)
     {
         // many reasons at a time are one
-        var reasons = Channel.CreateBounded<bool>(new BoundedChannelOptions(1) { FullMode = BoundedChannelFullMode.DropWrite });
+        var reasons = Channel.CreateBounded<bool>(
+            new BoundedChannelOptions(1) { FullMode = BoundedChannelFullMode.DropWrite }
+        );
         losses.OnChanged(() => reasons.Writer.TryWrite(true));
-        await using var timer = time.CreateTimer(_ => reasons.Writer.TryWrite(true), state: null, s_interval, s_interval);
+        await using var timer = time.CreateTimer(
+            _ => reasons.Writer.TryWrite(true),
+            state: null,
+            s_interval,
+            s_interval
+        );
         await foreach (var _ in reasons.Reader.ReadAllAsync(cancellationToken))
         {
             await Parallel.ForEachAsync(
-                all(), new ParallelOptions { MaxDegreeOfParallelism = 32, CancellationToken = cancellationToken }, async (one, _) => await renew(one));
+                all(),
+                new ParallelOptions { MaxDegreeOfParallelism = 32, CancellationToken = cancellationToken },
+                async (one, _) => await renew(one)
+            );
         }
     }
 }

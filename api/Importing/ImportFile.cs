@@ -36,19 +36,28 @@ internal sealed partial class ImportFile(CancellationToken cancellationToken)
     private const int FormattedColumnsPerPosition = 64;
 
     public static readonly Problem TooLarge = new(
-        "too_large", 413, "The file is too large: at most 32 MB and 100,000 rows. Split it, or remove the columns and sheets that you do not need.",
+        "too_large",
+        413,
+        "The file is too large: at most 32 MB and 100,000 rows. Split it, or remove the columns and sheets that you do not need.",
         "Le fichier est trop volumineux : 32 Mo et 100 000 lignes au plus. Découpez-le, ou retirez les colonnes et les feuilles inutiles.",
-        "Файл слишком велик: допустимо до 32 МБ и 100 000 строк. Разделите его или удалите ненужные столбцы и листы.");
+        "Файл слишком велик: допустимо до 32 МБ и 100 000 строк. Разделите его или удалите ненужные столбцы и листы."
+    );
 
     public static readonly Problem CharsetUnknown = new(
-        "charset_unknown", 400, "The file’s character set was not recognised. Choose it, or save the file as XLSX or CSV UTF-8.",
+        "charset_unknown",
+        400,
+        "The file’s character set was not recognised. Choose it, or save the file as XLSX or CSV UTF-8.",
         "Le jeu de caractères du fichier n’a pas été reconnu. Choisissez-le, ou enregistrez le fichier en XLSX ou en CSV UTF-8.",
-        "Не удалось определить кодировку файла. Выберите её или сохраните файл как XLSX либо CSV UTF-8.");
+        "Не удалось определить кодировку файла. Выберите её или сохраните файл как XLSX либо CSV UTF-8."
+    );
 
     private static readonly Problem s_unreadable = new(
-        "file_unreadable", 400, "The file is empty, damaged, or neither CSV nor XLSX. Open it in a spreadsheet and save it as XLSX, without a password.",
+        "file_unreadable",
+        400,
+        "The file is empty, damaged, or neither CSV nor XLSX. Open it in a spreadsheet and save it as XLSX, without a password.",
         "Le fichier est vide, abîmé, ou n’est ni un CSV ni un XLSX. Ouvrez-le dans un tableur et enregistrez-le en XLSX, sans mot de passe.",
-        "Файл пуст, повреждён или не в формате CSV или XLSX. Откройте его в редакторе таблиц и сохраните как XLSX без пароля.");
+        "Файл пуст, повреждён или не в формате CSV или XLSX. Откройте его в редакторе таблиц и сохраните как XLSX без пароля."
+    );
 
     /// <summary>A last resort for files that stay within all limits and are slow all the same.</summary>
     private static readonly TimeSpan s_timeout = TimeSpan.FromMinutes(2);
@@ -70,7 +79,9 @@ internal sealed partial class ImportFile(CancellationToken cancellationToken)
             using var timeout = CancellationTokenSource.CreateLinkedTokenSource(cancellationToken);
             timeout.CancelAfter(s_timeout);
             var sheets = await Task.Run(() => new ImportFile(timeout.Token).Read(content, charset), cancellationToken);
-            return sheets.Where(sheet => sheet.Rows.Count > 0).ToArray() is [_, ..] filled ? filled : throw new ProblemException(s_unreadable);
+            return sheets.Where(sheet => sheet.Rows.Count > 0).ToArray() is [_, ..] filled
+                ? filled
+                : throw new ProblemException(s_unreadable);
         }
         catch (Exception failure) when (failure is not ProblemException)
         {
@@ -104,8 +115,7 @@ internal sealed partial class ImportFile(CancellationToken cancellationToken)
             }
 
             index++;
-        }
-        while (book.NextResult());
+        } while (book.NextResult());
 
         return sheets;
     }
@@ -132,31 +142,42 @@ internal sealed partial class ImportFile(CancellationToken cancellationToken)
     private static ProblemException SheetTooLarge(string sheet, long row, string column)
     {
         var name = ColumnText.Cut(sheet);
-        var english = $"The sheet “{name}” extends to row {row} and column {column}, which is too large. "
+        var english =
+            $"The sheet “{name}” extends to row {row} and column {column}, which is too large. "
             + "Delete any cells outside the table, or copy the table into a new workbook.";
         return new ProblemException(TooLarge, english)
         {
-            French = $"La feuille « {name} » s’étend jusqu’à la ligne {row} et la colonne {column} : elle est trop grande. "
+            French =
+                $"La feuille « {name} » s’étend jusqu’à la ligne {row} et la colonne {column} : elle est trop grande. "
                 + "Supprimez les cellules hors du tableau, ou copiez le tableau dans un nouveau classeur.",
-            Russian = $"Лист «{name}» слишком велик: он доходит до строки {row} и столбца {column}. "
+            Russian =
+                $"Лист «{name}» слишком велик: он доходит до строки {row} и столбца {column}. "
                 + "Удалите ячейки вне таблицы или скопируйте таблицу в новую книгу.",
         };
     }
 
-    private static string TextOf(IExcelDataReader book, int column) => book.GetValue(column) switch
-    {
-        null => "",
-        DateTime time => time.ToString(time == time.Date ? "yyyy-MM-dd" : "yyyy-MM-dd HH:mm:ss"),
-        // a format of zeros shows 7 as 007
-        double number => number.ToString(book.GetNumberFormatString(column) is ['0', ..] format && format.All(sign => sign == '0') ? format : "0.##########"),
-        var other => $"{other}",
-    };
+    private static string TextOf(IExcelDataReader book, int column) =>
+        book.GetValue(column) switch
+        {
+            null => "",
+            DateTime time => time.ToString(time == time.Date ? "yyyy-MM-dd" : "yyyy-MM-dd HH:mm:ss"),
+            // a format of zeros shows 7 as 007
+            double number => number.ToString(
+                book.GetNumberFormatString(column) is ['0', ..] format && format.All(sign => sign == '0')
+                    ? format
+                    : "0.##########"
+            ),
+            var other => $"{other}",
+        };
 
     private Sheet ReadText(byte[] content, Charset charset)
     {
         var isKnown = charset.TryRead(new(content), out var utf8);
         var isBinary = utf8.Span.Contains((byte)0) || utf8.Span.StartsWith("%PDF"u8);
-        var text = isKnown && !isBinary ? Encoding.UTF8.GetString(utf8.Span) : throw new ProblemException(isBinary ? s_unreadable : CharsetUnknown);
+        var text =
+            isKnown && !isBinary
+                ? Encoding.UTF8.GetString(utf8.Span)
+                : throw new ProblemException(isBinary ? s_unreadable : CharsetUnknown);
         // CsvHelper's own detection wants the delimiter in every line, which title rows do not have
         var sample = Quoted().Replace(text[..Math.Min(text.Length, 64 << 10)], "").Split('\r', '\n');
         var delimiter = "\t;,".MaxBy(sign => sample.Count(line => line.Contains(sign, StringComparison.Ordinal)));
@@ -166,12 +187,15 @@ internal sealed partial class ImportFile(CancellationToken cancellationToken)
         }
 
         using var limited = new RecordLimitStream(new MemoryStream(utf8.ToArray()), MaxRowBytes);
-        using var csv = new CsvParser(new StreamReader(limited), new CsvConfiguration(CultureInfo.InvariantCulture)
-        {
-            Delimiter = $"{delimiter}",
-            IgnoreBlankLines = false,
-            BadDataFound = RefuseOpenQuote,
-        });
+        using var csv = new CsvParser(
+            new StreamReader(limited),
+            new CsvConfiguration(CultureInfo.InvariantCulture)
+            {
+                Delimiter = $"{delimiter}",
+                IgnoreBlankLines = false,
+                BadDataFound = RefuseOpenQuote,
+            }
+        );
         var rows = new List<SheetRow>();
         try
         {
@@ -202,7 +226,8 @@ internal sealed partial class ImportFile(CancellationToken cancellationToken)
     private static ProblemException OpenQuote(int line) =>
         new(s_unreadable, $"A quotation mark in line {line} is not closed. Remove it and choose the file again.")
         {
-            French = $"Un guillemet de la ligne {line} n’est pas refermé. Retirez-le, puis choisissez de nouveau le fichier.",
+            French =
+                $"Un guillemet de la ligne {line} n’est pas refermé. Retirez-le, puis choisissez de nouveau le fichier.",
         };
 
     private void Add(List<SheetRow> rows, int line, IEnumerable<string> cells)
@@ -216,7 +241,12 @@ internal sealed partial class ImportFile(CancellationToken cancellationToken)
         }
 
         // a formatted sheet may end in a million empty rows
-        CheckSize(++_read.Lines <= 2 * Workbook.MaxRows && _read.Cells <= MaxCells && texts.Length <= MaxColumns && rows.Count <= MaxRows + ImportTable.MaxHeaderLine);
+        CheckSize(
+            ++_read.Lines <= 2 * Workbook.MaxRows
+                && _read.Cells <= MaxCells
+                && texts.Length <= MaxColumns
+                && rows.Count <= MaxRows + ImportTable.MaxHeaderLine
+        );
     }
 
     private string Clean(string cell)

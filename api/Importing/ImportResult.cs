@@ -26,20 +26,29 @@ public sealed record ImportProblem(string Code, string English, string French, s
 
 /// <summary>A row and what becomes of it.</summary>
 /// <param name="Details">The other values as they were understood.</param>
-public sealed record ImportRow(SheetRow Source, string Name, string Details, ImportOutcome Outcome, ImportProblem? Problem = null)
+public sealed record ImportRow(
+    SheetRow Source,
+    string Name,
+    string Details,
+    ImportOutcome Outcome,
+    ImportProblem? Problem = null
+)
 {
     /// <summary>What to check of a row that is not refused.</summary>
     public ImportProblem? Warning { get; init; }
 
-    internal static string Join(params string?[] values) => string.Join(" · ", values.Where(value => !string.IsNullOrEmpty(value)));
+    internal static string Join(params string?[] values) =>
+        string.Join(" · ", values.Where(value => !string.IsNullOrEmpty(value)));
 
-    internal ImportRow Refuse(ImportProblem? problem) => problem is null ? this : this with { Outcome = ImportOutcome.Refused, Problem = problem };
+    internal ImportRow Refuse(ImportProblem? problem) =>
+        problem is null ? this : this with { Outcome = ImportOutcome.Refused, Problem = problem };
 }
 
 /// <summary>What an import did, or would do.</summary>
 public sealed record ImportResult(ImportTable Table, IReadOnlyList<ImportRow> Rows)
 {
-    public IReadOnlyDictionary<ImportOutcome, int> Counts { get; } = Rows.CountBy(row => row.Outcome).OrderBy(count => count.Key).ToDictionary();
+    public IReadOnlyDictionary<ImportOutcome, int> Counts { get; } =
+        Rows.CountBy(row => row.Outcome).OrderBy(count => count.Key).ToDictionary();
 
     public IReadOnlyList<ImportRow> Refused { get; } = [.. Rows.Where(row => row.Problem is not null)];
 
@@ -49,18 +58,43 @@ public sealed record ImportResult(ImportTable Table, IReadOnlyList<ImportRow> Ro
     internal async Task<Stream> WriteRefusedAsync(bool isFrench, CancellationToken cancellationToken)
     {
         var file = new MemoryStream();
-        await Workbook.WriteAsync(file, async book =>
-        {
-            var options = new WorksheetOptions { FrozenRows = 1 };
-            options.Column(2).Width = 70;
-            await book.StartWorksheetAsync(isFrench ? "Lignes refusées" : "Refused rows", options, cancellationToken);
-            var style = book.AddStyle(Workbook.Text);
-            var rows = Refused.Select(row => (string[])[$"{row.Source.Line}", isFrench ? row.Problem!.French : row.Problem!.English, .. row.Source.Cells]);
-            foreach (var row in rows.Prepend([isFrench ? "Ligne" : "Line", isFrench ? "Problème" : "Problem", .. Table.Headers]))
+        await Workbook.WriteAsync(
+            file,
+            async book =>
             {
-                await book.AddRowAsync(Array.ConvertAll(row, text => Workbook.TextOf(text, style)), cancellationToken);
-            }
-        }, complete: null, cancellationToken);
+                var options = new WorksheetOptions { FrozenRows = 1 };
+                options.Column(2).Width = 70;
+                await book.StartWorksheetAsync(
+                    isFrench ? "Lignes refusées" : "Refused rows",
+                    options,
+                    cancellationToken
+                );
+                var style = book.AddStyle(Workbook.Text);
+                var rows = Refused.Select(row =>
+                    (string[])
+                        [
+                            $"{row.Source.Line}",
+                            isFrench ? row.Problem!.French : row.Problem!.English,
+                            .. row.Source.Cells,
+                        ]
+                );
+                foreach (
+                    var row in rows.Prepend([
+                        isFrench ? "Ligne" : "Line",
+                        isFrench ? "Problème" : "Problem",
+                        .. Table.Headers,
+                    ])
+                )
+                {
+                    await book.AddRowAsync(
+                        Array.ConvertAll(row, text => Workbook.TextOf(text, style)),
+                        cancellationToken
+                    );
+                }
+            },
+            complete: null,
+            cancellationToken
+        );
         file.Position = 0;
         return file;
     }

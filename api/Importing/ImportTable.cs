@@ -5,7 +5,14 @@ namespace Actors.Api.Importing;
 /// <summary>Something that an import takes from a column.</summary>
 /// <param name="Name">Its name in the API.</param>
 /// <param name="Headers">The column names by which it is recognised, separated by commas, the most telling first.</param>
-public sealed record ImportField(string Name, string English, string French, string Headers, bool IsDate = false, string? Russian = null);
+public sealed record ImportField(
+    string Name,
+    string English,
+    string French,
+    string Headers,
+    bool IsDate = false,
+    string? Russian = null
+);
 
 /// <summary>How a file writes dates that do not begin with the year.</summary>
 public enum DateOrder
@@ -19,7 +26,12 @@ public enum DateOrder
 /// <param name="HeaderLine">The line of the column names; 0 if there is none.</param>
 /// <param name="Columns">The column of each field; 0 for none.</param>
 public sealed partial record ImportTable(
-    string Sheet, int HeaderLine, ImmutableArray<string> Headers, IReadOnlyList<SheetRow> Rows, ImmutableDictionary<ImportField, int> Columns)
+    string Sheet,
+    int HeaderLine,
+    ImmutableArray<string> Headers,
+    IReadOnlyList<SheetRow> Rows,
+    ImmutableDictionary<ImportField, int> Columns
+)
 {
     internal const int MaxHeaderLine = 30;
 
@@ -32,16 +44,28 @@ public sealed partial record ImportTable(
     public bool Revoke { get; init; }
 
     /// <summary>A date of the file that cannot be read without <see cref="Dates"/>, or null.</summary>
-    internal string? SampleDate => Columns.Where(column => column.Key.IsDate && column.Value > 0)
-        .SelectMany(column => Rows.Select(row => row[column.Value])).FirstOrDefault(text => YearLast().IsMatch(text));
+    internal string? SampleDate =>
+        Columns
+            .Where(column => column.Key.IsDate && column.Value > 0)
+            .SelectMany(column => Rows.Select(row => row[column.Value]))
+            .FirstOrDefault(text => YearLast().IsMatch(text));
 
     /// <summary>Finds the sheet and the line that name the most fields, unless they are given.</summary>
     /// <exception cref="ProblemException">There is no such sheet or line.</exception>
-    internal static ImportTable Recognize(Sheet[] sheets, IReadOnlyList<ImportField> fields, string? sheet = null, int? headerLine = null) =>
-        sheets.Where(one => (sheet is null || one.Name == sheet) && headerLine is null or (>= 0 and <= MaxHeaderLine))
+    internal static ImportTable Recognize(
+        Sheet[] sheets,
+        IReadOnlyList<ImportField> fields,
+        string? sheet = null,
+        int? headerLine = null
+    ) =>
+        sheets
+            .Where(one => (sheet is null || one.Name == sheet) && headerLine is null or (>= 0 and <= MaxHeaderLine))
             .Select(one => Of(one, fields, headerLine ?? FindHeader(one, fields)))
             .MaxBy(table => table.Columns.Values.Count(column => column > 0))
-        ?? throw new ProblemException(Problem.Invalid, $"'sheet' is not in the file, or 'headerLine' is not 0 to {MaxHeaderLine}.");
+        ?? throw new ProblemException(
+            Problem.Invalid,
+            $"'sheet' is not in the file, or 'headerLine' is not 0 to {MaxHeaderLine}."
+        );
 
     /// <summary>A, B … Z, AA: as a spreadsheet calls a column.</summary>
     internal static string LetterOf(int column) => SpreadCheetah.SpreadsheetUtility.GetColumnName(column);
@@ -51,11 +75,18 @@ public sealed partial record ImportTable(
     /// <summary>What is wrong with a row whatever is imported, or null.</summary>
     /// <param name="numbers">The fields that hold numbers by which rows are told apart.</param>
     internal ImportProblem? ProblemOf(SheetRow row, params ImportField[] numbers) =>
-        row.Cells.Skip(Headers.Length).Any(cell => cell.Length > 0) ? new(
-            "too_many_cells", "More cells than columns. Put texts with a comma or semicolon in quotes.",
-            "Plus de cellules que de colonnes. Mettez entre guillemets les textes contenant une virgule ou un point-virgule.")
-        : numbers.Any(field => Rounded().IsMatch(Cell(row, field))) ? new(
-            "number_rounded", "A spreadsheet has rounded the number. Import the original file.", "Un tableur a arrondi le numéro. Importez le fichier d’origine.")
+        row.Cells.Skip(Headers.Length).Any(cell => cell.Length > 0)
+            ? new(
+                "too_many_cells",
+                "More cells than columns. Put texts with a comma or semicolon in quotes.",
+                "Plus de cellules que de colonnes. Mettez entre guillemets les textes contenant une virgule ou un point-virgule."
+            )
+        : numbers.Any(field => Rounded().IsMatch(Cell(row, field)))
+            ? new(
+                "number_rounded",
+                "A spreadsheet has rounded the number. Import the original file.",
+                "Un tableur a arrondi le numéro. Importez le fichier d’origine."
+            )
         : null;
 
     /// <summary>Reads a time in ISO 8601 or in the file's order; an empty cell is none.</summary>
@@ -64,13 +95,23 @@ public sealed partial record ImportTable(
     {
         if (Dates is not DateOrder.Unknown && YearLast().Match(text) is { Success: true, Groups: var parts })
         {
-            var (month, day) = Dates is DateOrder.DayFirst ? (parts["second"], parts["first"]) : (parts["first"], parts["second"]);
+            var (month, day) =
+                Dates is DateOrder.DayFirst ? (parts["second"], parts["first"]) : (parts["first"], parts["second"]);
             text = $"{(parts["year"].Length == 2 ? "20" : "")}{parts["year"]}-{month}-{day} {parts["time"]}".Trim();
         }
 
         var isRead = Times.TryParse(
-            text.Replace('/', '-'), zone, out time,
-            "yyyy-M-d", "yyyy-M-d H:mm", "yyyy-M-d H:mm:ss", "yyyy-M-d h:mm tt", "yyyy-M-d h:mm:ss tt", "yyyy-M-d H'H'mm", "yyyy-M-d H'H'");
+            text.Replace('/', '-'),
+            zone,
+            out time,
+            "yyyy-M-d",
+            "yyyy-M-d H:mm",
+            "yyyy-M-d H:mm:ss",
+            "yyyy-M-d h:mm tt",
+            "yyyy-M-d h:mm:ss tt",
+            "yyyy-M-d H'H'mm",
+            "yyyy-M-d H'H'"
+        );
         if (isEnd && time is { Year: < 9999 } start && !text.AsSpan().ContainsAny(" Tt"))
         {
             time = zone.InstantOf(zone.LocalOf(start).Date.AddDays(1));
@@ -82,41 +123,75 @@ public sealed partial record ImportTable(
     private static ImportTable Of(Sheet sheet, IReadOnlyList<ImportField> fields, int headerLine)
     {
         var rows = sheet.Rows.Where(row => row.Line > headerLine).ToList();
-        var names = sheet.Rows.FirstOrDefault(row => row.Line == headerLine)?.Cells ?? [.. Enumerable.Repeat("", sheet.Rows.Max(row => row.Cells.Length))];
+        var names = sheet.Rows.FirstOrDefault(row => row.Line == headerLine)?.Cells
+            ?? [.. Enumerable.Repeat("", sheet.Rows.Max(row => row.Cells.Length))];
         // shops export columns that nobody was asked to fill in
-        var filled = names.Select((name, index) => rows.Count == 0 || rows.Exists(row => row[index + 1].Length > 0) ? name : "");
+        var filled = names.Select(
+            (name, index) => rows.Count == 0 || rows.Exists(row => row[index + 1].Length > 0) ? name : ""
+        );
         return new(
-            sheet.Name, headerLine, [.. names.Select((name, index) => name.Length > 0 ? ColumnText.Cut(name) : LetterOf(index + 1))], rows, Match(filled, fields));
+            sheet.Name,
+            headerLine,
+            [.. names.Select((name, index) => name.Length > 0 ? ColumnText.Cut(name) : LetterOf(index + 1))],
+            rows,
+            Match(filled, fields)
+        );
     }
 
     /// <summary>Where no name is known it is the first of the fullest rows, unless that has a mail address or a number.</summary>
-    private static int FindHeader(Sheet sheet, IReadOnlyList<ImportField> fields) => sheet.Rows.TakeWhile(row => row.Line <= MaxHeaderLine)
-        .Select(row => (Row: row, Known: Match(row.Cells, fields).Values.Count(column => column > 0)))
-        .OrderByDescending(one => (one.Known, one.Row.Cells.Count(cell => cell.Length > 0)))
-        .Select(one => one.Known == 0 && one.Row.Cells.Any(cell => cell.Contains('@', StringComparison.Ordinal) || long.TryParse(cell, out _)) ? 0 : one.Row.Line)
-        .FirstOrDefault();
+    private static int FindHeader(Sheet sheet, IReadOnlyList<ImportField> fields) =>
+        sheet
+            .Rows.TakeWhile(row => row.Line <= MaxHeaderLine)
+            .Select(row => (Row: row, Known: Match(row.Cells, fields).Values.Count(column => column > 0)))
+            .OrderByDescending(one => (one.Known, one.Row.Cells.Count(cell => cell.Length > 0)))
+            .Select(one =>
+                one.Known == 0
+                && one.Row.Cells.Any(cell => cell.Contains('@', StringComparison.Ordinal) || long.TryParse(cell, out _))
+                    ? 0
+                    : one.Row.Line
+            )
+            .FirstOrDefault();
 
-    private static ImmutableDictionary<ImportField, int> Match(IEnumerable<string> names, IReadOnlyList<ImportField> fields)
+    private static ImmutableDictionary<ImportField, int> Match(
+        IEnumerable<string> names,
+        IReadOnlyList<ImportField> fields
+    )
     {
         var keys = names.Select(KeyOf).ToList();
         var taken = new HashSet<int> { 0 };
-        return fields.ToImmutableDictionary(field => field, field => field.Headers.Split(',').Select(name => keys.IndexOf(KeyOf(name)) + 1).FirstOrDefault(taken.Add));
+        return fields.ToImmutableDictionary(
+            field => field,
+            field => field.Headers.Split(',').Select(name => keys.IndexOf(KeyOf(name)) + 1).FirstOrDefault(taken.Add)
+        );
     }
 
     /// <summary>"N° de billet" and "Numéro billet" are one name, as are "Ticket #" and "Ticket number", or "Adresse de courriel" and "E-mail".</summary>
     private static string KeyOf(string name) =>
-        MailWords().Replace(NameKey.Of(Articles().Replace(NumberSigns().Replace(ColumnText.Cut(name), " no "), "")), "EMAIL");
+        MailWords()
+            .Replace(NameKey.Of(Articles().Replace(NumberSigns().Replace(ColumnText.Cut(name), " no "), "")), "EMAIL");
 
-    [GeneratedRegex("(ADRESSE)?(E?MAIL|COURRIEL|ELECTRONIQUE)(ADDRESS)?", RegexOptions.NonBacktracking | RegexOptions.ExplicitCapture)]
+    [GeneratedRegex(
+        "(ADRESSE)?(E?MAIL|COURRIEL|ELECTRONIQUE)(ADDRESS)?",
+        RegexOptions.NonBacktracking | RegexOptions.ExplicitCapture
+    )]
     private static partial Regex MailWords();
 
-    [GeneratedRegex(@"#|\bn[°º]|\b(number|num[ée]ro)\b", RegexOptions.NonBacktracking | RegexOptions.ExplicitCapture | RegexOptions.IgnoreCase)]
+    [GeneratedRegex(
+        @"#|\bn[°º]|\b(number|num[ée]ro)\b",
+        RegexOptions.NonBacktracking | RegexOptions.ExplicitCapture | RegexOptions.IgnoreCase
+    )]
     private static partial Regex NumberSigns();
 
-    [GeneratedRegex(@"\b(de|du|la|d|l)\b", RegexOptions.NonBacktracking | RegexOptions.ExplicitCapture | RegexOptions.IgnoreCase)]
+    [GeneratedRegex(
+        @"\b(de|du|la|d|l)\b",
+        RegexOptions.NonBacktracking | RegexOptions.ExplicitCapture | RegexOptions.IgnoreCase
+    )]
     private static partial Regex Articles();
 
-    [GeneratedRegex(@"^(?<first>\d\d?)[-/.](?<second>\d\d?)[-/.](?<year>\d{4}|\d\d)(,? (à )?(?<time>.+))?$", RegexOptions.NonBacktracking | RegexOptions.ExplicitCapture)]
+    [GeneratedRegex(
+        @"^(?<first>\d\d?)[-/.](?<second>\d\d?)[-/.](?<year>\d{4}|\d\d)(,? (à )?(?<time>.+))?$",
+        RegexOptions.NonBacktracking | RegexOptions.ExplicitCapture
+    )]
     private static partial Regex YearLast();
 
     [GeneratedRegex(@"^\d[.,]?\d*E\+\d+$", RegexOptions.NonBacktracking)]

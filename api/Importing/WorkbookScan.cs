@@ -43,9 +43,7 @@ internal sealed class WorkbookScan
     private int _column;
     private int _cellsInRow;
 
-    private WorkbookScan()
-    {
-    }
+    private WorkbookScan() { }
 
     /// <exception cref="ProblemException">The workbook exceeds a limit.</exception>
     /// <exception cref="RecordTooLongException">A single XML node exceeds its limit.</exception>

@@ -26,11 +26,16 @@ internal static class Bodies
         TypeInfoResolver = new DefaultJsonTypeInfoResolver { Modifiers = { AddOtherNames } },
     };
 
-    private static readonly ConcurrentDictionary<(JsonSerializerOptions Options, TimeZoneInfo Zone), JsonSerializerOptions> s_zoned = new();
+    private static readonly ConcurrentDictionary<
+        (JsonSerializerOptions Options, TimeZoneInfo Zone),
+        JsonSerializerOptions
+    > s_zoned = new();
 
     /// <summary>The same options, by which a time without an offset is of this zone.</summary>
     public static JsonSerializerOptions In(this JsonSerializerOptions options, TimeZoneInfo zone) =>
-        s_zoned.GetOrAdd((options, zone), static key => new(key.Options) { TypeInfoResolver = TimeConverter.In(key.Zone, key.Options.TypeInfoResolver!) });
+        s_zoned.GetOrAdd((options, zone), static key =>
+            new(key.Options) { TypeInfoResolver = TimeConverter.In(key.Zone, key.Options.TypeInfoResolver!) }
+        );
 
     /// <summary>Reads a body and hands it over; the bytes are gone once <paramref name="use"/> returns.</summary>
     /// <exception cref="ProblemException">It is too large, does not end, or does not fit the <see cref="BodyBudget"/>.</exception>
@@ -58,8 +63,12 @@ internal static class Bodies
 
     /// <summary>The charset that a request declares, or that is to be recognised.</summary>
     /// <exception cref="ProblemException">Its name is unknown.</exception>
-    public static Charset CharsetOf(HttpContext http) => Charset.Named(http.Request.GetTypedHeaders().ContentType?.Charset.Value)
-        ?? throw new ProblemException(Problem.UnsupportedType, "The charset is unknown; known are utf-8, utf-16, windows-1252 and their like.");
+    public static Charset CharsetOf(HttpContext http) =>
+        Charset.Named(http.Request.GetTypedHeaders().ContentType?.Charset.Value)
+        ?? throw new ProblemException(
+            Problem.UnsupportedType,
+            "The charset is unknown; known are utf-8, utf-16, windows-1252 and their like."
+        );
 
     /// <summary>Reads a JSON object, whose members are in snake case, and has it check itself.</summary>
     /// <exception cref="ProblemException">It cannot be read, or has values that are not allowed.</exception>
@@ -69,22 +78,31 @@ internal static class Bodies
             try
             {
                 var reader = new Utf8JsonReader(body);
-                var value = JsonSerializer.Deserialize<T>(ref reader, Snake.In(http.Zone())) ?? throw new ProblemException(Problem.Invalid, "The body is no object.");
+                var value = JsonSerializer.Deserialize<T>(ref reader, Snake.In(http.Zone()))
+                    ?? throw new ProblemException(Problem.Invalid, "The body is no object.");
                 if (reader.Read())
                 {
                     throw new JsonException("Something comes after it.");
                 }
 
-                return WrongOf(value, http.RequestServices) is { } wrong ? throw new ProblemException(Problem.Invalid, wrong) : value;
+                return WrongOf(value, http.RequestServices) is { } wrong
+                    ? throw new ProblemException(Problem.Invalid, wrong)
+                    : value;
             }
             catch (JsonException failure) when (failure.InnerException is not JsonException)
             {
-                throw new ProblemException(Problem.Invalid, JsonFaults.Of(failure) ?? "The body is not what it should be.");
+                throw new ProblemException(
+                    Problem.Invalid,
+                    JsonFaults.Of(failure) ?? "The body is not what it should be."
+                );
             }
             catch (Exception failure) when (failure is JsonException or InvalidOperationException)
             {
                 // no JSON, or a text with half a surrogate pair
-                throw new ProblemException(Problem.Malformed, "The body is no JSON, too deep, or has a text that is no Unicode.");
+                throw new ProblemException(
+                    Problem.Malformed,
+                    "The body is no JSON, too deep, or has a text that is no Unicode."
+                );
             }
         });
 
@@ -93,7 +111,9 @@ internal static class Bodies
     {
         var wrong = new List<ValidationResult>();
         var context = new ValidationContext(value, services, items: null);
-        return Validator.TryValidateObject(value, context, wrong, validateAllProperties: true) ? null : wrong[0].ErrorMessage;
+        return Validator.TryValidateObject(value, context, wrong, validateAllProperties: true)
+            ? null
+            : wrong[0].ErrorMessage;
     }
 
     private static async ValueTask<ReadResult> FillAsync(HttpContext http, PipeReader reader, int maxBytes)
@@ -110,9 +130,15 @@ internal static class Bodies
             reader.AdvanceTo(result.Buffer.Start, result.Buffer.End);
         }
 
-        using var timeout = new CancellationTokenSource(BodyTimes.Of(http.Request.ContentLength), http.RequestServices.GetRequiredService<TimeProvider>());
+        using var timeout = new CancellationTokenSource(
+            BodyTimes.Of(http.Request.ContentLength),
+            http.RequestServices.GetRequiredService<TimeProvider>()
+        );
         // a cancelled token would leave the server's own read under way; a client that goes away ends it by itself
-        await using var cut = timeout.Token.UnsafeRegister(static pending => ((PipeReader)pending!).CancelPendingRead(), reader);
+        await using var cut = timeout.Token.UnsafeRegister(
+            static pending => ((PipeReader)pending!).CancelPendingRead(),
+            reader
+        );
         while (true)
         {
             result = await reader.ReadAsync();
@@ -147,7 +173,8 @@ internal static class Bodies
     {
         foreach (var property in type.Properties.ToList())
         {
-            var named = property.AttributeProvider?.GetCustomAttributes(typeof(AlsoNamedAttribute), inherit: true) ?? [];
+            var named = property.AttributeProvider?.GetCustomAttributes(typeof(AlsoNamedAttribute), inherit: true)
+                ?? [];
             foreach (var name in named.Cast<AlsoNamedAttribute>().SelectMany(attribute => attribute.Names))
             {
                 var other = type.CreateJsonPropertyInfo(property.PropertyType, name);
@@ -166,7 +193,11 @@ internal static class Lines
     /// <param name="hold">Called with the size of the line buffer before it grows.</param>
     /// <returns>The lines that are not blank; the text of each is good until the next is asked for.</returns>
     public static async IAsyncEnumerable<BodyLine> ReadAsync(
-        Stream body, int maxBytes, Action<long>? hold, [EnumeratorCancellation] CancellationToken cancellationToken)
+        Stream body,
+        int maxBytes,
+        Action<long>? hold,
+        [EnumeratorCancellation] CancellationToken cancellationToken
+    )
     {
         var (line, isTooLong) = (1, false);
         var text = new ArrayBufferWriter<byte>();
@@ -174,7 +205,7 @@ internal static class Lines
         var chunk = new byte[ChunkBytes];
         while (await body.ReadAsync(chunk, cancellationToken) is > 0 and var count)
         {
-            for (var rest = chunk.AsMemory(0, count); !rest.IsEmpty;)
+            for (var rest = chunk.AsMemory(0, count); !rest.IsEmpty; )
             {
                 var end = rest.Span.IndexOf((byte)'\n');
                 var part = end < 0 ? rest : rest[..end];

@@ -35,7 +35,9 @@ internal sealed class BodyLease(BodyBudget budget, HttpContext http) : IDisposab
         if (!budget.TryAdd(_caller, charged - _held))
         {
             throw new ProblemException(
-                Problem.Unavailable, "Too many large requests are in progress. Retry in a few seconds.");
+                Problem.Unavailable,
+                "Too many large requests are in progress. Retry in a few seconds."
+            );
         }
 
         _held = charged;

@@ -16,7 +16,9 @@ internal static class BodyTimes
     private const int BytesPerSecond = 16 << 10;
 
     public static TimeSpan Of(long? length) =>
-        length is { } bytes ? TimeSpan.FromSeconds(Math.Min(Least.TotalSeconds + (bytes / (double)BytesPerSecond), Most.TotalSeconds)) : Least;
+        length is { } bytes
+            ? TimeSpan.FromSeconds(Math.Min(Least.TotalSeconds + (bytes / (double)BytesPerSecond), Most.TotalSeconds))
+            : Least;
 
     /// <summary>
     /// Marks a route that streams its body. The body gets the longest timeout if it declares no length, and the route
@@ -32,24 +34,35 @@ internal static class BodyTimes
     /// Answers 408 to bodies that do not end in time, and charges buffered bodies to the <see cref="BodyBudget"/>.
     /// Must come after routing and before authentication, whose handlers read forms.
     /// </summary>
-    public static void UseBodyTimes(this IApplicationBuilder app) => app.Use(async (context, next) =>
-    {
-        var route = context.GetEndpoint()?.Metadata;
-        if (route?.GetMetadata<OwnTimes>() is not null || !HasBody(context))
-        {
-            await next(context);
-            return;
-        }
+    public static void UseBodyTimes(this IApplicationBuilder app) =>
+        app.Use(
+            async (context, next) =>
+            {
+                var route = context.GetEndpoint()?.Metadata;
+                if (route?.GetMetadata<OwnTimes>() is not null || !HasBody(context))
+                {
+                    await next(context);
+                    return;
+                }
 
-        var length = context.Request.ContentLength;
-        var isStreamed = route?.GetMetadata<LongBodies>() is not null;
-        var allowed = length is null && isStreamed ? Most : Of(length);
-        using var deadline = new CancellationTokenSource(allowed, context.RequestServices.GetRequiredService<TimeProvider>());
-        await using var body = new TimedBody(context.Request.BodyReader, context, isBuffered: !isStreamed, deadline.Token);
-        await using var cut = deadline.Token.UnsafeRegister(static timed => ((TimedBody)timed!).Cut(), body);
-        context.Request.Body = body;
-        await next(context);
-    });
+                var length = context.Request.ContentLength;
+                var isStreamed = route?.GetMetadata<LongBodies>() is not null;
+                var allowed = length is null && isStreamed ? Most : Of(length);
+                using var deadline = new CancellationTokenSource(
+                    allowed,
+                    context.RequestServices.GetRequiredService<TimeProvider>()
+                );
+                await using var body = new TimedBody(
+                    context.Request.BodyReader,
+                    context,
+                    isBuffered: !isStreamed,
+                    deadline.Token
+                );
+                await using var cut = deadline.Token.UnsafeRegister(static timed => ((TimedBody)timed!).Cut(), body);
+                context.Request.Body = body;
+                await next(context);
+            }
+        );
 
     /// <summary>The stream of a websocket is no body: it lasts as long as the connection.</summary>
     public static bool HasBody(HttpContext context) =>
@@ -119,8 +132,10 @@ internal static class LingeringClose
     private const int ShortBytes = 64 << 10;
     private static readonly TimeSpan Time = TimeSpan.FromSeconds(30);
 
-    public static void UseLingeringClose(this IApplicationBuilder app) => app.Use((context, next) =>
-        IsLong(context) ? AnswerAsync(context, next, context.Request.BodyReader) : next(context));
+    public static void UseLingeringClose(this IApplicationBuilder app) =>
+        app.Use(
+            (context, next) => IsLong(context) ? AnswerAsync(context, next, context.Request.BodyReader) : next(context)
+        );
 
     private static bool IsLong(HttpContext context) =>
         HttpProtocol.IsHttp11(context.Request.Protocol)
@@ -131,7 +146,10 @@ internal static class LingeringClose
     private static async Task AnswerAsync(HttpContext context, RequestDelegate next, PipeReader body)
     {
         await next(context);
-        if (context.Response.StatusCode < StatusCodes.Status400BadRequest || context.RequestAborted.IsCancellationRequested)
+        if (
+            context.Response.StatusCode < StatusCodes.Status400BadRequest
+            || context.RequestAborted.IsCancellationRequested
+        )
         {
             return;
         }
@@ -146,7 +164,8 @@ internal static class LingeringClose
 
             await DropAsync(body);
         }
-        catch (Exception failure) when (failure is IOException or OperationCanceledException or InvalidOperationException)
+        catch (Exception failure)
+            when (failure is IOException or OperationCanceledException or InvalidOperationException)
         {
             // the client is gone, or nothing more can be read from it: it was answered
         }
@@ -156,13 +175,15 @@ internal static class LingeringClose
     {
         using var end = new CancellationTokenSource(Time);
         // a cancelled token would leave the server's own read under way
-        await using var cut = end.Token.UnsafeRegister(static pending => ((PipeReader)pending!).CancelPendingRead(), body);
+        await using var cut = end.Token.UnsafeRegister(
+            static pending => ((PipeReader)pending!).CancelPendingRead(),
+            body
+        );
         ReadResult read;
         do
         {
             read = await body.ReadAsync();
             body.AdvanceTo(read.Buffer.End);
-        }
-        while (!read.IsCompleted && !read.IsCanceled);
+        } while (!read.IsCompleted && !read.IsCanceled);
     }
 }

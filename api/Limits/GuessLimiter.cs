@@ -11,7 +11,12 @@ namespace Actors.Api.Limits;
 /// The limiter of everything that can be guessed. Only wrong guesses count, and only against whoever made them: what many
 /// strangers do to one member or one permit makes answers about it slower, by two seconds at most, and locks nobody out.
 /// </summary>
-internal sealed class GuessLimiter(AttemptCounter counter, LimitsOptions limits, TimeProvider time, AuditTrail? audit = null) : IDisposable
+internal sealed class GuessLimiter(
+    AttemptCounter counter,
+    LimitsOptions limits,
+    TimeProvider time,
+    AuditTrail? audit = null
+) : IDisposable
 {
     /// <summary>Guesses of one asker that are judged at once: a flood cannot be over before it is counted.</summary>
     private const int AtOnce = 4;
@@ -22,8 +27,13 @@ internal sealed class GuessLimiter(AttemptCounter counter, LimitsOptions limits,
     private static readonly TimeSpan SlowerEach = TimeSpan.FromMilliseconds(200);
     private static readonly TimeSpan Slowest = TimeSpan.FromSeconds(2);
 
-    private readonly PartitionedRateLimiter<string> _turns = PartitionedRateLimiter.Create<string, string>(asker => RateLimitPartition.GetConcurrencyLimiter(
-        asker, static _ => new ConcurrencyLimiterOptions { PermitLimit = AtOnce, QueueLimit = MaxWaiting }));
+    private readonly PartitionedRateLimiter<string> _turns = PartitionedRateLimiter.Create<string, string>(asker =>
+        RateLimitPartition.GetConcurrencyLimiter(asker, static _ => new ConcurrencyLimiterOptions
+        {
+            PermitLimit = AtOnce,
+            QueueLimit = MaxWaiting,
+        })
+    );
 
     public void Dispose() => _turns.Dispose();
 
@@ -39,7 +49,13 @@ internal sealed class GuessLimiter(AttemptCounter counter, LimitsOptions limits,
     /// <summary>Has a guess judged, unless there were too many; a wrong one is counted.</summary>
     /// <param name="about">Of what there are few enough answers to try them all, such as one permit; or null.</param>
     public async Task<Guess<T>> JudgeAsync<T>(
-        GuessKind kind, Asker asker, string? about, Func<Task<T>> ask, Func<T, bool> isFailedAttempt, CancellationToken cancellationToken)
+        GuessKind kind,
+        Asker asker,
+        string? about,
+        Func<Task<T>> ask,
+        Func<T, bool> isFailedAttempt,
+        CancellationToken cancellationToken
+    )
     {
         if (asker.IsTrusted)
         {
@@ -47,9 +63,18 @@ internal sealed class GuessLimiter(AttemptCounter counter, LimitsOptions limits,
         }
 
         var tried = kind.Name + "-about";
-        if (about is not null && (await counter.CountAsync(tried, about, cancellationToken)).Value - Unhurried is > 0 and var failedAttempts)
+        if (
+            about is not null
+            && (await counter.CountAsync(tried, about, cancellationToken)).Value - Unhurried
+                is > 0
+                    and var failedAttempts
+        )
         {
-            await Task.Delay(failedAttempts * SlowerEach < Slowest ? failedAttempts * SlowerEach : Slowest, time, cancellationToken);
+            await Task.Delay(
+                failedAttempts * SlowerEach < Slowest ? failedAttempts * SlowerEach : Slowest,
+                time,
+                cancellationToken
+            );
         }
 
         using var turn = await _turns.AcquireAsync(asker.Key, permitCount: 1, cancellationToken);
@@ -72,7 +97,9 @@ internal sealed class GuessLimiter(AttemptCounter counter, LimitsOptions limits,
     }
 
     public async ValueTask<TimeSpan?> WaitAsync(GuessKind kind, Asker asker, CancellationToken cancellationToken) =>
-        !asker.IsTrusted && await counter.CountAsync(kind.Name, asker.Key, cancellationToken) is var count && count.Value >= asker.Limit
+        !asker.IsTrusted
+        && await counter.CountAsync(kind.Name, asker.Key, cancellationToken) is var count
+        && count.Value >= asker.Limit
             ? Until(count, asker.Limit)
             : null;
 
@@ -83,7 +110,11 @@ internal sealed class GuessLimiter(AttemptCounter counter, LimitsOptions limits,
             await counter.AddAsync(kind.Name, asker.Key, cancellationToken);
             // an address says where somebody is, not who
             var who = asker.Key.Contains(' ', StringComparison.Ordinal) ? Masking.Keys(asker.Key) : "";
-            await (audit?.AddProblemAsync(new AuditEvent(who, asker.Address, $"guess {kind.Name}", About: "", Outcome: "wrong")) ?? Task.CompletedTask);
+            await (
+                audit?.AddProblemAsync(
+                    new AuditEvent(who, asker.Address, $"guess {kind.Name}", About: "", Outcome: "wrong")
+                ) ?? Task.CompletedTask
+            );
         }
     }
 
@@ -133,19 +164,33 @@ internal sealed record GuessKind(string Name, params string[] Scopes)
     public static readonly GuessKind UserTokens = new("user-tokens", Auth.Scopes.PushUser);
     public static readonly GuessKind Readers = new("readers", Auth.Scopes.TallyRead, Auth.Scopes.TallyWrite);
     public static readonly GuessKind Campaigns = new("campaigns", Auth.Scopes.TallyRead, Auth.Scopes.TallyWrite);
+
     /// <summary>Short codes of certificates, typed at a reader.</summary>
     public static readonly GuessKind Codes = new("codes", Auth.Scopes.TallyRead, Auth.Scopes.TallyWrite);
     public static readonly GuessKind Pins = new("pins", Auth.Scopes.PrintFileSend);
+
     /// <summary>Pins of files, typed at a terminal.</summary>
     public static readonly GuessKind TerminalPins = new("terminal-pins");
     public static readonly GuessKind QrTokens = new("qr-tokens", Auth.Scopes.PrintFileSend);
     public static readonly GuessKind Terminals = new("terminals");
+
     /// <summary>Codes of kiosks that have no token yet; each one that is asked for counts.</summary>
     public static readonly GuessKind Pairings = new("pairings", Auth.Scopes.PrintTerminalService);
     public static readonly GuessKind Members = new(
-        "members", Auth.Scopes.PrintFileSend, Auth.Scopes.PrintUserCreate, Auth.Scopes.PrintUserUpdate, Auth.Scopes.PrintUserDelete);
+        "members",
+        Auth.Scopes.PrintFileSend,
+        Auth.Scopes.PrintUserCreate,
+        Auth.Scopes.PrintUserUpdate,
+        Auth.Scopes.PrintUserDelete
+    );
+
     /// <summary>Numbers of work permits and the birth dates of their holders.</summary>
-    public static readonly GuessKind Permits = new("permits", Auth.Scopes.PermitsRead, Auth.Scopes.PermitsWrite, Auth.Scopes.PermitsAdmin);
+    public static readonly GuessKind Permits = new(
+        "permits",
+        Auth.Scopes.PermitsRead,
+        Auth.Scopes.PermitsWrite,
+        Auth.Scopes.PermitsAdmin
+    );
     public static readonly GuessKind Meetings = new("meetings", Auth.Scopes.MeetingsRead, Auth.Scopes.MeetingsWrite);
 }
 
@@ -183,18 +228,30 @@ internal sealed class AttemptCounter(TimeProvider time, IGrainFactory? cluster =
             _own.Add($"{kind} {guesser}", isKept: guesser is null);
         }
 
-        await AskAsync(kind, guesser, async grain =>
-        {
-            await grain.AddAsync(guesser ?? "");
-            return true;
-        }, cancellationToken);
+        await AskAsync(
+            kind,
+            guesser,
+            async grain =>
+            {
+                await grain.AddAsync(guesser ?? "");
+                return true;
+            },
+            cancellationToken
+        );
     }
 
-    private async ValueTask<T?> AskAsync<T>(string kind, string? guesser, Func<IAttemptCounterGrain, Task<T>> ask, CancellationToken cancellationToken)
+    private async ValueTask<T?> AskAsync<T>(
+        string kind,
+        string? guesser,
+        Func<IAttemptCounterGrain, Task<T>> ask,
+        CancellationToken cancellationToken
+    )
     {
         try
         {
-            return cluster is null ? default : await ask(cluster.GetAttemptCounterGrain(kind, guesser)).WaitAsync(Patience, time, cancellationToken);
+            return cluster is null
+                ? default
+                : await ask(cluster.GetAttemptCounterGrain(kind, guesser)).WaitAsync(Patience, time, cancellationToken);
         }
         catch (Exception failure) when (Outages.Include(failure))
         {
@@ -210,7 +267,9 @@ internal static class LimitExtensions
     {
         var isAlone = services.Find<ConnectionStringsOptions>().Actors is null;
         services.AddSingleton(provider => new AttemptCounter(
-            provider.GetRequiredService<TimeProvider>(), isAlone ? null : provider.GetRequiredService<IGrainFactory>()));
+            provider.GetRequiredService<TimeProvider>(),
+            isAlone ? null : provider.GetRequiredService<IGrainFactory>()
+        ));
         services.AddSingleton<GuessLimiter>();
     }
 
@@ -219,23 +278,31 @@ internal static class LimitExtensions
     /// hears only that. What exists is always answered, for all the phones at a door share one address.
     /// </summary>
     public static TBuilder LimitAttempts<TBuilder>(this TBuilder builder, GuessKind kind, Problem miss)
-        where TBuilder : IEndpointConventionBuilder => builder.ProducesProblem(StatusCodes.Status429TooManyRequests).AddEndpointFilter(async (context, next) =>
-        {
-            object? result;
-            try
-            {
-                result = await next(context);
-            }
-            catch (ProblemException refused) when (refused.Problem == miss)
-            {
-                result = miss.ToResult(refused.Detail);
-            }
+        where TBuilder : IEndpointConventionBuilder =>
+        builder
+            .ProducesProblem(StatusCodes.Status429TooManyRequests)
+            .AddEndpointFilter(
+                async (context, next) =>
+                {
+                    object? result;
+                    try
+                    {
+                        result = await next(context);
+                    }
+                    catch (ProblemException refused) when (refused.Problem == miss)
+                    {
+                        result = miss.ToResult(refused.Detail);
+                    }
 
-            return result is ProblemHttpResult problem && problem.ProblemDetails.Extensions.TryGetValue("code", out var code) && miss.Code.Equals(code)
-                && await context.HttpContext.CountFailedAttemptAsync(kind) is { } wait
-                ? context.HttpContext.TooManyAttempts(wait)
-                : result;
-        });
+                    return
+                        result is ProblemHttpResult problem
+                        && problem.ProblemDetails.Extensions.TryGetValue("code", out var code)
+                        && miss.Code.Equals(code)
+                        && await context.HttpContext.CountFailedAttemptAsync(kind) is { } wait
+                        ? context.HttpContext.TooManyAttempts(wait)
+                        : result;
+                }
+            );
 
     /// <summary>A wrong guess: how long the caller has to wait when it was one too many, else it is counted.</summary>
     public static async ValueTask<TimeSpan?> CountFailedAttemptAsync(this HttpContext context, GuessKind kind)
@@ -261,7 +328,9 @@ internal static class LimitExtensions
     {
         if (wait is { } known)
         {
-            context.Response.Headers.RetryAfter = ((long)Math.Ceiling(known.TotalSeconds)).ToString(CultureInfo.InvariantCulture);
+            context.Response.Headers.RetryAfter = ((long)Math.Ceiling(known.TotalSeconds)).ToString(
+                CultureInfo.InvariantCulture
+            );
         }
     }
 }

@@ -11,8 +11,22 @@ internal sealed class Envelope : IErrorShape
     {
         var code = problem.Extensions.TryGetValue("code", out var value) ? value as string ?? "error" : "error";
         // a class's name as the seed's are: IdNotUnique
-        var kind = string.Concat(code.Split('_', StringSplitOptions.RemoveEmptyEntries).Select(word => char.ToUpperInvariant(word[0]) + word[1..]));
-        return new(SnakeJson.WriteAsync(context, new { Err = 1, ErrClass = kind, ErrDesc = problem.Detail ?? problem.Title ?? "", Data = (object?)null }));
+        var kind = string.Concat(
+            code.Split('_', StringSplitOptions.RemoveEmptyEntries)
+                .Select(word => char.ToUpperInvariant(word[0]) + word[1..])
+        );
+        return new(
+            SnakeJson.WriteAsync(
+                context,
+                new
+                {
+                    Err = 1,
+                    ErrClass = kind,
+                    ErrDesc = problem.Detail ?? problem.Title ?? "",
+                    Data = (object?)null,
+                }
+            )
+        );
     }
 }
 
@@ -23,33 +37,72 @@ internal sealed class Envelope : IErrorShape
 internal static class MeetingProblems
 {
     public static readonly Problem Invalid = new("invalid", 200, "The request has values that are not allowed.");
-    public static readonly Problem UnknownServer = new("unknown_server", 404, "The settings know no BigBlueButton server of this name.");
+    public static readonly Problem UnknownServer = new(
+        "unknown_server",
+        404,
+        "The settings know no BigBlueButton server of this name."
+    );
     public static readonly Problem UnknownMeeting = new("unknown_meeting", 404, "There is no such meeting.");
     public static readonly Problem NotUnique = new(
-        "id_not_unique", 200, "This idempotent_id belongs to a meeting with another name or other parameters; there is no update: make one with another id.");
+        "id_not_unique",
+        200,
+        "This idempotent_id belongs to a meeting with another name or other parameters; there is no update: make one with another id."
+    );
     public static readonly Problem UnknownLink = new("unknown_link", 404, "The meeting has no such link.");
     public static readonly Problem LinkNotUnique = new(
-        "id_not_unique", 200, "This id belongs to a link with another content; there is no update: revoke it, or make one with another id.");
+        "id_not_unique",
+        200,
+        "This id belongs to a link with another content; there is no update: revoke it, or make one with another id."
+    );
     public static readonly Problem TooManyLinks = new(
-        "too_many_links", 200, "The meeting has as many personal links as it may (Bbb:MaxLinks): revoke some.",
-        "La réunion a atteint son maximum de liens personnels (Bbb:MaxLinks) : révoquez-en.");
-    public static readonly Problem NoEmail = new("no_email", 200, "The link was made without an email: make one with another id.");
-    public static readonly Problem NeedsConfirmation = new("needs_confirmation", 409, "This link leads in once: send POST to the same address to use it.");
-    public static readonly Problem Used = new("used", 410, "This link led in once, and does no more: ask for a new one.");
+        "too_many_links",
+        200,
+        "The meeting has as many personal links as it may (Bbb:MaxLinks): revoke some.",
+        "La réunion a atteint son maximum de liens personnels (Bbb:MaxLinks) : révoquez-en."
+    );
+    public static readonly Problem NoEmail = new(
+        "no_email",
+        200,
+        "The link was made without an email: make one with another id."
+    );
+    public static readonly Problem NeedsConfirmation = new(
+        "needs_confirmation",
+        409,
+        "This link leads in once: send POST to the same address to use it."
+    );
+    public static readonly Problem Used = new(
+        "used",
+        410,
+        "This link led in once, and does no more: ask for a new one."
+    );
     public static readonly Problem Revoked = new("revoked", 410, "This link was revoked: ask for a new one.");
     public static readonly Problem TooEarly = new("too_early", 403, "The meeting is not open yet.");
     public static readonly Problem TooLate = new("too_late", 403, "The meeting is closed.");
     public static readonly Problem Unavailable = new(
-        "unavailable", 503, "The BigBlueButton server does not answer; send the same request again.",
-        "Le serveur BigBlueButton ne répond pas. Réessayez, ou testez-le dans l’onglet Serveurs.");
+        "unavailable",
+        503,
+        "The BigBlueButton server does not answer; send the same request again.",
+        "Le serveur BigBlueButton ne répond pas. Réessayez, ou testez-le dans l’onglet Serveurs."
+    );
     public static readonly Problem ClosedOnly = new(
-        "unavailable", 503, "The meeting is closed, but its server does not answer: if people are still in it, end the conference again later.",
-        "La réunion est close, mais son serveur ne répond pas : s’il reste des participants, terminez la conférence plus tard.");
-    public static readonly Problem Closed = new("closed", 200, "The meeting is closed: make a new one.", "La réunion est close : créez-en une nouvelle.");
+        "unavailable",
+        503,
+        "The meeting is closed, but its server does not answer: if people are still in it, end the conference again later.",
+        "La réunion est close, mais son serveur ne répond pas : s’il reste des participants, terminez la conférence plus tard."
+    );
+    public static readonly Problem Closed = new(
+        "closed",
+        200,
+        "The meeting is closed: make a new one.",
+        "La réunion est close : créez-en une nouvelle."
+    );
 
     /// <summary>A problem of BigBlueButton, under its own name.</summary>
-    public static Problem Of(BbbProblem problem) => new(
-        problem.Key.Length > 0 ? problem.Key : "refused", 200,
-        problem.Message.Length > 0 ? problem.Message : "BigBlueButton refused the call and did not say why.",
-        $"BigBlueButton refuse la demande ({problem.Key}). Testez le serveur dans l’onglet Serveurs.");
+    public static Problem Of(BbbProblem problem) =>
+        new(
+            problem.Key.Length > 0 ? problem.Key : "refused",
+            200,
+            problem.Message.Length > 0 ? problem.Message : "BigBlueButton refused the call and did not say why.",
+            $"BigBlueButton refuse la demande ({problem.Key}). Testez le serveur dans l’onglet Serveurs."
+        );
 }

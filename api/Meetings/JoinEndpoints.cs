@@ -13,39 +13,92 @@ internal static class JoinEndpoints
 
     public static void MapJoins(this IEndpointRouteBuilder meetings)
     {
-        meetings.MapGet("{guid}/join/user/{key}", (HttpContext http, IGrainFactory grains, string slug, string guid, string key) =>
-                JoinAsync(http, grains, guid, MeetingRole.User, key))
-            .Leads().WithName("joinAsUser").WithSummary("Leads a user into the conference, which is made when need be.");
-        meetings.MapGet("{guid}/join/agent/{key}", (HttpContext http, IGrainFactory grains, string slug, string guid, string key) =>
-                JoinAsync(http, grains, guid, MeetingRole.Agent, key))
-            .Leads().WithName("joinAsAgent").WithSummary("Leads an agent into the conference, which is made when need be.");
-        meetings.MapGet("{guid}/join/link/{key}", (HttpContext http, IGrainFactory grains, string slug, string guid, string key) =>
-                JoinByLinkAsync(http, grains, guid, key, confirms: false))
-            .Leads().Produces(StatusCodes.Status200OK, contentType: "text/html").ProducesProblem(StatusCodes.Status409Conflict).ProducesProblem(StatusCodes.Status410Gone)
-            .WithName("openMeetingLink").WithSummary("Leads the person of a link into the conference; for a link of one use a page with a button, which posts.");
-        meetings.MapPost("{guid}/join/link/{key}", (HttpContext http, IGrainFactory grains, string slug, string guid, string key) =>
-                JoinByLinkAsync(http, grains, guid, key, confirms: true))
-            .Leads().Produces(StatusCodes.Status200OK, contentType: "text/html").ProducesProblem(StatusCodes.Status410Gone)
-            .WithName("useMeetingLink").WithSummary("Leads the person of a link into the conference, and uses up a link of one use.");
+        meetings
+            .MapGet(
+                "{guid}/join/user/{key}",
+                (HttpContext http, IGrainFactory grains, string slug, string guid, string key) =>
+                    JoinAsync(http, grains, guid, MeetingRole.User, key)
+            )
+            .Leads()
+            .WithName("joinAsUser")
+            .WithSummary("Leads a user into the conference, which is made when need be.");
+        meetings
+            .MapGet(
+                "{guid}/join/agent/{key}",
+                (HttpContext http, IGrainFactory grains, string slug, string guid, string key) =>
+                    JoinAsync(http, grains, guid, MeetingRole.Agent, key)
+            )
+            .Leads()
+            .WithName("joinAsAgent")
+            .WithSummary("Leads an agent into the conference, which is made when need be.");
+        meetings
+            .MapGet(
+                "{guid}/join/link/{key}",
+                (HttpContext http, IGrainFactory grains, string slug, string guid, string key) =>
+                    JoinByLinkAsync(http, grains, guid, key, confirms: false)
+            )
+            .Leads()
+            .Produces(StatusCodes.Status200OK, contentType: "text/html")
+            .ProducesProblem(StatusCodes.Status409Conflict)
+            .ProducesProblem(StatusCodes.Status410Gone)
+            .WithName("openMeetingLink")
+            .WithSummary(
+                "Leads the person of a link into the conference; for a link of one use a page with a button, which posts."
+            );
+        meetings
+            .MapPost(
+                "{guid}/join/link/{key}",
+                (HttpContext http, IGrainFactory grains, string slug, string guid, string key) =>
+                    JoinByLinkAsync(http, grains, guid, key, confirms: true)
+            )
+            .Leads()
+            .Produces(StatusCodes.Status200OK, contentType: "text/html")
+            .ProducesProblem(StatusCodes.Status410Gone)
+            .WithName("useMeetingLink")
+            .WithSummary("Leads the person of a link into the conference, and uses up a link of one use.");
         meetings.MapGet("{guid}/ended/{token}", EndedAsync).ExcludeFromDescription();
     }
 
-    private static RouteHandlerBuilder Leads(this RouteHandlerBuilder join) => join
-        .Produces(StatusCodes.Status302Found).ProducesProblem(StatusCodes.Status403Forbidden).ProducesProblem(StatusCodes.Status404NotFound)
-        .ProducesProblem(StatusCodes.Status429TooManyRequests);
+    private static RouteHandlerBuilder Leads(this RouteHandlerBuilder join) =>
+        join.Produces(StatusCodes.Status302Found)
+            .ProducesProblem(StatusCodes.Status403Forbidden)
+            .ProducesProblem(StatusCodes.Status404NotFound)
+            .ProducesProblem(StatusCodes.Status429TooManyRequests);
 
-    private static Task<IResult> JoinAsync(HttpContext http, IGrainFactory grains, string guid, MeetingRole role, string key) => LeadInAsync(
-        http, grains, guid, key, confirms: false, async meeting => new(await meeting.JoinAsync(new JoinMeeting(role, key, FullNameOf(http))), Link: null));
+    private static Task<IResult> JoinAsync(
+        HttpContext http,
+        IGrainFactory grains,
+        string guid,
+        MeetingRole role,
+        string key
+    ) =>
+        LeadInAsync(http, grains, guid, key, confirms: false, async meeting =>
+            new(await meeting.JoinAsync(new JoinMeeting(role, key, FullNameOf(http))), Link: null)
+        );
 
-    private static Task<IResult> JoinByLinkAsync(HttpContext http, IGrainFactory grains, string guid, string key, bool confirms)
+    private static Task<IResult> JoinByLinkAsync(
+        HttpContext http,
+        IGrainFactory grains,
+        string guid,
+        string key,
+        bool confirms
+    )
     {
         string? visitor = null;
-        return LeadInAsync(http, grains, guid, key, confirms, meeting => meeting.JoinByLinkAsync(new JoinByLink(key, visitor ??= Visitor.Of(http), confirms)));
+        return LeadInAsync(http, grains, guid, key, confirms, meeting =>
+            meeting.JoinByLinkAsync(new JoinByLink(key, visitor ??= Visitor.Of(http), confirms))
+        );
     }
 
     /// <summary>Leads somebody in, or says why not: by a page to browsers, by the envelope to programs.</summary>
     private static async Task<IResult> LeadInAsync(
-        HttpContext http, IGrainFactory grains, string guid, string key, bool confirms, Func<IMeetingGrain, Task<LinkJoinOutcome>> join)
+        HttpContext http,
+        IGrainFactory grains,
+        string guid,
+        string key,
+        bool confirms,
+        Func<IMeetingGrain, Task<LinkJoinOutcome>> join
+    )
     {
         http.Response.Headers.Vary = "Accept, Accept-Language";
         var page = MeetingPage.For(http);
@@ -55,7 +108,11 @@ internal static class JoinEndpoints
             if (MeetingEndpoints.GuidOf(guid) is { } id && key.Length <= MaxKey)
             {
                 found = await Retry.UntilAnsweredAsync(
-                    _ => join(grains.GetMeetingGrain(id)), s_patience, http.RequestServices.GetRequiredService<TimeProvider>(), http.RequestAborted);
+                    _ => join(grains.GetMeetingGrain(id)),
+                    s_patience,
+                    http.RequestServices.GetRequiredService<TimeProvider>(),
+                    http.RequestAborted
+                );
             }
         }
         catch (Exception failure) when (page is not null && Outages.Include(failure))
@@ -83,7 +140,8 @@ internal static class JoinEndpoints
                 return page?.TooEarly(outcome.At!.Value)
                     ?? MeetingProblems.TooEarly.ToResult($"The meeting opens at {Times.Format(outcome.At)}.");
             case MeetingStatus.TooLate:
-                return page?.TooLate() ?? MeetingProblems.TooLate.ToResult($"The meeting closed at {Times.Format(outcome.At)}.");
+                return page?.TooLate()
+                    ?? MeetingProblems.TooLate.ToResult($"The meeting closed at {Times.Format(outcome.At)}.");
             case MeetingStatus.Refused:
                 return page?.Refused() ?? MeetingProblems.Of(outcome.Problem!).ToResult();
             case MeetingStatus.NoServer:
@@ -99,12 +157,20 @@ internal static class JoinEndpoints
     /// <summary>As whom the visitor wants to come in; BigBlueButton takes no control characters.</summary>
     private static string? FullNameOf(HttpContext http)
     {
-        var name = new string([.. http.Request.Query["fullName"].ToString().Where(character => !char.IsControl(character)).Take(MaxFullName)]).Trim();
+        var name = new string([
+            .. http
+                .Request.Query["fullName"]
+                .ToString()
+                .Where(character => !char.IsControl(character))
+                .Take(MaxFullName),
+        ]).Trim();
         return name.Length == 0 ? null : name;
     }
 
     private static async Task<IResult> EndedAsync(IGrainFactory grains, string slug, string guid, string token) =>
-        MeetingEndpoints.GuidOf(guid) is { } id && token.Length <= MaxKey && await grains.GetMeetingGrain(id).EndedAsync(token)
+        MeetingEndpoints.GuidOf(guid) is { } id
+        && token.Length <= MaxKey
+        && await grains.GetMeetingGrain(id).EndedAsync(token)
             ? Envelope.Of(data: null)
             : MeetingProblems.UnknownMeeting.ToResult();
 }
@@ -125,16 +191,22 @@ internal static class Visitor
         if (value is not { Length: > 0 and <= 64 })
         {
             value = Base64Url.EncodeToString(RandomNumberGenerator.GetBytes(16));
-            http.Response.Cookies.Append(name, value, new CookieOptions
-            {
-                HttpOnly = true,
-                Secure = http.Request.IsHttps,
-                SameSite = SameSiteMode.Lax,
-                MaxAge = TimeSpan.FromMinutes(10),
-                Path = "/",
-            });
+            http.Response.Cookies.Append(
+                name,
+                value,
+                new CookieOptions
+                {
+                    HttpOnly = true,
+                    Secure = http.Request.IsHttps,
+                    SameSite = SameSiteMode.Lax,
+                    MaxAge = TimeSpan.FromMinutes(10),
+                    Path = "/",
+                }
+            );
         }
 
-        return Convert.ToHexStringLower(SHA256.HashData(Encoding.UTF8.GetBytes($"{value} {http.Request.Path}")).AsSpan(0, 8));
+        return Convert.ToHexStringLower(
+            SHA256.HashData(Encoding.UTF8.GetBytes($"{value} {http.Request.Path}")).AsSpan(0, 8)
+        );
     }
 }

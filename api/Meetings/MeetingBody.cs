@@ -7,18 +7,28 @@ namespace Actors.Api.Meetings;
 internal sealed record MeetingBody(
     [property: Display(Name = "name"), Required(ErrorMessage = "{0} is missing.")]
     [property: StringLength(MeetingBody.MaxText, MinimumLength = 1, ErrorMessage = MeetingBody.TextWords)]
-    [property: RegularExpression(Patterns.Line, ErrorMessage = Patterns.LineWords)] string? Name = null,
+    [property: RegularExpression(Patterns.Line, ErrorMessage = Patterns.LineWords)]
+        string? Name = null,
     JsonElement IdempotentId = default,
     Dictionary<string, JsonElement>? CreateParameters = null,
     Dictionary<string, JsonElement>? JoinUserParameters = null,
     Dictionary<string, JsonElement>? JoinAgentParameters = null,
-    [property: Display(Name = "user_full_name"), StringLength(MeetingBody.MaxText, ErrorMessage = MeetingBody.TextWords)]
-    [property: RegularExpression(Patterns.Line, ErrorMessage = Patterns.LineWords)] string? UserFullName = null,
-    [property: Display(Name = "agent_full_name"), StringLength(MeetingBody.MaxText, ErrorMessage = MeetingBody.TextWords)]
-    [property: RegularExpression(Patterns.Line, ErrorMessage = Patterns.LineWords)] string? AgentFullName = null,
+    [property:
+        Display(Name = "user_full_name"),
+        StringLength(MeetingBody.MaxText, ErrorMessage = MeetingBody.TextWords)
+    ]
+    [property: RegularExpression(Patterns.Line, ErrorMessage = Patterns.LineWords)]
+        string? UserFullName = null,
+    [property:
+        Display(Name = "agent_full_name"),
+        StringLength(MeetingBody.MaxText, ErrorMessage = MeetingBody.TextWords)
+    ]
+    [property: RegularExpression(Patterns.Line, ErrorMessage = Patterns.LineWords)]
+        string? AgentFullName = null,
     JsonObject? Metadata = null,
     [property: JsonConverter(typeof(TimeConverter))] DateTimeOffset? NotBefore = null,
-    [property: JsonConverter(typeof(TimeConverter))] DateTimeOffset? NotAfter = null) : IValidatableObject
+    [property: JsonConverter(typeof(TimeConverter))] DateTimeOffset? NotAfter = null
+) : IValidatableObject
 {
     public const int MaxBytes = 64 << 10;
 
@@ -33,7 +43,18 @@ internal sealed record MeetingBody(
     /// <summary>What only we may say, in a call or in a join.</summary>
     private static readonly ImmutableHashSet<string> s_reserved = ImmutableHashSet.Create(
         StringComparer.OrdinalIgnoreCase,
-        "meetingID", "name", "checksum", "checksumHash", "attendeePW", "moderatorPW", "password", "role", "createTime", "redirect", "meetingEndedURL");
+        "meetingID",
+        "name",
+        "checksum",
+        "checksumHash",
+        "attendeePW",
+        "moderatorPW",
+        "password",
+        "role",
+        "createTime",
+        "redirect",
+        "meetingEndedURL"
+    );
 
     private static readonly JsonSerializerOptions s_options = new(Bodies.Snake) { MaxDepth = 64 };
 
@@ -42,9 +63,21 @@ internal sealed record MeetingBody(
     public static MeetingContent Read(string slug, JsonObject body, TimeZoneInfo zone)
     {
         var read = Unflatten(body).Deserialize<MeetingBody>(s_options.In(zone))!;
-        return Bodies.WrongOf(read) is { } wrong ? throw new ProblemException(MeetingProblems.Invalid, wrong) : new MeetingContent(
-            slug, TextOf(read.IdempotentId)!, read.Name!, Parameters(read.CreateParameters), Parameters(read.JoinUserParameters), Parameters(read.JoinAgentParameters),
-            NullIfBlank(read.UserFullName), NullIfBlank(read.AgentFullName), TextOf(read.Metadata), read.NotBefore, read.NotAfter);
+        return Bodies.WrongOf(read) is { } wrong
+            ? throw new ProblemException(MeetingProblems.Invalid, wrong)
+            : new MeetingContent(
+                slug,
+                TextOf(read.IdempotentId)!,
+                read.Name!,
+                Parameters(read.CreateParameters),
+                Parameters(read.JoinUserParameters),
+                Parameters(read.JoinAgentParameters),
+                NullIfBlank(read.UserFullName),
+                NullIfBlank(read.AgentFullName),
+                TextOf(read.Metadata),
+                read.NotBefore,
+                read.NotAfter
+            );
     }
 
     public IEnumerable<ValidationResult> Validate(ValidationContext validationContext)
@@ -54,7 +87,14 @@ internal sealed record MeetingBody(
             yield return new($"idempotent_id must be a text of 1 to {MaxText} characters in one line.");
         }
 
-        foreach (var (name, parameters) in new[] { ("create_parameters", CreateParameters), ("join_user_parameters", JoinUserParameters), ("join_agent_parameters", JoinAgentParameters) })
+        foreach (
+            var (name, parameters) in new[]
+            {
+                ("create_parameters", CreateParameters),
+                ("join_user_parameters", JoinUserParameters),
+                ("join_agent_parameters", JoinAgentParameters),
+            }
+        )
         {
             foreach (var problem in ProblemsOf(name, parameters ?? []))
             {
@@ -111,8 +151,12 @@ internal sealed record MeetingBody(
     }
 
     private static ImmutableArray<MeetingParameter> Parameters(Dictionary<string, JsonElement>? given) =>
-        [.. (given ?? []).Where(IsPassedOn)
-            .Select(static member => new MeetingParameter(member.Key, TextOf(member.Value) ?? "")).OrderBy(static parameter => parameter.Name, StringComparer.Ordinal)];
+        [
+            .. (given ?? [])
+                .Where(IsPassedOn)
+                .Select(static member => new MeetingParameter(member.Key, TextOf(member.Value) ?? ""))
+                .OrderBy(static parameter => parameter.Name, StringComparer.Ordinal),
+        ];
 
     private static bool IsPassedOn(KeyValuePair<string, JsonElement> member) =>
         !s_reserved.Contains(member.Key) && member.Value.ValueKind is not JsonValueKind.Null;
@@ -128,26 +172,37 @@ internal sealed record MeetingBody(
         if (BbbQuery.Write(parameters).Length is > MaxQueryLength and var length)
         {
             var longest = parameters.MaxBy(static parameter => BbbQuery.Write([parameter]).Length)!.Name;
-            return [$"{name}.{longest} is too long for an address: URL-encoded, {name} has {length} characters of {MaxQueryLength} at most."];
+            return
+            [
+                $"{name}.{longest} is too long for an address: URL-encoded, {name} has {length} characters of {MaxQueryLength} at most.",
+            ];
         }
 
-        return given.Where(IsPassedOn).Select(member => TextOf(member.Value) switch
-        {
-            _ when member.Key.Length == 0 || member.Key.Any(char.IsControl) => $"{name} has a name that is empty or has a control character.",
-            null => $"{name}.{member.Key} must be a text, a number or a boolean.",
-            var text when text.Any(static character => char.IsControl(character) && !char.IsWhiteSpace(character)) =>
-                $"{name}.{member.Key} has a control character other than a line break or a tab.",
-            _ => null,
-        }).OfType<string>();
+        return given
+            .Where(IsPassedOn)
+            .Select(member =>
+                TextOf(member.Value) switch
+                {
+                    _ when member.Key.Length == 0 || member.Key.Any(char.IsControl) =>
+                        $"{name} has a name that is empty or has a control character.",
+                    null => $"{name}.{member.Key} must be a text, a number or a boolean.",
+                    var text
+                        when text.Any(static character => char.IsControl(character) && !char.IsWhiteSpace(character)) =>
+                        $"{name}.{member.Key} has a control character other than a line break or a tab.",
+                    _ => null,
+                }
+            )
+            .OfType<string>();
     }
 
     /// <summary>A text, a number or a boolean as text; null for anything else.</summary>
-    private static string? TextOf(JsonElement value) => value.ValueKind switch
-    {
-        JsonValueKind.String => value.GetString(),
-        JsonValueKind.Number or JsonValueKind.True or JsonValueKind.False => value.GetRawText(),
-        _ => null,
-    };
+    private static string? TextOf(JsonElement value) =>
+        value.ValueKind switch
+        {
+            JsonValueKind.String => value.GetString(),
+            JsonValueKind.Number or JsonValueKind.True or JsonValueKind.False => value.GetRawText(),
+            _ => null,
+        };
 
     private static string TextOf(JsonObject? metadata) => Sort(metadata)?.ToJsonString(SnakeJson.Options) ?? "{}";
 
@@ -155,10 +210,15 @@ internal sealed record MeetingBody(
     private static string? NullIfBlank(string? text) => string.IsNullOrWhiteSpace(text) ? null : text;
 
     /// <summary>The same content in another order is the same content.</summary>
-    private static JsonNode? Sort(JsonNode? node) => node switch
-    {
-        JsonObject members => new JsonObject(members.OrderBy(member => member.Key, StringComparer.Ordinal).Select(member => KeyValuePair.Create(member.Key, Sort(member.Value)))),
-        JsonArray items => new JsonArray([.. items.Select(Sort)]),
-        _ => node?.DeepClone(),
-    };
+    private static JsonNode? Sort(JsonNode? node) =>
+        node switch
+        {
+            JsonObject members => new JsonObject(
+                members
+                    .OrderBy(member => member.Key, StringComparer.Ordinal)
+                    .Select(member => KeyValuePair.Create(member.Key, Sort(member.Value)))
+            ),
+            JsonArray items => new JsonArray([.. items.Select(Sort)]),
+            _ => node?.DeepClone(),
+        };
 }

@@ -14,46 +14,72 @@ internal sealed class MeetingPage
 
     /// <summary>The page, for browsers; null for programs.</summary>
     public static MeetingPage? For(HttpContext http) =>
-        http.Request.GetTypedHeaders().Accept.Any(type => type.MediaType == "text/html" && type.Quality is not 0) ? new MeetingPage(http) : null;
+        http.Request.GetTypedHeaders().Accept.Any(type => type.MediaType == "text/html" && type.Quality is not 0)
+            ? new MeetingPage(http)
+            : null;
 
     public IResult Unavailable()
     {
         _http.Response.Headers.RetryAfter = RetrySeconds.ToString(CultureInfo.InvariantCulture);
         return Write(
-            ("La visioconférence ne répond pas pour le moment", "Laissez cette page ouverte : elle réessaie toute seule, dans quelques secondes."),
-            ("The conference does not answer at the moment", "Leave this page open: it tries again by itself in a few seconds."),
-            StatusCodes.Status503ServiceUnavailable, RetrySeconds);
+            (
+                "La visioconférence ne répond pas pour le moment",
+                "Laissez cette page ouverte : elle réessaie toute seule, dans quelques secondes."
+            ),
+            (
+                "The conference does not answer at the moment",
+                "Leave this page open: it tries again by itself in a few seconds."
+            ),
+            StatusCodes.Status503ServiceUnavailable,
+            RetrySeconds
+        );
     }
 
     public IResult TooEarly(DateTimeOffset opens)
     {
         var time = InvitationTexts.For(_isFrench ? "fr" : "en", _http.Zone()).When(opens);
         return Write(
-            ("Le rendez-vous n'a pas encore commencé", $"Il ouvre le {time}. Laissez cette page ouverte : elle vous y conduira."),
+            (
+                "Le rendez-vous n'a pas encore commencé",
+                $"Il ouvre le {time}. Laissez cette page ouverte : elle vous y conduira."
+            ),
             ("The meeting has not begun yet", $"It opens on {time}. Leave this page open: it will lead you in."),
-            StatusCodes.Status403Forbidden, RetrySeconds * 6);
+            StatusCodes.Status403Forbidden,
+            RetrySeconds * 6
+        );
     }
 
-    public IResult TooLate() => Write(
-        ("Le rendez-vous est terminé", "Demandez un nouveau lien à la personne qui vous l'a envoyé."),
-        ("The meeting is over", "Ask whoever sent you the link for a new one."),
-        StatusCodes.Status403Forbidden);
+    public IResult TooLate() =>
+        Write(
+            ("Le rendez-vous est terminé", "Demandez un nouveau lien à la personne qui vous l'a envoyé."),
+            ("The meeting is over", "Ask whoever sent you the link for a new one."),
+            StatusCodes.Status403Forbidden
+        );
 
-    public IResult Unknown() => Write(
-        ("Ce lien ne mène à aucun rendez-vous", "Vérifiez qu'il est complet, ou demandez-en un nouveau."),
-        ("This link leads to no meeting", "Check that it is complete, or ask for a new one."),
-        StatusCodes.Status404NotFound);
+    public IResult Unknown() =>
+        Write(
+            ("Ce lien ne mène à aucun rendez-vous", "Vérifiez qu'il est complet, ou demandez-en un nouveau."),
+            ("This link leads to no meeting", "Check that it is complete, or ask for a new one."),
+            StatusCodes.Status404NotFound
+        );
 
-    public IResult Refused() => Write(
-        ("La visioconférence n'a pas pu être ouverte", "Le serveur de visioconférence a refusé. Prévenez la personne qui vous a envoyé le lien."),
-        ("The conference could not be opened", "The conference server refused. Tell whoever sent you the link."),
-        StatusCodes.Status502BadGateway);
+    public IResult Refused() =>
+        Write(
+            (
+                "La visioconférence n'a pas pu être ouverte",
+                "Le serveur de visioconférence a refusé. Prévenez la personne qui vous a envoyé le lien."
+            ),
+            ("The conference could not be opened", "The conference server refused. Tell whoever sent you the link."),
+            StatusCodes.Status502BadGateway
+        );
 
     /// <summary>A button: programs that look where links lead press none.</summary>
-    public IResult Confirm(string name) => Write(
-        ("Votre lien personnel", "Il ne sert qu'une fois. Quand vous êtes prêt(e), entrez."),
-        ("Your personal link", "It works once. Enter when you are ready."),
-        more: $"<form method=\"post\"><button>{WebUtility.HtmlEncode((_isFrench ? "Entrer en tant que " : "Enter as ") + name)}</button></form>");
+    public IResult Confirm(string name) =>
+        Write(
+            ("Votre lien personnel", "Il ne sert qu'une fois. Quand vous êtes prêt(e), entrez."),
+            ("Your personal link", "It works once. Enter when you are ready."),
+            more: $"<form method=\"post\"><button>{WebUtility.HtmlEncode((_isFrench ? "Entrer en tant que " : "Enter as ") + name)}</button></form>"
+        );
 
     /// <summary>A form may lead to our own pages only (form-action), so the answer to one is a page that leads on.</summary>
     public IResult LeadIn(string url)
@@ -62,22 +88,38 @@ internal sealed class MeetingPage
         return Write(
             ("Un instant…", "Vous êtes conduit(e) dans la salle."),
             ("One moment…", "You are being led into the room."),
-            more: $"<p><a class=\"go\" href=\"{WebUtility.HtmlEncode(url)}\">{(_isFrench ? "Entrer" : "Enter")}</a></p>");
+            more: $"<p><a class=\"go\" href=\"{WebUtility.HtmlEncode(url)}\">{(_isFrench ? "Entrer" : "Enter")}</a></p>"
+        );
     }
 
-    public IResult Used() => Write(
-        ("Ce lien a déjà servi", "Il ne menait qu'une seule personne, une seule fois. Si vous avez été déconnecté(e), ou si ce n'était pas vous, "
-            + "demandez un nouveau lien à la personne qui vous l'a envoyé."),
-        ("This link has been used", "It led one person in, once. If you were disconnected, or if it was not you, ask whoever sent you the link for a new one."),
-        StatusCodes.Status410Gone);
+    public IResult Used() =>
+        Write(
+            (
+                "Ce lien a déjà servi",
+                "Il ne menait qu'une seule personne, une seule fois. Si vous avez été déconnecté(e), ou si ce n'était pas vous, "
+                    + "demandez un nouveau lien à la personne qui vous l'a envoyé."
+            ),
+            (
+                "This link has been used",
+                "It led one person in, once. If you were disconnected, or if it was not you, ask whoever sent you the link for a new one."
+            ),
+            StatusCodes.Status410Gone
+        );
 
-    public IResult Revoked() => Write(
-        ("Ce lien n'est plus valable", "Il a été retiré. Demandez à la personne qui vous l'a envoyé."),
-        ("This link is no longer valid", "It was withdrawn. Ask whoever sent it to you."),
-        StatusCodes.Status410Gone);
+    public IResult Revoked() =>
+        Write(
+            ("Ce lien n'est plus valable", "Il a été retiré. Demandez à la personne qui vous l'a envoyé."),
+            ("This link is no longer valid", "It was withdrawn. Ask whoever sent it to you."),
+            StatusCodes.Status410Gone
+        );
 
     private IResult Write(
-        (string Title, string Text) french, (string Title, string Text) english, int status = 200, int? retrySeconds = null, string more = "")
+        (string Title, string Text) french,
+        (string Title, string Text) english,
+        int status = 200,
+        int? retrySeconds = null,
+        string more = ""
+    )
     {
         var (title, text) = _isFrench ? french : english;
         return SmallPage.Of(_http, title, $"<p>{text}</p>{more}", retrySeconds, status);

@@ -17,7 +17,8 @@ public sealed record NewSubscription(
     string Endpoint,
     SubscriptionKeys Keys,
     [property: Range(0, 253_402_300_799_999d)] double? ExpirationTime = null,
-    [property: StringLength(64, MinimumLength = 1)] string? Replaces = null) : IValidatableObject
+    [property: StringLength(64, MinimumLength = 1)] string? Replaces = null
+) : IValidatableObject
 {
     public IEnumerable<ValidationResult> Validate(ValidationContext validationContext)
     {
@@ -28,7 +29,10 @@ public sealed record NewSubscription(
 
         if (!EcPoints.IsPoint(BytesOf(Keys.P256dh)))
         {
-            yield return new ValidationResult("keys.p256dh must be a point of P-256: 65 bytes as base64url.", [nameof(Keys)]);
+            yield return new ValidationResult(
+                "keys.p256dh must be a point of P-256: 65 bytes as base64url.",
+                [nameof(Keys)]
+            );
         }
 
         if (BytesOf(Keys.Auth).Length != 16)
@@ -37,9 +41,13 @@ public sealed record NewSubscription(
         }
     }
 
-    internal PushSubscription ToSubscription() => new(
-        new Uri(Endpoint).AbsoluteUri, [.. BytesOf(Keys.P256dh)], [.. BytesOf(Keys.Auth)],
-        ExpirationTime is { } time ? DateTimeOffset.FromUnixTimeMilliseconds((long)time) : null);
+    internal PushSubscription ToSubscription() =>
+        new(
+            new Uri(Endpoint).AbsoluteUri,
+            [.. BytesOf(Keys.P256dh)],
+            [.. BytesOf(Keys.Auth)],
+            ExpirationTime is { } time ? DateTimeOffset.FromUnixTimeMilliseconds((long)time) : null
+        );
 
     /// <summary>Browsers write base64url without padding; some libraries write base64.</summary>
     private static byte[] BytesOf(string text)
@@ -67,12 +75,35 @@ public sealed record SubscriptionKeys(string P256dh, string Auth);
 /// <param name="MutedOrigins">Services of the portal that it is not notified of.</param>
 /// <param name="Quiet">When only what is urgent comes, or null.</param>
 internal sealed record DeviceBody(
-    string Id, string? Name, string Label, string Origin, string EndpointHash, DateTimeOffset Created, DateTimeOffset? LastSuccess, int Strikes, int? LastStatus,
-    bool On, IReadOnlyList<string> MutedOrigins, QuietBody? Quiet)
+    string Id,
+    string? Name,
+    string Label,
+    string Origin,
+    string EndpointHash,
+    DateTimeOffset Created,
+    DateTimeOffset? LastSuccess,
+    int Strikes,
+    int? LastStatus,
+    bool On,
+    IReadOnlyList<string> MutedOrigins,
+    QuietBody? Quiet
+)
 {
-    public static DeviceBody Of(DeviceInfo device) => new(
-        device.Id, device.Name, device.Label, device.Origin, device.EndpointHash, device.Created, device.LastSuccess, device.Strikes, device.LastStatus,
-        device.IsOn, device.MutedOrigins, QuietBody.Of(device.Quiet));
+    public static DeviceBody Of(DeviceInfo device) =>
+        new(
+            device.Id,
+            device.Name,
+            device.Label,
+            device.Origin,
+            device.EndpointHash,
+            device.Created,
+            device.LastSuccess,
+            device.Strikes,
+            device.LastStatus,
+            device.IsOn,
+            device.MutedOrigins,
+            QuietBody.Of(device.Quiet)
+        );
 }
 
 /// <summary>A device that was just subscribed.</summary>
@@ -95,7 +126,8 @@ internal sealed record TestBody(string Id);
 /// <param name="Quiet">When only what is urgent comes, or null.</param>
 internal sealed record PreferencesBody(IReadOnlyList<string> MutedOrigins, QuietBody? Quiet)
 {
-    public static PreferencesBody Of(PushPreferences preferences) => new(preferences.MutedOrigins, QuietBody.Of(preferences.Quiet));
+    public static PreferencesBody Of(PushPreferences preferences) =>
+        new(preferences.MutedOrigins, QuietBody.Of(preferences.Quiet));
 }
 
 /// <summary>Hours of the day.</summary>
@@ -104,23 +136,37 @@ internal sealed record PreferencesBody(IReadOnlyList<string> MutedOrigins, Quiet
 /// <param name="TimeZone">Whose day it is: an IANA name.</param>
 [JsonUnmappedMemberHandling(JsonUnmappedMemberHandling.Skip)]
 public sealed record QuietBody(
-    [property: StringLength(5, MinimumLength = 5), RegularExpression(QuietBody.Hour, ErrorMessage = QuietBody.HourWords)] string From,
-    [property: StringLength(5, MinimumLength = 5), RegularExpression(QuietBody.Hour, ErrorMessage = QuietBody.HourWords)] string To,
-    [property: StringLength(64)] string TimeZone) : IValidatableObject
+    [property:
+        StringLength(5, MinimumLength = 5),
+        RegularExpression(QuietBody.Hour, ErrorMessage = QuietBody.HourWords)
+    ]
+        string From,
+    [property:
+        StringLength(5, MinimumLength = 5),
+        RegularExpression(QuietBody.Hour, ErrorMessage = QuietBody.HourWords)
+    ]
+        string To,
+    [property: StringLength(64)] string TimeZone
+) : IValidatableObject
 {
     private const string Hour = "([01][0-9]|2[0-3]):[0-5][0-9]";
     private const string HourWords = "{0} must be a time of the day, such as 22:00.";
 
     public IEnumerable<ValidationResult> Validate(ValidationContext validationContext) =>
-        TimeZones.TryFind(TimeZone, out _) ? [] : [new ValidationResult("timeZone must be a name such as Europe/Paris.", [nameof(TimeZone)])];
+        TimeZones.TryFind(TimeZone, out _)
+            ? []
+            : [new ValidationResult("timeZone must be a name such as Europe/Paris.", [nameof(TimeZone)])];
 
-    internal static QuietBody? Of(QuietHours? quiet) => quiet is null ? null : new(Clock(quiet.From), Clock(quiet.To), quiet.TimeZone);
+    internal static QuietBody? Of(QuietHours? quiet) =>
+        quiet is null ? null : new(Clock(quiet.From), Clock(quiet.To), quiet.TimeZone);
 
     internal QuietHours ToHours() => new(Minute(From), Minute(To), TimeZone);
 
-    private static string Clock(int minute) => new TimeOnly(minute / 60, minute % 60).ToString("HH:mm", CultureInfo.InvariantCulture);
+    private static string Clock(int minute) =>
+        new TimeOnly(minute / 60, minute % 60).ToString("HH:mm", CultureInfo.InvariantCulture);
 
-    private static int Minute(string clock) => (int)TimeOnly.Parse(clock, CultureInfo.InvariantCulture).ToTimeSpan().TotalMinutes;
+    private static int Minute(string clock) =>
+        (int)TimeOnly.Parse(clock, CultureInfo.InvariantCulture).ToTimeSpan().TotalMinutes;
 }
 
 /// <summary>What a user wants to be notified of; what is not given stays as it is on a device.</summary>
@@ -150,7 +196,8 @@ public class PreferenceChange : IValidatableObject
             ? [new ValidationResult("Each has 1 to 64 characters, in one line.", [nameof(MutedOrigins)])]
             : [];
 
-    internal PushPreferences ToPreferences() => new([.. (MutedOrigins ?? []).Distinct(StringComparer.Ordinal)], Quiet?.ToHours());
+    internal PushPreferences ToPreferences() =>
+        new([.. (MutedOrigins ?? []).Distinct(StringComparer.Ordinal)], Quiet?.ToHours());
 }
 
 /// <summary>What is to change in a device.</summary>

@@ -11,35 +11,68 @@ internal static class GroupEndpoints
 
     public static void MapGroups(this IEndpointRouteBuilder app)
     {
-        var members = app.MapGroup("/api/groups/{id}/members").RequireScope(Scopes.PushSend)
+        var members = app.MapGroup("/api/groups/{id}/members")
+            .RequireScope(Scopes.PushSend)
             .WithMetadata(new RequestSizeLimitAttribute(PortalEndpoints.MaxBytes), new WrongBodyIsInvalid());
-        members.MapPut("", (GroupMembers body, Caller caller, NotificationService notifications, HttpContext http) =>
-                CountAsync(notifications.ReplaceGroupAsync(caller, Ids.FromRoute(http), body)))
-            .Produces<MembersBody>().WithExample(Example).WithName("replaceGroup").WithSummary("Makes these the members of the group.");
-        members.MapPost("", (GroupMembers body, Caller caller, NotificationService notifications, HttpContext http) =>
-                CountAsync(notifications.AddToGroupAsync(caller, Ids.FromRoute(http), body)))
-            .Produces<MembersBody>().WithExample(Example).WithName("addToGroup").WithSummary("Adds members to the group.");
-        members.MapDelete("", RemoveAsync)
-            .Produces<MembersBody>().WithExample(Example).WithName("removeFromGroup")
+        members
+            .MapPut("", (GroupMembers body, Caller caller, NotificationService notifications, HttpContext http) =>
+                CountAsync(notifications.ReplaceGroupAsync(caller, Ids.FromRoute(http), body))
+            )
+            .Produces<MembersBody>()
+            .WithExample(Example)
+            .WithName("replaceGroup")
+            .WithSummary("Makes these the members of the group.");
+        members
+            .MapPost("", (GroupMembers body, Caller caller, NotificationService notifications, HttpContext http) =>
+                CountAsync(notifications.AddToGroupAsync(caller, Ids.FromRoute(http), body))
+            )
+            .Produces<MembersBody>()
+            .WithExample(Example)
+            .WithName("addToGroup")
+            .WithSummary("Adds members to the group.");
+        members
+            .MapDelete("", RemoveAsync)
+            .Produces<MembersBody>()
+            .WithExample(Example)
+            .WithName("removeFromGroup")
             .WithSummary("Removes members from the group; without a body, all of them.");
-        members.MapGet("", ListAsync).Produces<MembersBody>().WithName("listGroup").WithSummary("The members of the group in the order of their ids.");
+        members
+            .MapGet("", ListAsync)
+            .Produces<MembersBody>()
+            .WithName("listGroup")
+            .WithSummary("The members of the group in the order of their ids.");
     }
 
-    private static Task<MembersBody> RemoveAsync(GroupMembers? members, Caller caller, NotificationService notifications, HttpContext http)
+    private static Task<MembersBody> RemoveAsync(
+        GroupMembers? members,
+        Caller caller,
+        NotificationService notifications,
+        HttpContext http
+    )
     {
         // a body that is null asks for nothing, and least of all for an empty group
-        var isWhole = members is null && http.Request.ContentLength is null or 0 && http.Request.Headers.TransferEncoding.Count == 0;
+        var isWhole =
+            members is null
+            && http.Request.ContentLength is null or 0
+            && http.Request.Headers.TransferEncoding.Count == 0;
         return members is null && !isWhole
             ? throw new ProblemException(Problem.Invalid, "The body is no object.")
-            : CountAsync(members is null
-                ? notifications.ReplaceGroupAsync(caller, Ids.FromRoute(http), new([]))
-                : notifications.RemoveFromGroupAsync(caller, Ids.FromRoute(http), members));
+            : CountAsync(
+                members is null
+                    ? notifications.ReplaceGroupAsync(caller, Ids.FromRoute(http), new([]))
+                    : notifications.RemoveFromGroupAsync(caller, Ids.FromRoute(http), members)
+            );
     }
 
     private static async Task<MembersBody> CountAsync(Task<int> change) => new(Users: null, await change);
 
     private static async Task<MembersBody> ListAsync(
-        Caller caller, NotificationService notifications, HttpContext http, string? after = null, int limit = MaxLimit)
+        Caller caller,
+        NotificationService notifications,
+        HttpContext http,
+        string? after = null,
+        int limit = MaxLimit
+    )
     {
         if (Ids.FromRoute(http) is not { } id || limit is < 1 or > MaxLimit || after is not null && !Ids.IsUser(after))
         {
@@ -66,4 +99,6 @@ public sealed record GroupMembers([property: MaxLength(100_000)] IReadOnlyList<s
 /// <param name="Users">Their ids; the next part comes after the last of them.</param>
 /// <param name="Count">How many members there are in all.</param>
 internal sealed record MembersBody(
-    [property: JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)] IReadOnlyList<string>? Users, int Count);
+    [property: JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)] IReadOnlyList<string>? Users,
+    int Count
+);

@@ -5,19 +5,33 @@ namespace Actors.Api.Notifications;
 
 /// <summary>What a portal's programs and the staff do: messages, groups of users, push services.</summary>
 internal sealed class NotificationService(
-    IGrainFactory grains, DeliveryStore deliveries, UserTokens tokens, IOptions<PushOptions> options, TimeProvider time, AuditTrail audit,
-    TokenService apiTokens, IServiceProvider services)
+    IGrainFactory grains,
+    DeliveryStore deliveries,
+    UserTokens tokens,
+    IOptions<PushOptions> options,
+    TimeProvider time,
+    AuditTrail audit,
+    TokenService apiTokens,
+    IServiceProvider services
+)
 {
     private const int KeyBytes = 24;
     private const int MaxWaiting = 1_000;
 
     /// <summary>Makes a short-lived token for a user's pages.</summary>
-    public async Task<UserTokenBody> CreateUserTokenAsync(Caller caller, string user, CancellationToken cancellationToken)
+    public async Task<UserTokenBody> CreateUserTokenAsync(
+        Caller caller,
+        string user,
+        CancellationToken cancellationToken
+    )
     {
         caller.Needs(Scopes.PushUser);
         if (PersonalPrinter.IsUser(user))
         {
-            throw new ProblemException(Problem.Invalid, $"Ids that begin with '{PersonalPrinter.UserPrefix}' are those of personal printers.");
+            throw new ProblemException(
+                Problem.Invalid,
+                $"Ids that begin with '{PersonalPrinter.UserPrefix}' are those of personal printers."
+            );
         }
 
         await audit.AddAccessAsync(caller.WithoutPath());
@@ -30,24 +44,39 @@ internal sealed class NotificationService(
     /// <param name="key">The caller's Idempotency-Key, or empty.</param>
     /// <returns>The message's id.</returns>
     public Task<string> SendAsync(Caller caller, NewNotification message, SendMessage command, string key) =>
-        audit.DoRoutineAsync(caller, Scopes.PushSend, message.Group is { } group ? $"group {group}" : $"user {message.User}", async () =>
-        {
-            if (Bodies.WrongOf(message, services) is { } wrong)
+        audit.DoRoutineAsync(
+            caller,
+            Scopes.PushSend,
+            message.Group is { } group ? $"group {group}" : $"user {message.User}",
+            async () =>
             {
-                throw new ProblemException(Problem.Invalid, wrong);
-            }
+                if (Bodies.WrongOf(message, services) is { } wrong)
+                {
+                    throw new ProblemException(Problem.Invalid, wrong);
+                }
 
-            var id = message.Id ?? (key.Length > 0
-                ? Base64Url.EncodeToString(SHA256.HashData(Encoding.UTF8.GetBytes($"{caller.Id}\n{key}")).AsSpan(0, KeyBytes))
-                : Base64Url.EncodeToString(RandomNumberGenerator.GetBytes(KeyBytes)));
-            return await grains.GetMessageGrain(id).SendAsync(command) is SendStatus.NotUnique ? throw new ProblemException(PushProblems.NotUnique) : id;
-        });
+                var id = message.Id
+                    ?? (
+                        key.Length > 0
+                            ? Base64Url.EncodeToString(
+                                SHA256.HashData(Encoding.UTF8.GetBytes($"{caller.Id}\n{key}")).AsSpan(0, KeyBytes)
+                            )
+                            : Base64Url.EncodeToString(RandomNumberGenerator.GetBytes(KeyBytes))
+                    );
+                return await grains.GetMessageGrain(id).SendAsync(command) is SendStatus.NotUnique
+                    ? throw new ProblemException(PushProblems.NotUnique)
+                    : id;
+            }
+        );
 
     /// <summary>How a message, or one of its notifications, stands.</summary>
     public async Task<(MessageInfo Message, ImmutableArray<DeliveryInfo> Deliveries)> GetAsync(Caller caller, string id)
     {
         caller.Needs(Scopes.PushSend);
-        return Ids.IsNotification(id) && grains.GetMessageGrain(NotificationIds.MessageOf(id)) is var message && await message.GetAsync() is { } found
+        return
+            Ids.IsNotification(id)
+            && grains.GetMessageGrain(NotificationIds.MessageOf(id)) is var message
+            && await message.GetAsync() is { } found
             ? (found, await message.GetDeliveriesAsync(id))
             : throw new ProblemException(PushProblems.NotificationUnknown);
     }
@@ -71,21 +100,39 @@ internal sealed class NotificationService(
 
     /// <summary>What waits for the push services, and what they answered in the last hours.</summary>
     public async Task<(ImmutableArray<QueueLength> Waiting, ImmutableArray<PushAnswers> Answers)> ReadServicesAsync(
-        Caller caller, int hours, CancellationToken cancellationToken)
+        Caller caller,
+        int hours,
+        CancellationToken cancellationToken
+    )
     {
         caller.Needs(Scopes.ConsoleRead);
         var waiting = await deliveries.LengthsAsync(time.GetUtcNow(), MaxWaiting, cancellationToken);
         // the hour that is under way, and so many before it
-        return (waiting, await grains.GetPushStatisticsGrain().ReadAsync(time.GetUtcNow() - TimeSpan.FromHours(hours + 1)));
+        return (
+            waiting,
+            await grains.GetPushStatisticsGrain().ReadAsync(time.GetUtcNow() - TimeSpan.FromHours(hours + 1))
+        );
     }
 
     /// <summary>Changes a group, and says how many members it has then.</summary>
-    private Task<int> ChangeGroupAsync(Caller caller, string? group, GroupMembers users, Func<IGroupGrain, Task> change, [CallerMemberName] string action = "") =>
-        audit.DoRoutineAsync(caller, Scopes.PushSend, $"{group}: {(users.Users is [var only] ? only : $"{users.Users.Count} users")}", async () =>
-        {
-            ProblemException.ThrowIfInvalid(users);
-            var grain = grains.GetGroupGrain(Ids.Checked(group));
-            await change(grain);
-            return (await grain.ListAsync(after: null, 1)).Count;
-        }, action);
+    private Task<int> ChangeGroupAsync(
+        Caller caller,
+        string? group,
+        GroupMembers users,
+        Func<IGroupGrain, Task> change,
+        [CallerMemberName] string action = ""
+    ) =>
+        audit.DoRoutineAsync(
+            caller,
+            Scopes.PushSend,
+            $"{group}: {(users.Users is [var only] ? only : $"{users.Users.Count} users")}",
+            async () =>
+            {
+                ProblemException.ThrowIfInvalid(users);
+                var grain = grains.GetGroupGrain(Ids.Checked(group));
+                await change(grain);
+                return (await grain.ListAsync(after: null, 1)).Count;
+            },
+            action
+        );
 }

@@ -33,7 +33,8 @@ internal sealed class NotificationsHub(PushGroups groups, IGrainFactory grains) 
 {
     private IUserGrain User => grains.GrainOf(Context.GetHttpContext()!);
 
-    public override Task OnConnectedAsync() => groups.EnterAsync(Context.Features.GetRequiredFeature<HubConnectionContext>(), User, new UserPushes());
+    public override Task OnConnectedAsync() =>
+        groups.EnterAsync(Context.Features.GetRequiredFeature<HubConnectionContext>(), User, new UserPushes());
 
     public override Task OnDisconnectedAsync(Exception? exception) => groups.LeaveAsync(Context.ConnectionId);
 
@@ -43,7 +44,10 @@ internal sealed class NotificationsHub(PushGroups groups, IGrainFactory grains) 
 
     private async Task MarkAsync(string id, NotificationMark mark)
     {
-        if (!Ids.IsNotification(id ?? "") || await User.MarkAsync(id!, mark, device: null) is NotificationStatus.Unknown)
+        if (
+            !Ids.IsNotification(id ?? "")
+            || await User.MarkAsync(id!, mark, device: null) is NotificationStatus.Unknown
+        )
         {
             throw HubProblems.Refuse(PushProblems.NotificationUnknown);
         }
@@ -56,11 +60,17 @@ internal sealed class UserPushes : IPushWriter
 
     public SerializedHubMessage? Missed => s_missed;
 
-    public ValueTask<SerializedHubMessage?> WriteAsync(Push push) => ValueTask.FromResult(push switch
-    {
-        NotificationPush { Notification: var notification } => HubRecords.Call("Notification", NotificationBody.Of(notification)),
-        UnreadPush { Count: var count } => HubRecords.Call("Unread", count),
-        RemovedPush { Notification: var notification } => HubRecords.Call("Removed", notification),
-        _ => null,
-    });
+    public ValueTask<SerializedHubMessage?> WriteAsync(Push push) =>
+        ValueTask.FromResult(
+            push switch
+            {
+                NotificationPush { Notification: var notification } => HubRecords.Call(
+                    "Notification",
+                    NotificationBody.Of(notification)
+                ),
+                UnreadPush { Count: var count } => HubRecords.Call("Unread", count),
+                RemovedPush { Notification: var notification } => HubRecords.Call("Removed", notification),
+                _ => null,
+            }
+        );
 }

@@ -18,24 +18,50 @@ internal static class PortalEndpoints
 
     public static void MapPortal(this IEndpointRouteBuilder app)
     {
-        app.MapPost("/api/users/{id}/tokens", TokenAsync).RequireScope(Scopes.PushUser).WithName("createUserToken")
-            .WithSummary("Makes a short-lived token with which a user's pages subscribe his browsers and show his notifications.")
-            .Produces<UserTokenBody>().ProducesProblem(StatusCodes.Status400BadRequest);
+        app.MapPost("/api/users/{id}/tokens", TokenAsync)
+            .RequireScope(Scopes.PushUser)
+            .WithName("createUserToken")
+            .WithSummary(
+                "Makes a short-lived token with which a user's pages subscribe his browsers and show his notifications."
+            )
+            .Produces<UserTokenBody>()
+            .ProducesProblem(StatusCodes.Status400BadRequest);
         var messages = app.MapGroup("/api/notifications").RequireScope(Scopes.PushSend);
-        messages.MapPost("", SendAsync).WithMetadata(new RequestSizeLimitAttribute(MaxBytes), new WrongBodyIsInvalid()).WithExample(Example).WithName("sendNotification")
-            .WithSummary("Notifies a user, up to 100,000 users, or the members of a group. The same id, or the same Idempotency-Key, is the same notification.")
-            .Produces<SentBody>(StatusCodes.Status202Accepted).ProducesProblem(StatusCodes.Status409Conflict);
-        messages.MapGet("{id}", GetAsync).WithName("getNotification").WithSummary("How a notification stands: told, delivered, failed, by device.")
-            .Produces<MessageBody>().ProducesProblem(StatusCodes.Status404NotFound);
+        messages
+            .MapPost("", SendAsync)
+            .WithMetadata(new RequestSizeLimitAttribute(MaxBytes), new WrongBodyIsInvalid())
+            .WithExample(Example)
+            .WithName("sendNotification")
+            .WithSummary(
+                "Notifies a user, up to 100,000 users, or the members of a group. The same id, or the same Idempotency-Key, is the same notification."
+            )
+            .Produces<SentBody>(StatusCodes.Status202Accepted)
+            .ProducesProblem(StatusCodes.Status409Conflict);
+        messages
+            .MapGet("{id}", GetAsync)
+            .WithName("getNotification")
+            .WithSummary("How a notification stands: told, delivered, failed, by device.")
+            .Produces<MessageBody>()
+            .ProducesProblem(StatusCodes.Status404NotFound);
     }
 
-    private static async Task<UserTokenBody> TokenAsync(Caller caller, NotificationService notifications, HttpContext http)
+    private static async Task<UserTokenBody> TokenAsync(
+        Caller caller,
+        NotificationService notifications,
+        HttpContext http
+    )
     {
-        var id = Ids.FromRoute(http) ?? throw new ProblemException(Problem.Invalid, "A user's id has 1 to 128 characters.");
+        var id = Ids.FromRoute(http)
+            ?? throw new ProblemException(Problem.Invalid, "A user's id has 1 to 128 characters.");
         return await notifications.CreateUserTokenAsync(caller, id, http.RequestAborted);
     }
 
-    private static async Task<IResult> SendAsync(NewNotification message, Caller caller, NotificationService notifications, HttpContext http)
+    private static async Task<IResult> SendAsync(
+        NewNotification message,
+        Caller caller,
+        NotificationService notifications,
+        HttpContext http
+    )
     {
         var key = http.Request.Headers["Idempotency-Key"].ToString();
         if (key.Length > 256)
@@ -45,7 +71,10 @@ internal static class PortalEndpoints
 
         var command = message.ToCommand();
         var id = await notifications.SendAsync(caller, message, command, key);
-        var ids = message.Users is not null && command.Users.Length <= MaxListedIds ? command.Users.Select(user => NotificationIds.OfMany(id, user)).ToList() : null;
+        var ids =
+            message.Users is not null && command.Users.Length <= MaxListedIds
+                ? command.Users.Select(user => NotificationIds.OfMany(id, user)).ToList()
+                : null;
         return Results.Accepted($"/api/notifications/{id}", new SentBody(id, ids));
     }
 
@@ -61,7 +90,10 @@ internal sealed record UserTokenBody(string Token, DateTimeOffset Expires);
 
 /// <summary>A message that will be said.</summary>
 /// <param name="Ids">The ids of its notifications, in the order of the users, for a list of 1,000 at most.</param>
-internal sealed record SentBody(string Id, [property: JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)] IReadOnlyList<string>? Ids);
+internal sealed record SentBody(
+    string Id,
+    [property: JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)] IReadOnlyList<string>? Ids
+);
 
 /// <summary>How a message, or one of its notifications, stands.</summary>
 /// <param name="Id">The id that was asked for.</param>
@@ -75,13 +107,41 @@ internal sealed record SentBody(string Id, [property: JsonIgnore(Condition = Jso
 /// <param name="Counts">How the message's deliveries stand.</param>
 /// <param name="Deliveries">The deliveries of this notification; none for a message to many.</param>
 internal sealed record MessageBody(
-    string Id, string Origin, string Summary, string Body, string? Url, DateTimeOffset Created, string? User, string? Group, int Total, int Told, bool Done,
-    IReadOnlyDictionary<string, long> Counts, IReadOnlyList<DeliveryBody> Deliveries)
+    string Id,
+    string Origin,
+    string Summary,
+    string Body,
+    string? Url,
+    DateTimeOffset Created,
+    string? User,
+    string? Group,
+    int Total,
+    int Told,
+    bool Done,
+    IReadOnlyDictionary<string, long> Counts,
+    IReadOnlyList<DeliveryBody> Deliveries
+)
 {
-    public static MessageBody Of(string id, MessageInfo message, IEnumerable<DeliveryInfo> deliveries) => new(
-        id, message.Content.Origin, message.Content.Summary, message.Content.Body, message.Content.Url, message.Created, message.User, message.Group, message.Total,
-        message.Notified, message.IsDone, message.Counts.ToDictionary(count => DeliveryBody.NameOf(count.State), count => count.Count, StringComparer.Ordinal),
-        [.. deliveries.Select(DeliveryBody.Of)]);
+    public static MessageBody Of(string id, MessageInfo message, IEnumerable<DeliveryInfo> deliveries) =>
+        new(
+            id,
+            message.Content.Origin,
+            message.Content.Summary,
+            message.Content.Body,
+            message.Content.Url,
+            message.Created,
+            message.User,
+            message.Group,
+            message.Total,
+            message.Notified,
+            message.IsDone,
+            message.Counts.ToDictionary(
+                count => DeliveryBody.NameOf(count.State),
+                count => count.Count,
+                StringComparer.Ordinal
+            ),
+            [.. deliveries.Select(DeliveryBody.Of)]
+        );
 }
 
 /// <summary>A message, as a portal writes it, for one of a user, a list of users and a group.</summary>
@@ -103,23 +163,44 @@ internal sealed record MessageBody(
 /// <param name="ValidTo">After this nobody hears of it any more.</param>
 [JsonUnmappedMemberHandling(JsonUnmappedMemberHandling.Skip)]
 public sealed record NewNotification(
-    [property: StringLength(64, MinimumLength = 1), RegularExpression(Patterns.Line, ErrorMessage = Patterns.LineWords)] string Origin,
-    [property: StringLength(200, MinimumLength = 1), RegularExpression(Patterns.Line, ErrorMessage = Patterns.LineWords)] string Summary,
-    [property: StringLength(2_000), RegularExpression(Patterns.Lines, ErrorMessage = Patterns.LineWords)] string? Body = null,
-    [property: StringLength(64, MinimumLength = 1), RegularExpression(Patterns.Id, ErrorMessage = Patterns.IdWords)] string? Id = null,
-    [property: StringLength(128, MinimumLength = 1), RegularExpression(Patterns.Line, ErrorMessage = Patterns.LineWords)] string? User = null,
+    [property: StringLength(64, MinimumLength = 1), RegularExpression(Patterns.Line, ErrorMessage = Patterns.LineWords)]
+        string Origin,
+    [property:
+        StringLength(200, MinimumLength = 1),
+        RegularExpression(Patterns.Line, ErrorMessage = Patterns.LineWords)
+    ]
+        string Summary,
+    [property: StringLength(2_000), RegularExpression(Patterns.Lines, ErrorMessage = Patterns.LineWords)]
+        string? Body = null,
+    [property: StringLength(64, MinimumLength = 1), RegularExpression(Patterns.Id, ErrorMessage = Patterns.IdWords)]
+        string? Id = null,
+    [property:
+        StringLength(128, MinimumLength = 1),
+        RegularExpression(Patterns.Line, ErrorMessage = Patterns.LineWords)
+    ]
+        string? User = null,
     [property: Length(1, 100_000)] IReadOnlyList<string>? Users = null,
-    [property: StringLength(128, MinimumLength = 1), RegularExpression(Patterns.Line, ErrorMessage = Patterns.LineWords)] string? Group = null,
-    [property: StringLength(1_000), RegularExpression(Patterns.Link, ErrorMessage = Patterns.LinkWords)] string? Url = null,
-    [property: StringLength(1_000), RegularExpression(Patterns.Link, ErrorMessage = Patterns.LinkWords)] string? Icon = null,
-    [property: StringLength(1_000), RegularExpression(Patterns.Link, ErrorMessage = Patterns.LinkWords)] string? Image = null,
-    [property: StringLength(35), RegularExpression(Patterns.Line, ErrorMessage = Patterns.LineWords)] string? Locale = null,
+    [property:
+        StringLength(128, MinimumLength = 1),
+        RegularExpression(Patterns.Line, ErrorMessage = Patterns.LineWords)
+    ]
+        string? Group = null,
+    [property: StringLength(1_000), RegularExpression(Patterns.Link, ErrorMessage = Patterns.LinkWords)]
+        string? Url = null,
+    [property: StringLength(1_000), RegularExpression(Patterns.Link, ErrorMessage = Patterns.LinkWords)]
+        string? Icon = null,
+    [property: StringLength(1_000), RegularExpression(Patterns.Link, ErrorMessage = Patterns.LinkWords)]
+        string? Image = null,
+    [property: StringLength(35), RegularExpression(Patterns.Line, ErrorMessage = Patterns.LineWords)]
+        string? Locale = null,
     [property: MaxLength(2)] IReadOnlyList<NewAction>? Actions = null,
     [property: Range(0, 28 * 86_400)] int? Ttl = null,
     [property: AllowedValues(null, "very-low", "low", "normal", "high")] string? Urgency = null,
-    [property: StringLength(32, MinimumLength = 1), RegularExpression(Patterns.Id, ErrorMessage = Patterns.IdWords)] string? Topic = null,
+    [property: StringLength(32, MinimumLength = 1), RegularExpression(Patterns.Id, ErrorMessage = Patterns.IdWords)]
+        string? Topic = null,
     [property: JsonConverter(typeof(TimeConverter))] DateTimeOffset? ValidFrom = null,
-    [property: JsonConverter(typeof(TimeConverter))] DateTimeOffset? ValidTo = null) : IValidatableObject
+    [property: JsonConverter(typeof(TimeConverter))] DateTimeOffset? ValidTo = null
+) : IValidatableObject
 {
     public IEnumerable<ValidationResult> Validate(ValidationContext validationContext)
     {
@@ -147,10 +228,40 @@ public sealed record NewNotification(
     internal SendMessage ToCommand()
     {
         var content = new NotificationContent(
-            Origin, Summary, Body ?? "", Url, Icon, Image, Locale, [.. (Actions ?? []).Select(action => new NotificationAction(action.Action, action.Title, action.Url))],
-            Ttl ?? 86_400, Urgencies.Parse(Urgency ?? "normal"), Topic, ValidFrom, ValidTo);
+            Origin,
+            Summary,
+            Body ?? "",
+            Url,
+            Icon,
+            Image,
+            Locale,
+            [.. (Actions ?? []).Select(action => new NotificationAction(action.Action, action.Title, action.Url))],
+            Ttl ?? 86_400,
+            Urgencies.Parse(Urgency ?? "normal"),
+            Topic,
+            ValidFrom,
+            ValidTo
+        );
         ImmutableArray<string> users = [.. (Users ?? []).Distinct(StringComparer.Ordinal)];
-        return new SendMessage([.. SHA256.HashData(JsonSerializer.SerializeToUtf8Bytes(new { content, User, users, Group }))], content, User, users, Group);
+        return new SendMessage(
+            [
+                .. SHA256.HashData(
+                    JsonSerializer.SerializeToUtf8Bytes(
+                        new
+                        {
+                            content,
+                            User,
+                            users,
+                            Group,
+                        }
+                    )
+                ),
+            ],
+            content,
+            User,
+            users,
+            Group
+        );
     }
 }
 
@@ -159,6 +270,10 @@ public sealed record NewNotification(
 /// <param name="Url">What it opens, or null.</param>
 [JsonUnmappedMemberHandling(JsonUnmappedMemberHandling.Skip)]
 public sealed record NewAction(
-    [property: StringLength(32, MinimumLength = 1), RegularExpression(Patterns.Line, ErrorMessage = Patterns.LineWords)] string Action,
-    [property: StringLength(60, MinimumLength = 1), RegularExpression(Patterns.Line, ErrorMessage = Patterns.LineWords)] string Title,
-    [property: StringLength(1_000), RegularExpression(Patterns.Link, ErrorMessage = Patterns.LinkWords)] string? Url = null);
+    [property: StringLength(32, MinimumLength = 1), RegularExpression(Patterns.Line, ErrorMessage = Patterns.LineWords)]
+        string Action,
+    [property: StringLength(60, MinimumLength = 1), RegularExpression(Patterns.Line, ErrorMessage = Patterns.LineWords)]
+        string Title,
+    [property: StringLength(1_000), RegularExpression(Patterns.Link, ErrorMessage = Patterns.LinkWords)]
+        string? Url = null
+);

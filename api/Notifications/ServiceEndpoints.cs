@@ -7,13 +7,23 @@ internal static class ServiceEndpoints
 
     public static void MapServices(this IEndpointRouteBuilder app)
     {
-        app.MapGet("/push-services", () => Results.Redirect("/console/notifications/services")).ExcludeFromDescription();
-        app.MapGet("/api/push/services", ListAsync).RequireScope(Scopes.ConsoleRead).WithName("listPushServices")
-            .WithSummary("What waits for which push service and for how long; what it answered in the last hours, and how fast.")
+        app.MapGet("/push-services", () => Results.Redirect("/console/notifications/services"))
+            .ExcludeFromDescription();
+        app.MapGet("/api/push/services", ListAsync)
+            .RequireScope(Scopes.ConsoleRead)
+            .WithName("listPushServices")
+            .WithSummary(
+                "What waits for which push service and for how long; what it answered in the last hours, and how fast."
+            )
             .Produces<IReadOnlyList<ServiceBody>>();
     }
 
-    private static async Task<IEnumerable<ServiceBody>> ListAsync(Caller caller, NotificationService notifications, HttpContext http, int hours = Day)
+    private static async Task<IEnumerable<ServiceBody>> ListAsync(
+        Caller caller,
+        NotificationService notifications,
+        HttpContext http,
+        int hours = Day
+    )
     {
         if (hours is < 1 or > Day)
         {
@@ -31,10 +41,23 @@ internal static class ServiceEndpoints
 /// <param name="Oldest">Since when the oldest of them waits, or null.</param>
 /// <param name="Sent">How many it took in the hours that were asked for.</param>
 /// <param name="Failed">How often it did not.</param>
-internal sealed record ServiceBody(string Service, long Waiting, DateTimeOffset? Oldest, long Sent, long Failed, IReadOnlyList<AnswerBody> Answers)
+internal sealed record ServiceBody(
+    string Service,
+    long Waiting,
+    DateTimeOffset? Oldest,
+    long Sent,
+    long Failed,
+    IReadOnlyList<AnswerBody> Answers
+)
 {
-    public static IEnumerable<ServiceBody> ListOf(ImmutableArray<QueueLength> waiting, ImmutableArray<PushAnswers> answers) =>
-        waiting.Select(queue => queue.Origin).Union(answers.Select(answer => answer.Service), StringComparer.Ordinal).Order(StringComparer.Ordinal)
+    public static IEnumerable<ServiceBody> ListOf(
+        ImmutableArray<QueueLength> waiting,
+        ImmutableArray<PushAnswers> answers
+    ) =>
+        waiting
+            .Select(queue => queue.Origin)
+            .Union(answers.Select(answer => answer.Service), StringComparer.Ordinal)
+            .Order(StringComparer.Ordinal)
             .Select(service => Of(service, waiting.FirstOrDefault(queue => queue.Origin == service), answers));
 
     public static ServiceBody Of(string service, QueueLength? queue, ImmutableArray<PushAnswers> answers)
@@ -42,8 +65,17 @@ internal sealed record ServiceBody(string Service, long Waiting, DateTimeOffset?
         var own = answers.Where(answer => answer.Service == service).ToList();
         var sent = own.Where(answer => answer.Status is >= 200 and < 300).Sum(answer => answer.Count);
         return new(
-            service, queue?.Waiting ?? 0, queue?.Oldest, sent, own.Sum(answer => answer.Count) - sent,
-            [.. own.GroupBy(answer => answer.Status).OrderBy(same => same.Key).Select(same => AnswerBody.Of(same.Key, [.. same]))]);
+            service,
+            queue?.Waiting ?? 0,
+            queue?.Oldest,
+            sent,
+            own.Sum(answer => answer.Count) - sent,
+            [
+                .. own.GroupBy(answer => answer.Status)
+                    .OrderBy(same => same.Key)
+                    .Select(same => AnswerBody.Of(same.Key, [.. same])),
+            ]
+        );
     }
 }
 
@@ -56,7 +88,12 @@ internal sealed record AnswerBody(int Status, long Count, double Average, double
     public static AnswerBody Of(int status, IReadOnlyList<PushAnswers> answers)
     {
         var count = answers.Sum(answer => answer.Count);
-        return new(status, count, Seconds(answers.Sum(answer => answer.Took.TotalSeconds) / count), Seconds(answers.Max(answer => answer.Longest.TotalSeconds)));
+        return new(
+            status,
+            count,
+            Seconds(answers.Sum(answer => answer.Took.TotalSeconds) / count),
+            Seconds(answers.Max(answer => answer.Longest.TotalSeconds))
+        );
     }
 
     private static double Seconds(double seconds) => Math.Round(seconds, 3);

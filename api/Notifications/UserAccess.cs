@@ -20,36 +20,50 @@ internal static class UserAccess
         where TBuilder : IEndpointConventionBuilder => builder.WithMetadata(new RequiredUser());
 
     /// <summary>A device may act for itself, too.</summary>
-    public static RouteHandlerBuilder OrDevice(this RouteHandlerBuilder route) => route.WithMetadata(new RequiredUser(OrDevice: true));
+    public static RouteHandlerBuilder OrDevice(this RouteHandlerBuilder route) =>
+        route.WithMetadata(new RequiredUser(OrDevice: true));
 
     /// <summary>Turns away whoever is no user, before anything of his is read. Needs the route.</summary>
-    public static void UseUsers(this IApplicationBuilder app) => app.Use(async (context, next) =>
-    {
-        if (context.GetEndpoint()?.Metadata.GetMetadata<RequiredUser>() is { } required && await AdmitAsync(context, required) is { } problem)
-        {
-            await problem.ExecuteAsync(context);
-            return;
-        }
+    public static void UseUsers(this IApplicationBuilder app) =>
+        app.Use(
+            async (context, next) =>
+            {
+                if (
+                    context.GetEndpoint()?.Metadata.GetMetadata<RequiredUser>() is { } required
+                    && await AdmitAsync(context, required) is { } problem
+                )
+                {
+                    await problem.ExecuteAsync(context);
+                    return;
+                }
 
-        await next(context);
-    });
+                await next(context);
+            }
+        );
 
     public static UserCaller CallerOf(this HttpContext http) => (UserCaller)http.Items[typeof(UserCaller)]!;
 
-    public static IUserGrain GrainOf(this IGrainFactory grains, HttpContext http) => grains.GetUserGrain(http.CallerOf().User);
+    public static IUserGrain GrainOf(this IGrainFactory grains, HttpContext http) =>
+        grains.GetUserGrain(http.CallerOf().User);
 
     /// <summary>Finds out who calls; a problem when that is nobody, or a device where it must not.</summary>
     private static async ValueTask<IResult?> AdmitAsync(HttpContext http, RequiredUser required)
     {
         if (TokenOf(http.Request) is not { } token)
         {
-            return PushProblems.UserTokenNeeded.ToResult("Send a token of POST /api/users/{id}/tokens: Authorization: Bearer usr_…");
+            return PushProblems.UserTokenNeeded.ToResult(
+                "Send a token of POST /api/users/{id}/tokens: Authorization: Bearer usr_…"
+            );
         }
 
-        var (caller, isExpired) = await http.RequestServices.GetRequiredService<UserTokens>().ReadAsync(token, http.RequestAborted);
+        var (caller, isExpired) = await http
+            .RequestServices.GetRequiredService<UserTokens>()
+            .ReadAsync(token, http.RequestAborted);
         if (caller is null)
         {
-            return await http.CountFailedAttemptAsync(GuessKind.UserTokens) is { } wait ? http.TooManyAttempts(wait) : PushProblems.UserTokenNeeded.ToResult("This is no token of a user.");
+            return await http.CountFailedAttemptAsync(GuessKind.UserTokens) is { } wait
+                ? http.TooManyAttempts(wait)
+                : PushProblems.UserTokenNeeded.ToResult("This is no token of a user.");
         }
 
         if (isExpired)
@@ -60,7 +74,8 @@ internal static class UserAccess
         http.Items[typeof(UserCaller)] = caller;
         var grains = http.RequestServices.GetRequiredService<IGrainFactory>();
         return caller.Device is not { } device ? null
-            : !await grains.GrainOf(http).HasDeviceAsync(device) ? PushProblems.UserTokenExpired.ToResult("The device was removed.")
+            : !await grains.GrainOf(http).HasDeviceAsync(device)
+                ? PushProblems.UserTokenExpired.ToResult("The device was removed.")
             : !required.OrDevice ? PushProblems.DeviceTokenOnly.ToResult()
             : null;
     }
@@ -69,7 +84,9 @@ internal static class UserAccess
     {
         var header = request.Headers.Authorization.ToString();
         return header.StartsWith(Bearer, StringComparison.OrdinalIgnoreCase) ? header[Bearer.Length..].Trim()
-            : request.Path.StartsWithSegments(TokenAuthenticationHandler.HubPrefix, StringComparison.Ordinal) && request.Query["access_token"] is [{ Length: > 0 } token] ? token
+            : request.Path.StartsWithSegments(TokenAuthenticationHandler.HubPrefix, StringComparison.Ordinal)
+            && request.Query["access_token"] is [{ Length: > 0 } token]
+                ? token
             : null;
     }
 }
@@ -87,22 +104,38 @@ internal sealed class UserTokens(SettingStore settings, TimeProvider time)
     private byte[]? _key;
 
     public ValueTask<string> ForUserAsync(string user, DateTimeOffset expires, CancellationToken cancellationToken) =>
-        SignAsync(string.Create(CultureInfo.InvariantCulture, $"{expires.ToUnixTimeSeconds()}{Separator}{Separator}{user}"), cancellationToken);
+        SignAsync(
+            string.Create(CultureInfo.InvariantCulture, $"{expires.ToUnixTimeSeconds()}{Separator}{Separator}{user}"),
+            cancellationToken
+        );
 
     public ValueTask<string> ForDeviceAsync(string user, string device, CancellationToken cancellationToken) =>
         SignAsync($"0{Separator}{device}{Separator}{user}", cancellationToken);
 
     /// <summary>Whose token it is, or null; and whether it has expired.</summary>
-    public async ValueTask<(UserCaller? Caller, bool IsExpired)> ReadAsync(string token, CancellationToken cancellationToken)
+    public async ValueTask<(UserCaller? Caller, bool IsExpired)> ReadAsync(
+        string token,
+        CancellationToken cancellationToken
+    )
     {
-        if (token.Length > 1_024 || !token.StartsWith(Prefix, StringComparison.Ordinal) || token.IndexOf('.', StringComparison.Ordinal) is not (> 0 and var end)
-            || !Base64Url.IsValid(token.AsSpan(Prefix.Length, end - Prefix.Length)) || !Base64Url.IsValid(token.AsSpan(end + 1)))
+        if (
+            token.Length > 1_024
+            || !token.StartsWith(Prefix, StringComparison.Ordinal)
+            || token.IndexOf('.', StringComparison.Ordinal) is not (> 0 and var end)
+            || !Base64Url.IsValid(token.AsSpan(Prefix.Length, end - Prefix.Length))
+            || !Base64Url.IsValid(token.AsSpan(end + 1))
+        )
         {
             return default;
         }
 
         var claims = Base64Url.DecodeFromChars(token.AsSpan(Prefix.Length, end - Prefix.Length));
-        if (!CryptographicOperations.FixedTimeEquals(await HashAsync(claims, cancellationToken), Base64Url.DecodeFromChars(token.AsSpan(end + 1))))
+        if (
+            !CryptographicOperations.FixedTimeEquals(
+                await HashAsync(claims, cancellationToken),
+                Base64Url.DecodeFromChars(token.AsSpan(end + 1))
+            )
+        )
         {
             return default;
         }
@@ -122,7 +155,11 @@ internal sealed class UserTokens(SettingStore settings, TimeProvider time)
 
     private async ValueTask<byte[]> HashAsync(byte[] claims, CancellationToken cancellationToken)
     {
-        _key ??= await settings.GetOrCreateAsync("push-token-key", static () => RandomNumberGenerator.GetBytes(32), cancellationToken);
+        _key ??= await settings.GetOrCreateAsync(
+            "push-token-key",
+            static () => RandomNumberGenerator.GetBytes(32),
+            cancellationToken
+        );
         return HMACSHA256.HashData(_key, claims);
     }
 }

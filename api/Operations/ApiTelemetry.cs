@@ -7,13 +7,30 @@ namespace Actors.Api.Operations;
 /// <summary>What the front adds to the telemetry of every process: requests, and the status.</summary>
 internal static class ApiTelemetry
 {
-    private static readonly PathString[] s_untraced = ["/healthz", "/readyz", "/hubs", "/_blazor", "/_framework", "/assets", "/orleans"];
+    private static readonly PathString[] s_untraced =
+    [
+        "/healthz",
+        "/readyz",
+        "/hubs",
+        "/_blazor",
+        "/_framework",
+        "/assets",
+        "/orleans",
+    ];
 
     public static void AddApiTelemetry(this IHostApplicationBuilder builder)
     {
-        if (builder.AddTelemetry(builder.Services.Find<ConnectionStringsOptions>().Actors is null ? ProcessRole.Standalone : ProcessRole.Api))
+        if (
+            builder.AddTelemetry(
+                builder.Services.Find<ConnectionStringsOptions>().Actors is null
+                    ? ProcessRole.Standalone
+                    : ProcessRole.Api
+            )
+        )
         {
-            builder.Services.ConfigureOpenTelemetryTracerProvider(traces => traces.AddAspNetCoreInstrumentation(requests => requests.Filter = IsTraced));
+            builder.Services.ConfigureOpenTelemetryTracerProvider(traces =>
+                traces.AddAspNetCoreInstrumentation(requests => requests.Filter = IsTraced)
+            );
             builder.Services.AddHostedService<StatusMetrics>();
         }
     }
@@ -21,50 +38,87 @@ internal static class ApiTelemetry
     /// <summary>Neither probes nor connections, which last for days. Each call of a hub has a trace of its own.</summary>
     private static bool IsTraced(HttpContext http) =>
         http.Request.Headers.SecWebSocketVersion.Count == 0
-        && !Array.Exists(s_untraced, path => http.Request.Path.StartsWithSegments(path, StringComparison.OrdinalIgnoreCase));
+        && !Array.Exists(s_untraced, path =>
+            http.Request.Path.StartsWithSegments(path, StringComparison.OrdinalIgnoreCase)
+        );
 }
 
 /// <summary>The status page as gauges. It is read in the background, so that a scrape never waits for the database; what is unknown has no value.</summary>
-internal sealed class StatusMetrics(StatusService service, IMeterFactory meters, TimeProvider time, ILogger<StatusMetrics> log)
-    : PeriodicService(TimeSpan.FromSeconds(15), time, log, first: TimeSpan.FromSeconds(5))
+internal sealed class StatusMetrics(
+    StatusService service,
+    IMeterFactory meters,
+    TimeProvider time,
+    ILogger<StatusMetrics> log
+) : PeriodicService(TimeSpan.FromSeconds(15), time, log, first: TimeSpan.FromSeconds(5))
 {
     private volatile StatusReport? _status;
 
     public override Task StartAsync(CancellationToken cancellationToken)
     {
-        Gauge("actors.database.up", null, "1 while this process can read and write.", status => [new(status is { Stored: not null, WriteProblem: null } ? 1 : 0)]);
-        Gauge("actors.grains.up", null, "1 while grains answer this process.", status => [new(status.GrainsAnswer ? 1 : 0)]);
-        Gauge("actors.silos", null, "Silos that were heard lately, and those that were not.", status => status.Stored is null ? [] : Silos(status));
+        Gauge("actors.database.up", null, "1 while this process can read and write.", status =>
+            [new(status is { Stored: not null, WriteProblem: null } ? 1 : 0)]
+        );
+        Gauge("actors.grains.up", null, "1 while grains answer this process.", status =>
+            [new(status.GrainsAnswer ? 1 : 0)]
+        );
+        Gauge("actors.silos", null, "Silos that were heard lately, and those that were not.", status =>
+            status.Stored is null ? [] : Silos(status)
+        );
         Stored("actors.database.size", "By", "Size of the database.", stored => [new(stored.DatabaseBytes)]);
-        Stored("actors.backup.time", "s", "The last recorded backup, since 1970; 0 for none.", stored => [new(stored.LastBackup?.At.ToUnixTimeSeconds() ?? 0)]);
-        Stored("actors.permits.failed_schedules", null, "Schedules whose last run failed.", stored => [new(stored.FailedSchedules.Count)]);
+        Stored("actors.backup.time", "s", "The last recorded backup, since 1970; 0 for none.", stored =>
+            [new(stored.LastBackup?.At.ToUnixTimeSeconds() ?? 0)]
+        );
+        Stored("actors.permits.failed_schedules", null, "Schedules whose last run failed.", stored =>
+            [new(stored.FailedSchedules.Count)]
+        );
         Queues("actors.queue.waiting", "All that is still to be sent.", queue => queue.Waiting);
         Queues("actors.queue.retrying", "What has failed before and is tried again.", queue => queue.Retrying);
         Queues("actors.queue.overdue", "What was due more than 15 minutes ago.", queue => queue.Overdue);
         return base.StartAsync(cancellationToken);
     }
 
-    protected override async Task RunOnceAsync(CancellationToken cancellationToken) => _status = await service.ReadStatusAsync(cancellationToken);
+    protected override async Task RunOnceAsync(CancellationToken cancellationToken) =>
+        _status = await service.ReadStatusAsync(cancellationToken);
 
-    private static Measurement<long> Labelled(long value, string label, string text) => new(value, new KeyValuePair<string, object?>(label, text));
+    private static Measurement<long> Labelled(long value, string label, string text) =>
+        new(value, new KeyValuePair<string, object?>(label, text));
 
     private static Measurement<long>[] Silos(StatusReport status)
     {
-        var bySilence = status.Processes.Where(process => process.Role is not ProcessRole.Api).ToLookup(process => process.IsSilentAt(status.At));
-        return [Labelled(bySilence[false].Count(), "state", "running"), Labelled(bySilence[true].Count(), "state", "silent")];
+        var bySilence = status
+            .Processes.Where(process => process.Role is not ProcessRole.Api)
+            .ToLookup(process => process.IsSilentAt(status.At));
+        return
+        [
+            Labelled(bySilence[false].Count(), "state", "running"),
+            Labelled(bySilence[true].Count(), "state", "silent"),
+        ];
     }
 
-    private void Queues(string name, string description, Func<QueueInfo, long> count) => Stored(name, null, description, stored =>
-    [
-        Labelled(count(stored.Mail), "queue", "mail"),
-        Labelled(count(stored.TicketMails), "queue", "ticket_mail"),
-        Labelled(count(stored.Push), "queue", "push"),
-        Labelled(count(stored.Webhooks), "queue", "webhooks"),
-    ]);
+    private void Queues(string name, string description, Func<QueueInfo, long> count) =>
+        Stored(name, null, description, stored =>
+            [
+                Labelled(count(stored.Mail), "queue", "mail"),
+                Labelled(count(stored.TicketMails), "queue", "ticket_mail"),
+                Labelled(count(stored.Push), "queue", "push"),
+                Labelled(count(stored.Webhooks), "queue", "webhooks"),
+            ]
+        );
 
-    private void Stored(string name, string? unit, string description, Func<StoredStatus, IEnumerable<Measurement<long>>> read) =>
-        Gauge(name, unit, description, status => status.Stored is { } stored ? read(stored) : []);
+    private void Stored(
+        string name,
+        string? unit,
+        string description,
+        Func<StoredStatus, IEnumerable<Measurement<long>>> read
+    ) => Gauge(name, unit, description, status => status.Stored is { } stored ? read(stored) : []);
 
-    private void Gauge(string name, string? unit, string description, Func<StatusReport, IEnumerable<Measurement<long>>> read) =>
-        meters.Create("Actors.Status").CreateObservableGauge(name, () => _status is { } status ? read(status) : [], unit, description);
+    private void Gauge(
+        string name,
+        string? unit,
+        string description,
+        Func<StatusReport, IEnumerable<Measurement<long>>> read
+    ) =>
+        meters
+            .Create("Actors.Status")
+            .CreateObservableGauge(name, () => _status is { } status ? read(status) : [], unit, description);
 }

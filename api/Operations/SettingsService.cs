@@ -6,8 +6,14 @@ namespace Actors.Api.Operations;
 
 /// <summary>The settings in force, and tests of mail, push and BigBlueButton. The tests run in the silos, as the real work does.</summary>
 internal sealed class SettingsService(
-    IGrainFactory grains, SettingsInForce own, ProcessStore processes, DeliveryStore deliveries, NotificationService notifications, AuditTrail audit,
-    TimeProvider time)
+    IGrainFactory grains,
+    SettingsInForce own,
+    ProcessStore processes,
+    DeliveryStore deliveries,
+    NotificationService notifications,
+    AuditTrail audit,
+    TimeProvider time
+)
 {
     /// <summary>The user under whom administrators subscribe a device for the test of push.</summary>
     public const string TestUser = "console-test";
@@ -16,57 +22,117 @@ internal sealed class SettingsService(
     private static readonly TimeSpan s_pushPatience = TimeSpan.FromSeconds(20);
 
     /// <param name="given">Whether defaults are left out.</param>
-    public async Task<ListPage<SettingInfo>> ListSettingsAsync(Caller caller, string process, bool given, ListQuery query, CancellationToken cancellationToken)
+    public async Task<ListPage<SettingInfo>> ListSettingsAsync(
+        Caller caller,
+        string process,
+        bool given,
+        ListQuery query,
+        CancellationToken cancellationToken
+    )
     {
         caller.Needs(Scopes.Admin);
-        var settings = process == ProcessInfo.OwnName ? own.All : await processes.ReadSettingsAsync(process, cancellationToken)
-            ?? throw new ProblemException(Problem.NotFound, "No such process runs. Choose another.") { French = "Ce processus est arrêté. Choisissez-en un autre." };
-        return settings.Where(setting => !given || setting.Sources.Count > 0).Page(query, setting => $"{setting.Name} {setting.Value}");
+        var settings =
+            process == ProcessInfo.OwnName
+                ? own.All
+                : await processes.ReadSettingsAsync(process, cancellationToken)
+                    ?? throw new ProblemException(Problem.NotFound, "No such process runs. Choose another.")
+                    {
+                        French = "Ce processus est arrêté. Choisissez-en un autre.",
+                    };
+        return settings
+            .Where(setting => !given || setting.Sources.Count > 0)
+            .Page(query, setting => $"{setting.Name} {setting.Value}");
     }
 
-    public Task<Finding[]> TestMailAsync(Caller caller, MailTest test) => audit.DoAsync(caller, Scopes.Admin, ColumnText.Cut(test.To ?? ""), () =>
-        test.To is { Length: <= 254 } to && MailAddresses.IsValid(to)
-            ? AskEachSiloAsync(async probe => [await probe.TestMailAsync(to)])
-            : throw new ProblemException(Problem.Invalid, "Give an address such as ada@example.org.") { French = "Indiquez une adresse comme ada@example.org." });
+    public Task<Finding[]> TestMailAsync(Caller caller, MailTest test) =>
+        audit.DoAsync(caller, Scopes.Admin, ColumnText.Cut(test.To ?? ""), () =>
+            test.To is { Length: <= 254 } to && MailAddresses.IsValid(to)
+                ? AskEachSiloAsync(async probe => [await probe.TestMailAsync(to)])
+                : throw new ProblemException(Problem.Invalid, "Give an address such as ada@example.org.")
+                {
+                    French = "Indiquez une adresse comme ada@example.org.",
+                }
+        );
 
-    public Task<Finding[]> TestBbbAsync(Caller caller) => audit.DoAsync(caller, Scopes.Admin, "", () => AskEachSiloAsync(probe => probe.TestBbbAsync()));
+    public Task<Finding[]> TestBbbAsync(Caller caller) =>
+        audit.DoAsync(caller, Scopes.Admin, "", () => AskEachSiloAsync(probe => probe.TestBbbAsync()));
 
-    public Task<Finding[]> TestPushAsync(Caller caller, PushTest test) => audit.DoAsync(caller, Scopes.Admin, ColumnText.Cut(test.User ?? ""), async () =>
-    {
-        var user = Ids.IsUser(test.User)
-            ? grains.GetUserGrain(test.User!)
-            : throw new ProblemException(Problem.Invalid, "Give a user’s id of 1 to 128 characters.") { French = "Indiquez un identifiant de 1 à 128 caractères." };
-        var findings = await Task.WhenAll((await user.GetDevicesAsync()).Where(device => device.IsOn).Select(device => TestDeviceAsync(user, device)));
-        return findings.DefaultIfEmpty(new Finding(
-            test.User!, Warning, new("Nothing was sent: no device of this user is switched on.", "Rien n’a été envoyé : cet usager n’a aucun appareil activé."),
-            new("Subscribe a test device, or name another user.", "Inscrivez un appareil d’essai, ou indiquez un autre usager."))).ToArray();
-    });
+    public Task<Finding[]> TestPushAsync(Caller caller, PushTest test) =>
+        audit.DoAsync(caller, Scopes.Admin, ColumnText.Cut(test.User ?? ""), async () =>
+        {
+            var user = Ids.IsUser(test.User)
+                ? grains.GetUserGrain(test.User!)
+                : throw new ProblemException(Problem.Invalid, "Give a user’s id of 1 to 128 characters.")
+                {
+                    French = "Indiquez un identifiant de 1 à 128 caractères.",
+                };
+            var findings = await Task.WhenAll(
+                (await user.GetDevicesAsync())
+                    .Where(device => device.IsOn)
+                    .Select(device => TestDeviceAsync(user, device))
+            );
+            return findings
+                .DefaultIfEmpty(
+                    new Finding(
+                        test.User!,
+                        Warning,
+                        new(
+                            "Nothing was sent: no device of this user is switched on.",
+                            "Rien n’a été envoyé : cet usager n’a aucun appareil activé."
+                        ),
+                        new(
+                            "Subscribe a test device, or name another user.",
+                            "Inscrivez un appareil d’essai, ou indiquez un autre usager."
+                        )
+                    )
+                )
+                .ToArray();
+        });
 
     /// <summary>The link of the page on which a browser subscribes as <see cref="TestUser"/>.</summary>
-    public Task<string> CreateTestLinkAsync(Caller caller, CancellationToken cancellationToken) => audit.DoAsync(
-        caller, Scopes.Admin, TestUser, async () => $"/notifications#token={(await notifications.CreateUserTokenAsync(caller, TestUser, cancellationToken)).Token}");
+    public Task<string> CreateTestLinkAsync(Caller caller, CancellationToken cancellationToken) =>
+        audit.DoAsync(caller, Scopes.Admin, TestUser, async () =>
+            $"/notifications#token={(await notifications.CreateUserTokenAsync(caller, TestUser, cancellationToken)).Token}"
+        );
 
-    private static Bilingual RemedyOf(DeliveryInfo? delivery) => delivery switch
-    {
-        null or { State: DeliveryState.Pending } =>
-            new("It still waits in the queue. See the page Status.", "Elle attend encore dans la file. Consultez la page État."),
-        { State: DeliveryState.Gone } =>
-            new("The subscription has ended: subscribe the device again.", "L’abonnement a pris fin : inscrivez de nouveau l’appareil."),
-        { State: DeliveryState.Failed, Attempts: 0 } =>
-            new("The settings forbid this push service: check Push:AllowedHosts.", "Les réglages interdisent ce service : vérifiez Push:AllowedHosts."),
-        { LastStatus: null or 0 } =>
-            new("It cannot be reached: let the server out by HTTPS in the firewall.", "Il est injoignable : autorisez le HTTPS sortant dans le pare-feu."),
-        { LastStatus: 408 or 429 or >= 500 } => new("It is busy or down: try again later.", "Il est surchargé ou en panne : réessayez plus tard."),
-        _ => new(
-            "Check Push:Subject and the server’s clock. If the keys were changed, subscribe the device again.",
-            "Vérifiez Push:Subject et l’horloge du serveur. Si les clés ont changé, inscrivez de nouveau l’appareil."),
-    };
+    private static Bilingual RemedyOf(DeliveryInfo? delivery) =>
+        delivery switch
+        {
+            null or { State: DeliveryState.Pending } => new(
+                "It still waits in the queue. See the page Status.",
+                "Elle attend encore dans la file. Consultez la page État."
+            ),
+            { State: DeliveryState.Gone } => new(
+                "The subscription has ended: subscribe the device again.",
+                "L’abonnement a pris fin : inscrivez de nouveau l’appareil."
+            ),
+            { State: DeliveryState.Failed, Attempts: 0 } => new(
+                "The settings forbid this push service: check Push:AllowedHosts.",
+                "Les réglages interdisent ce service : vérifiez Push:AllowedHosts."
+            ),
+            { LastStatus: null or 0 } => new(
+                "It cannot be reached: let the server out by HTTPS in the firewall.",
+                "Il est injoignable : autorisez le HTTPS sortant dans le pare-feu."
+            ),
+            { LastStatus: 408 or 429 or >= 500 } => new(
+                "It is busy or down: try again later.",
+                "Il est surchargé ou en panne : réessayez plus tard."
+            ),
+            _ => new(
+                "Check Push:Subject and the server’s clock. If the keys were changed, subscribe the device again.",
+                "Vérifiez Push:Subject et l’horloge du serveur. Si les clés ont changé, inscrivez de nouveau l’appareil."
+            ),
+        };
 
     /// <summary>Any silo may do the real work, and each has its own settings and network.</summary>
     private async Task<Finding[]> AskEachSiloAsync(Func<IProbeGrain, Task<ImmutableArray<Finding>>> ask)
     {
         var findings = new List<Finding>();
-        foreach (var silos in (await grains.GetGrain<IManagementGrain>(0).GetHosts(onlyActive: true)).Keys.Order().Chunk(SilosAtOnce))
+        foreach (
+            var silos in (await grains.GetGrain<IManagementGrain>(0).GetHosts(onlyActive: true))
+                .Keys.Order()
+                .Chunk(SilosAtOnce)
+        )
         {
             findings.AddRange((await Task.WhenAll(silos.Select(AskAsync))).SelectMany(found => found));
         }
@@ -84,7 +150,16 @@ internal sealed class SettingsService(
             catch (Exception failure) when (Outages.Include(failure))
             {
                 var message = new Bilingual("This silo did not finish the test.", "Ce silo n’a pas terminé l’essai.");
-                return [new($"{silo.Endpoint}", Error, message, new("See the page Status.", "Consultez la page État."), failure.GetType().Name)];
+                return
+                [
+                    new(
+                        $"{silo.Endpoint}",
+                        Error,
+                        message,
+                        new("See the page Status.", "Consultez la page État."),
+                        failure.GetType().Name
+                    ),
+                ];
             }
         }
     }
@@ -93,13 +168,35 @@ internal sealed class SettingsService(
     private async Task<Finding> TestDeviceAsync(IUserGrain user, DeviceInfo device)
     {
         var (name, began) = (device.Name ?? device.Label, time.GetUtcNow());
-        var outcome = await user.TestDeviceAsync(device.Id, new NotificationContent(
-            "test", "Essai / Test", "Cet appareil reçoit les notifications. This device receives notifications.", Url: null, Icon: null, Image: null,
-            Locale: null, Actions: [], PushSeconds, Urgency.High, Topic: null, ValidFrom: null, began.AddSeconds(PushSeconds)));
+        var outcome = await user.TestDeviceAsync(
+            device.Id,
+            new NotificationContent(
+                "test",
+                "Essai / Test",
+                "Cet appareil reçoit les notifications. This device receives notifications.",
+                Url: null,
+                Icon: null,
+                Image: null,
+                Locale: null,
+                Actions: [],
+                PushSeconds,
+                Urgency.High,
+                Topic: null,
+                ValidFrom: null,
+                began.AddSeconds(PushSeconds)
+            )
+        );
         if (outcome.Notification is not { } notification)
         {
-            return new(name, Warning, new("Nothing was sent: a user gets five tests a minute.", "Rien n’a été envoyé : cinq essais par minute au plus."),
-                new("Try again in a minute.", "Réessayez dans une minute."));
+            return new(
+                name,
+                Warning,
+                new(
+                    "Nothing was sent: a user gets five tests a minute.",
+                    "Rien n’a été envoyé : cinq essais par minute au plus."
+                ),
+                new("Try again in a minute.", "Réessayez dans une minute.")
+            );
         }
 
         DeliveryInfo? delivery;
@@ -107,13 +204,26 @@ internal sealed class SettingsService(
         {
             await Task.Delay(TimeSpan.FromMilliseconds(200), time);
             delivery = (await deliveries.ListAsync(notification, 1, CancellationToken.None)).FirstOrDefault();
-        }
-        while (delivery?.State is DeliveryState.Pending && time.GetUtcNow() - began < s_pushPatience);
+        } while (delivery?.State is DeliveryState.Pending && time.GetUtcNow() - began < s_pushPatience);
 
         var detail = delivery?.LastStatus > 0 ? $"{device.Origin}, HTTP {delivery.LastStatus}" : device.Origin;
         return delivery?.State is DeliveryState.Sent
-            ? new(name, Ok, new("The push service took the notification.", "Le service push a accepté la notification."),
-                new("Look for it on the device.", "Vérifiez qu’elle s’affiche sur l’appareil."), detail)
-            : new(name, Error, new("The push service has not taken the notification.", "Le service push n’a pas pris la notification."), RemedyOf(delivery), detail);
+            ? new(
+                name,
+                Ok,
+                new("The push service took the notification.", "Le service push a accepté la notification."),
+                new("Look for it on the device.", "Vérifiez qu’elle s’affiche sur l’appareil."),
+                detail
+            )
+            : new(
+                name,
+                Error,
+                new(
+                    "The push service has not taken the notification.",
+                    "Le service push n’a pas pris la notification."
+                ),
+                RemedyOf(delivery),
+                detail
+            );
     }
 }

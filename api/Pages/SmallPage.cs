@@ -18,8 +18,10 @@ internal static class SmallPage
         """;
 
     /// <summary>Whether a person opened the address. Java's client asks for HTML too, but only browsers for XHTML.</summary>
-    public static bool IsNavigation(HttpContext http) => HttpMethods.IsGet(http.Request.Method)
-        && http.Request.Headers.Accept.ToString() is var accept && (accept == "text/html" || accept.Contains("application/xhtml+xml", StringComparison.Ordinal));
+    public static bool IsNavigation(HttpContext http) =>
+        HttpMethods.IsGet(http.Request.Method)
+        && http.Request.Headers.Accept.ToString() is var accept
+        && (accept == "text/html" || accept.Contains("application/xhtml+xml", StringComparison.Ordinal));
 
     /// <summary>What a person reads in place of problem details.</summary>
     public static IResult OfError(HttpContext http, int status, string detail)
@@ -28,19 +30,28 @@ internal static class SmallPage
         {
             404 or 405 or 410 => (
                 ("Cette page n'existe pas", "Vérifiez que l'adresse est complète, ou demandez un nouveau lien."),
-                ("There is no such page", "Check that the address is complete, or ask for a new link.")),
+                ("There is no such page", "Check that the address is complete, or ask for a new link.")
+            ),
             401 or 403 => (
                 ("Cette page est réservée", "Demandez un accès à la personne qui vous a donné l'adresse."),
-                ("This page is restricted", "Ask whoever gave you the address for access.")),
+                ("This page is restricted", "Ask whoever gave you the address for access.")
+            ),
             429 or >= 500 => (
                 ("Cela ne fonctionne pas pour le moment", "Réessayez dans quelques minutes."),
-                ("This does not work at the moment", "Try again in a few minutes.")),
+                ("This does not work at the moment", "Try again in a few minutes.")
+            ),
             _ => (
                 ("Cette adresse n'est pas valable", "Vérifiez qu'elle a été copiée en entier."),
-                ("This address is not valid", "Check that all of it was copied.")),
+                ("This address is not valid", "Check that all of it was copied.")
+            ),
         };
         var ((title, text), home) = IsFrench(http) ? (french, "Page d'accueil") : (english, "Start page");
-        return Of(http, title, $"<p>{text}</p><a class=\"go\" href=\"/\">{home}</a><p lang=\"en\"><small>{WebUtility.HtmlEncode(detail)}</small></p>", status: status);
+        return Of(
+            http,
+            title,
+            $"<p>{text}</p><a class=\"go\" href=\"/\">{home}</a><p lang=\"en\"><small>{WebUtility.HtmlEncode(detail)}</small></p>",
+            status: status
+        );
     }
 
     public static bool IsFrench(HttpContext http) => Languages.Choose(http.Request.Headers.AcceptLanguage) == "fr";
@@ -48,10 +59,21 @@ internal static class SmallPage
     /// <param name="title">As HTML.</param>
     /// <param name="content">What follows the title, as HTML.</param>
     /// <param name="refreshSeconds">After how long the page asks again by itself; null for never.</param>
-    public static IResult Of(HttpContext http, string title, string content, int? refreshSeconds = null, int status = StatusCodes.Status200OK)
+    public static IResult Of(
+        HttpContext http,
+        string title,
+        string content,
+        int? refreshSeconds = null,
+        int status = StatusCodes.Status200OK
+    )
     {
         http.Response.Headers.ContentSecurityPolicy = SecurityHeaders.WithStyle(Style);
-        var refresh = refreshSeconds is null ? "" : string.Create(CultureInfo.InvariantCulture, $"<meta http-equiv=\"refresh\" content=\"{refreshSeconds}\">");
+        var refresh = refreshSeconds is null
+            ? ""
+            : string.Create(
+                CultureInfo.InvariantCulture,
+                $"<meta http-equiv=\"refresh\" content=\"{refreshSeconds}\">"
+            );
         return Results.Content(
             $"""
             <!doctype html>
@@ -61,6 +83,8 @@ internal static class SmallPage
             <body><main><h1>{title}</h1>{content}</main></body>
             </html>
             """,
-            "text/html; charset=utf-8", statusCode: status);
+            "text/html; charset=utf-8",
+            statusCode: status
+        );
     }
 }

@@ -16,33 +16,42 @@ internal static partial class StaticPages
     {
         var types = new FileExtensionContentTypeProvider
         {
-            Mappings = { [".webmanifest"] = "application/manifest+json", [".bcmap"] = Binary, [".pfb"] = Binary },
-        };
-        app.UseStaticFiles(new StaticFileOptions
-        {
-            ContentTypeProvider = types,
-            OnPrepareResponse = static file =>
+            Mappings =
             {
-                var path = file.Context.Request.Path.Value ?? "";
-                file.Context.Response.Headers.CacheControl = CacheControl(path);
-                if (path.StartsWith("/push/", StringComparison.OrdinalIgnoreCase))
-                {
-                    // scripts for pages of other sites, with nothing in them that is anybody's own: a module comes from another
-                    // site only with its leave, whoever asks
-                    file.Context.Response.Headers.AccessControlAllowOrigin = "*";
-                }
+                [".webmanifest"] = "application/manifest+json",
+                [".bcmap"] = Binary,
+                [".pfb"] = Binary,
             },
-        });
+        };
+        app.UseStaticFiles(
+            new StaticFileOptions
+            {
+                ContentTypeProvider = types,
+                OnPrepareResponse = static file =>
+                {
+                    var path = file.Context.Request.Path.Value ?? "";
+                    file.Context.Response.Headers.CacheControl = CacheControl(path);
+                    if (path.StartsWith("/push/", StringComparison.OrdinalIgnoreCase))
+                    {
+                        // scripts for pages of other sites, with nothing in them that is anybody's own: a module comes from another
+                        // site only with its leave, whoever asks
+                        file.Context.Response.Headers.AccessControlAllowOrigin = "*";
+                    }
+                },
+            }
+        );
     }
 
     /// <summary>A page that speaks the visitor's language by itself, under an address of its own.</summary>
-    public static void MapPage(this IEndpointRouteBuilder app, string route, string page) => app.MapGet(route, (HttpContext http, IWebHostEnvironment environment) =>
-    {
-        http.Response.Headers.CacheControl = "no-cache";
-        return environment.WebRootFileProvider.GetFileInfo(page) is { Exists: true, PhysicalPath: { } path }
-            ? Results.File(path, "text/html; charset=utf-8")
-            : Problem.NotFound.ToResult();
-    }).ExcludeFromDescription();
+    public static void MapPage(this IEndpointRouteBuilder app, string route, string page) =>
+        app.MapGet(route, (HttpContext http, IWebHostEnvironment environment) =>
+            {
+                http.Response.Headers.CacheControl = "no-cache";
+                return environment.WebRootFileProvider.GetFileInfo(page) is { Exists: true, PhysicalPath: { } path }
+                    ? Results.File(path, "text/html; charset=utf-8")
+                    : Problem.NotFound.ToResult();
+            })
+            .ExcludeFromDescription();
 
     /// <summary>A name with a hash never changes its content; everything else is asked for again, the service worker above all.</summary>
     internal static string CacheControl(string path) =>
@@ -63,6 +72,7 @@ internal static class Languages
             .Where(language => language.Quality is not 0)
             .OrderByDescending(language => language.Quality ?? 1)
             .Select(language => language.Value.ToString().Split('-')[0].ToLowerInvariant())
-            .FirstOrDefault(language => language is "fr" or "en" || (withRussian && language is "ru")) ?? "fr";
+            .FirstOrDefault(language => language is "fr" or "en" || (withRussian && language is "ru"))
+            ?? "fr";
     }
 }

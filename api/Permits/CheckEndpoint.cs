@@ -9,16 +9,36 @@ internal static class CheckEndpoint
     private const int LeastDigits = 6;
 
     public static void MapCheck(this IEndpointRouteBuilder app) =>
-        app.MapGet(Path + "/{ds_id}/{date}", CheckAsync).WithName("checkPermit")
-            .WithSummary("Whether a permit is valid today. Always 200; 429 after too many wrong numbers or birth dates, since \"invalid\" would then be said of valid ones.")
-            .Produces<CheckAnswer>().ProducesProblem(StatusCodes.Status429TooManyRequests);
+        app.MapGet(Path + "/{ds_id}/{date}", CheckAsync)
+            .WithName("checkPermit")
+            .WithSummary(
+                "Whether a permit is valid today. Always 200; 429 after too many wrong numbers or birth dates, since \"invalid\" would then be said of valid ones."
+            )
+            .Produces<CheckAnswer>()
+            .ProducesProblem(StatusCodes.Status429TooManyRequests);
 
     private static async Task<IResult> CheckAsync(
-        HttpContext http, PermitStore permits, GuessLimiter limiter, WorkCalendar calendar, PermitInstruments instruments, TimeProvider time,
-        string ds_id, string date)
+        HttpContext http,
+        PermitStore permits,
+        GuessLimiter limiter,
+        WorkCalendar calendar,
+        PermitInstruments instruments,
+        TimeProvider time,
+        string ds_id,
+        string date
+    )
     {
-        if (ds_id.Length < LeastDigits || !long.TryParse(ds_id, NumberStyles.None, CultureInfo.InvariantCulture, out var number)
-            || !DateOnly.TryParseExact(date, "yyyy-MM-dd", CultureInfo.InvariantCulture, DateTimeStyles.None, out var birthDate))
+        if (
+            ds_id.Length < LeastDigits
+            || !long.TryParse(ds_id, NumberStyles.None, CultureInfo.InvariantCulture, out var number)
+            || !DateOnly.TryParseExact(
+                date,
+                "yyyy-MM-dd",
+                CultureInfo.InvariantCulture,
+                DateTimeStyles.None,
+                out var birthDate
+            )
+        )
         {
             return Results.Ok(CheckAnswer.Invalid);
         }
@@ -26,9 +46,16 @@ internal static class CheckEndpoint
         // numbers of dossiers follow each other, and of birth dates there are few
         var asker = limiter.AskerOf(http, GuessKind.Permits);
         var guess = await limiter.JudgeAsync(
-            GuessKind.Permits, asker, about: number.ToString(CultureInfo.InvariantCulture),
-            async () => await permits.FindAsync(number, http.RequestAborted) is { } found && found.BirthDate == birthDate ? found : null,
-            static permit => permit is null, http.RequestAborted);
+            GuessKind.Permits,
+            asker,
+            about: number.ToString(CultureInfo.InvariantCulture),
+            async () =>
+                await permits.FindAsync(number, http.RequestAborted) is { } found && found.BirthDate == birthDate
+                    ? found
+                    : null,
+            static permit => permit is null,
+            http.RequestAborted
+        );
         if (guess.Wait is { } wait)
         {
             return http.TooManyAttempts(wait);
@@ -45,17 +72,31 @@ internal static class CheckEndpoint
 /// <summary>The seed's answer to a check.</summary>
 /// <param name="Status"><c>valid</c> or <c>invalid</c>.</param>
 /// <param name="Data">The permit when it is valid, else nothing.</param>
-internal sealed record CheckAnswer([property: JsonPropertyName("status")] string Status, [property: JsonPropertyName("data")] IReadOnlyList<CheckedPermit> Data)
+internal sealed record CheckAnswer(
+    [property: JsonPropertyName("status")] string Status,
+    [property: JsonPropertyName("data")] IReadOnlyList<CheckedPermit> Data
+)
 {
     public static readonly CheckAnswer Invalid = new("invalid", []);
 
-    public static CheckAnswer Of(Permit permit) => new("valid",
-    [
-        new CheckedPermit(
-            permit.IsIntroduction ? "introduction" : "autorisation", permit.Number, permit.Siret ?? "", permit.FirstName, permit.LastName,
-            $"{permit.BirthDate:yyyy-MM-dd}", HasExpired: false, $"{permit.Starts:yyyy-MM-dd}", $"{permit.Ends:yyyy-MM-dd}",
-            [.. permit.Fields.Select(field => new CheckedField(field.Value, new CheckedLabel(field.Label)))]),
-    ]);
+    public static CheckAnswer Of(Permit permit) =>
+        new(
+            "valid",
+            [
+                new CheckedPermit(
+                    permit.IsIntroduction ? "introduction" : "autorisation",
+                    permit.Number,
+                    permit.Siret ?? "",
+                    permit.FirstName,
+                    permit.LastName,
+                    $"{permit.BirthDate:yyyy-MM-dd}",
+                    HasExpired: false,
+                    $"{permit.Starts:yyyy-MM-dd}",
+                    $"{permit.Ends:yyyy-MM-dd}",
+                    [.. permit.Fields.Select(field => new CheckedField(field.Value, new CheckedLabel(field.Label)))]
+                ),
+            ]
+        );
 }
 
 /// <summary>A permit as the seed tells it.</summary>
@@ -76,10 +117,14 @@ internal sealed record CheckedPermit(
     [property: JsonPropertyName("has_expired")] bool HasExpired,
     [property: JsonPropertyName("date_de_debut_apt")] string Starts,
     [property: JsonPropertyName("date_de_fin_apt")] string Ends,
-    [property: JsonPropertyName("champs")] IReadOnlyList<CheckedField> Fields);
+    [property: JsonPropertyName("champs")] IReadOnlyList<CheckedField> Fields
+);
 
 /// <summary>A field of the form.</summary>
-internal sealed record CheckedField([property: JsonPropertyName("value")] string Value, [property: JsonPropertyName("type_de_champ")] CheckedLabel Type);
+internal sealed record CheckedField(
+    [property: JsonPropertyName("value")] string Value,
+    [property: JsonPropertyName("type_de_champ")] CheckedLabel Type
+);
 
 /// <summary>A field's name.</summary>
 internal sealed record CheckedLabel([property: JsonPropertyName("libelle")] string Label);

@@ -6,15 +6,19 @@ namespace Actors.Api.Permits;
 internal static class MailPreviewEndpoint
 {
     // a mail may have styles and pictures, and an operator's template anything; it must do nothing in the name of this site
-    private const string Policy = "default-src 'none'; style-src 'unsafe-inline'; img-src https: data:; frame-ancestors 'none'; sandbox";
+    private const string Policy =
+        "default-src 'none'; style-src 'unsafe-inline'; img-src https: data:; frame-ancestors 'none'; sandbox";
 
     private static string Names => string.Join(", ", MailTemplates.Kinds.Select(kind => kind.Name));
 
     public static void MapMailPreview(this IEndpointRouteBuilder app) =>
-        app.MapGet("/api/mails/{template}/preview", Preview).RequireScope(Scopes.PermitsRead).WithName("previewMail")
+        app.MapGet("/api/mails/{template}/preview", Preview)
+            .RequireScope(Scopes.PermitsRead)
+            .WithName("previewMail")
             .WithSummary($"A mail filled in with an example, as html (the default) or text: {Names}.")
             .Produces<string>(StatusCodes.Status200OK, MediaTypeNames.Text.Html, MediaTypeNames.Text.Plain)
-            .ProducesValidationProblem().ProducesProblem(StatusCodes.Status404NotFound);
+            .ProducesValidationProblem()
+            .ProducesProblem(StatusCodes.Status404NotFound);
 
     private static IResult Preview(string template, MailTemplates templates, HttpContext http, string format = "html")
     {

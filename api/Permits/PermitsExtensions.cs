@@ -10,9 +10,15 @@ internal static class PermitsExtensions
     }
 
     /// <summary>The seed's public site is of another origin, and sends nothing that a browser would send by itself.</summary>
-    public static void UsePermitsOrigins(this WebApplication app) => app.UseWhen(
-        static context => context.Request.Path.StartsWithSegments(CheckEndpoint.Path, StringComparison.OrdinalIgnoreCase),
-        static branch => branch.UseCors(static policy => policy.AllowAnyOrigin().WithMethods("GET").AllowAnyHeader().WithExposedHeaders("Retry-After")));
+    public static void UsePermitsOrigins(this WebApplication app) =>
+        app.UseWhen(
+            static context =>
+                context.Request.Path.StartsWithSegments(CheckEndpoint.Path, StringComparison.OrdinalIgnoreCase),
+            static branch =>
+                branch.UseCors(static policy =>
+                    policy.AllowAnyOrigin().WithMethods("GET").AllowAnyHeader().WithExposedHeaders("Retry-After")
+                )
+        );
 
     public static void MapPermitsEndpoints(this WebApplication app)
     {
@@ -33,8 +39,12 @@ internal static class PermitsExtensions
 internal static class PermitProblems
 {
     public static readonly Problem DossierUnknown = new("dossier_unknown", 404, "There is no such dossier.");
-    public static readonly Problem AlertUnknown = new("alert_unknown", 404,
-        "The dossier has no alert with this code.", "Cette alerte n’existe plus : il n’y a rien à faire.");
+    public static readonly Problem AlertUnknown = new(
+        "alert_unknown",
+        404,
+        "The dossier has no alert with this code.",
+        "Cette alerte n’existe plus : il n’y a rien à faire."
+    );
     public static readonly Problem ReportUnknown = new("report_unknown", 404, "There is no such report.");
     public static readonly Problem ScheduleUnknown = new("schedule_unknown", 404, "There is no such schedule.");
     public static readonly Problem CampaignUnknown = new("campaign_unknown", 404, "There is no such campaign.");

@@ -10,7 +10,11 @@ namespace Actors.Api.Printing;
 /// Has convert.sh turn files into PDF: in a box that bubblewrap makes for each, or at the address of Print:Converter. One person's files
 /// are converted one after the other. What comes back is as little trusted as an upload.
 /// </summary>
-internal sealed partial class DocumentConverter(IOptions<PrintingOptions> options, TimeProvider time, ILogger<DocumentConverter> log) : IDisposable
+internal sealed partial class DocumentConverter(
+    IOptions<PrintingOptions> options,
+    TimeProvider time,
+    ILogger<DocumentConverter> log
+) : IDisposable
 {
     private const int AtOnce = 2;
     private const int MaxWaiting = 20;
@@ -23,7 +27,12 @@ internal sealed partial class DocumentConverter(IOptions<PrintingOptions> option
 
     private readonly SemaphoreSlim _places = new(AtOnce);
     private readonly PartitionedRateLimiter<string> _turns = PartitionedRateLimiter.Create<string, string>(person =>
-        RateLimitPartition.GetConcurrencyLimiter(person, static _ => new ConcurrencyLimiterOptions { PermitLimit = 1, QueueLimit = MaxWaiting }));
+        RateLimitPartition.GetConcurrencyLimiter(person, static _ => new ConcurrencyLimiterOptions
+        {
+            PermitLimit = 1,
+            QueueLimit = MaxWaiting,
+        })
+    );
 
     private readonly Lock _lock = new();
     private Task? _listing;
@@ -36,39 +45,72 @@ internal sealed partial class DocumentConverter(IOptions<PrintingOptions> option
         await ListAsync().WaitAsync(s_firstListPatience, time).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
         var formats = _formats ?? [];
         (string Format, string Program)[] needs =
-            [("jpeg", "libvips or img2pdf"), ("docx", "LibreOffice Writer"), ("xlsx", "LibreOffice Calc"), ("pptx", "LibreOffice Impress"), ("pwg", "cups-filters"), ("gray", "Ghostscript")];
+        [
+            ("jpeg", "libvips or img2pdf"),
+            ("docx", "LibreOffice Writer"),
+            ("xlsx", "LibreOffice Calc"),
+            ("pptx", "LibreOffice Impress"),
+            ("pwg", "cups-filters"),
+            ("gray", "Ghostscript"),
+        ];
         return new(
-            [DocumentFormats.Pdf, .. DocumentFormats.Photos.Concat(DocumentFormats.Office).Intersect(formats, StringComparer.Ordinal)],
-            formats.Contains("pwg"), formats.Contains(DocumentFormats.Gray),
+            [
+                DocumentFormats.Pdf,
+                .. DocumentFormats.Photos.Concat(DocumentFormats.Office).Intersect(formats, StringComparer.Ordinal),
+            ],
+            formats.Contains("pwg"),
+            formats.Contains(DocumentFormats.Gray),
             _formats is null
-                ? [options.Value.Converter is null ? "bubblewrap, or the right to use it" : "an answer of Print:Converter"]
-                : [.. needs.Where(need => !formats.Contains(need.Format)).Select(need => need.Program)]);
+                ?
+                [
+                    options.Value.Converter is null
+                        ? "bubblewrap, or the right to use it"
+                        : "an answer of Print:Converter",
+                ]
+                : [.. needs.Where(need => !formats.Contains(need.Format)).Select(need => need.Program)]
+        );
     }
 
     /// <exception cref="IOException">The converter of the settings has never answered.</exception>
     public async Task<bool> TakesAsync(string format, CancellationToken cancellationToken)
     {
         await ListAsync().WaitAsync(cancellationToken);
-        return _formats?.Contains(format) ?? (options.Value.Converter is null ? false : throw new IOException("Print:Converter does not answer."));
+        return _formats?.Contains(format)
+            ?? (options.Value.Converter is null ? false : throw new IOException("Print:Converter does not answer."));
     }
 
     /// <summary>Replaces a file by its PDF, unless that is larger than a file may be.</summary>
     /// <returns>The PDF's length; 0 when the file could not be converted within the limits.</returns>
     /// <exception cref="TimeoutException">Too many files wait.</exception>
     /// <exception cref="IOException">The converter is away.</exception>
-    public async Task<long> ConvertAsync(SpoolFile spool, string format, PrintTicket ticket, string person, CancellationToken cancellationToken)
+    public async Task<long> ConvertAsync(
+        SpoolFile spool,
+        string format,
+        PrintTicket ticket,
+        string person,
+        CancellationToken cancellationToken
+    )
     {
         using var timeout = new CancellationTokenSource(s_patience, time);
         using var both = CancellationTokenSource.CreateLinkedTokenSource(cancellationToken, timeout.Token);
         try
         {
             using var turn = await _turns.AcquireAsync(person, permitCount: 1, both.Token);
-            await (turn.IsAcquired ? _places.WaitAsync(both.Token) : throw new TimeoutException("Too many files of one person wait to be converted."));
+            await (
+                turn.IsAcquired
+                    ? _places.WaitAsync(both.Token)
+                    : throw new TimeoutException("Too many files of one person wait to be converted.")
+            );
             try
             {
                 await using var file = spool.Open();
                 // Cancelling kills the box or closes the connection, and either ends the conversion.
-                return await AskAsync($"{format} {file.Length} {(ticket.Fill ? "fill" : "fit")} {(ticket.Gray ? "gray" : "color")}", file, options.Value.MaxSize, both.Token);
+                return await AskAsync(
+                    $"{format} {file.Length} {(ticket.Fill ? "fill" : "fit")} {(ticket.Gray ? "gray" : "color")}",
+                    file,
+                    options.Value.MaxSize,
+                    both.Token
+                );
             }
             finally
             {
@@ -88,7 +130,14 @@ internal sealed partial class DocumentConverter(IOptions<PrintingOptions> option
     }
 
     /// <summary>Sends a request with a file, and replaces the file by the answer.</summary>
-    private static async Task<long> ExchangeAsync(Stream to, Stream from, string request, Stream file, long maxBytes, CancellationToken cancellationToken)
+    private static async Task<long> ExchangeAsync(
+        Stream to,
+        Stream from,
+        string request,
+        Stream file,
+        long maxBytes,
+        CancellationToken cancellationToken
+    )
     {
         await to.WriteAsync(Encoding.ASCII.GetBytes(request + '\n'), cancellationToken);
         await file.CopyToAsync(to, cancellationToken);
@@ -102,7 +151,10 @@ internal sealed partial class DocumentConverter(IOptions<PrintingOptions> option
                 break;
             }
 
-            length = digits < 12 && char.IsAsciiDigit((char)buffer[0]) ? (length * 10) + buffer[0] - '0' : throw new IOException("This is no answer of the converter.");
+            length =
+                digits < 12 && char.IsAsciiDigit((char)buffer[0])
+                    ? (length * 10) + buffer[0] - '0'
+                    : throw new IOException("This is no answer of the converter.");
         }
 
         file.SetLength(0);
@@ -137,7 +189,9 @@ internal sealed partial class DocumentConverter(IOptions<PrintingOptions> option
             using var timeout = new CancellationTokenSource(s_patience, time);
             using var list = new MemoryStream();
             await AskAsync("list", list, MaxListBytes, timeout.Token);
-            _formats = Encoding.ASCII.GetString(list.ToArray()).Split([' ', '\n'], StringSplitOptions.RemoveEmptyEntries);
+            _formats = Encoding
+                .ASCII.GetString(list.ToArray())
+                .Split([' ', '\n'], StringSplitOptions.RemoveEmptyEntries);
         }
         catch (Exception failure) when (failure is IOException or OperationCanceledException)
         {
@@ -153,9 +207,16 @@ internal sealed partial class DocumentConverter(IOptions<PrintingOptions> option
             if (options.Value.Converter is { } address)
             {
                 var isLocal = address.StartsWith('/');
-                using var socket = isLocal ? new Socket(AddressFamily.Unix, SocketType.Stream, ProtocolType.Unspecified) : new Socket(SocketType.Stream, ProtocolType.Tcp);
+                using var socket = isLocal
+                    ? new Socket(AddressFamily.Unix, SocketType.Stream, ProtocolType.Unspecified)
+                    : new Socket(SocketType.Stream, ProtocolType.Tcp);
                 var remote = isLocal ? null : new Uri($"tcp://{address}");
-                await socket.ConnectAsync(remote is null ? new UnixDomainSocketEndPoint(address) : new DnsEndPoint(remote.IdnHost, remote.Port), cancellationToken);
+                await socket.ConnectAsync(
+                    remote is null
+                        ? new UnixDomainSocketEndPoint(address)
+                        : new DnsEndPoint(remote.IdnHost, remote.Port),
+                    cancellationToken
+                );
                 await using var stream = new NetworkStream(socket);
                 return await ExchangeAsync(stream, stream, request, file, maxBytes, cancellationToken);
             }
@@ -173,7 +234,14 @@ internal sealed partial class DocumentConverter(IOptions<PrintingOptions> option
             using var box = Process.Start(start)!;
             try
             {
-                return await ExchangeAsync(box.StandardInput.BaseStream, box.StandardOutput.BaseStream, request, file, maxBytes, cancellationToken);
+                return await ExchangeAsync(
+                    box.StandardInput.BaseStream,
+                    box.StandardOutput.BaseStream,
+                    request,
+                    file,
+                    maxBytes,
+                    cancellationToken
+                );
             }
             finally
             {
@@ -195,4 +263,9 @@ internal sealed partial class DocumentConverter(IOptions<PrintingOptions> option
 /// <param name="Raster">Whether personal printers take PWG raster.</param>
 /// <param name="Gray">Whether they print colours as gray when asked.</param>
 /// <param name="Missing">The programs that would add more.</param>
-public sealed record PrintableFormats(ImmutableArray<string> Formats, bool Raster, bool Gray, ImmutableArray<string> Missing);
+public sealed record PrintableFormats(
+    ImmutableArray<string> Formats,
+    bool Raster,
+    bool Gray,
+    ImmutableArray<string> Missing
+);

@@ -43,14 +43,20 @@ internal static class DocumentFormats
             _ => head.Contains("%PDF-", StringComparison.Ordinal) ? Pdf : null,
         };
 
-        bool Has(int at, string signature) => head.Length > at && head.AsSpan(at).StartsWith(signature, StringComparison.Ordinal);
+        bool Has(int at, string signature) =>
+            head.Length > at && head.AsSpan(at).StartsWith(signature, StringComparison.Ordinal);
     }
 
     /// <summary>Rewrites a text file as UTF-8; false when it is no text. What is not Western is taken for Cyrillic, the printing pages' other script.</summary>
     public static async Task<bool> ToUtf8Async(SpoolFile spool, CancellationToken cancellationToken)
     {
         var bytes = new ReadOnlySequence<byte>(await File.ReadAllBytesAsync(spool.Path, cancellationToken));
-        if ((!new Charset(declared: null).TryRead(bytes, out var utf8) && !Charset.Named("windows-1251")!.TryRead(bytes, out utf8)) || utf8.Span.Contains((byte)0))
+        if (
+            (
+                !new Charset(declared: null).TryRead(bytes, out var utf8)
+                && !Charset.Named("windows-1251")!.TryRead(bytes, out utf8)
+            ) || utf8.Span.Contains((byte)0)
+        )
         {
             return false;
         }
@@ -68,12 +74,17 @@ internal static class DocumentFormats
             using var archive = new ZipArchive(file, ZipArchiveMode.Read, leaveOpen: true);
             if (archive.GetEntry("mimetype") is not { } entry)
             {
-                return Has("word/") ? "docx" : Has("xl/") ? "xlsx" : Has("ppt/") ? "pptx" : null;
+                return Has("word/") ? "docx"
+                    : Has("xl/") ? "xlsx"
+                    : Has("ppt/") ? "pptx"
+                    : null;
             }
 
             using var content = entry.Open();
             var type = new byte[100];
-            return Encoding.ASCII.GetString(type, 0, content.ReadAtLeast(type, type.Length, throwOnEndOfStream: false)).Trim() switch
+            return Encoding
+                .ASCII.GetString(type, 0, content.ReadAtLeast(type, type.Length, throwOnEndOfStream: false))
+                .Trim() switch
             {
                 OpenDocument + "text" => "odt",
                 OpenDocument + "spreadsheet" => "ods",
@@ -81,7 +92,8 @@ internal static class DocumentFormats
                 _ => null,
             };
 
-            bool Has(string folder) => archive.Entries.Any(part => part.FullName.StartsWith(folder, StringComparison.Ordinal));
+            bool Has(string folder) =>
+                archive.Entries.Any(part => part.FullName.StartsWith(folder, StringComparison.Ordinal));
         }
         catch (Exception broken) when (broken is InvalidDataException or NotSupportedException or EndOfStreamException)
         {
@@ -97,6 +109,8 @@ internal static class DocumentFormats
 
         // in a derived FileStream the overload for spans ends here too
         public override int Read(byte[] buffer, int offset, int count) =>
-            (_left -= count) < 0 ? throw new InvalidDataException("The archive has too many entries.") : base.Read(buffer, offset, count);
+            (_left -= count) < 0
+                ? throw new InvalidDataException("The archive has too many entries.")
+                : base.Read(buffer, offset, count);
     }
 }

@@ -11,29 +11,56 @@ internal static class FileEndpoints
 
     public static void MapFiles(this IEndpointRouteBuilder print)
     {
-        print.MapPost("/file", RegisterAsync).WithName("registerFile").WithSummary("Takes a pin for a file to come.")
-            .ProducesProblem(StatusCodes.Status403Forbidden).WithExample(PrintExamples.File, PrintExamples.FileAnswer);
-        print.MapGet("/static/{filename}", ReadAsync).WithName("getContent").WithSummary("A content, as PDF; a terminal that fetches it has taken it.")
+        print
+            .MapPost("/file", RegisterAsync)
+            .WithName("registerFile")
+            .WithSummary("Takes a pin for a file to come.")
+            .ProducesProblem(StatusCodes.Status403Forbidden)
+            .WithExample(PrintExamples.File, PrintExamples.FileAnswer);
+        print
+            .MapGet("/static/{filename}", ReadAsync)
+            .WithName("getContent")
+            .WithSummary("A content, as PDF; a terminal that fetches it has taken it.")
             .Produces(StatusCodes.Status200OK, contentType: "application/pdf");
-        var pins = print.MapGroup("/file/{pin}").AddEndpointFilter<PinGuessFilter>()
-            .ProducesProblem(StatusCodes.Status404NotFound).ProducesProblem(StatusCodes.Status429TooManyRequests);
+        var pins = print
+            .MapGroup("/file/{pin}")
+            .AddEndpointFilter<PinGuessFilter>()
+            .ProducesProblem(StatusCodes.Status404NotFound)
+            .ProducesProblem(StatusCodes.Status429TooManyRequests);
         // whoever reads the content limits its size, so that the answer is the contract's
-        pins.MapPost("", UploadEndpoint.UploadAsync).WithName("uploadFile").WithSummary("Gives the file its content, once.")
-            .ExpectLongBodies().WithMetadata(new DisableRequestSizeLimitAttribute())
-            .ProducesProblem(StatusCodes.Status416RangeNotSatisfiable).WithExample(answer: PrintExamples.FileAnswer);
-        pins.MapGet("", GetAsync).WithName("getFile").WithSummary("The file's stored name and options; with a terminal's token that counts as a print.")
-            .ProducesProblem(StatusCodes.Status415UnsupportedMediaType).WithExample(answer: PrintExamples.Found);
-        pins.MapPatch("", ChangeAsync).WithName("changeFile").WithSummary("Changes options, as often as one likes.")
-            .ProducesProblem(StatusCodes.Status416RangeNotSatisfiable).WithExample(PrintExamples.Options, PrintExamples.FileAnswer);
-        pins.MapDelete("", DeleteAsync).WithName("deleteFile").WithSummary("Forgets the file and frees its pin; for its owner.")
-            .ProducesProblem(StatusCodes.Status403Forbidden).WithExample(answer: PrintExamples.Done);
+        pins.MapPost("", UploadEndpoint.UploadAsync)
+            .WithName("uploadFile")
+            .WithSummary("Gives the file its content, once.")
+            .ExpectLongBodies()
+            .WithMetadata(new DisableRequestSizeLimitAttribute())
+            .ProducesProblem(StatusCodes.Status416RangeNotSatisfiable)
+            .WithExample(answer: PrintExamples.FileAnswer);
+        pins.MapGet("", GetAsync)
+            .WithName("getFile")
+            .WithSummary("The file's stored name and options; with a terminal's token that counts as a print.")
+            .ProducesProblem(StatusCodes.Status415UnsupportedMediaType)
+            .WithExample(answer: PrintExamples.Found);
+        pins.MapPatch("", ChangeAsync)
+            .WithName("changeFile")
+            .WithSummary("Changes options, as often as one likes.")
+            .ProducesProblem(StatusCodes.Status416RangeNotSatisfiable)
+            .WithExample(PrintExamples.Options, PrintExamples.FileAnswer);
+        pins.MapDelete("", DeleteAsync)
+            .WithName("deleteFile")
+            .WithSummary("Forgets the file and frees its pin; for its owner.")
+            .ProducesProblem(StatusCodes.Status403Forbidden)
+            .WithExample(answer: PrintExamples.Done);
     }
 
     public static void MapQr(this IEndpointRouteBuilder print)
     {
-        print.MapPost("/qr", PrintAsync).WithSummary("Prints files at the terminal that shows this QR token.")
-            .ProducesProblem(StatusCodes.Status404NotFound).ProducesProblem(StatusCodes.Status415UnsupportedMediaType)
-            .ProducesProblem(StatusCodes.Status429TooManyRequests).WithExample(PrintExamples.Print, PrintExamples.Done);
+        print
+            .MapPost("/qr", PrintAsync)
+            .WithSummary("Prints files at the terminal that shows this QR token.")
+            .ProducesProblem(StatusCodes.Status404NotFound)
+            .ProducesProblem(StatusCodes.Status415UnsupportedMediaType)
+            .ProducesProblem(StatusCodes.Status429TooManyRequests)
+            .WithExample(PrintExamples.Print, PrintExamples.Done);
         print.MapGet("/qr", TerminalSockets.Refuse).ExcludeFromDescription();
     }
 
@@ -62,7 +89,13 @@ internal static class FileEndpoints
             return PrintProblems.BadName.ToResult();
         }
 
-        var command = new ReservePrintFile(Guid.NewGuid(), body.Filename!, body.Source, owner, PrintOptions.Default.With(body.ToChange()));
+        var command = new ReservePrintFile(
+            Guid.NewGuid(),
+            body.Filename!,
+            body.Source,
+            owner,
+            PrintOptions.Default.With(body.ToChange())
+        );
         var (file, refused) = await intake.ReserveAsync(command, UploadQuota.AddressOf(http), http.RequestAborted);
         return refused?.ToResult() ?? Answer(file!);
     }
@@ -71,29 +104,52 @@ internal static class FileEndpoints
     {
         var grain = grains.GetPrintFileGrain(pin);
         var terminal = TerminalNames.IdOf(http.User);
-        var (isInQuota, file, limit) = terminal is not null ? await grain.TakeAsync(terminal) : new TakeOutcome(IsInQuota: true, await grain.GetAsync());
+        var (isInQuota, file, limit) = terminal is not null
+            ? await grain.TakeAsync(terminal)
+            : new TakeOutcome(IsInQuota: true, await grain.GetAsync());
         return !isInQuota ? PrintProblems.QuotaExceeded(limit, left: null).ToResult()
             : file is null ? PrintProblems.FilesMissing(1).ToResult()
             : file.StoredName is null ? PrintProblems.NotUploaded.ToResult()
-            : SnakeJson.Of(new { Filename = file.StoredName, Options = terminal is null ? file.Options : file.Options.Numbered(file.Pages) });
+            : SnakeJson.Of(
+                new
+                {
+                    Filename = file.StoredName,
+                    Options = terminal is null ? file.Options : file.Options.Numbered(file.Pages),
+                }
+            );
     }
 
-    private static async Task<IResult> ChangeAsync(HttpContext http, IGrainFactory grains, IOptions<PrintingOptions> options, string pin)
+    private static async Task<IResult> ChangeAsync(
+        HttpContext http,
+        IGrainFactory grains,
+        IOptions<PrintingOptions> options,
+        string pin
+    )
     {
         var change = await PrintBodies.ReadAsync<OptionsBody>(http, MaxBodyBytes);
         var outcome = await grains.GetPrintFileGrain(pin).ChangeAsync(change.ToChange());
-        return outcome.Status is PrintFileStatus.Done ? Answer(outcome.File!) : PrintProblems.Of(outcome.Status, pin, options.Value).ToResult();
+        return outcome.Status is PrintFileStatus.Done
+            ? Answer(outcome.File!)
+            : PrintProblems.Of(outcome.Status, pin, options.Value).ToResult();
     }
 
     private static async Task<IResult> DeleteAsync(
-        HttpContext http, MemberLookup members, FileIntake intake, IGrainFactory grains, string pin, string? surname, string? number)
+        HttpContext http,
+        MemberLookup members,
+        FileIntake intake,
+        IGrainFactory grains,
+        string pin,
+        string? surname,
+        string? number
+    )
     {
         if (await grains.GetPrintFileGrain(pin).GetAsync() is not { } file)
         {
             return PrintProblems.PinUnknown(pin).ToResult();
         }
 
-        var (wait, owner, _) = surname is null || number is null ? default : await members.FindAsync(http, surname, number);
+        var (wait, owner, _) =
+            surname is null || number is null ? default : await members.FindAsync(http, surname, number);
         if (wait is { } known)
         {
             return http.TooManyAttempts(known);
@@ -109,7 +165,13 @@ internal static class FileEndpoints
     }
 
     /// <summary>A content by its stored name, which nobody can guess.</summary>
-    private static async Task<IResult> ReadAsync(HttpContext http, IFileStore store, IGrainFactory grains, TimeProvider time, string filename)
+    private static async Task<IResult> ReadAsync(
+        HttpContext http,
+        IFileStore store,
+        IGrainFactory grains,
+        TimeProvider time,
+        string filename
+    )
     {
         await using var content = await store.OpenAsync(filename, http.RequestAborted);
         if (content is null)
@@ -142,7 +204,10 @@ internal static class FileEndpoints
                         await grains.GetTerminalGrain(terminal).FetchedAsync(filename);
                         return true;
                     },
-                    PrintService.Patience, time, CancellationToken.None);
+                    PrintService.Patience,
+                    time,
+                    CancellationToken.None
+                );
             }
 
             await response.Body.WriteAsync(buffer.AsMemory(0, count), http.RequestAborted);
@@ -152,14 +217,23 @@ internal static class FileEndpoints
     }
 
     /// <summary>Prints at the terminal whose QR code was scanned.</summary>
-    private static async Task<IResult> PrintAsync(HttpContext http, TerminalCodes codes, PrintService service, PinLimiter pins)
+    private static async Task<IResult> PrintAsync(
+        HttpContext http,
+        TerminalCodes codes,
+        PrintService service,
+        PinLimiter pins
+    )
     {
         var body = await PrintBodies.ReadAsync<QrBody>(http, MaxBodyBytes);
         return await codes.WithTerminalAsync(http, body.QrToken!, async (terminal, token) =>
         {
             var answer = await pins.JudgeAsync(
-                pins.AskerOf(http), body.Surname, surname => service.PrintAsync(terminal, token, [.. body.Pins], surname, http.RequestAborted),
-                static answer => answer.IsFailedAttempt, http.RequestAborted);
+                pins.AskerOf(http),
+                body.Surname,
+                surname => service.PrintAsync(terminal, token, [.. body.Pins], surname, http.RequestAborted),
+                static answer => answer.IsFailedAttempt,
+                http.RequestAborted
+            );
             return answer switch
             {
                 { Wait: { } wait } => http.TooManyAttempts(wait, answer.Problem),
@@ -172,9 +246,11 @@ internal static class FileEndpoints
     private sealed record QrBody(
         [property: Required(AllowEmptyStrings = true, ErrorMessage = PrintBodies.Missing)] string? QrToken = null,
         [property: Required(ErrorMessage = PrintBodies.Missing)] ImmutableArray<string>? Files = null,
-        string? Surname = null) : IValidatableObject
+        string? Surname = null
+    ) : IValidatableObject
     {
-        public IEnumerable<string> Pins => Files!.Value.Select(static pin => pin.ToUpperInvariant()).Distinct(StringComparer.Ordinal);
+        public IEnumerable<string> Pins =>
+            Files!.Value.Select(static pin => pin.ToUpperInvariant()).Distinct(StringComparer.Ordinal);
 
         public IEnumerable<ValidationResult> Validate(ValidationContext validationContext)
         {

@@ -6,41 +6,79 @@ internal static class HelpDeskEndpoints
     public static void MapHelpDesk(this IEndpointRouteBuilder api)
     {
         var desk = api.MapGroup("/desk").RequireScope(Scopes.PrintFileService);
-        desk.MapGet("counts", (Caller caller, HelpDeskService service, HttpContext http) => service.CountFilesAsync(caller, http.RequestAborted))
-            .WithName("countFiles").WithSummary("How many files are waiting, printed and failed.");
-        desk.MapGet("files", SearchAsync).WithName("searchFiles").ProducesProblem(StatusCodes.Status400BadRequest)
-            .WithSummary("Files by surname or file name, without their pins; stage is waiting, printed or failed; sorts by at, owner or sheets.");
+        desk.MapGet("counts", (Caller caller, HelpDeskService service, HttpContext http) =>
+                service.CountFilesAsync(caller, http.RequestAborted)
+            )
+            .WithName("countFiles")
+            .WithSummary("How many files are waiting, printed and failed.");
+        desk.MapGet("files", SearchAsync)
+            .WithName("searchFiles")
+            .ProducesProblem(StatusCodes.Status400BadRequest)
+            .WithSummary(
+                "Files by surname or file name, without their pins; stage is waiting, printed or failed; sorts by at, owner or sheets."
+            );
         var file = desk.MapGroup("files/{fileId}").ProducesProblem(StatusCodes.Status404NotFound);
-        file.MapPost("pin", ShowPinAsync).WithName("showPin").WithSummary("The file's pin; the security log has who asked.");
-        file.MapDelete("job", CancelAsync).WithName("cancelJob").Produces(StatusCodes.Status204NoContent)
-            .WithSummary("Cancels the file's job, with the other files in it, even if the terminal has it; its sheets are not counted.");
-        file.MapPut("refunds/{printId}", RefundAsync).WithName("refundPrint").Produces(StatusCodes.Status204NoContent)
+        file.MapPost("pin", ShowPinAsync)
+            .WithName("showPin")
+            .WithSummary("The file's pin; the security log has who asked.");
+        file.MapDelete("job", CancelAsync)
+            .WithName("cancelJob")
+            .Produces(StatusCodes.Status204NoContent)
+            .WithSummary(
+                "Cancels the file's job, with the other files in it, even if the terminal has it; its sheets are not counted."
+            );
+        file.MapPut("refunds/{printId}", RefundAsync)
+            .WithName("refundPrint")
+            .Produces(StatusCodes.Status204NoContent)
             .WithSummary("Adds the sheets of a print to its owner's quota of this month, once.");
-        file.MapDelete("", RemoveAsync).WithName("removeFile").WithSummary("Forgets the file and frees its pin.").Produces(StatusCodes.Status204NoContent);
+        file.MapDelete("", RemoveAsync)
+            .WithName("removeFile")
+            .WithSummary("Forgets the file and frees its pin.")
+            .Produces(StatusCodes.Status204NoContent);
     }
 
     private static Task<ListPage<DeskFile>> SearchAsync(
-        [AsParameters] ListQuery query, string? stage, Caller caller, HelpDeskService desk, CancellationToken cancellationToken) =>
-        desk.SearchFilesAsync(caller, query, stage, cancellationToken);
+        [AsParameters] ListQuery query,
+        string? stage,
+        Caller caller,
+        HelpDeskService desk,
+        CancellationToken cancellationToken
+    ) => desk.SearchFilesAsync(caller, query, stage, cancellationToken);
 
     private static async Task<FilePin> ShowPinAsync(Guid fileId, Caller caller, HelpDeskService desk, HttpContext http)
     {
         return new(await desk.ShowPinAsync(caller, fileId, http.RequestAborted));
     }
 
-    private static async Task<IResult> CancelAsync(Guid fileId, Caller caller, HelpDeskService desk, CancellationToken cancellationToken)
+    private static async Task<IResult> CancelAsync(
+        Guid fileId,
+        Caller caller,
+        HelpDeskService desk,
+        CancellationToken cancellationToken
+    )
     {
         await desk.CancelJobAsync(caller, fileId, cancellationToken);
         return Results.NoContent();
     }
 
-    private static async Task<IResult> RefundAsync(Guid fileId, Guid printId, Caller caller, HelpDeskService desk, CancellationToken cancellationToken)
+    private static async Task<IResult> RefundAsync(
+        Guid fileId,
+        Guid printId,
+        Caller caller,
+        HelpDeskService desk,
+        CancellationToken cancellationToken
+    )
     {
         await desk.RefundPrintAsync(caller, fileId, printId, cancellationToken);
         return Results.NoContent();
     }
 
-    private static async Task<IResult> RemoveAsync(Guid fileId, Caller caller, HelpDeskService desk, CancellationToken cancellationToken)
+    private static async Task<IResult> RemoveAsync(
+        Guid fileId,
+        Caller caller,
+        HelpDeskService desk,
+        CancellationToken cancellationToken
+    )
     {
         await desk.RemoveFileAsync(caller, fileId, cancellationToken);
         return Results.NoContent();
@@ -56,8 +94,18 @@ internal static class HelpDeskEndpoints
 /// <param name="Terminal">The name of that print's terminal, or null.</param>
 /// <param name="Charges">The prints that were counted for its owner, the oldest first.</param>
 public sealed record DeskFile(
-    Guid Id, string Name, string? Owner, int Sheets, DateTimeOffset At, DateTimeOffset ExpiresAt, string Stage,
-    PrintState? State, string? Reason, string? Terminal, ImmutableArray<PrintCharge> Charges);
+    Guid Id,
+    string Name,
+    string? Owner,
+    int Sheets,
+    DateTimeOffset At,
+    DateTimeOffset ExpiresAt,
+    string Stage,
+    PrintState? State,
+    string? Reason,
+    string? Terminal,
+    ImmutableArray<PrintCharge> Charges
+);
 
 /// <summary>A print that was counted for a member.</summary>
 public sealed record PrintCharge(Guid Id, DateTimeOffset At, int Sheets, bool IsRefunded);

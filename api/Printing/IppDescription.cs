@@ -12,144 +12,207 @@ internal static class IppDescription
     /// <summary>The start from which up-times count: the same in every process.</summary>
     private static readonly DateTimeOffset s_epoch = new(2026, 1, 1, 0, 0, 0, TimeSpan.Zero);
     private static readonly byte[] s_dpi300 = [0, 0, 1, 44, 0, 0, 1, 44, 3];
-    private static readonly string[] s_margins = ["media-top-margin", "media-bottom-margin", "media-left-margin", "media-right-margin"];
+    private static readonly string[] s_margins =
+    [
+        "media-top-margin",
+        "media-bottom-margin",
+        "media-left-margin",
+        "media-right-margin",
+    ];
     private static readonly string[] s_template =
-        ["copies", "sides", "page-ranges", "print-color-mode", "print-scaling", "print-quality", "orientation-requested", "media", "media-col", "finishings", "printer-resolution", "output-bin"];
+    [
+        "copies",
+        "sides",
+        "page-ranges",
+        "print-color-mode",
+        "print-scaling",
+        "print-quality",
+        "orientation-requested",
+        "media",
+        "media-col",
+        "finishings",
+        "printer-resolution",
+        "output-bin",
+    ];
 
-    private static readonly IppValues[] s_size = [new(Integer, "x-dimension", 21_000), new(Integer, "y-dimension", 29_700)];
+    private static readonly IppValues[] s_size =
+    [
+        new(Integer, "x-dimension", 21_000),
+        new(Integer, "y-dimension", 29_700),
+    ];
     private static readonly IppValues[] s_media =
     [
-        new(Collection, "media-size", [s_size]), .. s_margins.Select(name => new IppValues(Integer, name, Margin)),
-        new(Keyword, "media-source", "main"), new(Keyword, "media-type", "stationery"),
+        new(Collection, "media-size", [s_size]),
+        .. s_margins.Select(name => new IppValues(Integer, name, Margin)),
+        new(Keyword, "media-source", "main"),
+        new(Keyword, "media-type", "stationery"),
     ];
 
     /// <summary>Whether an attribute is of the group job-template (RFC 8011, 5.2).</summary>
-    public static bool IsTemplate(string name) => s_template.Any(known => name == known || name == $"{known}-default" || name == $"{known}-supported");
+    public static bool IsTemplate(string name) =>
+        s_template.Any(known => name == known || name == $"{known}-default" || name == $"{known}-supported");
 
     public static string[] FormatsOf(PrintableFormats printable) =>
-    [
-        "application/octet-stream", "application/pdf",
-        .. printable.Formats.Contains("jpeg") ? ["image/jpeg", "image/png"] : Array.Empty<string>(),
-        .. printable.Raster ? ["image/pwg-raster", "image/urf"] : Array.Empty<string>(),
-    ];
+        [
+            "application/octet-stream",
+            "application/pdf",
+            .. printable.Formats.Contains("jpeg") ? ["image/jpeg", "image/png"] : Array.Empty<string>(),
+            .. printable.Raster ? ["image/pwg-raster", "image/urf"] : Array.Empty<string>(),
+        ];
 
     /// <param name="uri">Its address.</param>
     /// <param name="site">The server's address for browsers.</param>
-    public static IppValues[] OfPrinter(PersonalPrinter printer, string uri, string site, PrintableFormats printable, PrintingOptions options, DateTimeOffset now) =>
-    [
-        new(IppTag.Uri, "printer-uri-supported", uri),
-        new(Keyword, "uri-security-supported", uri.StartsWith("ipps", StringComparison.Ordinal) ? "tls" : "none"),
-        new(Keyword, "uri-authentication-supported", "none"),
-        new(IppTag.Uri, "printer-uuid", $"urn:uuid:{HashedUuid.Of(Encoding.ASCII.GetBytes(printer.Id))}"),
-        new(Name, "printer-name", options.PrinterName),
-        new(Text, "printer-info", options.PrinterName),
-        new(Text, "printer-make-and-model", "Actors Print Counter"),
-        new(Text, "printer-device-id", $"MFG:Actors;MDL:Print Counter;CMD:PDF{(printable.Raster ? ",PWGRaster,URF" : "")};"),
-        .. ((string[])["printer-location", "printer-organization", "printer-organizational-unit", "printer-state-message"]).Select(name => new IppValues(Text, name, "")),
-        new(Unknown, "printer-geo-location", ""),
-        new(IppTag.Uri, "printer-more-info", $"{site}/print"),
-        new(IppTag.Uri, "printer-supply-info-uri", $"{site}/print"),
-        new(IppTag.Uri, "printer-icons", $"{site}/icons/icon-192.png", $"{site}/icons/icon-512.png"),
-        new(Octets, "printer-supply", "type=toner;maxcapacity=100;level=-2;colorantname=black;"),
-        new(Text, "printer-supply-description", "Toner"),
-
-        // always idle: a document is taken within its request
-        new(IppTag.Enum, "printer-state", 3),
-        new(Keyword, "printer-state-reasons", "none"),
-        new(IppTag.Boolean, "printer-is-accepting-jobs", true),
-        new(Integer, "queued-job-count", 0),
-        new(Integer, "printer-up-time", UpTime(now)),
-        new(IppTag.DateTime, "printer-current-time", now),
-        .. ((string[])["printer-config-change", "printer-state-change"]).SelectMany(name =>
-            (IppValues[])[new(IppTag.DateTime, $"{name}-date-time", s_epoch), new(Integer, $"{name}-time", 1)]),
-
-        new(Keyword, "ipp-versions-supported", "1.1", "2.0"),
-        new(Keyword, "ipp-features-supported", printable.Raster ? "ipp-everywhere" : "none"),
-        new(IppTag.Enum, "operations-supported", [.. System.Enum.GetValues<IppPrinter.Operation>().Select(operation => (int)operation)]),
-        new(IppTag.Charset, "charset-configured", "utf-8"),
-        new(IppTag.Charset, "charset-supported", "utf-8"),
-        new(Language, "natural-language-configured", "en"),
-        new(Language, "generated-natural-language-supported", "en"),
-        new(Keyword, "compression-supported", "none", "gzip"),
-        new(Keyword, "pdl-override-supported", "attempted"),
-        new(IppTag.Boolean, "multiple-document-jobs-supported", false),
-        new(Integer, "multiple-operation-time-out", (int)PrinterStore.JobPatience.TotalSeconds),
-        new(Keyword, "multiple-operation-time-out-action", "abort-job"),
-        new(IppTag.Boolean, "job-ids-supported", true),
-        new(IppTag.Boolean, "preferred-attributes-supported", false),
-        new(Keyword, "printer-get-attributes-supported", "document-format"),
-        new(Keyword, "which-jobs-supported", "completed", "not-completed", "all"),
-        new(Keyword, "job-creation-attributes-supported", s_template),
-        new(Keyword, "overrides-supported", "document-number", "pages"),
-        .. Choice(Keyword, "identify-actions", "display"),
-
-        .. Choice(MediaType, "document-format", FormatsOf(printable)),
-        .. printable.Raster ? (IppValues[])
+    public static IppValues[] OfPrinter(
+        PersonalPrinter printer,
+        string uri,
+        string site,
+        PrintableFormats printable,
+        PrintingOptions options,
+        DateTimeOffset now
+    ) =>
         [
-            new(Keyword, "urf-supported", "V1.4", "CP1", "W8", "SRGB24", "RS300", "DM1"),
-            new(Resolution, "pwg-raster-document-resolution-supported", s_dpi300),
-            new(Keyword, "pwg-raster-document-sheet-back", "normal"),
-            new(Keyword, "pwg-raster-document-type-supported", "sgray_8", "srgb_8"),
-        ] : [],
-
-        new(Integer, "copies-default", 1),
-        new(IppTag.Range, "copies-supported", (1, options.MaxPageCount)),
-        new(IppTag.Boolean, "page-ranges-supported", true),
-        new(IppTag.Boolean, "color-supported", true),
-        new(Integer, "pages-per-minute", 20),
-        new(Integer, "pages-per-minute-color", 20),
-        .. Choice(Keyword, "sides", "one-sided", "two-sided-long-edge"),
-        .. Choice(Keyword, "print-color-mode", printable.Gray ? ["color", "monochrome", "auto"] : ["color", "auto"]),
-        .. Choice(Keyword, "print-scaling", "fit", "fill"),
-        .. Choice(Keyword, "print-content-optimize", "auto"),
-        .. Choice(Keyword, "print-rendering-intent", "auto"),
-        .. Choice(Keyword, "output-bin", "face-down"),
-        .. Choice(Resolution, "printer-resolution", s_dpi300),
-        // normal; portrait and the three other ways round; none
-        .. Choice(IppTag.Enum, "print-quality", 4),
-        .. Choice(IppTag.Enum, "orientation-requested", 3, 4, 5, 6),
-        .. Choice(IppTag.Enum, "finishings", 3),
-
-        .. Choice(Keyword, "media", A4),
-        new(Keyword, "media-ready", A4),
-        new(Keyword, "media-col-supported", [.. s_media.Select(member => member.Name)]),
-        new(Keyword, "media-source-supported", "main"),
-        new(Keyword, "media-type-supported", "stationery"),
-        new(Collection, "media-size-supported", [s_size]),
-        .. s_margins.Select(name => new IppValues(Integer, $"{name}-supported", Margin)),
-        .. ((string[])["media-col-default", "media-col-ready", "media-col-database"]).Select(name => new IppValues(Collection, name, [s_media])),
-    ];
+            new(IppTag.Uri, "printer-uri-supported", uri),
+            new(Keyword, "uri-security-supported", uri.StartsWith("ipps", StringComparison.Ordinal) ? "tls" : "none"),
+            new(Keyword, "uri-authentication-supported", "none"),
+            new(IppTag.Uri, "printer-uuid", $"urn:uuid:{HashedUuid.Of(Encoding.ASCII.GetBytes(printer.Id))}"),
+            new(Name, "printer-name", options.PrinterName),
+            new(Text, "printer-info", options.PrinterName),
+            new(Text, "printer-make-and-model", "Actors Print Counter"),
+            new(
+                Text,
+                "printer-device-id",
+                $"MFG:Actors;MDL:Print Counter;CMD:PDF{(printable.Raster ? ",PWGRaster,URF" : "")};"
+            ),
+            .. (
+                (string[])
+                    ["printer-location", "printer-organization", "printer-organizational-unit", "printer-state-message"]
+            ).Select(name => new IppValues(Text, name, "")),
+            new(Unknown, "printer-geo-location", ""),
+            new(IppTag.Uri, "printer-more-info", $"{site}/print"),
+            new(IppTag.Uri, "printer-supply-info-uri", $"{site}/print"),
+            new(IppTag.Uri, "printer-icons", $"{site}/icons/icon-192.png", $"{site}/icons/icon-512.png"),
+            new(Octets, "printer-supply", "type=toner;maxcapacity=100;level=-2;colorantname=black;"),
+            new(Text, "printer-supply-description", "Toner"),
+            // always idle: a document is taken within its request
+            new(IppTag.Enum, "printer-state", 3),
+            new(Keyword, "printer-state-reasons", "none"),
+            new(IppTag.Boolean, "printer-is-accepting-jobs", true),
+            new(Integer, "queued-job-count", 0),
+            new(Integer, "printer-up-time", UpTime(now)),
+            new(IppTag.DateTime, "printer-current-time", now),
+            .. ((string[])["printer-config-change", "printer-state-change"]).SelectMany(name =>
+                (IppValues[])[new(IppTag.DateTime, $"{name}-date-time", s_epoch), new(Integer, $"{name}-time", 1)]
+            ),
+            new(Keyword, "ipp-versions-supported", "1.1", "2.0"),
+            new(Keyword, "ipp-features-supported", printable.Raster ? "ipp-everywhere" : "none"),
+            new(
+                IppTag.Enum,
+                "operations-supported",
+                [.. System.Enum.GetValues<IppPrinter.Operation>().Select(operation => (int)operation)]
+            ),
+            new(IppTag.Charset, "charset-configured", "utf-8"),
+            new(IppTag.Charset, "charset-supported", "utf-8"),
+            new(Language, "natural-language-configured", "en"),
+            new(Language, "generated-natural-language-supported", "en"),
+            new(Keyword, "compression-supported", "none", "gzip"),
+            new(Keyword, "pdl-override-supported", "attempted"),
+            new(IppTag.Boolean, "multiple-document-jobs-supported", false),
+            new(Integer, "multiple-operation-time-out", (int)PrinterStore.JobPatience.TotalSeconds),
+            new(Keyword, "multiple-operation-time-out-action", "abort-job"),
+            new(IppTag.Boolean, "job-ids-supported", true),
+            new(IppTag.Boolean, "preferred-attributes-supported", false),
+            new(Keyword, "printer-get-attributes-supported", "document-format"),
+            new(Keyword, "which-jobs-supported", "completed", "not-completed", "all"),
+            new(Keyword, "job-creation-attributes-supported", s_template),
+            new(Keyword, "overrides-supported", "document-number", "pages"),
+            .. Choice(Keyword, "identify-actions", "display"),
+            .. Choice(MediaType, "document-format", FormatsOf(printable)),
+            .. printable.Raster
+                ? (IppValues[])
+                    [
+                        new(Keyword, "urf-supported", "V1.4", "CP1", "W8", "SRGB24", "RS300", "DM1"),
+                        new(Resolution, "pwg-raster-document-resolution-supported", s_dpi300),
+                        new(Keyword, "pwg-raster-document-sheet-back", "normal"),
+                        new(Keyword, "pwg-raster-document-type-supported", "sgray_8", "srgb_8"),
+                    ]
+                : [],
+            new(Integer, "copies-default", 1),
+            new(IppTag.Range, "copies-supported", (1, options.MaxPageCount)),
+            new(IppTag.Boolean, "page-ranges-supported", true),
+            new(IppTag.Boolean, "color-supported", true),
+            new(Integer, "pages-per-minute", 20),
+            new(Integer, "pages-per-minute-color", 20),
+            .. Choice(Keyword, "sides", "one-sided", "two-sided-long-edge"),
+            .. Choice(
+                Keyword,
+                "print-color-mode",
+                printable.Gray ? ["color", "monochrome", "auto"] : ["color", "auto"]
+            ),
+            .. Choice(Keyword, "print-scaling", "fit", "fill"),
+            .. Choice(Keyword, "print-content-optimize", "auto"),
+            .. Choice(Keyword, "print-rendering-intent", "auto"),
+            .. Choice(Keyword, "output-bin", "face-down"),
+            .. Choice(Resolution, "printer-resolution", s_dpi300),
+            // normal; portrait and the three other ways round; none
+            .. Choice(IppTag.Enum, "print-quality", 4),
+            .. Choice(IppTag.Enum, "orientation-requested", 3, 4, 5, 6),
+            .. Choice(IppTag.Enum, "finishings", 3),
+            .. Choice(Keyword, "media", A4),
+            new(Keyword, "media-ready", A4),
+            new(Keyword, "media-col-supported", [.. s_media.Select(member => member.Name)]),
+            new(Keyword, "media-source-supported", "main"),
+            new(Keyword, "media-type-supported", "stationery"),
+            new(Collection, "media-size-supported", [s_size]),
+            .. s_margins.Select(name => new IppValues(Integer, $"{name}-supported", Margin)),
+            .. ((string[])["media-col-default", "media-col-ready", "media-col-database"]).Select(name => new IppValues(
+                Collection,
+                name,
+                [s_media]
+            )),
+        ];
 
     public static IppValues[] OfJob(PrinterJob job, string printer, PrintingOptions options, DateTimeOffset now) =>
-    [
-        new(Integer, "job-id", job.Id),
-        new(IppTag.Uri, "job-uri", $"{printer}/{job.Id}"),
-        new(IppTag.Uri, "job-printer-uri", printer),
-        new(Name, "job-name", job.Name),
-        new(Name, "job-originating-user-name", job.User),
-        new(IppTag.Enum, "job-state", (int)job.State),
-        new(Keyword, "job-state-reasons", job.State switch
-        {
-            PrinterJobState.Completed => "job-completed-successfully",
-            PrinterJobState.Canceled => "job-canceled-by-user",
-            PrinterJobState.Aborted => "aborted-by-system",
-            _ => "job-incoming",
-        }),
-        new(Text, "job-state-message", job.State switch
-        {
-            PrinterJobState.Completed => "It waits at the counter. Its PIN is on your page.",
-            PrinterJobState.Aborted => PrinterTexts.Why(job.Problem, "en", options),
-            _ => "",
-        }),
-        new(Integer, "job-printer-up-time", UpTime(now)),
-        new(Integer, "time-at-creation", UpTime(job.CreatedAt)),
-        .. ((string[])["time-at-processing", "time-at-completed"]).Select(name =>
-            job.EndedAt is { } ended ? new IppValues(Integer, name, UpTime(ended)) : new IppValues(NoValue, name, "")),
-        new(Integer, "job-impressions-completed", 0),
-    ];
+        [
+            new(Integer, "job-id", job.Id),
+            new(IppTag.Uri, "job-uri", $"{printer}/{job.Id}"),
+            new(IppTag.Uri, "job-printer-uri", printer),
+            new(Name, "job-name", job.Name),
+            new(Name, "job-originating-user-name", job.User),
+            new(IppTag.Enum, "job-state", (int)job.State),
+            new(
+                Keyword,
+                "job-state-reasons",
+                job.State switch
+                {
+                    PrinterJobState.Completed => "job-completed-successfully",
+                    PrinterJobState.Canceled => "job-canceled-by-user",
+                    PrinterJobState.Aborted => "aborted-by-system",
+                    _ => "job-incoming",
+                }
+            ),
+            new(
+                Text,
+                "job-state-message",
+                job.State switch
+                {
+                    PrinterJobState.Completed => "It waits at the counter. Its PIN is on your page.",
+                    PrinterJobState.Aborted => PrinterTexts.Why(job.Problem, "en", options),
+                    _ => "",
+                }
+            ),
+            new(Integer, "job-printer-up-time", UpTime(now)),
+            new(Integer, "time-at-creation", UpTime(job.CreatedAt)),
+            .. ((string[])["time-at-processing", "time-at-completed"]).Select(name =>
+                job.EndedAt is { } ended
+                    ? new IppValues(Integer, name, UpTime(ended))
+                    : new IppValues(NoValue, name, "")
+            ),
+            new(Integer, "job-impressions-completed", 0),
+        ];
 
     /// <summary>The first is the default.</summary>
-    private static IppValues[] Choice(IppTag tag, string name, params object[] values) => [new(tag, $"{name}-default", values[0]), new(tag, $"{name}-supported", values)];
+    private static IppValues[] Choice(IppTag tag, string name, params object[] values) =>
+        [new(tag, $"{name}-default", values[0]), new(tag, $"{name}-supported", values)];
 
     private static int UpTime(DateTimeOffset time) => Math.Max(1, (int)(time - s_epoch).TotalSeconds);
 }

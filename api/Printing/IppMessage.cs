@@ -39,7 +39,12 @@ internal sealed record IppValues(IppTag Tag, string Name, params IReadOnlyList<o
 
 /// <summary>A request or response of the Internet Printing Protocol (RFC 8010).</summary>
 /// <param name="Code">A request's operation, a response's status.</param>
-internal sealed record IppMessage(ushort Version, ushort Code, int Id, List<(IppTag Tag, List<IppValues> Attributes)> Groups)
+internal sealed record IppMessage(
+    ushort Version,
+    ushort Code,
+    int Id,
+    List<(IppTag Tag, List<IppValues> Attributes)> Groups
+)
 {
     public const string ContentType = "application/ipp";
     private const int MaxBytes = 64 << 10;
@@ -52,7 +57,11 @@ internal sealed record IppMessage(ushort Version, ushort Code, int Id, List<(Ipp
         var left = MaxBytes;
         var head = await TakeAsync(8);
         var message = new IppMessage(
-            BinaryPrimitives.ReadUInt16BigEndian(head), BinaryPrimitives.ReadUInt16BigEndian(head.AsSpan(2)), BinaryPrimitives.ReadInt32BigEndian(head.AsSpan(4)), []);
+            BinaryPrimitives.ReadUInt16BigEndian(head),
+            BinaryPrimitives.ReadUInt16BigEndian(head.AsSpan(2)),
+            BinaryPrimitives.ReadInt32BigEndian(head.AsSpan(4)),
+            []
+        );
         var (values, depth) = (new List<object>(), 0);
         while ((IppTag)(await TakeAsync(1))[0] is not IppTag.End and var tag)
         {
@@ -66,7 +75,11 @@ internal sealed record IppMessage(ushort Version, ushort Code, int Id, List<(Ipp
             if (depth == 0 && name.Length > 0)
             {
                 values = [];
-                (message.Groups is [.., var group] ? group.Attributes : throw new InvalidDataException("An attribute is in no group.")).Add(new(tag, name, values));
+                (
+                    message.Groups is [.., var group]
+                        ? group.Attributes
+                        : throw new InvalidDataException("An attribute is in no group.")
+                ).Add(new(tag, name, values));
             }
 
             if (depth == 0)
@@ -74,12 +87,18 @@ internal sealed record IppMessage(ushort Version, ushort Code, int Id, List<(Ipp
                 values.Add(Decode(tag, bytes));
             }
 
-            depth += tag switch { IppTag.Collection => 1, IppTag.EndCollection => -1, _ => 0 };
+            depth += tag switch
+            {
+                IppTag.Collection => 1,
+                IppTag.EndCollection => -1,
+                _ => 0,
+            };
         }
 
         return message;
 
-        async Task<byte[]> TakeSizedAsync() => await TakeAsync(BinaryPrimitives.ReadUInt16BigEndian(await TakeAsync(2)));
+        async Task<byte[]> TakeSizedAsync() =>
+            await TakeAsync(BinaryPrimitives.ReadUInt16BigEndian(await TakeAsync(2)));
 
         async Task<byte[]> TakeAsync(int count)
         {
@@ -92,7 +111,11 @@ internal sealed record IppMessage(ushort Version, ushort Code, int Id, List<(Ipp
 
     /// <summary>The values of an attribute, in whichever group, that are of this type.</summary>
     public IEnumerable<T> All<T>(string name) =>
-        Groups.SelectMany(group => group.Attributes).FirstOrDefault(attribute => attribute.Name == name)?.Values.OfType<T>() ?? [];
+        Groups
+            .SelectMany(group => group.Attributes)
+            .FirstOrDefault(attribute => attribute.Name == name)
+            ?.Values.OfType<T>()
+        ?? [];
 
     public string? Text(string name) => All<string>(name).FirstOrDefault();
 
@@ -112,15 +135,20 @@ internal sealed record IppMessage(ushort Version, ushort Code, int Id, List<(Ipp
         return [.. bytes, (byte)IppTag.End];
     }
 
-    private static object Decode(IppTag tag, byte[] bytes) => (tag, bytes) switch
-    {
-        (IppTag.Integer or IppTag.Enum, { Length: 4 }) => BinaryPrimitives.ReadInt32BigEndian(bytes),
-        (IppTag.Boolean, [var flag]) => flag != 0,
-        (IppTag.Range, { Length: 8 }) => (BinaryPrimitives.ReadInt32BigEndian(bytes), BinaryPrimitives.ReadInt32BigEndian(bytes.AsSpan(4))),
-        (IppTag.TextWithLanguage or IppTag.NameWithLanguage, [0, var language, ..]) when bytes.Length >= language + 4 => Encoding.UTF8.GetString(bytes.AsSpan(language + 4)),
-        ( >= IppTag.Text, _) => Encoding.UTF8.GetString(bytes),
-        _ => bytes,
-    };
+    private static object Decode(IppTag tag, byte[] bytes) =>
+        (tag, bytes) switch
+        {
+            (IppTag.Integer or IppTag.Enum, { Length: 4 }) => BinaryPrimitives.ReadInt32BigEndian(bytes),
+            (IppTag.Boolean, [var flag]) => flag != 0,
+            (IppTag.Range, { Length: 8 }) => (
+                BinaryPrimitives.ReadInt32BigEndian(bytes),
+                BinaryPrimitives.ReadInt32BigEndian(bytes.AsSpan(4))
+            ),
+            (IppTag.TextWithLanguage or IppTag.NameWithLanguage, [0, var language, ..])
+                when bytes.Length >= language + 4 => Encoding.UTF8.GetString(bytes.AsSpan(language + 4)),
+            (>= IppTag.Text, _) => Encoding.UTF8.GetString(bytes),
+            _ => bytes,
+        };
 
     /// <summary>Only an attribute's first value has its name.</summary>
     private static void Write(List<byte> bytes, IppValues attribute, string name)
@@ -148,11 +176,29 @@ internal sealed record IppMessage(ushort Version, ushort Code, int Id, List<(Ipp
             int number => Int(number),
             bool flag => [flag ? (byte)1 : (byte)0],
             (int from, int to) => [.. Int(from), .. Int(to)],
-            DateTimeOffset { UtcDateTime: var at } => [.. Short(at.Year), (byte)at.Month, (byte)at.Day, (byte)at.Hour, (byte)at.Minute, (byte)at.Second, 0, (byte)'+', 0, 0],
+            DateTimeOffset { UtcDateTime: var at } =>
+            [
+                .. Short(at.Year),
+                (byte)at.Month,
+                (byte)at.Day,
+                (byte)at.Hour,
+                (byte)at.Minute,
+                (byte)at.Second,
+                0,
+                (byte)'+',
+                0,
+                0,
+            ],
             string text => Encoding.UTF8.GetBytes(text),
             _ => value as byte[] ?? [],
         };
-        bytes.AddRange([(byte)tag, .. Short(name.Length), .. Encoding.ASCII.GetBytes(name), .. Short(content.Length), .. content]);
+        bytes.AddRange([
+            (byte)tag,
+            .. Short(name.Length),
+            .. Encoding.ASCII.GetBytes(name),
+            .. Short(content.Length),
+            .. content,
+        ]);
     }
 
     private static byte[] Short(int number) => [(byte)(number >> 8), (byte)number];

@@ -7,13 +7,26 @@ namespace Actors.Api.Printing;
 /// credential, and shows that address's jobs alone. A job is completed when it waits as a file; no answer has its pin.
 /// </summary>
 internal sealed partial class IppPrinter(
-    PrinterService printers, PrinterStore store, DocumentConverter converter, PublicAddress address, TimeProvider time, IOptions<PrintingOptions> options,
-    ILogger<IppPrinter> log)
+    PrinterService printers,
+    PrinterStore store,
+    DocumentConverter converter,
+    PublicAddress address,
+    TimeProvider time,
+    IOptions<PrintingOptions> options,
+    ILogger<IppPrinter> log
+)
 {
     /// <summary>A name is 255 bytes at most (RFC 8011, 5.1.3).</summary>
     private const int MaxNameBytes = 255;
 
-    private static readonly string[] s_jobStatus = ["job-id", "job-uri", "job-state", "job-state-reasons", "job-state-message"];
+    private static readonly string[] s_jobStatus =
+    [
+        "job-id",
+        "job-uri",
+        "job-state",
+        "job-state-reasons",
+        "job-state-message",
+    ];
 
     /// <summary>RFC 8011, 5.4.15; PWG 5100.11 and 5100.13.</summary>
     internal enum Operation
@@ -79,8 +92,17 @@ internal sealed partial class IppPrinter(
             status = Status.Busy;
         }
 
-        List<IppValues> head = [new(IppTag.Charset, "attributes-charset", "utf-8"), new(IppTag.Language, "attributes-natural-language", "en")];
-        var answer = new IppMessage(isKnown ? request.Version : (ushort)0x0101, (ushort)status, request.Id, [(IppTag.Operation, head), .. call.Answer]);
+        List<IppValues> head =
+        [
+            new(IppTag.Charset, "attributes-charset", "utf-8"),
+            new(IppTag.Language, "attributes-natural-language", "en"),
+        ];
+        var answer = new IppMessage(
+            isKnown ? request.Version : (ushort)0x0101,
+            (ushort)status,
+            request.Id,
+            [(IppTag.Operation, head), .. call.Answer]
+        );
         return Results.Bytes(answer.Write(), IppMessage.ContentType);
     }
 
@@ -95,26 +117,56 @@ internal sealed partial class IppPrinter(
         return name.Length > 0 ? name : missing;
     }
 
-    private static List<IppValues> Wanted(IEnumerable<IppValues> attributes, IEnumerable<string> requested, string group)
+    private static List<IppValues> Wanted(
+        IEnumerable<IppValues> attributes,
+        IEnumerable<string> requested,
+        string group
+    )
     {
         var names = requested.DefaultIfEmpty("all").ToHashSet(StringComparer.Ordinal);
         // media-col-database is given only to those who name it (PWG 5100.7)
-        return [.. attributes.Where(attribute => names.Contains(attribute.Name)
-            || (attribute.Name != "media-col-database" && names.Overlaps(["all", IppDescription.IsTemplate(attribute.Name) ? "job-template" : group])))];
+        return
+        [
+            .. attributes.Where(attribute =>
+                names.Contains(attribute.Name)
+                || (
+                    attribute.Name != "media-col-database"
+                    && names.Overlaps(["all", IppDescription.IsTemplate(attribute.Name) ? "job-template" : group])
+                )
+            ),
+        ];
     }
 
     private async Task<Status> AnswerAsync(Call call)
     {
         var (request, cancel) = (call.Request, call.Http.RequestAborted);
         var uri = request.Text("printer-uri") ?? request.Text("job-uri");
-        if (uri is null || request is not { Id: > 0, Groups: [(IppTag.Operation, [{ Name: "attributes-charset" }, { Name: "attributes-natural-language" }, ..]), ..] })
+        if (
+            uri is null
+            || request
+                is not {
+                    Id: > 0,
+                    Groups: [
+
+                        (
+                            IppTag.Operation,
+                            [{ Name: "attributes-charset" }, { Name: "attributes-natural-language" }, ..]
+                        ),
+                        ..,
+                    ]
+                }
+        )
         {
             return Status.BadRequest;
         }
 
         var printable = await converter.DescribeAsync();
         var operation = (Operation)request.Code;
-        if (operation is not Operation.GetPrinterAttributes && request.Text("document-format") is { } format && !IppDescription.FormatsOf(printable).Contains(format))
+        if (
+            operation is not Operation.GetPrinterAttributes
+            && request.Text("document-format") is { } format
+            && !IppDescription.FormatsOf(printable).Contains(format)
+        )
         {
             return Status.FormatNotSupported;
         }
@@ -127,7 +179,14 @@ internal sealed partial class IppPrinter(
         switch (operation)
         {
             case Operation.GetPrinterAttributes:
-                var all = IppDescription.OfPrinter(call.Printer.Printer, call.Uri, address.Of(call.Http.Request), printable, options.Value, time.GetUtcNow());
+                var all = IppDescription.OfPrinter(
+                    call.Printer.Printer,
+                    call.Uri,
+                    address.Of(call.Http.Request),
+                    printable,
+                    options.Value,
+                    time.GetUtcNow()
+                );
                 call.Answer.Add((IppTag.Printer, Wanted(all, call.Requested, "printer-description")));
                 return Status.Ok;
             case Operation.IdentifyPrinter:
@@ -137,8 +196,11 @@ internal sealed partial class IppPrinter(
             case Operation.GetJobs or Operation.CancelMyJobs:
                 return await AnswerForJobsAsync(call, operation);
             case Operation.SendDocument or Operation.CloseJob or Operation.CancelJob or Operation.GetJobAttributes:
-                var id = request.Number("job-id") ?? (int.TryParse(uri.AsSpan(uri.LastIndexOf('/') + 1), out var number) ? number : 0);
-                return await store.FindJobAsync(call.Printer.Id, id, cancel) is { } job ? await AnswerForJobAsync(call, operation, job) : Status.NotFound;
+                var id = request.Number("job-id")
+                    ?? (int.TryParse(uri.AsSpan(uri.LastIndexOf('/') + 1), out var number) ? number : 0);
+                return await store.FindJobAsync(call.Printer.Id, id, cancel) is { } job
+                    ? await AnswerForJobAsync(call, operation, job)
+                    : Status.NotFound;
             default:
                 return Status.OperationNotSupported;
         }
@@ -148,10 +210,14 @@ internal sealed partial class IppPrinter(
     {
         var request = call.Request;
         var (copies, sides) = (request.Number("copies") ?? 1, request.Text("sides"));
-        var pages = PageRanges.Parse(string.Join(',', request.All<(int From, int To)>("page-ranges").Select(range => $"{range.From}-{range.To}")));
+        var pages = PageRanges.Parse(
+            string.Join(',', request.All<(int From, int To)>("page-ranges").Select(range => $"{range.From}-{range.To}"))
+        );
         if (pages is null || copies < 1 || copies > options.Value.MaxPageCount)
         {
-            call.Answer.Add((IppTag.UnsupportedGroup, [new(IppTag.Unsupported, pages is null ? "page-ranges" : "copies", "")]));
+            call.Answer.Add(
+                (IppTag.UnsupportedGroup, [new(IppTag.Unsupported, pages is null ? "page-ranges" : "copies", "")])
+            );
             return Status.ValuesNotSupported;
         }
 
@@ -168,9 +234,18 @@ internal sealed partial class IppPrinter(
         }
 
         var ticket = new PrintTicket(
-            new PrintOptions(pages.Text, copies, sides is not (null or "one-sided")), request.Text("print-color-mode") is "monochrome", request.Text("print-scaling") is "fill");
+            new PrintOptions(pages.Text, copies, sides is not (null or "one-sided")),
+            request.Text("print-color-mode") is "monochrome",
+            request.Text("print-scaling") is "fill"
+        );
         var job = await store.AddJobAsync(
-            call.Printer.Id, Guid.NewGuid(), NameOf(request.Text("job-name") ?? request.Text("document-name"), "Untitled"), call.User, ticket, call.Http.RequestAborted);
+            call.Printer.Id,
+            Guid.NewGuid(),
+            NameOf(request.Text("job-name") ?? request.Text("document-name"), "Untitled"),
+            call.User,
+            ticket,
+            call.Http.RequestAborted
+        );
         if (operation is Operation.PrintJob)
         {
             job = await ReceiveAsync(call, job);
@@ -188,18 +263,23 @@ internal sealed partial class IppPrinter(
                 Describe(call, job, call.Requested);
                 return Status.Ok;
             case Operation.CancelJob:
-                return !job.HasEnded && await store.AdvanceAsync(job, PrinterJobState.Canceled) ? Status.Ok : Status.NotPossible;
+                return !job.HasEnded && await store.AdvanceAsync(job, PrinterJobState.Canceled)
+                    ? Status.Ok
+                    : Status.NotPossible;
             case Operation.SendDocument when call.Request.Flag("last-document") is null:
                 return Status.BadRequest;
-            case Operation.SendDocument when job.State is PrinterJobState.Pending && await store.AdvanceAsync(job, PrinterJobState.Processing):
+            case Operation.SendDocument
+                when job.State is PrinterJobState.Pending && await store.AdvanceAsync(job, PrinterJobState.Processing):
                 job = await ReceiveAsync(call, job);
                 break;
             case Operation.SendDocument when job.State is not PrinterJobState.Completed:
                 return Status.NotPossible;
             // a client may end its job by an empty last document
-            case Operation.SendDocument when await call.Http.Request.Body.ReadAsync(new byte[1], call.Http.RequestAborted) > 0:
+            case Operation.SendDocument
+                when await call.Http.Request.Body.ReadAsync(new byte[1], call.Http.RequestAborted) > 0:
                 return Status.MultipleDocumentsNotSupported;
-            case Operation.CloseJob when job.State is PrinterJobState.Pending && await store.AdvanceAsync(job, PrinterJobState.Aborted):
+            case Operation.CloseJob
+                when job.State is PrinterJobState.Pending && await store.AdvanceAsync(job, PrinterJobState.Aborted):
                 job = job with { State = PrinterJobState.Aborted };
                 break;
         }
@@ -213,9 +293,14 @@ internal sealed partial class IppPrinter(
         var request = call.Request;
         var ids = request.All<int>("job-ids").ToList();
         var isMine = operation is Operation.CancelMyJobs || request.Flag("my-jobs") is true;
-        var which = operation is Operation.GetJobs ? request.Text("which-jobs") ?? (ids.Count > 0 ? "all" : null) : null;
+        var which =
+            operation is Operation.GetJobs ? request.Text("which-jobs") ?? (ids.Count > 0 ? "all" : null) : null;
         var jobs = (await store.ListJobsAsync(call.Printer.Id, call.Http.RequestAborted))
-            .Where(job => (which is "all" || job.HasEnded == (which is "completed")) && (!isMine || job.User == call.User) && (ids.Count == 0 || ids.Contains(job.Id)))
+            .Where(job =>
+                (which is "all" || job.HasEnded == (which is "completed"))
+                && (!isMine || job.User == call.User)
+                && (ids.Count == 0 || ids.Contains(job.Id))
+            )
             .Take(request.Number("limit") ?? int.MaxValue);
         foreach (var job in jobs)
         {
@@ -236,14 +321,22 @@ internal sealed partial class IppPrinter(
     private async Task<PrinterJob> ReceiveAsync(Call call, PrinterJob job)
     {
         var body = call.Http.Request.Body;
-        await using var unpacked = call.Request.Text("compression") is "gzip" ? new GZipStream(body, CompressionMode.Decompress, leaveOpen: true) : null;
+        await using var unpacked = call.Request.Text("compression") is "gzip"
+            ? new GZipStream(body, CompressionMode.Decompress, leaveOpen: true)
+            : null;
         try
         {
             // A client retries with a new job, so the key is the printer.
             var origin = new UploadOrigin($"printer {call.Printer.Id}", call.Http.Abort);
             return await printers.ReceiveAsync(
-                call.Printer, job, "ipp", unpacked ?? body, UploadQuota.AddressOf(call.Http), origin,
-                call.Http.RequestAborted);
+                call.Printer,
+                job,
+                "ipp",
+                unpacked ?? body,
+                UploadQuota.AddressOf(call.Http),
+                origin,
+                call.Http.RequestAborted
+            );
         }
         catch
         {
@@ -253,13 +346,28 @@ internal sealed partial class IppPrinter(
     }
 
     private void Describe(Call call, PrinterJob job, IEnumerable<string> requested) =>
-        call.Answer.Add((IppTag.Job, Wanted(IppDescription.OfJob(job, call.Uri, options.Value, time.GetUtcNow()), requested, "job-description")));
+        call.Answer.Add(
+            (
+                IppTag.Job,
+                Wanted(
+                    IppDescription.OfJob(job, call.Uri, options.Value, time.GetUtcNow()),
+                    requested,
+                    "job-description"
+                )
+            )
+        );
 
     [LoggerMessage(Level = LogLevel.Warning, Message = "A personal printer could not be served.")]
     private partial void LogBusy(Exception failure);
 
     /// <summary>A request, and the groups of its answer.</summary>
-    private sealed record Call(HttpContext Http, OwnedPrinter Printer, string Uri, IppMessage Request, List<(IppTag Tag, List<IppValues> Attributes)> Answer)
+    private sealed record Call(
+        HttpContext Http,
+        OwnedPrinter Printer,
+        string Uri,
+        IppMessage Request,
+        List<(IppTag Tag, List<IppValues> Attributes)> Answer
+    )
     {
         /// <summary>What the client calls its user; it proves nothing.</summary>
         public string User => NameOf(Request.Text("requesting-user-name"), "anonymous");

@@ -14,51 +14,115 @@ internal static class MemberEndpoints
 
     public static void MapMembers(this IEndpointRouteBuilder print)
     {
-        print.MapPost("/is_union_member", PutAsync).WithName("putMembers")
+        print
+            .MapPost("/is_union_member", PutAsync)
+            .WithName("putMembers")
             .WithSummary("Puts members in, each in place of those that have one of its numbers; all or none.")
-            .RequireScope(Scopes.PrintUserCreate).RequireScope(Scopes.PrintUserUpdate).RequireScope(Scopes.PrintUserDelete)
-            .WithMetadata(new RequestSizeLimitAttribute(MaxListBytes)).WithExample(PrintExamples.Members, PrintExamples.MembersAnswer);
-        print.MapGet("/is_union_member", FindAsync).WithName("findMember").WithSummary("Whether somebody may print.").Produces(StatusCodes.Status202Accepted)
-            .ProducesProblem(StatusCodes.Status404NotFound).ProducesProblem(StatusCodes.Status429TooManyRequests);
+            .RequireScope(Scopes.PrintUserCreate)
+            .RequireScope(Scopes.PrintUserUpdate)
+            .RequireScope(Scopes.PrintUserDelete)
+            .WithMetadata(new RequestSizeLimitAttribute(MaxListBytes))
+            .WithExample(PrintExamples.Members, PrintExamples.MembersAnswer);
+        print
+            .MapGet("/is_union_member", FindAsync)
+            .WithName("findMember")
+            .WithSummary("Whether somebody may print.")
+            .Produces(StatusCodes.Status202Accepted)
+            .ProducesProblem(StatusCodes.Status404NotFound)
+            .ProducesProblem(StatusCodes.Status429TooManyRequests);
     }
 
     public static void MapMemberList(this IEndpointRouteBuilder api)
     {
-        api.MapGet("/members", ListAsync).RequireScope(Scopes.PrintUserUpdate).WithName("listMembers").WithSummary("Members, in pages.")
+        api.MapGet("/members", ListAsync)
+            .RequireScope(Scopes.PrintUserUpdate)
+            .WithName("listMembers")
+            .WithSummary("Members, in pages.")
             .Produces<MemberPage>();
-        api.MapDelete("/members/{number}", DeleteAsync).RequireScope(Scopes.PrintUserDelete).WithName("deleteMember")
-            .WithSummary("Forgets the members that have this union or student number, else the only one who has it but for blanks, dashes and leading zeros.")
-            .Produces(StatusCodes.Status204NoContent).ProducesProblem(StatusCodes.Status404NotFound);
-        api.MapGet("/members/search", SearchAsync).RequireScope(Scopes.PrintUserUpdate).WithName("searchMembers")
-            .WithSummary("Members with their quota, by surname or number; sorts by surname or unionNumber.").ProducesProblem(StatusCodes.Status400BadRequest);
-        api.MapPost("/members", AddAsync).RequireScope(Scopes.PrintUserCreate).WithName("addMember").WithSummary("Adds a member; replaces nobody.")
-            .Produces<MemberQuota>(StatusCodes.Status201Created).ProducesValidationProblem().ProducesProblem(StatusCodes.Status409Conflict);
+        api.MapDelete("/members/{number}", DeleteAsync)
+            .RequireScope(Scopes.PrintUserDelete)
+            .WithName("deleteMember")
+            .WithSummary(
+                "Forgets the members that have this union or student number, else the only one who has it but for blanks, dashes and leading zeros."
+            )
+            .Produces(StatusCodes.Status204NoContent)
+            .ProducesProblem(StatusCodes.Status404NotFound);
+        api.MapGet("/members/search", SearchAsync)
+            .RequireScope(Scopes.PrintUserUpdate)
+            .WithName("searchMembers")
+            .WithSummary("Members with their quota, by surname or number; sorts by surname or unionNumber.")
+            .ProducesProblem(StatusCodes.Status400BadRequest);
+        api.MapPost("/members", AddAsync)
+            .RequireScope(Scopes.PrintUserCreate)
+            .WithName("addMember")
+            .WithSummary("Adds a member; replaces nobody.")
+            .Produces<MemberQuota>(StatusCodes.Status201Created)
+            .ProducesValidationProblem()
+            .ProducesProblem(StatusCodes.Status409Conflict);
         var member = api.MapGroup("/members/by-id/{memberId}").ProducesProblem(StatusCodes.Status404NotFound);
-        member.MapDelete("", RemoveAsync).RequireScope(Scopes.PrintUserDelete).WithName("removeMember").WithSummary("Forgets one member.")
+        member
+            .MapDelete("", RemoveAsync)
+            .RequireScope(Scopes.PrintUserDelete)
+            .WithName("removeMember")
+            .WithSummary("Forgets one member.")
             .Produces(StatusCodes.Status204NoContent);
-        member.MapDelete("printers", EndPrintersAsync).RequireScope(Scopes.PrintUserUpdate).WithName("endMemberPrinters")
-            .WithSummary("Ends all personal printer addresses of a member.").Produces(StatusCodes.Status204NoContent);
-        member.MapPut("limit", SetLimitAsync).RequireScope(Scopes.PrintUserUpdate).WithName("setMemberLimit")
-            .WithSummary("Sets a member's own sheets a month.").Produces(StatusCodes.Status204NoContent).ProducesValidationProblem();
-        member.MapPost("grants", GrantAsync).RequireScope(Scopes.PrintUserUpdate).WithName("grantSheets")
+        member
+            .MapDelete("printers", EndPrintersAsync)
+            .RequireScope(Scopes.PrintUserUpdate)
+            .WithName("endMemberPrinters")
+            .WithSummary("Ends all personal printer addresses of a member.")
+            .Produces(StatusCodes.Status204NoContent);
+        member
+            .MapPut("limit", SetLimitAsync)
+            .RequireScope(Scopes.PrintUserUpdate)
+            .WithName("setMemberLimit")
+            .WithSummary("Sets a member's own sheets a month.")
+            .Produces(StatusCodes.Status204NoContent)
+            .ProducesValidationProblem();
+        member
+            .MapPost("grants", GrantAsync)
+            .RequireScope(Scopes.PrintUserUpdate)
+            .WithName("grantSheets")
             .WithSummary("Gives or takes sheets for this month, of a member who has a limit.")
-            .Produces(StatusCodes.Status204NoContent).ProducesValidationProblem().ProducesProblem(StatusCodes.Status409Conflict);
+            .Produces(StatusCodes.Status204NoContent)
+            .ProducesValidationProblem()
+            .ProducesProblem(StatusCodes.Status409Conflict);
     }
 
     private static async Task<IResult> PutAsync(HttpContext http, Caller caller, PrintService print)
     {
         var body = await PrintBodies.ReadAsync<MembersBody>(http, MaxListBytes);
         var count = await print.PutMembersAsync(
-            caller, [.. body.Users!.Select(static user => new NewMember(Normalize(user!.Username!), NumberOf(user.UnionNumber), NumberOf(user.StudentNumber)))],
-            http.RequestAborted);
+            caller,
+            [
+                .. body.Users!.Select(static user => new NewMember(
+                    Normalize(user!.Username!),
+                    NumberOf(user.UnionNumber),
+                    NumberOf(user.StudentNumber)
+                )),
+            ],
+            http.RequestAborted
+        );
         return SnakeJson.Of(new { Status = "ok", count });
     }
 
-    private static async Task<IResult> FindAsync(HttpContext http, MemberLookup members, string? surname, string? number, string? v)
+    private static async Task<IResult> FindAsync(
+        HttpContext http,
+        MemberLookup members,
+        string? surname,
+        string? number,
+        string? v
+    )
     {
         if (string.IsNullOrWhiteSpace(surname) || string.IsNullOrWhiteSpace(number))
         {
-            throw PrintBodies.Wrong(new BodyFault(["query", string.IsNullOrWhiteSpace(surname) ? "surname" : "number"], PrintBodies.Missing, "missing"));
+            throw PrintBodies.Wrong(
+                new BodyFault(
+                    ["query", string.IsNullOrWhiteSpace(surname) ? "surname" : "number"],
+                    PrintBodies.Missing,
+                    "missing"
+                )
+            );
         }
 
         var guess = await members.FindAsync(http, surname, number);
@@ -67,7 +131,10 @@ internal static class MemberEndpoints
         {
             // a bot takes any object for a yes, whatever the status
             http.SetRetryAfter(guess.Wait);
-            return SnakeJson.Of(found is not null, guess.Wait is null ? StatusCodes.Status202Accepted : StatusCodes.Status429TooManyRequests);
+            return SnakeJson.Of(
+                found is not null,
+                guess.Wait is null ? StatusCodes.Status202Accepted : StatusCodes.Status429TooManyRequests
+            );
         }
 
         if (guess.Wait is { } wait)
@@ -75,50 +142,102 @@ internal static class MemberEndpoints
             return http.TooManyAttempts(wait);
         }
 
-        return found is null ? PrintProblems.UnknownMember.ToResult() : SnakeJson.Of(
-            new { found.Surname, Number = Normalize(number), found.StudentNumber, found.UnionNumber }, StatusCodes.Status202Accepted);
+        return found is null
+            ? PrintProblems.UnknownMember.ToResult()
+            : SnakeJson.Of(
+                new
+                {
+                    found.Surname,
+                    Number = Normalize(number),
+                    found.StudentNumber,
+                    found.UnionNumber,
+                },
+                StatusCodes.Status202Accepted
+            );
     }
 
-    private static async Task<MemberPage> ListAsync(Caller caller, PrintService print, CancellationToken cancellationToken, long after = 0, int limit = PageSize)
+    private static async Task<MemberPage> ListAsync(
+        Caller caller,
+        PrintService print,
+        CancellationToken cancellationToken,
+        long after = 0,
+        int limit = PageSize
+    )
     {
         limit = Math.Clamp(limit, 1, MaxPageSize);
         var page = await print.ListMembersAsync(caller, after, limit, cancellationToken);
         return new MemberPage(
-            [.. page.Select(member => new MemberBody(member.Surname, member.UnionNumber, member.StudentNumber))], page.Length < limit ? null : page[^1].Id);
+            [.. page.Select(member => new MemberBody(member.Surname, member.UnionNumber, member.StudentNumber))],
+            page.Length < limit ? null : page[^1].Id
+        );
     }
 
-    private static async Task<IResult> DeleteAsync(Caller caller, PrintService print, string number, CancellationToken cancellationToken)
+    private static async Task<IResult> DeleteAsync(
+        Caller caller,
+        PrintService print,
+        string number,
+        CancellationToken cancellationToken
+    )
     {
         await print.DeleteMemberAsync(caller, Normalize(number), cancellationToken);
         return Results.NoContent();
     }
 
     private static Task<ListPage<MemberQuota>> SearchAsync(
-        [AsParameters] ListQuery query, Caller caller, PrintService print, CancellationToken cancellationToken) =>
-        print.SearchMembersAsync(caller, query, cancellationToken);
+        [AsParameters] ListQuery query,
+        Caller caller,
+        PrintService print,
+        CancellationToken cancellationToken
+    ) => print.SearchMembersAsync(caller, query, cancellationToken);
 
-    private static async Task<IResult> AddAsync(AddMember body, Caller caller, PrintService print, CancellationToken cancellationToken) =>
-        Results.Created((string?)null, await print.AddMemberAsync(caller, body, cancellationToken));
+    private static async Task<IResult> AddAsync(
+        AddMember body,
+        Caller caller,
+        PrintService print,
+        CancellationToken cancellationToken
+    ) => Results.Created((string?)null, await print.AddMemberAsync(caller, body, cancellationToken));
 
-    private static async Task<IResult> RemoveAsync(long memberId, Caller caller, PrintService print, CancellationToken cancellationToken)
+    private static async Task<IResult> RemoveAsync(
+        long memberId,
+        Caller caller,
+        PrintService print,
+        CancellationToken cancellationToken
+    )
     {
         await print.RemoveMemberAsync(caller, memberId, cancellationToken);
         return Results.NoContent();
     }
 
-    private static async Task<IResult> EndPrintersAsync(long memberId, Caller caller, PrintService print, CancellationToken cancellationToken)
+    private static async Task<IResult> EndPrintersAsync(
+        long memberId,
+        Caller caller,
+        PrintService print,
+        CancellationToken cancellationToken
+    )
     {
         await print.EndMemberPrintersAsync(caller, memberId, cancellationToken);
         return Results.NoContent();
     }
 
-    private static async Task<IResult> SetLimitAsync(long memberId, MemberLimit body, Caller caller, PrintService print, CancellationToken cancellationToken)
+    private static async Task<IResult> SetLimitAsync(
+        long memberId,
+        MemberLimit body,
+        Caller caller,
+        PrintService print,
+        CancellationToken cancellationToken
+    )
     {
         await print.SetMemberLimitAsync(caller, memberId, body, cancellationToken);
         return Results.NoContent();
     }
 
-    private static async Task<IResult> GrantAsync(long memberId, SheetGrant body, Caller caller, PrintService print, CancellationToken cancellationToken)
+    private static async Task<IResult> GrantAsync(
+        long memberId,
+        SheetGrant body,
+        Caller caller,
+        PrintService print,
+        CancellationToken cancellationToken
+    )
     {
         await print.GrantSheetsAsync(caller, memberId, body, cancellationToken);
         return Results.NoContent();
@@ -126,13 +245,25 @@ internal static class MemberEndpoints
 
     /// <summary>As it is stored and compared; a NUL, which no database keeps in a text, is of nobody's name.</summary>
     [return: NotNullIfNotNull(nameof(text))]
-    public static string? Normalize(string? text) => text?.Replace("\0", "", StringComparison.Ordinal).Trim().ToUpperInvariant();
+    public static string? Normalize(string? text) =>
+        text?.Replace("\0", "", StringComparison.Ordinal).Trim().ToUpperInvariant();
 
     /// <summary>With the blank and the hyphen of ASCII, which the indexes pass over; spreadsheets group digits by other blanks.</summary>
-    public static string? NumberOf(string? text) => text is null ? null : string.Concat(Normalize(text).Select(character =>
-        char.IsWhiteSpace(character) ? ' ' : char.GetUnicodeCategory(character) is UnicodeCategory.DashPunctuation ? '-' : character));
+    public static string? NumberOf(string? text) =>
+        text is null
+            ? null
+            : string.Concat(
+                Normalize(text)
+                    .Select(character =>
+                        char.IsWhiteSpace(character) ? ' '
+                        : char.GetUnicodeCategory(character) is UnicodeCategory.DashPunctuation ? '-'
+                        : character
+                    )
+            );
 
-    private sealed record MembersBody([property: Required(ErrorMessage = PrintBodies.Missing)] List<NewMemberBody?>? Users = null) : IValidatableObject
+    private sealed record MembersBody(
+        [property: Required(ErrorMessage = PrintBodies.Missing)] List<NewMemberBody?>? Users = null
+    ) : IValidatableObject
     {
         public IEnumerable<ValidationResult> Validate(ValidationContext validationContext)
         {
@@ -141,7 +272,12 @@ internal static class MemberEndpoints
                 return [new($"Input should be a valid list of at most {MaxMembers} items", ["users"])];
             }
 
-            return Users.Index().SelectMany(static user => Wrong(["users", user.Index.ToString(CultureInfo.InvariantCulture)], user.Item)).Take(1);
+            return Users
+                .Index()
+                .SelectMany(static user =>
+                    Wrong(["users", user.Index.ToString(CultureInfo.InvariantCulture)], user.Item)
+                )
+                .Take(1);
         }
 
         private static IEnumerable<ValidationResult> Wrong(string[] at, NewMemberBody? user)
@@ -152,7 +288,14 @@ internal static class MemberEndpoints
                 yield break;
             }
 
-            foreach (var (name, text) in new[] { ("username", user.Username), ("union_number", user.UnionNumber), ("student_number", user.StudentNumber) })
+            foreach (
+                var (name, text) in new[]
+                {
+                    ("username", user.Username),
+                    ("union_number", user.UnionNumber),
+                    ("student_number", user.StudentNumber),
+                }
+            )
             {
                 if (Normalize(text) is { Length: 0 or > MaxText })
                 {
@@ -162,7 +305,11 @@ internal static class MemberEndpoints
         }
     }
 
-    private sealed record NewMemberBody(string? Username = null, string? UnionNumber = null, string? StudentNumber = null);
+    private sealed record NewMemberBody(
+        string? Username = null,
+        string? UnionNumber = null,
+        string? StudentNumber = null
+    );
 }
 
 /// <summary>A page of members.</summary>

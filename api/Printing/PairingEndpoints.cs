@@ -18,17 +18,31 @@ internal static class PairingEndpoints
 
     public static void MapPairings(this IEndpointRouteBuilder api)
     {
-        api.MapPost("/pairings", OpenAsync).WithName("openPairing")
+        api.MapPost("/pairings", OpenAsync)
+            .WithName("openPairing")
             .WithSummary("A code for a kiosk to show, and the secret by which it asks what became of it.")
-            .Produces<OpenedPairing>(StatusCodes.Status201Created).ProducesProblem(StatusCodes.Status429TooManyRequests);
-        api.MapGet("/pairings/{id}", ClaimAsync).WithName("claimPairing").WithSummary("Whether the staff confirmed the code; then the terminal's token, once.")
-            .Produces<PairingBody>().ProducesProblem(StatusCodes.Status404NotFound);
-        api.MapPost("/terminals/pair", ConfirmAsync).WithName("confirmPairing").WithSummary("Makes the kiosk that shows this code a terminal.")
-            .RequireScope(Scopes.PrintTerminalService).Produces<ConfirmedPairing>(StatusCodes.Status202Accepted)
-            .ProducesProblem(StatusCodes.Status404NotFound).ProducesValidationProblem();
+            .Produces<OpenedPairing>(StatusCodes.Status201Created)
+            .ProducesProblem(StatusCodes.Status429TooManyRequests);
+        api.MapGet("/pairings/{id}", ClaimAsync)
+            .WithName("claimPairing")
+            .WithSummary("Whether the staff confirmed the code; then the terminal's token, once.")
+            .Produces<PairingBody>()
+            .ProducesProblem(StatusCodes.Status404NotFound);
+        api.MapPost("/terminals/pair", ConfirmAsync)
+            .WithName("confirmPairing")
+            .WithSummary("Makes the kiosk that shows this code a terminal.")
+            .RequireScope(Scopes.PrintTerminalService)
+            .Produces<ConfirmedPairing>(StatusCodes.Status202Accepted)
+            .ProducesProblem(StatusCodes.Status404NotFound)
+            .ProducesValidationProblem();
     }
 
-    private static async Task<IResult> OpenAsync(HttpContext http, IGrainFactory grains, TimeProvider time, IOptions<PrintingOptions> options)
+    private static async Task<IResult> OpenAsync(
+        HttpContext http,
+        IGrainFactory grains,
+        TimeProvider time,
+        IOptions<PrintingOptions> options
+    )
     {
         // each code is a grain for a while: who asks for many is refused
         if (await http.CountFailedAttemptAsync(GuessKind.Pairings) is { } wait)
@@ -43,7 +57,10 @@ internal static class PairingEndpoints
             var code = RandomNumberGenerator.GetString(CodeSymbols, CodeLength);
             if (await grains.GetPairingGrain(code).OpenAsync(Hash(secret), until))
             {
-                return Results.Created($"/api/print/pairings/{code}{secret}", new OpenedPairing(code + secret, $"{code[..4]}-{code[4..]}", until));
+                return Results.Created(
+                    $"/api/print/pairings/{code}{secret}",
+                    new OpenedPairing(code + secret, $"{code[..4]}-{code[4..]}", until)
+                );
             }
         }
 
@@ -64,7 +81,11 @@ internal static class PairingEndpoints
             case { Name: { } name } pairing:
                 var origin = new TokenOrigin(pairing.ConfirmedBy ?? "kiosk pairing", pairing.TokenExpiresAt);
                 var (token, secret) = await tokens.CreateAsync(
-                    name, [Scopes.PrintQrTaskGet], origin, CancellationToken.None);
+                    name,
+                    [Scopes.PrintQrTaskGet],
+                    origin,
+                    CancellationToken.None
+                );
                 return Results.Ok(new PairingBody("confirmed", secret, token.Id, token.Name));
             default:
                 return Results.Ok(new PairingBody("waiting", Token: null, Terminal: null, Name: null));
@@ -74,7 +95,8 @@ internal static class PairingEndpoints
     private static async Task<IResult> ConfirmAsync(ConfirmPairing body, Caller caller, PrintService print) =>
         Results.Accepted(value: new ConfirmedPairing(await print.ConfirmPairingAsync(caller, body.Code, body.Name)));
 
-    public static bool IsCode(string text) => text.Length == CodeLength && text.All(symbol => CodeSymbols.Contains(symbol, StringComparison.Ordinal));
+    public static bool IsCode(string text) =>
+        text.Length == CodeLength && text.All(symbol => CodeSymbols.Contains(symbol, StringComparison.Ordinal));
 
     private static string Hash(string secret) => Convert.ToHexString(SHA256.HashData(Encoding.UTF8.GetBytes(secret)));
 }
@@ -94,7 +116,8 @@ public sealed record PairingBody(string State, string? Token, string? Terminal, 
 /// <param name="Code">The code on its screen.</param>
 public sealed record ConfirmPairing(
     [property: Required, StringLength(50, MinimumLength = 1)] string Code,
-    [property: Required, StringLength(TokenService.MaxNameLength, MinimumLength = 1)] string Name);
+    [property: Required, StringLength(TokenService.MaxNameLength, MinimumLength = 1)] string Name
+);
 
 /// <summary>A kiosk that was confirmed; it takes its token by itself.</summary>
 public sealed record ConfirmedPairing(string Name);

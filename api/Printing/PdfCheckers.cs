@@ -25,8 +25,13 @@ internal sealed partial class PdfCheckers(TimeProvider time, ILogger<PdfCheckers
     private static readonly TimeSpan TimePerFile = TimeSpan.FromSeconds(5);
 
     private readonly SemaphoreSlim _places = new(Most);
-    private readonly PartitionedRateLimiter<string?> _turns = PartitionedRateLimiter.Create<string?, string>(person => RateLimitPartition.GetConcurrencyLimiter(
-        person ?? "", static person => new ConcurrencyLimiterOptions { PermitLimit = person.Length == 0 ? Most - 1 : 1, QueueLimit = MaxWaiting }));
+    private readonly PartitionedRateLimiter<string?> _turns = PartitionedRateLimiter.Create<string?, string>(person =>
+        RateLimitPartition.GetConcurrencyLimiter(person ?? "", static person => new ConcurrencyLimiterOptions
+        {
+            PermitLimit = person.Length == 0 ? Most - 1 : 1,
+            QueueLimit = MaxWaiting,
+        })
+    );
     private readonly ConcurrentStack<PdfChecker> _idle = new();
     private readonly ConcurrentDictionary<PdfChecker, bool> _all = new();
     private readonly ILogger<PdfCheckers> _log = log;
@@ -51,7 +56,11 @@ internal sealed partial class PdfCheckers(TimeProvider time, ILogger<PdfCheckers
             _all[checker] = true;
             // a process that has just started needs a moment for itself
             var pages = await checker.CountPagesAsync(
-                path, isNew ? 2 * TimePerFile : TimePerFile, time, cancellationToken);
+                path,
+                isNew ? 2 * TimePerFile : TimePerFile,
+                time,
+                cancellationToken
+            );
             _idle.Push(checker);
             checker = null;
             return pages;
@@ -85,7 +94,10 @@ internal sealed partial class PdfCheckers(TimeProvider time, ILogger<PdfCheckers
         _turns.Dispose();
     }
 
-    [LoggerMessage(Level = LogLevel.Warning, Message = "A file could not be checked ({Reason}); it is refused, and the process that checked it was ended.")]
+    [LoggerMessage(
+        Level = LogLevel.Warning,
+        Message = "A file could not be checked ({Reason}); it is refused, and the process that checked it was ended."
+    )]
     private partial void LogGivenUp(string reason);
 }
 
@@ -102,8 +114,17 @@ internal sealed class PdfChecker(Process process) : IDisposable
     /// <summary>What a program needs to start; a password may have any name, so nothing else is handed on.</summary>
     private static readonly string[] s_environment =
     [
-        "PATH", "HOME", "TMPDIR", "TMP", "TEMP", "SYSTEMROOT", "LD_LIBRARY_PATH",
-        "DOTNET_ROOT", "DOTNET_ROOT_X64", "DOTNET_ROOT_ARM64", "DOTNET_BUNDLE_EXTRACT_BASE_DIR",
+        "PATH",
+        "HOME",
+        "TMPDIR",
+        "TMP",
+        "TEMP",
+        "SYSTEMROOT",
+        "LD_LIBRARY_PATH",
+        "DOTNET_ROOT",
+        "DOTNET_ROOT_X64",
+        "DOTNET_ROOT_ARM64",
+        "DOTNET_BUNDLE_EXTRACT_BASE_DIR",
     ];
 
     private readonly Task<string> _lastWords = ReadWordsAsync(process.StandardError);
@@ -128,10 +149,13 @@ internal sealed class PdfChecker(Process process) : IDisposable
     {
         // the program itself: by its own executable where it runs so, since .NET may not be installed then
         var program = Path.Combine(AppContext.BaseDirectory, "Actors.Api.dll");
-        var host = Path.GetFileNameWithoutExtension(Environment.ProcessPath) is "dotnet" ? Environment.ProcessPath! : "dotnet";
-        var start = File.Exists(program) && Path.GetFileName(Environment.ProcessPath) is not ("Actors.Api" or "Actors.Api.exe")
-            ? new ProcessStartInfo(host, [program, PdfWorker.Command])
-            : new ProcessStartInfo(Environment.ProcessPath!, [PdfWorker.Command]);
+        var host = Path.GetFileNameWithoutExtension(Environment.ProcessPath) is "dotnet"
+            ? Environment.ProcessPath!
+            : "dotnet";
+        var start =
+            File.Exists(program) && Path.GetFileName(Environment.ProcessPath) is not ("Actors.Api" or "Actors.Api.exe")
+                ? new ProcessStartInfo(host, [program, PdfWorker.Command])
+                : new ProcessStartInfo(Environment.ProcessPath!, [PdfWorker.Command]);
         start.RedirectStandardInput = start.RedirectStandardOutput = start.RedirectStandardError = true;
         start.WorkingDirectory = AppContext.BaseDirectory;
         foreach (var name in start.Environment.Keys.Except(s_environment, StringComparer.OrdinalIgnoreCase).ToList())
@@ -142,7 +166,10 @@ internal sealed class PdfChecker(Process process) : IDisposable
         start.Environment["DOTNET_GCHeapHardLimit"] = HeapLimit;
         start.Environment["DOTNET_gcConcurrent"] = "0";
         start.Environment["DOTNET_TieredPGO"] = "0";
-        return new PdfChecker(Process.Start(start) ?? throw new InvalidOperationException("The process that checks PDF files did not start."));
+        return new PdfChecker(
+            Process.Start(start)
+                ?? throw new InvalidOperationException("The process that checks PDF files did not start.")
+        );
     }
 
     /// <summary>How many pages it has, if it is a PDF that can be printed.</summary>
@@ -151,7 +178,11 @@ internal sealed class PdfChecker(Process process) : IDisposable
     /// <exception cref="TimeoutException">The process got no time to answer; it is of no more use.</exception>
     /// <exception cref="OperationCanceledException">The process is still busy and must be disposed.</exception>
     public async Task<PdfCheck> CountPagesAsync(
-        string path, TimeSpan allowed, TimeProvider time, CancellationToken cancellationToken)
+        string path,
+        TimeSpan allowed,
+        TimeProvider time,
+        CancellationToken cancellationToken
+    )
     {
         var (usedBefore, started) = (Used, time.GetTimestamp());
         var asked = AskAsync(path);
@@ -170,7 +201,8 @@ internal sealed class PdfChecker(Process process) : IDisposable
             }
         }
 
-        var answer = await asked ?? throw new EndOfStreamException($"The process that checks PDF files ended. It said: {await _lastWords}");
+        var answer = await asked
+            ?? throw new EndOfStreamException($"The process that checks PDF files ended. It said: {await _lastWords}");
         return int.TryParse(answer, NumberStyles.None, CultureInfo.InvariantCulture, out var pages)
             ? new PdfCheck(pages)
             : new PdfCheck(Pages: null, IsTruncated: answer == PdfWorker.Truncated);

@@ -42,7 +42,9 @@ internal static partial class PdfWorker
 
             using var document = Open(file);
             var pages = new PdfPages(document.Structure);
-            return pages.Count() is > 0 and var count && pages.AreReadable() ? count.ToString(CultureInfo.InvariantCulture) : Refused;
+            return pages.Count() is > 0 and var count && pages.AreReadable()
+                ? count.ToString(CultureInfo.InvariantCulture)
+                : Refused;
         }
 #pragma warning disable CA1031 // whatever a reader of PDF throws, it could not read this one
         catch (Exception)
@@ -94,7 +96,11 @@ internal static partial class PdfWorker
         return Encoding.Latin1.GetString(tail);
     }
 
-    [GeneratedRegex(@"(?<object>\d\s+\d+\s+obj\b)|trailer\s*<<|startxref", RegexOptions.RightToLeft, matchTimeoutMilliseconds: 30_000)]
+    [GeneratedRegex(
+        @"(?<object>\d\s+\d+\s+obj\b)|trailer\s*<<|startxref",
+        RegexOptions.RightToLeft,
+        matchTimeoutMilliseconds: 30_000
+    )]
     private static partial Regex LastObjectOrTrailer();
 }
 
@@ -122,20 +128,28 @@ internal sealed class PdfPages(Structure document)
     private readonly List<IToken> _contents = [];
 
     /// <exception cref="InvalidDataException">The tree is too deep, or has too many pages.</exception>
-    public int Count() => document.Catalog.CatalogDictionary.TryGet(NameToken.Pages, out var root)
-        && Count(root, 0) is var pages && HasValidCount(Read(root)) ? pages : 0;
+    public int Count() =>
+        document.Catalog.CatalogDictionary.TryGet(NameToken.Pages, out var root)
+        && Count(root, 0) is var pages
+        && HasValidCount(Read(root))
+            ? pages
+            : 0;
 
     /// <summary>
     /// Whether one of the counted pages that have content can be read. Readers of PDF mend much: a file whose bytes went through
     /// a conversion of texts still has all its objects, but not what stands on its pages.
     /// </summary>
-    public bool AreReadable() => _contents.Exists(page => !IsBlank(page) && IsReadable(page)) || _contents.TrueForAll(IsReadable);
+    public bool AreReadable() =>
+        _contents.Exists(page => !IsBlank(page) && IsReadable(page)) || _contents.TrueForAll(IsReadable);
 
     private static bool CanBeUnpacked(StreamToken stream)
     {
-        if (!stream.StreamDictionary.TryGet(NameToken.Filter, out var filter)
-            || (filter is ArrayToken { Data: [var first, ..] } ? first : filter) is not NameToken { Data: "FlateDecode" or "Fl" }
-            || stream.Data.Length <= ZLibHeaderLength)
+        if (
+            !stream.StreamDictionary.TryGet(NameToken.Filter, out var filter)
+            || (filter is ArrayToken { Data: [var first, ..] } ? first : filter)
+                is not NameToken { Data: "FlateDecode" or "Fl" }
+            || stream.Data.Length <= ZLibHeaderLength
+        )
         {
             return true;
         }
@@ -156,11 +170,14 @@ internal sealed class PdfPages(Structure document)
 
     /// <summary>Poppler opens no file that declares no pages, or more pages than it has objects.</summary>
     private bool HasValidCount(IToken root) =>
-        root is not DictionaryToken tree || !tree.TryGet(NameToken.Count, out var count) || TryRead(count) is not NumericToken declared
+        root is not DictionaryToken tree
+        || !tree.TryGet(NameToken.Count, out var count)
+        || TryRead(count) is not NumericToken declared
         || (declared.Data > 0 && declared.Data <= Math.Max(document.Trailer.Size, _counted.Count));
 
     /// <summary>Nothing, compressed, has eight bytes.</summary>
-    private bool IsBlank(IToken contents) => TryRead(contents) is ArrayToken { Length: 0 } or StreamToken { Data.Length: <= 8 };
+    private bool IsBlank(IToken contents) =>
+        TryRead(contents) is ArrayToken { Length: 0 } or StreamToken { Data.Length: <= 8 };
 
     private bool IsReadable(IToken contents)
     {
@@ -170,9 +187,11 @@ internal sealed class PdfPages(Structure document)
         return parts.All(part => part is StreamToken stream ? CanBeUnpacked(stream) : part is not null);
     }
 
-    private IToken? TryRead(IToken token) => token is IndirectReferenceToken { Data: var reference } ? document.TokenScanner.Get(reference)?.Data : token;
+    private IToken? TryRead(IToken token) =>
+        token is IndirectReferenceToken { Data: var reference } ? document.TokenScanner.Get(reference)?.Data : token;
 
-    private IToken Read(IToken token) => token is IndirectReferenceToken reference ? document.GetObject(reference.Data).Data : token;
+    private IToken Read(IToken token) =>
+        token is IndirectReferenceToken reference ? document.GetObject(reference.Data).Data : token;
 
     private int Count(IToken token, int depth)
     {
@@ -183,7 +202,9 @@ internal sealed class PdfPages(Structure document)
 
         if (token is IndirectReferenceToken { Data: var reference })
         {
-            return _counted.TryGetValue(reference, out var pages) ? pages : _counted[reference] = CountNode(Read(token), depth);
+            return _counted.TryGetValue(reference, out var pages)
+                ? pages
+                : _counted[reference] = CountNode(Read(token), depth);
         }
 
         return CountNode(token, depth);

@@ -21,7 +21,11 @@ internal static class PrintBodies
         AllowDuplicateProperties = true,
     };
 
-    private static readonly Problem s_invalid = new("invalid", StatusCodes.Status422UnprocessableEntity, "The request has values that are not allowed.");
+    private static readonly Problem s_invalid = new(
+        "invalid",
+        StatusCodes.Status422UnprocessableEntity,
+        "The request has values that are not allowed."
+    );
 
     /// <summary>Reads an object and has it check itself.</summary>
     /// <exception cref="ProblemException">It cannot be read, or has values that are not allowed.</exception>
@@ -30,7 +34,9 @@ internal static class PrintBodies
         {
             try
             {
-                var text = Bodies.CharsetOf(http).TryRead(body, out var utf8) ? utf8 : throw Wrong(new BodyFault(["body"], Charset.Unreadable, "json_invalid"));
+                var text = Bodies.CharsetOf(http).TryRead(body, out var utf8)
+                    ? utf8
+                    : throw Wrong(new BodyFault(["body"], Charset.Unreadable, "json_invalid"));
                 var reader = new Utf8JsonReader(text.Span, new JsonReaderOptions { MaxDepth = s_options.MaxDepth });
                 var value = JsonSerializer.Deserialize<T>(ref reader, s_options)
                     ?? throw new JsonException("It is null.", "$", lineNumber: null, bytePositionInLine: null);
@@ -40,11 +46,20 @@ internal static class PrintBodies
                 }
 
                 var wrong = new List<ValidationResult>();
-                return Validator.TryValidateObject(value, new ValidationContext(value, http.RequestServices, items: null), wrong, validateAllProperties: true)
+                return Validator.TryValidateObject(
+                    value,
+                    new ValidationContext(value, http.RequestServices, items: null),
+                    wrong,
+                    validateAllProperties: true
+                )
                     ? value
-                    : throw Wrong(wrong.Select(static result => new BodyFault(
-                        ["body", .. result.MemberNames.Select(JsonNamingPolicy.SnakeCaseLower.ConvertName)],
-                        result.ErrorMessage!, result.ErrorMessage == Missing ? "missing" : "value_error")));
+                    : throw Wrong(
+                        wrong.Select(static result => new BodyFault(
+                            ["body", .. result.MemberNames.Select(JsonNamingPolicy.SnakeCaseLower.ConvertName)],
+                            result.ErrorMessage!,
+                            result.ErrorMessage == Missing ? "missing" : "value_error"
+                        ))
+                    );
             }
             catch (JsonException failure) when (failure.InnerException is not JsonException && failure.Path is { } path)
             {
@@ -59,9 +74,24 @@ internal static class PrintBodies
         });
 
     public static ProblemException Wrong(params IEnumerable<BodyFault> faults) =>
-        new(s_invalid, detail: null, (FaultsMember, faults.Select(static fault => new { Loc = fault.Loc.Select(StepOf), fault.Msg, fault.Type }).ToList()));
+        new(
+            s_invalid,
+            detail: null,
+            (
+                FaultsMember,
+                faults
+                    .Select(static fault => new
+                    {
+                        Loc = fault.Loc.Select(StepOf),
+                        fault.Msg,
+                        fault.Type,
+                    })
+                    .ToList()
+            )
+        );
 
-    private static object StepOf(string step) => int.TryParse(step, NumberStyles.None, CultureInfo.InvariantCulture, out var index) ? index : step;
+    private static object StepOf(string step) =>
+        int.TryParse(step, NumberStyles.None, CultureInfo.InvariantCulture, out var index) ? index : step;
 }
 
 /// <summary>What is wrong with a request.</summary>
@@ -81,10 +111,18 @@ internal sealed class FileBody : OptionsBody
     public string? Number { get; init; }
 
     [Required(AllowEmptyStrings = true, ErrorMessage = PrintBodies.Missing)]
-    public string? Filename { get; init => field = value is null ? null : Clean(value, MaxName); }
+    public string? Filename
+    {
+        get;
+        init => field = value is null ? null : Clean(value, MaxName);
+    }
 
     [AllowNull]
-    public string Source { get; init => field = Clean(value ?? UnknownSource, MaxSource); } = UnknownSource;
+    public string Source
+    {
+        get;
+        init => field = Clean(value ?? UnknownSource, MaxSource);
+    } = UnknownSource;
 
     /// <summary>
     /// The first letters, digits and underscores after a name's last dot; null when there are none. A name on disk has only plain
@@ -92,9 +130,13 @@ internal sealed class FileBody : OptionsBody
     /// </summary>
     public static string? ExtensionOf(string name)
     {
-        var word = string.Concat(name[(name.LastIndexOf('.') + 1)..].SkipWhile(character => !IsWord(character)).TakeWhile(IsWord));
+        var word = string.Concat(
+            name[(name.LastIndexOf('.') + 1)..].SkipWhile(character => !IsWord(character)).TakeWhile(IsWord)
+        );
         return word.Length == 0 ? null
-            : word.Length <= MaxExtension && word.All(character => char.IsAsciiLetterOrDigit(character) || character == '_') ? word
+            : word.Length <= MaxExtension
+            && word.All(character => char.IsAsciiLetterOrDigit(character) || character == '_')
+                ? word
             : "pdf";
     }
 
@@ -114,8 +156,12 @@ internal class OptionsBody : IValidatableObject
 {
     public Values? Options { get; init; }
 
-    public PrintOptionsChange ToChange() => new(
-        Options?.Pages is { } pages ? PageRanges.Parse(pages)!.Text : null, (int?)Options?.Copies, Options?.TwoSided is { } flag ? FlagOf(flag) : null);
+    public PrintOptionsChange ToChange() =>
+        new(
+            Options?.Pages is { } pages ? PageRanges.Parse(pages)!.Text : null,
+            (int?)Options?.Copies,
+            Options?.TwoSided is { } flag ? FlagOf(flag) : null
+        );
 
     public IEnumerable<ValidationResult> Validate(ValidationContext validationContext)
     {
@@ -136,12 +182,13 @@ internal class OptionsBody : IValidatableObject
         }
     }
 
-    private static bool? FlagOf(JsonElement value) => value.ToString() switch
-    {
-        "1" => true,
-        "0" => false,
-        var text => bool.TryParse(text, out var flag) ? flag : null,
-    };
+    private static bool? FlagOf(JsonElement value) =>
+        value.ToString() switch
+        {
+            "1" => true,
+            "0" => false,
+            var text => bool.TryParse(text, out var flag) ? flag : null,
+        };
 
     /// <param name="Copies">2.0 and "2" are numbers to print-api as well.</param>
     internal sealed record Values(string? Pages = null, decimal? Copies = null, JsonElement? TwoSided = null);
@@ -150,12 +197,15 @@ internal class OptionsBody : IValidatableObject
 /// <summary>What print-api's routes are sent and answer, for the document.</summary>
 internal static class PrintExamples
 {
-    public const string Members = """{"users":[{"username":"Ivanov","union_number":"1015000","student_number":null}]}""";
+    public const string Members =
+        """{"users":[{"username":"Ivanov","union_number":"1015000","student_number":null}]}""";
     public const string MembersAnswer = """{"status":"ok","count":1}""";
-    public const string File = """{"surname":"Ivanov","number":"1015000","filename":"a.pdf","options":{"pages":"2-4,6","copies":1,"two_sided":false}}""";
+    public const string File =
+        """{"surname":"Ivanov","number":"1015000","filename":"a.pdf","options":{"pages":"2-4,6","copies":1,"two_sided":false}}""";
     public const string FileAnswer = """{"pin":"KF72M4","options":{"pages":"2-4,6","copies":1,"two_sided":false}}""";
     public const string Options = """{"options":{"copies":2}}""";
-    public const string Found = """{"filename":"2026-11-02-ZMNF5V.pdf","options":{"pages":"","copies":1,"two_sided":false}}""";
+    public const string Found =
+        """{"filename":"2026-11-02-ZMNF5V.pdf","options":{"pages":"","copies":1,"two_sided":false}}""";
     public const string Print = """{"qr_token":"AB23CD","files":["KF72M4"]}""";
     public const string Terminal = """{"terminal_token":"act_…"}""";
     public const string Me = """{"id":"D3DEfna3FIW6","name":"Hall"}""";

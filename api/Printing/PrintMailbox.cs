@@ -66,8 +66,15 @@ internal sealed class MailboxOptions : ISettings
 /// read again before that, it makes no second file and no second answer. All other mail is marked as read, and never answered.
 /// </summary>
 internal sealed partial class PrintMailbox(
-    MailboxOptions mailbox, PrinterService printers, PrinterStore store, MailQueue mails, Leases leases, IOptions<PrintingOptions> options, TimeProvider time,
-    ILogger<PrintMailbox> log) : PeriodicService(mailbox.Interval, time, log)
+    MailboxOptions mailbox,
+    PrinterService printers,
+    PrinterStore store,
+    MailQueue mails,
+    Leases leases,
+    IOptions<PrintingOptions> options,
+    TimeProvider time,
+    ILogger<PrintMailbox> log
+) : PeriodicService(mailbox.Interval, time, log)
 {
     private const int MailsPerRound = 50;
     private const int MaxAttachments = 10;
@@ -105,7 +112,8 @@ internal sealed partial class PrintMailbox(
         }
 
         using var client = new ImapClient { Timeout = TimeoutMilliseconds, CheckCertificateRevocation = false };
-        var security = mailbox.Host is "localhost" or "127.0.0.1" or "::1" && mailbox.Port != 993 ? SecureSocketOptions.None
+        var security =
+            mailbox.Host is "localhost" or "127.0.0.1" or "::1" && mailbox.Port != 993 ? SecureSocketOptions.None
             : mailbox.Port == 993 ? SecureSocketOptions.SslOnConnect
             : SecureSocketOptions.StartTls;
         await client.ConnectAsync(mailbox.Host!, mailbox.Port, security, cancellationToken);
@@ -122,7 +130,10 @@ internal sealed partial class PrintMailbox(
         _deferred.IntersectWith(unread);
 
         // New messages come first, then deferred ones, then those that failed least often.
-        var queue = unread.OrderBy(id => _failed.GetValueOrDefault(id)?.Attempts ?? 0).ThenBy(_deferred.Contains).ToList();
+        var queue = unread
+            .OrderBy(id => _failed.GetValueOrDefault(id)?.Attempts ?? 0)
+            .ThenBy(_deferred.Contains)
+            .ToList();
         var processed = 0;
         Exception? lastFailure = null;
         foreach (var id in queue.TakeWhile(_ => processed < MailsPerRound))
@@ -192,9 +203,19 @@ internal sealed partial class PrintMailbox(
         }
     }
 
-    private static List<MimePart> AttachmentsOf(MimeMessage message) => [.. message.BodyParts.OfType<MimePart>().Where(part =>
-        part is { FileName: not null, Content: not null } && !part.ContentType.MediaSubtype.EndsWith("-signature", StringComparison.OrdinalIgnoreCase)
-        && !(part is { ContentId: { } shown, Content.Stream.Length: < LogoBytes } && message.HtmlBody?.Contains($"cid:{shown}", StringComparison.Ordinal) is true))];
+    private static List<MimePart> AttachmentsOf(MimeMessage message) =>
+        [
+            .. message
+                .BodyParts.OfType<MimePart>()
+                .Where(part =>
+                    part is { FileName: not null, Content: not null }
+                    && !part.ContentType.MediaSubtype.EndsWith("-signature", StringComparison.OrdinalIgnoreCase)
+                    && !(
+                        part is { ContentId: { } shown, Content.Stream.Length: < LogoBytes }
+                        && message.HtmlBody?.Contains($"cid:{shown}", StringComparison.Ordinal) is true
+                    )
+                ),
+        ];
 
     private async Task RenewAsync(CancellationToken cancellationToken)
     {
@@ -208,7 +229,10 @@ internal sealed partial class PrintMailbox(
 
     private async Task<MailOutcome> ReadAsync(IMailFolder inbox, UniqueId id, CancellationToken cancellationToken)
     {
-        if (await inbox.FetchAsync([id], MessageSummaryItems.Headers | MessageSummaryItems.Size, cancellationToken) is not [{ Headers: { } headers, Size: var size }, ..])
+        if (
+            await inbox.FetchAsync([id], MessageSummaryItems.Headers | MessageSummaryItems.Size, cancellationToken)
+            is not [{ Headers: { } headers, Size: var size }, ..]
+        )
         {
             return MailOutcome.Ignored;
         }
@@ -219,8 +243,10 @@ internal sealed partial class PrintMailbox(
             return MailOutcome.Ignored;
         }
 
-        if (SenderAuthentication.SenderOf(headers, results) is not { } sender
-            || await printers.FindByMailAsync(sender, cancellationToken) is not { } printer)
+        if (
+            SenderAuthentication.SenderOf(headers, results) is not { } sender
+            || await printers.FindByMailAsync(sender, cancellationToken) is not { } printer
+        )
         {
             return MailOutcome.Ignored;
         }
@@ -246,8 +272,13 @@ internal sealed partial class PrintMailbox(
 
             await RenewAsync(cancellationToken);
             var job = await store.AddJobAsync(
-                printer.Id, HashedUuid.Of(Encoding.UTF8.GetBytes($"{mark} {index}")), FileBody.Clean(part.FileName!, ColumnText.MaxLength), "mail",
-                new PrintTicket(PrintOptions.Default), cancellationToken);
+                printer.Id,
+                HashedUuid.Of(Encoding.UTF8.GetBytes($"{mark} {index}")),
+                FileBody.Clean(part.FileName!, ColumnText.MaxLength),
+                "mail",
+                new PrintTicket(PrintOptions.Default),
+                cancellationToken
+            );
             await using var content = part.Content!.Open();
             if (!job.HasEnded && job.Pin is null)
             {
@@ -255,7 +286,14 @@ internal sealed partial class PrintMailbox(
                 var origin = new UploadOrigin($"file {job.File}", Abort: static () => { });
                 var started = Time.GetTimestamp();
                 job = await printers.ReceiveAsync(
-                    printer, job, "mail", content, address: null, origin, cancellationToken);
+                    printer,
+                    job,
+                    "mail",
+                    content,
+                    address: null,
+                    origin,
+                    cancellationToken
+                );
                 _timeByMember[member] = _timeByMember.GetValueOrDefault(member) + Time.GetElapsedTime(started);
             }
 
@@ -265,14 +303,21 @@ internal sealed partial class PrintMailbox(
         string?[] notes =
         [
             message is null ? PrinterTexts.Why(PrintProblems.TooLarge.Code, language, limits)
-            : attachments.Count is 0 or > MaxAttachments ? PrinterTexts.In(
-                language, $"Attach what you want to print: up to {MaxAttachments} files a mail.", $"Joignez ce que vous voulez imprimer : jusqu’à {MaxAttachments} fichiers par courriel.",
-                $"Приложите то, что нужно напечатать: до {MaxAttachments} файлов в письме.")
+            : attachments.Count is 0 or > MaxAttachments
+                ? PrinterTexts.In(
+                    language,
+                    $"Attach what you want to print: up to {MaxAttachments} files a mail.",
+                    $"Joignez ce que vous voulez imprimer : jusqu’à {MaxAttachments} fichiers par courriel.",
+                    $"Приложите то, что нужно напечатать: до {MaxAttachments} файлов в письме."
+                )
             : null,
         ];
         var answer = new OutgoingMail(
-            $"print-{HashedUuid.Of(Encoding.UTF8.GetBytes(mark))}", [new(sender)], $"{limits.PrinterName}: {PrinterTexts.In(language, "your files", "vos fichiers", "ваши файлы")}",
-            string.Join("\n\n", lines.Concat(notes.OfType<string>())));
+            $"print-{HashedUuid.Of(Encoding.UTF8.GetBytes(mark))}",
+            [new(sender)],
+            $"{limits.PrinterName}: {PrinterTexts.In(language, "your files", "vos fichiers", "ваши файлы")}",
+            string.Join("\n\n", lines.Concat(notes.OfType<string>()))
+        );
         await mails.EnqueueAsync(answer with { ReplyTo = MailAddresses.Parse(mailbox.Address!) }, cancellationToken);
         return MailOutcome.Answered;
     }
@@ -280,7 +325,8 @@ internal sealed partial class PrintMailbox(
     [LoggerMessage(
         Level = LogLevel.Warning,
         Message = "Mail {Uid} of the print mailbox was ignored: it has no Authentication-Results from the provider. "
-            + "Check Mailbox:AuthServId and Mailbox:Trust.")]
+            + "Check Mailbox:AuthServId and Mailbox:Trust."
+    )]
     private static partial void LogNotAuthenticated(ILogger logger, uint uid);
 
     [LoggerMessage(Level = LogLevel.Warning, Message = "Mail {Uid} of the print mailbox could not be taken.")]
@@ -288,7 +334,8 @@ internal sealed partial class PrintMailbox(
 
     [LoggerMessage(
         Level = LogLevel.Error,
-        Message = "Mail {Uid} of the print mailbox failed {Attempts} times and was flagged. Mark it unread to retry.")]
+        Message = "Mail {Uid} of the print mailbox failed {Attempts} times and was flagged. Mark it unread to retry."
+    )]
     private static partial void LogMailSetAside(ILogger logger, uint uid, int attempts);
 
     private sealed record FailedMail(int Attempts, DateTimeOffset RetryUntil);

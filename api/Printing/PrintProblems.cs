@@ -22,63 +22,200 @@ internal static class PrintProblems
         [Problem.Unavailable.Code] = "Сервис временно недоступен, попробуйте ещё раз",
     };
 
-    public static readonly Problem UnknownMember = Of("member_unknown", 404, "User not found", "Пользователь не найден");
+    public static readonly Problem UnknownMember = Of(
+        "member_unknown",
+        404,
+        "User not found",
+        "Пользователь не найден"
+    );
     public static readonly Problem DuplicateMembers = Of(
-        "members_duplicate", 400, "Duplicates by union_numbers or student_numbers", "Один или более пользователей в списке не являются уникальными");
-    public static readonly Problem NotAMember = Of("member_none", 403, "User is not found in trade union list", "Отсутствует членство в профсоюзе");
-    public static readonly Problem NoPinFree = Of("pin_none_free", 500, "Can not generate PIN. Too many users?", "Ошибка генерации ПИН-кода");
+        "members_duplicate",
+        400,
+        "Duplicates by union_numbers or student_numbers",
+        "Один или более пользователей в списке не являются уникальными"
+    );
+    public static readonly Problem NotAMember = Of(
+        "member_none",
+        403,
+        "User is not found in trade union list",
+        "Отсутствует членство в профсоюзе"
+    );
+    public static readonly Problem NoPinFree = Of(
+        "pin_none_free",
+        500,
+        "Can not generate PIN. Too many users?",
+        "Ошибка генерации ПИН-кода"
+    );
     public static readonly Problem UnknownPin = Of("pin_unknown", 404, "Pin not found", "ПИН не найден");
     public static readonly Problem SurnameNeeded = Of(
-        "surname_needed", 429, "Too many wrong PINs were tried, not only by you. Give the owner's surname with the PIN, or try again later",
-        "Слишком много неверных ПИН-кодов: укажите также фамилию владельца или попробуйте позже");
+        "surname_needed",
+        429,
+        "Too many wrong PINs were tried, not only by you. Give the owner's surname with the PIN, or try again later",
+        "Слишком много неверных ПИН-кодов: укажите также фамилию владельца или попробуйте позже"
+    );
     public static readonly Problem NothingReceived = Of("file_missing", 400, "No file was recieved", "Файл не получен");
-    public static readonly Problem UnsupportedType = Of("file_type", 415, "Files of this type are not allowed", "Неподдерживаемый формат файла");
-    public static readonly Problem AlreadyUploaded = Of("file_uploaded", 415, "File has been already uploaded", "Файл уже загружен");
+    public static readonly Problem UnsupportedType = Of(
+        "file_type",
+        415,
+        "Files of this type are not allowed",
+        "Неподдерживаемый формат файла"
+    );
+    public static readonly Problem AlreadyUploaded = Of(
+        "file_uploaded",
+        415,
+        "File has been already uploaded",
+        "Файл уже загружен"
+    );
     public static readonly Problem Corrupted = Of("file_corrupted", 415, "File is corrupted", "Файл повреждён");
     public static readonly Problem Truncated = Of(
-        "file_truncated", 415, "File is corrupted: its end is missing, download it again", "Файл повреждён: он скачан не до конца, скачайте его заново");
-    public static readonly Problem FormatUnknown = Of("file_format", 415, "This kind of file cannot be printed", "Такие файлы не печатаются");
+        "file_truncated",
+        415,
+        "File is corrupted: its end is missing, download it again",
+        "Файл повреждён: он скачан не до конца, скачайте его заново"
+    );
+    public static readonly Problem FormatUnknown = Of(
+        "file_format",
+        415,
+        "This kind of file cannot be printed",
+        "Такие файлы не печатаются"
+    );
     public static readonly Problem NotConverted = Of(
-        "file_not_converted", 415, "The file cannot be converted: it is damaged, has a password, or is too complex. Send it as a PDF.",
-        "Файл не удалось преобразовать: он повреждён, защищён паролем или слишком сложен. Отправьте его в формате PDF.");
+        "file_not_converted",
+        415,
+        "The file cannot be converted: it is damaged, has a password, or is too complex. Send it as a PDF.",
+        "Файл не удалось преобразовать: он повреждён, защищён паролем или слишком сложен. Отправьте его в формате PDF."
+    );
     public static readonly Problem UnknownPrinter = Of(
-        "printer_unknown", 404, "This printer address was ended, or never was one. Make a new one on the print page.", "Такого адреса принтера нет");
+        "printer_unknown",
+        404,
+        "This printer address was ended, or never was one. Make a new one on the print page.",
+        "Такого адреса принтера нет"
+    );
     public static readonly Problem TooManyPrinters = Of(
-        "printers_too_many", 409, "This member has too many printer addresses. End one, or ask the staff to end all.", "Слишком много адресов принтера");
+        "printers_too_many",
+        409,
+        "This member has too many printer addresses. End one, or ask the staff to end all.",
+        "Слишком много адресов принтера"
+    );
     public static readonly Problem MailAddressInvalid = Of(
-        "mail_address_invalid", 400, "This is not a valid email address.", "Неверный адрес электронной почты");
+        "mail_address_invalid",
+        400,
+        "This is not a valid email address.",
+        "Неверный адрес электронной почты"
+    );
     public static readonly Problem MailCodeInvalid = Of(
-        "mail_code_invalid", 400, "The code is wrong or no longer valid.", "Код неверен или больше не действует");
+        "mail_code_invalid",
+        400,
+        "The code is wrong or no longer valid.",
+        "Код неверен или больше не действует"
+    );
     public static readonly Problem TooManyMailCodes = Of(
-        "mail_codes_too_many", 429, "Too many codes were requested. Try again tomorrow.",
-        "Запрошено слишком много кодов, попробуйте завтра");
-    public static readonly Problem NotUploaded = Of("file_absent", 415, "File has not been uploaded yet", "Файл не загружен");
-    public static readonly Problem TooLarge = Of("file_too_large", 413, "Content too large", "Размер файла превышает максимально допустимый");
-    public static readonly Problem TooManySheets = Of("file_too_long", 413, "Content too large", "Количество запрошенных страниц превышает допустимое число");
-    public static readonly Problem NoSuchPage = Of("page_unknown", 416, "Invalid format", "Количество запрошенных страниц превышает их количество в файле");
-    public static readonly Problem BadName = Of("file_name", 422, "Unprocessable file instance", "Необрабатываемый экземпляр файла");
+        "mail_codes_too_many",
+        429,
+        "Too many codes were requested. Try again tomorrow.",
+        "Запрошено слишком много кодов, попробуйте завтра"
+    );
+    public static readonly Problem NotUploaded = Of(
+        "file_absent",
+        415,
+        "File has not been uploaded yet",
+        "Файл не загружен"
+    );
+    public static readonly Problem TooLarge = Of(
+        "file_too_large",
+        413,
+        "Content too large",
+        "Размер файла превышает максимально допустимый"
+    );
+    public static readonly Problem TooManySheets = Of(
+        "file_too_long",
+        413,
+        "Content too large",
+        "Количество запрошенных страниц превышает допустимое число"
+    );
+    public static readonly Problem NoSuchPage = Of(
+        "page_unknown",
+        416,
+        "Invalid format",
+        "Количество запрошенных страниц превышает их количество в файле"
+    );
+    public static readonly Problem BadName = Of(
+        "file_name",
+        422,
+        "Unprocessable file instance",
+        "Необрабатываемый экземпляр файла"
+    );
     public static readonly Problem FilesUnknown = Of("files_unknown", 404, "File not found", "Файл не найден");
     public static readonly Problem UnknownQr = Of("qr_unknown", 400, "Terminal not found by QR", "QR-код не найден");
-    public static readonly Problem UnknownTerminal = Of("terminal_unknown", 400, "Terminal not found by token", "Токен не найден");
+    public static readonly Problem UnknownTerminal = Of(
+        "terminal_unknown",
+        400,
+        "Terminal not found by token",
+        "Токен не найден"
+    );
     public static readonly Problem TerminalFull = Of(
-        "terminal_full", 503, "The terminal has too much to do; try again later", "Терминал занят, попробуйте позже",
-        "La borne a trop de travaux en attente. Réessayez plus tard.");
-    public static readonly Problem NoSheetsLeft = Of("quota_exceeded", 403, "The sheets of this month are used up", "Лимит листов на этот месяц исчерпан");
+        "terminal_full",
+        503,
+        "The terminal has too much to do; try again later",
+        "Терминал занят, попробуйте позже",
+        "La borne a trop de travaux en attente. Réessayez plus tard."
+    );
+    public static readonly Problem NoSheetsLeft = Of(
+        "quota_exceeded",
+        403,
+        "The sheets of this month are used up",
+        "Лимит листов на этот месяц исчерпан"
+    );
     public static readonly Problem TooMuchKept = Of(
-        "files_too_many", 413, "You have too many files here already; delete some, or wait until the oldest are forgotten",
-        "У вас здесь уже слишком много файлов: удалите ненужные или подождите, пока старые будут удалены");
-    public static readonly Problem JobTaken = Of("job_taken", 409, "The terminal has this job already", "Терминал уже получил это задание");
+        "files_too_many",
+        413,
+        "You have too many files here already; delete some, or wait until the oldest are forgotten",
+        "У вас здесь уже слишком много файлов: удалите ненужные или подождите, пока старые будут удалены"
+    );
+    public static readonly Problem JobTaken = Of(
+        "job_taken",
+        409,
+        "The terminal has this job already",
+        "Терминал уже получил это задание"
+    );
     public static readonly Problem NoJob = Of(
-        "job_unknown", 404, "This file is not being printed", "Этот файл сейчас не печатается", "Ce fichier n’est pas en cours d’impression.");
-    public static readonly Problem TokenUsed = Of("token_used", 409, "This terminal is connected already", "Этот терминал уже подключён");
-    public static readonly Problem UnknownPairing = Of("pairing_unknown", 404, "No kiosk shows this code", "Такого кода нет ни на одном терминале");
-    public static readonly Problem NotTheOwner = Of("file_foreign", 403, "Only the file's owner may delete it", "Удалить файл может только его владелец");
+        "job_unknown",
+        404,
+        "This file is not being printed",
+        "Этот файл сейчас не печатается",
+        "Ce fichier n’est pas en cours d’impression."
+    );
+    public static readonly Problem TokenUsed = Of(
+        "token_used",
+        409,
+        "This terminal is connected already",
+        "Этот терминал уже подключён"
+    );
+    public static readonly Problem UnknownPairing = Of(
+        "pairing_unknown",
+        404,
+        "No kiosk shows this code",
+        "Такого кода нет ни на одном терминале"
+    );
+    public static readonly Problem NotTheOwner = Of(
+        "file_foreign",
+        403,
+        "Only the file's owner may delete it",
+        "Удалить файл может только его владелец"
+    );
     public static readonly Problem UpgradeRequired = Of(
-        "upgrade_required", 426, "Terminals connect here by websocket", "Терминалы подключаются здесь по websocket");
+        "upgrade_required",
+        426,
+        "Terminals connect here by websocket",
+        "Терминалы подключаются здесь по websocket"
+    );
 
     public static string RussianOf(ProblemDetails problem) =>
         problem.Extensions.TryGetValue(Russian, out var given) && given is string words ? words
-        : problem.Extensions.TryGetValue("code", out var code) && code is string known && s_russian.TryGetValue(known, out var text) ? text
+        : problem.Extensions.TryGetValue("code", out var code)
+        && code is string known
+        && s_russian.TryGetValue(known, out var text)
+            ? text
         : "Ошибка на сервере";
 
     /// <summary>A problem with words of its own in both languages.</summary>
@@ -89,34 +226,45 @@ internal static class PrintProblems
         return Results.Problem(details);
     }
 
-    public static PrintAnswer PinUnknown(string pin) => new(UnknownPin, pin.Length == 0 ? null : $"Pin {pin} not found");
+    public static PrintAnswer PinUnknown(string pin) =>
+        new(UnknownPin, pin.Length == 0 ? null : $"Pin {pin} not found");
 
     public static PrintAnswer FilesMissing(int count) => new(FilesUnknown, $"{count} file(s) not found");
 
-    public static PrintAnswer Of(PrintFileStatus status, string pin, PrintingOptions options) => status switch
-    {
-        PrintFileStatus.Unknown => PinUnknown(pin),
-        PrintFileStatus.AlreadyUploaded => new(AlreadyUploaded),
-        PrintFileStatus.NoSuchPage => new(NoSuchPage),
-        PrintFileStatus.TooManySheets => new(
-            TooManySheets,
-            $"Content too large, count of page: {options.MaxPageCount} is allowed",
-            $"Количество запрошенных страниц превышает допустимое число: {options.MaxPageCount}"),
-        _ => throw new ArgumentOutOfRangeException(nameof(status), status, message: null),
-    };
+    public static PrintAnswer Of(PrintFileStatus status, string pin, PrintingOptions options) =>
+        status switch
+        {
+            PrintFileStatus.Unknown => PinUnknown(pin),
+            PrintFileStatus.AlreadyUploaded => new(AlreadyUploaded),
+            PrintFileStatus.NoSuchPage => new(NoSuchPage),
+            PrintFileStatus.TooManySheets => new(
+                TooManySheets,
+                $"Content too large, count of page: {options.MaxPageCount} is allowed",
+                $"Количество запрошенных страниц превышает допустимое число: {options.MaxPageCount}"
+            ),
+            _ => throw new ArgumentOutOfRangeException(nameof(status), status, message: null),
+        };
 
     /// <param name="left">How many sheets the owner has left, where that is known.</param>
-    public static PrintAnswer QuotaExceeded(int? limit, long? left) => new(
-        NoSheetsLeft,
-        $"{limit} sheets a month are allowed{(left is null ? "" : $", {left} are left")}",
-        $"В месяц разрешено листов: {limit}{(left is null ? "" : $", осталось: {left}")}");
+    public static PrintAnswer QuotaExceeded(int? limit, long? left) =>
+        new(
+            NoSheetsLeft,
+            $"{limit} sheets a month are allowed{(left is null ? "" : $", {left} are left")}",
+            $"В месяц разрешено листов: {limit}{(left is null ? "" : $", осталось: {left}")}"
+        );
 
-    public static PrintAnswer SizeExceeded(PrintingOptions options) => new(
-        TooLarge, $"Content too large, {options.MaxSize} bytes allowed", $"Размер файла превышает максимально допустимый: {options.MaxSize}");
+    public static PrintAnswer SizeExceeded(PrintingOptions options) =>
+        new(
+            TooLarge,
+            $"Content too large, {options.MaxSize} bytes allowed",
+            $"Размер файла превышает максимально допустимый: {options.MaxSize}"
+        );
 
-    public static IResult TypeRefused(PrintingOptions options, string? type) => UnsupportedType.ToResult(
-        $"Only {string.Join(", ", options.ContentTypes)} files allowed, but {type ?? "nothing"} was recieved",
-        $"Неподдерживаемый формат файла. Допустимые: {string.Join(", ", options.ContentTypes)}");
+    public static IResult TypeRefused(PrintingOptions options, string? type) =>
+        UnsupportedType.ToResult(
+            $"Only {string.Join(", ", options.ContentTypes)} files allowed, but {type ?? "nothing"} was recieved",
+            $"Неподдерживаемый формат файла. Допустимые: {string.Join(", ", options.ContentTypes)}"
+        );
 
     private static Problem Of(string code, int status, string english, string russian, string? french = null)
     {
@@ -138,6 +286,14 @@ internal sealed class StatusBody : IErrorShape
             return;
         }
 
-        await SnakeJson.WriteAsync(context, new { Status = "Error", Message = problem.Detail ?? problem.Title, Ru = PrintProblems.RussianOf(problem) });
+        await SnakeJson.WriteAsync(
+            context,
+            new
+            {
+                Status = "Error",
+                Message = problem.Detail ?? problem.Title,
+                Ru = PrintProblems.RussianOf(problem),
+            }
+        );
     }
 }

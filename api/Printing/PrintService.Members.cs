@@ -7,7 +7,11 @@ internal sealed partial class PrintService
 {
     public const int MaxSheets = 1_000_000;
 
-    public async Task<ListPage<MemberQuota>> SearchMembersAsync(Caller caller, ListQuery query, CancellationToken cancellationToken)
+    public async Task<ListPage<MemberQuota>> SearchMembersAsync(
+        Caller caller,
+        ListQuery query,
+        CancellationToken cancellationToken
+    )
     {
         caller.Needs(Scopes.PrintUserUpdate);
         await audit.AddAccessAsync(caller);
@@ -15,91 +19,158 @@ internal sealed partial class PrintService
         return new(await WithQuotasAsync(page.Items, cancellationToken), page.Total);
     }
 
-    public Task<MemberQuota> AddMemberAsync(Caller caller, AddMember body, CancellationToken cancellationToken) => audit.DoAsync(
-        caller, Scopes.PrintUserCreate, about: "",
-        async () =>
-        {
-            var member = new NewMember(MemberEndpoints.Normalize(body.Surname), NumberOrNull(body.UnionNumber), NumberOrNull(body.StudentNumber));
-            if (member.Surname.Length == 0 || (member.UnionNumber ?? member.StudentNumber) is null)
+    public Task<MemberQuota> AddMemberAsync(Caller caller, AddMember body, CancellationToken cancellationToken) =>
+        audit.DoAsync(
+            caller,
+            Scopes.PrintUserCreate,
+            about: "",
+            async () =>
             {
-                throw new ProblemException(Problem.Invalid, "Give a surname and at least one number.")
+                var member = new NewMember(
+                    MemberEndpoints.Normalize(body.Surname),
+                    NumberOrNull(body.UnionNumber),
+                    NumberOrNull(body.StudentNumber)
+                );
+                if (member.Surname.Length == 0 || (member.UnionNumber ?? member.StudentNumber) is null)
                 {
-                    French = "Indiquez un nom et au moins un numéro.",
-                    Russian = "Укажите фамилию и хотя бы один номер.",
-                };
-            }
+                    throw new ProblemException(Problem.Invalid, "Give a surname and at least one number.")
+                    {
+                        French = "Indiquez un nom et au moins un numéro.",
+                        Russian = "Укажите фамилию и хотя бы один номер.",
+                    };
+                }
 
-            ProblemException.ThrowIfInvalid(body);
-            var id = await members.AddAsync(member, cancellationToken)
-                ?? throw new ProblemException(Problem.Conflict, "A member has this number already. Check it, or search the list for it.")
-                {
-                    French = "Un membre a déjà ce numéro. Vérifiez-le, ou cherchez-le dans la liste.",
-                    Russian = "Пользователь с таким номером уже есть. Проверьте номер или найдите его в списке.",
-                };
-            return (await WithQuotasAsync([new(id, member.Surname, member.UnionNumber, member.StudentNumber)], cancellationToken))[0];
-        },
-        static added => $"member {added.Id} {added.Surname}");
+                ProblemException.ThrowIfInvalid(body);
+                var id = await members.AddAsync(member, cancellationToken)
+                    ?? throw new ProblemException(
+                        Problem.Conflict,
+                        "A member has this number already. Check it, or search the list for it."
+                    )
+                    {
+                        French = "Un membre a déjà ce numéro. Vérifiez-le, ou cherchez-le dans la liste.",
+                        Russian = "Пользователь с таким номером уже есть. Проверьте номер или найдите его в списке.",
+                    };
+                return (
+                    await WithQuotasAsync(
+                        [new(id, member.Surname, member.UnionNumber, member.StudentNumber)],
+                        cancellationToken
+                    )
+                )[0];
+            },
+            static added => $"member {added.Id} {added.Surname}"
+        );
 
     public Task RemoveMemberAsync(Caller caller, long id, CancellationToken cancellationToken) =>
-        WithMemberAsync(caller, Scopes.PrintUserDelete, id, change: "", () => members.DeleteAsync(id, cancellationToken).AsTask(), cancellationToken);
+        WithMemberAsync(
+            caller,
+            Scopes.PrintUserDelete,
+            id,
+            change: "",
+            () => members.DeleteAsync(id, cancellationToken).AsTask(),
+            cancellationToken
+        );
 
     /// <summary>Ends all personal printer addresses of a member, as when a device was lost.</summary>
     public Task EndMemberPrintersAsync(Caller caller, long id, CancellationToken cancellationToken) =>
-        WithMemberAsync(caller, Scopes.PrintUserUpdate, id, change: "", () => printers.DeleteAllAsync(id, cancellationToken), cancellationToken);
+        WithMemberAsync(
+            caller,
+            Scopes.PrintUserUpdate,
+            id,
+            change: "",
+            () => printers.DeleteAllAsync(id, cancellationToken),
+            cancellationToken
+        );
 
-    public Task SetMemberLimitAsync(Caller caller, long id, MemberLimit body, CancellationToken cancellationToken) => WithMemberAsync(
-        caller, Scopes.PrintUserUpdate, id, body.MonthlySheets is null ? ": the general limit" : $": {body.MonthlySheets} sheets a month",
-        () =>
-        {
-            ProblemException.ThrowIfInvalid(body);
-            return grains.GetPrintQuotaGrain(id).SetLimitAsync(body.MonthlySheets);
-        },
-        cancellationToken);
-
-    public Task GrantSheetsAsync(Caller caller, long id, SheetGrant body, CancellationToken cancellationToken) => WithMemberAsync(
-        caller, Scopes.PrintUserUpdate, id, $": {body.Sheets:+0;-0} sheets",
-        async () =>
-        {
-            ProblemException.ThrowIfInvalid(body);
-            if ((await quotas.ListAsync([id], organisation.Zone, cancellationToken))[0].Limit(options.Value) is null)
+    public Task SetMemberLimitAsync(Caller caller, long id, MemberLimit body, CancellationToken cancellationToken) =>
+        WithMemberAsync(
+            caller,
+            Scopes.PrintUserUpdate,
+            id,
+            body.MonthlySheets is null ? ": the general limit" : $": {body.MonthlySheets} sheets a month",
+            () =>
             {
-                throw new ProblemException(Problem.Conflict, "This member prints without a limit. Set one first.")
-                {
-                    French = "Ce membre imprime sans limite. Fixez-en d’abord une.",
-                    Russian = "Этот пользователь печатает без лимита. Сначала задайте лимит.",
-                };
-            }
+                ProblemException.ThrowIfInvalid(body);
+                return grains.GetPrintQuotaGrain(id).SetLimitAsync(body.MonthlySheets);
+            },
+            cancellationToken
+        );
 
-            if (!await grains.GetPrintQuotaGrain(id).GrantAsync(body.Id ?? Guid.NewGuid(), body.Sheets))
+    public Task GrantSheetsAsync(Caller caller, long id, SheetGrant body, CancellationToken cancellationToken) =>
+        WithMemberAsync(
+            caller,
+            Scopes.PrintUserUpdate,
+            id,
+            $": {body.Sheets:+0;-0} sheets",
+            async () =>
             {
-                throw new ProblemException(Problem.Conflict, "The member does not have so many sheets left. Take fewer.")
+                ProblemException.ThrowIfInvalid(body);
+                if (
+                    (await quotas.ListAsync([id], organisation.Zone, cancellationToken))[0].Limit(options.Value) is null
+                )
                 {
-                    French = "Il ne reste pas autant de feuilles à ce membre. Retirez-en moins.",
-                    Russian = "У пользователя не осталось столько листов. Спишите меньше.",
-                };
-            }
-        },
-        cancellationToken);
+                    throw new ProblemException(Problem.Conflict, "This member prints without a limit. Set one first.")
+                    {
+                        French = "Ce membre imprime sans limite. Fixez-en d’abord une.",
+                        Russian = "Этот пользователь печатает без лимита. Сначала задайте лимит.",
+                    };
+                }
 
-    private static string? NumberOrNull(string? text) => MemberEndpoints.NumberOf(text) is { Length: > 0 } number ? number : null;
+                if (!await grains.GetPrintQuotaGrain(id).GrantAsync(body.Id ?? Guid.NewGuid(), body.Sheets))
+                {
+                    throw new ProblemException(
+                        Problem.Conflict,
+                        "The member does not have so many sheets left. Take fewer."
+                    )
+                    {
+                        French = "Il ne reste pas autant de feuilles à ce membre. Retirez-en moins.",
+                        Russian = "У пользователя не осталось столько листов. Спишите меньше.",
+                    };
+                }
+            },
+            cancellationToken
+        );
 
-    private async Task<ImmutableArray<MemberQuota>> WithQuotasAsync(IReadOnlyList<PrintOwner> owners, CancellationToken cancellationToken)
+    private static string? NumberOrNull(string? text) =>
+        MemberEndpoints.NumberOf(text) is { Length: > 0 } number ? number : null;
+
+    private async Task<ImmutableArray<MemberQuota>> WithQuotasAsync(
+        IReadOnlyList<PrintOwner> owners,
+        CancellationToken cancellationToken
+    )
     {
-        var months = (await quotas.ListAsync(owners.Select(owner => owner.Id), organisation.Zone, cancellationToken)).ToDictionary(month => month.Member);
+        var months = (
+            await quotas.ListAsync(owners.Select(owner => owner.Id), organisation.Zone, cancellationToken)
+        ).ToDictionary(month => month.Member);
         return await AskEachAsync(owners, async owner =>
         {
             var month = months[owner.Id];
             var limit = month.Limit(options.Value);
             var held = limit is null ? 0 : await grains.GetPrintQuotaGrain(owner.Id).GetHeldAsync();
             return new MemberQuota(
-                owner.Id, owner.Surname, owner.UnionNumber, owner.StudentNumber,
-                limit, month.OwnLimit is not null, month.Granted, month.Printed, held, month.Left(options.Value, held));
+                owner.Id,
+                owner.Surname,
+                owner.UnionNumber,
+                owner.StudentNumber,
+                limit,
+                month.OwnLimit is not null,
+                month.Granted,
+                month.Printed,
+                held,
+                month.Left(options.Value, held)
+            );
         });
     }
 
     /// <param name="change">What the security log says after the member's name.</param>
     private async Task WithMemberAsync(
-        Caller caller, string scope, long id, string change, Func<Task> act, CancellationToken cancellationToken, [CallerMemberName] string action = "")
+        Caller caller,
+        string scope,
+        long id,
+        string change,
+        Func<Task> act,
+        CancellationToken cancellationToken,
+        [CallerMemberName] string action = ""
+    )
     {
         var member = (await members.ListAsync([id], cancellationToken)).FirstOrDefault();
         await audit.DoAsync(caller, scope, $"member {id} {member?.Surname}{change}", ActAsync, describe: null, action);
@@ -125,7 +196,8 @@ internal sealed partial class PrintService
 public sealed record AddMember(
     [property: Required, StringLength(MemberEndpoints.MaxText)] string Surname,
     [property: StringLength(MemberEndpoints.MaxText)] string? UnionNumber = null,
-    [property: StringLength(MemberEndpoints.MaxText)] string? StudentNumber = null);
+    [property: StringLength(MemberEndpoints.MaxText)] string? StudentNumber = null
+);
 
 /// <summary>A member's own limit.</summary>
 /// <param name="MonthlySheets">Null for the setting Print:MonthlySheets.</param>
@@ -134,7 +206,10 @@ public sealed record MemberLimit([property: Range(0, PrintService.MaxSheets)] in
 /// <summary>Sheets for the present month.</summary>
 /// <param name="Sheets">Negative to take them.</param>
 /// <param name="Id">The caller's own: a request that is repeated with it counts once.</param>
-public sealed record SheetGrant([property: Range(-PrintService.MaxSheets, PrintService.MaxSheets)] int Sheets, Guid? Id = null);
+public sealed record SheetGrant(
+    [property: Range(-PrintService.MaxSheets, PrintService.MaxSheets)] int Sheets,
+    Guid? Id = null
+);
 
 /// <summary>A member with the sheets of the present month (Public:TimeZone).</summary>
 /// <param name="MonthlySheets">The limit in force, or null.</param>
@@ -142,5 +217,14 @@ public sealed record SheetGrant([property: Range(-PrintService.MaxSheets, PrintS
 /// <param name="Held">Held back for jobs that have not ended.</param>
 /// <param name="Left">Null without a limit; negative where the limit was lowered below what is used.</param>
 public sealed record MemberQuota(
-    long Id, string Surname, string? UnionNumber, string? StudentNumber,
-    int? MonthlySheets, bool HasOwnLimit, long Granted, long Printed, long Held, long? Left);
+    long Id,
+    string Surname,
+    string? UnionNumber,
+    string? StudentNumber,
+    int? MonthlySheets,
+    bool HasOwnLimit,
+    long Granted,
+    long Printed,
+    long Held,
+    long? Left
+);

@@ -8,66 +8,109 @@ internal sealed partial class PrintService
     private const int MaxStatisticsDays = 3_660;
 
     /// <summary>Makes a terminal's token.</summary>
-    public Task<(ApiToken Token, string Secret)> CreateTerminalAsync(Caller caller, string name, CancellationToken cancellationToken) => audit.DoAsync(
-        caller, Scopes.PrintTerminalService, about: "",
-        async () =>
-        {
-            CheckName(name);
-            var origin = await tokens.GetOriginAsync(caller, cancellationToken);
-            return await tokens.CreateAsync(name, [Scopes.PrintQrTaskGet], origin, cancellationToken);
-        },
-        static made => TokenService.Describe(made.Token));
+    public Task<(ApiToken Token, string Secret)> CreateTerminalAsync(
+        Caller caller,
+        string name,
+        CancellationToken cancellationToken
+    ) =>
+        audit.DoAsync(
+            caller,
+            Scopes.PrintTerminalService,
+            about: "",
+            async () =>
+            {
+                CheckName(name);
+                var origin = await tokens.GetOriginAsync(caller, cancellationToken);
+                return await tokens.CreateAsync(name, [Scopes.PrintQrTaskGet], origin, cancellationToken);
+            },
+            static made => TokenService.Describe(made.Token)
+        );
 
     /// <summary>Makes the kiosk that shows this code a terminal; it takes its token by itself.</summary>
-    public Task<string> ConfirmPairingAsync(Caller caller, string code, string name) => audit.DoAsync(caller, Scopes.PrintTerminalService, name, async () =>
-    {
-        CheckName(name);
-        code = string.Concat(code.Where(char.IsAsciiLetterOrDigit)).ToUpperInvariant();
-        var origin = await tokens.GetOriginAsync(caller, CancellationToken.None);
-        var createdBy = $"{origin.CreatedBy}, kiosk pairing";
-        return PairingEndpoints.IsCode(code)
-            && await grains.GetPairingGrain(code).ConfirmByAsync(name, createdBy, origin.NotAfter)
-            ? name
-            : throw new ProblemException(PrintProblems.UnknownPairing, "No kiosk shows this code. Look at its screen again: a code is good for a few minutes.")
-            {
-                French = "Aucune borne n’affiche ce code. Regardez de nouveau son écran : un code n’est valable que quelques minutes.",
-                Russian = "Такого кода нет ни на одном киоске. Посмотрите на экран ещё раз: код действует лишь несколько минут.",
-            };
-    });
+    public Task<string> ConfirmPairingAsync(Caller caller, string code, string name) =>
+        audit.DoAsync(caller, Scopes.PrintTerminalService, name, async () =>
+        {
+            CheckName(name);
+            code = string.Concat(code.Where(char.IsAsciiLetterOrDigit)).ToUpperInvariant();
+            var origin = await tokens.GetOriginAsync(caller, CancellationToken.None);
+            var createdBy = $"{origin.CreatedBy}, kiosk pairing";
+            return
+                PairingEndpoints.IsCode(code)
+                && await grains.GetPairingGrain(code).ConfirmByAsync(name, createdBy, origin.NotAfter)
+                ? name
+                : throw new ProblemException(
+                    PrintProblems.UnknownPairing,
+                    "No kiosk shows this code. Look at its screen again: a code is good for a few minutes."
+                )
+                {
+                    French =
+                        "Aucune borne n’affiche ce code. Regardez de nouveau son écran : un code n’est valable que quelques minutes.",
+                    Russian =
+                        "Такого кода нет ни на одном киоске. Посмотрите на экран ещё раз: код действует лишь несколько минут.",
+                };
+        });
 
-    public async Task<ImmutableArray<TerminalBody>> ListTerminalsAsync(Caller caller, CancellationToken cancellationToken)
+    public async Task<ImmutableArray<TerminalBody>> ListTerminalsAsync(
+        Caller caller,
+        CancellationToken cancellationToken
+    )
     {
         caller.Needs(Scopes.PrintTerminalService);
-        var known = (await tokens.ListAsync(cancellationToken)).Where(token => TerminalNames.IsTerminal(token.Scopes)).ToList();
+        var known = (await tokens.ListAsync(cancellationToken))
+            .Where(token => TerminalNames.IsTerminal(token.Scopes))
+            .ToList();
         return await AskEachAsync(known, DescribeTerminalAsync);
     }
 
-    public async Task<TerminalBody> GetTerminalAsync(Caller caller, string terminal, CancellationToken cancellationToken)
+    public async Task<TerminalBody> GetTerminalAsync(
+        Caller caller,
+        string terminal,
+        CancellationToken cancellationToken
+    )
     {
         caller.Needs(Scopes.PrintTerminalService);
         return await DescribeTerminalAsync(await GetTerminalTokenAsync(terminal, cancellationToken));
     }
 
     /// <summary>Reaches also a job that is not the newest of its file, or whose file is gone.</summary>
-    public Task<bool> CancelTerminalJobAsync(Caller caller, string terminal, Guid job, CancellationToken cancellationToken) =>
-        audit.DoAsync(caller, Scopes.PrintTerminalService, $"{terminal} job {job}", async () =>
+    public Task<bool> CancelTerminalJobAsync(
+        Caller caller,
+        string terminal,
+        Guid job,
+        CancellationToken cancellationToken
+    ) => audit.DoAsync(caller, Scopes.PrintTerminalService, $"{terminal} job {job}", async () =>
         {
             await GetTerminalTokenAsync(terminal, cancellationToken);
-            return await grains.GetTerminalGrain(terminal).AbandonAsync(job) ? true : throw new ProblemException(PrintProblems.NoJob);
+            return await grains.GetTerminalGrain(terminal).AbandonAsync(job)
+                ? true
+                : throw new ProblemException(PrintProblems.NoJob);
         });
 
     /// <summary>Queues a command; it comes to the terminal when that is there.</summary>
-    public Task<QueueStatus> CommandAsync(Caller caller, string terminal, TerminalCommand command, CancellationToken cancellationToken) =>
-        audit.DoAsync(caller, Scopes.PrintTerminalService, $"{terminal} {command}", async () =>
+    public Task<QueueStatus> CommandAsync(
+        Caller caller,
+        string terminal,
+        TerminalCommand command,
+        CancellationToken cancellationToken
+    ) => audit.DoAsync(caller, Scopes.PrintTerminalService, $"{terminal} {command}", async () =>
         {
             await GetTerminalTokenAsync(terminal, cancellationToken);
             var id = Guid.NewGuid();
-            var status = await Retry.UntilAnsweredAsync(_ => grains.GetTerminalGrain(terminal).CommandAsync(id, command), Patience, time, cancellationToken);
+            var status = await Retry.UntilAnsweredAsync(
+                _ => grains.GetTerminalGrain(terminal).CommandAsync(id, command),
+                Patience,
+                time,
+                cancellationToken
+            );
             return status is QueueStatus.Full ? throw new ProblemException(PrintProblems.TerminalFull) : status;
         });
 
-    public Task<bool> RenameTerminalAsync(Caller caller, string terminal, string name, CancellationToken cancellationToken) =>
-        audit.DoAsync(caller, Scopes.PrintTerminalService, $"{terminal} {ColumnText.Cut(name)}", async () =>
+    public Task<bool> RenameTerminalAsync(
+        Caller caller,
+        string terminal,
+        string name,
+        CancellationToken cancellationToken
+    ) => audit.DoAsync(caller, Scopes.PrintTerminalService, $"{terminal} {ColumnText.Cut(name)}", async () =>
         {
             CheckName(name);
             await CheckMayChangeAsync(caller, terminal, cancellationToken);
@@ -76,21 +119,37 @@ internal sealed partial class PrintService
 
     /// <summary>Cancels the terminal's jobs and revokes its token.</summary>
     public async Task RemoveTerminalAsync(Caller caller, string terminal, CancellationToken cancellationToken) =>
-        await audit.DoAsync(caller, Scopes.PrintTerminalService, $"{terminal} {await names.FindAsync(terminal, cancellationToken)}", async () =>
-        {
-            await CheckMayChangeAsync(caller, terminal, cancellationToken);
-            await grains.GetTerminalGrain(terminal).RemoveAsync();
-            return await tokens.RevokeAsync(terminal, CancellationToken.None);
-        });
+        await audit.DoAsync(
+            caller,
+            Scopes.PrintTerminalService,
+            $"{terminal} {await names.FindAsync(terminal, cancellationToken)}",
+            async () =>
+            {
+                await CheckMayChangeAsync(caller, terminal, cancellationToken);
+                await grains.GetTerminalGrain(terminal).RemoveAsync();
+                return await tokens.RevokeAsync(terminal, CancellationToken.None);
+            }
+        );
 
     /// <summary>Prints and sheets by day, member or terminal.</summary>
     /// <param name="to">The first day after the period.</param>
-    public async Task<PrintStatistics> GetStatisticsAsync(Caller caller, PrintSumBy by, DateOnly from, DateOnly to, CancellationToken cancellationToken)
+    public async Task<PrintStatistics> GetStatisticsAsync(
+        Caller caller,
+        PrintSumBy by,
+        DateOnly from,
+        DateOnly to,
+        CancellationToken cancellationToken
+    )
     {
         caller.Needs(Scopes.PrintTerminalService);
         if (from.Year < 1970 || to <= from || to.DayNumber - from.DayNumber > MaxStatisticsDays)
         {
-            throw new ProblemException(new(StringComparer.Ordinal) { ["to"] = ["Choose a period that ends after it begins, of ten years at most."] })
+            throw new ProblemException(
+                new(StringComparer.Ordinal)
+                {
+                    ["to"] = ["Choose a period that ends after it begins, of ten years at most."],
+                }
+            )
             {
                 French = "Choisissez une période dont la fin suit le début, de dix ans au plus.",
                 Russian = "Выберите период не длиннее десяти лет, конец которого не раньше начала.",
@@ -104,24 +163,49 @@ internal sealed partial class PrintService
 
         var zone = organisation.Zone;
         var sums = await facts.SumAsync(
-            by, zone.InstantOf(from.ToDateTime(default)), zone.InstantOf(to.ToDateTime(default)), zone, MaxStatisticsRows, cancellationToken);
+            by,
+            zone.InstantOf(from.ToDateTime(default)),
+            zone.InstantOf(to.ToDateTime(default)),
+            zone,
+            MaxStatisticsRows,
+            cancellationToken
+        );
         var keys = sums.Select(sum => sum.Key).OfType<string>();
         IReadOnlyDictionary<string, string> labels = by switch
         {
-            PrintSumBy.Member =>
-                (await members.ListAsync(keys.Select(long.Parse), cancellationToken)).ToDictionary(member => $"{member.Id}", MemberDirectory.LabelOf),
+            PrintSumBy.Member => (await members.ListAsync(keys.Select(long.Parse), cancellationToken)).ToDictionary(
+                member => $"{member.Id}",
+                MemberDirectory.LabelOf
+            ),
             PrintSumBy.Terminal => await names.AllAsync(cancellationToken),
             _ => keys.ToDictionary(day => day),
         };
         return new PrintStatistics(
-            by, $"{from:O}", $"{to:O}",
-            [.. sums.Select(sum => new PrintStatisticsRow(sum.Key ?? "", labels.GetValueOrDefault(sum.Key ?? "", ""), sum.Prints, sum.Sheets))],
-            sums.Sum(sum => sum.Prints), sums.Sum(sum => sum.Sheets), sums.Length == MaxStatisticsRows);
+            by,
+            $"{from:O}",
+            $"{to:O}",
+            [
+                .. sums.Select(sum => new PrintStatisticsRow(
+                    sum.Key ?? "",
+                    labels.GetValueOrDefault(sum.Key ?? "", ""),
+                    sum.Prints,
+                    sum.Sheets
+                )),
+            ],
+            sums.Sum(sum => sum.Prints),
+            sums.Sum(sum => sum.Sheets),
+            sums.Length == MaxStatisticsRows
+        );
     }
 
     private async Task<ApiToken> GetTerminalTokenAsync(string terminal, CancellationToken cancellationToken) =>
-        (await tokens.ListAsync(cancellationToken)).FirstOrDefault(token => token.Id == terminal && TerminalNames.IsTerminal(token.Scopes))
-        ?? throw new ProblemException(Problem.NotFound, "There is no terminal with this id. Look it up in the list of terminals.")
+        (await tokens.ListAsync(cancellationToken)).FirstOrDefault(token =>
+            token.Id == terminal && TerminalNames.IsTerminal(token.Scopes)
+        )
+        ?? throw new ProblemException(
+            Problem.NotFound,
+            "There is no terminal with this id. Look it up in the list of terminals."
+        )
         {
             French = "Cette borne n’existe pas ou plus. Consultez la liste des bornes.",
             Russian = "Такого терминала нет. Откройте список терминалов.",
@@ -140,7 +224,10 @@ internal sealed partial class PrintService
         var token = await GetTerminalTokenAsync(terminal, cancellationToken);
         if (token.Scopes.Length > 1 && !caller.HasScope(Scopes.Admin))
         {
-            throw new ProblemException(Problem.MissingScope, "This terminal's token has other uses too. Ask an administrator.")
+            throw new ProblemException(
+                Problem.MissingScope,
+                "This terminal's token has other uses too. Ask an administrator."
+            )
             {
                 French = "Le jeton de cette borne a aussi d’autres usages. Adressez-vous à un administrateur.",
                 Russian = "Токен этого терминала используется и для других целей. Обратитесь к администратору.",
@@ -152,7 +239,12 @@ internal sealed partial class PrintService
     {
         if (!TokenService.IsName(name))
         {
-            throw new ProblemException(new(StringComparer.Ordinal) { ["name"] = [$"Give a name of 1 to {TokenService.MaxNameLength} characters in one line."] })
+            throw new ProblemException(
+                new(StringComparer.Ordinal)
+                {
+                    ["name"] = [$"Give a name of 1 to {TokenService.MaxNameLength} characters in one line."],
+                }
+            )
             {
                 French = $"Donnez un nom de 1 à {TokenService.MaxNameLength} caractères, sur une ligne.",
                 Russian = $"Введите название в одну строку, от 1 до {TokenService.MaxNameLength} символов.",
@@ -160,7 +252,10 @@ internal sealed partial class PrintService
         }
     }
 
-    private static async Task<ImmutableArray<TResult>> AskEachAsync<T, TResult>(IEnumerable<T> items, Func<T, Task<TResult>> ask)
+    private static async Task<ImmutableArray<TResult>> AskEachAsync<T, TResult>(
+        IEnumerable<T> items,
+        Func<T, Task<TResult>> ask
+    )
     {
         var answers = new List<TResult>();
         foreach (var chunk in items.Chunk(GrainsAtOnce))

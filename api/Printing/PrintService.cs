@@ -2,8 +2,18 @@ namespace Actors.Api.Printing;
 
 /// <summary>Has a terminal print files, by its QR token or for its own people, and do what the staff say.</summary>
 internal sealed partial class PrintService(
-    IGrainFactory grains, TokenService tokens, TerminalNames names, MemberDirectory members, PrintFacts facts, AuditTrail audit, TimeProvider time,
-    QuotaStore quotas, PrinterStore printers, PublicOptions organisation, IOptions<PrintingOptions> options)
+    IGrainFactory grains,
+    TokenService tokens,
+    TerminalNames names,
+    MemberDirectory members,
+    PrintFacts facts,
+    AuditTrail audit,
+    TimeProvider time,
+    QuotaStore quotas,
+    PrinterStore printers,
+    PublicOptions organisation,
+    IOptions<PrintingOptions> options
+)
 {
     /// <summary>How long a command is repeated that gets no answer.</summary>
     public static readonly TimeSpan Patience = TimeSpan.FromSeconds(10);
@@ -11,10 +21,21 @@ internal sealed partial class PrintService(
     /// <summary>Queues files as one job, or says why not; then nothing is queued and nothing held back.</summary>
     /// <param name="token">The QR token that was scanned, without prefix; null when the terminal's own people ask.</param>
     /// <param name="surname">The surname that the owner of each file must have; null when the pins are enough.</param>
-    public async Task<PrintAnswer> PrintAsync(string terminal, string? token, ImmutableArray<string> pins, string? surname, CancellationToken cancellationToken)
+    public async Task<PrintAnswer> PrintAsync(
+        string terminal,
+        string? token,
+        ImmutableArray<string> pins,
+        string? surname,
+        CancellationToken cancellationToken
+    )
     {
-        var files = await Task.WhenAll(pins.Select(pin =>
-            PinLimiter.IsPossible(pin) ? grains.GetPrintFileGrain(pin).GetAsync() : Task.FromResult<PrintFileInfo?>(null)));
+        var files = await Task.WhenAll(
+            pins.Select(pin =>
+                PinLimiter.IsPossible(pin)
+                    ? grains.GetPrintFileGrain(pin).GetAsync()
+                    : Task.FromResult<PrintFileInfo?>(null)
+            )
+        );
         if (files.Count(file => file is null || !IsOf(file, surname)) is > 0 and var missing)
         {
             return PrintProblems.FilesMissing(missing);
@@ -25,8 +46,19 @@ internal sealed partial class PrintService(
             return new(PrintProblems.NotUploaded);
         }
 
-        ImmutableArray<QueuedFile> queued = [.. files.Select(file => new QueuedFile(
-            file!.Id, file.Pin, file.StoredName!, file.Options.Numbered(file.Pages), file.Sheets, file.Owner?.Id, Guid.NewGuid(), file.Name))];
+        ImmutableArray<QueuedFile> queued =
+        [
+            .. files.Select(file => new QueuedFile(
+                file!.Id,
+                file.Pin,
+                file.StoredName!,
+                file.Options.Numbered(file.Pages),
+                file.Sheets,
+                file.Owner?.Id,
+                Guid.NewGuid(),
+                file.Name
+            )),
+        ];
         if (await ReserveAsync(queued) is { } refused)
         {
             return refused;
@@ -35,10 +67,17 @@ internal sealed partial class PrintService(
         var command = new QueuePrint(Guid.NewGuid(), token, queued);
         // first where its owners look for it: a job that is queued and not found would be printed and never seen
         var place = new PrintJobPlace(command.Id, terminal);
-        var areBound = await Task.WhenAll(queued.Select(file => grains.GetPrintFileGrain(file.Pin).BindJobAsync(file.File, place)));
+        var areBound = await Task.WhenAll(
+            queued.Select(file => grains.GetPrintFileGrain(file.Pin).BindJobAsync(file.File, place))
+        );
         var status = areBound.Contains(false)
             ? QueueStatus.Full
-            : await Retry.UntilAnsweredAsync(_ => grains.GetTerminalGrain(terminal).PrintAsync(command), Patience, time, cancellationToken);
+            : await Retry.UntilAnsweredAsync(
+                _ => grains.GetTerminalGrain(terminal).PrintAsync(command),
+                Patience,
+                time,
+                cancellationToken
+            );
         if (status is QueueStatus.Queued)
         {
             return new(Problem: null, Job: new PrintedJob(command.Id, queued.Length, queued.Sum(file => file.Sheets)));
@@ -49,12 +88,18 @@ internal sealed partial class PrintService(
     }
 
     /// <summary>Puts members in, each in place of those that have one of its numbers; all or none.</summary>
-    public Task<int> PutMembersAsync(Caller caller, ImmutableArray<NewMember> list, CancellationToken cancellationToken) =>
-        audit.DoAsync(caller, Scopes.PrintUserCreate, $"{list.Length} members", async () =>
+    public Task<int> PutMembersAsync(
+        Caller caller,
+        ImmutableArray<NewMember> list,
+        CancellationToken cancellationToken
+    ) => audit.DoAsync(caller, Scopes.PrintUserCreate, $"{list.Length} members", async () =>
         {
             caller.Needs(Scopes.PrintUserUpdate);
             caller.Needs(Scopes.PrintUserDelete);
-            if (HasDuplicates(list.Select(member => member.UnionNumber)) || HasDuplicates(list.Select(member => member.StudentNumber)))
+            if (
+                HasDuplicates(list.Select(member => member.UnionNumber))
+                || HasDuplicates(list.Select(member => member.StudentNumber))
+            )
             {
                 throw new ProblemException(PrintProblems.DuplicateMembers);
             }
@@ -66,7 +111,11 @@ internal sealed partial class PrintService(
     /// <summary>Members by the order of their coming.</summary>
     /// <param name="after">The id of the last one of the page before.</param>
     public async ValueTask<ImmutableArray<PrintOwner>> ListMembersAsync(
-        Caller caller, long after, int limit, CancellationToken cancellationToken)
+        Caller caller,
+        long after,
+        int limit,
+        CancellationToken cancellationToken
+    )
     {
         caller.Needs(Scopes.PrintUserUpdate);
         await audit.AddAccessAsync(caller);
@@ -82,14 +131,16 @@ internal sealed partial class PrintService(
         return await audit.DoAsync(caller, Scopes.PrintUserDelete, about, async () =>
             await members.DeleteAsync(number, cancellationToken)
                 ? true
-                : throw new ProblemException(Problem.NotFound, "No member has this number."));
+                : throw new ProblemException(Problem.NotFound, "No member has this number.")
+        );
     }
 
     private static bool HasDuplicates(IEnumerable<string?> numbers) =>
         numbers.OfType<string>().CountBy(static number => number).Any(static count => count.Value > 1);
 
     /// <summary>Whether a file's owner has this surname, in upper case; null is everybody's.</summary>
-    public static bool IsOf(PrintFileInfo file, string? surname) => surname is null || (file.Owner is { } owner && NameKey.AreSame(owner.Surname, surname));
+    public static bool IsOf(PrintFileInfo file, string? surname) =>
+        surname is null || (file.Owner is { } owner && NameKey.AreSame(owner.Surname, surname));
 
     /// <summary>Holds back the sheets of each owner; the problem when one has too few, and then nothing is held back.</summary>
     private async Task<PrintAnswer?> ReserveAsync(ImmutableArray<QueuedFile> files)
@@ -97,7 +148,9 @@ internal sealed partial class PrintService(
         var reserved = new List<QueuedFile>();
         foreach (var owner in files.Where(file => file.Owner is not null).GroupBy(file => file.Owner!.Value))
         {
-            var outcome = await grains.GetPrintQuotaGrain(owner.Key).ReserveAsync([.. owner.Select(file => new SheetReservation(file.Print, file.Sheets))]);
+            var outcome = await grains
+                .GetPrintQuotaGrain(owner.Key)
+                .ReserveAsync([.. owner.Select(file => new SheetReservation(file.Print, file.Sheets))]);
             if (!outcome.IsReserved)
             {
                 await grains.ReleaseSheetsAsync(reserved);
@@ -115,7 +168,12 @@ internal sealed partial class PrintService(
 public sealed record PrintedJob(Guid Id, int Files, int Sheets);
 
 /// <summary>What came of asking for a print: the job, or why there is none.</summary>
-internal sealed record PrintAnswer(Problem? Problem, string? English = null, string? Russian = null, PrintedJob? Job = null)
+internal sealed record PrintAnswer(
+    Problem? Problem,
+    string? English = null,
+    string? Russian = null,
+    PrintedJob? Job = null
+)
 {
     public bool IsFailedAttempt => Problem == PrintProblems.FilesUnknown;
 
@@ -136,7 +194,8 @@ internal sealed class PinLimiter(GuessLimiter limiter, AttemptCounter counter, I
     /// <summary>Who asks: a terminal, another token, or an address.</summary>
     public (GuessKind Kind, Asker Asker) AskerOf(HttpContext http) =>
         TerminalNames.IdOf(http.User) is { } terminal ? TerminalOf(terminal)
-        : limiter.AskerOf(http, GuessKind.Pins) is { IsTrusted: false } stranger ? (GuessKind.Pins, stranger with { Limit = options.Value.PinMisses })
+        : limiter.AskerOf(http, GuessKind.Pins) is { IsTrusted: false } stranger
+            ? (GuessKind.Pins, stranger with { Limit = options.Value.PinMisses })
         : (GuessKind.Pins, Asker.Trusted);
 
     public (GuessKind Kind, Asker Asker) TerminalOf(string terminal) =>
@@ -146,7 +205,12 @@ internal sealed class PinLimiter(GuessLimiter limiter, AttemptCounter counter, I
     /// <param name="surname">The surname that was given with the pin, or null.</param>
     /// <param name="ask">Judges it: by the pin alone, or with a surname that has to be the owner's.</param>
     public async Task<Guess<T>> JudgeAsync<T>(
-        (GuessKind Kind, Asker Asker) who, string? surname, Func<string?, Task<T>> ask, Func<T, bool> isFailedAttempt, CancellationToken cancellationToken)
+        (GuessKind Kind, Asker Asker) who,
+        string? surname,
+        Func<string?, Task<T>> ask,
+        Func<T, bool> isFailedAttempt,
+        CancellationToken cancellationToken
+    )
     {
         var (kind, asker) = who;
         if (asker.IsTrusted)
@@ -169,7 +233,14 @@ internal sealed class PinLimiter(GuessLimiter limiter, AttemptCounter counter, I
         }
 
         var needed = isShort && !isTerminal ? MemberEndpoints.Normalize(surname!) : null;
-        var guess = await limiter.JudgeAsync(kind, asker, about: null, () => ask(needed), isFailedAttempt, cancellationToken);
+        var guess = await limiter.JudgeAsync(
+            kind,
+            asker,
+            about: null,
+            () => ask(needed),
+            isFailedAttempt,
+            cancellationToken
+        );
         if (guess.Wait is not null || !isFailedAttempt(guess.Value!))
         {
             return guess;
@@ -190,13 +261,16 @@ internal sealed class PinGuessFilter(PinLimiter limiter, RecentPins recent, IGra
         var pin = (string)http.Request.RouteValues["pin"]!;
         var needsSurname = false;
         var guess = await limiter.JudgeAsync(
-            limiter.AskerOf(http), http.Request.Query["surname"],
+            limiter.AskerOf(http),
+            http.Request.Query["surname"],
             surname =>
             {
                 needsSurname = surname is not null;
                 return IsThereAsync(pin, surname);
             },
-            isThere => !isThere && (needsSurname || !recent.Contains(pin)), http.RequestAborted);
+            isThere => !isThere && (needsSurname || !recent.Contains(pin)),
+            http.RequestAborted
+        );
         return guess switch
         {
             { Wait: { } wait } => http.TooManyAttempts(wait, guess.Problem),
@@ -209,7 +283,11 @@ internal sealed class PinGuessFilter(PinLimiter limiter, RecentPins recent, IGra
 
     private async Task<bool> IsThereAsync(string pin, string? surname)
     {
-        if (!PinLimiter.IsPossible(pin) || await grains.GetPrintFileGrain(pin).GetAsync() is not { } file || !PrintService.IsOf(file, surname))
+        if (
+            !PinLimiter.IsPossible(pin)
+            || await grains.GetPrintFileGrain(pin).GetAsync() is not { } file
+            || !PrintService.IsOf(file, surname)
+        )
         {
             return false;
         }
@@ -267,8 +345,12 @@ internal sealed class MemberLookup(MemberDirectory members, GuessLimiter limiter
         // guesses are counted for all spellings of a surname together
         (surname, number) = (NameKey.Of(MemberEndpoints.Normalize(surname)), MemberEndpoints.Normalize(number));
         return limiter.JudgeAsync(
-            GuessKind.Members, limiter.AskerOf(http, GuessKind.Members), about: surname.Length > MaxSurname ? surname[..MaxSurname] : surname,
+            GuessKind.Members,
+            limiter.AskerOf(http, GuessKind.Members),
+            about: surname.Length > MaxSurname ? surname[..MaxSurname] : surname,
             () => members.FindAsync(surname, number, options.Value.AllowStudentNumber, http.RequestAborted).AsTask(),
-            static member => member is null, http.RequestAborted);
+            static member => member is null,
+            http.RequestAborted
+        );
     }
 }

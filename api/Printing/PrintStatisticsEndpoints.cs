@@ -4,19 +4,38 @@ namespace Actors.Api.Printing;
 internal static class PrintStatisticsEndpoints
 {
     public static void MapPrintStatistics(this IEndpointRouteBuilder api) =>
-        api.MapGet("/statistics", ReadAsync).WithName("printStatistics")
-            .WithSummary("Prints and sheets by day (Public:TimeZone), member or terminal; with format=csv as CSV: key,label,prints,sheets.")
-            .RequireScope(Scopes.PrintTerminalService).Produces<PrintStatistics>().ProducesValidationProblem();
+        api.MapGet("/statistics", ReadAsync)
+            .WithName("printStatistics")
+            .WithSummary(
+                "Prints and sheets by day (Public:TimeZone), member or terminal; with format=csv as CSV: key,label,prints,sheets."
+            )
+            .RequireScope(Scopes.PrintTerminalService)
+            .Produces<PrintStatistics>()
+            .ProducesValidationProblem();
 
     private static async Task<IResult> ReadAsync(
-        Caller caller, PrintService print, TimeProvider time, PublicOptions organisation,
-        CancellationToken cancellationToken, string? by = null, string? from = null, string? to = null, string? format = null)
+        Caller caller,
+        PrintService print,
+        TimeProvider time,
+        PublicOptions organisation,
+        CancellationToken cancellationToken,
+        string? by = null,
+        string? from = null,
+        string? to = null,
+        string? format = null
+    )
     {
         var today = DateOnly.FromDateTime(organisation.Zone.LocalOf(time.GetUtcNow()));
         var errors = new Dictionary<string, string[]>(StringComparer.Ordinal);
         var first = Day(from, new DateOnly(today.Year, today.Month, 1), "from", errors);
         var end = Day(to, today.AddDays(1), "to", errors);
-        PrintSumBy? known = by switch { null or "day" => PrintSumBy.Day, "member" => PrintSumBy.Member, "terminal" => PrintSumBy.Terminal, _ => null };
+        PrintSumBy? known = by switch
+        {
+            null or "day" => PrintSumBy.Day,
+            "member" => PrintSumBy.Member,
+            "terminal" => PrintSumBy.Terminal,
+            _ => null,
+        };
         if (known is null)
         {
             errors["by"] = ["day, member or terminal."];
@@ -52,7 +71,10 @@ internal static class PrintStatisticsEndpoints
         var csv = new StringBuilder("key,label,prints,sheets\r\n");
         foreach (var row in rows)
         {
-            csv.Append(CultureInfo.InvariantCulture, $"{Cell(row.Key)},{Cell(row.Label)},{row.Prints},{row.Sheets}\r\n");
+            csv.Append(
+                CultureInfo.InvariantCulture,
+                $"{Cell(row.Key)},{Cell(row.Label)},{row.Prints},{row.Sheets}\r\n"
+            );
         }
 
         return csv.ToString();
@@ -67,7 +89,15 @@ internal static class PrintStatisticsEndpoints
 /// <param name="To">The first day after it.</param>
 /// <param name="Rows">The parts, by their keys; those that are nobody's first.</param>
 /// <param name="IsCut">Whether there are more parts than are told.</param>
-public sealed record PrintStatistics(PrintSumBy By, string From, string To, ImmutableArray<PrintStatisticsRow> Rows, long Prints, long Sheets, bool IsCut);
+public sealed record PrintStatistics(
+    PrintSumBy By,
+    string From,
+    string To,
+    ImmutableArray<PrintStatisticsRow> Rows,
+    long Prints,
+    long Sheets,
+    bool IsCut
+);
 
 /// <summary>A part of what was printed.</summary>
 /// <param name="Key">The day, or the id of the member or terminal; empty for files that are nobody's.</param>

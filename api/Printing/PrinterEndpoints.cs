@@ -10,24 +10,51 @@ internal static class PrinterEndpoints
 {
     public static void MapPrinters(this IEndpointRouteBuilder api)
     {
-        api.MapPost("/printers", CreateAsync).WithName("createPrinter").WithSummary("Makes a personal printer address for a member; its secret is shown once.")
-            .Produces<PrinterSecret>(StatusCodes.Status201Created).ProducesValidationProblem().ProducesProblem(StatusCodes.Status403Forbidden)
-            .ProducesProblem(StatusCodes.Status409Conflict).ProducesProblem(StatusCodes.Status429TooManyRequests);
-        var printer = api.MapGroup("/printers/{secret}").ProducesProblem(StatusCodes.Status404NotFound);
-        printer.MapGet("", GetAsync).WithName("getPrinter").WithSummary("Its address, and the pins of what was sent to it.");
-        printer.MapGet("qr.svg", DrawAsync).WithName("getPrinterCode").WithSummary("A QR code that opens the member's page on another device.")
-            .Produces(StatusCodes.Status200OK, contentType: "image/svg+xml");
-        printer.MapGet("printer.mobileconfig", ProfileAsync).WithName("getPrinterProfile").WithSummary("A profile that adds it to an iPhone or iPad.")
-            .Produces(StatusCodes.Status200OK, contentType: "application/x-apple-aspen-config");
-        printer.MapPost("tokens", TokenAsync).WithName("createPrinterUserToken").WithSummary("A user's token for the notifications of its pins.");
-        printer.MapPost("mail/codes", SendMailCodeAsync).WithName("sendPrinterMailCode")
-            .WithSummary("Mails a confirmation code to an address. The code is valid for 15 minutes and five attempts.")
-            .Produces(StatusCodes.Status202Accepted).ProducesValidationProblem()
+        api.MapPost("/printers", CreateAsync)
+            .WithName("createPrinter")
+            .WithSummary("Makes a personal printer address for a member; its secret is shown once.")
+            .Produces<PrinterSecret>(StatusCodes.Status201Created)
+            .ProducesValidationProblem()
+            .ProducesProblem(StatusCodes.Status403Forbidden)
+            .ProducesProblem(StatusCodes.Status409Conflict)
             .ProducesProblem(StatusCodes.Status429TooManyRequests);
-        printer.MapPut("mail", ConfirmMailAsync).WithName("confirmPrinterMail")
+        var printer = api.MapGroup("/printers/{secret}").ProducesProblem(StatusCodes.Status404NotFound);
+        printer
+            .MapGet("", GetAsync)
+            .WithName("getPrinter")
+            .WithSummary("Its address, and the pins of what was sent to it.");
+        printer
+            .MapGet("qr.svg", DrawAsync)
+            .WithName("getPrinterCode")
+            .WithSummary("A QR code that opens the member's page on another device.")
+            .Produces(StatusCodes.Status200OK, contentType: "image/svg+xml");
+        printer
+            .MapGet("printer.mobileconfig", ProfileAsync)
+            .WithName("getPrinterProfile")
+            .WithSummary("A profile that adds it to an iPhone or iPad.")
+            .Produces(StatusCodes.Status200OK, contentType: "application/x-apple-aspen-config");
+        printer
+            .MapPost("tokens", TokenAsync)
+            .WithName("createPrinterUserToken")
+            .WithSummary("A user's token for the notifications of its pins.");
+        printer
+            .MapPost("mail/codes", SendMailCodeAsync)
+            .WithName("sendPrinterMailCode")
+            .WithSummary("Mails a confirmation code to an address. The code is valid for 15 minutes and five attempts.")
+            .Produces(StatusCodes.Status202Accepted)
+            .ProducesValidationProblem()
+            .ProducesProblem(StatusCodes.Status429TooManyRequests);
+        printer
+            .MapPut("mail", ConfirmMailAsync)
+            .WithName("confirmPrinterMail")
             .WithSummary("Binds the address that received the code to this printer, for printing by email.")
-            .Produces(StatusCodes.Status204NoContent).ProducesValidationProblem();
-        printer.MapDelete("", DeleteAsync).WithName("deletePrinter").WithSummary("Ends the address; its files stay.").Produces(StatusCodes.Status204NoContent);
+            .Produces(StatusCodes.Status204NoContent)
+            .ProducesValidationProblem();
+        printer
+            .MapDelete("", DeleteAsync)
+            .WithName("deletePrinter")
+            .WithSummary("Ends the address; its files stay.")
+            .Produces(StatusCodes.Status204NoContent);
     }
 
     public static void MapIpp(this IEndpointRouteBuilder app)
@@ -38,32 +65,57 @@ internal static class PrinterEndpoints
         {
             // the printer limits a document's size itself, after unpacking it
             ipp.MapPost(path, (HttpContext http, IppPrinter printer, string key) => printer.AnswerAsync(http, key))
-                .ExpectLongBodies().WithMetadata(new DisableRequestSizeLimitAttribute());
+                .ExpectLongBodies()
+                .WithMetadata(new DisableRequestSizeLimitAttribute());
         }
     }
 
-    private static async Task<IResult> CreateAsync(NewPrinter body, HttpContext http, MemberLookup members, PrinterService printers) =>
+    private static async Task<IResult> CreateAsync(
+        NewPrinter body,
+        HttpContext http,
+        MemberLookup members,
+        PrinterService printers
+    ) =>
         await members.FindAsync(http, body.Surname, body.Number) switch
         {
             { Wait: { } wait } => http.TooManyAttempts(wait),
-            { Value: { } owner } => Results.Created((string?)null, new PrinterSecret(await printers.CreateAsync(owner, body.Language, http.RequestAborted))),
+            { Value: { } owner } => Results.Created(
+                (string?)null,
+                new PrinterSecret(await printers.CreateAsync(owner, body.Language, http.RequestAborted))
+            ),
             _ => PrintProblems.NotAMember.ToResult(),
         };
 
     private static async Task<PrinterBody> GetAsync(
-        string secret, HttpContext http, PrinterService printers, PrinterStore store, PublicAddress address,
-        PrinterMailService mail, IOptions<PrintingOptions> options)
+        string secret,
+        HttpContext http,
+        PrinterService printers,
+        PrinterStore store,
+        PublicAddress address,
+        PrinterMailService mail,
+        IOptions<PrintingOptions> options
+    )
     {
         var (printer, owner) = await OpenAsync(secret, http, printers);
-        var jobs = (await store.ListJobsAsync(printer.Id, http.RequestAborted)).Where(job => job.Pin is not null || job.Problem is not null);
+        var jobs = (await store.ListJobsAsync(printer.Id, http.RequestAborted)).Where(job =>
+            job.Pin is not null || job.Problem is not null
+        );
         return new(
-            options.Value.PrinterName, owner.Surname, PrinterService.AddressOf(address.Of(http.Request), PrinterService.KeyOf(secret)),
+            options.Value.PrinterName,
+            owner.Surname,
+            PrinterService.AddressOf(address.Of(http.Request), PrinterService.KeyOf(secret)),
             await mail.DescribeAsync(printer, http.RequestAborted),
-            [.. jobs.Select(job => new PrinterJobBody(job.Id, job.Name, job.CreatedAt, job.Pin, job.Problem))]);
+            [.. jobs.Select(job => new PrinterJobBody(job.Id, job.Name, job.CreatedAt, job.Pin, job.Problem))]
+        );
     }
 
     private static async Task<IResult> SendMailCodeAsync(
-        string secret, PrinterMailAddress body, HttpContext http, PrinterService printers, PrinterMailService mail)
+        string secret,
+        PrinterMailAddress body,
+        HttpContext http,
+        PrinterService printers,
+        PrinterMailService mail
+    )
     {
         var (printer, _) = await OpenAsync(secret, http, printers);
         var caller = GuessLimiter.Network(http.Connection.RemoteIpAddress);
@@ -72,48 +124,101 @@ internal static class PrinterEndpoints
     }
 
     private static async Task<IResult> ConfirmMailAsync(
-        string secret, PrinterMailCode body, HttpContext http, PrinterService printers, PrinterMailService mail)
+        string secret,
+        PrinterMailCode body,
+        HttpContext http,
+        PrinterService printers,
+        PrinterMailService mail
+    )
     {
         var (printer, _) = await OpenAsync(secret, http, printers);
         var isConfirmed = await mail.ConfirmAsync(printer, body.Code, http.RequestAborted);
         return isConfirmed ? Results.NoContent() : PrintProblems.MailCodeInvalid.ToResult();
     }
 
-    private static async Task<IResult> DrawAsync(string secret, HttpContext http, PrinterService printers, PublicAddress address)
+    private static async Task<IResult> DrawAsync(
+        string secret,
+        HttpContext http,
+        PrinterService printers,
+        PublicAddress address
+    )
     {
         await OpenAsync(secret, http, printers);
-        return Results.Text(QrImage.ToSvg($"{address.Of(http.Request)}/print#printer={secret}", label: null), "image/svg+xml");
+        return Results.Text(
+            QrImage.ToSvg($"{address.Of(http.Request)}/print#printer={secret}", label: null),
+            "image/svg+xml"
+        );
     }
 
     /// <summary>iOS has no field for a printer's address: https://developer.apple.com/documentation/devicemanagement/airprint.</summary>
-    private static async Task<IResult> ProfileAsync(string secret, HttpContext http, PrinterService printers, PublicAddress address, IOptions<PrintingOptions> options)
+    private static async Task<IResult> ProfileAsync(
+        string secret,
+        HttpContext http,
+        PrinterService printers,
+        PublicAddress address,
+        IOptions<PrintingOptions> options
+    )
     {
         var (printer, site) = (await OpenAsync(secret, http, printers), new Uri(address.Of(http.Request)));
         var destination = Dictionary(
-            ("IPAddress", site.IdnHost), ("Port", site.Port), ("ResourcePath", $"{PrinterService.Path}/{PrinterService.KeyOf(secret)}"), ("ForceTLS", site.Scheme is "https"));
-        var profile = Payload("Configuration", "PayloadContent", Payload("com.apple.airprint", "AirPrint", destination));
+            ("IPAddress", site.IdnHost),
+            ("Port", site.Port),
+            ("ResourcePath", $"{PrinterService.Path}/{PrinterService.KeyOf(secret)}"),
+            ("ForceTLS", site.Scheme is "https")
+        );
+        var profile = Payload(
+            "Configuration",
+            "PayloadContent",
+            Payload("com.apple.airprint", "AirPrint", destination)
+        );
         var list = new XElement("plist", new XAttribute("version", "1.0"), profile);
-        return Results.File(Encoding.UTF8.GetBytes($"<?xml version=\"1.0\" encoding=\"UTF-8\"?>\n{list}"), "application/x-apple-aspen-config", "printer.mobileconfig");
+        return Results.File(
+            Encoding.UTF8.GetBytes($"<?xml version=\"1.0\" encoding=\"UTF-8\"?>\n{list}"),
+            "application/x-apple-aspen-config",
+            "printer.mobileconfig"
+        );
 
         XElement Payload(string type, string key, XElement only)
         {
             var id = HashedUuid.Of(Encoding.ASCII.GetBytes(type + printer.Id));
             return Dictionary(
-                ("PayloadType", type), ("PayloadVersion", 1), ("PayloadIdentifier", $"actors.printer.{id}"), ("PayloadUUID", $"{id}"),
-                ("PayloadDisplayName", options.Value.PrinterName), (key, new XElement("array", only)));
+                ("PayloadType", type),
+                ("PayloadVersion", 1),
+                ("PayloadIdentifier", $"actors.printer.{id}"),
+                ("PayloadUUID", $"{id}"),
+                ("PayloadDisplayName", options.Value.PrinterName),
+                (key, new XElement("array", only))
+            );
         }
 
-        static XElement Dictionary(params (string Key, object Value)[] entries) => new("dict", entries.SelectMany(entry => (XElement[])
-        [
-            new("key", entry.Key),
-            entry.Value switch { XElement element => element, bool flag => new(flag ? "true" : "false"), int number => new("integer", number), var text => new("string", text) },
-        ]));
+        static XElement Dictionary(params (string Key, object Value)[] entries) =>
+            new(
+                "dict",
+                entries.SelectMany(entry =>
+                    (XElement[])
+                        [
+                            new("key", entry.Key),
+                            entry.Value switch
+                            {
+                                XElement element => element,
+                                bool flag => new(flag ? "true" : "false"),
+                                int number => new("integer", number),
+                                var text => new("string", text),
+                            },
+                        ]
+                )
+            );
     }
 
     private static async Task<UserTokenBody> TokenAsync(string secret, HttpContext http, PrinterService printers) =>
         await printers.CreateUserTokenAsync(await OpenAsync(secret, http, printers), http.RequestAborted);
 
-    private static async Task<IResult> DeleteAsync(string secret, HttpContext http, PrinterService printers, PrinterStore store)
+    private static async Task<IResult> DeleteAsync(
+        string secret,
+        HttpContext http,
+        PrinterService printers,
+        PrinterStore store
+    )
     {
         await store.DeleteAsync((await OpenAsync(secret, http, printers)).Id, http.RequestAborted);
         return Results.NoContent();
@@ -128,7 +233,8 @@ internal static class PrinterEndpoints
 public sealed record NewPrinter(
     [property: Required, StringLength(MemberEndpoints.MaxText)] string Surname,
     [property: Required, StringLength(MemberEndpoints.MaxText)] string Number,
-    [property: AllowedValues("en", "fr", "ru")] string Language = "en");
+    [property: AllowedValues("en", "fr", "ru")] string Language = "en"
+);
 
 /// <summary>What opens a personal printer's page.</summary>
 public sealed record PrinterSecret(string Secret);
@@ -138,7 +244,13 @@ public sealed record PrinterSecret(string Secret);
 /// <param name="Address">What is added there; whoever has it prints in the member's name, and sees the names of his jobs.</param>
 /// <param name="Mail">Null where the operator has set no mailbox.</param>
 /// <param name="Jobs">Those that wait or were refused, the newest first.</param>
-public sealed record PrinterBody(string Name, string Surname, string Address, PrinterMail? Mail, ImmutableArray<PrinterJobBody> Jobs);
+public sealed record PrinterBody(
+    string Name,
+    string Surname,
+    string Address,
+    PrinterMail? Mail,
+    ImmutableArray<PrinterJobBody> Jobs
+);
 
 /// <summary>Printing by mail.</summary>
 /// <param name="To">The mailbox to which documents are sent.</param>

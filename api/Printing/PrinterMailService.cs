@@ -7,8 +7,12 @@ namespace Actors.Api.Printing;
 /// the printer's page, which proves that one person controls both.
 /// </summary>
 internal sealed class PrinterMailService(
-    PrinterStore printers, MailCodeStore codes, MailQueue mails, MailboxOptions mailbox,
-    IOptions<PrintingOptions> options)
+    PrinterStore printers,
+    MailCodeStore codes,
+    MailQueue mails,
+    MailboxOptions mailbox,
+    IOptions<PrintingOptions> options
+)
 {
     private const int CodeLength = 8;
 
@@ -41,7 +45,11 @@ internal sealed class PrinterMailService(
     /// <param name="caller">The network address of the request.</param>
     /// <returns>Null on success.</returns>
     public async Task<Problem?> SendCodeAsync(
-        PersonalPrinter printer, string address, string caller, CancellationToken cancellationToken)
+        PersonalPrinter printer,
+        string address,
+        string caller,
+        CancellationToken cancellationToken
+    )
     {
         if (mailbox.Host is null)
         {
@@ -81,7 +89,11 @@ internal sealed class PrinterMailService(
     {
         var minutes = (int)MailCodeStore.Lifetime.TotalMinutes;
         var subject = PrinterTexts.In(
-            language, "confirm your email address", "confirmez votre adresse", "подтвердите адрес почты");
+            language,
+            "confirm your email address",
+            "confirmez votre adresse",
+            "подтвердите адрес почты"
+        );
         var text = PrinterTexts.In(
             language,
             $"""
@@ -107,7 +119,8 @@ internal sealed class PrinterMailService(
 
             Никому не сообщайте этот код: он даёт доступ к документам, которые вы отправляете на печать.
             Если вы его не запрашивали, проигнорируйте это письмо.
-            """);
+            """
+        );
         return new($"print-code-{Guid.NewGuid():N}", [new(recipient)], $"{options.Value.PrinterName}: {subject}", text);
     }
 }

@@ -14,8 +14,15 @@ internal sealed record OwnedPrinter(PersonalPrinter Printer, PrintOwner Owner)
 /// the member's page and shows the pins; the <em>key</em> in its address is a hash of it, and only sends.
 /// </summary>
 internal sealed class PrinterService(
-    PrinterStore store, MemberDirectory members, FileIntake intake, UserTokens tokens, IGrainFactory grains, TimeProvider time,
-    IOptions<PrintingOptions> options, IOptions<PushOptions> push) : IDisposable
+    PrinterStore store,
+    MemberDirectory members,
+    FileIntake intake,
+    UserTokens tokens,
+    IGrainFactory grains,
+    TimeProvider time,
+    IOptions<PrintingOptions> options,
+    IOptions<PushOptions> push
+) : IDisposable
 {
     public const string Path = "/ipp/print";
 
@@ -25,7 +32,8 @@ internal sealed class PrinterService(
 
     /// <summary>Two documents at a time per printer. Per member, a stranger's printer could block the others.</summary>
     private readonly PartitionedRateLimiter<string> _spools = PartitionedRateLimiter.Create<string, string>(printer =>
-        RateLimitPartition.GetConcurrencyLimiter(printer, static _ => new ConcurrencyLimiterOptions { PermitLimit = 2 }));
+        RateLimitPartition.GetConcurrencyLimiter(printer, static _ => new ConcurrencyLimiterOptions { PermitLimit = 2 })
+    );
 
     public static string KeyOf(string secret) => Derive("key", secret);
 
@@ -42,12 +50,15 @@ internal sealed class PrinterService(
     {
         var secret = RandomNumberGenerator.GetString(Symbols, KeyLength + 6);
         var printer = new PersonalPrinter(Hash(KeyOf(secret)), owner.Id, owner.Surname, language, Mail: null);
-        return await store.AddAsync(printer, cancellationToken) ? secret : throw new ProblemException(PrintProblems.TooManyPrinters);
+        return await store.AddAsync(printer, cancellationToken)
+            ? secret
+            : throw new ProblemException(PrintProblems.TooManyPrinters);
     }
 
     /// <exception cref="ProblemException">There is none.</exception>
     public async Task<OwnedPrinter> OpenAsync(string secret, CancellationToken cancellationToken) =>
-        await FindByKeyAsync(KeyOf(secret), cancellationToken) ?? throw new ProblemException(PrintProblems.UnknownPrinter);
+        await FindByKeyAsync(KeyOf(secret), cancellationToken)
+        ?? throw new ProblemException(PrintProblems.UnknownPrinter);
 
     public async Task<OwnedPrinter?> FindByKeyAsync(string key, CancellationToken cancellationToken) =>
         await WithOwnerAsync(await store.FindAsync(Hash(key), cancellationToken), cancellationToken);
@@ -67,8 +78,14 @@ internal sealed class PrinterService(
     /// <summary>Makes a file of a job's document, ends the job and notifies the member. After an exception the job is as it was.</summary>
     /// <param name="address">Where it comes from, for the quota; null for a mail.</param>
     public async Task<PrinterJob> ReceiveAsync(
-        OwnedPrinter printer, PrinterJob job, string source, Stream document, string? address, UploadOrigin origin,
-        CancellationToken cancellationToken)
+        OwnedPrinter printer,
+        PrinterJob job,
+        string source,
+        Stream document,
+        string? address,
+        UploadOrigin origin,
+        CancellationToken cancellationToken
+    )
     {
         using var room = _spools.AttemptAcquire(printer.Id);
         if (!room.IsAcquired)
@@ -80,7 +97,13 @@ internal sealed class PrinterService(
         try
         {
             await using var spool = intake.NewSpool(job.File, printer.Owner, address, origin);
-            taken = await UploadReader.CopyAsync(document, spool.Open, FileIntake.RasterFactor * options.Value.MaxSize, cancellationToken) is null
+            taken = await UploadReader.CopyAsync(
+                document,
+                spool.Open,
+                FileIntake.RasterFactor * options.Value.MaxSize,
+                cancellationToken
+            )
+                is null
                 ? Intake.Of(PrintProblems.TooLarge)
                 : await intake.AddAsync(printer.Owner, job, source, spool, address, cancellationToken);
         }
@@ -93,7 +116,10 @@ internal sealed class PrinterService(
             taken = Intake.Of(refused.Problem);
         }
 
-        var (state, problem) = (taken.File is null ? PrinterJobState.Aborted : PrinterJobState.Completed, taken.Refused?.Problem!.Code);
+        var (state, problem) = (
+            taken.File is null ? PrinterJobState.Aborted : PrinterJobState.Completed,
+            taken.Refused?.Problem!.Code
+        );
         if (!await store.AdvanceAsync(job, state, problem))
         {
             await (taken.File is null ? Task.CompletedTask : intake.RemoveAsync(taken.File));
@@ -110,58 +136,113 @@ internal sealed class PrinterService(
     private static string Hash(string text) => Convert.ToHexStringLower(SHA256.HashData(Encoding.UTF8.GetBytes(text)));
 
     private static string Derive(string purpose, string secret) =>
-        string.Concat(SHA256.HashData(Encoding.UTF8.GetBytes($"{purpose} {secret}")).Take(KeyLength).Select(value => Symbols[value % Symbols.Length]));
+        string.Concat(
+            SHA256
+                .HashData(Encoding.UTF8.GetBytes($"{purpose} {secret}"))
+                .Take(KeyLength)
+                .Select(value => Symbols[value % Symbols.Length])
+        );
 
     private async Task<OwnedPrinter?> WithOwnerAsync(PersonalPrinter? printer, CancellationToken cancellationToken) =>
-        printer is not null && await members.ListAsync([printer.Member], cancellationToken) is [var owner]
-        && NameKey.AreSame(owner.Surname, printer.Surname) && (owner.UnionNumber is not null || options.Value.AllowStudentNumber)
+        printer is not null
+        && await members.ListAsync([printer.Member], cancellationToken) is [var owner]
+        && NameKey.AreSame(owner.Surname, printer.Surname)
+        && (owner.UnionNumber is not null || options.Value.AllowStudentNumber)
             ? new(printer, owner)
             : null;
 
     private async Task NotifyAsync(PersonalPrinter printer, PrinterJob job)
     {
         var content = new NotificationContent(
-            options.Value.PrinterName, PrinterTexts.Title(job, printer.Language), PrinterTexts.Outcome(job, printer.Language, options.Value), "/print",
-            Icon: null, Image: null, printer.Language, [], Ttl: 86_400, Urgency.Normal, Topic: null, ValidFrom: null, time.GetUtcNow().AddHours(options.Value.StorageTime));
+            options.Value.PrinterName,
+            PrinterTexts.Title(job, printer.Language),
+            PrinterTexts.Outcome(job, printer.Language, options.Value),
+            "/print",
+            Icon: null,
+            Image: null,
+            printer.Language,
+            [],
+            Ttl: 86_400,
+            Urgency.Normal,
+            Topic: null,
+            ValidFrom: null,
+            time.GetUtcNow().AddHours(options.Value.StorageTime)
+        );
         // under an id that nobody can ask for: whoever may send notifications reads them by their ids
         var message = grains.GetMessageGrain(RandomNumberGenerator.GetString(Symbols, 32));
         // the file is kept, and the page shows its pin: a failure here must not make the client send it again
-        await ((Task)message.SendAsync(new([.. job.File.ToByteArray()], content, printer.User, [], Group: null))).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+        await (
+            (Task)message.SendAsync(new([.. job.File.ToByteArray()], content, printer.User, [], Group: null))
+        ).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
     }
 }
 
 /// <summary>What a member is told of his jobs, by notification, by mail and on his page.</summary>
 internal static class PrinterTexts
 {
-    public static string Title(PrinterJob job, string language) => job.State is PrinterJobState.Completed
-        ? In(language, "Ready to print", "Prêt à imprimer", "Готово к печати")
-        : In(language, "Cannot be printed", "Impression impossible", "Печать невозможна");
+    public static string Title(PrinterJob job, string language) =>
+        job.State is PrinterJobState.Completed
+            ? In(language, "Ready to print", "Prêt à imprimer", "Готово к печати")
+            : In(language, "Cannot be printed", "Impression impossible", "Печать невозможна");
 
-    public static string Outcome(PrinterJob job, string language, PrintingOptions options) => job.Pin is { } pin
-        ? In(language, $"PIN {pin}: {job.Name}", $"PIN {pin} : {job.Name}", $"ПИН-код {pin}: {job.Name}")
-        : $"{job.Name}{(language is "fr" ? " :" : ":")} {Why(job.Problem, language, options)}";
+    public static string Outcome(PrinterJob job, string language, PrintingOptions options) =>
+        job.Pin is { } pin
+            ? In(language, $"PIN {pin}: {job.Name}", $"PIN {pin} : {job.Name}", $"ПИН-код {pin}: {job.Name}")
+            : $"{job.Name}{(language is "fr" ? " :" : ":")} {Why(job.Problem, language, options)}";
 
     /// <param name="problem">A problem's code, or null when the document did not arrive whole.</param>
-    public static string Why(string? problem, string language, PrintingOptions options) => problem switch
-    {
-        _ when problem == PrintProblems.FormatUnknown.Code => In(
-            language, "This kind of file cannot be printed. Send it as a PDF.", "Ce type de fichier ne s’imprime pas. Envoyez-le en PDF.",
-            "Такие файлы не печатаются. Отправьте его в формате PDF."),
-        _ when problem == PrintProblems.TooLarge.Code => In(
-            language, $"It is larger than {options.MaxSize >> 20} MB. Send it in parts.", $"Il dépasse {options.MaxSize >> 20} Mo. Envoyez-le en plusieurs parties.",
-            $"Файл больше {options.MaxSize >> 20} МБ. Отправьте его по частям."),
-        _ when problem == PrintProblems.TooManySheets.Code => In(
-            language, $"That is more than {options.MaxPageCount} sheets. Print fewer pages or copies.",
-            $"Cela fait plus de {options.MaxPageCount} feuilles. Imprimez moins de pages ou de copies.", $"Это больше {options.MaxPageCount} листов. Выберите меньше страниц или копий."),
-        _ when problem == PrintProblems.NoSuchPage.Code => In(
-            language, "It does not have the pages that were chosen.", "Il n’a pas les pages choisies.", "В нём нет выбранных страниц."),
-        _ when problem == PrintProblems.TooMuchKept.Code => In(
-            language, "You have too many files here. Delete some.", "Vous avez trop de fichiers ici. Supprimez-en.", "У вас здесь слишком много файлов. Удалите ненужные."),
-        null => In(language, "It was not received. Send it again.", "Il n’a pas été reçu. Renvoyez-le.", "Файл не получен. Отправьте его ещё раз."),
-        _ => In(
-            language, "It cannot be opened: it is damaged or has a password.", "Il ne s’ouvre pas : il est abîmé ou protégé par un mot de passe.",
-            "Файл не открывается: он повреждён или защищён паролем."),
-    };
+    public static string Why(string? problem, string language, PrintingOptions options) =>
+        problem switch
+        {
+            _ when problem == PrintProblems.FormatUnknown.Code => In(
+                language,
+                "This kind of file cannot be printed. Send it as a PDF.",
+                "Ce type de fichier ne s’imprime pas. Envoyez-le en PDF.",
+                "Такие файлы не печатаются. Отправьте его в формате PDF."
+            ),
+            _ when problem == PrintProblems.TooLarge.Code => In(
+                language,
+                $"It is larger than {options.MaxSize >> 20} MB. Send it in parts.",
+                $"Il dépasse {options.MaxSize >> 20} Mo. Envoyez-le en plusieurs parties.",
+                $"Файл больше {options.MaxSize >> 20} МБ. Отправьте его по частям."
+            ),
+            _ when problem == PrintProblems.TooManySheets.Code => In(
+                language,
+                $"That is more than {options.MaxPageCount} sheets. Print fewer pages or copies.",
+                $"Cela fait plus de {options.MaxPageCount} feuilles. Imprimez moins de pages ou de copies.",
+                $"Это больше {options.MaxPageCount} листов. Выберите меньше страниц или копий."
+            ),
+            _ when problem == PrintProblems.NoSuchPage.Code => In(
+                language,
+                "It does not have the pages that were chosen.",
+                "Il n’a pas les pages choisies.",
+                "В нём нет выбранных страниц."
+            ),
+            _ when problem == PrintProblems.TooMuchKept.Code => In(
+                language,
+                "You have too many files here. Delete some.",
+                "Vous avez trop de fichiers ici. Supprimez-en.",
+                "У вас здесь слишком много файлов. Удалите ненужные."
+            ),
+            null => In(
+                language,
+                "It was not received. Send it again.",
+                "Il n’a pas été reçu. Renvoyez-le.",
+                "Файл не получен. Отправьте его ещё раз."
+            ),
+            _ => In(
+                language,
+                "It cannot be opened: it is damaged or has a password.",
+                "Il ne s’ouvre pas : il est abîmé ou protégé par un mot de passe.",
+                "Файл не открывается: он повреждён или защищён паролем."
+            ),
+        };
 
-    public static string In(string language, string english, string french, string russian) => language switch { "fr" => french, "ru" => russian, _ => english };
+    public static string In(string language, string english, string french, string russian) =>
+        language switch
+        {
+            "fr" => french,
+            "ru" => russian,
+            _ => english,
+        };
 }

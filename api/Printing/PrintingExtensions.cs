@@ -45,8 +45,15 @@ internal static class PrintingExtensions
     {
         PathString[] paths = [PrefixOf(app), "/qr"];
         app.UseWhen(
-            context => Array.Exists(paths, path => context.Request.Path.StartsWithSegments(path, StringComparison.OrdinalIgnoreCase)),
-            branch => branch.UseCors(policy => policy.AllowAnyOrigin().AllowAnyHeader().AllowAnyMethod().WithExposedHeaders("Retry-After")));
+            context =>
+                Array.Exists(paths, path =>
+                    context.Request.Path.StartsWithSegments(path, StringComparison.OrdinalIgnoreCase)
+                ),
+            branch =>
+                branch.UseCors(policy =>
+                    policy.AllowAnyOrigin().AllowAnyHeader().AllowAnyMethod().WithExposedHeaders("Retry-After")
+                )
+        );
     }
 
     public static void MapPrintingEndpoints(this WebApplication app)
@@ -76,16 +83,23 @@ internal static class PrintingExtensions
         app.MapLimitedHub<TerminalsHub>("/hubs/terminals").RequireScope(Scopes.PrintQrTaskGet);
     }
 
-    private static string PrefixOf(WebApplication app) => app.Services.GetRequiredService<IOptions<PrintingOptions>>().Value.Prefix;
+    private static string PrefixOf(WebApplication app) =>
+        app.Services.GetRequiredService<IOptions<PrintingOptions>>().Value.Prefix;
 
     private static RouteGroupBuilder MapPrinting(this WebApplication app, string prefix) =>
         app.MapGroup(prefix).WithTags("Printing");
 
     /// <summary>Who a token is: the terminal's program asks when it starts, and takes a flat object of texts only.</summary>
     private static void MapMe(this IEndpointRouteBuilder app) =>
-        app.MapGet("/auth/me", (HttpContext http) => SnakeJson.Of(new { Id = Caller.IdOf(http.User), http.User.Identity?.Name }))
-            .RequireAuthorization(new AuthorizationPolicyBuilder().RequireAuthenticatedUser().Build()).WithMetadata(StatusBody.Shape)
-            .WithTags("Printing").WithExample(answer: PrintExamples.Me).WithName("me").WithSummary("The token that the request came with.");
+        app.MapGet("/auth/me", (HttpContext http) =>
+                SnakeJson.Of(new { Id = Caller.IdOf(http.User), http.User.Identity?.Name })
+            )
+            .RequireAuthorization(new AuthorizationPolicyBuilder().RequireAuthenticatedUser().Build())
+            .WithMetadata(StatusBody.Shape)
+            .WithTags("Printing")
+            .WithExample(answer: PrintExamples.Me)
+            .WithName("me")
+            .WithSummary("The token that the request came with.");
 
     /// <summary>The pages for those who print, for kiosks, and for the staff.</summary>
     private static void MapPrintPages(this IEndpointRouteBuilder app)
@@ -93,10 +107,11 @@ internal static class PrintingExtensions
         app.MapPage("/print", "print.html");
         // what a phone shares to the page is taken by the page's own worker; without it the page says that nothing came
         app.MapPost("/print/share", (HttpResponse response) =>
-        {
-            response.StatusCode = StatusCodes.Status303SeeOther;
-            response.Headers.Location = "/print#share-lost";
-        }).ExcludeFromDescription();
+            {
+                response.StatusCode = StatusCodes.Status303SeeOther;
+                response.Headers.Location = "/print#share-lost";
+            })
+            .ExcludeFromDescription();
         app.MapPage("/terminal", "terminal.html");
         // the short address that a kiosk shows beside its pairing code
         app.MapGet("/terminals", () => Results.Redirect("/console/print/terminals")).ExcludeFromDescription();

@@ -70,8 +70,8 @@ internal static class SenderAuthentication
             return null;
         }
 
-        var domains = dmarc.Properties
-            .Where(property => IsSame(property.PropertyType, "header") && IsSame(property.Property, "from"))
+        var domains = dmarc
+            .Properties.Where(property => IsSame(property.PropertyType, "header") && IsSame(property.Property, "from"))
             .ToList();
         return IsSame(dmarc.Result, "pass") && domains is [var domain] ? domain.Value : null;
     }

@@ -5,8 +5,14 @@ namespace Actors.Api.Printing;
 /// before it is written. The count is a row in the database, so the quotas hold across API processes.
 /// </summary>
 internal sealed class SpoolFile(
-    string path, KeptFile note, Action abort, UploadSpool spool, KeptFiles kept, PrintingOptions options,
-    TimeProvider time) : IAsyncDisposable
+    string path,
+    KeptFile note,
+    Action abort,
+    UploadSpool spool,
+    KeptFiles kept,
+    PrintingOptions options,
+    TimeProvider time
+) : IAsyncDisposable
 {
     private static readonly TimeSpan s_pollInterval = TimeSpan.FromSeconds(1);
 
@@ -135,7 +141,9 @@ internal sealed class SpoolFile(
         : FileStream(file.Path, FileMode.OpenOrCreate, FileAccess.ReadWrite, FileShare.None, bufferSize: 0)
     {
         public override async ValueTask WriteAsync(
-            ReadOnlyMemory<byte> buffer, CancellationToken cancellationToken = default)
+            ReadOnlyMemory<byte> buffer,
+            CancellationToken cancellationToken = default
+        )
         {
             await file.GrowAsync(Position + buffer.Length, cancellationToken);
             await base.WriteAsync(buffer, cancellationToken);

@@ -2,7 +2,13 @@ namespace Actors.Api.Printing;
 
 /// <summary>The text of terminals' QR codes, the terminal that a code leads to, and the claims for which codes are exchanged.</summary>
 internal sealed class TerminalCodes(
-    IGrainFactory grains, GuessLimiter limiter, TerminalNames names, PublicAddress address, TimeProvider time, IOptions<PrintingOptions> options)
+    IGrainFactory grains,
+    GuessLimiter limiter,
+    TerminalNames names,
+    PublicAddress address,
+    TimeProvider time,
+    IOptions<PrintingOptions> options
+)
 {
     private const string PageLink = "/print#qr=";
     private const int ClaimLength = 32;
@@ -12,7 +18,11 @@ internal sealed class TerminalCodes(
 
     /// <summary>Finds the terminal of a code or a claim; an unknown one counts as a wrong guess.</summary>
     /// <param name="answer">Answers for the terminal's id and the token without its prefix.</param>
-    public async Task<IResult> WithTerminalAsync(HttpContext http, string text, Func<string, string, Task<IResult>> answer)
+    public async Task<IResult> WithTerminalAsync(
+        HttpContext http,
+        string text,
+        Func<string, string, Task<IResult>> answer
+    )
     {
         var token = TokenOf(text);
         // a code that has left the screen is the commonest failed attempt of those who mean well: it does not count as a guess of a pin
@@ -35,25 +45,36 @@ internal sealed class TerminalCodes(
         return await answer(terminal, token!);
     }
 
-    public Task<IResult> ClaimAsync(HttpContext http, string text) => WithTerminalAsync(http, text, async (terminal, token) =>
-    {
-        var claim = RandomNumberGenerator.GetHexString(ClaimLength);
-        var isClaimed = await Retry.UntilAnsweredAsync(
-            _ => grains.GetTerminalGrain(terminal).ClaimAsync(token, claim, TimeSpan.FromSeconds(ClaimSeconds)),
-            PrintService.Patience, time, http.RequestAborted);
-        return isClaimed
-            ? Results.Ok(new TerminalClaim(claim, await names.FindAsync(terminal, http.RequestAborted), ClaimSeconds))
-            : PrintProblems.UnknownQr.ToResult();
-    });
+    public Task<IResult> ClaimAsync(HttpContext http, string text) =>
+        WithTerminalAsync(http, text, async (terminal, token) =>
+        {
+            var claim = RandomNumberGenerator.GetHexString(ClaimLength);
+            var isClaimed = await Retry.UntilAnsweredAsync(
+                _ => grains.GetTerminalGrain(terminal).ClaimAsync(token, claim, TimeSpan.FromSeconds(ClaimSeconds)),
+                PrintService.Patience,
+                time,
+                http.RequestAborted
+            );
+            return isClaimed
+                ? Results.Ok(
+                    new TerminalClaim(claim, await names.FindAsync(terminal, http.RequestAborted), ClaimSeconds)
+                )
+                : PrintProblems.UnknownQr.ToResult();
+        });
 
     /// <summary>The symbols without a prefix; null for what is no token.</summary>
     private string? TokenOf(string text)
     {
         // any host: the terminal may know this server by another name than the phone does
-        var token = options.Value.QrTokenPrefix is { Length: > 0 } prefix && text.StartsWith(prefix, StringComparison.Ordinal)
-            ? text[prefix.Length..]
-            : text.Split(PageLink, 2)[^1];
-        return (token.Length == options.Value.QrTokenLength || token.Length == ClaimLength) && token.All(char.IsAsciiLetterOrDigit) ? token : null;
+        var token =
+            options.Value.QrTokenPrefix is { Length: > 0 } prefix && text.StartsWith(prefix, StringComparison.Ordinal)
+                ? text[prefix.Length..]
+                : text.Split(PageLink, 2)[^1];
+        return
+            (token.Length == options.Value.QrTokenLength || token.Length == ClaimLength)
+            && token.All(char.IsAsciiLetterOrDigit)
+            ? token
+            : null;
     }
 }
 

@@ -9,8 +9,13 @@ namespace Actors.Api.Printing;
 /// time, and when silos come or go, which moves grains.
 /// </summary>
 internal sealed partial class TerminalConnections(
-    IGrainFactory grains, Renewals renewals, IOptions<PrintingOptions> options, IMeterFactory meters, TimeProvider time, ILogger<TerminalConnections> log)
-    : BackgroundService
+    IGrainFactory grains,
+    Renewals renewals,
+    IOptions<PrintingOptions> options,
+    IMeterFactory meters,
+    TimeProvider time,
+    ILogger<TerminalConnections> log
+) : BackgroundService
 {
     /// <summary>A terminal that prints reads nothing for a while; one that is gone does so for good.</summary>
     private static readonly TimeSpan LongestSilence = TimeSpan.FromMinutes(3);
@@ -21,7 +26,8 @@ internal sealed partial class TerminalConnections(
     private readonly ConcurrentDictionary<Guid, TerminalLine> _lines = new();
 
     /// <summary>Whether a connection ended as connections do: by the other end, by us, or by an outage.</summary>
-    public static bool IsEnd(Exception end) => end is WebSocketException or OperationCanceledException or ObjectDisposedException || Outages.Include(end);
+    public static bool IsEnd(Exception end) =>
+        end is WebSocketException or OperationCanceledException or ObjectDisposedException || Outages.Include(end);
 
     /// <summary>Takes a line into use; false when the terminal has another one that lives.</summary>
     public async Task<bool> OpenAsync(TerminalLine line)
@@ -30,7 +36,10 @@ internal sealed partial class TerminalConnections(
         for (var isRepeated = false; ; isRepeated = true)
         {
             var known = line.Abilities;
-            var outcome = await line.Grain.ConnectAsync(new ConnectTerminal(line.Id, isRepeated, known), line.Reference);
+            var outcome = await line.Grain.ConnectAsync(
+                new ConnectTerminal(line.Id, isRepeated, known),
+                line.Reference
+            );
             if (outcome.Status is ConnectStatus.Asked)
             {
                 await Task.Delay(options.Value.ProbeTime, time, line.Ended);
@@ -90,8 +99,13 @@ internal sealed partial class TerminalConnections(
 
     protected override Task ExecuteAsync(CancellationToken stoppingToken)
     {
-        meters.Create(PrintingInstruments.MeterName)
-            .CreateObservableGauge("actors.printing.terminals", () => _lines.Count, description: "Terminals that are connected to this process.");
+        meters
+            .Create(PrintingInstruments.MeterName)
+            .CreateObservableGauge(
+                "actors.printing.terminals",
+                () => _lines.Count,
+                description: "Terminals that are connected to this process."
+            );
         return renewals.RunAsync(() => _lines.Values, RenewAsync, stoppingToken);
     }
 
@@ -117,13 +131,19 @@ internal sealed partial class TerminalConnections(
         }
     }
 
-    [LoggerMessage(Level = LogLevel.Warning, Message = "Terminal {Terminal} is connected already, so a second connection was refused: give each machine its own token.")]
+    [LoggerMessage(
+        Level = LogLevel.Warning,
+        Message = "Terminal {Terminal} is connected already, so a second connection was refused: give each machine its own token."
+    )]
     private partial void LogRefused(string terminal);
 
     [LoggerMessage(Level = LogLevel.Information, Message = "Terminal {Terminal} is connected.")]
     private partial void LogConnected(string terminal);
 
-    [LoggerMessage(Level = LogLevel.Error, Message = "Terminal {Terminal} could not be sent what waits for it; it connects again.")]
+    [LoggerMessage(
+        Level = LogLevel.Error,
+        Message = "Terminal {Terminal} could not be sent what waits for it; it connects again."
+    )]
     private partial void LogNotSent(Exception failure, string terminal);
 
     [LoggerMessage(Level = LogLevel.Warning, Message = "Terminal {Terminal} could not be reached for its connection.")]
@@ -219,7 +239,10 @@ internal abstract class TerminalLine(string terminal, ITerminalGrain grain, Term
         lock (_lock)
         {
             // pushes may overtake each other
-            if (((push as TokenPush)?.Token ?? (push as ItemsPush)?.Token) is { } token && token.ShownUntil >= _shownUntil)
+            if (
+                ((push as TokenPush)?.Token ?? (push as ItemsPush)?.Token) is { } token
+                && token.ShownUntil >= _shownUntil
+            )
             {
                 (_token, _shownUntil) = (token, token.ShownUntil);
             }
@@ -260,8 +283,7 @@ internal abstract class TerminalLine(string terminal, ITerminalGrain grain, Term
                 {
                     await SendAsync(token, item, withId, cancelled);
                 }
-            }
-            while (Interlocked.CompareExchange(ref _sending, Idle, Sending) is not Sending);
+            } while (Interlocked.CompareExchange(ref _sending, Idle, Sending) is not Sending);
         }
         catch (Exception failure)
         {

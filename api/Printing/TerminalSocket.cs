@@ -16,12 +16,21 @@ internal sealed class TerminalSocket : TerminalLine, IDisposable
     private readonly TimeProvider _time;
     private QrToken? _shown;
 
-    public TerminalSocket(string terminal, ITerminalGrain grain, LastSeenStream stream, string prefix, TimeProvider time)
+    public TerminalSocket(
+        string terminal,
+        ITerminalGrain grain,
+        LastSeenStream stream,
+        string prefix,
+        TimeProvider time
+    )
         : base(terminal, grain, TerminalAbilities.None)
     {
         (_stream, _prefix, _time) = (stream, prefix, time);
         // no pings of the library's own: it ends a connection that is busy printing and reads nothing
-        _socket = WebSocket.CreateFromStream(stream, new WebSocketCreationOptions { IsServer = true, KeepAliveInterval = TimeSpan.Zero });
+        _socket = WebSocket.CreateFromStream(
+            stream,
+            new WebSocketCreationOptions { IsServer = true, KeepAliveInterval = TimeSpan.Zero }
+        );
     }
 
     public override TimeSpan Silence => _stream.Silence;
@@ -89,10 +98,15 @@ internal sealed class TerminalSocket : TerminalLine, IDisposable
                 ValueWebSocketReceiveResult part;
                 do
                 {
-                    part = await _socket.ReceiveAsync(buffer.AsMemory(length, TerminalMessage.MaxBytes - length), _end.Token);
+                    part = await _socket.ReceiveAsync(
+                        buffer.AsMemory(length, TerminalMessage.MaxBytes - length),
+                        _end.Token
+                    );
                     length += part.Count;
-                }
-                while (part is { MessageType: WebSocketMessageType.Text, EndOfMessage: false } && length < TerminalMessage.MaxBytes);
+                } while (
+                    part is { MessageType: WebSocketMessageType.Text, EndOfMessage: false }
+                    && length < TerminalMessage.MaxBytes
+                );
                 if (part is not { MessageType: WebSocketMessageType.Text, EndOfMessage: true })
                 {
                     return;
@@ -164,7 +178,14 @@ internal sealed class TerminalSocket : TerminalLine, IDisposable
 /// <param name="State">What that does: <c>printing</c>, <c>stopped</c>, <c>done</c> or <c>failed</c>.</param>
 /// <param name="Reason">Why it stands or failed; not kept when it is longer than 100 characters.</param>
 internal sealed record TerminalMessage(
-    TerminalHello? Hello = null, string? Ack = null, string? Id = null, string? State = null, int? Sheet = null, int? Of = null, string? Reason = null)
+    TerminalHello? Hello = null,
+    string? Ack = null,
+    string? Id = null,
+    string? State = null,
+    int? Sheet = null,
+    int? Of = null,
+    string? Reason = null
+)
 {
     public const int MaxBytes = 4 << 10;
 
@@ -177,9 +198,15 @@ internal sealed record TerminalMessage(
 
     public Guid? Reported => Progress is null ? null : IdOf(Id);
 
-    public PrintProgress? Progress => StateOf(State) is { } state
-        ? new PrintProgress(state, Sheet is >= 0 ? Sheet : null, Of is >= 0 ? Of : null, Reason is { Length: <= MaxReason } ? Reason : null)
-        : null;
+    public PrintProgress? Progress =>
+        StateOf(State) is { } state
+            ? new PrintProgress(
+                state,
+                Sheet is >= 0 ? Sheet : null,
+                Of is >= 0 ? Of : null,
+                Reason is { Length: <= MaxReason } ? Reason : null
+            )
+            : null;
 
     /// <summary>Null for what is no message.</summary>
     public static TerminalMessage? Parse(ReadOnlySpan<byte> text)
@@ -196,14 +223,15 @@ internal sealed record TerminalMessage(
 
     private static Guid? IdOf(string? text) => Guid.TryParse(text, out var id) ? id : null;
 
-    private static PrintState? StateOf(string? state) => state switch
-    {
-        "printing" => PrintState.Printing,
-        "stopped" => PrintState.Stopped,
-        "done" => PrintState.Done,
-        "failed" => PrintState.Failed,
-        _ => null,
-    };
+    private static PrintState? StateOf(string? state) =>
+        state switch
+        {
+            "printing" => PrintState.Printing,
+            "stopped" => PrintState.Stopped,
+            "done" => PrintState.Done,
+            "failed" => PrintState.Failed,
+            _ => null,
+        };
 }
 
 /// <summary>What a terminal's program can do.</summary>
@@ -255,7 +283,10 @@ internal sealed class LastSeenStream(Stream inner, TimeProvider time) : ReadStre
     }
 
     /// <summary>One frame at a time: the library writes each at once.</summary>
-    public override async ValueTask WriteAsync(ReadOnlyMemory<byte> buffer, CancellationToken cancellationToken = default)
+    public override async ValueTask WriteAsync(
+        ReadOnlyMemory<byte> buffer,
+        CancellationToken cancellationToken = default
+    )
     {
         await _writing.WaitAsync(cancellationToken);
         try

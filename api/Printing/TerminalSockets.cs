@@ -7,8 +7,16 @@ namespace Actors.Api.Printing;
 /// what it passed for as long as it lasts, which is days.
 /// </summary>
 internal sealed partial class TerminalSockets(
-    RequestDelegate next, TokenService tokens, IGrainFactory grains, TerminalConnections connections, OpenConnections open,
-    TerminalCodes codes, IOptions<PrintingOptions> options, TimeProvider time, ILogger<TerminalSockets> log)
+    RequestDelegate next,
+    TokenService tokens,
+    IGrainFactory grains,
+    TerminalConnections connections,
+    OpenConnections open,
+    TerminalCodes codes,
+    IOptions<PrintingOptions> options,
+    TimeProvider time,
+    ILogger<TerminalSockets> log
+)
 {
     private const string Version = "13";
     private const string Magic = "258EAFA5-E914-47DA-95CA-C5AB0DC85B11";
@@ -17,8 +25,10 @@ internal sealed partial class TerminalSockets(
     private readonly string[] _routes = ["/qr", options.Value.Prefix + "/qr"];
 
     public Task InvokeAsync(HttpContext http) =>
-        HttpMethods.IsGet(http.Request.Method) && _routes.Contains(http.Request.Path.Value?.TrimEnd('/'), StringComparer.OrdinalIgnoreCase)
-        && Accept(http.Request.Headers) is { } accept && http.Features.Get<IHttpUpgradeFeature>() is { IsUpgradableRequest: true } upgrade
+        HttpMethods.IsGet(http.Request.Method)
+        && _routes.Contains(http.Request.Path.Value?.TrimEnd('/'), StringComparer.OrdinalIgnoreCase)
+        && Accept(http.Request.Headers) is { } accept
+        && http.Features.Get<IHttpUpgradeFeature>() is { IsUpgradableRequest: true } upgrade
             ? TakeAsync(http, upgrade, accept)
             : next(http);
 
@@ -59,9 +69,11 @@ internal sealed partial class TerminalSockets(
         http.Request.Headers.Clear();
         var terminal = caller?.Id ?? "";
         using var socket = new TerminalSocket(terminal, grains.GetTerminalGrain(terminal), stream, prefix, time);
-        await (caller is null ? socket.RefuseAsync("Not authenticated")
+        await (
+            caller is null ? socket.RefuseAsync("Not authenticated")
             : !caller.HasScope(Scopes.PrintQrTaskGet) ? socket.RefuseAsync("Unauthorized")
-            : RunAsync(socket, http.RequestAborted));
+            : RunAsync(socket, http.RequestAborted)
+        );
     }
 
     /// <summary>Keeps a terminal's connection until it ends.</summary>
@@ -123,14 +135,16 @@ internal sealed partial class TerminalSockets(
     private static string? Accept(IHeaderDictionary headers)
     {
         Span<byte> key = stackalloc byte[KeyBytes + 2];
-        return headers.Upgrade.Any(value => value?.Contains("websocket", StringComparison.OrdinalIgnoreCase) == true)
+        return
+            headers.Upgrade.Any(value => value?.Contains("websocket", StringComparison.OrdinalIgnoreCase) == true)
             && headers.SecWebSocketVersion == Version
             && headers.SecWebSocketKey is [{ Length: 24 } text]
-            && Convert.TryFromBase64String(text, key, out var length) && length == KeyBytes
+            && Convert.TryFromBase64String(text, key, out var length)
+            && length == KeyBytes
 #pragma warning disable CA5350 // the handshake's own hash: it protects nothing
-                ? Convert.ToBase64String(SHA1.HashData(Encoding.ASCII.GetBytes(text + Magic)))
+            ? Convert.ToBase64String(SHA1.HashData(Encoding.ASCII.GetBytes(text + Magic)))
 #pragma warning restore CA5350
-                : null;
+            : null;
     }
 
     [LoggerMessage(Level = LogLevel.Debug, Message = "The connection of terminal {Terminal} ended.")]

@@ -4,8 +4,15 @@ namespace Actors.Api.Printing;
 
 /// <summary>Kiosks' pages. It never holds truth: what was not acknowledged comes again with the next connection.</summary>
 internal sealed class TerminalsHub(
-    TerminalConnections connections, IGrainFactory grains, IHubContext<TerminalsHub> hub, PrintService service, PinLimiter limiter,
-    TerminalCodes codes, IOptions<PrintingOptions> options, TimeProvider time) : Hub
+    TerminalConnections connections,
+    IGrainFactory grains,
+    IHubContext<TerminalsHub> hub,
+    PrintService service,
+    PinLimiter limiter,
+    TerminalCodes codes,
+    IOptions<PrintingOptions> options,
+    TimeProvider time
+) : Hub
 {
     private TerminalPage Page => (TerminalPage)Context.Items[typeof(TerminalPage)]!;
 
@@ -13,8 +20,14 @@ internal sealed class TerminalsHub(
     {
         var terminal = Caller.IdOf(Context.User!)!;
         var page = new TerminalPage(
-            terminal, grains.GetTerminalGrain(terminal), Context.Features.GetRequiredFeature<HubConnectionContext>(),
-            hub.Clients.Client(Context.ConnectionId), codes.PrefixOf(Context.GetHttpContext()!.Request), options.Value, time);
+            terminal,
+            grains.GetTerminalGrain(terminal),
+            Context.Features.GetRequiredFeature<HubConnectionContext>(),
+            hub.Clients.Client(Context.ConnectionId),
+            codes.PrefixOf(Context.GetHttpContext()!.Request),
+            options.Value,
+            time
+        );
         Context.Items[typeof(TerminalPage)] = page;
         var isOpen = false;
         try
@@ -42,20 +55,30 @@ internal sealed class TerminalsHub(
     public Task<bool> Acknowledge(Guid id) => Page.Grain.AcknowledgeAsync(Page.Id, id);
 
     /// <summary>How far it is: <c>{id,state,sheet,of,reason}</c>.</summary>
-    public Task Progress(TerminalMessage report) => report is { Reported: { } job, Progress: { } progress }
-        ? Page.Grain.ReportAsync(Page.Id, job, progress)
-        : throw HubProblems.Refuse(Problem.Invalid, "A report is {id,state,sheet,of,reason}; state is printing, stopped, done or failed.");
+    public Task Progress(TerminalMessage report) =>
+        report is { Reported: { } job, Progress: { } progress }
+            ? Page.Grain.ReportAsync(Page.Id, job, progress)
+            : throw HubProblems.Refuse(
+                Problem.Invalid,
+                "A report is {id,state,sheet,of,reason}; state is printing, stopped, done or failed."
+            );
 
     /// <summary>Prints a file here, by its pin: <c>{id,files,sheets}</c>; the job itself comes as any other.</summary>
     public async Task<PrintedJob> Print(string pin)
     {
         var answer = await limiter.JudgeAsync(
-            limiter.TerminalOf(Page.Terminal), surname: null,
+            limiter.TerminalOf(Page.Terminal),
+            surname: null,
             surname => service.PrintAsync(Page.Terminal, token: null, [pin], surname, Context.ConnectionAborted),
-            static answer => answer.IsFailedAttempt, Context.ConnectionAborted);
+            static answer => answer.IsFailedAttempt,
+            Context.ConnectionAborted
+        );
         if (answer.Wait is { } wait)
         {
-            throw HubProblems.Refuse(Problem.TooManyAttempts, $"Too many wrong pins here; try again in {Math.Ceiling(wait.TotalMinutes)} min.");
+            throw HubProblems.Refuse(
+                Problem.TooManyAttempts,
+                $"Too many wrong pins here; try again in {Math.Ceiling(wait.TotalMinutes)} min."
+            );
         }
 
         return answer.Value!.Job ?? throw HubProblems.Refuse(answer.Value.Problem!, answer.Value.English);
@@ -64,8 +87,14 @@ internal sealed class TerminalsHub(
 
 /// <summary>A kiosk's page. It acknowledges, and the hub itself ends connections that are silent.</summary>
 internal sealed class TerminalPage(
-    string terminal, ITerminalGrain grain, HubConnectionContext page, ISingleClientProxy client, string prefix, PrintingOptions options, TimeProvider time)
-    : TerminalLine(terminal, grain, new TerminalAbilities(Acknowledges: true, Reports: true))
+    string terminal,
+    ITerminalGrain grain,
+    HubConnectionContext page,
+    ISingleClientProxy client,
+    string prefix,
+    PrintingOptions options,
+    TimeProvider time
+) : TerminalLine(terminal, grain, new TerminalAbilities(Acknowledges: true, Reports: true))
 {
     public override CancellationToken Ended => page.ConnectionAborted;
 
@@ -81,11 +110,20 @@ internal sealed class TerminalPage(
 
         if (item is { Command: { } command })
         {
-            await CallAsync("Command", new { item.Id, Command = command is TerminalCommand.Reboot ? "reboot" : "update" });
+            await CallAsync(
+                "Command",
+                new { item.Id, Command = command is TerminalCommand.Reboot ? "reboot" : "update" }
+            );
         }
         else if (item is not null)
         {
-            var files = item.Files.Select(static file => new { Filename = file.StoredName, file.Name, file.Sheets, file.Options });
+            var files = item.Files.Select(static file => new
+            {
+                Filename = file.StoredName,
+                file.Name,
+                file.Sheets,
+                file.Options,
+            });
             await CallAsync("Job", new { item.Id, Files = files });
         }
 
@@ -109,5 +147,6 @@ internal sealed class TerminalPage(
         }
     }
 
-    private async Task CallAsync(string method, object argument) => await page.WriteAsync(HubRecords.Call(method, argument), Ended);
+    private async Task CallAsync(string method, object argument) =>
+        await page.WriteAsync(HubRecords.Call(method, argument), Ended);
 }

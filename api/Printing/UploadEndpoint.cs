@@ -7,17 +7,38 @@ namespace Actors.Api.Printing;
 internal static class UploadEndpoint
 {
     /// <summary>print-api's route: a PDF as a multipart body.</summary>
-    public static Task<IResult> UploadAsync(HttpContext http, IGrainFactory grains, FileIntake intake, IOptions<PrintingOptions> options, string pin) =>
-        AcceptAsync(http, grains, intake, pin, conversion: null, async spool => (await UploadReader.ReceiveAsync(http, spool.Open, options.Value)).Problem);
+    public static Task<IResult> UploadAsync(
+        HttpContext http,
+        IGrainFactory grains,
+        FileIntake intake,
+        IOptions<PrintingOptions> options,
+        string pin
+    ) =>
+        AcceptAsync(http, grains, intake, pin, conversion: null, async spool =>
+            (await UploadReader.ReceiveAsync(http, spool.Open, options.Value)).Problem
+        );
 
     /// <summary>The body is a file of any format that can be converted.</summary>
-    public static Task<IResult> ConvertAsync(HttpContext http, IGrainFactory grains, FileIntake intake, IOptions<PrintingOptions> options, string pin, bool fill = false) =>
-        AcceptAsync(http, grains, intake, pin, new PrintTicket(PrintOptions.Default, Fill: fill), async spool =>
+    public static Task<IResult> ConvertAsync(
+        HttpContext http,
+        IGrainFactory grains,
+        FileIntake intake,
+        IOptions<PrintingOptions> options,
+        string pin,
+        bool fill = false
+    ) => AcceptAsync(http, grains, intake, pin, new PrintTicket(PrintOptions.Default, Fill: fill), async spool =>
         {
             try
             {
-                var length = await UploadReader.CopyAsync(http.Request.Body, spool.Open, options.Value.MaxSize, http.RequestAborted);
-                return length is null ? PrintProblems.SizeExceeded(options.Value).ToResult() : length == 0 ? PrintProblems.NothingReceived.ToResult() : null;
+                var length = await UploadReader.CopyAsync(
+                    http.Request.Body,
+                    spool.Open,
+                    options.Value.MaxSize,
+                    http.RequestAborted
+                );
+                return length is null ? PrintProblems.SizeExceeded(options.Value).ToResult()
+                    : length == 0 ? PrintProblems.NothingReceived.ToResult()
+                    : null;
             }
             catch (InvalidDataException)
             {
@@ -27,7 +48,13 @@ internal static class UploadEndpoint
 
     /// <param name="receive">Writes the body to the spool; a problem when it is not taken.</param>
     private static async Task<IResult> AcceptAsync(
-        HttpContext http, IGrainFactory grains, FileIntake intake, string pin, PrintTicket? conversion, Func<SpoolFile, Task<IResult?>> receive)
+        HttpContext http,
+        IGrainFactory grains,
+        FileIntake intake,
+        string pin,
+        PrintTicket? conversion,
+        Func<SpoolFile, Task<IResult?>> receive
+    )
     {
         if (await grains.GetPrintFileGrain(pin).GetAsync() is not { } file)
         {
@@ -43,11 +70,12 @@ internal static class UploadEndpoint
         await using var spool = intake.NewSpool(file.Id, file.Owner, address, new($"file {file.Id}", http.Abort));
         try
         {
-            return await receive(spool) ?? await intake.AcceptAsync(file, spool, conversion, address, http.RequestAborted) switch
-            {
-                { Refused: { } refused } => refused.ToResult(),
-                var taken => conversion is null ? FileEndpoints.Answer(taken.File!) : Results.NoContent(),
-            };
+            return await receive(spool)
+                ?? await intake.AcceptAsync(file, spool, conversion, address, http.RequestAborted) switch
+                {
+                    { Refused: { } refused } => refused.ToResult(),
+                    var taken => conversion is null ? FileEndpoints.Answer(taken.File!) : Results.NoContent(),
+                };
         }
         catch (ProblemException refused)
         {
@@ -65,7 +93,11 @@ internal static class UploadReader
 
     /// <summary>How long it is, or why it is not taken.</summary>
     /// <param name="open">Opens what the file is written to; called once, when there is one.</param>
-    public static async Task<(long Length, IResult? Problem)> ReceiveAsync(HttpContext http, Func<Stream> open, PrintingOptions options)
+    public static async Task<(long Length, IResult? Problem)> ReceiveAsync(
+        HttpContext http,
+        Func<Stream> open,
+        PrintingOptions options
+    )
     {
         try
         {
@@ -82,11 +114,17 @@ internal static class UploadReader
         }
     }
 
-    private static async Task<(long Length, IResult? Problem)> ReadSectionsAsync(HttpContext http, Func<Stream> open, PrintingOptions options)
+    private static async Task<(long Length, IResult? Problem)> ReadSectionsAsync(
+        HttpContext http,
+        Func<Stream> open,
+        PrintingOptions options
+    )
     {
-        if (!MediaTypeHeaderValue.TryParse(http.Request.ContentType, out var type)
+        if (
+            !MediaTypeHeaderValue.TryParse(http.Request.ContentType, out var type)
             || !type.MediaType.Equals("multipart/form-data", StringComparison.OrdinalIgnoreCase)
-            || HeaderUtilities.RemoveQuotes(type.Boundary) is not { Length: > 0 and <= MaxBoundary } boundary)
+            || HeaderUtilities.RemoveQuotes(type.Boundary) is not { Length: > 0 and <= MaxBoundary } boundary
+        )
         {
             return (0, PrintProblems.NothingReceived.ToResult());
         }
@@ -97,7 +135,11 @@ internal static class UploadReader
             BodyLengthLimit = options.MaxSize + (2 * BufferBytes),
         };
         long? received = null;
-        for (var count = 0; await FromClientAsync(() => reader.ReadNextSectionAsync(http.RequestAborted)) is { } section; count++)
+        for (
+            var count = 0;
+            await FromClientAsync(() => reader.ReadNextSectionAsync(http.RequestAborted)) is { } section;
+            count++
+        )
         {
             if (count == MaxSections)
             {
@@ -140,12 +182,21 @@ internal static class UploadReader
 
     /// <summary>How many bytes there were; null for too many.</summary>
     /// <exception cref="InvalidDataException">The body is broken.</exception>
-    public static async Task<long?> CopyAsync(Stream body, Func<Stream> open, long max, CancellationToken cancellationToken)
+    public static async Task<long?> CopyAsync(
+        Stream body,
+        Func<Stream> open,
+        long max,
+        CancellationToken cancellationToken
+    )
     {
         await using var spool = open();
         var buffer = new byte[BufferBytes];
         var length = 0L;
-        while (await FromClientAsync(() => body.ReadAtLeastAsync(buffer, buffer.Length, false, cancellationToken).AsTask()) is > 0 and var count)
+        while (
+            await FromClientAsync(() => body.ReadAtLeastAsync(buffer, buffer.Length, false, cancellationToken).AsTask())
+                is > 0
+                    and var count
+        )
         {
             length += count;
             if (length > max)

@@ -2,7 +2,11 @@ namespace Actors.Api.Printing;
 
 /// <summary>The folder of unfinished uploads, and the disk budget that they share in this process.</summary>
 internal sealed class UploadSpool(
-    IFileStore store, KeptFiles kept, IOptions<PrintingOptions> options, TimeProvider time)
+    IFileStore store,
+    KeptFiles kept,
+    IOptions<PrintingOptions> options,
+    TimeProvider time
+)
 {
     /// <summary>Longer than receiving and converting may take. After a crash, an upload counts for this long.</summary>
     private static readonly TimeSpan s_lifetime = TimeSpan.FromMinutes(30);

@@ -13,7 +13,11 @@ internal static class Outages
 /// <summary>Logs outages, which are expected and answered with 503.</summary>
 internal sealed partial class OutageLog(ILogger<OutageLog> log) : IExceptionHandler
 {
-    public ValueTask<bool> TryHandleAsync(HttpContext httpContext, Exception exception, CancellationToken cancellationToken)
+    public ValueTask<bool> TryHandleAsync(
+        HttpContext httpContext,
+        Exception exception,
+        CancellationToken cancellationToken
+    )
     {
         if (Outages.Include(exception))
         {

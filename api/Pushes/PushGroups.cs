@@ -17,7 +17,8 @@ internal interface IPushWriter
 /// What the pages of this process watch, a group for each grain. Grains keep observers in their memory and lose them with it, so
 /// that they are told again every few seconds, and when silos come or go, which moves grains.
 /// </summary>
-internal sealed partial class PushGroups(IGrainFactory grains, Renewals renewals, ILogger<PushGroups> log) : BackgroundService
+internal sealed partial class PushGroups(IGrainFactory grains, Renewals renewals, ILogger<PushGroups> log)
+    : BackgroundService
 {
     private readonly Lock _lock = new();
     private readonly Dictionary<GrainId, PushGroup> _groups = [];
@@ -178,12 +179,21 @@ internal sealed class PushGroup(IWatchedGrain grain, IPushWriter writer) : IPush
 }
 
 /// <summary>One live page. Of what waits for a slow one the rest is dropped, and it is told to ask.</summary>
-internal sealed class PushConnection(string id, Func<SerializedHubMessage, CancellationToken, ValueTask> send, SerializedHubMessage? missed)
+internal sealed class PushConnection(
+    string id,
+    Func<SerializedHubMessage, CancellationToken, ValueTask> send,
+    SerializedHubMessage? missed
+)
 {
     private const int MaxWaiting = 100;
 
     private readonly Channel<SerializedHubMessage> _waiting = Channel.CreateBounded<SerializedHubMessage>(
-        new BoundedChannelOptions(MaxWaiting) { SingleReader = true, FullMode = missed is null ? BoundedChannelFullMode.DropOldest : BoundedChannelFullMode.Wait });
+        new BoundedChannelOptions(MaxWaiting)
+        {
+            SingleReader = true,
+            FullMode = missed is null ? BoundedChannelFullMode.DropOldest : BoundedChannelFullMode.Wait,
+        }
+    );
 
     private int _isBehind;
 

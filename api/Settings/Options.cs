@@ -23,7 +23,10 @@ internal sealed class AdminOptions : ISettings
             yield break;
         }
 
-        if (Token.Length < MinTokenLength || !Token.All(c => char.IsAsciiLetterOrDigit(c) || "-._~+/=".Contains(c, StringComparison.Ordinal)))
+        if (
+            Token.Length < MinTokenLength
+            || !Token.All(c => char.IsAsciiLetterOrDigit(c) || "-._~+/=".Contains(c, StringComparison.Ordinal))
+        )
         {
             yield return $"Admin:Token must have at least {MinTokenLength} characters, of letters, digits and -._~+/= only.";
         }
@@ -53,10 +56,16 @@ internal sealed class CorsOptions : ISettings
     [NotSecret]
     public IReadOnlyList<string> Origins { get; set; } = [];
 
-    public IEnumerable<string> Problems() => Origins
-        .Where(text => !Uri.TryCreate(text, UriKind.Absolute, out var uri) || uri.Scheme is not ("http" or "https")
-            || !string.Equals(uri.GetLeftPart(UriPartial.Authority), text, StringComparison.OrdinalIgnoreCase))
-        .Select(text => $"Cors:Origins has '{text}', but an origin is a scheme, a host and perhaps a port, without a slash at its end, such as https://portal.example.org.");
+    public IEnumerable<string> Problems() =>
+        Origins
+            .Where(text =>
+                !Uri.TryCreate(text, UriKind.Absolute, out var uri)
+                || uri.Scheme is not ("http" or "https")
+                || !string.Equals(uri.GetLeftPart(UriPartial.Authority), text, StringComparison.OrdinalIgnoreCase)
+            )
+            .Select(text =>
+                $"Cors:Origins has '{text}', but an origin is a scheme, a host and perhaps a port, without a slash at its end, such as https://portal.example.org."
+            );
 }
 
 /// <summary><c>--https</c>: certificates of a local authority, for phones on this network.</summary>
@@ -77,9 +86,10 @@ internal sealed class HttpsOptions : ISettings
     [NotSecret]
     public IReadOnlyList<string> Names { get; set; } = [];
 
-    public IEnumerable<string> Problems() => Names
-        .Where(name => Uri.CheckHostName(name) is UriHostNameType.Unknown or UriHostNameType.Basic)
-        .Select(name => $"Https:Names has '{name}', which is no name and no address of a machine.");
+    public IEnumerable<string> Problems() =>
+        Names
+            .Where(name => Uri.CheckHostName(name) is UriHostNameType.Unknown or UriHostNameType.Basic)
+            .Select(name => $"Https:Names has '{name}', which is no name and no address of a machine.");
 }
 
 /// <summary>What one client may ask of this server.</summary>
@@ -108,12 +118,14 @@ internal sealed class ProxyOptions : ISettings
     /// <summary>The networks, single addresses included.</summary>
     public IEnumerable<IPNetwork> Networks => Known.Select(Parse).OfType<IPNetwork>();
 
-    public IEnumerable<string> Problems() => Known
-        .Where(text => Parse(text) is null)
-        .Select(text => $"Proxy:Known has '{text}', which is no address (10.0.0.7) and no network (10.0.0.0/8).");
+    public IEnumerable<string> Problems() =>
+        Known
+            .Where(text => Parse(text) is null)
+            .Select(text => $"Proxy:Known has '{text}', which is no address (10.0.0.7) and no network (10.0.0.0/8).");
 
     private static IPNetwork? Parse(string text) =>
-        IPAddress.TryParse(text, out var address) ? new IPNetwork(address, address.AddressFamily is AddressFamily.InterNetwork ? 32 : 128)
+        IPAddress.TryParse(text, out var address)
+            ? new IPNetwork(address, address.AddressFamily is AddressFamily.InterNetwork ? 32 : 128)
         : IPNetwork.TryParse(text, out var network) ? network
         : null;
 }

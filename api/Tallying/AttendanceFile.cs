@@ -8,22 +8,44 @@ using SpreadCheetah.Worksheets;
 namespace Actors.Api.Tallying;
 
 /// <summary>The list of who came, for a spreadsheet: a row for each person, a column for each field of the certificates.</summary>
-internal sealed class AttendanceFile(AttendanceStore store, string slug, TimeZoneInfo zone, bool isFrench, List<(bool IsData, string Key)> fields)
+internal sealed class AttendanceFile(
+    AttendanceStore store,
+    string slug,
+    TimeZoneInfo zone,
+    bool isFrench,
+    List<(bool IsData, string Key)> fields
+)
 {
     private const int MaxFields = 256;
 
     private string[] Header =>
-    [
-        AttendanceWords.Field(Attendee.NameField, isFrench), $"{(isFrench ? "Première entrée" : "First entry")} ({zone.Id})",
-        isFrench ? "Porte" : "Gate", isFrench ? "État" : "Status", .. fields.Select(column => AttendanceWords.Field(column.Key, isFrench)), "uuid",
-    ];
+        [
+            AttendanceWords.Field(Attendee.NameField, isFrench),
+            $"{(isFrench ? "Première entrée" : "First entry")} ({zone.Id})",
+            isFrench ? "Porte" : "Gate",
+            isFrench ? "État" : "Status",
+            .. fields.Select(column => AttendanceWords.Field(column.Key, isFrench)),
+            "uuid",
+        ];
 
     /// <summary>Reads the list once to find its columns.</summary>
-    public static async Task<AttendanceFile> OpenAsync(AttendanceStore store, string slug, TimeZoneInfo zone, bool isFrench, CancellationToken cancellationToken)
+    public static async Task<AttendanceFile> OpenAsync(
+        AttendanceStore store,
+        string slug,
+        TimeZoneInfo zone,
+        bool isFrench,
+        CancellationToken cancellationToken
+    )
     {
-        var fields = await store.ReadWhoCameAsync(slug, cancellationToken)
-            .SelectMany(person => person.Data.Select(pair => (true, pair.Key)).Concat(person.Metadata.Select(pair => (false, pair.Key))))
-            .Where(column => column is not (true, Attendee.NameField)).Distinct().Take(MaxFields).ToListAsync(cancellationToken);
+        var fields = await store
+            .ReadWhoCameAsync(slug, cancellationToken)
+            .SelectMany(person =>
+                person.Data.Select(pair => (true, pair.Key)).Concat(person.Metadata.Select(pair => (false, pair.Key)))
+            )
+            .Where(column => column is not (true, Attendee.NameField))
+            .Distinct()
+            .Take(MaxFields)
+            .ToListAsync(cancellationToken);
         return new AttendanceFile(store, slug, zone, isFrench, fields);
     }
 
@@ -48,31 +70,63 @@ internal sealed class AttendanceFile(AttendanceStore store, string slug, TimeZon
         }
     }
 
-    public Task WriteWorkbookAsync(Stream output, CancellationToken cancellationToken) => Workbook.WriteAsync(output, async book =>
-    {
-        var (text, title) = (book.AddStyle(Workbook.Text), book.AddStyle(new Style { Font = { Bold = true }, Format = Workbook.Text.Format }));
-        var date = book.AddStyle(new Style { Format = NumberFormat.Custom("yyyy-mm-dd hh:mm"), Alignment = { Horizontal = HorizontalAlignment.Left } });
-        var sheet = new WorksheetOptions { FrozenRows = 1 };
-        foreach (var column in Enumerable.Range(1, Header.Length))
-        {
-            sheet.Column(column).Width = 28;
-        }
+    public Task WriteWorkbookAsync(Stream output, CancellationToken cancellationToken) =>
+        Workbook.WriteAsync(
+            output,
+            async book =>
+            {
+                var (text, title) = (
+                    book.AddStyle(Workbook.Text),
+                    book.AddStyle(new Style { Font = { Bold = true }, Format = Workbook.Text.Format })
+                );
+                var date = book.AddStyle(
+                    new Style
+                    {
+                        Format = NumberFormat.Custom("yyyy-mm-dd hh:mm"),
+                        Alignment = { Horizontal = HorizontalAlignment.Left },
+                    }
+                );
+                var sheet = new WorksheetOptions { FrozenRows = 1 };
+                foreach (var column in Enumerable.Range(1, Header.Length))
+                {
+                    sheet.Column(column).Width = 28;
+                }
 
-        await book.StartWorksheetAsync(isFrench ? "Présences" : "Attendance", sheet, cancellationToken);
-        await book.AddRowAsync(Array.ConvertAll(Header, name => Workbook.TextOf(name, title)), cancellationToken);
-        await foreach (var row in ReadRowsAsync(cancellationToken))
-        {
-            var cells = Array.ConvertAll(row, value => value is DateTime time ? new Cell(time, date) : Workbook.TextOf($"{value}", text));
-            await book.AddRowAsync(cells, cancellationToken);
-        }
-    }, complete: null, cancellationToken);
+                await book.StartWorksheetAsync(isFrench ? "Présences" : "Attendance", sheet, cancellationToken);
+                await book.AddRowAsync(
+                    Array.ConvertAll(Header, name => Workbook.TextOf(name, title)),
+                    cancellationToken
+                );
+                await foreach (var row in ReadRowsAsync(cancellationToken))
+                {
+                    var cells = Array.ConvertAll(row, value =>
+                        value is DateTime time ? new Cell(time, date) : Workbook.TextOf($"{value}", text)
+                    );
+                    await book.AddRowAsync(cells, cancellationToken);
+                }
+            },
+            complete: null,
+            cancellationToken
+        );
 
-    private async IAsyncEnumerable<object?[]> ReadRowsAsync([EnumeratorCancellation] CancellationToken cancellationToken)
+    private async IAsyncEnumerable<object?[]> ReadRowsAsync(
+        [EnumeratorCancellation] CancellationToken cancellationToken
+    )
     {
         await foreach (var (line, data, metadata) in store.ReadWhoCameAsync(slug, cancellationToken))
         {
-            var values = fields.Select(column => (column.IsData ? data : metadata).FirstOrDefault(pair => pair.Key == column.Key)?.Value);
-            yield return [line.Name, zone.LocalOf(line.FirstEntry!.Value), line.Gate, AttendanceWords.Status(line.Status, isFrench), .. values, line.Uuid];
+            var values = fields.Select(column =>
+                (column.IsData ? data : metadata).FirstOrDefault(pair => pair.Key == column.Key)?.Value
+            );
+            yield return
+            [
+                line.Name,
+                zone.LocalOf(line.FirstEntry!.Value),
+                line.Gate,
+                AttendanceWords.Status(line.Status, isFrench),
+                .. values,
+                line.Uuid,
+            ];
         }
     }
 }
@@ -80,20 +134,22 @@ internal sealed class AttendanceFile(AttendanceStore store, string slug, TimeZon
 /// <summary>Words that the console and the exported list share.</summary>
 internal static class AttendanceWords
 {
-    public static string Field(string key, bool isFrench) => key switch
-    {
-        Attendee.NameField => isFrench ? "Nom" : "Name",
-        Attendee.EmailField => isFrench ? "Courriel" : "Email",
-        Attendee.ReferenceField => isFrench ? "Numéro de billet" : "Ticket number",
-        _ => key,
-    };
+    public static string Field(string key, bool isFrench) =>
+        key switch
+        {
+            Attendee.NameField => isFrench ? "Nom" : "Name",
+            Attendee.EmailField => isFrench ? "Courriel" : "Email",
+            Attendee.ReferenceField => isFrench ? "Numéro de billet" : "Ticket number",
+            _ => key,
+        };
 
-    public static string Status(string status, bool isFrench) => status switch
-    {
-        "expected" => isFrench ? "Attendu(e)" : "Expected",
-        AttendanceStore.Came => isFrench ? "Venu(e)" : "Came",
-        "inside" => isFrench ? "À l’intérieur" : "Inside",
-        "left" => isFrench ? "Sorti(e)" : "Left",
-        _ => isFrench ? "Code révoqué" : "Code revoked",
-    };
+    public static string Status(string status, bool isFrench) =>
+        status switch
+        {
+            "expected" => isFrench ? "Attendu(e)" : "Expected",
+            AttendanceStore.Came => isFrench ? "Venu(e)" : "Came",
+            "inside" => isFrench ? "À l’intérieur" : "Inside",
+            "left" => isFrench ? "Sorti(e)" : "Left",
+            _ => isFrench ? "Code révoqué" : "Code revoked",
+        };
 }

@@ -16,13 +16,24 @@ internal static class BatchEndpoint
             .RequireScope(Scopes.TallyWrite)
             .WithMetadata(new RequestSizeLimitAttribute(MaxBytes))
             .ExpectLongBodies()
-            .WithExample("""[{"uuid":"1b4e28ba-2fa1-4d2e-883f-b9a761bde3fb","data":{"name":"Ada"},"metadata":{"seat":"A2"}}]""")
+            .WithExample(
+                """[{"uuid":"1b4e28ba-2fa1-4d2e-883f-b9a761bde3fb","data":{"name":"Ada"},"metadata":{"seat":"A2"}}]"""
+            )
             .WithTags("Certificates")
             .WithName("createCertificates")
-            .WithSummary("Makes certificates from a JSON array, JSON lines or CSV, 100,000 at most; a row with a uuid can be repeated.")
-            .Produces<BatchReport>().ProducesProblem(StatusCodes.Status404NotFound);
+            .WithSummary(
+                "Makes certificates from a JSON array, JSON lines or CSV, 100,000 at most; a row with a uuid can be repeated."
+            )
+            .Produces<BatchReport>()
+            .ProducesProblem(StatusCodes.Status404NotFound);
 
-    private static async Task<BatchReport> CreateAsync(HttpContext http, Caller caller, TallyService tally, TimeProvider time, string slug)
+    private static async Task<BatchReport> CreateAsync(
+        HttpContext http,
+        Caller caller,
+        TallyService tally,
+        TimeProvider time,
+        string slug
+    )
     {
         using var timeout = new CancellationTokenSource(Timeout, time);
         using var either = CancellationTokenSource.CreateLinkedTokenSource(timeout.Token, http.RequestAborted);
@@ -34,9 +45,16 @@ internal static class BatchEndpoint
             var rows = http.Request.ContentType?.Split(';')[0].Trim().ToLowerInvariant() switch
             {
                 "application/json" => new JsonRows(slug, http.Zone(), charset).ReadAsync(body, either.Token),
-                "application/x-ndjson" or "application/jsonl" or "application/json-lines" => new JsonRows(slug, http.Zone(), charset).ReadLinesAsync(body, either.Token),
+                "application/x-ndjson" or "application/jsonl" or "application/json-lines" => new JsonRows(
+                    slug,
+                    http.Zone(),
+                    charset
+                ).ReadLinesAsync(body, either.Token),
                 "text/csv" => new CsvRows(slug, http.Zone(), charset).ReadAsync(body, either.Token),
-                _ => throw new ProblemException(Problem.UnsupportedType, "A batch is application/json, application/x-ndjson or text/csv."),
+                _ => throw new ProblemException(
+                    Problem.UnsupportedType,
+                    "A batch is application/json, application/x-ndjson or text/csv."
+                ),
             };
             var report = await tally.ImportAsync(caller, slug, rows, either.Token);
             return report is { Saved: 0, Refused: [{ Code: BatchRow.Malformed } broken] }
@@ -66,22 +84,45 @@ internal sealed class BatchImport(IGrainFactory grains, CertificateLinks links, 
     /// <summary>Saves all rows; a storage that fails ends it with that failure, and rows with uuids can then be repeated.</summary>
     public async Task<BatchReport> RunAsync(IAsyncEnumerable<BatchRow> rows, CancellationToken cancellationToken)
     {
-        await FanOut.InOrderAsync(TakeGoodAsync(rows, cancellationToken), row => row.Id, AtOnce, SaveAsync, cancellationToken);
-        var last = _saved.GroupBy(line => line.Uuid).ToDictionary(same => same.Key, same => same.Max(line => line.Line));
+        await FanOut.InOrderAsync(
+            TakeGoodAsync(rows, cancellationToken),
+            row => row.Id,
+            AtOnce,
+            SaveAsync,
+            cancellationToken
+        );
+        var last = _saved
+            .GroupBy(line => line.Uuid)
+            .ToDictionary(same => same.Key, same => same.Max(line => line.Line));
         var byIsLast = _saved.OrderBy(line => line.Line).ToLookup(line => line.Line == last[line.Uuid]);
         return new BatchReport(
-            last.Count, _refusedCount, _complete, [.. byIsLast[true]], [.. _refused.OrderBy(line => line.Line)],
-            [.. byIsLast[false].Select(line => new ReplacedLine(line.Line, line.Uuid, last[line.Uuid]))]);
+            last.Count,
+            _refusedCount,
+            _complete,
+            [.. byIsLast[true]],
+            [.. _refused.OrderBy(line => line.Line)],
+            [.. byIsLast[false].Select(line => new ReplacedLine(line.Line, line.Uuid, last[line.Uuid]))]
+        );
     }
 
-    private async IAsyncEnumerable<BatchRow> TakeGoodAsync(IAsyncEnumerable<BatchRow> rows, [EnumeratorCancellation] CancellationToken cancellationToken)
+    private async IAsyncEnumerable<BatchRow> TakeGoodAsync(
+        IAsyncEnumerable<BatchRow> rows,
+        [EnumeratorCancellation] CancellationToken cancellationToken
+    )
     {
         var count = 0;
         await foreach (var row in rows.WithCancellation(cancellationToken))
         {
             if (++count > MaxRows)
             {
-                Refuse(new RefusedLine(row.Line, "too_many", $"More than {MaxRows} rows: this one and those after it were not read."), isComplete: false);
+                Refuse(
+                    new RefusedLine(
+                        row.Line,
+                        "too_many",
+                        $"More than {MaxRows} rows: this one and those after it were not read."
+                    ),
+                    isComplete: false
+                );
                 yield break;
             }
 
@@ -133,7 +174,13 @@ internal sealed class BatchImport(IGrainFactory grains, CertificateLinks links, 
 /// <param name="Refused">The refused ones by line, the first 1,000.</param>
 /// <param name="Replaced">Lines whose uuid a later line has too; the last one counts.</param>
 public sealed record BatchReport(
-    int Saved, int RefusedCount, bool Complete, IReadOnlyList<SavedLine> Certificates, IReadOnlyList<RefusedLine> Refused, IReadOnlyList<ReplacedLine> Replaced);
+    int Saved,
+    int RefusedCount,
+    bool Complete,
+    IReadOnlyList<SavedLine> Certificates,
+    IReadOnlyList<RefusedLine> Refused,
+    IReadOnlyList<ReplacedLine> Replaced
+);
 
 /// <summary>A line that the later line <paramref name="ByLine"/> replaced.</summary>
 public sealed record ReplacedLine(int Line, Guid Uuid, int ByLine);

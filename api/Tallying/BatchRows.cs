@@ -19,9 +19,11 @@ internal sealed record BatchRow(int Line, Guid Id, SaveCertificate? Command, str
     /// <summary>The most that is buffered to find the end of a row. Valid rows are far shorter.</summary>
     public const int MaxBytes = 1 << 20;
 
-    public static BatchRow Bad(int line, string wrong, string code = "invalid") => new(line, default, Command: null, wrong, code);
+    public static BatchRow Bad(int line, string wrong, string code = "invalid") =>
+        new(line, default, Command: null, wrong, code);
 
-    public static BatchRow Of(int line, Guid id, CertificateBody body, string campaign) => new(line, id, body.ToCommand(campaign), Bodies.WrongOf(body));
+    public static BatchRow Of(int line, Guid id, CertificateBody body, string campaign) =>
+        new(line, id, body.ToCommand(campaign), Bodies.WrongOf(body));
 }
 
 /// <summary>Reads a batch as a JSON array, without holding all of it, or as JSON objects, one per line.</summary>
@@ -32,10 +34,14 @@ internal sealed class JsonRows(string campaign, TimeZoneInfo zone, Charset chars
     private static readonly JsonSerializerOptions s_array = new() { MaxDepth = 8, AllowDuplicateProperties = false };
     private static readonly JsonDocumentOptions s_line = new() { MaxDepth = 8, AllowDuplicateProperties = false };
 
-    public async IAsyncEnumerable<BatchRow> ReadAsync(Stream body, [EnumeratorCancellation] CancellationToken cancellationToken)
+    public async IAsyncEnumerable<BatchRow> ReadAsync(
+        Stream body,
+        [EnumeratorCancellation] CancellationToken cancellationToken
+    )
     {
         await using var limited = new RecordLimitStream(body, BatchRow.MaxBytes);
-        await using var items = JsonSerializer.DeserializeAsyncEnumerable<JsonElement>(limited, s_array, cancellationToken)
+        await using var items = JsonSerializer
+            .DeserializeAsyncEnumerable<JsonElement>(limited, s_array, cancellationToken)
             .GetAsyncEnumerator(cancellationToken);
         for (var line = 1; ; line++)
         {
@@ -48,7 +54,9 @@ internal sealed class JsonRows(string campaign, TimeZoneInfo zone, Charset chars
                 }
 
                 limited.EndRecord();
-                row = ReadLine(new BodyLine(line, JsonMarshal.GetRawUtf8Value(items.Current).ToArray(), IsTooLong: false));
+                row = ReadLine(
+                    new BodyLine(line, JsonMarshal.GetRawUtf8Value(items.Current).ToArray(), IsTooLong: false)
+                );
             }
             catch (JsonException)
             {
@@ -68,11 +76,16 @@ internal sealed class JsonRows(string campaign, TimeZoneInfo zone, Charset chars
     }
 
     /// <summary>A line that is no object does not spoil the others.</summary>
-    public async IAsyncEnumerable<BatchRow> ReadLinesAsync(Stream body, [EnumeratorCancellation] CancellationToken cancellationToken)
+    public async IAsyncEnumerable<BatchRow> ReadLinesAsync(
+        Stream body,
+        [EnumeratorCancellation] CancellationToken cancellationToken
+    )
     {
         await foreach (var line in Lines.ReadAsync(body, MaxLineBytes, hold: null, cancellationToken))
         {
-            yield return line.IsTooLong ? BatchRow.Bad(line.Number, $"The line is longer than {MaxLineBytes} bytes.") : ReadLine(line);
+            yield return line.IsTooLong
+                ? BatchRow.Bad(line.Number, $"The line is longer than {MaxLineBytes} bytes.")
+                : ReadLine(line);
         }
     }
 
@@ -104,10 +117,12 @@ internal sealed class JsonRows(string campaign, TimeZoneInfo zone, Charset chars
         try
         {
             var id = Guid.NewGuid();
-            return item.TryGetProperty("uuid", out var uuid) && uuid.ValueKind != JsonValueKind.Null
+            return
+                item.TryGetProperty("uuid", out var uuid)
+                && uuid.ValueKind != JsonValueKind.Null
                 && (uuid.ValueKind != JsonValueKind.String || !Uuids.TryParse(uuid.GetString(), out id))
-                    ? BatchRow.Bad(line, "'uuid' is no uuid.")
-                    : BatchRow.Of(line, id, item.Deserialize<CertificateBody>(Bodies.Snake.In(zone))!, campaign);
+                ? BatchRow.Bad(line, "'uuid' is no uuid.")
+                : BatchRow.Of(line, id, item.Deserialize<CertificateBody>(Bodies.Snake.In(zone))!, campaign);
         }
         catch (JsonException wrong)
         {
@@ -139,11 +154,19 @@ internal sealed class CsvRows(string campaign, TimeZoneInfo zone, Charset charse
         MaxFieldSize = MaxFieldLength,
     };
 
-    public async IAsyncEnumerable<BatchRow> ReadAsync(Stream body, [EnumeratorCancellation] CancellationToken cancellationToken)
+    public async IAsyncEnumerable<BatchRow> ReadAsync(
+        Stream body,
+        [EnumeratorCancellation] CancellationToken cancellationToken
+    )
     {
         await using var limited = new RecordLimitStream(body, BatchRow.MaxBytes);
         // Latin-1 keeps the bytes as they are; fields are decoded one by one, so that a wrong one spoils its line alone
-        using var text = new StreamReader(limited, Encoding.Latin1, detectEncodingFromByteOrderMarks: false, leaveOpen: true);
+        using var text = new StreamReader(
+            limited,
+            Encoding.Latin1,
+            detectEncodingFromByteOrderMarks: false,
+            leaveOpen: true
+        );
         using var csv = new CsvParser(text, s_format, leaveOpen: true);
         string[]? header = null;
         while (true)
@@ -215,20 +238,23 @@ internal sealed class CsvRows(string campaign, TimeZoneInfo zone, Charset charse
     }
 
     /// <summary>A column's name as we write it: <c>UUID</c>, <c>Validity end</c> and <c>Data.name</c> are ours.</summary>
-    private static string ColumnOf(string name) => name.Trim().Split('.', 2) is [var kind, var key]
-        ? $"{kind.ToLowerInvariant()}.{key}"
-        : Array.Find(s_columns, column => NameKey.AreSame(column, name)) ?? name;
+    private static string ColumnOf(string name) =>
+        name.Trim().Split('.', 2) is [var kind, var key]
+            ? $"{kind.ToLowerInvariant()}.{key}"
+            : Array.Find(s_columns, column => NameKey.AreSame(column, name)) ?? name;
 
-    private static int LineOf(CsvParser csv) => Math.Max(1, csv.RawRow - csv.RawRecord.TrimEnd('\n').Count(c => c == '\n'));
+    private static int LineOf(CsvParser csv) =>
+        Math.Max(1, csv.RawRow - csv.RawRecord.TrimEnd('\n').Count(c => c == '\n'));
 
     private static string? WrongOf(string[]? header) =>
         header is null ? "There is no line of column names."
         : header.Distinct(StringComparer.Ordinal).Count() != header.Length ? "A column comes twice."
         : !header.All(name => s_columns.Contains(name) || IsEntry(name, DataPrefix) || IsEntry(name, MetadataPrefix))
             ? "A column is none of uuid, validity_start, validity_end, data.x and metadata.x."
-            : null;
+        : null;
 
-    private static bool IsEntry(string column, string prefix) => column.Length > prefix.Length && column.StartsWith(prefix, StringComparison.Ordinal);
+    private static bool IsEntry(string column, string prefix) =>
+        column.Length > prefix.Length && column.StartsWith(prefix, StringComparison.Ordinal);
 
     private BatchRow Read(string[] header, string[] fields, int line)
     {
@@ -237,18 +263,32 @@ internal sealed class CsvRows(string campaign, TimeZoneInfo zone, Charset charse
             return BatchRow.Bad(line, $"{fields.Length} fields, but {header.Length} columns.");
         }
 
-        var given = header.Zip(fields, (name, value) => new TextPair(name, value)).Where(field => field.Value.Length > 0).ToList();
+        var given = header
+            .Zip(fields, (name, value) => new TextPair(name, value))
+            .Where(field => field.Value.Length > 0)
+            .ToList();
         var (id, start, end) = (Guid.NewGuid(), (DateTimeOffset?)null, (DateTimeOffset?)null);
-        var wrong = Value("uuid") is { } uuid && !Uuids.TryParse(uuid.Trim(), out id) ? "'uuid' is no uuid."
+        var wrong =
+            Value("uuid") is { } uuid && !Uuids.TryParse(uuid.Trim(), out id) ? "'uuid' is no uuid."
             : !Times.TryParse(Value("validity_start"), zone, out start) ? "'validity_start' is no ISO 8601 time."
             : !Times.TryParse(Value("validity_end"), zone, out end) ? "'validity_end' is no ISO 8601 time."
             : null;
-        var body = new CertificateBody { Data = Entries(DataPrefix), Metadata = Entries(MetadataPrefix), ValidityStart = start, ValidityEnd = end };
+        var body = new CertificateBody
+        {
+            Data = Entries(DataPrefix),
+            Metadata = Entries(MetadataPrefix),
+            ValidityStart = start,
+            ValidityEnd = end,
+        };
         return wrong is null ? BatchRow.Of(line, id, body, campaign) : BatchRow.Bad(line, wrong);
 
         string? Value(string column) => given.Find(field => field.Key == column)?.Value;
 
         ImmutableArray<TextPair> Entries(string prefix) =>
-            [.. given.Where(field => IsEntry(field.Key, prefix)).Select(field => field with { Key = field.Key[prefix.Length..] })];
+            [
+                .. given
+                    .Where(field => IsEntry(field.Key, prefix))
+                    .Select(field => field with { Key = field.Key[prefix.Length..] }),
+            ];
     }
 }

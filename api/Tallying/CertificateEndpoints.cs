@@ -7,26 +7,51 @@ internal static class CertificateEndpoints
 {
     public static void MapCertificates(this IEndpointRouteBuilder app)
     {
-        var seed = app.MapGroup("/qrcode/{campaign}").WithMetadata(Envelope.Shape).TimesBodiesItself()
-            .ProducesProblem(StatusCodes.Status404NotFound).WithTags("Certificates");
+        var seed = app.MapGroup("/qrcode/{campaign}")
+            .WithMetadata(Envelope.Shape)
+            .TimesBodiesItself()
+            .ProducesProblem(StatusCodes.Status404NotFound)
+            .WithTags("Certificates");
         var staff = seed.MapGroup("").RequireScope(Scopes.TallyWrite);
-        staff.MapPost("save-certificate", (HttpContext http, Caller caller, TallyService tally, string campaign) =>
-                SaveAsync(http, caller, tally, campaign, Guid.NewGuid().ToString()))
-            .WithExample(Examples.SaveCertificate, Examples.CertificateSaved).ProducesProblem(StatusCodes.Status409Conflict)
-            .WithName("createCertificate").WithSummary("Makes a certificate.");
-        staff.MapPost("save-certificate/{uuid}", SaveAsync)
-            .WithExample(Examples.SaveCertificate, Examples.CertificateSaved).ProducesProblem(StatusCodes.Status409Conflict)
-            .WithName("saveCertificate").WithSummary("Makes or replaces the certificate of this uuid; its older QR codes stay valid, but are outdated.");
-        staff.MapGet("get-certificate/{uuid}", GetAsync)
-            .WithExample(answer: Examples.Certificate).WithName("getCertificate").WithSummary("What a certificate says.");
+        staff
+            .MapPost("save-certificate", (HttpContext http, Caller caller, TallyService tally, string campaign) =>
+                SaveAsync(http, caller, tally, campaign, Guid.NewGuid().ToString())
+            )
+            .WithExample(Examples.SaveCertificate, Examples.CertificateSaved)
+            .ProducesProblem(StatusCodes.Status409Conflict)
+            .WithName("createCertificate")
+            .WithSummary("Makes a certificate.");
+        staff
+            .MapPost("save-certificate/{uuid}", SaveAsync)
+            .WithExample(Examples.SaveCertificate, Examples.CertificateSaved)
+            .ProducesProblem(StatusCodes.Status409Conflict)
+            .WithName("saveCertificate")
+            .WithSummary(
+                "Makes or replaces the certificate of this uuid; its older QR codes stay valid, but are outdated."
+            );
+        staff
+            .MapGet("get-certificate/{uuid}", GetAsync)
+            .WithExample(answer: Examples.Certificate)
+            .WithName("getCertificate")
+            .WithSummary("What a certificate says.");
         seed.MapGet("get-qrcode/{uuid}", QrCodeAsync)
-            .ProducesProblem(StatusCodes.Status401Unauthorized).ProducesProblem(StatusCodes.Status403Forbidden)
+            .ProducesProblem(StatusCodes.Status401Unauthorized)
+            .ProducesProblem(StatusCodes.Status403Forbidden)
             .Produces(StatusCodes.Status200OK, contentType: "image/png", additionalContentTypes: "image/svg+xml")
-            .WithName("getQrCode").WithSummary("The QR code: PNG, or SVG with format=svg; with label=1 the short code is printed under it. "
-                + "For whoever has the address that saving returned, with its key; else for a token that may read certificates.");
+            .WithName("getQrCode")
+            .WithSummary(
+                "The QR code: PNG, or SVG with format=svg; with label=1 the short code is printed under it. "
+                    + "For whoever has the address that saving returned, with its key; else for a token that may read certificates."
+            );
     }
 
-    private static async Task<IResult> SaveAsync(HttpContext http, Caller caller, TallyService tally, string campaign, string uuid)
+    private static async Task<IResult> SaveAsync(
+        HttpContext http,
+        Caller caller,
+        TallyService tally,
+        string campaign,
+        string uuid
+    )
     {
         var body = await Bodies.BindAsync<CertificateBody>(http, Bodies.MaxEntityBytes);
         var (id, link) = await tally.SaveCertificateAsync(caller, campaign, uuid, body);
@@ -41,8 +66,17 @@ internal static class CertificateEndpoints
 
     /// <summary>Readers know every uuid of their campaign: a uuid without its key gets nothing, not even whether there is such a certificate.</summary>
     private static async Task<IResult> QrCodeAsync(
-        HttpContext http, Caller caller, IGrainFactory grains, CertificateLinks links, AuditTrail audit,
-        string campaign, string uuid, string? key, string? format, string? label)
+        HttpContext http,
+        Caller caller,
+        IGrainFactory grains,
+        CertificateLinks links,
+        AuditTrail audit,
+        string campaign,
+        string uuid,
+        string? key,
+        string? format,
+        string? label
+    )
     {
         var hasKey = await links.IsKeyAsync(campaign, uuid, key);
         if (!hasKey && !caller.HasScope(Scopes.TallyWrite))
@@ -50,7 +84,11 @@ internal static class CertificateEndpoints
             return http.User.Identity?.IsAuthenticated == true ? Results.Forbid() : Results.Challenge();
         }
 
-        if (!Uuids.TryParse(uuid, out var id) || await grains.GetCertificateGrain(id).GetAsync() is not { } certificate || certificate.Campaign != campaign)
+        if (
+            !Uuids.TryParse(uuid, out var id)
+            || await grains.GetCertificateGrain(id).GetAsync() is not { } certificate
+            || certificate.Campaign != campaign
+        )
         {
             return TallyProblems.CertificateUnknown.ToResult();
         }
@@ -73,16 +111,21 @@ internal sealed class CertificateLinks(CertificateSecrets secrets)
     /// <summary>The links of a certificate of a campaign that exists.</summary>
     public async ValueTask<CertificateLink> OfAsync(Caller caller, string campaign, Guid certificate)
     {
-        var secret = await secrets.FindAsync(campaign) ?? throw new InvalidOperationException($"There is no campaign {campaign}.");
+        var secret = await secrets.FindAsync(campaign)
+            ?? throw new InvalidOperationException($"There is no campaign {campaign}.");
         return new(
             $"{caller.Site}/qrcode/{campaign}/get-qrcode/{certificate}?key={secret.KeyOf(certificate)}",
-            ShortCode.Format(secret.CodeOf(certificate)));
+            ShortCode.Format(secret.CodeOf(certificate))
+        );
     }
 
     /// <summary>Whether this is the key in the address of a certificate's QR code.</summary>
     public async ValueTask<bool> IsKeyAsync(string campaign, string certificate, string? key) =>
-        key is { Length: > 0 } && Texts.IsSlug(campaign) && Uuids.TryParse(certificate, out var id)
-        && await secrets.FindAsync(campaign) is { } secret && secret.IsKeyOf(id, key);
+        key is { Length: > 0 }
+        && Texts.IsSlug(campaign)
+        && Uuids.TryParse(certificate, out var id)
+        && await secrets.FindAsync(campaign) is { } secret
+        && secret.IsKeyOf(id, key);
 }
 
 /// <summary>What is handed to a certificate's holder.</summary>
@@ -98,41 +141,50 @@ internal static class CertificateAnswer
     public static char CursorKind(bool withData) => withData ? 'c' : CursorWithoutData;
 
     /// <summary>A page of the changes feed; data only for readers that may hold it before scanning.</summary>
-    public static object PageOf(CertificateChanges changes, bool withData) => new
-    {
-        Cursor = Cursors.Format(changes.Cursor, CursorKind(withData)),
-        changes.More,
-        Certificates = changes.Certificates.Select(change => new Change(
-            change.Id, change.Revoked, change.Version, Times.Format(change.ValidityStart), Times.Format(change.ValidityEnd),
-            withData ? TextsOf(change.Data) : null)),
-    };
+    public static object PageOf(CertificateChanges changes, bool withData) =>
+        new
+        {
+            Cursor = Cursors.Format(changes.Cursor, CursorKind(withData)),
+            changes.More,
+            Certificates = changes.Certificates.Select(change => new Change(
+                change.Id,
+                change.Revoked,
+                change.Version,
+                Times.Format(change.ValidityStart),
+                Times.Format(change.ValidityEnd),
+                withData ? TextsOf(change.Data) : null
+            )),
+        };
 
-    public static object ForReader(CertificateInfo certificate) => new
-    {
-        Certificate = certificate.Id,
-        Data = TextsOf(certificate.Data),
-        ValidityStart = Times.Format(certificate.ValidityStart),
-        ValidityEnd = Times.Format(certificate.ValidityEnd),
-        certificate.Revoked,
-        certificate.Version,
-    };
+    public static object ForReader(CertificateInfo certificate) =>
+        new
+        {
+            Certificate = certificate.Id,
+            Data = TextsOf(certificate.Data),
+            ValidityStart = Times.Format(certificate.ValidityStart),
+            ValidityEnd = Times.Format(certificate.ValidityEnd),
+            certificate.Revoked,
+            certificate.Version,
+        };
 
     /// <summary>One certificate as the staff sees it, in the names of the seed.</summary>
-    public static object ForStaff(CertificateInfo certificate, CertificateLink link) => new
-    {
-        Uuid = certificate.Id,
-        QrcodeUrl = link.QrCodeUrl,
-        QrcodeText = certificate.QrText,
-        Data = TextsOf(certificate.Data),
-        Metadata = TextsOf(certificate.Metadata),
-        ValidityStart = Times.Format(certificate.ValidityStart),
-        ValidityEnd = Times.Format(certificate.ValidityEnd),
-        certificate.Revoked,
-        certificate.Version,
-        Code = link.ShortCode,
-    };
+    public static object ForStaff(CertificateInfo certificate, CertificateLink link) =>
+        new
+        {
+            Uuid = certificate.Id,
+            QrcodeUrl = link.QrCodeUrl,
+            QrcodeText = certificate.QrText,
+            Data = TextsOf(certificate.Data),
+            Metadata = TextsOf(certificate.Metadata),
+            ValidityStart = Times.Format(certificate.ValidityStart),
+            ValidityEnd = Times.Format(certificate.ValidityEnd),
+            certificate.Revoked,
+            certificate.Version,
+            Code = link.ShortCode,
+        };
 
-    public static Dictionary<string, string> TextsOf(ImmutableArray<TextPair> texts) => texts.ToDictionary(text => text.Key, text => text.Value);
+    public static Dictionary<string, string> TextsOf(ImmutableArray<TextPair> texts) =>
+        texts.ToDictionary(text => text.Key, text => text.Value);
 
     private sealed record Change(
         Guid Certificate,
@@ -140,5 +192,6 @@ internal static class CertificateAnswer
         long Version,
         string? ValidityStart,
         string? ValidityEnd,
-        [property: JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)] Dictionary<string, string>? Data);
+        [property: JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)] Dictionary<string, string>? Data
+    );
 }

@@ -9,7 +9,17 @@ namespace Actors.Api.Tallying;
 /// <summary>A grid of labels in the middle of a sheet. Sizes are millimetres.</summary>
 /// <param name="Gap">The space between two columns.</param>
 /// <param name="IsCut">Whether it is plain paper, which gets lines to cut along.</param>
-internal sealed record LabelFormat(string Name, string English, string French, XSize Paper, XSize Label, int Columns, int Rows, double Gap = 0, bool IsCut = false)
+internal sealed record LabelFormat(
+    string Name,
+    string English,
+    string French,
+    XSize Paper,
+    XSize Label,
+    int Columns,
+    int Rows,
+    double Gap = 0,
+    bool IsCut = false
+)
 {
     public const double PointsPerMillimetre = 72 / 25.4;
     private const int MaxPerFile = 2_000;
@@ -20,13 +30,66 @@ internal sealed record LabelFormat(string Name, string English, string French, X
     /// <summary>The first is the default.</summary>
     public static IReadOnlyList<LabelFormat> All { get; } =
     [
-        new("badge", "Badges 90 × 54 mm, 10 on A4", "Badges 90 × 54 mm, 10 par A4", s_a4, new(90, 54), 2, 5, IsCut: true),
+        new(
+            "badge",
+            "Badges 90 × 54 mm, 10 on A4",
+            "Badges 90 × 54 mm, 10 par A4",
+            s_a4,
+            new(90, 54),
+            2,
+            5,
+            IsCut: true
+        ),
         new("a6", "Badges A6, 4 on A4", "Badges A6, 4 par A4", s_a4, new(105, 148.5), 2, 2, IsCut: true),
-        new("l7160", "Labels 63.5 × 38.1 mm, 21 on A4 (Avery L7160)", "Étiquettes 63,5 × 38,1 mm, 21 par A4 (Avery L7160)", s_a4, new(63.5, 38.1), 3, 7, 2.54),
-        new("l7163", "Labels 99.1 × 38.1 mm, 14 on A4 (Avery L7163)", "Étiquettes 99,1 × 38,1 mm, 14 par A4 (Avery L7163)", s_a4, new(99.1, 38.1), 2, 7, 2.54),
-        new("l7165", "Labels 99.1 × 67.7 mm, 8 on A4 (Avery L7165)", "Étiquettes 99,1 × 67,7 mm, 8 par A4 (Avery L7165)", s_a4, new(99.1, 67.7), 2, 4, 2.54),
-        new("5163", "Labels 4 × 2 in, 10 on Letter (Avery 5163)", "Étiquettes 4 × 2 po, 10 par page Letter (Avery 5163)", s_letter, new(101.6, 50.8), 2, 5, 4.76),
-        new("roll", "Label printer, 100 × 62 mm", "Imprimante d’étiquettes, 100 × 62 mm", new(100, 62), new(100, 62), 1, 1),
+        new(
+            "l7160",
+            "Labels 63.5 × 38.1 mm, 21 on A4 (Avery L7160)",
+            "Étiquettes 63,5 × 38,1 mm, 21 par A4 (Avery L7160)",
+            s_a4,
+            new(63.5, 38.1),
+            3,
+            7,
+            2.54
+        ),
+        new(
+            "l7163",
+            "Labels 99.1 × 38.1 mm, 14 on A4 (Avery L7163)",
+            "Étiquettes 99,1 × 38,1 mm, 14 par A4 (Avery L7163)",
+            s_a4,
+            new(99.1, 38.1),
+            2,
+            7,
+            2.54
+        ),
+        new(
+            "l7165",
+            "Labels 99.1 × 67.7 mm, 8 on A4 (Avery L7165)",
+            "Étiquettes 99,1 × 67,7 mm, 8 par A4 (Avery L7165)",
+            s_a4,
+            new(99.1, 67.7),
+            2,
+            4,
+            2.54
+        ),
+        new(
+            "5163",
+            "Labels 4 × 2 in, 10 on Letter (Avery 5163)",
+            "Étiquettes 4 × 2 po, 10 par page Letter (Avery 5163)",
+            s_letter,
+            new(101.6, 50.8),
+            2,
+            5,
+            4.76
+        ),
+        new(
+            "roll",
+            "Label printer, 100 × 62 mm",
+            "Imprimante d’étiquettes, 100 × 62 mm",
+            new(100, 62),
+            new(100, 62),
+            1,
+            1
+        ),
         new("a4", "One A4 page for each person", "Une page A4 par personne", s_a4, new(148, 210), 1, 1),
     ];
 
@@ -35,17 +98,27 @@ internal sealed record LabelFormat(string Name, string English, string French, X
     public int PerFile => MaxPerFile / PerSheet * PerSheet;
 
     /// <exception cref="ProblemException">There is no such format.</exception>
-    public static LabelFormat Named(string name) => All.FirstOrDefault(format => format.Name == name)
-        ?? throw new ProblemException(Problem.Invalid, $"'format' is none of {string.Join(", ", All.Select(format => format.Name))}.");
+    public static LabelFormat Named(string name) =>
+        All.FirstOrDefault(format => format.Name == name)
+        ?? throw new ProblemException(
+            Problem.Invalid,
+            $"'format' is none of {string.Join(", ", All.Select(format => format.Name))}."
+        );
 
     public int FilesFor(int labels) => (labels + PerFile - 1) / PerFile;
 
     /// <summary>Where a label of a sheet lies, in points.</summary>
     public XRect PlaceOf(int index)
     {
-        var left = ((Paper.Width + Gap - (Columns * (Label.Width + Gap))) / 2) + (index % Columns * (Label.Width + Gap));
+        var left =
+            ((Paper.Width + Gap - (Columns * (Label.Width + Gap))) / 2) + (index % Columns * (Label.Width + Gap));
         var top = ((Paper.Height - (Rows * Label.Height)) / 2) + (index / Columns * Label.Height);
-        return new(left * PointsPerMillimetre, top * PointsPerMillimetre, Label.Width * PointsPerMillimetre, Label.Height * PointsPerMillimetre);
+        return new(
+            left * PointsPerMillimetre,
+            top * PointsPerMillimetre,
+            Label.Width * PointsPerMillimetre,
+            Label.Height * PointsPerMillimetre
+        );
     }
 }
 
@@ -62,12 +135,21 @@ internal static class CodeSheets
     static CodeSheets() => GlobalFontSettings.FontResolver = new BundledFonts();
 
     /// <param name="labels">Null leaves a label blank.</param>
-    public static async Task<byte[]> WriteAsync(string title, LabelFormat format, Holder?[] labels, CancellationToken cancellationToken)
+    public static async Task<byte[]> WriteAsync(
+        string title,
+        LabelFormat format,
+        Holder?[] labels,
+        CancellationToken cancellationToken
+    )
     {
         await s_turn.WaitAsync(cancellationToken);
         try
         {
-            using var document = new PdfDocument { Info = { Title = title }, Options = { CompressContentStreams = true } };
+            using var document = new PdfDocument
+            {
+                Info = { Title = title },
+                Options = { CompressContentStreams = true },
+            };
             document.ViewerPreferences.Elements.SetName("/PrintScaling", "/None");
             foreach (var sheet in labels.Chunk(format.PerSheet))
             {
@@ -86,7 +168,10 @@ internal static class CodeSheets
 
     private static void DrawSheet(PdfPage page, string title, LabelFormat format, Holder?[] labels)
     {
-        (page.Width, page.Height) = (XUnit.FromMillimeter(format.Paper.Width), XUnit.FromMillimeter(format.Paper.Height));
+        (page.Width, page.Height) = (
+            XUnit.FromMillimeter(format.Paper.Width),
+            XUnit.FromMillimeter(format.Paper.Height)
+        );
         var codes = new StringBuilder();
         using (var graphics = XGraphics.FromPdfPage(page))
         {
@@ -97,7 +182,12 @@ internal static class CodeSheets
                     graphics.DrawRectangle(new XPen(XColors.Silver, 0.3), format.PlaceOf(index));
                 }
 
-                AppendCode(codes, holder!.QrText, DrawLabel(graphics, format.PlaceOf(index), title, holder), page.Height.Point);
+                AppendCode(
+                    codes,
+                    holder!.QrText,
+                    DrawLabel(graphics, format.PlaceOf(index), title, holder),
+                    page.Height.Point
+                );
             }
         }
 
@@ -123,14 +213,18 @@ internal static class CodeSheets
         DrawText(graphics, holder.Code, new(code.X, code.Bottom, side, 1.7 * small), 1.35 * small, isBold: true);
         return code;
 
-        XRect Band(double top, double height) => new(words.X, words.Y + (top * words.Height), words.Width, height * words.Height);
+        XRect Band(double top, double height) =>
+            new(words.X, words.Y + (top * words.Height), words.Width, height * words.Height);
     }
 
     /// <summary>Centres a text in a box, in the largest size at which it fits; what does not fit in the smallest is cut off.</summary>
     private static void DrawText(XGraphics graphics, string text, XRect box, double largest, bool isBold)
     {
         var size = (int)largest;
-        var words = Printable(text, FontOf(size, isBold)).Replace("-", "-\n", StringComparison.Ordinal).Replace(" ", " \n", StringComparison.Ordinal).Split('\n');
+        var words = Printable(text, FontOf(size, isBold))
+            .Replace("-", "-\n", StringComparison.Ordinal)
+            .Replace(" ", " \n", StringComparison.Ordinal)
+            .Split('\n');
         var lines = Wrap();
         while (size > SmallestFont && (lines.Count * size * LineHeight > box.Height || !lines.TrueForAll(Fits)))
         {
@@ -143,19 +237,38 @@ internal static class CodeSheets
         var top = Math.Max(box.Y, box.Center.Y - (lines.Count * size * LineHeight / 2));
         foreach (var (index, line) in lines.Index())
         {
-            graphics.DrawString(line.Trim(), FontOf(size, isBold), XBrushes.Black, box.Center.X, top + (index * size * LineHeight), XStringFormats.TopCenter);
+            graphics.DrawString(
+                line.Trim(),
+                FontOf(size, isBold),
+                XBrushes.Black,
+                box.Center.X,
+                top + (index * size * LineHeight),
+                XStringFormats.TopCenter
+            );
         }
 
         graphics.Restore(state);
 
         bool Fits(string line) => graphics.MeasureString(line.Trim(), FontOf(size, isBold)).Width <= box.Width;
 
-        List<string> Wrap() => words.Aggregate(new List<string>(), (all, word) => all is [.. var rest, var last] && Fits(last + word) ? [.. rest, last + word] : [.. all, word]);
+        List<string> Wrap() =>
+            words.Aggregate(new List<string>(), (all, word) =>
+                all is [.. var rest, var last] && Fits(last + word) ? [.. rest, last + word] : [.. all, word]
+            );
     }
 
     /// <summary>The font has Latin, Greek and Cyrillic letters; others are written in Latin ones.</summary>
-    private static string Printable(string text, XFont font) => string.Concat(ColumnText.Cut(MailMessages.OneLine(text)).EnumerateRunes()
-        .Select(letter => letter.IsBmp && GlyphHelper.GlyphIndexFromCodePoint(letter.Value, font) > 0 ? $"{letter}" : $"{letter}".Transliterate()));
+    private static string Printable(string text, XFont font) =>
+        string.Concat(
+            ColumnText
+                .Cut(MailMessages.OneLine(text))
+                .EnumerateRunes()
+                .Select(letter =>
+                    letter.IsBmp && GlyphHelper.GlyphIndexFromCodePoint(letter.Value, font) > 0
+                        ? $"{letter}"
+                        : $"{letter}".Transliterate()
+                )
+        );
 
     /// <summary>PDF operators for one path in units of modules, with the quiet zone inside the square. One fill leaves no seams between rows.</summary>
     private static void AppendCode(StringBuilder content, string text, XRect square, double pageHeight)
@@ -177,14 +290,24 @@ internal static class CodeSheets
         content.Append("f Q\n");
     }
 
-    private static XFont FontOf(int size, bool isBold) => s_fonts.GetValueOrDefault((size, isBold))
-        ?? (s_fonts[(size, isBold)] = new("Liberation Sans", size, isBold ? XFontStyleEx.Bold : XFontStyleEx.Regular, new XPdfFontOptions(PdfFontEncoding.Unicode)));
+    private static XFont FontOf(int size, bool isBold) =>
+        s_fonts.GetValueOrDefault((size, isBold))
+        ?? (
+            s_fonts[(size, isBold)] = new(
+                "Liberation Sans",
+                size,
+                isBold ? XFontStyleEx.Bold : XFontStyleEx.Regular,
+                new XPdfFontOptions(PdfFontEncoding.Unicode)
+            )
+        );
 
     /// <summary>Liberation Sans comes with the print page's pdf.js, so that the machine needs no fonts.</summary>
     private sealed class BundledFonts : IFontResolver
     {
-        public FontResolverInfo ResolveTypeface(string familyName, bool bold, bool italic) => new(bold ? "LiberationSans-Bold" : "LiberationSans-Regular");
+        public FontResolverInfo ResolveTypeface(string familyName, bool bold, bool italic) =>
+            new(bold ? "LiberationSans-Bold" : "LiberationSans-Regular");
 
-        public byte[] GetFont(string faceName) => File.ReadAllBytes(Path.Combine(StaticPages.Root, "pdfjs", "standard_fonts", $"{faceName}.ttf"));
+        public byte[] GetFont(string faceName) =>
+            File.ReadAllBytes(Path.Combine(StaticPages.Root, "pdfjs", "standard_fonts", $"{faceName}.ttf"));
     }
 }

@@ -9,38 +9,54 @@ internal sealed class Envelope : IErrorShape
 {
     public static readonly Envelope Shape = new();
 
-    private Envelope()
-    {
-    }
+    private Envelope() { }
 
     public ValueTask WriteAsync(HttpContext context, ProblemDetails problem)
     {
         var code = problem.Extensions.TryGetValue("code", out var value) && value is string text ? text : "error";
         return WriteAsync(context, json => JsonSerializer.Serialize(
-            json, new { Err = 1, ErrClass = code, ErrDesc = problem.Detail ?? problem.Title, Data = (object?)null }, SnakeJson.Options));
+                json,
+                new
+                {
+                    Err = 1,
+                    ErrClass = code,
+                    ErrDesc = problem.Detail ?? problem.Title,
+                    Data = (object?)null,
+                },
+                SnakeJson.Options
+            ));
     }
 
     /// <summary>An answer with this data.</summary>
     /// <param name="data">Its members.</param>
     /// <param name="options">How they are named: in camel case where nothing else is said.</param>
-    public static IResult Of(object data, JsonSerializerOptions? options = null) => Plain(new { Err = 0, Data = data }, options);
+    public static IResult Of(object data, JsonSerializerOptions? options = null) =>
+        Plain(new { Err = 0, Data = data }, options);
 
     /// <summary>The same for the synchronisation, whose answers are written by hand: it is asked thousands of times a second.</summary>
-    public static IResult OfMembers(Action<Utf8JsonWriter> members) => new Answer(json =>
-    {
-        json.WriteStartObject();
-        json.WriteNumber("err", 0);
-        json.WriteStartObject("data");
-        members(json);
-        json.WriteEndObject();
-        json.WriteEndObject();
-    });
+    public static IResult OfMembers(Action<Utf8JsonWriter> members) =>
+        new Answer(json =>
+        {
+            json.WriteStartObject();
+            json.WriteNumber("err", 0);
+            json.WriteStartObject("data");
+            members(json);
+            json.WriteEndObject();
+            json.WriteEndObject();
+        });
 
     /// <summary>An answer without envelope.</summary>
-    public static IResult Plain(object value, JsonSerializerOptions? options = null, string contentType = MediaTypeNames.Application.Json) =>
-        new Answer(json => JsonSerializer.Serialize(json, value, options ?? JsonSerializerOptions.Web), contentType);
+    public static IResult Plain(
+        object value,
+        JsonSerializerOptions? options = null,
+        string contentType = MediaTypeNames.Application.Json
+    ) => new Answer(json => JsonSerializer.Serialize(json, value, options ?? JsonSerializerOptions.Web), contentType);
 
-    private static async ValueTask WriteAsync(HttpContext context, Action<Utf8JsonWriter> write, string contentType = MediaTypeNames.Application.Json)
+    private static async ValueTask WriteAsync(
+        HttpContext context,
+        Action<Utf8JsonWriter> write,
+        string contentType = MediaTypeNames.Application.Json
+    )
     {
         context.Response.ContentType = contentType;
         using var answer = JsonBuffer.Rent();
@@ -51,9 +67,11 @@ internal sealed class Envelope : IErrorShape
         await context.Response.BodyWriter.WriteAsync(body, context.RequestAborted);
     }
 
-    private sealed class Answer(Action<Utf8JsonWriter> write, string contentType = MediaTypeNames.Application.Json) : IResult
+    private sealed class Answer(Action<Utf8JsonWriter> write, string contentType = MediaTypeNames.Application.Json)
+        : IResult
     {
-        public Task ExecuteAsync(HttpContext httpContext) => Envelope.WriteAsync(httpContext, write, contentType).AsTask();
+        public Task ExecuteAsync(HttpContext httpContext) =>
+            Envelope.WriteAsync(httpContext, write, contentType).AsTask();
     }
 }
 

@@ -9,7 +9,10 @@ internal static class MetadataLimiter
     /// <summary>Counts a read against the reader's quota, and audits it if it is over the quota.</summary>
     /// <returns>The 429 response, or null if the read is allowed.</returns>
     public static async Task<IResult?> LimitMetadataReadAsync(
-        this HttpContext http, ReaderInfo reader, Guid certificate)
+        this HttpContext http,
+        ReaderInfo reader,
+        Guid certificate
+    )
     {
         var grains = http.RequestServices.GetRequiredService<IGrainFactory>();
         var wait = await grains.GetMetadataQuotaGrain(reader.Id).AcquireAsync(certificate);
@@ -23,7 +26,8 @@ internal static class MetadataLimiter
             Address: http.Connection.RemoteIpAddress?.ToString() ?? "",
             What: "read metadata over the limit",
             About: reader.Campaign,
-            Outcome: "429");
+            Outcome: "429"
+        );
         await http.RequestServices.GetRequiredService<AuditTrail>().AddProblemAsync(excess);
         return http.TooManyAttempts(wait.Value, TallyProblems.TooManyReads);
     }

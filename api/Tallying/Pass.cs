@@ -9,26 +9,45 @@ namespace Actors.Api.Tallying;
 /// <param name="Direction">The reader's direction when the pass was issued; other phones enforce it.</param>
 /// <param name="NotBefore">When the reader was created, if known; other phones count no scan earlier.</param>
 internal sealed record Pass(
-    string Kind, Guid Phone, Guid Reader, string Name, string Key, decimal Issued, decimal Expires,
-    string? Direction = null, decimal? NotBefore = null)
+    string Kind,
+    Guid Phone,
+    Guid Reader,
+    string Name,
+    string Key,
+    decimal Issued,
+    decimal Expires,
+    string? Direction = null,
+    decimal? NotBefore = null
+)
 {
     public const string OwnKind = "pass";
 
     /// <summary>Null when this key did not sign it as a pass. One that has run out still vouches for the scans of its time.</summary>
     public static Pass? Read(Signed? signed, ECDsa key) =>
-        signed is not null && signed.IsBy(key) && JsonSerializer.Deserialize<Pass>(signed.Text, JsonSerializerOptions.Web) is { Kind: OwnKind } pass ? pass : null;
+        signed is not null
+        && signed.IsBy(key)
+        && JsonSerializer.Deserialize<Pass>(signed.Text, JsonSerializerOptions.Web) is { Kind: OwnKind } pass
+            ? pass
+            : null;
 
     /// <summary>Those that a phone signed while its pass held, each with the public id of its reader.</summary>
     public static List<(Guid Reader, ScanReport Scan)> ReadScans(IEnumerable<Pass> passes, IEnumerable<Signed?> scans)
     {
-        var byPhone = scans.OfType<Signed>().Select(static signed => (Signed: signed, Said: ReadScan(signed.Text))).ToLookup(static scan => scan.Said?.Phone);
+        var byPhone = scans
+            .OfType<Signed>()
+            .Select(static signed => (Signed: signed, Said: ReadScan(signed.Text)))
+            .ToLookup(static scan => scan.Said?.Phone);
         var genuine = new List<(Guid, ScanReport)>();
         foreach (var pass in passes)
         {
             using var key = Signed.ImportKey(pass.Key)!;
-            genuine.AddRange(byPhone[pass.Phone]
-                .Where(scan => Times.ToSeconds(scan.Said!.Value.Scan.ReaderTime) < pass.Expires && scan.Signed.IsBy(key))
-                .Select(scan => (pass.Reader, scan.Said!.Value.Scan)));
+            genuine.AddRange(
+                byPhone[pass.Phone]
+                    .Where(scan =>
+                        Times.ToSeconds(scan.Said!.Value.Scan.ReaderTime) < pass.Expires && scan.Signed.IsBy(key)
+                    )
+                    .Select(scan => (pass.Reader, scan.Said!.Value.Scan))
+            );
         }
 
         return genuine;
@@ -40,7 +59,9 @@ internal sealed record Pass(
         try
         {
             var scan = JsonElement.Parse(text, new() { AllowDuplicateProperties = false });
-            return SyncBody.TryParseScan(scan, out var request, out _) && scan.Deserialize<Signer>(JsonSerializerOptions.Web) is { Kind: "scan" } signer
+            return
+                SyncBody.TryParseScan(scan, out var request, out _)
+                && scan.Deserialize<Signer>(JsonSerializerOptions.Web) is { Kind: "scan" } signer
                 ? (signer.Phone, request.Scans[0])
                 : null;
         }
@@ -76,12 +97,16 @@ internal sealed record Signed(string Text, string Signature)
         try
         {
             key.ImportSubjectPublicKeyInfo(Convert.FromBase64String(text), out _);
-            if (key.ExportParameters(includePrivateParameters: false).Curve.Oid?.Value == ECCurve.NamedCurves.nistP256.Oid.Value)
+            if (
+                key.ExportParameters(includePrivateParameters: false).Curve.Oid?.Value
+                == ECCurve.NamedCurves.nistP256.Oid.Value
+            )
             {
                 return key;
             }
         }
-        catch (Exception wrong) when (wrong is FormatException or CryptographicException or PlatformNotSupportedException)
+        catch (Exception wrong)
+            when (wrong is FormatException or CryptographicException or PlatformNotSupportedException)
         {
             // as a key of another curve
         }
@@ -93,6 +118,7 @@ internal sealed record Signed(string Text, string Signature)
     public bool IsBy(ECDsa key)
     {
         Span<byte> signature = stackalloc byte[SignatureBytes];
-        return Convert.TryFromBase64String(Signature, signature, out var length) && key.VerifyData(Encoding.UTF8.GetBytes(Text), signature[..length], HashAlgorithmName.SHA256);
+        return Convert.TryFromBase64String(Signature, signature, out var length)
+            && key.VerifyData(Encoding.UTF8.GetBytes(Text), signature[..length], HashAlgorithmName.SHA256);
     }
 }

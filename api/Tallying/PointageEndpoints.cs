@@ -10,28 +10,52 @@ internal static class PointageEndpoints
 
     public static void MapPointage(this IEndpointRouteBuilder app)
     {
-        var pages = app.MapGroup("").WithMetadata(Envelope.Shape)
-            .LimitAttempts(GuessKind.Readers, TallyProblems.ReaderUnknown).TimesBodiesItself()
-            .ProducesProblem(StatusCodes.Status403Forbidden).ProducesProblem(StatusCodes.Status404NotFound).WithTags("Readers' pages");
-        pages.MapPost("/pointage/", (HttpContext http, TallySync sync, string? uuid) => SyncAsync(http, sync, uuid))
+        var pages = app.MapGroup("")
+            .WithMetadata(Envelope.Shape)
+            .LimitAttempts(GuessKind.Readers, TallyProblems.ReaderUnknown)
+            .TimesBodiesItself()
+            .ProducesProblem(StatusCodes.Status403Forbidden)
+            .ProducesProblem(StatusCodes.Status404NotFound)
+            .WithTags("Readers' pages");
+        pages
+            .MapPost("/pointage/", (HttpContext http, TallySync sync, string? uuid) => SyncAsync(http, sync, uuid))
             .WithMetadata(new RequestSizeLimitAttribute(Bodies.MaxSyncBytes))
             .WithExample(Examples.Sync, Examples.SyncAnswer)
-            .WithName("synchronise").WithSummary("Hands in scans and lists what all readers of the campaign saw after a cursor.");
-        pages.MapPost("/qrcode/{campaign}/tally/{reader}", (HttpContext http, TallySync sync, string reader) => SyncAsync(http, sync, reader))
+            .WithName("synchronise")
+            .WithSummary("Hands in scans and lists what all readers of the campaign saw after a cursor.");
+        pages
+            .MapPost("/qrcode/{campaign}/tally/{reader}", (HttpContext http, TallySync sync, string reader) =>
+                SyncAsync(http, sync, reader)
+            )
             .WithMetadata(new RequestSizeLimitAttribute(Bodies.MaxSyncBytes))
-            .WithExample(Examples.Sync, Examples.SyncAnswer).WithName("tally").WithSummary("The same as /pointage/.");
-        pages.MapGet("/pointage/configuration", ConfigurationAsync)
+            .WithExample(Examples.Sync, Examples.SyncAnswer)
+            .WithName("tally")
+            .WithSummary("The same as /pointage/.");
+        pages
+            .MapGet("/pointage/configuration", ConfigurationAsync)
             .WithExample(answer: Examples.Configuration)
-            .WithName("readerConfiguration").WithSummary("What a reader's page needs to know to verify certificates offline.");
-        pages.MapGet("/pointage/certificates", CertificatesAsync)
+            .WithName("readerConfiguration")
+            .WithSummary("What a reader's page needs to know to verify certificates offline.");
+        pages
+            .MapGet("/pointage/certificates", CertificatesAsync)
             .WithExample(answer: Examples.Changes)
-            .WithName("readerCertificates").WithSummary("Revocations and newest versions, in the order of their changes.");
-        pages.MapGet("/pointage/readers", ReadersAsync)
-            .WithExample(answer: Examples.Readers).WithName("readerContacts").WithSummary("When the pages of the campaign's readers were last heard of.");
-        pages.MapGet("/pointage/code/{code}", CodeAsync)
-            .WithExample(answer: Examples.Found).WithName("readerCode").WithSummary("The certificate of a typed short code.");
-        pages.MapGet("/qrcode/{campaign}/read-metadata/{reader}", MetadataAsync)
-            .WithExample(answer: Examples.Metadata).WithName("readMetadata").WithSummary("Of a certificate's metadata, what this reader may read.")
+            .WithName("readerCertificates")
+            .WithSummary("Revocations and newest versions, in the order of their changes.");
+        pages
+            .MapGet("/pointage/readers", ReadersAsync)
+            .WithExample(answer: Examples.Readers)
+            .WithName("readerContacts")
+            .WithSummary("When the pages of the campaign's readers were last heard of.");
+        pages
+            .MapGet("/pointage/code/{code}", CodeAsync)
+            .WithExample(answer: Examples.Found)
+            .WithName("readerCode")
+            .WithSummary("The certificate of a typed short code.");
+        pages
+            .MapGet("/qrcode/{campaign}/read-metadata/{reader}", MetadataAsync)
+            .WithExample(answer: Examples.Metadata)
+            .WithName("readMetadata")
+            .WithSummary("Of a certificate's metadata, what this reader may read.")
             .WithDescription("Limited to Tally:MetadataReadsPerMinute distinct certificates per reader; then 429.");
         pages.MapPeers();
     }
@@ -50,19 +74,31 @@ internal static class PointageEndpoints
 
         BodyLease.ChargeToReader(http, reader);
         var request = await Bodies.ReadAsync(http, Bodies.MaxSyncBytes, static body =>
-            SyncBody.TryParse(body, out var read, out var error) ? read : throw new ProblemException(Problem.Invalid, error));
+            SyncBody.TryParse(body, out var read, out var error)
+                ? read
+                : throw new ProblemException(Problem.Invalid, error)
+        );
         var outcome = await sync.RunAsync(reader, request, http.RequestAborted);
         return TallyProblems.Of(outcome.Status)?.ToResult()
-            ?? Envelope.OfMembers(json => SyncAnswer.WriteMembers(json, outcome, reader, "timestamp", request.NumericCursor));
+            ?? Envelope.OfMembers(json =>
+                SyncAnswer.WriteMembers(json, outcome, reader, "timestamp", request.NumericCursor)
+            );
     }
 
     private static Task<IResult> ConfigurationAsync(IGrainFactory grains, TimeProvider time, string? uuid) =>
-        ForReaderAsync(grains, time, uuid, async reader => Envelope.Plain(await ReaderConfiguration.OfAsync(reader, grains, time)));
+        ForReaderAsync(grains, time, uuid, async reader =>
+            Envelope.Plain(await ReaderConfiguration.OfAsync(reader, grains, time))
+        );
 
     private static Task<IResult> CertificatesAsync(
-        HttpContext http, IGrainFactory grains, AuditTrail audit, TimeProvider time,
-        string? uuid, string? cursor, int? limit) =>
-        ForReaderAsync(grains, time, uuid, async reader =>
+        HttpContext http,
+        IGrainFactory grains,
+        AuditTrail audit,
+        TimeProvider time,
+        string? uuid,
+        string? cursor,
+        int? limit
+    ) => ForReaderAsync(grains, time, uuid, async reader =>
         {
             var hadData = cursor is not [CertificateAnswer.CursorWithoutData, ..];
             if (!Cursors.TryParse(cursor, out var after, CertificateAnswer.CursorKind(hadData)))
@@ -72,8 +108,12 @@ internal static class PointageEndpoints
 
             // a page that has been allowed the data since its last request gets all certificates again
             var withData = (await RestrictAsync(grains, reader)).OfflineRoster;
-            var changes = await grains.GetCampaignGrain(reader.Campaign)
-                .ReadChangesAsync(withData && !hadData ? 0 : after, Math.Clamp(limit ?? CertificatesPerPage, 1, CertificatesPerPage));
+            var changes = await grains
+                .GetCampaignGrain(reader.Campaign)
+                .ReadChangesAsync(
+                    withData && !hadData ? 0 : after,
+                    Math.Clamp(limit ?? CertificatesPerPage, 1, CertificatesPerPage)
+                );
             if (withData && !changes!.Certificates.IsEmpty)
             {
                 var caller = new Caller($"reader {ReaderRules.PublicId(reader.Id)}", reader.Name, []).At(http);
@@ -87,16 +127,31 @@ internal static class PointageEndpoints
         ForReaderAsync(grains, time, uuid, async reader =>
         {
             var contacts = await grains.GetReaderDirectoryGrain(reader.Campaign).ReadContactsAsync();
-            return Envelope.Of(new
-            {
-                Readers = contacts.OrderBy(static contact => contact.At)
-                    .Select(seen => new { Reader = ReaderRules.PublicId(seen.Reader, reader.Id), ReaderName = seen.Name, Contact = Times.ToSeconds(seen.At) }),
-            }, SnakeJson.Options);
+            return Envelope.Of(
+                new
+                {
+                    Readers = contacts
+                        .OrderBy(static contact => contact.At)
+                        .Select(seen => new
+                        {
+                            Reader = ReaderRules.PublicId(seen.Reader, reader.Id),
+                            ReaderName = seen.Name,
+                            Contact = Times.ToSeconds(seen.At),
+                        }),
+                },
+                SnakeJson.Options
+            );
         });
 
     /// <summary>Codes are short enough to be guessed, so a reader that was wrong too often gets no answer at all for a while.</summary>
-    private static Task<IResult> CodeAsync(HttpContext http, IGrainFactory grains, GuessLimiter limiter, TimeProvider time, string code, string? uuid) =>
-        ForReaderAsync(grains, time, uuid, async reader =>
+    private static Task<IResult> CodeAsync(
+        HttpContext http,
+        IGrainFactory grains,
+        GuessLimiter limiter,
+        TimeProvider time,
+        string code,
+        string? uuid
+    ) => ForReaderAsync(grains, time, uuid, async reader =>
         {
             if (!ShortCode.TryParse(code, out var canonical))
             {
@@ -104,7 +159,13 @@ internal static class PointageEndpoints
             }
 
             var guess = await limiter.JudgeAsync(
-                GuessKind.Codes, limiter.ReaderOf(reader.Id, http), about: null, FindAsync, static certificate => certificate is null, http.RequestAborted);
+                GuessKind.Codes,
+                limiter.ReaderOf(reader.Id, http),
+                about: null,
+                FindAsync,
+                static certificate => certificate is null,
+                http.RequestAborted
+            );
             return guess switch
             {
                 { Wait: { } wait } => http.TooManyAttempts(wait),
@@ -121,9 +182,13 @@ internal static class PointageEndpoints
         });
 
     private static Task<IResult> MetadataAsync(
-        HttpContext http, IGrainFactory grains, TimeProvider time,
-        string campaign, string reader, string? certificate) =>
-        ForReaderAsync(grains, time, reader, async opened =>
+        HttpContext http,
+        IGrainFactory grains,
+        TimeProvider time,
+        string campaign,
+        string reader,
+        string? certificate
+    ) => ForReaderAsync(grains, time, reader, async opened =>
         {
             if (opened.Campaign != campaign)
             {
@@ -136,16 +201,25 @@ internal static class PointageEndpoints
                 return refusal;
             }
 
-            return isUuid
-                && await grains.GetCertificateGrain(id).ReadMetadataAsync(campaign, (await RestrictAsync(grains, opened)).ReadableMetadata) is { } metadata
-                    ? Envelope.Of(CertificateAnswer.TextsOf(metadata))
-                    : TallyProblems.CertificateUnknown.ToResult();
+            return
+                isUuid
+                && await grains
+                    .GetCertificateGrain(id)
+                    .ReadMetadataAsync(campaign, (await RestrictAsync(grains, opened)).ReadableMetadata)
+                    is { } metadata
+                ? Envelope.Of(CertificateAnswer.TextsOf(metadata))
+                : TallyProblems.CertificateUnknown.ToResult();
         });
 
     private static async Task<ReaderInfo> RestrictAsync(IGrainFactory grains, ReaderInfo reader) =>
         ReaderRules.Restrict(reader, (await grains.GetCampaignGrain(reader.Campaign).GetAsync())!.Doors);
 
-    private static async Task<IResult> ForReaderAsync(IGrainFactory grains, TimeProvider time, string? uuid, Func<ReaderInfo, Task<IResult>> answer)
+    private static async Task<IResult> ForReaderAsync(
+        IGrainFactory grains,
+        TimeProvider time,
+        string? uuid,
+        Func<ReaderInfo, Task<IResult>> answer
+    )
     {
         var (reader, problem) = await grains.OpenReaderAsync(uuid, time);
         return reader is null ? problem!.ToResult() : await answer(reader);
@@ -156,10 +230,16 @@ internal static class PointageEndpoints
 internal static class ReaderConfiguration
 {
     /// <summary>The reader, when it may be opened now, or why it may not.</summary>
-    public static async Task<(ReaderInfo? Reader, Problem? Problem)> OpenReaderAsync(this IGrainFactory grains, string? uuid, TimeProvider time)
+    public static async Task<(ReaderInfo? Reader, Problem? Problem)> OpenReaderAsync(
+        this IGrainFactory grains,
+        string? uuid,
+        TimeProvider time
+    )
     {
         var reader = Uuids.TryParse(uuid, out var id) ? await grains.GetReaderGrain(id).GetAsync() : null;
-        return TallyProblems.Of(ReaderRules.MayOpen(reader, time.GetUtcNow())) is { } problem ? (null, problem) : (reader, null);
+        return TallyProblems.Of(ReaderRules.MayOpen(reader, time.GetUtcNow())) is { } problem
+            ? (null, problem)
+            : (reader, null);
     }
 
     /// <summary>As the page gets it, in camel case.</summary>
@@ -234,13 +314,20 @@ internal sealed class TallySync(IGrainFactory grains, TimeProvider time) : IDisp
     {
         var reader = grains.GetReaderGrain(readerId);
         var results = ImmutableArray.CreateBuilder<ScanResult>(request.Scans.Length);
-        for (var rest = request.Scans; ;)
+        for (var rest = request.Scans; ; )
         {
             // parts of one post are parts of one synchronisation; the last one asks for the list
             var part = FirstPart(rest);
             rest = rest[part.Length..];
             var list = rest.IsEmpty && request.Limit > 0 ? new ListEvents(request.After, request.Limit) : null;
-            var command = new SyncScans(part, request.ReaderNow, request.More || !rest.IsEmpty, list, request.Unsent + rest.Length, request.Relayed);
+            var command = new SyncScans(
+                part,
+                request.ReaderNow,
+                request.More || !rest.IsEmpty,
+                list,
+                request.Unsent + rest.Length,
+                request.Relayed
+            );
             var outcome = await SyncAsync(reader, command, cancellationToken);
             results.AddRange(outcome.Results);
             if (!rest.IsEmpty && outcome.Status == ReaderStatus.Usable)
@@ -254,7 +341,10 @@ internal sealed class TallySync(IGrainFactory grains, TimeProvider time) : IDisp
                 throw new IOException("Not every scan could be stored.");
             }
 
-            return outcome with { Results = results.DrainToImmutable() };
+            return outcome with
+            {
+                Results = results.DrainToImmutable(),
+            };
         }
     }
 
@@ -267,19 +357,41 @@ internal sealed class TallySync(IGrainFactory grains, TimeProvider time) : IDisp
         }
 
         var counts = new Dictionary<Guid, int>();
-        return [.. scans.Take(ScansPerCall).TakeWhile(scan => (counts[scan.CertificateId] = counts.GetValueOrDefault(scan.CertificateId) + 1) <= ScansPerCertificate)];
+        return
+        [
+            .. scans
+                .Take(ScansPerCall)
+                .TakeWhile(scan =>
+                    (counts[scan.CertificateId] = counts.GetValueOrDefault(scan.CertificateId) + 1)
+                    <= ScansPerCertificate
+                ),
+        ];
     }
 
     /// <summary>
     /// Asks a second time when a certificate was too slow: a silo that has just started can take longer over its first scans than a
     /// reader's grain waits for them.
     /// </summary>
-    private async Task<SyncOutcome> SyncAsync(IReaderGrain reader, SyncScans command, CancellationToken cancellationToken)
+    private async Task<SyncOutcome> SyncAsync(
+        IReaderGrain reader,
+        SyncScans command,
+        CancellationToken cancellationToken
+    )
     {
         var began = time.GetTimestamp();
         var outcome = await AskAsync();
-        return outcome.Results.Any(static result => result.Outcome == ScanOutcome.Unconfirmed) && time.GetElapsedTime(began) < Deadline / 2 ? await AskAsync() : outcome;
+        return
+            outcome.Results.Any(static result => result.Outcome == ScanOutcome.Unconfirmed)
+            && time.GetElapsedTime(began) < Deadline / 2
+            ? await AskAsync()
+            : outcome;
 
-        Task<SyncOutcome> AskAsync() => Retry.UntilAnsweredAsync(_ => reader.SyncAsync(command), Deadline - time.GetElapsedTime(began), time, cancellationToken);
+        Task<SyncOutcome> AskAsync() =>
+            Retry.UntilAnsweredAsync(
+                _ => reader.SyncAsync(command),
+                Deadline - time.GetElapsedTime(began),
+                time,
+                cancellationToken
+            );
     }
 }

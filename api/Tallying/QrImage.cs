@@ -20,13 +20,20 @@ internal static class QrImage
     }
 
     /// <summary>For the source of an image on a page.</summary>
-    public static string ToDataUrl(string text) => $"data:image/png;base64,{Convert.ToBase64String(ToPng(text, label: null))}";
+    public static string ToDataUrl(string text) =>
+        $"data:image/png;base64,{Convert.ToBase64String(ToPng(text, label: null))}";
 
     public static string ToSvg(string text, string? label)
     {
         using var code = Encode(text, label);
         using var picture = new SvgQRCode(code);
-        return picture.GetGraphic(Scale, Color.Black, Color.White, drawQuietZones: true, SvgQRCode.SizingMode.ViewBoxAttribute);
+        return picture.GetGraphic(
+            Scale,
+            Color.Black,
+            Color.White,
+            drawQuietZones: true,
+            SvgQRCode.SizingMode.ViewBoxAttribute
+        );
     }
 
     /// <summary>Alphanumeric mode, which base45 was made for, with error correction Q.</summary>
@@ -51,7 +58,13 @@ internal static class QrImage
         for (var i = 0; i < label.Length; i++)
         {
             var character = label[i];
-            Draw((size - width) / 2 + i * (LabelFont.Width + 1), code.Count, LabelFont.Width, LabelFont.Height, (x, y) => LabelFont.IsDark(character, x, y));
+            Draw(
+                (size - width) / 2 + i * (LabelFont.Width + 1),
+                code.Count,
+                LabelFont.Width,
+                LabelFont.Height,
+                (x, y) => LabelFont.IsDark(character, x, y)
+            );
         }
 
         return rows;
@@ -79,13 +92,42 @@ internal static class LabelFont
 
     private static readonly ulong[] s_dots =
     [
-        0x0000001F000000, 0x0E11131519110E, 0x040C040404040E, 0x0E11010204081F, 0x1F02040201110E, 0x02060A121F0202, 0x1F101E0101110E,
-        0x0608101E11110E, 0x1F010204080808, 0x0E11110E11110E, 0x0E11110F01020C, 0x0E1111111F1111, 0x1E11111E11111E, 0x0E11101010110E,
-        0x1C12111111121C, 0x1F10101E10101F, 0x1F10101E101010, 0x0E11101711110F, 0x1111111F111111, 0x0702020202120C, 0x11121418141211,
-        0x111B1515111111, 0x11111915131111, 0x1E11111E101010, 0x0E11111115120D, 0x1E11111E141211, 0x0F10100E01011E, 0x1F040404040404,
-        0x11111111110A04, 0x1111111515150A, 0x11110A040A1111, 0x1111110A040404, 0x1F01020408101F,
+        0x0000001F000000,
+        0x0E11131519110E,
+        0x040C040404040E,
+        0x0E11010204081F,
+        0x1F02040201110E,
+        0x02060A121F0202,
+        0x1F101E0101110E,
+        0x0608101E11110E,
+        0x1F010204080808,
+        0x0E11110E11110E,
+        0x0E11110F01020C,
+        0x0E1111111F1111,
+        0x1E11111E11111E,
+        0x0E11101010110E,
+        0x1C12111111121C,
+        0x1F10101E10101F,
+        0x1F10101E101010,
+        0x0E11101711110F,
+        0x1111111F111111,
+        0x0702020202120C,
+        0x11121418141211,
+        0x111B1515111111,
+        0x11111915131111,
+        0x1E11111E101010,
+        0x0E11111115120D,
+        0x1E11111E141211,
+        0x0F10100E01011E,
+        0x1F040404040404,
+        0x11111111110A04,
+        0x1111111515150A,
+        0x11110A040A1111,
+        0x1111110A040404,
+        0x1F01020408101F,
     ];
 
     public static bool IsDark(char character, int x, int y) =>
-        (s_dots[Characters.IndexOf(character, StringComparison.Ordinal)] >> (8 * (Height - 1 - y) + Width - 1 - x) & 1) == 1;
+        (s_dots[Characters.IndexOf(character, StringComparison.Ordinal)] >> (8 * (Height - 1 - y) + Width - 1 - x) & 1)
+        == 1;
 }

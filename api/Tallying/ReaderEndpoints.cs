@@ -8,48 +8,106 @@ internal static class ReaderEndpoints
 
     public static void MapReaders(this IEndpointRouteBuilder app)
     {
-        var seed = app.MapGroup("/qrcode/{campaign}").WithMetadata(Envelope.Shape).TimesBodiesItself()
-            .ProducesProblem(StatusCodes.Status404NotFound).WithTags("Readers");
+        var seed = app.MapGroup("/qrcode/{campaign}")
+            .WithMetadata(Envelope.Shape)
+            .TimesBodiesItself()
+            .ProducesProblem(StatusCodes.Status404NotFound)
+            .WithTags("Readers");
         var staff = seed.MapGroup("").RequireScope(Scopes.TallyWrite);
-        staff.MapPost("save-reader", (HttpContext http, Caller caller, TallyService tally, string campaign) =>
-                SaveAsync(http, caller, tally, campaign, Guid.NewGuid().ToString()))
-            .WithExample(Examples.SaveReader, Examples.ReaderSaved).ProducesProblem(StatusCodes.Status409Conflict)
-            .WithName("createReader").WithSummary("Makes a reader; its address is its key.");
-        staff.MapPost("save-reader/{uuid}", SaveAsync)
-            .WithExample(Examples.SaveReader, Examples.ReaderSaved).ProducesProblem(StatusCodes.Status409Conflict)
-            .WithName("saveReader").WithSummary("Makes or replaces the reader of this uuid.");
-        staff.MapGet("get-reader/{uuid}", GetAsync)
-            .WithExample(answer: Examples.Reader).WithName("getReader").WithSummary("What a reader may do.");
+        staff
+            .MapPost("save-reader", (HttpContext http, Caller caller, TallyService tally, string campaign) =>
+                SaveAsync(http, caller, tally, campaign, Guid.NewGuid().ToString())
+            )
+            .WithExample(Examples.SaveReader, Examples.ReaderSaved)
+            .ProducesProblem(StatusCodes.Status409Conflict)
+            .WithName("createReader")
+            .WithSummary("Makes a reader; its address is its key.");
+        staff
+            .MapPost("save-reader/{uuid}", SaveAsync)
+            .WithExample(Examples.SaveReader, Examples.ReaderSaved)
+            .ProducesProblem(StatusCodes.Status409Conflict)
+            .WithName("saveReader")
+            .WithSummary("Makes or replaces the reader of this uuid.");
+        staff
+            .MapGet("get-reader/{uuid}", GetAsync)
+            .WithExample(answer: Examples.Reader)
+            .WithName("getReader")
+            .WithSummary("What a reader may do.");
         seed.MapGet("open-reader/{uuid}", OpenAsync).ExcludeFromDescription();
-        seed.MapGet("reader/{uuid}/manifest.webmanifest", ManifestAsync).LimitAttempts(GuessKind.Readers, TallyProblems.ReaderUnknown).ExcludeFromDescription();
-        MapByPublicId(app.MapGroup("/api/campaigns/{slug}").WithTags("Readers").ProducesProblem(StatusCodes.Status404NotFound));
+        seed.MapGet("reader/{uuid}/manifest.webmanifest", ManifestAsync)
+            .LimitAttempts(GuessKind.Readers, TallyProblems.ReaderUnknown)
+            .ExcludeFromDescription();
+        MapByPublicId(
+            app.MapGroup("/api/campaigns/{slug}").WithTags("Readers").ProducesProblem(StatusCodes.Status404NotFound)
+        );
     }
 
     private static void MapByPublicId(RouteGroupBuilder campaign)
     {
-        campaign.MapGet("readers", (Caller caller, ReaderService readers, string slug, [AsParameters] ListQuery query, CancellationToken cancellationToken) =>
-                readers.ListReadersAsync(caller, slug, query, cancellationToken))
-            .RequireScope(Scopes.TallyRead).ProducesProblem(StatusCodes.Status400BadRequest)
-            .WithName("listReaders").WithSummary("Readers with their last contact and what they held unsent; sorts by name, lastSeen or scans.");
-        campaign.MapPost("readers", (Caller caller, ReaderService readers, string slug, ReaderSettings body, Guid? uuid) =>
-                readers.AddReaderAsync(caller, slug, body, uuid))
-            .RequireScope(Scopes.TallyWrite).ProducesValidationProblem().ProducesProblem(StatusCodes.Status409Conflict)
-            .WithName("addReader").WithSummary("Makes a reader that sees what the campaign allows. With a random uuid of yours it can be repeated.");
+        campaign
+            .MapGet(
+                "readers",
+                (
+                    Caller caller,
+                    ReaderService readers,
+                    string slug,
+                    [AsParameters] ListQuery query,
+                    CancellationToken cancellationToken
+                ) => readers.ListReadersAsync(caller, slug, query, cancellationToken)
+            )
+            .RequireScope(Scopes.TallyRead)
+            .ProducesProblem(StatusCodes.Status400BadRequest)
+            .WithName("listReaders")
+            .WithSummary(
+                "Readers with their last contact and what they held unsent; sorts by name, lastSeen or scans."
+            );
+        campaign
+            .MapPost("readers", (Caller caller, ReaderService readers, string slug, ReaderSettings body, Guid? uuid) =>
+                readers.AddReaderAsync(caller, slug, body, uuid)
+            )
+            .RequireScope(Scopes.TallyWrite)
+            .ProducesValidationProblem()
+            .ProducesProblem(StatusCodes.Status409Conflict)
+            .WithName("addReader")
+            .WithSummary(
+                "Makes a reader that sees what the campaign allows. With a random uuid of yours it can be repeated."
+            );
         var one = campaign.MapGroup("readers/{readerId}").RequireScope(Scopes.TallyWrite);
         one.MapPut("", (Caller caller, ReaderService readers, string slug, string readerId, ReaderSettings body) =>
-                readers.UpdateReaderAsync(caller, slug, readerId, body))
-            .ProducesValidationProblem().WithName("updateReader").WithSummary("Sets a reader's name, gate and direction.");
-        one.MapGet("link", (Caller caller, ReaderService readers, string slug, string readerId) => readers.GetReaderLinkAsync(caller, slug, readerId))
-            .WithName("getReaderLink").WithSummary("The address that a phone opens.");
-        one.MapPost("end", (Caller caller, ReaderService readers, string slug, string readerId) => readers.EndReaderAsync(caller, slug, readerId))
-            .WithName("endReader").WithSummary("Ends a reader's validity now.");
-        one.MapPost("reopen", (Caller caller, ReaderService readers, string slug, string readerId) => readers.ReopenReaderAsync(caller, slug, readerId))
-            .WithName("reopenReader").WithSummary("Lets a reader that has ended work again.");
-        one.MapPost("replace", (Caller caller, ReaderService readers, string slug, string readerId) => readers.ReplaceReaderAsync(caller, slug, readerId))
-            .WithName("replaceReader").WithSummary("Ends a lost reader and answers with a new one like it.");
+                readers.UpdateReaderAsync(caller, slug, readerId, body)
+            )
+            .ProducesValidationProblem()
+            .WithName("updateReader")
+            .WithSummary("Sets a reader's name, gate and direction.");
+        one.MapGet("link", (Caller caller, ReaderService readers, string slug, string readerId) =>
+                readers.GetReaderLinkAsync(caller, slug, readerId)
+            )
+            .WithName("getReaderLink")
+            .WithSummary("The address that a phone opens.");
+        one.MapPost("end", (Caller caller, ReaderService readers, string slug, string readerId) =>
+                readers.EndReaderAsync(caller, slug, readerId)
+            )
+            .WithName("endReader")
+            .WithSummary("Ends a reader's validity now.");
+        one.MapPost("reopen", (Caller caller, ReaderService readers, string slug, string readerId) =>
+                readers.ReopenReaderAsync(caller, slug, readerId)
+            )
+            .WithName("reopenReader")
+            .WithSummary("Lets a reader that has ended work again.");
+        one.MapPost("replace", (Caller caller, ReaderService readers, string slug, string readerId) =>
+                readers.ReplaceReaderAsync(caller, slug, readerId)
+            )
+            .WithName("replaceReader")
+            .WithSummary("Ends a lost reader and answers with a new one like it.");
     }
 
-    private static async Task<IResult> SaveAsync(HttpContext http, Caller caller, TallyService tally, string campaign, string uuid)
+    private static async Task<IResult> SaveAsync(
+        HttpContext http,
+        Caller caller,
+        TallyService tally,
+        string campaign,
+        string uuid
+    )
     {
         var body = await Bodies.BindAsync<ReaderBody>(http, Bodies.MaxEntityBytes);
         var id = await tally.SaveReaderAsync(caller, campaign, uuid, body);
@@ -73,11 +131,18 @@ internal static class ReaderEndpoints
                 ValidityStart = Times.Format(reader.ValidityStart),
                 ValidityEnd = Times.Format(reader.ValidityEnd),
             },
-            SnakeJson.Options);
+            SnakeJson.Options
+        );
     }
 
     /// <summary>The page comes also for a reader that may not be used now: it says so in the visitor's language.</summary>
-    private static async Task<IResult> OpenAsync(HttpContext http, TallyService tally, IWebHostEnvironment environment, string campaign, string uuid)
+    private static async Task<IResult> OpenAsync(
+        HttpContext http,
+        TallyService tally,
+        IWebHostEnvironment environment,
+        string campaign,
+        string uuid
+    )
     {
         var shell = environment.WebRootFileProvider.GetFileInfo("reader.html");
         if (!shell.Exists)
@@ -117,12 +182,24 @@ internal static class ReaderEndpoints
                 Orientation = "any",
                 BackgroundColor = ThemeColour,
                 ThemeColor = ThemeColour,
-                Icons = new[] { ("icon-192.png", "192x192", "any"), ("icon-512.png", "512x512", "any"), ("maskable-512.png", "512x512", "maskable") }
-                    .Select(static icon => new { Src = $"/icons/{icon.Item1}", Sizes = icon.Item2, Type = "image/png", Purpose = icon.Item3 }),
+                Icons = new[]
+                {
+                    ("icon-192.png", "192x192", "any"),
+                    ("icon-512.png", "512x512", "any"),
+                    ("maskable-512.png", "512x512", "maskable"),
+                }.Select(static icon => new
+                {
+                    Src = $"/icons/{icon.Item1}",
+                    Sizes = icon.Item2,
+                    Type = "image/png",
+                    Purpose = icon.Item3,
+                }),
             },
             SnakeJson.Options,
-            "application/manifest+json");
+            "application/manifest+json"
+        );
     }
 
-    public static string Url(Caller caller, string campaign, Guid reader) => $"{caller.Site}/qrcode/{campaign}/open-reader/{reader}";
+    public static string Url(Caller caller, string campaign, Guid reader) =>
+        $"{caller.Site}/qrcode/{campaign}/open-reader/{reader}";
 }

@@ -4,7 +4,8 @@ using Microsoft.AspNetCore.Http.Features;
 namespace Actors.Api.Tallying;
 
 /// <summary>Readers' pages that are online: scans are answered and other readers' scans pushed. It never holds truth.</summary>
-internal sealed class ReadersHub(TallySync sync, PushGroups groups, IGrainFactory grains, TimeProvider time) : Microsoft.AspNetCore.SignalR.Hub
+internal sealed class ReadersHub(TallySync sync, PushGroups groups, IGrainFactory grains, TimeProvider time)
+    : Microsoft.AspNetCore.SignalR.Hub
 {
     private Guid Reader => (Guid)Context.Items[typeof(ReadersHub)]!;
 
@@ -16,7 +17,11 @@ internal sealed class ReadersHub(TallySync sync, PushGroups groups, IGrainFactor
         // there is such a reader, or the connection would not have been made
         var id = Guid.Parse(Context.GetHttpContext()!.Request.Query["reader"]!);
         Context.Items[typeof(ReadersHub)] = id;
-        await groups.EnterAsync(Context.Features.GetRequiredFeature<HubConnectionContext>(), grains.GetReaderGrain(id), new ReaderPushes(id, grains, time));
+        await groups.EnterAsync(
+            Context.Features.GetRequiredFeature<HubConnectionContext>(),
+            grains.GetReaderGrain(id),
+            new ReaderPushes(id, grains, time)
+        );
     }
 
     public override Task OnDisconnectedAsync(Exception? exception) => groups.LeaveAsync(Context.ConnectionId);
@@ -70,7 +75,8 @@ internal sealed class ReadersHub(TallySync sync, PushGroups groups, IGrainFactor
         var next = endpoint.RequestDelegate!;
         endpoint.RequestDelegate = async http =>
         {
-            var (reader, problem) = await http.RequestServices.GetRequiredService<IGrainFactory>()
+            var (reader, problem) = await http
+                .RequestServices.GetRequiredService<IGrainFactory>()
                 .OpenReaderAsync(http.Request.Query["reader"], http.RequestServices.GetRequiredService<TimeProvider>());
             if (problem is null)
             {
@@ -79,7 +85,8 @@ internal sealed class ReadersHub(TallySync sync, PushGroups groups, IGrainFactor
                 return;
             }
 
-            var wait = problem == TallyProblems.ReaderUnknown ? await http.CountFailedAttemptAsync(GuessKind.Readers) : null;
+            var wait =
+                problem == TallyProblems.ReaderUnknown ? await http.CountFailedAttemptAsync(GuessKind.Readers) : null;
             await (wait is null ? problem.ToResult() : http.TooManyAttempts(wait.Value)).ExecuteAsync(http);
         };
     }
@@ -98,27 +105,30 @@ internal sealed class ReaderPushes(Guid reader, IGrainFactory grains, TimeProvid
 
     public SerializedHubMessage? Missed => s_missed;
 
-    public async ValueTask<SerializedHubMessage?> WriteAsync(Push push) => push switch
-    {
-        EventsPush events => s_events.GetValue(events, Events),
-        ConflictPush { Conflict: var conflict } => HubRecords.Invocation("Conflict", json =>
+    public async ValueTask<SerializedHubMessage?> WriteAsync(Push push) =>
+        push switch
         {
-            json.WriteString("event", conflict.EventId);
-            json.WriteString("certificate", conflict.CertificateId);
-            SyncAnswer.WriteFirst(json, conflict.First, reader);
-        }),
-        CountersPush { Counters: var counters } => HubRecords.Invocation("Counters", json => SyncAnswer.WriteCounters(json, counters)),
-        ConfigurationPush => await LoadAsync(),
-        _ => null,
-    };
+            EventsPush events => s_events.GetValue(events, Events),
+            ConflictPush { Conflict: var conflict } => HubRecords.Invocation("Conflict", json =>
+            {
+                json.WriteString("event", conflict.EventId);
+                json.WriteString("certificate", conflict.CertificateId);
+                SyncAnswer.WriteFirst(json, conflict.First, reader);
+            }),
+            CountersPush { Counters: var counters } => HubRecords.Invocation("Counters", json =>
+                SyncAnswer.WriteCounters(json, counters)
+            ),
+            ConfigurationPush => await LoadAsync(),
+            _ => null,
+        };
 
     /// <summary>A push moves no cursor: who takes it for one starts from the beginning, and misses nothing.</summary>
     private static SerializedHubMessage Events(EventsPush push) => HubRecords.Invocation("Events", json =>
-    {
-        json.WriteString("cursor", "");
-        json.WriteBoolean("more", push.More);
-        SyncAnswer.WriteEvents(json, push.Events);
-    });
+        {
+            json.WriteString("cursor", "");
+            json.WriteBoolean("more", push.More);
+            SyncAnswer.WriteEvents(json, push.Events);
+        });
 
     /// <summary>Many changes in a row are few for the pages. Nothing else tells of them, so an outage is waited for.</summary>
     private async Task<SerializedHubMessage?> LoadAsync()
@@ -136,7 +146,9 @@ internal sealed class ReaderPushes(Guid reader, IGrainFactory grains, TimeProvid
             {
                 var (opened, _) = await grains.OpenReaderAsync(reader.ToString(), time);
                 // the page of a reader that was ended synchronises, is refused, and closes
-                var configuration = opened is null ? s_missed : HubRecords.Call("Configuration", await ReaderConfiguration.OfAsync(opened, grains, time));
+                var configuration = opened is null
+                    ? s_missed
+                    : HubRecords.Call("Configuration", await ReaderConfiguration.OfAsync(opened, grains, time));
                 if (Interlocked.CompareExchange(ref _changes, 0, seen) == seen)
                 {
                     return configuration;

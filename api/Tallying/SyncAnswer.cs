@@ -7,7 +7,13 @@ internal static class SyncAnswer
 
     /// <summary>Writes the members of an answer to a synchronisation into an object.</summary>
     /// <param name="self">The reader that is told.</param>
-    public static void WriteMembers(Utf8JsonWriter json, SyncOutcome answer, Guid self, string cursorName, bool numericCursor)
+    public static void WriteMembers(
+        Utf8JsonWriter json,
+        SyncOutcome answer,
+        Guid self,
+        string cursorName,
+        bool numericCursor
+    )
     {
         var page = answer.Events!;
         json.WritePropertyName(cursorName);
@@ -27,10 +33,20 @@ internal static class SyncAnswer
         }
 
         // an existing client takes every event for a scan that let somebody in
-        WriteEvents(json, numericCursor ? page.Events.Where(tallied => tallied.Type is TallyEventType.Seen or TallyEventType.Reorder) : page.Events, self);
+        WriteEvents(
+            json,
+            numericCursor
+                ? page.Events.Where(tallied => tallied.Type is TallyEventType.Seen or TallyEventType.Reorder)
+                : page.Events,
+            self
+        );
         json.WriteStartObject("outcomes");
         Span<byte> name = stackalloc byte[36];
-        foreach (var result in answer.Results.Length > 1 ? answer.Results.DistinctBy(result => result.EventId) : answer.Results)
+        foreach (
+            var result in answer.Results.Length > 1
+                ? answer.Results.DistinctBy(result => result.EventId)
+                : answer.Results
+        )
         {
             result.EventId.TryFormat(name, out _);
             json.WriteStartObject(name);
@@ -111,7 +127,13 @@ internal static class SyncAnswer
     }
 
     /// <summary>Writes the scan that counts as the first, when there is one; the hub has other names for its reader's name and its time.</summary>
-    public static void WriteFirst(Utf8JsonWriter json, FirstScan? first, Guid self, string readerName = "readerName", string time = "time")
+    public static void WriteFirst(
+        Utf8JsonWriter json,
+        FirstScan? first,
+        Guid self,
+        string readerName = "readerName",
+        string time = "time"
+    )
     {
         if (first is not null)
         {

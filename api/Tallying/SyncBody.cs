@@ -12,7 +12,15 @@ namespace Actors.Api.Tallying;
 /// <param name="Unsent">How many scans it holds beside these, when it told.</param>
 /// <param name="Relayed">Whether another reader's phone brings them.</param>
 internal sealed record SyncRequest(
-    ImmutableArray<ScanReport> Scans, long After, bool NumericCursor, DateTimeOffset? ReaderNow, int Limit, bool More, int? Unsent = null, bool Relayed = false)
+    ImmutableArray<ScanReport> Scans,
+    long After,
+    bool NumericCursor,
+    DateTimeOffset? ReaderNow,
+    int Limit,
+    bool More,
+    int? Unsent = null,
+    bool Relayed = false
+)
 {
     /// <summary>Scans in one request at most.</summary>
     public const int MaxScans = 10_000;
@@ -29,7 +37,11 @@ internal static class SyncBody
     private static readonly JsonDocumentOptions Options = new() { MaxDepth = 8, AllowDuplicateProperties = false };
 
     /// <summary>Reads a body; false with the reason when it does not parse or has wrong values.</summary>
-    public static bool TryParse(ReadOnlySequence<byte> body, [NotNullWhen(true)] out SyncRequest? request, [NotNullWhen(false)] out string? error)
+    public static bool TryParse(
+        ReadOnlySequence<byte> body,
+        [NotNullWhen(true)] out SyncRequest? request,
+        [NotNullWhen(false)] out string? error
+    )
     {
         try
         {
@@ -43,15 +55,39 @@ internal static class SyncBody
         }
     }
 
-    public static bool TryParse(JsonElement body, [NotNullWhen(true)] out SyncRequest? request, [NotNullWhen(false)] out string? error) =>
-        TryRead(body, Read, out request, out error);
+    public static bool TryParse(
+        JsonElement body,
+        [NotNullWhen(true)] out SyncRequest? request,
+        [NotNullWhen(false)] out string? error
+    ) => TryRead(body, Read, out request, out error);
 
     /// <summary>Reads a body that is one scan and asks for no events.</summary>
-    public static bool TryParseScan(JsonElement body, [NotNullWhen(true)] out SyncRequest? request, [NotNullWhen(false)] out string? error) =>
-        TryRead(body, static scan => new([ReadScan(scan)], After: 0, NumericCursor: false, Time(scan, "now"), Limit: 0, IsTrue(scan, "more")), out request, out error);
+    public static bool TryParseScan(
+        JsonElement body,
+        [NotNullWhen(true)] out SyncRequest? request,
+        [NotNullWhen(false)] out string? error
+    ) =>
+        TryRead(
+            body,
+            static scan =>
+                new(
+                    [ReadScan(scan)],
+                    After: 0,
+                    NumericCursor: false,
+                    Time(scan, "now"),
+                    Limit: 0,
+                    IsTrue(scan, "more")
+                ),
+            out request,
+            out error
+        );
 
     private static bool TryRead(
-        JsonElement body, Func<JsonElement, SyncRequest> read, [NotNullWhen(true)] out SyncRequest? request, [NotNullWhen(false)] out string? error)
+        JsonElement body,
+        Func<JsonElement, SyncRequest> read,
+        [NotNullWhen(true)] out SyncRequest? request,
+        [NotNullWhen(false)] out string? error
+    )
     {
         try
         {
@@ -80,13 +116,20 @@ internal static class SyncBody
 
         var scans = ReadScans(body);
         var (after, isNumeric) = ReadCursor(body);
-        var limit = Member(body, "limit") is not { } given ? SyncRequest.DefaultLimit
-            : given.ValueKind == JsonValueKind.Number && given.TryGetDouble(out var number) && number is >= 1 and <= SyncRequest.MaxLimit ? (int)number
+        var limit =
+            Member(body, "limit") is not { } given ? SyncRequest.DefaultLimit
+            : given.ValueKind == JsonValueKind.Number
+            && given.TryGetDouble(out var number)
+            && number is >= 1 and <= SyncRequest.MaxLimit
+                ? (int)number
             : throw new FormatException($"'limit' is not 1 to {SyncRequest.MaxLimit}.");
         // only shown to the staff: a wrong value must not keep scans out
-        int? unsent = Member(body, "unsent") is { ValueKind: JsonValueKind.Number } told && told.TryGetInt32(out var count) && count is >= 0 and <= MaxUnsent
-            ? count
-            : null;
+        int? unsent =
+            Member(body, "unsent") is { ValueKind: JsonValueKind.Number } told
+            && told.TryGetInt32(out var count)
+            && count is >= 0 and <= MaxUnsent
+                ? count
+                : null;
         return new SyncRequest(scans, after, isNumeric, Time(body, "now"), limit, IsTrue(body, "more"), unsent);
     }
 
@@ -125,7 +168,11 @@ internal static class SyncBody
 
     private static (long After, bool IsNumeric) ReadCursor(JsonElement body)
     {
-        if (!body.TryGetProperty("since", out var since) && !body.TryGetProperty("cursor", out since) && !body.TryGetProperty("timestamp", out since))
+        if (
+            !body.TryGetProperty("since", out var since)
+            && !body.TryGetProperty("cursor", out since)
+            && !body.TryGetProperty("timestamp", out since)
+        )
         {
             return default;
         }
@@ -136,7 +183,9 @@ internal static class SyncBody
             JsonValueKind.Null => default,
             JsonValueKind.Number when Cursors.TryParseSeconds(since.GetRawText(), out after) => (after, true),
             JsonValueKind.String when Cursors.TryParse(since.GetString(), out after) => (after, false),
-            _ => throw new FormatException("'since' is no cursor: neither a text that was handed out nor a number of seconds."),
+            _ => throw new FormatException(
+                "'since' is no cursor: neither a text that was handed out nor a number of seconds."
+            ),
         };
     }
 
@@ -148,51 +197,70 @@ internal static class SyncBody
             throw new FormatException("no object.");
         }
 
-        var type = Member(item, "type") is not { } name ? TallyEventType.Seen : Text(name) switch
-        {
-            "seen" => TallyEventType.Seen,
-            "exit" => TallyEventType.Exit,
-            "undo" => TallyEventType.Undo,
-            "resolve" => TallyEventType.Resolve,
-            "refused" => TallyEventType.Refused,
-            _ => throw new FormatException("'type' is none of seen, exit, undo, resolve and refused."),
-        };
+        var type = Member(item, "type") is not { } name
+            ? TallyEventType.Seen
+            : Text(name) switch
+            {
+                "seen" => TallyEventType.Seen,
+                "exit" => TallyEventType.Exit,
+                "undo" => TallyEventType.Undo,
+                "resolve" => TallyEventType.Resolve,
+                "refused" => TallyEventType.Refused,
+                _ => throw new FormatException("'type' is none of seen, exit, undo, resolve and refused."),
+            };
         // a forged code names no certificate
         var certificate = Uuid(item, "certificate", "certificate_uuid")
-            ?? (type == TallyEventType.Refused && Member(item, "certificate") is null ? Guid.Empty : throw new FormatException("'certificate' is no uuid."));
+            ?? (
+                type == TallyEventType.Refused && Member(item, "certificate") is null
+                    ? Guid.Empty
+                    : throw new FormatException("'certificate' is no uuid.")
+            );
         return new ScanReport(
             Uuid(item, "event", "event_uuid") ?? throw new FormatException("'event' is no uuid."),
             certificate,
             Time(item, "timestamp") ?? throw new FormatException("'timestamp' is no number of seconds."),
             IsTrue(item, "offline"),
             type,
-            type is not (TallyEventType.Undo or TallyEventType.Resolve) ? null
-                : Uuid(item, "related", "related") ?? throw new FormatException("'related' is no uuid: an undo or a resolve names its event."),
-            type != TallyEventType.Refused ? ScanOutcome.Unconfirmed : Text(Member(item, "reason")) switch
-            {
-                "forged" => ScanOutcome.Forged,
-                "foreign" => ScanOutcome.Foreign,
-                "expired" => ScanOutcome.Expired,
-                "early" => ScanOutcome.Early,
-                "revoked" => ScanOutcome.Revoked,
-                "unknown" => ScanOutcome.Unknown,
-                _ => throw new FormatException("'reason' is none of forged, foreign, expired, early, revoked and unknown."),
-            });
+            type is not (TallyEventType.Undo or TallyEventType.Resolve)
+                ? null
+                : Uuid(item, "related", "related")
+                    ?? throw new FormatException("'related' is no uuid: an undo or a resolve names its event."),
+            type != TallyEventType.Refused
+                ? ScanOutcome.Unconfirmed
+                : Text(Member(item, "reason")) switch
+                {
+                    "forged" => ScanOutcome.Forged,
+                    "foreign" => ScanOutcome.Foreign,
+                    "expired" => ScanOutcome.Expired,
+                    "early" => ScanOutcome.Early,
+                    "revoked" => ScanOutcome.Revoked,
+                    "unknown" => ScanOutcome.Unknown,
+                    _ => throw new FormatException(
+                        "'reason' is none of forged, foreign, expired, early, revoked and unknown."
+                    ),
+                }
+        );
     }
 
     private static JsonElement? Member(JsonElement item, string name) =>
         item.TryGetProperty(name, out var value) && value.ValueKind != JsonValueKind.Null ? value : null;
 
-    private static bool IsTrue(JsonElement item, string name) => item.TryGetProperty(name, out var value) && value.ValueKind == JsonValueKind.True;
+    private static bool IsTrue(JsonElement item, string name) =>
+        item.TryGetProperty(name, out var value) && value.ValueKind == JsonValueKind.True;
 
-    private static string? Text(JsonElement? value) => value is { ValueKind: JsonValueKind.String } text ? text.GetString() : null;
+    private static string? Text(JsonElement? value) =>
+        value is { ValueKind: JsonValueKind.String } text ? text.GetString() : null;
 
     /// <summary>Seconds that may be missing.</summary>
-    private static DateTimeOffset? Time(JsonElement item, string name) => Member(item, name) is not { } value ? null
+    private static DateTimeOffset? Time(JsonElement item, string name) =>
+        Member(item, name) is not { } value ? null
         : value.ValueKind == JsonValueKind.Number && value.TryGetDouble(out var seconds) ? Times.FromSeconds(seconds)
         : throw new FormatException($"'{name}' is no number of seconds.");
 
     private static Guid? Uuid(JsonElement item, string name, string seedName) =>
-        (item.TryGetProperty(name, out var value) || item.TryGetProperty(seedName, out value)) && value.ValueKind == JsonValueKind.String
-            && ((value.TryGetGuid(out var uuid) && uuid != Guid.Empty) || Uuids.TryParse(value.GetString(), out uuid)) ? uuid : null;
+        (item.TryGetProperty(name, out var value) || item.TryGetProperty(seedName, out value))
+        && value.ValueKind == JsonValueKind.String
+        && ((value.TryGetGuid(out var uuid) && uuid != Guid.Empty) || Uuids.TryParse(value.GetString(), out uuid))
+            ? uuid
+            : null;
 }

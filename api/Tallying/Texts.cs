@@ -9,19 +9,25 @@ internal static class Texts
 
     /// <summary>1 to 64 characters of <c>a-z 0-9 - _</c>.</summary>
     public static bool IsSlug(string? text) =>
-        text is { Length: >= 1 and <= 64 } && text.All(c => c is (>= 'a' and <= 'z') or (>= '0' and <= '9') or '-' or '_');
+        text is { Length: >= 1 and <= 64 }
+        && text.All(c => c is (>= 'a' and <= 'z') or (>= '0' and <= '9') or '-' or '_');
 
     /// <summary>"Fête d’été 2027" becomes fete-d-ete-2027.</summary>
     public static string SlugOf(string name)
     {
-        var words = string.Concat(name.Transliterate().Select(c => char.IsAsciiLetterOrDigit(c) ? char.ToLowerInvariant(c) : ' '));
+        var words = string.Concat(
+            name.Transliterate().Select(c => char.IsAsciiLetterOrDigit(c) ? char.ToLowerInvariant(c) : ' ')
+        );
         var slug = string.Join('-', words.Split(' ', StringSplitOptions.RemoveEmptyEntries).DefaultIfEmpty("campaign"));
         // long names often differ at their end only
-        return IsSlug(slug) ? slug : $"{slug[..55]}-{Convert.ToHexStringLower(SHA256.HashData(Encoding.UTF8.GetBytes(slug)), 0, 4)}";
+        return IsSlug(slug)
+            ? slug
+            : $"{slug[..55]}-{Convert.ToHexStringLower(SHA256.HashData(Encoding.UTF8.GetBytes(slug)), 0, 4)}";
     }
 
     /// <summary>1 to 200 characters in one line.</summary>
-    public static bool IsName(string? text) => text is { Length: <= MaxNameLength } && !string.IsNullOrWhiteSpace(text) && IsLine(text);
+    public static bool IsName(string? text) =>
+        text is { Length: <= MaxNameLength } && !string.IsNullOrWhiteSpace(text) && IsLine(text);
 
     /// <summary>No control characters.</summary>
     public static bool IsLine(string text) => !text.Any(char.IsControl);
@@ -36,7 +42,9 @@ internal static class Uuids
     public static bool TryParse(string? text, out Guid uuid)
     {
         uuid = default;
-        return text is { Length: 36 or 32 } && Guid.TryParseExact(text, text.Length == 36 ? "D" : "N", out uuid) && uuid != Guid.Empty;
+        return text is { Length: 36 or 32 }
+            && Guid.TryParseExact(text, text.Length == 36 ? "D" : "N", out uuid)
+            && uuid != Guid.Empty;
     }
 }
 
@@ -45,8 +53,21 @@ internal static class Names
 {
     private static readonly string[] s_outcomes =
     [
-        "unconfirmed", "first", "duplicate", "unknown", "foreign", "expired", "early", "revoked", "left", "absent",
-        "undone", "reinstated", "unchanged", "forged", "resolved",
+        "unconfirmed",
+        "first",
+        "duplicate",
+        "unknown",
+        "foreign",
+        "expired",
+        "early",
+        "revoked",
+        "left",
+        "absent",
+        "undone",
+        "reinstated",
+        "unchanged",
+        "forged",
+        "resolved",
     ];
 
     private static readonly string[] s_types = ["", "seen", "reorder", "exit", "undo", "refused", "revoked", "resolve"];
@@ -60,7 +81,9 @@ internal static class Names
 
     /// <summary>The direction of a name, entry when there is none; null for anything else.</summary>
     public static ReaderDirection? DirectionOf(string? name) =>
-        string.IsNullOrEmpty(name) ? ReaderDirection.Entry : Array.IndexOf(s_directions, name) is >= 0 and var number ? (ReaderDirection)number : null;
+        string.IsNullOrEmpty(name) ? ReaderDirection.Entry
+        : Array.IndexOf(s_directions, name) is >= 0 and var number ? (ReaderDirection)number
+        : null;
 }
 
 /// <summary>
@@ -82,14 +105,14 @@ internal static class Cursors
         {
             text[--at] = Digits[(int)(position % 36)];
             position /= 36;
-        }
-        while (position > 0);
+        } while (position > 0);
         text[--at] = kind;
         return new string(text[at..]);
     }
 
     /// <summary>Seconds with six decimals: exactly the position.</summary>
-    public static string FormatSeconds(long position) => (position / MicrosecondsPerSecond).ToString("0.000000", CultureInfo.InvariantCulture);
+    public static string FormatSeconds(long position) =>
+        (position / MicrosecondsPerSecond).ToString("0.000000", CultureInfo.InvariantCulture);
 
     /// <summary>Reads a cursor that was handed out, or a number of seconds; empty is the beginning.</summary>
     public static bool TryParse(ReadOnlySpan<char> text, out long position, char kind = 'p')
@@ -118,8 +141,13 @@ internal static class Cursors
     public static bool TryParseSeconds(ReadOnlySpan<char> text, out long position)
     {
         position = 0;
-        const NumberStyles Style = NumberStyles.AllowLeadingSign | NumberStyles.AllowDecimalPoint | NumberStyles.AllowExponent;
-        if (text.Length > MaxLength || !double.TryParse(text, Style, CultureInfo.InvariantCulture, out var rough) || !double.IsFinite(rough))
+        const NumberStyles Style =
+            NumberStyles.AllowLeadingSign | NumberStyles.AllowDecimalPoint | NumberStyles.AllowExponent;
+        if (
+            text.Length > MaxLength
+            || !double.TryParse(text, Style, CultureInfo.InvariantCulture, out var rough)
+            || !double.IsFinite(rough)
+        )
         {
             return false;
         }

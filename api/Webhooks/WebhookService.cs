@@ -4,25 +4,55 @@ using Actors.Webhooks;
 namespace Actors.Api.Webhooks;
 
 /// <summary>What administrators do with webhooks. The security log gets a hook's host, never its path, which may be the receiver's key.</summary>
-internal sealed class WebhookService(WebhookStore hooks, WebhookQueue queue, IGrainFactory grains, WebhookOptions options, AuditTrail audit, TimeProvider time)
+internal sealed class WebhookService(
+    WebhookStore hooks,
+    WebhookQueue queue,
+    IGrainFactory grains,
+    WebhookOptions options,
+    AuditTrail audit,
+    TimeProvider time
+)
 {
-    private static readonly Problem s_unknown = new("webhook_unknown", 404,
-        "This webhook or delivery does not exist. Go back to the list.", "Ce webhook ou cet envoi n’existe pas. Revenez à la liste.");
+    private static readonly Problem s_unknown = new(
+        "webhook_unknown",
+        404,
+        "This webhook or delivery does not exist. Go back to the list.",
+        "Ce webhook ou cet envoi n’existe pas. Revenez à la liste."
+    );
 
-    private static readonly Problem s_exists = new("webhook_exists", 409,
-        "Another webhook has this name. Choose a different one.", "Un autre webhook porte ce nom. Choisissez-en un autre.");
+    private static readonly Problem s_exists = new(
+        "webhook_exists",
+        409,
+        "Another webhook has this name. Choose a different one.",
+        "Un autre webhook porte ce nom. Choisissez-en un autre."
+    );
 
-    private static readonly Problem s_tooMany = new("too_many_webhooks", 409,
-        $"There are {WebhookStore.MaxHooks} webhooks already. Delete one first.", $"Il y a déjà {WebhookStore.MaxHooks} webhooks. Supprimez-en un d’abord.");
+    private static readonly Problem s_tooMany = new(
+        "too_many_webhooks",
+        409,
+        $"There are {WebhookStore.MaxHooks} webhooks already. Delete one first.",
+        $"Il y a déjà {WebhookStore.MaxHooks} webhooks. Supprimez-en un d’abord."
+    );
 
-    private static readonly Problem s_address = new("address_refused", 400,
+    private static readonly Problem s_address = new(
+        "address_refused",
+        400,
         "Give a public https address, without a user name or a #. For a host inside your network, add it to the setting Webhooks:InternalHosts.",
-        "Indiquez une adresse https publique, sans identifiant ni #. Pour un hôte de votre réseau interne, ajoutez-le au réglage Webhooks:InternalHosts.");
+        "Indiquez une adresse https publique, sans identifiant ni #. Pour un hôte de votre réseau interne, ajoutez-le au réglage Webhooks:InternalHosts."
+    );
 
-    public async Task<ListPage<WebhookInfo>> ListAsync(Caller caller, ListQuery query, CancellationToken cancellationToken)
+    public async Task<ListPage<WebhookInfo>> ListAsync(
+        Caller caller,
+        ListQuery query,
+        CancellationToken cancellationToken
+    )
     {
         caller.Needs(Scopes.Admin);
-        var page = (await hooks.ListAsync(cancellationToken)).Page(query, hook => $"{hook.Name} {hook.Url} {hook.Events}", ("name", hook => hook.Name));
+        var page = (await hooks.ListAsync(cancellationToken)).Page(
+            query,
+            hook => $"{hook.Name} {hook.Url} {hook.Events}",
+            ("name", hook => hook.Name)
+        );
         return new(await Task.WhenAll(page.Items.Select(hook => DescribeAsync(hook, cancellationToken))), page.Total);
     }
 
@@ -30,81 +60,158 @@ internal sealed class WebhookService(WebhookStore hooks, WebhookQueue queue, IGr
         await DescribeAsync(await FindAsync(caller, id, cancellationToken), cancellationToken);
 
     public async Task<ListPage<WebhookDelivery>> ListDeliveriesAsync(
-        Caller caller, string id, ListQuery query, CancellationToken cancellationToken)
+        Caller caller,
+        string id,
+        ListQuery query,
+        CancellationToken cancellationToken
+    )
     {
         var hook = await FindAsync(caller, id, cancellationToken);
         await audit.AddAccessAsync(caller, hook.Id);
         return await queue.ListAsync(hook.Id, query, cancellationToken);
     }
 
-    public Task<WebhookSecret> CreateAsync(Caller caller, WebhookBody body, CancellationToken cancellationToken) => audit.DoAsync(
-        caller, Scopes.Admin, HostOf(body), async () =>
-        {
-            var hook = Apply(body, new(RandomNumberGenerator.GetHexString(12, lowercase: true), "", "", "", "", WebhookSender.CreateSecret(), caller.Site));
-            if (!await hooks.AddAsync(hook, cancellationToken))
+    public Task<WebhookSecret> CreateAsync(Caller caller, WebhookBody body, CancellationToken cancellationToken) =>
+        audit.DoAsync(
+            caller,
+            Scopes.Admin,
+            HostOf(body),
+            async () =>
             {
-                throw new ProblemException(await IsNameTakenAsync(hook, cancellationToken) ? s_exists : s_tooMany);
-            }
+                var hook = Apply(
+                    body,
+                    new(
+                        RandomNumberGenerator.GetHexString(12, lowercase: true),
+                        "",
+                        "",
+                        "",
+                        "",
+                        WebhookSender.CreateSecret(),
+                        caller.Site
+                    )
+                );
+                if (!await hooks.AddAsync(hook, cancellationToken))
+                {
+                    throw new ProblemException(await IsNameTakenAsync(hook, cancellationToken) ? s_exists : s_tooMany);
+                }
 
-            // not waited for: the silos find it within seconds anyway
-            grains.GetWebhookGrain(hook.Id).WakeAsync().Ignore();
-            return new WebhookSecret(hook.Id, hook.Secret);
-        },
-        created => $"{body.Name} ({created.Id}) {HostOf(body)}");
+                // not waited for: the silos find it within seconds anyway
+                grains.GetWebhookGrain(hook.Id).WakeAsync().Ignore();
+                return new WebhookSecret(hook.Id, hook.Secret);
+            },
+            created => $"{body.Name} ({created.Id}) {HostOf(body)}"
+        );
 
-    public Task<WebhookInfo> UpdateAsync(Caller caller, string id, WebhookBody body, CancellationToken cancellationToken) => ChangeAsync(
-        caller, id, async old =>
-        {
-            var hook = Apply(body, old);
-            return await IsNameTakenAsync(hook, cancellationToken) ? throw new ProblemException(s_exists) : await hooks.UpdateAsync(hook, cancellationToken);
-        },
-        cancellationToken, HostOf(body));
+    public Task<WebhookInfo> UpdateAsync(
+        Caller caller,
+        string id,
+        WebhookBody body,
+        CancellationToken cancellationToken
+    ) =>
+        ChangeAsync(
+            caller,
+            id,
+            async old =>
+            {
+                var hook = Apply(body, old);
+                return await IsNameTakenAsync(hook, cancellationToken)
+                    ? throw new ProblemException(s_exists)
+                    : await hooks.UpdateAsync(hook, cancellationToken);
+            },
+            cancellationToken,
+            HostOf(body)
+        );
 
     public Task<WebhookInfo> EnableAsync(Caller caller, string id, CancellationToken cancellationToken) =>
-        ChangeAsync(caller, id, hook => hooks.SetEnabledAsync(hook.Id, enabled: true, cancellationToken), cancellationToken);
+        ChangeAsync(
+            caller,
+            id,
+            hook => hooks.SetEnabledAsync(hook.Id, enabled: true, cancellationToken),
+            cancellationToken
+        );
 
     public Task<WebhookInfo> DisableAsync(Caller caller, string id, CancellationToken cancellationToken) =>
-        ChangeAsync(caller, id, hook => hooks.SetEnabledAsync(hook.Id, enabled: false, cancellationToken), cancellationToken);
+        ChangeAsync(
+            caller,
+            id,
+            hook => hooks.SetEnabledAsync(hook.Id, enabled: false, cancellationToken),
+            cancellationToken
+        );
 
     public async Task<WebhookSecret> ReplaceSecretAsync(Caller caller, string id, CancellationToken cancellationToken)
     {
         var secret = WebhookSender.CreateSecret();
-        await ChangeAsync(caller, id, hook => hooks.SetSecretAsync(hook.Id, secret, cancellationToken), cancellationToken);
+        await ChangeAsync(
+            caller,
+            id,
+            hook => hooks.SetSecretAsync(hook.Id, secret, cancellationToken),
+            cancellationToken
+        );
         return new(id, secret);
     }
 
-    public Task<WebhookInfo> TestAsync(Caller caller, string id, CancellationToken cancellationToken) => ChangeAsync(
-        caller, id, async hook =>
-        {
-            var test = WebhookEvent.Of(WebhookEvent.Test, $"{Guid.NewGuid()}", time.GetUtcNow(), new { hook.Name });
-            await queue.AddAsync(hook.Id, [test], cursor: 0, cancellationToken);
-            // ends the pause after a failure, which may be hours
-            return await hooks.RestartAsync(hook.Id, cancellationToken);
-        },
-        cancellationToken);
+    public Task<WebhookInfo> TestAsync(Caller caller, string id, CancellationToken cancellationToken) =>
+        ChangeAsync(
+            caller,
+            id,
+            async hook =>
+            {
+                var test = WebhookEvent.Of(WebhookEvent.Test, $"{Guid.NewGuid()}", time.GetUtcNow(), new { hook.Name });
+                await queue.AddAsync(hook.Id, [test], cursor: 0, cancellationToken);
+                // ends the pause after a failure, which may be hours
+                return await hooks.RestartAsync(hook.Id, cancellationToken);
+            },
+            cancellationToken
+        );
 
-    public Task<WebhookInfo> ResendAsync(Caller caller, string id, string eventId, CancellationToken cancellationToken) =>
-        ChangeAsync(caller, id, hook => queue.SetWaitingAsync(hook.Id, eventId, waits: true, cancellationToken), cancellationToken, eventId);
+    public Task<WebhookInfo> ResendAsync(
+        Caller caller,
+        string id,
+        string eventId,
+        CancellationToken cancellationToken
+    ) =>
+        ChangeAsync(
+            caller,
+            id,
+            hook => queue.SetWaitingAsync(hook.Id, eventId, waits: true, cancellationToken),
+            cancellationToken,
+            eventId
+        );
 
     public Task<WebhookInfo> SkipAsync(Caller caller, string id, string eventId, CancellationToken cancellationToken) =>
-        ChangeAsync(caller, id, hook => queue.SetWaitingAsync(hook.Id, eventId, waits: false, cancellationToken), cancellationToken, eventId);
+        ChangeAsync(
+            caller,
+            id,
+            hook => queue.SetWaitingAsync(hook.Id, eventId, waits: false, cancellationToken),
+            cancellationToken,
+            eventId
+        );
 
     public Task DeleteAsync(Caller caller, string id, CancellationToken cancellationToken) =>
-        audit.DoAsync(caller, Scopes.Admin, id, async () => await hooks.DeleteAsync((await FindAsync(caller, id, cancellationToken)).Id, cancellationToken));
+        audit.DoAsync(caller, Scopes.Admin, id, async () =>
+            await hooks.DeleteAsync((await FindAsync(caller, id, cancellationToken)).Id, cancellationToken)
+        );
 
-    private static string HostOf(WebhookBody body) => Uri.TryCreate(body.Url, UriKind.Absolute, out var url) ? url.Host : "";
+    private static string HostOf(WebhookBody body) =>
+        Uri.TryCreate(body.Url, UriKind.Absolute, out var url) ? url.Host : "";
 
     private Webhook Apply(WebhookBody body, Webhook hook)
     {
         ProblemException.ThrowIfInvalid(body);
         if (body.Events.Count == 0)
         {
-            throw new ProblemException(Problem.Invalid, "Choose at least one event.") { French = "Choisissez au moins un événement." };
+            throw new ProblemException(Problem.Invalid, "Choose at least one event.")
+            {
+                French = "Choisissez au moins un événement.",
+            };
         }
 
         if (body.Events.Except(WebhookEvent.Types).Any())
         {
-            throw new ProblemException(Problem.Invalid, $"'events' takes only {string.Join(", ", WebhookEvent.Types)}.");
+            throw new ProblemException(
+                Problem.Invalid,
+                $"'events' takes only {string.Join(", ", WebhookEvent.Types)}."
+            );
         }
 
         if (!MailAddresses.IsValid(body.Email))
@@ -116,18 +223,35 @@ internal sealed class WebhookService(WebhookStore hooks, WebhookQueue queue, IGr
         }
 
         return options.Allows(body.Url)
-            ? hook with { Name = body.Name.Trim(), Url = body.Url.Trim(), Events = string.Join(' ', WebhookEvent.Types.Intersect(body.Events)), Email = body.Email }
+            ? hook with
+            {
+                Name = body.Name.Trim(),
+                Url = body.Url.Trim(),
+                Events = string.Join(' ', WebhookEvent.Types.Intersect(body.Events)),
+                Email = body.Email,
+            }
             : throw new ProblemException(s_address);
     }
 
     private Task<WebhookInfo> ChangeAsync(
-        Caller caller, string id, Func<Webhook, Task<bool>> change, CancellationToken cancellationToken, string? about = null, [CallerMemberName] string action = "") =>
+        Caller caller,
+        string id,
+        Func<Webhook, Task<bool>> change,
+        CancellationToken cancellationToken,
+        string? about = null,
+        [CallerMemberName] string action = ""
+    ) =>
         audit.DoAsync(
-            caller, Scopes.Admin, about ?? id,
-            async () => await change(await FindAsync(caller, id, cancellationToken))
-                ? await GetAsync(caller, id, cancellationToken)
-                : throw new ProblemException(s_unknown),
-            describe: null, action);
+            caller,
+            Scopes.Admin,
+            about ?? id,
+            async () =>
+                await change(await FindAsync(caller, id, cancellationToken))
+                    ? await GetAsync(caller, id, cancellationToken)
+                    : throw new ProblemException(s_unknown),
+            describe: null,
+            action
+        );
 
     private async Task<bool> IsNameTakenAsync(Webhook hook, CancellationToken cancellationToken) =>
         (await hooks.ListAsync(cancellationToken)).Any(other => other.Name == hook.Name && other.Id != hook.Id);
@@ -138,7 +262,17 @@ internal sealed class WebhookService(WebhookStore hooks, WebhookQueue queue, IGr
         return await hooks.FindAsync(id, cancellationToken) ?? throw new ProblemException(s_unknown);
     }
 
-    private async Task<WebhookInfo> DescribeAsync(Webhook hook, CancellationToken cancellationToken) => new(
-        hook.Id, hook.Name, hook.Url, hook.Events.Split(' '), hook.Email, hook.Enabled, hook.Failures, hook.RetryAt,
-        await queue.CountWaitingAsync(hook.Id, cancellationToken), (await queue.ReadWaitingAsync(hook.Id, limit: 1, cancellationToken)).FirstOrDefault());
+    private async Task<WebhookInfo> DescribeAsync(Webhook hook, CancellationToken cancellationToken) =>
+        new(
+            hook.Id,
+            hook.Name,
+            hook.Url,
+            hook.Events.Split(' '),
+            hook.Email,
+            hook.Enabled,
+            hook.Failures,
+            hook.RetryAt,
+            await queue.CountWaitingAsync(hook.Id, cancellationToken),
+            (await queue.ReadWaitingAsync(hook.Id, limit: 1, cancellationToken)).FirstOrDefault()
+        );
 }

@@ -20,7 +20,15 @@ internal static class Revocation
         {
             var reader = Guid.NewGuid();
             await SaveAsync(staff, reader, end: null);
-            readers.Add((reader, await HubClient.ConnectAsync(new Uri(door.BaseAddress, $"/hubs/readers?reader={reader}"), CancellationToken.None)));
+            readers.Add(
+                (
+                    reader,
+                    await HubClient.ConnectAsync(
+                        new Uri(door.BaseAddress, $"/hubs/readers?reader={reader}"),
+                        CancellationToken.None
+                    )
+                )
+            );
         }
 
         Console.WriteLine($"{Pages:N0} readers' pages connected: {await IdleAsync(door):0.0} % of a processor");
@@ -36,17 +44,24 @@ internal static class Revocation
         }
 
         Console.WriteLine($"baseline, the office's call alone: {calls}");
-        Console.WriteLine($"readers whose validity ended, until their page is disconnected: {ends}, longest {ends.Percentile(1):0} ms");
+        Console.WriteLine(
+            $"readers whose validity ended, until their page is disconnected: {ends}, longest {ends.Percentile(1):0} ms"
+        );
 
         ends.Clear();
         for (var i = 0; i < Thrown; i++)
         {
             using var made = await staff.PostAsJsonAsync("/api/print/terminals", new { name = "Hall" });
             var terminal = await made.Content.ReadFromJsonAsync<JsonElement>();
-            await using var kiosk = await HubClient.ConnectAsync(new Uri(door.BaseAddress, $"/hubs/terminals?access_token={terminal.GetProperty("token")}"), CancellationToken.None);
+            await using var kiosk = await HubClient.ConnectAsync(
+                new Uri(door.BaseAddress, $"/hubs/terminals?access_token={terminal.GetProperty("token")}"),
+                CancellationToken.None
+            );
             await kiosk.Events.ReadAsync();
             var begun = Stopwatch.GetTimestamp();
-            (await staff.DeleteAsync(new Uri($"/api/tokens/{terminal.GetProperty("id")}", UriKind.Relative))).EnsureSuccessStatusCode();
+            (
+                await staff.DeleteAsync(new Uri($"/api/tokens/{terminal.GetProperty("id")}", UriKind.Relative))
+            ).EnsureSuccessStatusCode();
             await EndAsync(kiosk);
             ends.Add(begun);
         }
@@ -67,7 +82,17 @@ internal static class Revocation
     }
 
     private static async Task SaveAsync(HttpClient staff, Guid reader, string? end) =>
-        (await staff.PostAsJsonAsync($"/qrcode/bench/save-reader/{reader}", new { name = "Door", enable_tallying = true, validity_end = end })).EnsureSuccessStatusCode();
+        (
+            await staff.PostAsJsonAsync(
+                $"/qrcode/bench/save-reader/{reader}",
+                new
+                {
+                    name = "Door",
+                    enable_tallying = true,
+                    validity_end = end,
+                }
+            )
+        ).EnsureSuccessStatusCode();
 
     private static async Task EndAsync(HubClient page)
     {

@@ -20,9 +20,19 @@ internal sealed class Chaos(ProcessCluster cluster, ScanLoad load, ChaosPages pa
         var seed = Number(arguments, "--seed") ?? Random.Shared.Next();
         Console.WriteLine($"{kills} rounds of faults, --seed {seed}");
         await using var cluster = await ProcessCluster.StartAsync(Silos, Apis, CancellationToken.None);
-        var venue = await Venue.OpenAsync(cluster.Apis[0].Process.BaseAddress, ApiProcess.AdminToken, Campaign, Readers, CancellationToken.None);
+        var venue = await Venue.OpenAsync(
+            cluster.Apis[0].Process.BaseAddress,
+            ApiProcess.AdminToken,
+            Campaign,
+            Readers,
+            CancellationToken.None
+        );
         var started = TimeProvider.System.GetTimestamp();
-        await using var load = ScanLoad.Start(venue, [.. cluster.Apis.Select(api => api.Process.BaseAddress)], new ScanHistory());
+        await using var load = ScanLoad.Start(
+            venue,
+            [.. cluster.Apis.Select(api => api.Process.BaseAddress)],
+            new ScanHistory()
+        );
         await using var pages = ChaosPages.Open(venue, [.. cluster.Apis.Select(api => api.Process)]);
         var chaos = new Chaos(cluster, load, pages, new ChaosFaults(cluster, new Random(seed)));
         await chaos.RunAsync(kills);
@@ -32,13 +42,23 @@ internal sealed class Chaos(ProcessCluster cluster, ScanLoad load, ChaosPages pa
             ChaosLog.Write(folder, cluster, chaos.Story);
         }
 
-        var violations = load.History.Check(await StoredLog.ReadAsync(cluster.Database, Campaign, CancellationToken.None));
-        Console.WriteLine($"in {TimeProvider.System.GetElapsedTime(started).TotalSeconds:N0} s: {string.Join(", ", chaos.Done.Select(fault => $"{fault.Value} {fault.Key}"))}");
-        Console.WriteLine(load.History.Report(violations, chaos.Waits.Values.SelectMany(times => times).Max(wait => wait.Client)));
-        Console.WriteLine("longest that anybody waited    times   a client: median, longest   a page for pushes: median, longest");
+        var violations = load.History.Check(
+            await StoredLog.ReadAsync(cluster.Database, Campaign, CancellationToken.None)
+        );
+        Console.WriteLine(
+            $"in {TimeProvider.System.GetElapsedTime(started).TotalSeconds:N0} s: {string.Join(", ", chaos.Done.Select(fault => $"{fault.Value} {fault.Key}"))}"
+        );
+        Console.WriteLine(
+            load.History.Report(violations, chaos.Waits.Values.SelectMany(times => times).Max(wait => wait.Client))
+        );
+        Console.WriteLine(
+            "longest that anybody waited    times   a client: median, longest   a page for pushes: median, longest"
+        );
         foreach (var (fault, times) in chaos.Waits)
         {
-            Console.WriteLine($"{fault,-30}{times.Count,6}{Spread(times.Select(wait => wait.Client)),29}{Spread(times.Select(wait => wait.Page)),36}");
+            Console.WriteLine(
+                $"{fault, -30}{times.Count, 6}{Spread(times.Select(wait => wait.Client)), 29}{Spread(times.Select(wait => wait.Page)), 36}"
+            );
         }
 
         Environment.ExitCode = violations.IsEmpty ? 0 : 1;
@@ -51,13 +71,17 @@ internal sealed class Chaos(ProcessCluster cluster, ScanLoad load, ChaosPages pa
     public List<string> Story { get; } = [];
 
     /// <summary>The longest that any client and any page went without, for each time that a fault came alone.</summary>
-    public SortedDictionary<string, List<(TimeSpan Client, TimeSpan Page)>> Waits { get; } = new(StringComparer.Ordinal);
+    public SortedDictionary<string, List<(TimeSpan Client, TimeSpan Page)>> Waits { get; } =
+        new(StringComparer.Ordinal);
 
-    private static string Spread(IEnumerable<TimeSpan> times) => $"{times.Order().ElementAt(times.Count() / 2).TotalSeconds:N2} s{times.Max().TotalSeconds,7:N2} s";
+    private static string Spread(IEnumerable<TimeSpan> times) =>
+        $"{times.Order().ElementAt(times.Count() / 2).TotalSeconds:N2} s{times.Max().TotalSeconds, 7:N2} s";
 
-    private static int? Number(string[] arguments, string name) => Text(arguments, name) is { } text ? int.Parse(text, CultureInfo.InvariantCulture) : null;
+    private static int? Number(string[] arguments, string name) =>
+        Text(arguments, name) is { } text ? int.Parse(text, CultureInfo.InvariantCulture) : null;
 
-    private static string? Text(string[] arguments, string name) => Array.IndexOf(arguments, name) is >= 0 and var at ? arguments[at + 1] : null;
+    private static string? Text(string[] arguments, string name) =>
+        Array.IndexOf(arguments, name) is >= 0 and var at ? arguments[at + 1] : null;
 
     private async Task RunAsync(int kills)
     {
@@ -66,7 +90,11 @@ internal sealed class Chaos(ProcessCluster cluster, ScanLoad load, ChaosPages pa
         {
             // A kill in each round, now and then while something else breaks; then mostly something else.
             var kill = faults.Kill();
-            await (faults.HasCompany ? OvercomeAsync("several at once", () => Task.WhenAll(MakeAsync(kill), MakeAsync(faults.Other()))) : OvercomeAsync(kill.Name, () => MakeAsync(kill)));
+            await (
+                faults.HasCompany
+                    ? OvercomeAsync("several at once", () => Task.WhenAll(MakeAsync(kill), MakeAsync(faults.Other())))
+                    : OvercomeAsync(kill.Name, () => MakeAsync(kill))
+            );
             if (faults.Now() is { } other)
             {
                 await OvercomeAsync(other.Name, () => MakeAsync(other));

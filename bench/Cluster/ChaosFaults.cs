@@ -37,13 +37,14 @@ internal sealed class ChaosFaults(ProcessCluster cluster, Random random)
     }
 
     /// <summary>Something that befalls the whole cluster, or nothing.</summary>
-    public ChaosFault? Now() => random.Next(8) switch
-    {
-        0 => DatabaseRestart(),
-        1 => ServerKill(),
-        2 or 3 or 4 => Befalling(cluster.Silos[random.Next(cluster.Silos.Length)]),
-        _ => null,
-    };
+    public ChaosFault? Now() =>
+        random.Next(8) switch
+        {
+            0 => DatabaseRestart(),
+            1 => ServerKill(),
+            2 or 3 or 4 => Befalling(cluster.Silos[random.Next(cluster.Silos.Length)]),
+            _ => null,
+        };
 
     private ChaosFault Befalling(ClusterSilo silo)
     {
@@ -51,20 +52,25 @@ internal sealed class ChaosFaults(ProcessCluster cluster, Random random)
         var whom = $"{silo.Name}, {time.TotalSeconds:N1} s";
         return random.Next(4) switch
         {
-            0 or 1 => new ChaosFault("silos frozen", whom, () => ForAsync(time, () => silo.Process.FreezeAsync(), () => silo.Process.ThawAsync())),
-            2 => new ChaosFault("silos cut off from the others", whom, () => ForAsync(time, () => CutAsync(silo), HealAsync)),
+            0 or 1 => new ChaosFault("silos frozen", whom, () =>
+                ForAsync(time, () => silo.Process.FreezeAsync(), () => silo.Process.ThawAsync())
+            ),
+            2 => new ChaosFault("silos cut off from the others", whom, () =>
+                ForAsync(time, () => CutAsync(silo), HealAsync)
+            ),
             _ => new ChaosFault("silos cut off from the database", whom, () => ForAsync(
-                time,
-                () =>
-                {
-                    silo.Database.Cut();
-                    return Task.CompletedTask;
-                },
-                () =>
-                {
-                    silo.Database.Heal();
-                    return Task.CompletedTask;
-                })),
+                    time,
+                    () =>
+                    {
+                        silo.Database.Cut();
+                        return Task.CompletedTask;
+                    },
+                    () =>
+                    {
+                        silo.Database.Heal();
+                        return Task.CompletedTask;
+                    }
+                )),
         };
     }
 
@@ -82,7 +88,9 @@ internal sealed class ChaosFaults(ProcessCluster cluster, Random random)
     {
         var mode = ServerStops[random.Next(ServerStops.Length)];
         var time = Longest * random.NextDouble();
-        return new ChaosFault("restarts of the database", $"{mode}, {time.TotalSeconds:N1} s", () => ForAsync(time, () => cluster.Server.StopAsync(mode), cluster.Server.StartAgainAsync));
+        return new ChaosFault("restarts of the database", $"{mode}, {time.TotalSeconds:N1} s", () =>
+            ForAsync(time, () => cluster.Server.StopAsync(mode), cluster.Server.StartAgainAsync)
+        );
     }
 
     private static async Task ForAsync(TimeSpan time, Func<Task> begin, Func<Task> end)

@@ -29,7 +29,9 @@ internal sealed class ChaosPages : IAsyncDisposable
         {
             if (TimeProvider.System.GetUtcNow() - now > Patience)
             {
-                throw new TimeoutException($"A page was told nothing for {Patience.TotalSeconds} s: {Gaps.TakeLongest()}.");
+                throw new TimeoutException(
+                    $"A page was told nothing for {Patience.TotalSeconds} s: {Gaps.TakeLongest()}."
+                );
             }
 
             await Task.Delay(Pause, TimeProvider.System);
@@ -50,7 +52,10 @@ internal sealed class ChaosPages : IAsyncDisposable
         {
             try
             {
-                await using var page = await HubClient.ConnectAsync(new Uri(apis[server % apis.Count].BaseAddress, $"/hubs/readers?reader={reader}"), _enough.Token);
+                await using var page = await HubClient.ConnectAsync(
+                    new Uri(apis[server % apis.Count].BaseAddress, $"/hubs/readers?reader={reader}"),
+                    _enough.Token
+                );
                 await foreach (var told in page.Events.ReadAllAsync(_enough.Token))
                 {
                     if (told.Method == "Events")
@@ -59,7 +64,15 @@ internal sealed class ChaosPages : IAsyncDisposable
                     }
                 }
             }
-            catch (Exception failure) when (failure is OperationCanceledException or WebSocketException or IOException or HubException or HttpRequestException or InvalidOperationException)
+            catch (Exception failure)
+                when (failure
+                        is OperationCanceledException
+                            or WebSocketException
+                            or IOException
+                            or HubException
+                            or HttpRequestException
+                            or InvalidOperationException
+                )
             {
                 await Task.Delay(Pause, TimeProvider.System);
             }

@@ -36,12 +36,16 @@ internal sealed class Faults(ProcessCluster cluster, FaultRun run)
         var known = s_all.Select(fault => fault.Name).ToList();
         if (names.Except(known, StringComparer.Ordinal).FirstOrDefault() is { } unknown)
         {
-            await Console.Error.WriteLineAsync($"There is no fault '{unknown}'. Choose from: {string.Join(", ", known)}.");
+            await Console.Error.WriteLineAsync(
+                $"There is no fault '{unknown}'. Choose from: {string.Join(", ", known)}."
+            );
             Environment.ExitCode = 2;
             return;
         }
 
-        foreach (var fault in s_all.Where(fault => names.Length == 0 || names.Contains(fault.Name, StringComparer.Ordinal)))
+        foreach (
+            var fault in s_all.Where(fault => names.Length == 0 || names.Contains(fault.Name, StringComparer.Ordinal))
+        )
         {
             Console.WriteLine($"\n{fault.Name}");
             try
@@ -58,8 +62,11 @@ internal sealed class Faults(ProcessCluster cluster, FaultRun run)
         }
     }
 
-    private static (string Name, Func<Task<string>> RunAsync) UnderLoad(string name, Func<Faults, Task> inject, bool allowsFailedRequests = true) =>
-        (name, () => RunUnderLoadAsync(inject, allowsFailedRequests));
+    private static (string Name, Func<Task<string>> RunAsync) UnderLoad(
+        string name,
+        Func<Faults, Task> inject,
+        bool allowsFailedRequests = true
+    ) => (name, () => RunUnderLoadAsync(inject, allowsFailedRequests));
 
     private static async Task<string> RunUnderLoadAsync(Func<Faults, Task> inject, bool allowsFailedRequests)
     {
@@ -163,5 +170,6 @@ internal sealed class Faults(ProcessCluster cluster, FaultRun run)
         }
     }
 
-    private async Task<int[]> ReadGenerationsAsync() => [.. (await cluster.MembersAsync(run.Cancel)).Select(member => member.Generation)];
+    private async Task<int[]> ReadGenerationsAsync() =>
+        [.. (await cluster.MembersAsync(run.Cancel)).Select(member => member.Generation)];
 }

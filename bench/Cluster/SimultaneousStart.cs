@@ -14,8 +14,14 @@ internal static class SimultaneousStart
         using var deadline = new CancellationTokenSource(s_timeout);
         await using var postgres = await PostgresServer.StartAsync();
         var database = await postgres.CreateDatabaseAsync();
-        var silos = Enumerable.Range(0, Silos).Select(_ => new SupervisedSilo(cancel => SiloProcess.StartAsync(database, cancel))).ToList();
-        var apis = Enumerable.Range(0, Apis).Select(_ => ApiProcess.StartWithoutTokenAsync(deadline.Token, "--ConnectionStrings:Actors", database)).ToList();
+        var silos = Enumerable
+            .Range(0, Silos)
+            .Select(_ => new SupervisedSilo(cancel => SiloProcess.StartAsync(database, cancel)))
+            .ToList();
+        var apis = Enumerable
+            .Range(0, Apis)
+            .Select(_ => ApiProcess.StartWithoutTokenAsync(deadline.Token, "--ConnectionStrings:Actors", database))
+            .ToList();
         try
         {
             // Ten processes on few cores can take a starting silo for dead; it is then started again.
@@ -64,7 +70,11 @@ internal static class SimultaneousStart
 
         Check.That(await CountAsync("SELECT count(*) FROM api_token") == 1);
         Check.That(await CountAsync("SELECT count(*) FROM setting WHERE name = 'cluster-certificate'") == 1);
-        Check.That(await CountAsync("SELECT max(times) FROM (SELECT count(*) AS times FROM schemaversions GROUP BY scriptname) v") == 1);
+        Check.That(
+            await CountAsync(
+                "SELECT max(times) FROM (SELECT count(*) AS times FROM schemaversions GROUP BY scriptname) v"
+            ) == 1
+        );
 
         Task<long> CountAsync(string sql) => StoredRows.CountAsync(database, sql, cancellationToken);
     }

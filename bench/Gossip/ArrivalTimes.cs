@@ -15,7 +15,10 @@ internal sealed class ArrivalTimes(int scans, int pages)
 
     /// <summary>Scans acknowledged per second.</summary>
     public double PerSecond =>
-        _acknowledged.Count(time => time > 0) / Stopwatch.GetElapsedTime(_acknowledged.Where(time => time > 0).DefaultIfEmpty(_started).Min(), _acknowledged.Max()).TotalSeconds;
+        _acknowledged.Count(time => time > 0)
+        / Stopwatch
+            .GetElapsedTime(_acknowledged.Where(time => time > 0).DefaultIfEmpty(_started).Min(), _acknowledged.Max())
+            .TotalSeconds;
 
     public void Acknowledge(int scan, long now) => _acknowledged[scan] = now;
 
@@ -32,7 +35,11 @@ internal sealed class ArrivalTimes(int scans, int pages)
     {
         if (uuid.StartsWith(run.Prefix, StringComparison.Ordinal))
         {
-            Arrive(int.Parse(uuid.AsSpan(run.Prefix.Length), CultureInfo.InvariantCulture), page, Stopwatch.GetTimestamp());
+            Arrive(
+                int.Parse(uuid.AsSpan(run.Prefix.Length), CultureInfo.InvariantCulture),
+                page,
+                Stopwatch.GetTimestamp()
+            );
         }
     }
 
@@ -77,9 +84,19 @@ internal sealed class ArrivalTimes(int scans, int pages)
             }
         }
 
-        return string.Join(" | ", new[] { answers, given, all }.Select(list => Samples.Of(list)).Select(
-            samples => string.Create(CultureInfo.InvariantCulture, $"{samples.Percentile(0.5):0} | {samples.Percentile(0.99):0}")));
+        return string.Join(
+            " | ",
+            new[] { answers, given, all }
+                .Select(list => Samples.Of(list))
+                .Select(samples =>
+                    string.Create(
+                        CultureInfo.InvariantCulture,
+                        $"{samples.Percentile(0.5):0} | {samples.Percentile(0.99):0}"
+                    )
+                )
+        );
     }
 
-    private double Since(int scan, long arrival) => Math.Max(0, Stopwatch.GetElapsedTime(_acknowledged[scan], arrival).TotalMilliseconds);
+    private double Since(int scan, long arrival) =>
+        Math.Max(0, Stopwatch.GetElapsedTime(_acknowledged[scan], arrival).TotalMilliseconds);
 }

@@ -14,8 +14,14 @@ internal static class DoubleEntry
     {
         await using var api = await ApiProcess.StartAsync(CancellationToken.None);
         using var door = await Door.OpenAsync(api, "bench", CancellationToken.None);
-        await using var north = await DoorPage.OpenAsync(api, await door.AddReaderAsync("North", CancellationToken.None));
-        await using var south = await DoorPage.OpenAsync(api, await door.AddReaderAsync("South", CancellationToken.None));
+        await using var north = await DoorPage.OpenAsync(
+            api,
+            await door.AddReaderAsync("North", CancellationToken.None)
+        );
+        await using var south = await DoorPage.OpenAsync(
+            api,
+            await door.AddReaderAsync("South", CancellationToken.None)
+        );
         var (onFirst, onSecond, onBoth) = (new List<double>(), new List<double>(), new List<double>());
         for (var round = 1; round <= Rounds; round++)
         {
@@ -36,7 +42,9 @@ internal static class DoubleEntry
             onBoth.Add(shown.Max() - back);
         }
 
-        Console.WriteLine($"{Rounds} double entries, two pages in Chromium, each behind a relay that refuses; milliseconds from the network of the second being back.");
+        Console.WriteLine(
+            $"{Rounds} double entries, two pages in Chromium, each behind a relay that refuses; milliseconds from the network of the second being back."
+        );
         Console.WriteLine();
         Console.WriteLine("| | p50 | p99 | longest |");
         Console.WriteLine("|---|---:|---:|---:|");
@@ -49,7 +57,12 @@ internal static class DoubleEntry
     internal static void Describe(string what, IReadOnlyCollection<double> times)
     {
         var samples = Samples.Of(times);
-        Console.WriteLine(string.Create(CultureInfo.InvariantCulture, $"| {what} | {samples.Percentile(0.5):0} | {samples.Percentile(0.99):0} | {samples.Percentile(1):0} |"));
+        Console.WriteLine(
+            string.Create(
+                CultureInfo.InvariantCulture,
+                $"| {what} | {samples.Percentile(0.5):0} | {samples.Percentile(0.99):0} | {samples.Percentile(1):0} |"
+            )
+        );
     }
 
     /// <summary>A reader's page whose network can go.</summary>
@@ -60,7 +73,9 @@ internal static class DoubleEntry
             var network = TcpRelay.Start(new IPEndPoint(IPAddress.Loopback, api.BaseAddress.Port));
             var phone = await Phone.CreateAsync();
             await phone.OpenAsync(cameras: 0);
-            await phone.Page.GotoAsync(new UriBuilder(address) { Host = "127.0.0.1", Port = network.Endpoint.Port }.ToString());
+            await phone.Page.GotoAsync(
+                new UriBuilder(address) { Host = "127.0.0.1", Port = network.Endpoint.Port }.ToString()
+            );
             await phone.Page.WaitForFunctionAsync("() => navigator.serviceWorker.controller !== null");
             await phone.Page.Locator(".status[data-stale=false]").WaitForAsync();
             return new(phone, network);
@@ -76,7 +91,9 @@ internal static class DoubleEntry
         public async Task<double> ComeBackAsync()
         {
             network.Heal();
-            await phone.Page.EvaluateAsync("() => { window.backAt = 0; addEventListener('online', () => { window.backAt = Date.now(); }, { once: true, capture: true }); }");
+            await phone.Page.EvaluateAsync(
+                "() => { window.backAt = 0; addEventListener('online', () => { window.backAt = Date.now(); }, { once: true, capture: true }); }"
+            );
             await phone.Browser.SetOfflineAsync(false);
             await phone.Page.WaitForFunctionAsync("() => window.backAt > 0");
             return await phone.Page.EvaluateAsync<double>("() => window.backAt");
@@ -93,26 +110,30 @@ internal static class DoubleEntry
                   document.body.dispatchEvent(stroke);
                 })
                 """,
-                code);
+                code
+            );
             await phone.Page.Locator("#answer[open][data-tone=first][data-local=true]").WaitForAsync();
             await phone.Page.Locator("#answer-dismiss").ClickAsync();
         }
 
-        public Task UntilSentAsync() => phone.Page.Locator("#pending", new() { HasText = "Tout est envoyé" }).WaitForAsync();
+        public Task UntilSentAsync() =>
+            phone.Page.Locator("#pending", new() { HasText = "Tout est envoyé" }).WaitForAsync();
 
         /// <summary>Waits until so many double entries are on its screen: since when.</summary>
-        public Task<double> UntilShownAsync(int count) => phone.Page.EvaluateAsync<double>(
-            """
-            count => new Promise(resolve => {
-              const look = () => {
-                const shown = Number(/\d+/.exec(document.getElementById('review').textContent)?.[0] ?? 0);
-                if (shown >= count) resolve(Date.now());
-                else requestAnimationFrame(look);
-              };
-              look();
-            })
-            """,
-            count);
+        public Task<double> UntilShownAsync(int count) =>
+            phone.Page.EvaluateAsync<double>(
+                """
+                count => new Promise(resolve => {
+                  const look = () => {
+                    const shown = Number(/\d+/.exec(document.getElementById('review').textContent)?.[0] ?? 0);
+                    if (shown >= count) resolve(Date.now());
+                    else requestAnimationFrame(look);
+                  };
+                  look();
+                })
+                """,
+                count
+            );
 
         public async ValueTask DisposeAsync()
         {

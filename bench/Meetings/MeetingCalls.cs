@@ -12,14 +12,20 @@ internal static class MeetingCalls
     {
         await using var bbb = await BbbDouble.StartAsync();
         await using var server = await ApiProcess.StartAsync(
-            CancellationToken.None, $"--Bbb:Servers:visio:Url={bbb.Address}", $"--Bbb:Servers:visio:Secret={bbb.Secret}");
+            CancellationToken.None,
+            $"--Bbb:Servers:visio:Url={bbb.Address}",
+            $"--Bbb:Servers:visio:Secret={bbb.Secret}"
+        );
         using var admin = server.CreateClient();
         var links = new List<(string Running, string Join)>();
         var creates = new List<TimeSpan>();
         for (var i = 0; i < Meetings; i++)
         {
             var began = TimeProvider.System.GetTimestamp();
-            using var made = await admin.PostAsJsonAsync(new Uri("/bbb/visio/meeting/", UriKind.Relative), new { name = "Rendez-vous", idempotent_id = $"m{i}" });
+            using var made = await admin.PostAsJsonAsync(
+                new Uri("/bbb/visio/meeting/", UriKind.Relative),
+                new { name = "Rendez-vous", idempotent_id = $"m{i}" }
+            );
             var meeting = (await made.Content.ReadFromJsonAsync<JsonNode>())!["data"]!;
             creates.Add(TimeProvider.System.GetElapsedTime(began));
             links.Add((new Uri((string)meeting["is_running_url"]!).AbsolutePath, (string)meeting["join_user_url"]!));
@@ -31,10 +37,19 @@ internal static class MeetingCalls
 
     private static async Task RunningAsync(BbbDouble bbb, ApiProcess server, List<(string Running, string Join)> links)
     {
-        Console.WriteLine($"is-running, {Meetings} meetings, {GetRate.Callers} connections, medians of {GetRate.Rounds} rounds of {GetRate.Window.TotalSeconds:0} s");
+        Console.WriteLine(
+            $"is-running, {Meetings} meetings, {GetRate.Callers} connections, medians of {GetRate.Rounds} rounds of {GetRate.Window.TotalSeconds:0} s"
+        );
         var health = GetRate.Ask(server.BaseAddress, "/healthz");
         var asked = links.Select(link => GetRate.Ask(server.BaseAddress, link.Running)).ToList();
-        var direct = links.Select(link => GetRate.Ask(bbb.Address, $"/bigbluebutton/api/isMeetingRunning?meetingID={link.Running.Split('/')[4]}&checksum=0")).ToList();
+        var direct = links
+            .Select(link =>
+                GetRate.Ask(
+                    bbb.Address,
+                    $"/bigbluebutton/api/isMeetingRunning?meetingID={link.Running.Split('/')[4]}&checksum=0"
+                )
+            )
+            .ToList();
         // so that all grains are there, and each was asked for
         await Task.Delay(TimeSpan.FromSeconds(4), TimeProvider.System);
         GetRate.Print("baseline: GET /healthz", server.BaseAddress, _ => health);
@@ -42,11 +57,17 @@ internal static class MeetingCalls
         var before = bbb.CallsOf("getMeetings");
         GetRate.Print("is-running", server.BaseAddress, number => asked[number % Meetings]);
         var calls = bbb.CallsOf("getMeetings") - before;
-        Console.WriteLine($"  calls to BigBlueButton meanwhile: {calls} in {GetRate.Rounds * GetRate.Window.TotalSeconds:0} s, all of them getMeetings ({bbb.CallsOf("isMeetingRunning")} isMeetingRunning by us: those of the baseline)");
+        Console.WriteLine(
+            $"  calls to BigBlueButton meanwhile: {calls} in {GetRate.Rounds * GetRate.Window.TotalSeconds:0} s, all of them getMeetings ({bbb.CallsOf("isMeetingRunning")} isMeetingRunning by us: those of the baseline)"
+        );
     }
 
     /// <summary>One caller: what the double takes by itself, and what the same costs through us.</summary>
-    private static async Task JoinsAsync(BbbDouble bbb, List<(string Running, string Join)> links, List<TimeSpan> creates)
+    private static async Task JoinsAsync(
+        BbbDouble bbb,
+        List<(string Running, string Join)> links,
+        List<TimeSpan> creates
+    )
     {
         using var http = new HttpClient(new SocketsHttpHandler { AllowAutoRedirect = false });
         var (joins, own) = (new List<TimeSpan>(), new List<TimeSpan>());
@@ -69,7 +90,9 @@ internal static class MeetingCalls
         static void Line(string what, List<TimeSpan> times)
         {
             var sorted = times.Select(time => time.TotalMilliseconds).Order().ToList();
-            Console.WriteLine($"{what,-56} p50 {sorted[sorted.Count / 2],6:0.00}  p99 {sorted[sorted.Count * 99 / 100],6:0.00}");
+            Console.WriteLine(
+                $"{what, -56} p50 {sorted[sorted.Count / 2], 6:0.00}  p99 {sorted[sorted.Count * 99 / 100], 6:0.00}"
+            );
         }
     }
 }

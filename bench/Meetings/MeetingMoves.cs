@@ -14,17 +14,27 @@ internal static class MeetingMoves
         await using var other = await BbbDouble.StartAsync();
         await using var api = await ApiProcess.StartAsync(
             CancellationToken.None,
-            $"--Bbb:Servers:one:Url={one.Address}", $"--Bbb:Servers:one:Secret={one.Secret}",
-            $"--Bbb:Servers:other:Url={other.Address}", $"--Bbb:Servers:other:Secret={other.Secret}", "--Bbb:Pools:pool=one,other");
+            $"--Bbb:Servers:one:Url={one.Address}",
+            $"--Bbb:Servers:one:Secret={one.Secret}",
+            $"--Bbb:Servers:other:Url={other.Address}",
+            $"--Bbb:Servers:other:Secret={other.Secret}",
+            "--Bbb:Pools:pool=one,other"
+        );
         using var admin = api.CreateClient();
         using var visitor = new HttpClient { Timeout = TimeSpan.FromSeconds(15) };
         visitor.DefaultRequestHeaders.Add("Accept", "text/html");
         var times = new List<double>();
         for (var death = 0; death < Deaths; death++)
         {
-            using var made = await admin.PostAsJsonAsync(new Uri("/bbb/pool/meeting/", UriKind.Relative), new { name = "Rendez-vous", idempotent_id = $"d{death}" });
+            using var made = await admin.PostAsJsonAsync(
+                new Uri("/bbb/pool/meeting/", UriKind.Relative),
+                new { name = "Rendez-vous", idempotent_id = $"d{death}" }
+            );
             var meeting = (await made.Content.ReadFromJsonAsync<JsonNode>())!["data"]!;
-            var (guid, links) = ((string)meeting["guid"]!, new[] { (string)meeting["join_agent_url"]!, (string)meeting["join_user_url"]! });
+            var (guid, links) = (
+                (string)meeting["guid"]!,
+                new[] { (string)meeting["join_agent_url"]!, (string)meeting["join_user_url"]! }
+            );
             await Task.WhenAll(links.Select(link => EnterAsync(visitor, link)));
             var (dying, living) = one.Conferences.ContainsKey(guid) ? (one, other) : (other, one);
             await dying.KillAsync();
@@ -41,7 +51,8 @@ internal static class MeetingMoves
 
         Console.WriteLine(
             $"a server dies in a meeting, until the old links of both people have led them into the other, {Deaths} times: "
-            + $"median {times.Order().ElementAt(Deaths / 2):0.0} s, longest {times.Max():0.0} s");
+                + $"median {times.Order().ElementAt(Deaths / 2):0.0} s, longest {times.Max():0.0} s"
+        );
     }
 
     /// <summary>Opens a link again until it leads into a room.</summary>
@@ -52,7 +63,10 @@ internal static class MeetingMoves
             try
             {
                 using var page = await visitor.GetAsync(new Uri(link));
-                if (page.IsSuccessStatusCode && (await page.Content.ReadAsStringAsync()).Contains("id=\"person\"", StringComparison.Ordinal))
+                if (
+                    page.IsSuccessStatusCode
+                    && (await page.Content.ReadAsStringAsync()).Contains("id=\"person\"", StringComparison.Ordinal)
+                )
                 {
                     return;
                 }

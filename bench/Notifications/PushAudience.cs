@@ -18,8 +18,10 @@ internal sealed class PushAudience(ApiProcess server, PushSink sink) : IDisposab
     public static string UserOf(int number) => string.Create(CultureInfo.InvariantCulture, $"user-{number}");
 
     /// <summary>Subscribes a browser for each of so many users.</summary>
-    public Task SubscribeAsync(int users) => Parallel.ForAsync(
-        0, users, new ParallelOptions { MaxDegreeOfParallelism = Callers }, async (number, _) => await SubscribeAsync(UserOf(number), sink.EndpointOf(number)));
+    public Task SubscribeAsync(int users) =>
+        Parallel.ForAsync(0, users, new ParallelOptions { MaxDegreeOfParallelism = Callers }, async (number, _) =>
+            await SubscribeAsync(UserOf(number), sink.EndpointOf(number))
+        );
 
     /// <summary>Subscribes a browser of a user.</summary>
     public async Task SubscribeAsync(string user, Uri endpoint)
@@ -50,6 +52,10 @@ internal sealed class PushAudience(ApiProcess server, PushSink sink) : IDisposab
     {
         using var device = ECDiffieHellman.Create(ECCurve.NamedCurves.nistP256);
         var point = EcPoints.Encode(device.ExportParameters(includePrivateParameters: false).Q);
-        return new { p256dh = Base64Url.EncodeToString(point), auth = Base64Url.EncodeToString(RandomNumberGenerator.GetBytes(AuthBytes)) };
+        return new
+        {
+            p256dh = Base64Url.EncodeToString(point),
+            auth = Base64Url.EncodeToString(RandomNumberGenerator.GetBytes(AuthBytes)),
+        };
     }
 }

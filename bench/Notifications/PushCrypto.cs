@@ -22,16 +22,29 @@ internal static class PushCrypto
     {
         var pair = VapidKeyPair.Create();
         using var authentication = new VapidAuthentication(pair.PublicKey, pair.PrivateKey) { Subject = Subject };
-        using var cached = new VapidAuthentication(pair.PublicKey, pair.PrivateKey) { Subject = Subject, TokenCache = new VapidTokenCache(TimeProvider.System) };
-        using var device = ECDiffieHellman.Create(ECCurve.NamedCurves.nistP256);
-        var point = Base64Url.EncodeToString(EcPoints.Encode(device.ExportParameters(includePrivateParameters: false).Q));
-        var auth = Base64Url.EncodeToString(RandomNumberGenerator.GetBytes(16));
-        await using var peer = await WebPushPeer.StartAsync(new
+        using var cached = new VapidAuthentication(pair.PublicKey, pair.PrivateKey)
         {
-            subscription = new { endpoint = $"{Origin}/push/1", keys = new { p256dh = point, auth } },
-            text = s_text,
-            vapidDetails = new { subject = Subject, publicKey = pair.PublicKey, privateKey = pair.PrivateKey },
-        });
+            Subject = Subject,
+            TokenCache = new VapidTokenCache(TimeProvider.System),
+        };
+        using var device = ECDiffieHellman.Create(ECCurve.NamedCurves.nistP256);
+        var point = Base64Url.EncodeToString(
+            EcPoints.Encode(device.ExportParameters(includePrivateParameters: false).Q)
+        );
+        var auth = Base64Url.EncodeToString(RandomNumberGenerator.GetBytes(16));
+        await using var peer = await WebPushPeer.StartAsync(
+            new
+            {
+                subscription = new { endpoint = $"{Origin}/push/1", keys = new { p256dh = point, auth } },
+                text = s_text,
+                vapidDetails = new
+                {
+                    subject = Subject,
+                    publicKey = pair.PublicKey,
+                    privateKey = pair.PrivateKey,
+                },
+            }
+        );
         using var http = new HttpClient(new Nowhere());
         var client = new PushServiceClient(http);
         var subscription = new PushSubscription { Endpoint = $"{Origin}/push/1" };
@@ -47,13 +60,21 @@ internal static class PushCrypto
             ours.Add(await MeasureAsync(() => SendAsync(cached)));
         }
 
-        Console.WriteLine($"messages of {s_text.Length} bytes a second on one thread, medians of {Rounds} rounds of {s_window.TotalSeconds:0} s");
+        Console.WriteLine(
+            $"messages of {s_text.Length} bytes a second on one thread, medians of {Rounds} rounds of {s_window.TotalSeconds:0} s"
+        );
         var baseline = Print("baseline: web-push generateRequestDetails (signs each)", theirs, baseline: null);
         Print("encrypted, with a token signed for each", signed, baseline);
         Print("encrypted, with the token of its push service", ours, baseline);
 
         async ValueTask SendAsync(VapidAuthentication by) =>
-            await client.RequestPushMessageDeliveryAsync(subscription, new PushMessage(s_text), by, VapidAuthenticationScheme.Vapid, CancellationToken.None);
+            await client.RequestPushMessageDeliveryAsync(
+                subscription,
+                new PushMessage(s_text),
+                by,
+                VapidAuthenticationScheme.Vapid,
+                CancellationToken.None
+            );
     }
 
     private static async Task<double> MeasureAsync(Func<ValueTask> send)
@@ -73,15 +94,18 @@ internal static class PushCrypto
     {
         var sorted = rates.Skip(1).Order().ToList();
         var median = sorted[sorted.Count / 2];
-        var ratio = baseline is { } known ? $"  {median / known,5:0.0} times" : "";
-        Console.WriteLine($"{what,-56} {median,9:0}  ({sorted[0]:0} to {sorted[^1]:0}){ratio}");
+        var ratio = baseline is { } known ? $"  {median / known, 5:0.0} times" : "";
+        Console.WriteLine($"{what, -56} {median, 9:0}  ({sorted[0]:0} to {sorted[^1]:0}){ratio}");
         return median;
     }
 
     /// <summary>Has the body made, and sends it to nobody.</summary>
     private sealed class Nowhere : HttpMessageHandler
     {
-        protected override async Task<HttpResponseMessage> SendAsync(HttpRequestMessage request, CancellationToken cancellationToken)
+        protected override async Task<HttpResponseMessage> SendAsync(
+            HttpRequestMessage request,
+            CancellationToken cancellationToken
+        )
         {
             await request.Content!.CopyToAsync(Stream.Null, cancellationToken);
             return new HttpResponseMessage(HttpStatusCode.Created);

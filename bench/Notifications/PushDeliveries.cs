@@ -30,28 +30,48 @@ internal static class PushDeliveries
         using var audience = new PushAudience(server, sink);
         var began = Stopwatch.GetTimestamp();
         await audience.SubscribeAsync(users);
-        Console.WriteLine($"{users} users subscribed a browser each in {Stopwatch.GetElapsedTime(began).TotalSeconds:0} s; the server has {Megabytes(server)} MB");
+        Console.WriteLine(
+            $"{users} users subscribed a browser each in {Stopwatch.GetElapsedTime(began).TotalSeconds:0} s; the server has {Megabytes(server)} MB"
+        );
         if (arguments.Contains("kill", StringComparer.Ordinal))
         {
             await KillAsync(server, sink, audience, [.. Enumerable.Range(0, users).Select(PushAudience.UserOf)]);
             return;
         }
 
-        Console.WriteLine($"baseline: {BareRequests} requests of {BareBytes} bytes by a bare client, {await BareAsync(sink):0} a second");
+        Console.WriteLine(
+            $"baseline: {BareRequests} requests of {BareBytes} bytes by a bare client, {await BareAsync(sink):0} a second"
+        );
 
         var everybody = Enumerable.Range(0, users).Select(PushAudience.UserOf).ToList();
         var promised = Samples.Of(await PromisesAsync(audience, everybody));
-        Console.WriteLine($"from POST /api/notifications for {users} users to its 202: {promised.Percentile(0.5):0} ms at the median of {Promises}, {promised.Percentile(1):0} at most");
+        Console.WriteLine(
+            $"from POST /api/notifications for {users} users to its 202: {promised.Percentile(0.5):0} ms at the median of {Promises}, {promised.Percentile(1):0} at most"
+        );
 
         await DeliverAsync("all at once", server, sink, audience, everybody, down: null);
-        await DeliverAsync($"after {Down.TotalSeconds:0} s without the push service", server, sink, audience, everybody, Down);
+        await DeliverAsync(
+            $"after {Down.TotalSeconds:0} s without the push service",
+            server,
+            sink,
+            audience,
+            everybody,
+            Down
+        );
     }
 
     /// <summary>kill -9 when a tenth has it, and a start: who misses it, and who gets it twice.</summary>
     private static async Task KillAsync(ApiProcess server, PushSink sink, PushAudience audience, List<string> users)
     {
         sink.Expect(users.Count);
-        await audience.SendAsync(new { users, origin = "bench", summary = "Open again on Tuesday" });
+        await audience.SendAsync(
+            new
+            {
+                users,
+                origin = "bench",
+                summary = "Open again on Tuesday",
+            }
+        );
         using var over = new CancellationTokenSource(Longest);
         await UntilAsync(users.Count / 10);
         await server.KillAsync();
@@ -59,7 +79,9 @@ internal static class PushDeliveries
         var began = Stopwatch.GetTimestamp();
         await server.RestartAsync(over.Token, s_settings);
         await UntilAsync(users.Count);
-        Console.WriteLine($"killed when {before} had it: all {sink.Count} of {users.Count} had it {Stopwatch.GetElapsedTime(began, sink.LastAt).TotalSeconds:0.0} s later, {sink.Twice} of them twice");
+        Console.WriteLine(
+            $"killed when {before} had it: all {sink.Count} of {users.Count} had it {Stopwatch.GetElapsedTime(began, sink.LastAt).TotalSeconds:0.0} s later, {sink.Twice} of them twice"
+        );
 
         async Task UntilAsync(int count)
         {
@@ -77,7 +99,15 @@ internal static class PushDeliveries
         for (var i = 0; i <= Promises; i++)
         {
             var began = Stopwatch.GetTimestamp();
-            await audience.SendAsync(new { users, origin = "bench", summary = "Closed on Monday", validFrom = TimeProvider.System.GetUtcNow().AddDays(365) });
+            await audience.SendAsync(
+                new
+                {
+                    users,
+                    origin = "bench",
+                    summary = "Closed on Monday",
+                    validFrom = TimeProvider.System.GetUtcNow().AddDays(365),
+                }
+            );
             times.Add(Stopwatch.GetElapsedTime(began).TotalMilliseconds);
         }
 
@@ -85,7 +115,14 @@ internal static class PushDeliveries
         return [.. times.Skip(1)];
     }
 
-    private static async Task DeliverAsync(string what, ApiProcess server, PushSink sink, PushAudience audience, List<string> users, TimeSpan? down)
+    private static async Task DeliverAsync(
+        string what,
+        ApiProcess server,
+        PushSink sink,
+        PushAudience audience,
+        List<string> users,
+        TimeSpan? down
+    )
     {
         var before = ProcessUsage.Of(server.Id);
         sink.Expect(users.Count);
@@ -95,7 +132,15 @@ internal static class PushDeliveries
         }
 
         var began = Stopwatch.GetTimestamp();
-        await audience.SendAsync(new { users, origin = "bench", summary = "Closed on Monday", body = "The counter is closed on Monday. It opens again on Tuesday at nine." });
+        await audience.SendAsync(
+            new
+            {
+                users,
+                origin = "bench",
+                summary = "Closed on Monday",
+                body = "The counter is closed on Monday. It opens again on Tuesday at nine.",
+            }
+        );
         var promised = Stopwatch.GetElapsedTime(began);
         if (down is { } wait)
         {
@@ -117,13 +162,25 @@ internal static class PushDeliveries
         var used = ProcessUsage.Of(server.Id).Since(before);
         var single = Samples.Of(await singles);
         Console.WriteLine(what);
-        Console.WriteLine($"  202 after {promised.TotalMilliseconds:0} ms; {sink.Count} of {users.Count} delivered in {took.TotalSeconds:0.0} s, {sink.Count / took.TotalSeconds:0} a second, {sink.Twice} of them twice");
-        Console.WriteLine($"  server: {most >> 20} MB at most, {used.Processor.TotalSeconds:0} s of processor, {used.Written >> 20} MB written");
-        Console.WriteLine($"  {single.Count} messages to one user meanwhile: {single}, {single.Percentile(1):0} ms at most");
+        Console.WriteLine(
+            $"  202 after {promised.TotalMilliseconds:0} ms; {sink.Count} of {users.Count} delivered in {took.TotalSeconds:0.0} s, {sink.Count / took.TotalSeconds:0} a second, {sink.Twice} of them twice"
+        );
+        Console.WriteLine(
+            $"  server: {most >> 20} MB at most, {used.Processor.TotalSeconds:0} s of processor, {used.Written >> 20} MB written"
+        );
+        Console.WriteLine(
+            $"  {single.Count} messages to one user meanwhile: {single}, {single.Percentile(1):0} ms at most"
+        );
     }
 
     /// <summary>One a second, each to a user of its own, until all others are served.</summary>
-    private static async Task<List<double>> SinglesAsync(string what, PushSink sink, PushAudience audience, int others, CancellationToken over)
+    private static async Task<List<double>> SinglesAsync(
+        string what,
+        PushSink sink,
+        PushAudience audience,
+        int others,
+        CancellationToken over
+    )
     {
         var times = new List<double>();
         for (var i = 0; sink.Count < others && !over.IsCancellationRequested; i++)
@@ -131,13 +188,22 @@ internal static class PushDeliveries
             var user = string.Create(CultureInfo.InvariantCulture, $"single-{what.Length}-{i}");
             await audience.SubscribeAsync(user, sink.EndpointOf(user));
             var began = Stopwatch.GetTimestamp();
-            await audience.SendAsync(new { user, origin = "bench", summary = "Your permit is ready" });
+            await audience.SendAsync(
+                new
+                {
+                    user,
+                    origin = "bench",
+                    summary = "Your permit is ready",
+                }
+            );
             while (sink.ArrivedAt(user) is null && !over.IsCancellationRequested)
             {
                 await Task.Delay(Pause, TimeProvider.System, over);
             }
 
-            times.Add(Stopwatch.GetElapsedTime(began, sink.ArrivedAt(user) ?? Stopwatch.GetTimestamp()).TotalMilliseconds);
+            times.Add(
+                Stopwatch.GetElapsedTime(began, sink.ArrivedAt(user) ?? Stopwatch.GetTimestamp()).TotalMilliseconds
+            );
             await Task.Delay(Beat, TimeProvider.System, CancellationToken.None);
         }
 
@@ -150,17 +216,22 @@ internal static class PushDeliveries
         using var http = new HttpClient(new SocketsHttpHandler { EnableMultipleHttp2Connections = true });
         var body = new byte[BareBytes];
         var began = Stopwatch.GetTimestamp();
-        await Parallel.ForAsync(0, BareRequests, new ParallelOptions { MaxDegreeOfParallelism = BareCallers }, async (_, cancellationToken) =>
-        {
-            using var request = new HttpRequestMessage(HttpMethod.Post, sink.EndpointOf("bare"))
+        await Parallel.ForAsync(
+            0,
+            BareRequests,
+            new ParallelOptions { MaxDegreeOfParallelism = BareCallers },
+            async (_, cancellationToken) =>
             {
-                Version = HttpVersion.Version20,
-                VersionPolicy = HttpVersionPolicy.RequestVersionExact,
-                Content = new ByteArrayContent(body),
-            };
-            using var answer = await http.SendAsync(request, cancellationToken);
-            answer.EnsureSuccessStatusCode();
-        });
+                using var request = new HttpRequestMessage(HttpMethod.Post, sink.EndpointOf("bare"))
+                {
+                    Version = HttpVersion.Version20,
+                    VersionPolicy = HttpVersionPolicy.RequestVersionExact,
+                    Content = new ByteArrayContent(body),
+                };
+                using var answer = await http.SendAsync(request, cancellationToken);
+                answer.EnsureSuccessStatusCode();
+            }
+        );
         return BareRequests / Stopwatch.GetElapsedTime(began).TotalSeconds;
     }
 

@@ -27,7 +27,8 @@ internal sealed class PushSink : IAsyncDisposable
     public int Twice => _taken.Sum(times => Math.Max(0, times - 1));
 
     /// <summary>The address of a device.</summary>
-    public Uri EndpointOf(int device) => new(string.Create(CultureInfo.InvariantCulture, $"http://127.0.0.1:{_port}{Prefix}{device}"));
+    public Uri EndpointOf(int device) =>
+        new(string.Create(CultureInfo.InvariantCulture, $"http://127.0.0.1:{_port}{Prefix}{device}"));
 
     /// <summary>The address of a device whose messages are timed one by one.</summary>
     public Uri EndpointOf(string device) => new($"http://127.0.0.1:{_port}{Prefix}{device}");

@@ -18,7 +18,8 @@ internal sealed class WebPushPeer : IAsyncDisposable
     {
         await _process.StandardInput.WriteLineAsync(time.TotalMilliseconds.ToString(CultureInfo.InvariantCulture));
         await _process.StandardInput.FlushAsync();
-        var line = await _process.StandardOutput.ReadLineAsync() ?? throw new InvalidOperationException("web-push ended.");
+        var line = await _process.StandardOutput.ReadLineAsync()
+            ?? throw new InvalidOperationException("web-push ended.");
         return double.Parse(line, CultureInfo.InvariantCulture);
     }
 

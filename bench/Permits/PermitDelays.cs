@@ -20,11 +20,27 @@ internal static class PermitDelays
         staff.Timeout = TimeSpan.FromMinutes(10);
         var now = TimeProvider.System.GetUtcNow();
         // with an instructor since up to five days
-        await ImportAsync(staff, Enumerable.Range(0, count).Select(i => new SampleDossier().Numbered(1_000_000 + i).In("received", now.AddMinutes(-i % 7_200))));
+        await ImportAsync(
+            staff,
+            Enumerable
+                .Range(0, count)
+                .Select(i => new SampleDossier().Numbered(1_000_000 + i).In("received", now.AddMinutes(-i % 7_200)))
+        );
         var limit = TimeProvider.System.GetUtcNow() + UntilTheFirst;
-        var limits = Enumerable.Range(0, Watched).ToDictionary(i => new SampleDossier().Numbered(FirstWatched + i).Key, i => limit.AddSeconds(i));
-        await ImportAsync(staff, Enumerable.Range(0, Watched).Select(i => new SampleDossier().Numbered(FirstWatched + i).In("received", limit.AddSeconds(i) - Allowed)));
-        Console.WriteLine($"{count:N0} open dossiers; {Watched} more have their limits from {UntilTheFirst.TotalSeconds:0} s on, a second apart; kill -9 and a new start");
+        var limits = Enumerable
+            .Range(0, Watched)
+            .ToDictionary(i => new SampleDossier().Numbered(FirstWatched + i).Key, i => limit.AddSeconds(i));
+        await ImportAsync(
+            staff,
+            Enumerable
+                .Range(0, Watched)
+                .Select(i =>
+                    new SampleDossier().Numbered(FirstWatched + i).In("received", limit.AddSeconds(i) - Allowed)
+                )
+        );
+        Console.WriteLine(
+            $"{count:N0} open dossiers; {Watched} more have their limits from {UntilTheFirst.TotalSeconds:0} s on, a second apart; kill -9 and a new start"
+        );
         await server.KillAsync();
         await server.RestartAsync(CancellationToken.None);
         using var again = server.CreateClient();
@@ -32,21 +48,32 @@ internal static class PermitDelays
         while (late.Count < Watched)
         {
             await Task.Delay(Pause, TimeProvider.System);
-            var alerts = JsonNode.Parse(await again.GetStringAsync(new Uri("/api/alerts?open=true", UriKind.Relative)))!;
+            var alerts = JsonNode.Parse(
+                await again.GetStringAsync(new Uri("/api/alerts?open=true", UriKind.Relative))
+            )!;
             var seen = TimeProvider.System.GetUtcNow();
-            foreach (var key in limits.Keys.Where(key => !late.ContainsKey(key) && alerts.ToJsonString().Contains(key, StringComparison.Ordinal)))
+            foreach (
+                var key in limits.Keys.Where(key =>
+                    !late.ContainsKey(key) && alerts.ToJsonString().Contains(key, StringComparison.Ordinal)
+                )
+            )
             {
                 late[key] = seen - limits[key];
             }
         }
 
         var sorted = late.Values.Order().ToList();
-        Console.WriteLine($"alerts seen after their limit: the first by {sorted[0].TotalSeconds:0.0} s, median {sorted[Watched / 2].TotalSeconds:0.0} s, the last by {sorted[^1].TotalSeconds:0.0} s (target: 60)");
+        Console.WriteLine(
+            $"alerts seen after their limit: the first by {sorted[0].TotalSeconds:0.0} s, median {sorted[Watched / 2].TotalSeconds:0.0} s, the last by {sorted[^1].TotalSeconds:0.0} s (target: 60)"
+        );
     }
 
     private static async Task ImportAsync(HttpClient staff, IEnumerable<SampleDossier> dossiers)
     {
-        using var body = new StringContent(string.Join('\n', dossiers), new MediaTypeHeaderValue("application/x-ndjson"));
+        using var body = new StringContent(
+            string.Join('\n', dossiers),
+            new MediaTypeHeaderValue("application/x-ndjson")
+        );
         using var answer = await staff.PostAsync(new Uri("/api/dossiers/import", UriKind.Relative), body);
         Console.WriteLine($"  {await answer.EnsureSuccessStatusCode().Content.ReadAsStringAsync()}");
     }

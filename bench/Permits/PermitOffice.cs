@@ -19,14 +19,25 @@ internal static class PermitOffice
         try
         {
             var month = Write(file, count);
-            await NotifyAsync($"import of {count:N0} dossiers, {new FileInfo(file).Length >> 20} MB", count, () => ImportAsync(staff, file));
+            await NotifyAsync($"import of {count:N0} dossiers, {new FileInfo(file).Length >> 20} MB", count, () =>
+                ImportAsync(staff, file)
+            );
             await NotifyAsync("the same again", count, () => ImportAsync(staff, file));
             await NotifyAsync("every dossier looked at for alerts", count, () => RunAsync(staff, "alerts"));
-            await NotifyAsync($"a month's report with {count / 2:N0} of them, counted and written", count / 2, async () =>
-            {
-                using var workbook = await staff.GetAsync(new Uri($"/api/20190501/monthly-reports/{month.Year}/{month.Month}/75/download", UriKind.Relative));
-                await workbook.EnsureSuccessStatusCode().Content.ReadAsByteArrayAsync();
-            });
+            await NotifyAsync(
+                $"a month's report with {count / 2:N0} of them, counted and written",
+                count / 2,
+                async () =>
+                {
+                    using var workbook = await staff.GetAsync(
+                        new Uri(
+                            $"/api/20190501/monthly-reports/{month.Year}/{month.Month}/75/download",
+                            UriKind.Relative
+                        )
+                    );
+                    await workbook.EnsureSuccessStatusCode().Content.ReadAsByteArrayAsync();
+                }
+            );
             Console.WriteLine($"memory of the server: {server.ResidentBytes >> 20} MB");
         }
         finally
@@ -36,7 +47,12 @@ internal static class PermitOffice
 
         var health = GetRate.Ask(server.BaseAddress, "/healthz");
         GetRate.Print("baseline: GET /healthz", server.BaseAddress, _ => health);
-        GetRate.Print("checks of permits, each noted", server.BaseAddress, number => GetRate.Ask(server.BaseAddress, $"/api/v1/apt_validity_check/{First + (number % (count / 2) * 2)}/1990-12-10"));
+        GetRate.Print("checks of permits, each noted", server.BaseAddress, number =>
+            GetRate.Ask(
+                server.BaseAddress,
+                $"/api/v1/apt_validity_check/{First + (number % (count / 2) * 2)}/1990-12-10"
+            )
+        );
     }
 
     /// <summary>Every other one was decided last month, the others wait for an instructor; which month that was.</summary>
@@ -50,9 +66,13 @@ internal static class PermitOffice
         for (var i = 0; i < count; i++)
         {
             var dossier = new SampleDossier().Numbered(First + i);
-            lines.WriteLine(i % 2 == 0
-                ? dossier.In("closed", decided.AddSeconds(i)).Lasting(today.AddDays(-20), today.AddDays(60 + (i % 100)))
-                : dossier.In("received", now.AddMinutes(-i % 20_000)));
+            lines.WriteLine(
+                i % 2 == 0
+                    ? dossier
+                        .In("closed", decided.AddSeconds(i))
+                        .Lasting(today.AddDays(-20), today.AddDays(60 + (i % 100)))
+                    : dossier.In("received", now.AddMinutes(-i % 20_000))
+            );
         }
 
         return month;
@@ -61,18 +81,26 @@ internal static class PermitOffice
     private static async Task ImportAsync(HttpClient staff, string file)
     {
         await using var lines = File.OpenRead(file);
-        using var body = new StreamContent(lines) { Headers = { ContentType = new MediaTypeHeaderValue("application/x-ndjson") } };
+        using var body = new StreamContent(lines)
+        {
+            Headers = { ContentType = new MediaTypeHeaderValue("application/x-ndjson") },
+        };
         using var answer = await staff.PostAsync(new Uri("/api/dossiers/import", UriKind.Relative), body);
         Console.WriteLine($"  {await answer.EnsureSuccessStatusCode().Content.ReadAsStringAsync()}");
     }
 
     private static async Task RunAsync(HttpClient staff, string schedule)
     {
-        using var started = await staff.PostAsync(new Uri($"/api/schedules/{schedule}/run", UriKind.Relative), content: null);
+        using var started = await staff.PostAsync(
+            new Uri($"/api/schedules/{schedule}/run", UriKind.Relative),
+            content: null
+        );
         var run = (string?)JsonNode.Parse(await started.EnsureSuccessStatusCode().Content.ReadAsStringAsync())!["run"];
         while (true)
         {
-            var schedules = JsonNode.Parse(await staff.GetStringAsync(new Uri("/api/schedules", UriKind.Relative)))!.AsArray();
+            var schedules = JsonNode
+                .Parse(await staff.GetStringAsync(new Uri("/api/schedules", UriKind.Relative)))!
+                .AsArray();
             var runs = schedules.Single(item => (string?)item!["name"] == schedule)!["runs"]!.AsArray();
             if (runs.FirstOrDefault(item => (string?)item!["id"] == run) is { } found && found["ended"] is not null)
             {
@@ -89,6 +117,6 @@ internal static class PermitOffice
         var began = TimeProvider.System.GetTimestamp();
         await work();
         var took = TimeProvider.System.GetElapsedTime(began);
-        Console.WriteLine($"{what,-72} {took.TotalSeconds,7:0.0} s {count / took.TotalSeconds,9:0} a second");
+        Console.WriteLine($"{what, -72} {took.TotalSeconds, 7:0.0} s {count / took.TotalSeconds, 9:0} a second");
     }
 }

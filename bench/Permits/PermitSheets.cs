@@ -26,8 +26,12 @@ internal static class PermitSheets
             foreach (var what in new[] { "both", "alerts", "report" })
             {
                 Console.WriteLine($"{what} of {Dossiers:N0} dossiers, medians of {Rounds} processes each");
-                var whole = await MeasureAsync("baseline: exceljs", file, baseline: null, () => exceljs.Start("write.mjs", what, "whole", $"{Dossiers}", file));
-                await MeasureAsync("exceljs, its streaming writer", file, whole, () => exceljs.Start("write.mjs", what, "streaming", $"{Dossiers}", file));
+                var whole = await MeasureAsync("baseline: exceljs", file, baseline: null, () =>
+                    exceljs.Start("write.mjs", what, "whole", $"{Dossiers}", file)
+                );
+                await MeasureAsync("exceljs, its streaming writer", file, whole, () =>
+                    exceljs.Start("write.mjs", what, "streaming", $"{Dossiers}", file)
+                );
                 await MeasureAsync("this project", file, whole, () => StartSelf(what, file));
             }
         }
@@ -45,28 +49,46 @@ internal static class PermitSheets
             using var process = start();
             var lines = (await process.StandardOutput.ReadToEndAsync()).Trim().Split('\n');
             await process.WaitForExitAsync();
-            costs.Add(process.ExitCode == 0 ? Cost.Parse(lines[^1]) : throw new InvalidOperationException($"{name} failed."));
+            costs.Add(
+                process.ExitCode == 0 ? Cost.Parse(lines[^1]) : throw new InvalidOperationException($"{name} failed.")
+            );
         }
 
-        var median = new Cost(Median(costs, cost => cost.First), Median(costs, cost => cost.Second), Median(costs, cost => cost.Peak), Median(costs, cost => cost.Grown));
+        var median = new Cost(
+            Median(costs, cost => cost.First),
+            Median(costs, cost => cost.Second),
+            Median(costs, cost => cost.Peak),
+            Median(costs, cost => cost.Grown)
+        );
         Console.WriteLine(
-            $"{name,-32} {median.First,6} ms, the second {median.Second,6} ms; {median.Peak,4} MB at most, {median.Grown,4} more than before; {new FileInfo(file).Length / 1024.0 / 1024:0.0} MB file");
+            $"{name, -32} {median.First, 6} ms, the second {median.Second, 6} ms; {median.Peak, 4} MB at most, {median.Grown, 4} more than before; {new FileInfo(file).Length / 1024.0 / 1024:0.0} MB file"
+        );
         if (baseline is not null)
         {
             Console.WriteLine(
-                $"{"",-32} {(double)baseline.First / median.First:0.0} times as fast, the second {(double)baseline.Second / median.Second:0.0}; "
-                + $"{(double)median.Peak / baseline.Peak:0.00} of the memory, {(double)median.Grown / baseline.Grown:0.00} of its growth");
+                $"{"", -32} {(double)baseline.First / median.First:0.0} times as fast, the second {(double)baseline.Second / median.Second:0.0}; "
+                    + $"{(double)median.Peak / baseline.Peak:0.00} of the memory, {(double)median.Grown / baseline.Grown:0.00} of its growth"
+            );
         }
 
         return median;
     }
 
-    private static int Median(List<Cost> costs, Func<Cost, int> part) => costs.Select(part).Order().ElementAt(Rounds / 2);
+    private static int Median(List<Cost> costs, Func<Cost, int> part) =>
+        costs.Select(part).Order().ElementAt(Rounds / 2);
 
     private static Process StartSelf(string what, string file)
     {
-        string[] program = Path.GetFileNameWithoutExtension(Environment.ProcessPath) is "dotnet" ? [typeof(PermitSheets).Assembly.Location] : [];
-        return Process.Start(new ProcessStartInfo(Environment.ProcessPath!, [.. program, "permit-sheets", Write, what, file]) { UseShellExecute = false, RedirectStandardOutput = true })!;
+        string[] program = Path.GetFileNameWithoutExtension(Environment.ProcessPath) is "dotnet"
+            ? [typeof(PermitSheets).Assembly.Location]
+            : [];
+        return Process.Start(
+            new ProcessStartInfo(Environment.ProcessPath!, [.. program, "permit-sheets", Write, what, file])
+            {
+                UseShellExecute = false,
+                RedirectStandardOutput = true,
+            }
+        )!;
     }
 
     private static async Task WriteTwiceAsync(string what, string file)
@@ -121,8 +143,14 @@ internal static class PermitSheets
     {
         var quarter = new ReportCount(
             [.. Enumerable.Range(1_000_000, Dossiers / 4).Select(number => $"1234-{number}")],
-            [.. Enumerable.Range(0, 10).Select(place => new NationalityCount($"Nationalité {place}", 100 - place))]);
-        return new StoredReport(new MonthlyReport(s_group, s_month, quarter, quarter, quarter, quarter), Revision: 1, DateTimeOffset.UnixEpoch, MailedAt: null);
+            [.. Enumerable.Range(0, 10).Select(place => new NationalityCount($"Nationalité {place}", 100 - place))]
+        );
+        return new StoredReport(
+            new MonthlyReport(s_group, s_month, quarter, quarter, quarter, quarter),
+            Revision: 1,
+            DateTimeOffset.UnixEpoch,
+            MailedAt: null
+        );
     }
 
     /// <summary>What a process took: milliseconds for the first workbook and for the second, megabytes at most by the first, and how many of them were not there before.</summary>

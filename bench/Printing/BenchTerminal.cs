@@ -43,7 +43,8 @@ internal sealed class BenchTerminal(Uri server, string token) : IAsyncDisposable
                 await ConnectAsync().WaitAsync(TimeSpan.FromSeconds(10));
                 return;
             }
-            catch (Exception refused) when (refused is WebSocketException or HttpRequestException or TimeoutException or IOException)
+            catch (Exception refused)
+                when (refused is WebSocketException or HttpRequestException or TimeoutException or IOException)
             {
                 await Task.Delay(between, TimeProvider.System, _stop.Token);
             }
@@ -75,7 +76,10 @@ internal sealed class BenchTerminal(Uri server, string token) : IAsyncDisposable
     {
         foreach (var file in files.EnumerateArray())
         {
-            using var request = new HttpRequestMessage(HttpMethod.Get, new Uri(Server, $"/print/static/{file.GetProperty("filename").GetString()}"));
+            using var request = new HttpRequestMessage(
+                HttpMethod.Get,
+                new Uri(Server, $"/print/static/{file.GetProperty("filename").GetString()}")
+            );
             request.Headers.TryAddWithoutValidation("Authorization", token);
             using var content = await s_http.SendAsync(request, _stop.Token);
             content.EnsureSuccessStatusCode();

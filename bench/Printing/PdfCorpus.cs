@@ -13,10 +13,14 @@ internal sealed class PdfCorpus : IDisposable
 
     public static async Task RunAsync(string[] arguments)
     {
-        var folder = arguments is [var given] ? given : throw new ArgumentException("Name a folder of PDF files.", nameof(arguments));
+        var folder = arguments is [var given]
+            ? given
+            : throw new ArgumentException("Name a folder of PDF files.", nameof(arguments));
         using var corpus = new PdfCorpus();
         var files = new List<(string Path, string Outcome)>();
-        foreach (var path in Directory.GetFiles(folder, "*.pdf", SearchOption.AllDirectories).Order(StringComparer.Ordinal))
+        foreach (
+            var path in Directory.GetFiles(folder, "*.pdf", SearchOption.AllDirectories).Order(StringComparer.Ordinal)
+        )
         {
             var (here, poppler) = (await corpus.CheckAsync(path), await PdfInfoAsync(path));
             var outcome = (here, poppler) switch
@@ -29,7 +33,9 @@ internal sealed class PdfCorpus : IDisposable
             files.Add((path, outcome));
             if (here != poppler)
             {
-                Console.WriteLine($"  {outcome}: {Path.GetRelativePath(folder, path)} ({here} pages, pdfinfo {poppler})");
+                Console.WriteLine(
+                    $"  {outcome}: {Path.GetRelativePath(folder, path)} ({here} pages, pdfinfo {poppler})"
+                );
             }
         }
 
@@ -39,7 +45,9 @@ internal sealed class PdfCorpus : IDisposable
         }
 
         // chosen by pdfinfo alone, so that every version of the check gets the same copies
-        var good = files.Where(file => file.Outcome is not ("refused by both" or "taken here only")).Select(file => file.Path);
+        var good = files
+            .Where(file => file.Outcome is not ("refused by both" or "taken here only"))
+            .Select(file => file.Path);
         foreach (var kind in good.GroupBy(KindOf, StringComparer.Ordinal))
         {
             var spread = kind.Chunk(Math.Max(1, kind.Count() / CutFilesPerKind)).Select(chunk => chunk[0]);
@@ -56,27 +64,32 @@ internal sealed class PdfCorpus : IDisposable
     private static string KindOf(string path)
     {
         var content = File.ReadAllBytes(path).AsSpan();
-        return content.IndexOf("/Linearized"u8) is >= 0 and < 1024 ? "linearized" : content.Count("startxref"u8) > 1 ? "updated" : "plain";
+        return content.IndexOf("/Linearized"u8) is >= 0 and < 1024 ? "linearized"
+            : content.Count("startxref"u8) > 1 ? "updated"
+            : "plain";
     }
 
     private static Process StartChecker() => Start("dotnet", Programs.PathOf(Programs.Api), "check-pdf");
 
     private static Process Start(string program, params string[] arguments)
     {
-        var process = Process.Start(new ProcessStartInfo(program, arguments)
-        {
-            UseShellExecute = false,
-            RedirectStandardInput = true,
-            RedirectStandardOutput = true,
-            RedirectStandardError = true,
-            // the limit that the server gives its checkers
-            Environment = { ["DOTNET_GCHeapHardLimit"] = "0x10000000" },
-        })!;
+        var process = Process.Start(
+            new ProcessStartInfo(program, arguments)
+            {
+                UseShellExecute = false,
+                RedirectStandardInput = true,
+                RedirectStandardOutput = true,
+                RedirectStandardError = true,
+                // the limit that the server gives its checkers
+                Environment = { ["DOTNET_GCHeapHardLimit"] = "0x10000000" },
+            }
+        )!;
         process.BeginErrorReadLine();
         return process;
     }
 
-    private static int PagesOf(string? text) => int.TryParse(text, CultureInfo.InvariantCulture, out var pages) ? pages : 0;
+    private static int PagesOf(string? text) =>
+        int.TryParse(text, CultureInfo.InvariantCulture, out var pages) ? pages : 0;
 
     private static async Task<int> PdfInfoAsync(string path)
     {

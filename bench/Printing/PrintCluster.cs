@@ -13,8 +13,16 @@ internal static class PrintCluster
         var connection = await database.CreateDatabaseAsync();
         await using var first = await SiloAsync(connection);
         await using var second = await SiloAsync(connection);
-        await using var left = await ApiProcess.StartAsync(CancellationToken.None, "--ConnectionStrings:Actors", connection);
-        await using var right = await ApiProcess.StartAsync(CancellationToken.None, "--ConnectionStrings:Actors", connection);
+        await using var left = await ApiProcess.StartAsync(
+            CancellationToken.None,
+            "--ConnectionStrings:Actors",
+            connection
+        );
+        await using var right = await ApiProcess.StartAsync(
+            CancellationToken.None,
+            "--ConnectionStrings:Actors",
+            connection
+        );
         ApiProcess[] servers = [left, right];
         using var shop = new PrintShop(left);
         await shop.OpenAsync();
@@ -28,22 +36,42 @@ internal static class PrintCluster
     }
 
     private static Task<SiloProcess> SiloAsync(string database) =>
-        SiloProcess.StartAsync(database, CancellationToken.None, "--Cluster:Endpoint", $"127.0.0.1:{LoopbackPorts.Next()}");
+        SiloProcess.StartAsync(
+            database,
+            CancellationToken.None,
+            "--Cluster:Endpoint",
+            $"127.0.0.1:{LoopbackPorts.Next()}"
+        );
 
     private static async Task JobsAsync(PrintShop shop, ApiProcess[] servers, List<BenchTerminal> terminals)
     {
         using var left = servers[0].CreateClient(admin: false);
         using var right = servers[1].CreateClient(admin: false);
         HttpClient OfTheOther(BenchTerminal terminal) => terminal.Server == servers[0].BaseAddress ? right : left;
-        Console.WriteLine("2 silos, 2 servers, PostgreSQL; from POST /qr at one server to the job's frame at a terminal of the other");
+        Console.WriteLine(
+            "2 silos, 2 servers, PostgreSQL; from POST /qr at one server to the job's frame at a terminal of the other"
+        );
         foreach (var count in (int[])[1, 100, 1_000])
         {
-            var added = (await shop.NewTerminalsAsync(count - terminals.Count)).Select((token, i) => new BenchTerminal(servers[i % 2].BaseAddress, token)).ToList();
-            await Parallel.ForEachAsync(added, new ParallelOptions { MaxDegreeOfParallelism = StormTerminals }, async (terminal, _) => await terminal.ConnectAsync());
+            var added = (await shop.NewTerminalsAsync(count - terminals.Count))
+                .Select((token, i) => new BenchTerminal(servers[i % 2].BaseAddress, token))
+                .ToList();
+            await Parallel.ForEachAsync(
+                added,
+                new ParallelOptions { MaxDegreeOfParallelism = StormTerminals },
+                async (terminal, _) => await terminal.ConnectAsync()
+            );
             terminals.AddRange(added);
             // five programs compile what they do often
-            await PrintJobs.RunAsync(shop, terminals, OfTheOther, count == 1 ? PrintJobs.ToMeasure - 1 : PrintJobs.ToWarmUp);
-            Console.WriteLine($"{count,6} terminals: {await PrintJobs.RunAsync(shop, terminals, OfTheOther, PrintJobs.ToMeasure)}");
+            await PrintJobs.RunAsync(
+                shop,
+                terminals,
+                OfTheOther,
+                count == 1 ? PrintJobs.ToMeasure - 1 : PrintJobs.ToWarmUp
+            );
+            Console.WriteLine(
+                $"{count, 6} terminals: {await PrintJobs.RunAsync(shop, terminals, OfTheOther, PrintJobs.ToMeasure)}"
+            );
         }
     }
 
@@ -71,6 +99,7 @@ internal static class PrintCluster
 
         Console.WriteLine(
             $"kill -9 of the server of {some.Count} terminals, until all show a new code by the other, {Deaths} times: "
-            + $"median {times.Order().ElementAt(Deaths / 2):0} ms, longest {times.Max():0} ms");
+                + $"median {times.Order().ElementAt(Deaths / 2):0} ms, longest {times.Max():0} ms"
+        );
     }
 }

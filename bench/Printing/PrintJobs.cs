@@ -14,7 +14,12 @@ internal static class PrintJobs
     /// <param name="terminals">Each is printed at in turn.</param>
     /// <param name="clientOf">Who asks for a print at a terminal.</param>
     /// <param name="jobs">How many.</param>
-    public static async Task<Samples> RunAsync(PrintShop shop, IReadOnlyList<BenchTerminal> terminals, Func<BenchTerminal, HttpClient> clientOf, int jobs)
+    public static async Task<Samples> RunAsync(
+        PrintShop shop,
+        IReadOnlyList<BenchTerminal> terminals,
+        Func<BenchTerminal, HttpClient> clientOf,
+        int jobs
+    )
     {
         var samples = new List<double>();
         var baseline = new List<double>();
@@ -31,7 +36,10 @@ internal static class PrintJobs
 
             var job = terminal.JobAsync();
             var started = Stopwatch.GetTimestamp();
-            using var answer = await client.PostAsJsonAsync(new Uri("/print/qr", UriKind.Relative), new { qr_token = terminal.QrToken, files = new[] { pin } });
+            using var answer = await client.PostAsJsonAsync(
+                new Uri("/print/qr", UriKind.Relative),
+                new { qr_token = terminal.QrToken, files = new[] { pin } }
+            );
             if (answer.IsSuccessStatusCode)
             {
                 samples.Add(Stopwatch.GetElapsedTime(started, await job).TotalMilliseconds);
@@ -40,7 +48,9 @@ internal static class PrintJobs
 
         if (jobs >= ToMeasure)
         {
-            Console.WriteLine($"         baseline GET /healthz by the same client: {Samples.Of(baseline)}; {samples.Count} of {jobs} jobs were taken");
+            Console.WriteLine(
+                $"         baseline GET /healthz by the same client: {Samples.Of(baseline)}; {samples.Count} of {jobs} jobs were taken"
+            );
         }
 
         return Samples.Of(samples);

@@ -13,7 +13,18 @@ internal sealed class PrintShop(ApiProcess server) : IDisposable
     /// <summary>The member is there from now on.</summary>
     public async Task OpenAsync()
     {
-        var members = new { users = new[] { new { username = Surname, union_number = Number, student_number = (string?)null } } };
+        var members = new
+        {
+            users = new[]
+            {
+                new
+                {
+                    username = Surname,
+                    union_number = Number,
+                    student_number = (string?)null,
+                },
+            },
+        };
         using var put = await _admin.PostAsJsonAsync(Path("/print/is_union_member"), members);
         put.EnsureSuccessStatusCode();
     }
@@ -35,10 +46,21 @@ internal sealed class PrintShop(ApiProcess server) : IDisposable
     /// <summary>The pin of a file that is uploaded.</summary>
     public async Task<string> NewFileAsync()
     {
-        using var registered = await _admin.PostAsJsonAsync(Path("/print/file"), new { surname = Surname, number = Number, filename = "a.pdf" });
+        using var registered = await _admin.PostAsJsonAsync(
+            Path("/print/file"),
+            new
+            {
+                surname = Surname,
+                number = Number,
+                filename = "a.pdf",
+            }
+        );
         registered.EnsureSuccessStatusCode();
         var pin = (await registered.Content.ReadFromJsonAsync<JsonElement>()).GetProperty("pin").GetString()!;
-        using var part = new ByteArrayContent(PdfBuilder.Pages(1)) { Headers = { ContentType = MediaTypeHeaderValue.Parse("application/pdf") } };
+        using var part = new ByteArrayContent(PdfBuilder.Pages(1))
+        {
+            Headers = { ContentType = MediaTypeHeaderValue.Parse("application/pdf") },
+        };
         using var body = new MultipartFormDataContent { { part, "file", "a.pdf" } };
         using var uploaded = await _admin.PostAsync(Path($"/print/file/{pin}"), body);
         uploaded.EnsureSuccessStatusCode();

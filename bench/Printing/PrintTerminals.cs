@@ -22,7 +22,9 @@ internal static class PrintTerminals
             var added = await AddAsync(server, shop, terminals, count - terminals.Count);
             var connected = Stopwatch.GetElapsedTime(connecting);
             await PrintJobs.RunAsync(shop, terminals, _ => client, PrintJobs.ToWarmUp);
-            Console.WriteLine($"{count,6} terminals: {await PrintJobs.RunAsync(shop, terminals, _ => client, PrintJobs.ToMeasure)}; the last {added} connected in {connected.TotalMilliseconds:0} ms");
+            Console.WriteLine(
+                $"{count, 6} terminals: {await PrintJobs.RunAsync(shop, terminals, _ => client, PrintJobs.ToMeasure)}; the last {added} connected in {connected.TotalMilliseconds:0} ms"
+            );
         }
 
         await RestAsync(server, shop, terminals);
@@ -41,13 +43,21 @@ internal static class PrintTerminals
         var added = await AddAsync(server, shop, terminals, IdleTerminals);
         await Task.Delay(Rest, TimeProvider.System);
         var after = server.ResidentBytes;
-        Console.WriteLine($"{added} more at rest: {(after - before) / added / 1000.0:0.0} KB each; the server has {after / 1_000_000} MB");
+        Console.WriteLine(
+            $"{added} more at rest: {(after - before) / added / 1000.0:0.0} KB each; the server has {after / 1_000_000} MB"
+        );
     }
 
     private static async Task<int> AddAsync(ApiProcess server, PrintShop shop, List<BenchTerminal> terminals, int count)
     {
-        var added = (await shop.NewTerminalsAsync(count)).Select(token => new BenchTerminal(server.BaseAddress, token)).ToList();
-        await Parallel.ForEachAsync(added, new ParallelOptions { MaxDegreeOfParallelism = StormTerminals }, async (terminal, _) => await terminal.ConnectAsync());
+        var added = (await shop.NewTerminalsAsync(count))
+            .Select(token => new BenchTerminal(server.BaseAddress, token))
+            .ToList();
+        await Parallel.ForEachAsync(
+            added,
+            new ParallelOptions { MaxDegreeOfParallelism = StormTerminals },
+            async (terminal, _) => await terminal.ConnectAsync()
+        );
         terminals.AddRange(added);
         return count;
     }
@@ -68,6 +78,8 @@ internal static class PrintTerminals
         var up = Stopwatch.GetElapsedTime(start);
         await Task.WhenAll(coming);
         var served = Stopwatch.GetElapsedTime(start);
-        Console.WriteLine($"kill -9 with {some.Count} terminals that try again every {BetweenTries.TotalMilliseconds:0} ms: the server answers after {up.TotalMilliseconds:0} ms, all show a code {(served - up).TotalMilliseconds:0} ms later");
+        Console.WriteLine(
+            $"kill -9 with {some.Count} terminals that try again every {BetweenTries.TotalMilliseconds:0} ms: the server answers after {up.TotalMilliseconds:0} ms, all show a code {(served - up).TotalMilliseconds:0} ms later"
+        );
     }
 }

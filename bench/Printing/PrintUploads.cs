@@ -17,19 +17,31 @@ internal static class PrintUploads
         await shop.OpenAsync();
         var health = Bytes(server.BaseAddress, "GET /healthz", "", [], "");
         var register = Bytes(
-            server.BaseAddress, "POST /print/file", "application/json",
-            """{"filename":"a.pdf"}"""u8.ToArray(), Bot);
+            server.BaseAddress,
+            "POST /print/file",
+            "application/json",
+            """{"filename":"a.pdf"}"""u8.ToArray(),
+            Bot
+        );
         var upload = Multipart(PdfBuilder.OfLength(FileBytes));
-        Console.WriteLine($"medians of {Rounds} rounds of {Window.TotalSeconds:0} s; print-api registered 142 a second and took 42 files of 189 KB a second");
+        Console.WriteLine(
+            $"medians of {Rounds} rounds of {Window.TotalSeconds:0} s; print-api registered 142 a second and took 42 files of 189 KB a second"
+        );
         foreach (var callers in (int[])[16, 64])
         {
-            Print($"baseline: GET /healthz, {callers} connections", callers, (_, connection) => connection.Exchange(health));
+            Print($"baseline: GET /healthz, {callers} connections", callers, (_, connection) =>
+                connection.Exchange(health)
+            );
             Print($"register, {callers} connections", callers, (_, connection) => connection.Exchange(register));
             Print($"register + upload of {FileBytes / 1000} KB, {callers} connections", callers, (_, connection) =>
             {
                 var answer = Encoding.UTF8.GetString(connection.Exchange(register));
                 var pin = answer[(answer.IndexOf("\"pin\":\"", StringComparison.Ordinal) + 7)..][..6];
-                connection.Send(Encoding.ASCII.GetBytes($"POST /print/file/{pin} HTTP/1.1\r\nHost: {server.BaseAddress.Authority}\r\n{Bot}Content-Type: multipart/form-data; boundary=cut\r\nContent-Length: {upload.Length}\r\n\r\n"));
+                connection.Send(
+                    Encoding.ASCII.GetBytes(
+                        $"POST /print/file/{pin} HTTP/1.1\r\nHost: {server.BaseAddress.Authority}\r\n{Bot}Content-Type: multipart/form-data; boundary=cut\r\nContent-Length: {upload.Length}\r\n\r\n"
+                    )
+                );
                 connection.Exchange(upload);
             });
         }
@@ -40,8 +52,13 @@ internal static class PrintUploads
             Samples? latencies = null;
             for (var round = 0; round < Rounds; round++)
             {
-                var connections = Enumerable.Range(0, callers).Select(_ => new RawConnection(server.BaseAddress)).ToList();
-                var until = TimeProvider.System.GetTimestamp() + (long)(Window.TotalSeconds * TimeProvider.System.TimestampFrequency);
+                var connections = Enumerable
+                    .Range(0, callers)
+                    .Select(_ => new RawConnection(server.BaseAddress))
+                    .ToList();
+                var until =
+                    TimeProvider.System.GetTimestamp()
+                    + (long)(Window.TotalSeconds * TimeProvider.System.TimestampFrequency);
                 var result = ClosedLoop.Run(connections, (number, connection) =>
                 {
                     exchange(number, connection);
@@ -52,20 +69,24 @@ internal static class PrintUploads
                 latencies = result.Latencies;
             }
 
-            Console.WriteLine($"{what,-56} {rates.Order().ElementAt(Rounds / 2),9:0} a second; last round {latencies}");
+            Console.WriteLine(
+                $"{what, -56} {rates.Order().ElementAt(Rounds / 2), 9:0} a second; last round {latencies}"
+            );
         }
     }
 
     private static byte[] Bytes(Uri server, string line, string type, byte[] body, string headers) =>
-    [
-        .. Encoding.ASCII.GetBytes($"{line} HTTP/1.1\r\nHost: {server.Authority}\r\n{headers}{(type.Length == 0 ? "" : $"Content-Type: {type}\r\nContent-Length: {body.Length}\r\n")}\r\n"),
-        .. body,
-    ];
+        [
+            .. Encoding.ASCII.GetBytes(
+                $"{line} HTTP/1.1\r\nHost: {server.Authority}\r\n{headers}{(type.Length == 0 ? "" : $"Content-Type: {type}\r\nContent-Length: {body.Length}\r\n")}\r\n"
+            ),
+            .. body,
+        ];
 
     private static byte[] Multipart(byte[] content) =>
-    [
-        .. "--cut\r\nContent-Disposition: form-data; name=\"file\"; filename=\"a.pdf\"\r\nContent-Type: application/pdf\r\n\r\n"u8,
-        .. content,
-        .. "\r\n--cut--\r\n"u8,
-    ];
+        [
+            .. "--cut\r\nContent-Disposition: form-data; name=\"file\"; filename=\"a.pdf\"\r\nContent-Type: application/pdf\r\n\r\n"u8,
+            .. content,
+            .. "\r\n--cut--\r\n"u8,
+        ];
 }

@@ -25,7 +25,11 @@ internal static class Load
     }
 
     /// <summary>The time that so many operations take, and the processor time of the whole process.</summary>
-    public static async Task<(TimeSpan Elapsed, TimeSpan Processor)> RunCountAsync(int callers, int operations, Func<int, Task> operation)
+    public static async Task<(TimeSpan Elapsed, TimeSpan Processor)> RunCountAsync(
+        int callers,
+        int operations,
+        Func<int, Task> operation
+    )
     {
         var left = operations;
         var processor = Environment.CpuUsage.TotalTime;

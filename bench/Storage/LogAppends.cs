@@ -19,7 +19,11 @@ internal static class LogAppends
         }
 
         await using var server = await PostgresServer.StartAsync();
-        await using (var shared = new ServiceCollection().AddPostgresStorage(await server.CreateDatabaseAsync(), folder.FullName).BuildServiceProvider())
+        await using (
+            var shared = new ServiceCollection()
+                .AddPostgresStorage(await server.CreateDatabaseAsync(), folder.FullName)
+                .BuildServiceProvider()
+        )
         {
             await MeasureAsync("PostgreSQL", shared);
         }
@@ -36,7 +40,12 @@ internal static class LogAppends
             var started = Stopwatch.GetTimestamp();
             var rate = await Load.RunAsync(callers, s_round, _ => log.AppendAsync(Next()));
             var cores = (Environment.CpuUsage.TotalTime - used) / Stopwatch.GetElapsedTime(started);
-            Console.WriteLine(string.Create(CultureInfo.InvariantCulture, $"{name,-10} {callers,4} callers {rate,8:0} rows/s {cores,6:0.00} cores of this process"));
+            Console.WriteLine(
+                string.Create(
+                    CultureInfo.InvariantCulture,
+                    $"{name, -10} {callers, 4} callers {rate, 8:0} rows/s {cores, 6:0.00} cores of this process"
+                )
+            );
         }
     }
 
@@ -45,6 +54,12 @@ internal static class LogAppends
         var now = TimeProvider.System.GetUtcNow();
         var scan = new Scan(Guid.NewGuid(), Guid.NewGuid(), "Porte 1", "bench", now, ReaderTime: now, ReceivedAt: now);
         var first = new FirstScan(scan.EventId, scan.ReaderId, scan.ReaderName, now);
-        return new TallyRow(Guid.NewGuid(), Number: 1, scan, new ScanDecision(ScanOutcome.First, first, Displaced: null), new VisitState { OpenedBy = scan.EventId, First = first });
+        return new TallyRow(
+            Guid.NewGuid(),
+            Number: 1,
+            scan,
+            new ScanDecision(ScanOutcome.First, first, Displaced: null),
+            new VisitState { OpenedBy = scan.EventId, First = first }
+        );
     }
 }

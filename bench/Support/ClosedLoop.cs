@@ -31,7 +31,11 @@ internal static class ClosedLoop
             var own = new List<double>(1 << 16);
             try
             {
-                for (var sent = Stopwatch.GetTimestamp(); step(number, connections[number]); sent = Stopwatch.GetTimestamp())
+                for (
+                    var sent = Stopwatch.GetTimestamp();
+                    step(number, connections[number]);
+                    sent = Stopwatch.GetTimestamp()
+                )
                 {
                     own.Add(Stopwatch.GetElapsedTime(sent).TotalMilliseconds);
                 }

@@ -13,7 +13,15 @@ internal static class ColdStart
         for (var round = 0; round < Rounds; round++)
         {
             var begun = Stopwatch.GetTimestamp();
-            using (var version = Process.Start(new ProcessStartInfo("dotnet", "--version") { UseShellExecute = false, RedirectStandardOutput = true })!)
+            using (
+                var version = Process.Start(
+                    new ProcessStartInfo("dotnet", "--version")
+                    {
+                        UseShellExecute = false,
+                        RedirectStandardOutput = true,
+                    }
+                )!
+            )
             {
                 await version.WaitForExitAsync();
             }

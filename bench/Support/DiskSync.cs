@@ -11,7 +11,14 @@ internal static class DiskSync
     public static void Print(string folder)
     {
         var path = Path.Combine(folder, "sync.tmp");
-        using var file = new FileStream(path, FileMode.Create, FileAccess.Write, FileShare.None, bufferSize: 0, FileOptions.DeleteOnClose);
+        using var file = new FileStream(
+            path,
+            FileMode.Create,
+            FileAccess.Write,
+            FileShare.None,
+            bufferSize: 0,
+            FileOptions.DeleteOnClose
+        );
         var bytes = new byte[Sizes[^1]];
         Random.Shared.NextBytes(bytes);
         for (var at = 0; at < FileBytes; at += bytes.Length)
@@ -32,7 +39,9 @@ internal static class DiskSync
             }
 
             var rate = count / Stopwatch.GetElapsedTime(started).TotalSeconds;
-            Console.WriteLine($"{$"baseline: the disk confirms writes of {size >> 10} KiB",-50} {rate,9:0} a second, {rate * size / 1_000_000:0} MB/s");
+            Console.WriteLine(
+                $"{$"baseline: the disk confirms writes of {size >> 10} KiB", -50} {rate, 9:0} a second, {rate * size / 1_000_000:0} MB/s"
+            );
         }
     }
 }

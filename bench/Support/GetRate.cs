@@ -13,7 +13,8 @@ internal static class GetRate
     public static readonly TimeSpan Window = TimeSpan.FromSeconds(5);
 
     /// <summary>A request without a body.</summary>
-    public static byte[] Ask(Uri server, string path) => Encoding.ASCII.GetBytes($"GET {path} HTTP/1.1\r\nHost: {server.Authority}\r\n\r\n");
+    public static byte[] Ask(Uri server, string path) =>
+        Encoding.ASCII.GetBytes($"GET {path} HTTP/1.1\r\nHost: {server.Authority}\r\n\r\n");
 
     /// <summary>Measures and prints.</summary>
     /// <param name="what">What is asked for.</param>
@@ -27,7 +28,9 @@ internal static class GetRate
         for (var round = 0; round < Rounds; round++)
         {
             var connections = Enumerable.Range(0, Callers).Select(_ => new RawConnection(server)).ToList();
-            var until = TimeProvider.System.GetTimestamp() + (long)(Window.TotalSeconds * TimeProvider.System.TimestampFrequency);
+            var until =
+                TimeProvider.System.GetTimestamp()
+                + (long)(Window.TotalSeconds * TimeProvider.System.TimestampFrequency);
             var result = ClosedLoop.Run(connections, (_, connection) =>
             {
                 connection.Exchange(request(Interlocked.Increment(ref number)));
@@ -38,6 +41,6 @@ internal static class GetRate
             latencies = result.Latencies;
         }
 
-        Console.WriteLine($"{what,-56} {rates.Order().ElementAt(Rounds / 2),9:0} a second; last round {latencies}");
+        Console.WriteLine($"{what, -56} {rates.Order().ElementAt(Rounds / 2), 9:0} a second; last round {latencies}");
     }
 }

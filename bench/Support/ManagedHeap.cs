@@ -11,8 +11,15 @@ internal static class ManagedHeap
     /// <summary>Has it collect all garbage, and returns how many bytes survived.</summary>
     public static async Task<long> LiveBytesAsync(int process)
     {
-        var provider = new EventPipeProvider(ProviderName, EventLevel.Informational, (long)(Keywords.GC | Keywords.GCHeapCollect));
-        using var session = await new DiagnosticsClient(process).StartEventPipeSessionAsync(provider, requestRundown: false);
+        var provider = new EventPipeProvider(
+            ProviderName,
+            EventLevel.Informational,
+            (long)(Keywords.GC | Keywords.GCHeapCollect)
+        );
+        using var session = await new DiagnosticsClient(process).StartEventPipeSessionAsync(
+            provider,
+            requestRundown: false
+        );
         using var events = new EventPipeEventSource(session.EventStream);
         var survived = new TaskCompletionSource<long>(TaskCreationOptions.RunContinuationsAsynchronously);
         var isFull = false;

@@ -28,11 +28,14 @@ internal sealed class NodeFolder
     /// <summary>Starts node there.</summary>
     public Process Start(params string[] arguments) => Run("node", pipes: true, arguments);
 
-    private Process Run(string program, bool pipes, params string[] arguments) => Process.Start(new ProcessStartInfo(program, arguments)
-    {
-        WorkingDirectory = _path,
-        UseShellExecute = false,
-        RedirectStandardInput = pipes,
-        RedirectStandardOutput = pipes,
-    })!;
+    private Process Run(string program, bool pipes, params string[] arguments) =>
+        Process.Start(
+            new ProcessStartInfo(program, arguments)
+            {
+                WorkingDirectory = _path,
+                UseShellExecute = false,
+                RedirectStandardInput = pipes,
+                RedirectStandardOutput = pipes,
+            }
+        )!;
 }

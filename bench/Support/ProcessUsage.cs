@@ -17,7 +17,9 @@ internal sealed record ProcessUsage(TimeSpan Processor, long Written)
     private static long WrittenBy(int id)
     {
         var file = $"/proc/{id}/io";
-        var line = File.Exists(file) ? File.ReadLines(file).FirstOrDefault(line => line.StartsWith("write_bytes:", StringComparison.Ordinal)) : null;
+        var line = File.Exists(file)
+            ? File.ReadLines(file).FirstOrDefault(line => line.StartsWith("write_bytes:", StringComparison.Ordinal))
+            : null;
         return line is null ? 0 : long.Parse(line.AsSpan(line.IndexOf(':') + 1), CultureInfo.InvariantCulture);
     }
 }

@@ -11,7 +11,10 @@ internal sealed class RawConnection : IDisposable
 {
     private static readonly TimeSpan Patience = TimeSpan.FromSeconds(30);
 
-    private readonly Socket _socket = new(AddressFamily.InterNetwork, SocketType.Stream, ProtocolType.Tcp) { NoDelay = true };
+    private readonly Socket _socket = new(AddressFamily.InterNetwork, SocketType.Stream, ProtocolType.Tcp)
+    {
+        NoDelay = true,
+    };
     private byte[] _buffer = new byte[16 << 10];
 
     public RawConnection(Uri server)
@@ -31,8 +34,7 @@ internal sealed class RawConnection : IDisposable
         {
             received += Receive(received);
             headers = _buffer.AsSpan(0, received).IndexOf("\r\n\r\n"u8);
-        }
-        while (headers < 0);
+        } while (headers < 0);
 
         var length = ContentLength(_buffer.AsSpan(0, headers));
         var start = headers + 4;
@@ -71,7 +73,8 @@ internal sealed class RawConnection : IDisposable
     {
         var name = "\r\nContent-Length: "u8;
         var at = headers.IndexOf(name);
-        return !headers.StartsWith("HTTP/1.1 200 "u8) ? throw new InvalidDataException($"Not a 200: {System.Text.Encoding.UTF8.GetString(headers)}")
+        return !headers.StartsWith("HTTP/1.1 200 "u8)
+                ? throw new InvalidDataException($"Not a 200: {System.Text.Encoding.UTF8.GetString(headers)}")
             : at >= 0 && Utf8Parser.TryParse(headers[(at + name.Length)..], out int length, out _) ? length
             : null;
     }

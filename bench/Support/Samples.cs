@@ -57,5 +57,6 @@ internal sealed class Samples
         }
     }
 
-    public override string ToString() => $"p50 {Percentile(0.5):0.000} ms, p95 {Percentile(0.95):0.000} ms, p99 {Percentile(0.99):0.000} ms";
+    public override string ToString() =>
+        $"p50 {Percentile(0.5):0.000} ms, p95 {Percentile(0.95):0.000} ms, p99 {Percentile(0.99):0.000} ms";
 }

@@ -27,7 +27,10 @@ internal static class AnswerOnScreen
 
         var address = await door.AddReaderAsync("Door", CancellationToken.None);
         await using var phone = await Phone.CreateAsync("film.mjpeg");
-        await AnswerOnScreenFilm.WriteAsync(phone.FilmPath, [.. certificates.Select(certificate => certificate.QrText)]);
+        await AnswerOnScreenFilm.WriteAsync(
+            phone.FilmPath,
+            [.. certificates.Select(certificate => certificate.QrText)]
+        );
         await phone.OpenAsync();
         if (isOffline)
         {
@@ -44,35 +47,57 @@ internal static class AnswerOnScreen
         await phone.Page.WaitForFunctionAsync(
             "count => Object.keys(answerOnScreen.shown).length === count && Object.keys(answerOnScreen.answers).length >= count - 1",
             Codes,
-            new() { Timeout = (float)Patience.TotalMilliseconds, PollingInterval = 1_000 });
+            new() { Timeout = (float)Patience.TotalMilliseconds, PollingInterval = 1_000 }
+        );
         await phone.Page.WaitForTimeoutAsync(1_000);
         var seen = await phone.Page.EvaluateAsync<JsonElement>("() => answerOnScreen");
         Report(isOffline ? "offline" : "online", [.. certificates.Select(certificate => certificate.Id)], seen);
         foreach (var thorough in new[] { false, true })
         {
-            var alone = await phone.Page.EvaluateAsync<double[][]>(AnswerOnScreenProbe.Decode, new { rounds = DecoderRounds, thorough });
-            Console.WriteLine($"  baseline, the decoder by itself, {(thorough ? "thorough" : "quick")}: {Describe(alone[0])} with a code, {Describe(alone[1])} without");
+            var alone = await phone.Page.EvaluateAsync<double[][]>(
+                AnswerOnScreenProbe.Decode,
+                new { rounds = DecoderRounds, thorough }
+            );
+            Console.WriteLine(
+                $"  baseline, the decoder by itself, {(thorough ? "thorough" : "quick")}: {Describe(alone[0])} with a code, {Describe(alone[1])} without"
+            );
         }
     }
 
     private static void Report(string mode, string[] certificates, JsonElement seen)
     {
-        var (shown, answers, decoded) = (seen.GetProperty("shown"), seen.GetProperty("answers"), seen.GetProperty("decoded"));
-        var (fromCapture, fromPresentation, waiting, decoding, deciding) = (new List<double>(), new List<double>(), new List<double>(), new List<double>(), new List<double>());
+        var (shown, answers, decoded) = (
+            seen.GetProperty("shown"),
+            seen.GetProperty("answers"),
+            seen.GetProperty("decoded")
+        );
+        var (fromCapture, fromPresentation, waiting, decoding, deciding) = (
+            new List<double>(),
+            new List<double>(),
+            new List<double>(),
+            new List<double>(),
+            new List<double>()
+        );
         var missed = 0;
         var tones = new SortedDictionary<string, int>(StringComparer.Ordinal);
         for (var i = 0; i < certificates.Length; i++)
         {
             var number = i.ToString(CultureInfo.InvariantCulture);
-            if (!answers.TryGetProperty(certificates[i], out var answer) || answer.GetProperty("drawn").ValueKind != JsonValueKind.Number
-                || !decoded.TryGetProperty(number, out var decoder))
+            if (
+                !answers.TryGetProperty(certificates[i], out var answer)
+                || answer.GetProperty("drawn").ValueKind != JsonValueKind.Number
+                || !decoded.TryGetProperty(number, out var decoder)
+            )
             {
                 missed++;
                 continue;
             }
 
             var frame = shown.GetProperty(number);
-            var (presented, drawn) = (frame.GetProperty("presented").GetDouble(), answer.GetProperty("drawn").GetDouble());
+            var (presented, drawn) = (
+                frame.GetProperty("presented").GetDouble(),
+                answer.GetProperty("drawn").GetDouble()
+            );
             var (sent, replied) = (decoder.GetProperty("sent").GetDouble(), decoder.GetProperty("replied").GetDouble());
             fromPresentation.Add(drawn - presented);
             waiting.Add(sent - presented);
@@ -83,12 +108,17 @@ internal static class AnswerOnScreen
                 fromCapture.Add(drawn - frame.GetProperty("captured").GetDouble());
             }
 
-            var tone = answer.GetProperty("tone").GetString() + (answer.GetProperty("local").GetString() == "true" ? ", local" : "");
+            var tone =
+                answer.GetProperty("tone").GetString()
+                + (answer.GetProperty("local").GetString() == "true" ? ", local" : "");
             tones[tone] = tones.GetValueOrDefault(tone) + 1;
         }
 
-        var seconds = (seen.GetProperty("lastFrameAt").GetDouble() - seen.GetProperty("firstFrameAt").GetDouble()) / 1_000;
-        Console.WriteLine($"{mode}: {string.Join(", ", tones.Select(tone => $"{tone.Value} {tone.Key}"))}, {missed} missed; camera {seen.GetProperty("frames").GetDouble() / seconds:0.0} frames/s");
+        var seconds =
+            (seen.GetProperty("lastFrameAt").GetDouble() - seen.GetProperty("firstFrameAt").GetDouble()) / 1_000;
+        Console.WriteLine(
+            $"{mode}: {string.Join(", ", tones.Select(tone => $"{tone.Value} {tone.Key}"))}, {missed} missed; camera {seen.GetProperty("frames").GetDouble() / seconds:0.0} frames/s"
+        );
         Console.WriteLine($"  first frame captured to answer drawn:  {Describe(fromCapture)}");
         Console.WriteLine($"  first frame presented to answer drawn: {Describe(fromPresentation)}");
         Console.WriteLine($"    of it, until a frame with the code goes to the decoder: {Describe(waiting)}");
@@ -98,7 +128,8 @@ internal static class AnswerOnScreen
         Console.WriteLine($"      each question to the server:        {Describe(Spans(seen.GetProperty("asks")))}");
     }
 
-    private static double[] Spans(JsonElement spans) => [.. spans.EnumerateArray().Select(span => span[1].GetDouble() - span[0].GetDouble())];
+    private static double[] Spans(JsonElement spans) =>
+        [.. spans.EnumerateArray().Select(span => span[1].GetDouble() - span[0].GetDouble())];
 
     private static string Describe(IReadOnlyCollection<double> milliseconds)
     {

@@ -44,13 +44,14 @@ internal static class AnswerOnScreenFilm
     public static async Task WriteAsync(string path, IReadOnlyList<string> texts)
     {
         using var playwright = await Playwright.CreateAsync();
-        await using var studio = await playwright.Chromium.LaunchAsync(new()
-        {
-            ExecutablePath = Phone.ChromiumPath,
-            Args = ["--no-sandbox", "--disable-gpu"],
-        });
+        await using var studio = await playwright.Chromium.LaunchAsync(
+            new() { ExecutablePath = Phone.ChromiumPath, Args = ["--no-sandbox", "--disable-gpu"] }
+        );
         var page = await studio.NewPageAsync();
-        var answer = await page.EvaluateAsync<JsonElement>(Draw, new { codes = texts.Select(Modules).Append(null).ToArray() });
+        var answer = await page.EvaluateAsync<JsonElement>(
+            Draw,
+            new { codes = texts.Select(Modules).Append(null).ToArray() }
+        );
         var pictures = answer.EnumerateArray().Select(picture => picture.GetBytesFromBase64()).ToArray();
         await using var file = File.Create(path);
         await RepeatAsync(file, pictures[^1], FramesBefore);
@@ -65,7 +66,13 @@ internal static class AnswerOnScreenFilm
     {
         using var code = QRCodeGenerator.GenerateQrCode(text, QRCodeGenerator.ECCLevel.Q);
         const int Quiet = 4;
-        return [.. code.ModuleMatrix[Quiet..^Quiet].Select(row => string.Concat(row.Cast<bool>().Skip(Quiet).SkipLast(Quiet).Select(dark => dark ? '1' : '0')))];
+        return
+        [
+            .. code.ModuleMatrix[Quiet..^Quiet]
+                .Select(row =>
+                    string.Concat(row.Cast<bool>().Skip(Quiet).SkipLast(Quiet).Select(dark => dark ? '1' : '0'))
+                ),
+        ];
     }
 
     private static async Task RepeatAsync(FileStream file, byte[] picture, int frames)

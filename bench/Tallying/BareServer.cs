@@ -27,7 +27,9 @@ internal sealed class BareServer : IAsyncDisposable
     {
         var address = new UriBuilder("http", "127.0.0.1", LoopbackPorts.Next()).Uri;
         var start = new ProcessStartInfo("dotnet") { RedirectStandardOutput = true, UseShellExecute = false };
-        foreach (var argument in (string[])[typeof(BareServer).Assembly.Location, "tally-push", Argument, address.ToString()])
+        foreach (
+            var argument in (string[])[typeof(BareServer).Assembly.Location, "tally-push", Argument, address.ToString()]
+        )
         {
             start.ArgumentList.Add(argument);
         }
@@ -51,11 +53,16 @@ internal sealed class BareServer : IAsyncDisposable
         await using var app = builder.Build();
         app.UseWebSockets();
         app.MapHub<BareHub>("/hubs/readers");
-        app.MapPost("/bytes/{count:int}", (int count, HttpContext http) => http.Response.WriteAsync($"\"{new string('x', count - 2)}\""));
+        app.MapPost("/bytes/{count:int}", (int count, HttpContext http) =>
+            http.Response.WriteAsync($"\"{new string('x', count - 2)}\"")
+        );
         app.Urls.Add(address);
         await app.StartAsync();
         Console.WriteLine("ready");
-        await BroadcastAsync(app.Services.GetRequiredService<Channel<JsonElement>>().Reader, app.Services.GetRequiredService<IHubContext<BareHub>>());
+        await BroadcastAsync(
+            app.Services.GetRequiredService<Channel<JsonElement>>().Reader,
+            app.Services.GetRequiredService<IHubContext<BareHub>>()
+        );
     }
 
     public async ValueTask DisposeAsync()
@@ -73,19 +80,31 @@ internal sealed class BareServer : IAsyncDisposable
         {
             while (scans.TryRead(out var scan))
             {
-                batch.Add(new
-                {
-                    certificate = scan.GetProperty("certificate"),
-                    @event = scan.GetProperty("event"),
-                    reader = Guid.Empty,
-                    reader_name = "Door 1",
-                    timestamp = scan.GetProperty("timestamp"),
-                    type = "seen",
-                    outcome = "duplicate",
-                });
+                batch.Add(
+                    new
+                    {
+                        certificate = scan.GetProperty("certificate"),
+                        @event = scan.GetProperty("event"),
+                        reader = Guid.Empty,
+                        reader_name = "Door 1",
+                        timestamp = scan.GetProperty("timestamp"),
+                        type = "seen",
+                        outcome = "duplicate",
+                    }
+                );
             }
 
-            await hub.Clients.All.SendAsync("Events", new { after = "phoeceurj71", cursor = "phoeceurj72", more = false, events = batch, outcomes = new { } });
+            await hub.Clients.All.SendAsync(
+                "Events",
+                new
+                {
+                    after = "phoeceurj71",
+                    cursor = "phoeceurj72",
+                    more = false,
+                    events = batch,
+                    outcomes = new { },
+                }
+            );
             batch.Clear();
             await Task.Delay(Interval, TimeProvider.System);
         }

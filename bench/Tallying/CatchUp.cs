@@ -19,14 +19,17 @@ internal static class CatchUp
         var certificates = await door.CreateCertificatesAsync(1_000);
         var cursors = new List<string> { "" };
         Console.WriteLine(
-            $"{"events in the log",18} {"sync of 1,000, ms",20} {"last 10,000, ms",16} {"requests",9} {"bytes",11} {"bare, ms",9} {"all, ms",9} {"per 1,000",10} {"database, bytes per event",26}");
+            $"{"events in the log", 18} {"sync of 1,000, ms", 20} {"last 10,000, ms", 16} {"requests", 9} {"bytes", 11} {"bare, ms", 9} {"all, ms", 9} {"per 1,000", 10} {"database, bytes per event", 26}"
+        );
         foreach (var size in Sizes)
         {
             var appends = new Samples();
             while ((cursors.Count - 1) * Batch < size)
             {
                 var started = Stopwatch.GetTimestamp();
-                cursors.Add(await PostAsync(door, door.Readers[cursors.Count % door.Readers.Length], certificates, cursors[^1]));
+                cursors.Add(
+                    await PostAsync(door, door.Readers[cursors.Count % door.Readers.Length], certificates, cursors[^1])
+                );
                 appends.Add(started);
             }
 
@@ -41,7 +44,10 @@ internal static class CatchUp
                 for (var request = 0; request < fetched.Requests; request++)
                 {
                     using var body = new StringContent("{}", Encoding.UTF8, "application/json");
-                    using var answer = await bareClient.PostAsync(new Uri($"/bytes/{fetched.Bytes / fetched.Requests}", UriKind.Relative), body);
+                    using var answer = await bareClient.PostAsync(
+                        new Uri($"/bytes/{fetched.Bytes / fetched.Requests}", UriKind.Relative),
+                        body
+                    );
                     using var read = JsonDocument.Parse(await answer.Content.ReadAsByteArrayAsync());
                 }
 
@@ -53,13 +59,16 @@ internal static class CatchUp
             all.Add(begun);
             if (whole.Events != size || fetched.Events != Math.Min(size, Missed))
             {
-                throw new InvalidOperationException($"Of {size} events {whole.Events} came, of the last ones {fetched.Events}.");
+                throw new InvalidOperationException(
+                    $"Of {size} events {whole.Events} came, of the last ones {fetched.Events}."
+                );
             }
 
             var database = new FileInfo(Path.Combine(door.Api.DataPath, "actors.db")).Length;
             Console.WriteLine(
-                $"{size,18:N0} {appends.Percentile(0.5),20:0.0} {last.Percentile(0.5),16:0} {fetched.Requests,9} {fetched.Bytes,11:N0} {bareAnswers.Percentile(0.5),9:0} "
-                + $"{all.Percentile(0.5),9:0} {all.Percentile(0.5) * Batch / size,10:0.0} {(double)database / size,26:0}");
+                $"{size, 18:N0} {appends.Percentile(0.5), 20:0.0} {last.Percentile(0.5), 16:0} {fetched.Requests, 9} {fetched.Bytes, 11:N0} {bareAnswers.Percentile(0.5), 9:0} "
+                    + $"{all.Percentile(0.5), 9:0} {all.Percentile(0.5) * Batch / size, 10:0.0} {(double)database / size, 26:0}"
+            );
         }
     }
 
@@ -67,9 +76,22 @@ internal static class CatchUp
     private static async Task<string> PostAsync(DoorFixture door, string reader, Guid[] certificates, string since)
     {
         var now = TimeProvider.System.GetUtcNow().ToUnixTimeMilliseconds() / 1000.0;
-        var rows = string.Join(',', Enumerable.Range(0, Batch).Select(i =>
-            string.Create(CultureInfo.InvariantCulture, $$"""{"certificate":"{{certificates[i % certificates.Length]}}","event":"{{Guid.NewGuid()}}","timestamp":{{now}}}""")));
-        var (data, _) = await SyncAsync(door, reader, $$"""{"limit":{{Batch}},"since":"{{since}}","events":[{{rows}}]}""");
+        var rows = string.Join(
+            ',',
+            Enumerable
+                .Range(0, Batch)
+                .Select(i =>
+                    string.Create(
+                        CultureInfo.InvariantCulture,
+                        $$"""{"certificate":"{{certificates[i % certificates.Length]}}","event":"{{Guid.NewGuid()}}","timestamp":{{now}}}"""
+                    )
+                )
+        );
+        var (data, _) = await SyncAsync(
+            door,
+            reader,
+            $$"""{"limit":{{Batch}},"since":"{{since}}","events":[{{rows}}]}"""
+        );
         using (data)
         {
             return Data(data).GetProperty("timestamp").GetString()!;
@@ -81,7 +103,11 @@ internal static class CatchUp
         var (events, bytes, requests) = (0, 0L, 0);
         for (var more = true; more; requests++)
         {
-            var (answer, length) = await SyncAsync(door, door.Readers[0], $$"""{"limit":1000,"since":"{{since}}","events":[]}""");
+            var (answer, length) = await SyncAsync(
+                door,
+                door.Readers[0],
+                $$"""{"limit":1000,"since":"{{since}}","events":[]}"""
+            );
             using (answer)
             {
                 var data = Data(answer);

@@ -6,7 +6,13 @@ namespace Actors.Bench.Tallying;
 /// <param name="campaigns">The campaigns.</param>
 /// <param name="readers">The readers, of each campaign in turn.</param>
 /// <param name="parts">What ends with it.</param>
-internal sealed class DoorFixture(ApiProcess api, HttpClient client, string[] campaigns, string[] readers, params IAsyncDisposable[] parts) : IAsyncDisposable
+internal sealed class DoorFixture(
+    ApiProcess api,
+    HttpClient client,
+    string[] campaigns,
+    string[] readers,
+    params IAsyncDisposable[] parts
+) : IAsyncDisposable
 {
     public const string Campaign = "bench";
 
@@ -17,11 +23,12 @@ internal sealed class DoorFixture(ApiProcess api, HttpClient client, string[] ca
     public string[] Readers => readers;
 
     /// <summary>Ends the programs and starts them again; nothing is in memory then.</summary>
-    public Func<Task> RestartAsync { get; private init; } = async () =>
-    {
-        await api.KillAsync();
-        await api.RestartAsync(CancellationToken.None);
-    };
+    public Func<Task> RestartAsync { get; private init; } =
+        async () =>
+        {
+            await api.KillAsync();
+            await api.RestartAsync(CancellationToken.None);
+        };
 
     /// <summary>One process on the embedded database.</summary>
     public static async Task<DoorFixture> StartAsync(int readerCount)
@@ -50,20 +57,36 @@ internal sealed class DoorFixture(ApiProcess api, HttpClient client, string[] ca
     }
 
     /// <summary>As many readers in other campaigns of the same server.</summary>
-    public Task<DoorFixture> SpreadAsync(int count) => OpenAsync(api, readers.Length, [.. Enumerable.Range(0, count).Select(i => $"{Campaign}-{i}")]);
+    public Task<DoorFixture> SpreadAsync(int count) =>
+        OpenAsync(api, readers.Length, [.. Enumerable.Range(0, count).Select(i => $"{Campaign}-{i}")]);
 
-    private static async Task<DoorFixture> OpenAsync(ApiProcess api, int readerCount, string[] campaigns, params IAsyncDisposable[] parts)
+    private static async Task<DoorFixture> OpenAsync(
+        ApiProcess api,
+        int readerCount,
+        string[] campaigns,
+        params IAsyncDisposable[] parts
+    )
     {
         var client = api.CreateClient();
         foreach (var campaign in campaigns)
         {
-            (await client.PutAsJsonAsync($"/api/campaigns/{campaign}", new { name = "Bench" })).EnsureSuccessStatusCode();
+            (
+                await client.PutAsJsonAsync($"/api/campaigns/{campaign}", new { name = "Bench" })
+            ).EnsureSuccessStatusCode();
         }
 
         var readers = new string[readerCount];
         for (var i = 0; i < readerCount; i++)
         {
-            using var answer = await client.PostAsJsonAsync($"/qrcode/{campaigns[i % campaigns.Length]}/save-reader/", new { name = $"Door {i}", readable_metadatas = "", enable_tallying = true });
+            using var answer = await client.PostAsJsonAsync(
+                $"/qrcode/{campaigns[i % campaigns.Length]}/save-reader/",
+                new
+                {
+                    name = $"Door {i}",
+                    readable_metadatas = "",
+                    enable_tallying = true,
+                }
+            );
             answer.EnsureSuccessStatusCode();
             var saved = await answer.Content.ReadFromJsonAsync<JsonElement>();
             readers[i] = saved.GetProperty("data").GetProperty("uuid").GetString()!;
@@ -79,11 +102,16 @@ internal sealed class DoorFixture(ApiProcess api, HttpClient client, string[] ca
         var created = new List<Guid>(count);
         for (var done = 0; done < count; done += Batch)
         {
-            var rows = Enumerable.Range(0, Math.Min(Batch, count - done))
-                .Select(_ => new { uuid = Guid.NewGuid(), data = new { name = "Ada Lovelace" } }).ToArray();
+            var rows = Enumerable
+                .Range(0, Math.Min(Batch, count - done))
+                .Select(_ => new { uuid = Guid.NewGuid(), data = new { name = "Ada Lovelace" } })
+                .ToArray();
             for (var i = 0; i < campaigns.Length; i++)
             {
-                using var answer = await client.PostAsJsonAsync($"/api/campaigns/{campaigns[i]}/certificates", rows.Where((_, row) => row % campaigns.Length == i));
+                using var answer = await client.PostAsJsonAsync(
+                    $"/api/campaigns/{campaigns[i]}/certificates",
+                    rows.Where((_, row) => row % campaigns.Length == i)
+                );
                 answer.EnsureSuccessStatusCode();
             }
 

@@ -21,7 +21,9 @@ internal static class LinkedPhones
         await using var a = await OpenAsync("A");
         await using var b = await OpenAsync("B");
         await using var c = await OpenAsync("C");
-        Console.WriteLine($"From a scan at A until the same code, scanned at another door as soon as that has it, is answered \"already seen\"; {Rounds} each.");
+        Console.WriteLine(
+            $"From a scan at A until the same code, scanned at another door as soon as that has it, is answered \"already seen\"; {Rounds} each."
+        );
         Console.WriteLine($"  baseline, over the server:  {await MeasureScansAsync(a, b, guests)}");
 
         await api.KillAsync();
@@ -35,7 +37,9 @@ internal static class LinkedPhones
         Console.WriteLine($"  at B, over one link:        {await MeasureScansAsync(a, b, guests)}");
         Console.WriteLine($"  at C, through B:            {await MeasureScansAsync(a, c, guests)}");
 
-        Console.WriteLine("A minute at rest, the camera off: what A sends, and the processor time of its whole browser.");
+        Console.WriteLine(
+            "A minute at rest, the camera off: what A sends, and the processor time of its whole browser."
+        );
         Console.WriteLine($"  baseline, without a link:   {alone}");
         Console.WriteLine($"  with one link:              {linked}");
 
@@ -49,7 +53,9 @@ internal static class LinkedPhones
         var began = Stopwatch.GetTimestamp();
         await using var late = await OpenAsync("D");
         await late.UntilAsync($"await {Count("store.count()")} >= {Missed}");
-        Console.WriteLine($"  baseline, a new phone opens and gets them from the server:  {Stopwatch.GetElapsedTime(began).TotalSeconds:0.0} s");
+        Console.WriteLine(
+            $"  baseline, a new phone opens and gets them from the server:  {Stopwatch.GetElapsedTime(began).TotalSeconds:0.0} s"
+        );
 
         async Task<DoorPhone> OpenAsync(string name)
         {
@@ -62,21 +68,31 @@ internal static class LinkedPhones
     private static async Task LinkAsync(DoorPhone one, DoorPhone other, string oneName, string otherName)
     {
         await one.PairWithAsync(other);
-        await Task.WhenAll(one.ExpectAsync("doors", $"Connected with {otherName}"), other.ExpectAsync("doors", $"Connected with {oneName}"));
+        await Task.WhenAll(
+            one.ExpectAsync("doors", $"Connected with {otherName}"),
+            other.ExpectAsync("doors", $"Connected with {oneName}")
+        );
     }
 
-    private static async Task<string> MeasureScansAsync(DoorPhone first, DoorPhone second, Queue<(string Id, string QrText)> guests)
+    private static async Task<string> MeasureScansAsync(
+        DoorPhone first,
+        DoorPhone second,
+        Queue<(string Id, string QrText)> guests
+    )
     {
         var times = new List<double>();
         for (var round = 0; round < Rounds; round++)
         {
             var (id, code) = guests.Dequeue();
             var scan = $"({Phone.TypeAsScanner})({JsonSerializer.Serialize(code)})";
-            await second.RunAsync($$"""
+            await second.RunAsync(
+                $$"""
                 void (self.answered = new Promise((resolve, reject) => {
                   const changes = new BroadcastChannel('actors'), answer = document.getElementById('answer');
                   changes.onmessage = async () => {
-                    if (!await {{Count($"store.index('certificate_uuid').count('{id}')")}} || !changes.onmessage) return;
+                    if (!await {{Count(
+                    $"store.index('certificate_uuid').count('{id}')"
+                )}} || !changes.onmessage) return;
                     changes.onmessage = null;
                     new MutationObserver((_, shown) => {
                       shown.disconnect();
@@ -86,9 +102,13 @@ internal static class LinkedPhones
                     {{scan}};
                   };
                 }))
-                """);
+                """
+            );
             var began = await first.RunAsync($"[Date.now(), {scan}][0]");
-            times.Add(double.Parse(await second.RunAsync("answered"), CultureInfo.InvariantCulture) - double.Parse(began, CultureInfo.InvariantCulture));
+            times.Add(
+                double.Parse(await second.RunAsync("answered"), CultureInfo.InvariantCulture)
+                    - double.Parse(began, CultureInfo.InvariantCulture)
+            );
             await first.TouchAsync("answer-dismiss");
             await Task.Delay(TimeSpan.FromMilliseconds(500), TimeProvider.System);
         }
@@ -100,11 +120,15 @@ internal static class LinkedPhones
     private static async Task<string> MeasureRestAsync(DoorPhone phone)
     {
         await Task.Delay(Rest / 2, TimeProvider.System);
-        await phone.RunAsync("""
+        await phone.RunAsync(
+            """
             (self.realSend ??= RTCDataChannel.prototype.send), (self.messages = 0),
             (RTCDataChannel.prototype.send = function (text) { messages++; realSend.call(this, text); })
-            """);
-        var processes = (await phone.Host.ListProcessesAsync()).Where(id => File.ReadAllText($"/proc/{id}/comm").StartsWith("chrom", StringComparison.Ordinal)).ToList();
+            """
+        );
+        var processes = (await phone.Host.ListProcessesAsync())
+            .Where(id => File.ReadAllText($"/proc/{id}/comm").StartsWith("chrom", StringComparison.Ordinal))
+            .ToList();
         var (used, sent) = (Used(), await phone.Host.ReadSentAsync());
         await Task.Delay(Rest, TimeProvider.System);
         var (packets, bytes) = await phone.Host.ReadSentAsync();
@@ -118,7 +142,8 @@ internal static class LinkedPhones
     {
         await a.Host.SetOutOfReachAsync(isOut: true);
         await b.ExpectAsync("doors", "A: out of reach");
-        await a.RunAsync($$"""
+        await a.RunAsync(
+            $$"""
             new Promise(resolve => indexedDB.open('actors').onsuccess = ({ target }) => {
               const tx = target.result.transaction('pointage', 'readwrite'), store = tx.objectStore('pointage');
               store.index('outbox').get([location.pathname.split('/').pop(), 0]).onsuccess = ({ target: { result: like } }) => {
@@ -126,13 +151,16 @@ internal static class LinkedPhones
               };
               tx.oncomplete = () => resolve(new BroadcastChannel('actors').postMessage('events'));
             })
-            """);
+            """
+        );
         await a.UntilAsync($"await {Count("store.index('unshared').count()")} === 0");
         await a.Host.SetOutOfReachAsync(isOut: false);
         await b.ExpectAsync("doors", "Connected with A");
         var seconds = await Task.WhenAll(TimeAsync(b, $">= {Missed}"), TimeAsync(c, $">= {Missed}"));
         Console.WriteLine($"{Missed} scans of A made up after a break, each one verified and stored.");
-        Console.WriteLine($"  from the link's return until B has them: {seconds[0]:0.0} s; until C has them, too: {seconds[1]:0.0} s");
+        Console.WriteLine(
+            $"  from the link's return until B has them: {seconds[0]:0.0} s; until C has them, too: {seconds[1]:0.0} s"
+        );
     }
 
     /// <summary>Seconds until the number of scans that a phone knows from phones alone is so.</summary>
@@ -147,10 +175,11 @@ internal static class LinkedPhones
         return Stopwatch.GetElapsedTime(began).TotalSeconds;
     }
 
-    private static string Count(string request) => $$"""
-        new Promise(resolve => indexedDB.open('actors').onsuccess = ({ target: { result: db } }) => {
-          const store = db.transaction('pointage').objectStore('pointage');
-          {{request}}.onsuccess = ({ target }) => (db.close(), resolve(target.result));
-        })
-        """;
+    private static string Count(string request) =>
+        $$"""
+            new Promise(resolve => indexedDB.open('actors').onsuccess = ({ target: { result: db } }) => {
+              const store = db.transaction('pointage').objectStore('pointage');
+              {{request}}.onsuccess = ({ target }) => (db.close(), resolve(target.result));
+            })
+            """;
 }

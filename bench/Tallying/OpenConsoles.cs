@@ -20,7 +20,9 @@ internal static class OpenConsoles
         await using var door = await DoorFixture.StartAsync(readerCount: 10);
         var waiting = new Queue<Guid>(await door.CreateCertificatesAsync(PeopleCount));
         await door.Client.GetStringAsync($"/api/campaigns/{DoorFixture.Campaign}/attendance");
-        Console.WriteLine($"{"",-14} {"answer, ms: p50",15} {"p95",7} {"p99",7} {"server, cores",14} {"heap, MB",9} {"resident",9}");
+        Console.WriteLine(
+            $"{"", -14} {"answer, ms: p50", 15} {"p95", 7} {"p99", 7} {"server, cores", 14} {"heap, MB", 9} {"resident", 9}"
+        );
         await using (await Desk.OpenAsync(door.Api.BaseAddress, Live))
         await using (await Desk.OpenAsync(door.Api.BaseAddress, $"{Live}/people"))
         {
@@ -44,23 +46,37 @@ internal static class OpenConsoles
 
         await Task.WhenAll(desks.Select(desk => desk.DisposeAsync().AsTask()));
         var after = await MeasureAsync("no console", door, waiting, rounds: 2);
-        Console.WriteLine($"median answer: {Median([.. before, .. after]):0.00} ms without, {Median(during):0.00} ms with consoles, which all showed the last count");
+        Console.WriteLine(
+            $"median answer: {Median([.. before, .. after]):0.00} ms without, {Median(during):0.00} ms with consoles, which all showed the last count"
+        );
         Console.WriteLine($"heap per console: {(opened - before[^1].Heap) / 1e6 / ConsoleCount:0.00} MB");
-        Console.WriteLine($"growth of the heap per round: {Growth(before):0.00} MB without, {Growth(during):0.00} MB with consoles");
+        Console.WriteLine(
+            $"growth of the heap per round: {Growth(before):0.00} MB without, {Growth(during):0.00} MB with consoles"
+        );
         await MeasureTableAsync(door);
 
-        static double Median(List<(double Answer, long Heap)> all) => Samples.Of(all.Select(round => round.Answer)).Percentile(0.5);
+        static double Median(List<(double Answer, long Heap)> all) =>
+            Samples.Of(all.Select(round => round.Answer)).Percentile(0.5);
 
-        static double Growth(List<(double Answer, long Heap)> all) => (all[^1].Heap - all[0].Heap) / 1e6 / (all.Count - 1);
+        static double Growth(List<(double Answer, long Heap)> all) =>
+            (all[^1].Heap - all[0].Heap) / 1e6 / (all.Count - 1);
     }
 
-    private static async Task<List<(double Answer, long Heap)>> MeasureAsync(string what, DoorFixture door, Queue<Guid> waiting, int rounds, int perSecond = PerSecond)
+    private static async Task<List<(double Answer, long Heap)>> MeasureAsync(
+        string what,
+        DoorFixture door,
+        Queue<Guid> waiting,
+        int rounds,
+        int perSecond = PerSecond
+    )
     {
         var measured = new List<(double, long)>();
         while (measured.Count < rounds)
         {
             var run = new ScanRun(perSecond * Seconds, perSecond);
-            var pages = await Task.WhenAll(door.Readers.Select(reader => ScanPage.ConnectAsync(door.Api.BaseAddress, reader, run)));
+            var pages = await Task.WhenAll(
+                door.Readers.Select(reader => ScanPage.ConnectAsync(door.Api.BaseAddress, reader, run))
+            );
             var used = ProcessUsage.Of(door.Api.Id);
             await run.SendAsync(number => pages[number % pages.Length].ScanAsync(number, waiting.Dequeue()));
             using var patience = new CancellationTokenSource(TimeSpan.FromMinutes(1));
@@ -71,10 +87,14 @@ internal static class OpenConsoles
 
             var cores = ProcessUsage.Of(door.Api.Id).Since(used).Processor.TotalSeconds / Seconds;
             await Task.WhenAll(pages.Select(page => page.DisposeAsync().AsTask()));
-            var (answers, heap) = (Samples.Of(pages.SelectMany(page => page.Answers)), await ManagedHeap.LiveBytesAsync(door.Api.Id));
+            var (answers, heap) = (
+                Samples.Of(pages.SelectMany(page => page.Answers)),
+                await ManagedHeap.LiveBytesAsync(door.Api.Id)
+            );
             Console.WriteLine(
-                $"{what,-14} {answers.Percentile(0.5),15:0.00} {answers.Percentile(0.95),7:0.0} {answers.Percentile(0.99),7:0.0} "
-                + $"{cores,14:0.00} {heap / 1e6,9:0.0} {door.Api.ResidentBytes / 1e6,9:0}");
+                $"{what, -14} {answers.Percentile(0.5), 15:0.00} {answers.Percentile(0.95), 7:0.0} {answers.Percentile(0.99), 7:0.0} "
+                    + $"{cores, 14:0.00} {heap / 1e6, 9:0.0} {door.Api.ResidentBytes / 1e6, 9:0}"
+            );
             measured.Add((answers.Percentile(0.5), heap));
         }
 
@@ -83,17 +103,22 @@ internal static class OpenConsoles
 
     private static async Task MeasureTableAsync(DoorFixture door)
     {
-        foreach (var query in (string[])["offset=0", "offset=99980", "search=lovelace", "search=nobody", "sort=name&descending=true"])
+        foreach (
+            var query in (string[])
+                ["offset=0", "offset=99980", "search=lovelace", "search=nobody", "sort=name&descending=true"]
+        )
         {
             var times = new Samples();
             while (times.Count < 5)
             {
                 var began = Stopwatch.GetTimestamp();
-                await door.Client.GetStringAsync($"/api/campaigns/{DoorFixture.Campaign}/certificates?limit=20&{query}");
+                await door.Client.GetStringAsync(
+                    $"/api/campaigns/{DoorFixture.Campaign}/certificates?limit=20&{query}"
+                );
                 times.Add(began);
             }
 
-            Console.WriteLine($"20 of {PeopleCount:N0} people, {query,-34} {times.Percentile(0.5),6:0} ms");
+            Console.WriteLine($"20 of {PeopleCount:N0} people, {query, -34} {times.Percentile(0.5), 6:0} ms");
         }
     }
 }

@@ -11,7 +11,13 @@ internal static class PushLatency
     private static readonly TimeSpan Patience = TimeSpan.FromSeconds(15);
 
     /// <summary>Scans a second, and by how many of the pages: one page scans again and again, then each a little.</summary>
-    private static readonly (int PerSecond, int Scanning, int Seconds)[] Loads = [(10, 1, 5), (100, 50, 5), (1_000, 50, 10), (1_000, 50, 10)];
+    private static readonly (int PerSecond, int Scanning, int Seconds)[] Loads =
+    [
+        (10, 1, 5),
+        (100, 50, 5),
+        (1_000, 50, 10),
+        (1_000, 50, 10),
+    ];
 
     /// <summary>What a server that has just started does until its code is compiled is told apart.</summary>
     private static readonly (int PerSecond, int Scanning, int Seconds) WarmUp = (1_000, 50, 6);
@@ -24,15 +30,21 @@ internal static class PushLatency
             return;
         }
 
-        Console.WriteLine($"{"scans/s by pages",-26} {"answer, ms: p50",15} {"p99",8} {"push, ms: p50",14} {"p99",8} {"events pushed",14} {"messages",9} {"bytes/event",11} {"server, cores",14} {"client",7}");
+        Console.WriteLine(
+            $"{"scans/s by pages", -26} {"answer, ms: p50", 15} {"p99", 8} {"push, ms: p50", 14} {"p99", 8} {"events pushed", 14} {"messages", 9} {"bytes/event", 11} {"server, cores", 14} {"client", 7}"
+        );
         await MeasureBareAsync();
         await using var door = await DoorFixture.StartAsync(PageCount);
         var certificates = await door.CreateCertificatesAsync(CertificateCount);
         using var server = Process.GetProcessById(door.Api.Id);
-        await MeasureAsync("warm-up: ", door.Api.BaseAddress, server, door.Readers, WarmUp, () => certificates[Random.Shared.Next(CertificateCount)]);
+        await MeasureAsync("warm-up: ", door.Api.BaseAddress, server, door.Readers, WarmUp, () =>
+            certificates[Random.Shared.Next(CertificateCount)]
+        );
         foreach (var load in Loads)
         {
-            await MeasureAsync("", door.Api.BaseAddress, server, door.Readers, load, () => certificates[Random.Shared.Next(CertificateCount)]);
+            await MeasureAsync("", door.Api.BaseAddress, server, door.Readers, load, () =>
+                certificates[Random.Shared.Next(CertificateCount)]
+            );
         }
     }
 
@@ -47,7 +59,13 @@ internal static class PushLatency
     }
 
     private static async Task MeasureAsync(
-        string what, Uri address, Process server, string[] readers, (int PerSecond, int Scanning, int Seconds) load, Func<object> certificate)
+        string what,
+        Uri address,
+        Process server,
+        string[] readers,
+        (int PerSecond, int Scanning, int Seconds) load,
+        Func<object> certificate
+    )
     {
         var run = new ScanRun(load.PerSecond * load.Seconds, load.PerSecond);
         var pages = await Task.WhenAll(readers.Select(reader => ScanPage.ConnectAsync(address, reader, run)));
@@ -57,12 +75,16 @@ internal static class PushLatency
         await SettleAsync(pages, run.Count * pages.Length, Patience);
         var (serverAfter, clientAfter) = (Processor(server), Environment.CpuUsage.TotalTime);
 
-        var (answers, pushes) = (Samples.Of(pages.SelectMany(page => page.Answers)), Samples.Of(pages.SelectMany(page => page.Pushes)));
+        var (answers, pushes) = (
+            Samples.Of(pages.SelectMany(page => page.Answers)),
+            Samples.Of(pages.SelectMany(page => page.Pushes))
+        );
         Console.WriteLine(
-            $"{$"{what}{load.PerSecond} by {load.Scanning}",-26} {answers.Percentile(0.5),15:0.0} {answers.Percentile(0.99),8:0.0} "
-            + $"{pushes.Percentile(0.5),14:0.0} {pushes.Percentile(0.99),8:0.0} {(double)pushes.Count / run.Count / pages.Length,14:P1} "
-            + $"{pages.Sum(page => page.Messages),9} {(double)pages.Sum(page => page.Bytes) / Math.Max(1, pushes.Count),11:0} "
-            + $"{(serverAfter - serverBefore) / TimeSpan.FromSeconds(load.Seconds),14:0.00} {(clientAfter - clientBefore) / TimeSpan.FromSeconds(load.Seconds),7:0.00}");
+            $"{$"{what}{load.PerSecond} by {load.Scanning}", -26} {answers.Percentile(0.5), 15:0.0} {answers.Percentile(0.99), 8:0.0} "
+                + $"{pushes.Percentile(0.5), 14:0.0} {pushes.Percentile(0.99), 8:0.0} {(double)pushes.Count / run.Count / pages.Length, 14:P1} "
+                + $"{pages.Sum(page => page.Messages), 9} {(double)pages.Sum(page => page.Bytes) / Math.Max(1, pushes.Count), 11:0} "
+                + $"{(serverAfter - serverBefore) / TimeSpan.FromSeconds(load.Seconds), 14:0.00} {(clientAfter - clientBefore) / TimeSpan.FromSeconds(load.Seconds), 7:0.00}"
+        );
         foreach (var page in pages)
         {
             await page.DisposeAsync();

@@ -8,7 +8,12 @@ namespace Actors.Bench.Tallying;
 /// A reader's page that costs next to nothing: it sends scans as bytes, and of what comes it looks only for the numbers
 /// of the answers and of the events. A hundred of them leave the processors to the server.
 /// </summary>
-internal sealed class ScanPage(ClientWebSocket socket, ScanRun run, Action<int, long>? answered = null, Action<int, long>? pushed = null) : IAsyncDisposable
+internal sealed class ScanPage(
+    ClientWebSocket socket,
+    ScanRun run,
+    Action<int, long>? answered = null,
+    Action<int, long>? pushed = null
+) : IAsyncDisposable
 {
     private const byte RecordSeparator = 0x1E;
     private const int NumberDigits = 12;
@@ -31,10 +36,23 @@ internal sealed class ScanPage(ClientWebSocket socket, ScanRun run, Action<int, 
     public long Bytes { get; private set; }
 
     public static async Task<ScanPage> ConnectAsync(
-        Uri server, string reader, ScanRun run, Action<int, long>? answered = null, Action<int, long>? pushed = null)
+        Uri server,
+        string reader,
+        ScanRun run,
+        Action<int, long>? answered = null,
+        Action<int, long>? pushed = null
+    )
     {
         var socket = new ClientWebSocket();
-        await socket.ConnectAsync(new UriBuilder(server) { Scheme = "ws", Path = "/hubs/readers", Query = $"reader={reader}&order=arrival" }.Uri, CancellationToken.None);
+        await socket.ConnectAsync(
+            new UriBuilder(server)
+            {
+                Scheme = "ws",
+                Path = "/hubs/readers",
+                Query = $"reader={reader}&order=arrival",
+            }.Uri,
+            CancellationToken.None
+        );
         var page = new ScanPage(socket, run, answered, pushed);
         await page.SendAsync("{\"protocol\":\"json\",\"version\":1}");
         page._reading = page.ReadAsync();
@@ -45,7 +63,9 @@ internal sealed class ScanPage(ClientWebSocket socket, ScanRun run, Action<int, 
     public Task ScanAsync(int number, object certificate)
     {
         var now = TimeProvider.System.GetUtcNow().ToUnixTimeMilliseconds() / 1000.0;
-        return SendAsync($$"""{"type":1,"invocationId":"{{number}}","target":"Scan","arguments":[{"certificate":"{{certificate}}","event":"{{run.Prefix}}{{number:d12}}","timestamp":{{now}},"now":{{now}}}]}""");
+        return SendAsync(
+            $$"""{"type":1,"invocationId":"{{number}}","target":"Scan","arguments":[{"certificate":"{{certificate}}","event":"{{run.Prefix}}{{number:d12}}","timestamp":{{now}},"now":{{now}}}]}"""
+        );
     }
 
     public async ValueTask DisposeAsync()
@@ -58,7 +78,12 @@ internal sealed class ScanPage(ClientWebSocket socket, ScanRun run, Action<int, 
     }
 
     private async Task SendAsync(string record) =>
-        await socket.SendAsync(Encoding.UTF8.GetBytes(record + (char)RecordSeparator), WebSocketMessageType.Text, endOfMessage: true, _stop.Token);
+        await socket.SendAsync(
+            Encoding.UTF8.GetBytes(record + (char)RecordSeparator),
+            WebSocketMessageType.Text,
+            endOfMessage: true,
+            _stop.Token
+        );
 
     private async Task ReadAsync()
     {
@@ -71,7 +96,9 @@ internal sealed class ScanPage(ClientWebSocket socket, ScanRun run, Action<int, 
                 received.Advance(part.Count);
                 if (part.MessageType == WebSocketMessageType.Close)
                 {
-                    throw new InvalidOperationException($"The server closed a page: {Encoding.UTF8.GetString(received.WrittenSpan)}");
+                    throw new InvalidOperationException(
+                        $"The server closed a page: {Encoding.UTF8.GetString(received.WrittenSpan)}"
+                    );
                 }
 
                 if (part.EndOfMessage)
@@ -83,7 +110,8 @@ internal sealed class ScanPage(ClientWebSocket socket, ScanRun run, Action<int, 
                 }
             }
         }
-        catch (Exception ended) when (_stop.IsCancellationRequested && ended is OperationCanceledException or WebSocketException)
+        catch (Exception ended)
+            when (_stop.IsCancellationRequested && ended is OperationCanceledException or WebSocketException)
         {
             // disposed
         }
@@ -103,7 +131,10 @@ internal sealed class ScanPage(ClientWebSocket socket, ScanRun run, Action<int, 
         var answer = "{\"type\":3,\"invocationId\":\""u8;
         if (record.StartsWith(answer))
         {
-            if (!Utf8Parser.TryParse(record[answer.Length..], out int number, out _) || record.IndexOf("\"error\":"u8) >= 0)
+            if (
+                !Utf8Parser.TryParse(record[answer.Length..], out int number, out _)
+                || record.IndexOf("\"error\":"u8) >= 0
+            )
             {
                 throw new InvalidOperationException($"A scan was not answered: {Encoding.UTF8.GetString(record)}");
             }
@@ -124,7 +155,10 @@ internal sealed class ScanPage(ClientWebSocket socket, ScanRun run, Action<int, 
         while (record.IndexOf(member) is var at and >= 0)
         {
             record = record[(at + member.Length)..];
-            if (record.StartsWith(run.PrefixBytes.Span) && Utf8Parser.TryParse(record.Slice(EventDigits - NumberDigits, NumberDigits), out int number, out _))
+            if (
+                record.StartsWith(run.PrefixBytes.Span)
+                && Utf8Parser.TryParse(record.Slice(EventDigits - NumberDigits, NumberDigits), out int number, out _)
+            )
             {
                 _pushes.Add(run.Since(number, now));
                 pushed?.Invoke(number, now);

@@ -23,7 +23,7 @@ internal sealed class ScanRun(int count, double perSecond)
     public async Task SendAsync(Func<int, Task> sendAsync)
     {
         _started = Stopwatch.GetTimestamp();
-        for (var number = 0; number < count;)
+        for (var number = 0; number < count; )
         {
             var due = Math.Min(count, (int)(Stopwatch.GetElapsedTime(_started).TotalSeconds * perSecond) + 1);
             for (; number < due; number++)

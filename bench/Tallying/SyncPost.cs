@@ -26,10 +26,14 @@ internal sealed class SyncPost
     public SyncPost(Uri server, string reader, int batch)
     {
         _batch = batch;
-        var rows = string.Join(',', Enumerable.Repeat($$"""{"certificate":"{{NoUuid}}","event":"{{NoUuid}}","timestamp":{{NoTime}}}""", batch));
+        var rows = string.Join(
+            ',',
+            Enumerable.Repeat($$"""{"certificate":"{{NoUuid}}","event":"{{NoUuid}}","timestamp":{{NoTime}}}""", batch)
+        );
         // with scans one event is enough, as a page hears of the others by the hub
         var body = $$"""{"limit":{{(batch == 0 ? 1_000 : 1)}},"since":{{NoTime}},"events":[{{rows}}]}""";
-        var text = $"POST /pointage/?uuid={reader} HTTP/1.1\r\nHost: {server.Authority}\r\nContent-Type: application/json\r\nContent-Length: {body.Length}\r\n\r\n{body}";
+        var text =
+            $"POST /pointage/?uuid={reader} HTTP/1.1\r\nHost: {server.Authority}\r\nContent-Type: application/json\r\nContent-Length: {body.Length}\r\n\r\n{body}";
         _bytes = Encoding.ASCII.GetBytes(text);
         _uuids = Places(text, NoUuid, 2 * batch);
         _times = Places(text, NoTime, batch + 1);
@@ -70,7 +74,8 @@ internal sealed class SyncPost
         }
     }
 
-    private void Write(double time, int place) => time.TryFormat(_bytes.AsSpan(place), out _, NoTime, CultureInfo.InvariantCulture);
+    private void Write(double time, int place) =>
+        time.TryFormat(_bytes.AsSpan(place), out _, NoTime, CultureInfo.InvariantCulture);
 
     private static int[] Places(string text, string what, int count)
     {

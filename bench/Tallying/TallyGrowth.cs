@@ -32,7 +32,15 @@ internal static class TallyGrowth
         foreach (var size in Sizes)
         {
             _ = load.Syncs("growth", 100, Unhurried, size - done, _ => Next());
-            Console.WriteLine(load.Syncs(string.Create(CultureInfo.InvariantCulture, $"{what}, after {size:N0} events"), batch, Unhurried, Measured, _ => Next()));
+            Console.WriteLine(
+                load.Syncs(
+                    string.Create(CultureInfo.InvariantCulture, $"{what}, after {size:N0} events"),
+                    batch,
+                    Unhurried,
+                    Measured,
+                    _ => Next()
+                )
+            );
             done = size + Measured;
         }
 

@@ -18,7 +18,11 @@ internal static class TallyOverHttp
     public static async Task RunAsync(string[] arguments)
     {
         var rounds = arguments is [var count, ..] ? int.Parse(count, CultureInfo.InvariantCulture) : 3;
-        await using var door = await (arguments is [_, "postgres"] ? DoorFixture.StartSharedAsync(ReaderCount) : DoorFixture.StartAsync(ReaderCount));
+        await using var door = await (
+            arguments is [_, "postgres"]
+                ? DoorFixture.StartSharedAsync(ReaderCount)
+                : DoorFixture.StartAsync(ReaderCount)
+        );
         var warm = await door.CreateCertificatesAsync(2_000);
         await using var spread = await door.SpreadAsync(CampaignCount);
         var spreadWarm = await spread.CreateCertificatesAsync(2_000);
@@ -28,29 +32,67 @@ internal static class TallyOverHttp
             Console.WriteLine(TallyLoad.Header);
             DiskSync.Print(door.Api.DataPath);
             Console.WriteLine(load.Syncs("a new process: batches of 1", 1, Window, int.MaxValue, _ => AnyOf(warm)));
-            Console.WriteLine(load.Syncs("a new process: then batches of 100", 100, Window, int.MaxValue, _ => AnyOf(warm)));
+            Console.WriteLine(
+                load.Syncs("a new process: then batches of 100", 100, Window, int.MaxValue, _ => AnyOf(warm))
+            );
             WarmUpWith(load, warm);
             _ = spreadLoad.Syncs("warm-up", 100, Window, int.MaxValue, AnyOfItsCampaign);
             _ = load.Requests("warm-up", "/healthz", Window);
             for (var round = 1; round <= rounds; round++)
             {
                 Console.WriteLine(load.Requests($"baseline: GET /healthz ({round})", "/healthz", Window));
-                Console.WriteLine(load.Syncs($"baseline: a synchronisation without scans ({round})", 0, Window, int.MaxValue, _ => AnyOf(warm)));
-                Console.WriteLine(load.Syncs($"batches of 1, warm certificates ({round})", 1, Window, int.MaxValue, _ => AnyOf(warm)));
-                Console.WriteLine(spreadLoad.Syncs($"batches of 1, {CampaignCount} campaigns ({round})", 1, Window, int.MaxValue, AnyOfItsCampaign));
-                Console.WriteLine(load.Syncs($"batches of 100, warm certificates ({round})", 100, Window, int.MaxValue, _ => AnyOf(warm)));
-                Console.WriteLine(spreadLoad.Syncs($"batches of 100, {CampaignCount} campaigns ({round})", 100, Window, int.MaxValue, AnyOfItsCampaign));
+                Console.WriteLine(
+                    load.Syncs($"baseline: a synchronisation without scans ({round})", 0, Window, int.MaxValue, _ =>
+                        AnyOf(warm)
+                    )
+                );
+                Console.WriteLine(
+                    load.Syncs($"batches of 1, warm certificates ({round})", 1, Window, int.MaxValue, _ => AnyOf(warm))
+                );
+                Console.WriteLine(
+                    spreadLoad.Syncs(
+                        $"batches of 1, {CampaignCount} campaigns ({round})",
+                        1,
+                        Window,
+                        int.MaxValue,
+                        AnyOfItsCampaign
+                    )
+                );
+                Console.WriteLine(
+                    load.Syncs($"batches of 100, warm certificates ({round})", 100, Window, int.MaxValue, _ =>
+                        AnyOf(warm)
+                    )
+                );
+                Console.WriteLine(
+                    spreadLoad.Syncs(
+                        $"batches of 100, {CampaignCount} campaigns ({round})",
+                        100,
+                        Window,
+                        int.MaxValue,
+                        AnyOfItsCampaign
+                    )
+                );
             }
 
-            foreach (var same in load.Rates.Concat(spreadLoad.Rates).Where(line => line.What.EndsWith(')')).GroupBy(line => line.What.Split(" (")[0], line => line.Rate))
+            foreach (
+                var same in load
+                    .Rates.Concat(spreadLoad.Rates)
+                    .Where(line => line.What.EndsWith(')'))
+                    .GroupBy(line => line.What.Split(" (")[0], line => line.Rate)
+            )
             {
-                Console.WriteLine($"{"median, " + same.Key,-50} {same.Order().ElementAt((rounds - 1) / 2),9:0}   ({same.Min():0} to {same.Max():0})");
+                Console.WriteLine(
+                    $"{"median, " + same.Key, -50} {same.Order().ElementAt((rounds - 1) / 2), 9:0}   ({same.Min():0} to {same.Max():0})"
+                );
             }
         }
 
         await UntouchedAsync(door, warm);
 
-        Guid AnyOfItsCampaign(int reader) => spreadWarm[(Random.Shared.Next(spreadWarm.Length / CampaignCount) * CampaignCount) + (reader % CampaignCount)];
+        Guid AnyOfItsCampaign(int reader) =>
+            spreadWarm[
+                (Random.Shared.Next(spreadWarm.Length / CampaignCount) * CampaignCount) + (reader % CampaignCount)
+            ];
     }
 
     /// <summary>After a restart nothing of the new certificates is in memory; the program itself is warm.</summary>
@@ -62,7 +104,11 @@ internal static class TallyOverHttp
         WarmUpWith(load, warm);
         var next = -1;
         _ = load.Syncs("warm-up", 100, WarmUp, UntouchedWarmUp, _ => Next());
-        Console.WriteLine(load.Syncs("batches of 100, untouched certificates", 100, Window, untouched.Length - UntouchedWarmUp, _ => Next()));
+        Console.WriteLine(
+            load.Syncs("batches of 100, untouched certificates", 100, Window, untouched.Length - UntouchedWarmUp, _ =>
+                Next()
+            )
+        );
 
         Guid Next() => untouched[Interlocked.Increment(ref next)];
     }

@@ -44,7 +44,15 @@ public interface IBbbServerGrain : IGrainWithStringKey
 /// <param name="Placed">How many conferences were put there in the last minutes.</param>
 [GenerateSerializer, Immutable, Alias("actors.meetings.server-status")]
 public sealed record BbbServerStatus(
-    bool Answers, int Failures, DateTimeOffset? SilentSince, string? Problem, int Meetings, int Participants, int Placed, DateTimeOffset? AskedAt);
+    bool Answers,
+    int Failures,
+    DateTimeOffset? SilentSince,
+    string? Problem,
+    int Meetings,
+    int Participants,
+    int Placed,
+    DateTimeOffset? AskedAt
+);
 
 /// <summary>A conference in which somebody is.</summary>
 [GenerateSerializer, Immutable, Alias("actors.meetings.running")]

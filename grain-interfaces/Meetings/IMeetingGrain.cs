@@ -71,16 +71,30 @@ public sealed record MeetingParameter(string Name, string Value);
 /// <param name="NotAfter">After this nobody comes in, or null.</param>
 [GenerateSerializer, Immutable, Alias("actors.meetings.content")]
 public sealed record MeetingContent(
-    string Slug, string IdempotentId, string Name, ImmutableArray<MeetingParameter> CreateParameters,
-    ImmutableArray<MeetingParameter> UserParameters, ImmutableArray<MeetingParameter> AgentParameters, string? UserFullName, string? AgentFullName,
-    string Metadata, DateTimeOffset? NotBefore, DateTimeOffset? NotAfter)
+    string Slug,
+    string IdempotentId,
+    string Name,
+    ImmutableArray<MeetingParameter> CreateParameters,
+    ImmutableArray<MeetingParameter> UserParameters,
+    ImmutableArray<MeetingParameter> AgentParameters,
+    string? UserFullName,
+    string? AgentFullName,
+    string Metadata,
+    DateTimeOffset? NotBefore,
+    DateTimeOffset? NotAfter
+)
 {
     /// <summary>The beginning of the meeting's addresses, with a slash at the end.</summary>
     public string UrlAt(string address, Guid meeting) => $"{address}/bbb/{Slug}/meeting/{meeting:D}/";
 
     /// <summary>Whether it is the same content; arrays are compared by their items.</summary>
     public bool IsSame(MeetingContent other) =>
-        this with { CreateParameters = [], UserParameters = [], AgentParameters = [] } == other with { CreateParameters = [], UserParameters = [], AgentParameters = [] }
+        this with
+        {
+            CreateParameters = [],
+            UserParameters = [],
+            AgentParameters = [],
+        } == other with { CreateParameters = [], UserParameters = [], AgentParameters = [] }
         && CreateParameters.SequenceEqual(other.CreateParameters)
         && UserParameters.SequenceEqual(other.UserParameters)
         && AgentParameters.SequenceEqual(other.AgentParameters);
@@ -95,8 +109,19 @@ public sealed record CreateMeeting(MeetingContent Content, string Address);
 /// <param name="CreateAnswer">What BigBlueButton's create returned: names as it writes them, and values.</param>
 [GenerateSerializer, Immutable, Alias("actors.meetings.info")]
 public sealed record MeetingInfo(
-    Guid Id, MeetingContent Content, DateTimeOffset Created, DateTimeOffset Updated, bool Running, DateTimeOffset? LastTimeRunning, int Participants,
-    string UserKey, string AgentKey, ImmutableArray<MeetingParameter> CreateAnswer, string Server, DateTimeOffset? Closed)
+    Guid Id,
+    MeetingContent Content,
+    DateTimeOffset Created,
+    DateTimeOffset Updated,
+    bool Running,
+    DateTimeOffset? LastTimeRunning,
+    int Participants,
+    string UserKey,
+    string AgentKey,
+    ImmutableArray<MeetingParameter> CreateAnswer,
+    string Server,
+    DateTimeOffset? Closed
+)
 {
     /// <summary>The beginning of its addresses, with a slash at the end.</summary>
     public string UrlAt(string address) => Content.UrlAt(address, Id);
@@ -135,7 +160,11 @@ public enum MeetingStatus
 
 /// <summary>What came of creating a meeting.</summary>
 [GenerateSerializer, Immutable, Alias("actors.meetings.create-outcome")]
-public sealed record CreateMeetingOutcome(MeetingStatus Status, MeetingInfo? Meeting = null, BbbProblem? Problem = null);
+public sealed record CreateMeetingOutcome(
+    MeetingStatus Status,
+    MeetingInfo? Meeting = null,
+    BbbProblem? Problem = null
+);
 
 /// <summary>A refusal of BigBlueButton.</summary>
 [GenerateSerializer, Immutable, Alias("actors.meetings.problem")]
@@ -158,7 +187,12 @@ public sealed record JoinMeeting(MeetingRole Role, string Key, string? FullName)
 /// <param name="Url">Where to, when he may: of this conference and no later one.</param>
 /// <param name="At">When the window opens or closed, when that is why not.</param>
 [GenerateSerializer, Immutable, Alias("actors.meetings.join-outcome")]
-public sealed record JoinOutcome(MeetingStatus Status, string? Url = null, BbbProblem? Problem = null, DateTimeOffset? At = null);
+public sealed record JoinOutcome(
+    MeetingStatus Status,
+    string? Url = null,
+    BbbProblem? Problem = null,
+    DateTimeOffset? At = null
+);
 
 /// <summary>Who is in a meeting, as a server's list has it.</summary>
 [GenerateSerializer, Immutable, Alias("actors.meetings.presence")]
@@ -173,8 +207,16 @@ public sealed record MeetingPresence(bool Running, int Participants, int Moderat
 /// <param name="Locale">The language of its invitation: <c>fr</c> or <c>en</c>.</param>
 [GenerateSerializer, Immutable, Alias("actors.meetings.link-content")]
 public sealed record LinkContent(
-    string Id, MeetingRole Role, string Name, string? Email, string? User, bool IsSingle, DateTimeOffset? NotBefore, DateTimeOffset? NotAfter,
-    string Locale);
+    string Id,
+    MeetingRole Role,
+    string Name,
+    string? Email,
+    string? User,
+    bool IsSingle,
+    DateTimeOffset? NotBefore,
+    DateTimeOffset? NotAfter,
+    string Locale
+);
 
 /// <summary>A link to make.</summary>
 /// <param name="Invites">Whether an invitation goes to its e-mail address; it goes once, however often this is asked.</param>
@@ -185,7 +227,14 @@ public sealed record AddLink(LinkContent Content, bool Invites, string Address);
 /// <summary>A personal link.</summary>
 [GenerateSerializer, Immutable, Alias("actors.meetings.link")]
 public sealed record LinkInfo(
-    LinkContent Content, string Key, DateTimeOffset Created, DateTimeOffset? FirstUsed, DateTimeOffset? Revoked, DateTimeOffset? Invited, int Joined);
+    LinkContent Content,
+    string Key,
+    DateTimeOffset Created,
+    DateTimeOffset? FirstUsed,
+    DateTimeOffset? Revoked,
+    DateTimeOffset? Invited,
+    int Joined
+);
 
 /// <summary>Whether something was done with a link, or why not.</summary>
 [GenerateSerializer, Alias("actors.meetings.link-status")]

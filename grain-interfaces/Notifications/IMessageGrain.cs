@@ -64,7 +64,12 @@ public sealed record GroupPage(ImmutableArray<string> Users, int Count);
 /// <param name="Users">The users it is for, each once, at most 100,000; or empty.</param>
 [GenerateSerializer, Immutable, Alias("actors.notifications.send")]
 public sealed record SendMessage(
-    ImmutableArray<byte> Fingerprint, NotificationContent Content, string? User, ImmutableArray<string> Users, string? Group);
+    ImmutableArray<byte> Fingerprint,
+    NotificationContent Content,
+    string? User,
+    ImmutableArray<string> Users,
+    string? Group
+);
 
 /// <summary>What came of sending a message.</summary>
 [GenerateSerializer, Alias("actors.notifications.send-status")]
@@ -79,13 +84,27 @@ public enum SendStatus
 /// <param name="Total">For how many users it is; 0 for a group.</param>
 [GenerateSerializer, Immutable, Alias("actors.notifications.message")]
 public sealed record MessageInfo(
-    string Id, NotificationContent Content, DateTimeOffset Created, string? User, string? Group, int Total, int Notified, bool IsDone,
-    ImmutableArray<DeliveryCount> Counts);
+    string Id,
+    NotificationContent Content,
+    DateTimeOffset Created,
+    string? User,
+    string? Group,
+    int Total,
+    int Notified,
+    bool IsDone,
+    ImmutableArray<DeliveryCount> Counts
+);
 
 /// <summary>Something to tell a user.</summary>
 /// <param name="Created">When the message was made, or, if that is later, was to be said.</param>
 [GenerateSerializer, Immutable, Alias("actors.notifications.notify")]
-public sealed record NotifyUser(string Id, string Message, NotificationContent Content, DateTimeOffset Created, bool IsBulk);
+public sealed record NotifyUser(
+    string Id,
+    string Message,
+    NotificationContent Content,
+    DateTimeOffset Created,
+    bool IsBulk
+);
 
 /// <summary>A part of a user's list that is asked for.</summary>
 [GenerateSerializer, Immutable, Alias("actors.notifications.list")]
@@ -116,8 +135,20 @@ public sealed record TestOutcome(NotificationStatus Status, string? Notification
 /// <param name="Topic">A newer one of the same topic replaces it where it was not delivered yet; at most 32 of A-Z, a-z, 0-9, - and _; null for its own.</param>
 [GenerateSerializer, Immutable, Alias("actors.notifications.content")]
 public sealed record NotificationContent(
-    string Origin, string Summary, string Body, string? Url, string? Icon, string? Image, string? Locale, ImmutableArray<NotificationAction> Actions,
-    int Ttl, Urgency Urgency, string? Topic, DateTimeOffset? ValidFrom, DateTimeOffset? ValidTo);
+    string Origin,
+    string Summary,
+    string Body,
+    string? Url,
+    string? Icon,
+    string? Image,
+    string? Locale,
+    ImmutableArray<NotificationAction> Actions,
+    int Ttl,
+    Urgency Urgency,
+    string? Topic,
+    DateTimeOffset? ValidFrom,
+    DateTimeOffset? ValidTo
+);
 
 /// <summary>A button of a notification.</summary>
 /// <param name="Action"><c>ack</c>, <c>forget</c>, or the caller's own, which opens <paramref name="Url"/>.</param>
@@ -148,7 +179,12 @@ public enum NotificationMark
 /// <summary>A notification as its user sees it.</summary>
 [GenerateSerializer, Immutable, Alias("actors.notifications.notification")]
 public sealed record NotificationInfo(
-    string Id, NotificationContent Content, DateTimeOffset Created, NotificationMark Mark, DateTimeOffset? MarkedAt);
+    string Id,
+    NotificationContent Content,
+    DateTimeOffset Created,
+    NotificationMark Mark,
+    DateTimeOffset? MarkedAt
+);
 
 /// <summary>Part of a user's list, the newest first.</summary>
 [GenerateSerializer, Immutable, Alias("actors.notifications.page")]
@@ -179,8 +215,15 @@ public enum DeliveryState
 /// <summary>What became of a notification on one device.</summary>
 [GenerateSerializer, Immutable, Alias("actors.notifications.delivery")]
 public sealed record DeliveryInfo(
-    string Notification, string User, string Device, DeliveryState State, int Attempts, int? LastStatus, DateTimeOffset? LastAttempt,
-    DateTimeOffset? Shown);
+    string Notification,
+    string User,
+    string Device,
+    DeliveryState State,
+    int Attempts,
+    int? LastStatus,
+    DateTimeOffset? LastAttempt,
+    DateTimeOffset? Shown
+);
 
 /// <summary>How many deliveries stand how.</summary>
 [GenerateSerializer, Immutable, Alias("actors.notifications.delivery-count")]
@@ -203,4 +246,11 @@ public interface IPushStatisticsGrain : IGrainWithStringKey
 /// <param name="Status">The HTTP status; 0 when there was no answer.</param>
 /// <param name="Took">From asking to the answer, all of them together.</param>
 [GenerateSerializer, Immutable, Alias("actors.notifications.push-answers")]
-public sealed record PushAnswers(string Service, DateTimeOffset Hour, int Status, long Count, TimeSpan Took, TimeSpan Longest);
+public sealed record PushAnswers(
+    string Service,
+    DateTimeOffset Hour,
+    int Status,
+    long Count,
+    TimeSpan Took,
+    TimeSpan Longest
+);

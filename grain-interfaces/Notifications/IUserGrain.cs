@@ -71,7 +71,12 @@ public interface IUserGrain : IWatchedGrain
 /// <param name="P256dh">Its public key: 65 bytes, an uncompressed point of P-256 (RFC 8291, section 3.1).</param>
 /// <param name="Auth">Its secret: 16 bytes (RFC 8291, section 3.2).</param>
 [GenerateSerializer, Immutable, Alias("actors.notifications.subscription")]
-public sealed record PushSubscription(string Endpoint, ImmutableArray<byte> P256dh, ImmutableArray<byte> Auth, DateTimeOffset? Expires);
+public sealed record PushSubscription(
+    string Endpoint,
+    ImmutableArray<byte> P256dh,
+    ImmutableArray<byte> Auth,
+    DateTimeOffset? Expires
+);
 
 /// <summary>A browser that a user wants to be told by.</summary>
 /// <param name="Label">What browser it is, from its own words, at most 200 characters.</param>
@@ -81,8 +86,19 @@ public sealed record SubscribeDevice(PushSubscription Subscription, string Label
 /// <summary>A device of a user.</summary>
 [GenerateSerializer, Immutable, Alias("actors.notifications.device")]
 public sealed record DeviceInfo(
-    string Id, string? Name, string Label, string Origin, string EndpointHash, DateTimeOffset Created, DateTimeOffset? LastSuccess, int Strikes,
-    int? LastStatus, bool IsOn, ImmutableArray<string> MutedOrigins, QuietHours? Quiet);
+    string Id,
+    string? Name,
+    string Label,
+    string Origin,
+    string EndpointHash,
+    DateTimeOffset Created,
+    DateTimeOffset? LastSuccess,
+    int Strikes,
+    int? LastStatus,
+    bool IsOn,
+    ImmutableArray<string> MutedOrigins,
+    QuietHours? Quiet
+);
 
 /// <summary>Hours of the day at which only what is urgent comes; the rest waits until they end.</summary>
 /// <param name="From">The first minute of the day, 0 to 1,439.</param>
@@ -98,7 +114,13 @@ public sealed record PushPreferences(ImmutableArray<string> MutedOrigins, QuietH
 /// <param name="KeepsMuted">Whether the services that are muted stay as they are, whatever <paramref name="Preferences"/> say.</param>
 [GenerateSerializer, Immutable, Alias("actors.notifications.change-device")]
 public sealed record ChangeDevice(
-    string Id, string? Name, bool? IsOn, PushPreferences? Preferences, bool KeepsMuted = false, bool KeepsQuiet = false);
+    string Id,
+    string? Name,
+    bool? IsOn,
+    PushPreferences? Preferences,
+    bool KeepsMuted = false,
+    bool KeepsQuiet = false
+);
 
 /// <summary>There is a notification for the user.</summary>
 [GenerateSerializer, Immutable, Alias("actors.notifications.notification-push")]

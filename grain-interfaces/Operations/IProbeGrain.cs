@@ -22,7 +22,13 @@ public interface IProbeGrain : IGrainWithStringKey
 /// <param name="Remedy">What to do, or null.</param>
 /// <param name="Detail">The technical reason, not translated; or null.</param>
 [GenerateSerializer, Immutable, Alias("actors.operations.finding")]
-public sealed record Finding(string Subject, FindingLevel Level, Bilingual Message, Bilingual? Remedy = null, string? Detail = null);
+public sealed record Finding(
+    string Subject,
+    FindingLevel Level,
+    Bilingual Message,
+    Bilingual? Remedy = null,
+    string? Detail = null
+);
 
 /// <summary>A text in English and in French.</summary>
 [GenerateSerializer, Immutable, Alias("actors.operations.bilingual")]

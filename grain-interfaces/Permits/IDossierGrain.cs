@@ -54,7 +54,8 @@ public sealed record DossierInfo(
     ImmutableArray<PermitAlert> Alerts,
     DateTimeOffset SavedAt,
     DateTimeOffset? NextLook,
-    DossierCertificate? Certificate);
+    DossierCertificate? Certificate
+);
 
 /// <summary>A permit that readers check.</summary>
 /// <param name="IsStale">Whether the dossier says something that the certificate does not say yet.</param>
@@ -65,7 +66,13 @@ public sealed record DossierCertificate(Guid Id, string Campaign, bool IsStale);
 /// <param name="Comment">A note, at most 2,000 characters; empty removes it.</param>
 /// <param name="SnoozedUntil">Until when nobody wants to see it; a past time ends that.</param>
 [GenerateSerializer, Immutable, Alias("actors.permits.change-alert")]
-public sealed record ChangeAlert(AlertCode Code, string By, bool? IsHandled, string? Comment, DateTimeOffset? SnoozedUntil);
+public sealed record ChangeAlert(
+    AlertCode Code,
+    string By,
+    bool? IsHandled,
+    string? Comment,
+    DateTimeOffset? SnoozedUntil
+);
 
 [GenerateSerializer, Immutable, Alias("actors.permits.issue-outcome")]
 public sealed record IssueOutcome(IssueStatus Status, DossierCertificate? Certificate);

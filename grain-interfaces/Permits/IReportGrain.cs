@@ -38,4 +38,10 @@ public interface IScheduleGrain : IGrainWithStringKey
 /// <param name="Cron">When it runs: seconds, minutes, hours, days, months, days of the week.</param>
 /// <param name="LastSuccess">Up to when what it is for was done, or null.</param>
 [GenerateSerializer, Immutable, Alias("actors.permits.schedule-info")]
-public sealed record ScheduleInfo(string Name, string Cron, bool IsRunning, DateTimeOffset? Next, DateTimeOffset? LastSuccess);
+public sealed record ScheduleInfo(
+    string Name,
+    string Cron,
+    bool IsRunning,
+    DateTimeOffset? Next,
+    DateTimeOffset? LastSuccess
+);

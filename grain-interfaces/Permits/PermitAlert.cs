@@ -39,41 +39,56 @@ public enum AlertMail
 [GenerateSerializer, Immutable, Alias("actors.permits.alert")]
 public sealed record PermitAlert
 {
-    [Id(0)] public required string Key { get; init; }
+    [Id(0)]
+    public required string Key { get; init; }
 
-    [Id(1)] public required AlertCode Code { get; init; }
+    [Id(1)]
+    public required AlertCode Code { get; init; }
 
-    [Id(2)] public required DossierGroup Group { get; init; }
+    [Id(2)]
+    public required DossierGroup Group { get; init; }
 
-    [Id(3)] public required DateTimeOffset OpenedAt { get; init; }
+    [Id(3)]
+    public required DateTimeOffset OpenedAt { get; init; }
 
     /// <summary>When its cause was gone, or null while it lasts.</summary>
-    [Id(4)] public DateTimeOffset? ClosedAt { get; init; }
+    [Id(4)]
+    public DateTimeOffset? ClosedAt { get; init; }
 
     /// <summary>Why it was closed: a sentence; null while it is open.</summary>
-    [Id(5)] public string? ClosedBecause { get; init; }
+    [Id(5)]
+    public string? ClosedBecause { get; init; }
 
     /// <summary>When somebody of the staff took care of it, or null.</summary>
-    [Id(6)] public DateTimeOffset? HandledAt { get; init; }
+    [Id(6)]
+    public DateTimeOffset? HandledAt { get; init; }
 
     /// <summary>Who did: the name of the token; null when nobody did.</summary>
-    [Id(7)] public string? HandledBy { get; init; }
+    [Id(7)]
+    public string? HandledBy { get; init; }
 
     /// <summary>What the staff noted, at most 2,000 characters; null when nothing.</summary>
-    [Id(8)] public string? Comment { get; init; }
+    [Id(8)]
+    public string? Comment { get; init; }
 
-    [Id(9)] public DateTimeOffset? SnoozedUntil { get; init; }
+    [Id(9)]
+    public DateTimeOffset? SnoozedUntil { get; init; }
 
-    [Id(10)] public AlertMail Mail { get; init; }
+    [Id(10)]
+    public AlertMail Mail { get; init; }
 
     /// <summary>When that was decided last, or null.</summary>
-    [Id(11)] public DateTimeOffset? MailAt { get; init; }
+    [Id(11)]
+    public DateTimeOffset? MailAt { get; init; }
 
     /// <summary>How far the dossier was when the alert was last looked at.</summary>
-    [Id(12)] public DossierState State { get; init; }
+    [Id(12)]
+    public DossierState State { get; init; }
 
-    [Id(13)] public DateTimeOffset? ProcessedAt { get; init; }
+    [Id(13)]
+    public DateTimeOffset? ProcessedAt { get; init; }
 
     /// <summary>Mail addresses of all who ever worked on the dossier, with commas; at most 1,000 characters.</summary>
-    [Id(14)] public string Instructors { get; init; } = "";
+    [Id(14)]
+    public string Instructors { get; init; } = "";
 }

@@ -64,8 +64,19 @@ public sealed record AcceptPrintContent(string StoredName, int Pages, long Bytes
 /// <param name="TakenBy">The terminal that last fetched it by its pin, without a job; or null.</param>
 [GenerateSerializer, Immutable, Alias("actors.printing.file-info")]
 public sealed record PrintFileInfo(
-    Guid Id, string Pin, string Name, PrintOwner? Owner, PrintOptions Options,
-    string? StoredName, int Pages, int Sheets, DateTimeOffset ExpiresAt, PrintJobPlace? Job, string? TakenBy, DateTimeOffset? TakenAt)
+    Guid Id,
+    string Pin,
+    string Name,
+    PrintOwner? Owner,
+    PrintOptions Options,
+    string? StoredName,
+    int Pages,
+    int Sheets,
+    DateTimeOffset ExpiresAt,
+    PrintJobPlace? Job,
+    string? TakenBy,
+    DateTimeOffset? TakenAt
+)
 {
     public bool IsUploaded => StoredName is not null;
 }
@@ -113,9 +124,15 @@ public sealed record PrintOptions(string Pages, int Copies, bool TwoSided)
     /// pages than were counted prints no more.
     /// </summary>
     public PrintOptions Numbered(int count) =>
-        Pages.Length > 0 ? this : this with { Pages = string.Create(CultureInfo.InvariantCulture, $"{(count == 1 ? "" : "1-")}{count}") };
+        Pages.Length > 0
+            ? this
+            : this with
+            {
+                Pages = string.Create(CultureInfo.InvariantCulture, $"{(count == 1 ? "" : "1-")}{count}"),
+            };
 
-    public PrintOptions With(PrintOptionsChange change) => new(change.Pages ?? Pages, change.Copies ?? Copies, change.TwoSided ?? TwoSided);
+    public PrintOptions With(PrintOptionsChange change) =>
+        new(change.Pages ?? Pages, change.Copies ?? Copies, change.TwoSided ?? TwoSided);
 }
 
 /// <summary>Options to change; those that are null stay.</summary>

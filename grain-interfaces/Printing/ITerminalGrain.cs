@@ -140,7 +140,16 @@ public sealed record QueuePrint(Guid Id, string? Token, ImmutableArray<QueuedFil
 /// <param name="Owner">The member's id, or null.</param>
 /// <param name="Print">The id of this print, under which it is counted.</param>
 [GenerateSerializer, Immutable, Alias("actors.printing.queued-file")]
-public sealed record QueuedFile(Guid File, string Pin, string StoredName, PrintOptions Options, int Sheets, long? Owner, Guid Print, string Name);
+public sealed record QueuedFile(
+    Guid File,
+    string Pin,
+    string StoredName,
+    PrintOptions Options,
+    int Sheets,
+    long? Owner,
+    Guid Print,
+    string Name
+);
 
 /// <summary>Whether something was queued.</summary>
 [GenerateSerializer, Alias("actors.printing.queue-status")]
@@ -204,7 +213,14 @@ public enum PrintState
 /// <param name="OpenJobs">How many of the jobs have not ended; they come first.</param>
 [GenerateSerializer, Immutable, Alias("actors.printing.terminal-info")]
 public sealed record TerminalInfo(
-    string Id, bool IsConnected, DateTimeOffset? SeenAt, int Waiting, ImmutableArray<PrintJobInfo> Jobs, PrinterStatus? Printer = null, int OpenJobs = 0);
+    string Id,
+    bool IsConnected,
+    DateTimeOffset? SeenAt,
+    int Waiting,
+    ImmutableArray<PrintJobInfo> Jobs,
+    PrinterStatus? Printer = null,
+    int OpenJobs = 0
+);
 
 /// <summary>What a terminal last reported of its printer. It reports only while it prints, and print-api's terminal never does.</summary>
 /// <param name="Problem">Such as paper-out; null when it printed.</param>
@@ -214,7 +230,14 @@ public sealed record PrinterStatus(string? Problem, DateTimeOffset At);
 /// <summary>A job, as others see it.</summary>
 /// <param name="FileIds">Null for a job that ended under an earlier version.</param>
 [GenerateSerializer, Immutable, Alias("actors.printing.job-info")]
-public sealed record PrintJobInfo(Guid Id, int Files, int Sheets, PrintProgress Progress, DateTimeOffset QueuedAt, ImmutableArray<Guid>? FileIds = null);
+public sealed record PrintJobInfo(
+    Guid Id,
+    int Files,
+    int Sheets,
+    PrintProgress Progress,
+    DateTimeOffset QueuedAt,
+    ImmutableArray<Guid>? FileIds = null
+);
 
 /// <summary>A new QR token to show.</summary>
 [GenerateSerializer, Immutable, Alias("actors.printing.token-push")]
@@ -285,4 +308,8 @@ public interface IPairingGrain : IGrainWithStringKey
 /// <param name="TokenExpiresAt">When the kiosk's token must expire, or null for never.</param>
 [GenerateSerializer, Immutable, Alias("actors.printing.pairing-info")]
 public sealed record PairingState(
-    bool IsKnown, string? Name, string? ConfirmedBy = null, DateTimeOffset? TokenExpiresAt = null);
+    bool IsKnown,
+    string? Name,
+    string? ConfirmedBy = null,
+    DateTimeOffset? TokenExpiresAt = null
+);

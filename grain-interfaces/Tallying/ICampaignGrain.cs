@@ -99,7 +99,13 @@ public enum RotateKeyStatus
 /// <param name="Keys">Its public signing keys, the newest last; 16 at most.</param>
 /// <param name="Capacity">How many may be inside at most, or null.</param>
 [GenerateSerializer, Immutable, Alias("actors.tallying.campaign-info")]
-public sealed record CampaignInfo(string Slug, string Name, ImmutableArray<SigningKeyInfo> Keys, int? Capacity = null, DoorSettings? Doors = null);
+public sealed record CampaignInfo(
+    string Slug,
+    string Name,
+    ImmutableArray<SigningKeyInfo> Keys,
+    int? Capacity = null,
+    DoorSettings? Doors = null
+);
 
 /// <summary>A campaign's gates, and the most that its readers may see. Null is what nobody has set.</summary>
 /// <param name="Gates">The names that are offered for readers.</param>
@@ -121,7 +127,14 @@ public sealed record SigningKeyInfo(string KeyId, string X, string Y, DateTimeOf
 /// <param name="Capacity">How many may be inside at most, or null when nobody said.</param>
 /// <param name="Gates">By gate, 256 at most.</param>
 [GenerateSerializer, Immutable, Alias("actors.tallying.campaign-counters")]
-public sealed record CampaignCounters(long Cursor, DateTimeOffset CountedAt, long Entries, long Exits, int? Capacity, ImmutableArray<GateCount> Gates)
+public sealed record CampaignCounters(
+    long Cursor,
+    DateTimeOffset CountedAt,
+    long Entries,
+    long Exits,
+    int? Capacity,
+    ImmutableArray<GateCount> Gates
+)
 {
     public long Inside => Entries - Exits;
 
@@ -130,7 +143,11 @@ public sealed record CampaignCounters(long Cursor, DateTimeOffset CountedAt, lon
 
     /// <summary>Whether a page would show the same numbers.</summary>
     public bool ShowsSame(CampaignCounters? other) =>
-        other is not null && Entries == other.Entries && Exits == other.Exits && Capacity == other.Capacity && Gates.SequenceEqual(other.Gates);
+        other is not null
+        && Entries == other.Entries
+        && Exits == other.Exits
+        && Capacity == other.Capacity
+        && Gates.SequenceEqual(other.Gates);
 }
 
 /// <summary>What was scanned in a campaign so far.</summary>
@@ -141,8 +158,15 @@ public sealed record CampaignCounters(long Cursor, DateTimeOffset CountedAt, lon
 /// <param name="Quarters">By quarter of an hour of the corrected time, the last 672 in which something happened.</param>
 [GenerateSerializer, Immutable, Alias("actors.tallying.campaign-statistics")]
 public sealed record CampaignStatistics(
-    long Cursor, long Seen, long Reordered, ImmutableArray<OutcomeCount> Outcomes, ImmutableArray<ReaderCount> Readers, ImmutableArray<HourCount> Hours,
-    CampaignCounters Counters, ImmutableArray<QuarterCount> Quarters);
+    long Cursor,
+    long Seen,
+    long Reordered,
+    ImmutableArray<OutcomeCount> Outcomes,
+    ImmutableArray<ReaderCount> Readers,
+    ImmutableArray<HourCount> Hours,
+    CampaignCounters Counters,
+    ImmutableArray<QuarterCount> Quarters
+);
 
 /// <summary>What passed a gate.</summary>
 [GenerateSerializer, Immutable, Alias("actors.tallying.gate-count")]
@@ -164,7 +188,13 @@ public sealed record OutcomeCount(ScanOutcome Outcome, long Count);
 /// <summary>Scans of one reader.</summary>
 /// <param name="First">Those that were the first.</param>
 [GenerateSerializer, Immutable, Alias("actors.tallying.reader-count")]
-public sealed record ReaderCount(Guid ReaderId, string ReaderName, long Seen, long First, DateTimeOffset LastReceivedAt);
+public sealed record ReaderCount(
+    Guid ReaderId,
+    string ReaderName,
+    long Seen,
+    long First,
+    DateTimeOffset LastReceivedAt
+);
 
 /// <summary>Scans of one hour.</summary>
 /// <param name="Start">When it began, UTC.</param>

@@ -36,7 +36,12 @@ public sealed record TextPair(string Key, string Value);
 /// <param name="ValidityEnd">Not valid from then on.</param>
 [GenerateSerializer, Immutable, Alias("actors.tallying.save-certificate")]
 public sealed record SaveCertificate(
-    string Campaign, ImmutableArray<TextPair> Data, ImmutableArray<TextPair> Metadata, DateTimeOffset? ValidityStart, DateTimeOffset? ValidityEnd);
+    string Campaign,
+    ImmutableArray<TextPair> Data,
+    ImmutableArray<TextPair> Metadata,
+    DateTimeOffset? ValidityStart,
+    DateTimeOffset? ValidityEnd
+);
 
 /// <summary>How saving a certificate ended.</summary>
 [GenerateSerializer, Immutable, Alias("actors.tallying.save-certificate-outcome")]
@@ -63,8 +68,16 @@ public enum SaveCertificateStatus
 /// <param name="Version">When this version was signed: the claim <c>iat</c>, seconds since the Unix epoch; rises with each save.</param>
 [GenerateSerializer, Immutable, Alias("actors.tallying.certificate-info")]
 public sealed record CertificateInfo(
-    Guid Id, string Campaign, ImmutableArray<TextPair> Data, ImmutableArray<TextPair> Metadata, DateTimeOffset? ValidityStart, DateTimeOffset? ValidityEnd,
-    long Version, bool Revoked, string QrText);
+    Guid Id,
+    string Campaign,
+    ImmutableArray<TextPair> Data,
+    ImmutableArray<TextPair> Metadata,
+    DateTimeOffset? ValidityStart,
+    DateTimeOffset? ValidityEnd,
+    long Version,
+    bool Revoked,
+    string QrText
+);
 
 /// <summary>A scan as its reader grain hands it to the certificate.</summary>
 /// <param name="EventId">The event's uuid, made by the page.</param>
@@ -79,9 +92,21 @@ public sealed record CertificateInfo(
 /// <param name="EntryOnly">Whether the reader's direction is entry when the scan is received. Not stored.</param>
 [GenerateSerializer, Immutable, Alias("actors.tallying.scan")]
 public sealed record Scan(
-    Guid EventId, Guid ReaderId, string ReaderName, string Campaign, DateTimeOffset Time, TallyEventType Type = TallyEventType.Seen, Guid? RelatedEventId = null,
-    DateTimeOffset ReaderTime = default, TimeSpan Offset = default, DateTimeOffset ReceivedAt = default, DateTimeOffset? NotBefore = null,
-    bool Offline = false, string? Gate = null, bool EntryOnly = false);
+    Guid EventId,
+    Guid ReaderId,
+    string ReaderName,
+    string Campaign,
+    DateTimeOffset Time,
+    TallyEventType Type = TallyEventType.Seen,
+    Guid? RelatedEventId = null,
+    DateTimeOffset ReaderTime = default,
+    TimeSpan Offset = default,
+    DateTimeOffset ReceivedAt = default,
+    DateTimeOffset? NotBefore = null,
+    bool Offline = false,
+    string? Gate = null,
+    bool EntryOnly = false
+);
 
 /// <summary>A certificate's answer to a scan.</summary>
 /// <param name="Place">The scan's place in the campaign's log, when this call stored it; null when it was there already.</param>
@@ -89,7 +114,11 @@ public sealed record Scan(
 /// <param name="WrongDirection">Whether it was refused because the reader's direction did not allow it.</param>
 [GenerateSerializer, Immutable, Alias("actors.tallying.scan-answer")]
 public sealed record ScanAnswer(
-    ScanDecision Decision, long? Place, bool Returning = false, bool WrongDirection = false);
+    ScanDecision Decision,
+    long? Place,
+    bool Returning = false,
+    bool WrongDirection = false
+);
 
 /// <summary>A certificate's decision on a scan.</summary>
 /// <param name="Outcome">The decision; it never changes.</param>
@@ -155,7 +184,13 @@ public sealed record CertificateChanges(long Cursor, bool More, ImmutableArray<C
 /// <summary>A certificate as readers hold it offline.</summary>
 [GenerateSerializer, Immutable, Alias("actors.tallying.certificate-change")]
 public sealed record CertificateChange(
-    Guid Id, long Version, bool Revoked, DateTimeOffset? ValidityStart, DateTimeOffset? ValidityEnd, ImmutableArray<TextPair> Data);
+    Guid Id,
+    long Version,
+    bool Revoked,
+    DateTimeOffset? ValidityStart,
+    DateTimeOffset? ValidityEnd,
+    ImmutableArray<TextPair> Data
+);
 
 /// <summary>Events of a campaign, in order.</summary>
 /// <param name="Cursor">The position of the last one, or the one that was asked for when there is none.</param>
@@ -173,9 +208,22 @@ public sealed record EventPage(long Cursor, bool More, ImmutableArray<TallyEvent
 /// <param name="Gate">The reader's gate at that time, when it had one.</param>
 [GenerateSerializer, Immutable, Alias("actors.tallying.event")]
 public sealed record TallyEvent(
-    long Position, Guid EventId, Guid CertificateId, Guid ReaderId, string ReaderName, TallyEventType Type, ScanOutcome Outcome,
-    DateTimeOffset Time, DateTimeOffset ReaderTime, DateTimeOffset ReceivedAt, TimeSpan Offset,
-    Guid? RelatedEventId, Guid? WinnerEventId, bool Offline = false, string? Gate = null);
+    long Position,
+    Guid EventId,
+    Guid CertificateId,
+    Guid ReaderId,
+    string ReaderName,
+    TallyEventType Type,
+    ScanOutcome Outcome,
+    DateTimeOffset Time,
+    DateTimeOffset ReaderTime,
+    DateTimeOffset ReceivedAt,
+    TimeSpan Offset,
+    Guid? RelatedEventId,
+    Guid? WinnerEventId,
+    bool Offline = false,
+    string? Gate = null
+);
 
 /// <summary>What a row of the log is. Numbers are stored: never renumber.</summary>
 [GenerateSerializer, Alias("actors.tallying.event-type")]

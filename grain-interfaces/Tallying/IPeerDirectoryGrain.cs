@@ -31,4 +31,8 @@ public sealed record PeerCall(Guid Phone, string Code, string? Answers = null, G
 /// <param name="Phones">Whom it may call, the most promising first.</param>
 /// <param name="Revoked">Public ids of readers that may tally no more, in a steady order.</param>
 [GenerateSerializer, Immutable, Alias("actors.tallying.peer-news")]
-public sealed record PeerNews(ImmutableArray<Guid> Phones, ImmutableArray<PeerCall> Calls, ImmutableArray<Guid> Revoked);
+public sealed record PeerNews(
+    ImmutableArray<Guid> Phones,
+    ImmutableArray<PeerCall> Calls,
+    ImmutableArray<Guid> Revoked
+);

@@ -52,10 +52,20 @@ public interface IReaderGrain : IWatchedGrain
 /// <param name="CreatedAt">No scan counts earlier; set by its grain. Null for readers of older versions.</param>
 [GenerateSerializer, Immutable, Alias("actors.tallying.reader-info")]
 public sealed record ReaderInfo(
-    string Campaign, string Name, ImmutableArray<string> ReadableMetadata, bool Tally, bool OfflineRoster,
-    DateTimeOffset? ValidityStart, DateTimeOffset? ValidityEnd, string? Gate = null, ReaderDirection Direction = ReaderDirection.Entry,
-    [property: JsonIgnore] Guid Id = default, bool FollowsCampaign = false,
-    PastDirection[]? PastDirections = null, DateTimeOffset? CreatedAt = null);
+    string Campaign,
+    string Name,
+    ImmutableArray<string> ReadableMetadata,
+    bool Tally,
+    bool OfflineRoster,
+    DateTimeOffset? ValidityStart,
+    DateTimeOffset? ValidityEnd,
+    string? Gate = null,
+    ReaderDirection Direction = ReaderDirection.Entry,
+    [property: JsonIgnore] Guid Id = default,
+    bool FollowsCampaign = false,
+    PastDirection[]? PastDirections = null,
+    DateTimeOffset? CreatedAt = null
+);
 
 /// <summary>A direction that a reader had before it was changed.</summary>
 /// <param name="Until">The time of the change.</param>
@@ -104,7 +114,13 @@ public enum ReaderStatus
 /// <param name="Relayed">Whether another reader's phone brings them: that says nothing of this reader's page, or of what it still holds.</param>
 [GenerateSerializer, Immutable, Alias("actors.tallying.sync-scans")]
 public sealed record SyncScans(
-    ImmutableArray<ScanReport> Events, DateTimeOffset? ReaderNow, bool More = false, ListEvents? List = null, int? Unsent = null, bool Relayed = false);
+    ImmutableArray<ScanReport> Events,
+    DateTimeOffset? ReaderNow,
+    bool More = false,
+    ListEvents? List = null,
+    int? Unsent = null,
+    bool Relayed = false
+);
 
 /// <summary>Asks for events of the whole campaign after a place in its log, in order.</summary>
 /// <param name="After">A cursor, 0 for the last 24 hours.</param>
@@ -119,14 +135,25 @@ public sealed record ListEvents(long After, int Limit);
 /// <param name="RelatedEventId">Of an undo, the scan of this reader that is taken back; of a resolve, the scan that is dealt with.</param>
 [GenerateSerializer, Immutable, Alias("actors.tallying.scan-report")]
 public sealed record ScanReport(
-    Guid EventId, Guid CertificateId, DateTimeOffset ReaderTime, bool Offline = false,
-    TallyEventType Type = TallyEventType.Seen, Guid? RelatedEventId = null, ScanOutcome Problem = ScanOutcome.Unconfirmed);
+    Guid EventId,
+    Guid CertificateId,
+    DateTimeOffset ReaderTime,
+    bool Offline = false,
+    TallyEventType Type = TallyEventType.Seen,
+    Guid? RelatedEventId = null,
+    ScanOutcome Problem = ScanOutcome.Unconfirmed
+);
 
 /// <summary>How a sync ended.</summary>
 /// <param name="Results">One per event, in the order sent.</param>
 /// <param name="Counters">Who is inside, as the reader's silo last heard; null when it did not yet.</param>
 [GenerateSerializer, Immutable, Alias("actors.tallying.sync-outcome")]
-public sealed record SyncOutcome(ReaderStatus Status, ImmutableArray<ScanResult> Results, CampaignCounters? Counters = null, EventPage? Events = null);
+public sealed record SyncOutcome(
+    ReaderStatus Status,
+    ImmutableArray<ScanResult> Results,
+    CampaignCounters? Counters = null,
+    EventPage? Events = null
+);
 
 /// <summary>The answer to one scan.</summary>
 /// <param name="Outcome">The decision, or <see cref="ScanOutcome.Unconfirmed"/>: keep it and ask again.</param>
@@ -135,7 +162,12 @@ public sealed record SyncOutcome(ReaderStatus Status, ImmutableArray<ScanResult>
 /// <param name="WrongDirection">Whether it was refused because the reader's direction did not allow it.</param>
 [GenerateSerializer, Immutable, Alias("actors.tallying.scan-result")]
 public sealed record ScanResult(
-    Guid EventId, ScanOutcome Outcome, FirstScan? First, bool Returning = false, bool WrongDirection = false);
+    Guid EventId,
+    ScanOutcome Outcome,
+    FirstScan? First,
+    bool Returning = false,
+    bool WrongDirection = false
+);
 
 /// <summary>A scan that met one of another reader, made while one of the two was offline.</summary>
 /// <param name="First">The scan that counts as the first: the other reader's, or this one.</param>

@@ -28,9 +28,10 @@ internal static class MailAddresses
     public static string[] Split(string? addresses) =>
         addresses?.Split([',', ';'], StringSplitOptions.RemoveEmptyEntries | StringSplitOptions.TrimEntries) ?? [];
 
-    private static MailParty? TryParse(string text) => TryParseMailbox(text) is { } parsed
-        ? TryNormalize(new MailParty(parsed.Address, parsed.Name is { Length: > 0 } name ? name : null))
-        : null;
+    private static MailParty? TryParse(string text) =>
+        TryParseMailbox(text) is { } parsed
+            ? TryNormalize(new MailParty(parsed.Address, parsed.Name is { Length: > 0 } name ? name : null))
+            : null;
 
     /// <summary>Idempotent: the mail queue normalizes addresses that its callers have parsed already.</summary>
     private static MailParty? TryNormalize(MailParty party)
@@ -42,7 +43,8 @@ internal static class MailAddresses
         }
 
         var address = $"{party.Address[..at]}@{domain}";
-        var isSafe = address.Length <= MaxLength
+        var isSafe =
+            address.Length <= MaxLength
             && address.All(c => c is > ' ' and < '\x7F' and not ('<' or '>' or '\\' or '"'));
 
         // MimeKit decodes punycode when it parses, so the encoded forms are compared.
@@ -88,10 +90,11 @@ internal static class MailAddresses
     {
         var isCombiningAccent = c is >= '\u0300' and <= '\u036F';
         var isCompatibilityForm = c is (>= '\u2070' and <= '\u218F') or >= '\uF900';
-        var isMark = char.GetUnicodeCategory(c)
-            is UnicodeCategory.NonSpacingMark or UnicodeCategory.SpacingCombiningMark;
+        var isMark =
+            char.GetUnicodeCategory(c) is UnicodeCategory.NonSpacingMark or UnicodeCategory.SpacingCombiningMark;
         return (char.IsLetterOrDigit(c) || isMark) && !isCombiningAccent && !isCompatibilityForm;
     }
 
-    private static ArgumentException Refuse(string text) => new($"'{text.ReplaceLineEndings(" ")}' is no mail address.", nameof(text));
+    private static ArgumentException Refuse(string text) =>
+        new($"'{text.ReplaceLineEndings(" ")}' is no mail address.", nameof(text));
 }

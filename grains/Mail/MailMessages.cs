@@ -9,7 +9,12 @@ internal static class MailMessages
     public static MimeMessage Make(OutgoingMail mail, MailParty from, DateTimeOffset date)
     {
         var mark = Convert.ToHexStringLower(SHA256.HashData(Encoding.UTF8.GetBytes(mail.Id)).AsSpan(0, 16));
-        var message = new MimeMessage { Date = date.ToUniversalTime(), Subject = OneLine(mail.Subject), Body = Body(mail, mark) };
+        var message = new MimeMessage
+        {
+            Date = date.ToUniversalTime(),
+            Subject = OneLine(mail.Subject),
+            Body = Body(mail, mark),
+        };
         message.From.Add(Mailbox(from));
         message.To.AddRange(mail.To.Select(Mailbox));
         message.Cc.AddRange(mail.Cc.Select(Mailbox));
@@ -40,25 +45,33 @@ internal static class MailMessages
             var invitation = new TextPart("calendar") { Text = calendar.Text };
             invitation.ContentType.Parameters.Add("method", calendar.Method);
             alternatives.Add(invitation);
-            attachments.Add(Attachment(new MailAttachment("invite.ics", "application/ics", Encoding.UTF8.GetBytes(calendar.Text))));
+            attachments.Add(
+                Attachment(new MailAttachment("invite.ics", "application/ics", Encoding.UTF8.GetBytes(calendar.Text)))
+            );
         }
 
         var text = alternatives is [var only] ? only : Multipart("alternative", $"=_a{mark}", alternatives);
         return attachments.Count == 0 ? text : Multipart("mixed", $"=_m{mark}", attachments.Prepend(text));
     }
 
-    private static Multipart Multipart(string kind, string boundary, IEnumerable<MimeEntity> parts) => new(kind, [.. parts]) { Boundary = boundary };
+    private static Multipart Multipart(string kind, string boundary, IEnumerable<MimeEntity> parts) =>
+        new(kind, [.. parts]) { Boundary = boundary };
 
-    private static MimeEntity Attachment(MailAttachment attachment) => new MimePart(
-        ContentType.TryParse(attachment.ContentType, out var type) && !attachment.ContentType.Any(char.IsControl) ? type : new ContentType("application", "octet-stream"))
-    {
-        Content = new MimeContent(new MemoryStream(attachment.Content.ToArray())),
-        ContentTransferEncoding = ContentEncoding.Base64,
-        ContentDisposition = new ContentDisposition(ContentDisposition.Attachment),
-        FileName = OneLine(attachment.FileName).Replace('/', '_').Replace('\\', '_'),
-    };
+    private static MimeEntity Attachment(MailAttachment attachment) =>
+        new MimePart(
+            ContentType.TryParse(attachment.ContentType, out var type) && !attachment.ContentType.Any(char.IsControl)
+                ? type
+                : new ContentType("application", "octet-stream")
+        )
+        {
+            Content = new MimeContent(new MemoryStream(attachment.Content.ToArray())),
+            ContentTransferEncoding = ContentEncoding.Base64,
+            ContentDisposition = new ContentDisposition(ContentDisposition.Attachment),
+            FileName = OneLine(attachment.FileName).Replace('/', '_').Replace('\\', '_'),
+        };
 
-    private static MailboxAddress Mailbox(MailParty party) => new(party.Name is null ? null : OneLine(party.Name), party.Address);
+    private static MailboxAddress Mailbox(MailParty party) =>
+        new(party.Name is null ? null : OneLine(party.Name), party.Address);
 
     /// <summary>Line breaks in a header would begin another header.</summary>
     public static string OneLine(string text) => new([.. text.Trim().Select(c => char.IsControl(c) ? ' ' : c)]);

@@ -56,19 +56,23 @@ internal sealed class MailOptions : ISettings
 
     public bool Sends => Enabled && Host is not null;
 
-    public MailSecurity EffectiveSecurity => Security ?? (UseTls, Port) switch
-    {
-        (false, _) => MailSecurity.None,
-        (_, SubmissionTlsPort) => MailSecurity.Tls,
-        _ => MailSecurity.StartTls,
-    };
+    public MailSecurity EffectiveSecurity =>
+        Security
+        ?? (UseTls, Port) switch
+        {
+            (false, _) => MailSecurity.None,
+            (_, SubmissionTlsPort) => MailSecurity.Tls,
+            _ => MailSecurity.StartTls,
+        };
 
-    public int EffectivePort => Port ?? EffectiveSecurity switch
-    {
-        MailSecurity.Tls => SubmissionTlsPort,
-        MailSecurity.StartTls => SubmissionPort,
-        _ => RelayPort,
-    };
+    public int EffectivePort =>
+        Port
+        ?? EffectiveSecurity switch
+        {
+            MailSecurity.Tls => SubmissionTlsPort,
+            MailSecurity.StartTls => SubmissionPort,
+            _ => RelayPort,
+        };
 
     /// <inheritdoc/>
     public IEnumerable<string> Problems()
@@ -103,12 +107,20 @@ internal sealed class MailOptions : ISettings
             yield return "Mail:Security and Mail:UseTls contradict each other: leave one of them out.";
         }
 
-        if (User is not null && EffectiveSecurity is MailSecurity.None && Host is not ("localhost" or "127.0.0.1" or "::1"))
+        if (
+            User is not null
+            && EffectiveSecurity is MailSecurity.None
+            && Host is not ("localhost" or "127.0.0.1" or "::1")
+        )
         {
             yield return "Mail:Security is none, or Mail:UseTls false, but a password must not cross the network unencrypted: use starttls or tls.";
         }
 
-        foreach (var fault in Templates is null ? [] : Directory.Exists(Templates) ? MailTemplates.Problems(Templates) : [$"Mail:Templates is '{Templates}', but there is no such folder."])
+        foreach (
+            var fault in Templates is null ? []
+            : Directory.Exists(Templates) ? MailTemplates.Problems(Templates)
+            : [$"Mail:Templates is '{Templates}', but there is no such folder."]
+        )
         {
             yield return fault;
         }

@@ -23,7 +23,11 @@ internal sealed class MailQueue(MailStore store, MailSignal signal, TimeProvider
             From = mail.From is null ? null : MailAddresses.Normalize(mail.From),
             ReplyTo = mail.ReplyTo is null ? null : MailAddresses.Normalize(mail.ReplyTo),
         };
-        var recipients = normal.To.Concat(normal.Cc).Select(party => party.Address).Distinct(StringComparer.OrdinalIgnoreCase).ToArray();
+        var recipients = normal
+            .To.Concat(normal.Cc)
+            .Select(party => party.Address)
+            .Distinct(StringComparer.OrdinalIgnoreCase)
+            .ToArray();
         if (recipients.Length == 0)
         {
             throw new ArgumentException("A mail needs a recipient.", nameof(mail));
@@ -49,18 +53,39 @@ internal class MailStore(Tables tables)
     private const string Columns = "id, payload, tries, next_attempt_at, state, last_error";
 
     /// <summary>Queues a mail; false when the id is known already, whatever became of it.</summary>
-    public virtual async ValueTask<bool> EnqueueAsync(string id, byte[] payload, DateTimeOffset dueAt, CancellationToken cancellationToken) =>
+    public virtual async ValueTask<bool> EnqueueAsync(
+        string id,
+        byte[] payload,
+        DateTimeOffset dueAt,
+        CancellationToken cancellationToken
+    ) =>
         await tables.WriteAsync(
             "INSERT INTO mail (id, state, tries, next_attempt_at, payload) VALUES (@id, 1, 0, @dueAt, @payload) ON CONFLICT (id) DO NOTHING",
-            new { id, payload, dueAt }, cancellationToken) == 1;
+            new
+            {
+                id,
+                payload,
+                dueAt,
+            },
+            cancellationToken
+        ) == 1;
 
     /// <summary>Takes mails that are due, the earliest first: each counts one try more and is due again at <paramref name="until"/> unless marked before.</summary>
     /// <remarks>Of several processes that find the same mails due, each claims others: whoever comes second finds them due no more.</remarks>
     public async ValueTask<ImmutableArray<QueuedMail>> ClaimDueAsync(
-        DateTimeOffset now, DateTimeOffset until, int limit, CancellationToken cancellationToken)
+        DateTimeOffset now,
+        DateTimeOffset until,
+        int limit,
+        CancellationToken cancellationToken
+    )
     {
         const string Due = "state = 1 AND next_attempt_at <= @now";
-        var ids = await tables.ListAsync($"SELECT id FROM mail WHERE {Due} ORDER BY next_attempt_at, id LIMIT @limit", new { now, limit }, row => row.GetString(0), cancellationToken);
+        var ids = await tables.ListAsync(
+            $"SELECT id FROM mail WHERE {Due} ORDER BY next_attempt_at, id LIMIT @limit",
+            new { now, limit },
+            row => row.GetString(0),
+            cancellationToken
+        );
         if (ids.IsEmpty)
         {
             return [];
@@ -68,40 +93,82 @@ internal class MailStore(Tables tables)
 
         var claimed = await tables.WriteAsync(
             $"UPDATE mail SET tries = tries + 1, next_attempt_at = @until WHERE id IN {tables.Each("@ids")} AND {Due} RETURNING {Columns}",
-            new { now, until, ids = JsonSerializer.Serialize(ids) }, Read, cancellationToken);
+            new
+            {
+                now,
+                until,
+                ids = JsonSerializer.Serialize(ids),
+            },
+            Read,
+            cancellationToken
+        );
         return [.. claimed.OrderBy(mail => ids.IndexOf(mail.Id))];
     }
 
     /// <summary>A late answer of another try changes nothing any more.</summary>
     public async ValueTask MarkSentAsync(string id, CancellationToken cancellationToken) =>
-        await tables.WriteAsync("UPDATE mail SET state = 2, last_error = NULL WHERE id = @id AND state <> 2", new { id }, cancellationToken);
+        await tables.WriteAsync(
+            "UPDATE mail SET state = 2, last_error = NULL WHERE id = @id AND state <> 2",
+            new { id },
+            cancellationToken
+        );
 
     /// <summary>Records a failed try, to be repeated at <paramref name="retryAt"/>, or given up when that is null.</summary>
-    public async ValueTask MarkFailedAsync(string id, string reason, DateTimeOffset? retryAt, CancellationToken cancellationToken) =>
+    public async ValueTask MarkFailedAsync(
+        string id,
+        string reason,
+        DateTimeOffset? retryAt,
+        CancellationToken cancellationToken
+    ) =>
         await tables.WriteAsync(
             "UPDATE mail SET state = @state, last_error = @reason, next_attempt_at = coalesce(CAST(@retryAt AS bigint), next_attempt_at) WHERE id = @id AND state <> 2",
-            new { id, reason, retryAt, state = retryAt is null ? MailState.Failed : MailState.Queued }, cancellationToken);
+            new
+            {
+                id,
+                reason,
+                retryAt,
+                state = retryAt is null ? MailState.Failed : MailState.Queued,
+            },
+            cancellationToken
+        );
 
     public ValueTask<QueuedMail?> ReadAsync(string id, CancellationToken cancellationToken) =>
         tables.FindAsync($"SELECT {Columns} FROM mail WHERE id = @id", new { id }, Read, cancellationToken);
 
     /// <summary>When the next mail is due, or null when none is queued.</summary>
     public ValueTask<DateTimeOffset?> NextDueAsync(CancellationToken cancellationToken) =>
-        tables.FindAsync("SELECT min(next_attempt_at) FROM mail WHERE state = 1", parameters: null, row => row.TimeOrNull(0), cancellationToken);
+        tables.FindAsync(
+            "SELECT min(next_attempt_at) FROM mail WHERE state = 1",
+            parameters: null,
+            row => row.TimeOrNull(0),
+            cancellationToken
+        );
 
     /// <summary>Forgets mails that were sent or given up and were last due before a time; how many.</summary>
     public ValueTask<int> DeleteDoneAsync(DateTimeOffset before, int limit, CancellationToken cancellationToken) =>
         tables.WriteAsync(
-            "DELETE FROM mail WHERE id IN (SELECT id FROM mail WHERE state <> 1 AND next_attempt_at < @before LIMIT @limit)", new { before, limit }, cancellationToken);
+            "DELETE FROM mail WHERE id IN (SELECT id FROM mail WHERE state <> 1 AND next_attempt_at < @before LIMIT @limit)",
+            new { before, limit },
+            cancellationToken
+        );
 
     private static QueuedMail Read(DbDataReader row) =>
-        new(row.GetString(0), row.Bytes(1), row.GetInt32(2), row.Time(3), (MailState)row.GetInt32(4), row.TextOrNull(5));
+        new(
+            row.GetString(0),
+            row.Bytes(1),
+            row.GetInt32(2),
+            row.Time(3),
+            (MailState)row.GetInt32(4),
+            row.TextOrNull(5)
+        );
 }
 
 /// <summary>Wakes the sender when a mail was queued in this process.</summary>
 internal sealed class MailSignal
 {
-    private readonly Channel<bool> _raised = Channel.CreateBounded<bool>(new BoundedChannelOptions(1) { FullMode = BoundedChannelFullMode.DropWrite });
+    private readonly Channel<bool> _raised = Channel.CreateBounded<bool>(
+        new BoundedChannelOptions(1) { FullMode = BoundedChannelFullMode.DropWrite }
+    );
 
     public void Raise() => _raised.Writer.TryWrite(true);
 
@@ -156,7 +223,14 @@ internal sealed record MailCalendar(string Method, string Text);
 
 /// <summary>A mail in the queue.</summary>
 /// <param name="NextAttemptAt">When it is due (again).</param>
-internal sealed record QueuedMail(string Id, byte[] Payload, int Tries, DateTimeOffset NextAttemptAt, MailState State, string? LastError);
+internal sealed record QueuedMail(
+    string Id,
+    byte[] Payload,
+    int Tries,
+    DateTimeOffset NextAttemptAt,
+    MailState State,
+    string? LastError
+);
 
 /// <summary>What became of a mail. Numbers are stored: never renumber.</summary>
 public enum MailState

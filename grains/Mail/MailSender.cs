@@ -3,10 +3,17 @@ using System.Diagnostics.Metrics;
 namespace Actors.Mail;
 
 /// <summary>Takes due mails from the queue and hands them to the mail server.</summary>
-internal sealed partial class MailSender(MailStore store, MailOptions options, MailSignal signal, TimeProvider time, ILogger<MailSender> logger) : BackgroundService
+internal sealed partial class MailSender(
+    MailStore store,
+    MailOptions options,
+    MailSignal signal,
+    TimeProvider time,
+    ILogger<MailSender> logger
+) : BackgroundService
 {
     private const int Batch = 10;
     private const int MaxReasonLength = 1_000;
+
     // longer than a batch can take, so that no mail is claimed twice
     private static readonly TimeSpan Claim = TimeSpan.FromMinutes(30);
     private static readonly TimeSpan LongestWait = TimeSpan.FromMinutes(1);
@@ -20,7 +27,10 @@ internal sealed partial class MailSender(MailStore store, MailOptions options, M
         MailInstruments.Failed.Add(0);
         if (!options.Sends)
         {
-            NoServer(logger, options.Enabled ? "No mail server is set (Mail:Host)" : "Mail is switched off (Mail:Enabled)");
+            NoServer(
+                logger,
+                options.Enabled ? "No mail server is set (Mail:Host)" : "Mail is switched off (Mail:Enabled)"
+            );
             return;
         }
 
@@ -55,7 +65,9 @@ internal sealed partial class MailSender(MailStore store, MailOptions options, M
             try
             {
                 // a server that is away is not knocked at for each mail
-                result = broken is null ? await OfferAsync(session, mail, cancellationToken) : new SmtpResult(SmtpVerdict.Later, broken);
+                result = broken is null
+                    ? await OfferAsync(session, mail, cancellationToken)
+                    : new SmtpResult(SmtpVerdict.Later, broken);
             }
             catch (Exception failure) when (session.ConnectFailed && !cancellationToken.IsCancellationRequested)
             {
@@ -88,7 +100,12 @@ internal sealed partial class MailSender(MailStore store, MailOptions options, M
     {
         var job = JsonSerializer.Deserialize<MailJob>(mail.Payload)!;
         var from = job.Mail.From ?? MailAddresses.Parse(options.From!);
-        return session.SendAsync(MailMessages.Make(job.Mail, from, job.QueuedAt), from.Address, job.Recipient, cancellationToken);
+        return session.SendAsync(
+            MailMessages.Make(job.Mail, from, job.QueuedAt),
+            from.Address,
+            job.Recipient,
+            cancellationToken
+        );
     }
 
     private async Task RecordAsync(QueuedMail mail, SmtpResult result, CancellationToken cancellationToken)
@@ -103,7 +120,15 @@ internal sealed partial class MailSender(MailStore store, MailOptions options, M
 
         (retryAt is null ? MailInstruments.Failed : MailInstruments.Deferred).Add(1);
         var (id, reason) = (mail.Id.Split('>')[0], Code(result.Reason));
-        Unsent(logger, retryAt is null ? LogLevel.Error : LogLevel.Warning, id, mail.Tries, result.Verdict, reason, retryAt);
+        Unsent(
+            logger,
+            retryAt is null ? LogLevel.Error : LogLevel.Warning,
+            id,
+            mail.Tries,
+            result.Verdict,
+            reason,
+            retryAt
+        );
         var storedReason = ColumnText.Cut(result.Reason ?? "", MaxReasonLength);
         await store.MarkFailedAsync(mail.Id, storedReason, retryAt, cancellationToken);
     }
@@ -126,16 +151,30 @@ internal sealed partial class MailSender(MailStore store, MailOptions options, M
 
     /// <summary>Servers repeat addresses in their answers, and addresses do not belong in logs.</summary>
     private static string Code(string? reason) =>
-        reason is null ? "" : char.IsAsciiDigit(reason.FirstOrDefault()) ? reason.Split(' ')[0] : reason;
+        reason is null ? ""
+        : char.IsAsciiDigit(reason.FirstOrDefault()) ? reason.Split(' ')[0]
+        : reason;
 
     [LoggerMessage(EventId = 1, Level = LogLevel.Information, Message = "{Reason}: mail is queued and waits")]
     private static partial void NoServer(ILogger logger, string reason);
 
-    [LoggerMessage(EventId = 2, Level = LogLevel.Warning, Message = "The mail queue could not be read or written; trying again")]
+    [LoggerMessage(
+        EventId = 2,
+        Level = LogLevel.Warning,
+        Message = "The mail queue could not be read or written; trying again"
+    )]
     private static partial void StorageFailed(ILogger logger, Exception failure);
 
     [LoggerMessage(EventId = 3, Message = "Mail {MailId}, try {Try}: {Verdict} ({Reason}); next at {RetryAt}")]
-    private static partial void Unsent(ILogger logger, LogLevel level, string mailId, int @try, SmtpVerdict verdict, string reason, DateTimeOffset? retryAt);
+    private static partial void Unsent(
+        ILogger logger,
+        LogLevel level,
+        string mailId,
+        int @try,
+        SmtpVerdict verdict,
+        string reason,
+        DateTimeOffset? retryAt
+    );
 }
 
 internal static class MailRetry
@@ -154,7 +193,10 @@ internal static class MailRetry
             return null;
         }
 
-        var pause = Math.Min(First.TotalSeconds * Math.Pow(2, Math.Min(Math.Max(0, tries - 1), 16)), Longest.TotalSeconds);
+        var pause = Math.Min(
+            First.TotalSeconds * Math.Pow(2, Math.Min(Math.Max(0, tries - 1), 16)),
+            Longest.TotalSeconds
+        );
         return now + TimeSpan.FromSeconds(pause * (0.8 + (0.4 * Random.Shared.NextDouble())));
     }
 }
@@ -164,7 +206,13 @@ internal static class MailInstruments
 {
     private static readonly Meter Meter = new("Actors.Mail");
 
-    public static readonly Counter<long> Sent = Meter.CreateCounterAtZero("actors.mail.sent", "Mails that the server took");
-    public static readonly Counter<long> Deferred = Meter.CreateCounterAtZero("actors.mail.deferred", "Tries to be repeated");
+    public static readonly Counter<long> Sent = Meter.CreateCounterAtZero(
+        "actors.mail.sent",
+        "Mails that the server took"
+    );
+    public static readonly Counter<long> Deferred = Meter.CreateCounterAtZero(
+        "actors.mail.deferred",
+        "Tries to be repeated"
+    );
     public static readonly Counter<long> Failed = Meter.CreateCounterAtZero("actors.mail.failed", "Mails given up");
 }

@@ -20,7 +20,11 @@ internal sealed class MailTemplates(MailOptions options)
     /// <summary>What is wrong with an operator's files, one sentence each.</summary>
     public static IEnumerable<string> Problems(string folder)
     {
-        var names = Kinds.Select(kind => kind.Name).Append(Frame).SelectMany(name => new[] { $"{name}.txt", $"{name}.html" }).ToArray();
+        var names = Kinds
+            .Select(kind => kind.Name)
+            .Append(Frame)
+            .SelectMany(name => new[] { $"{name}.txt", $"{name}.html" })
+            .ToArray();
         var files = Directory.EnumerateFiles(folder).Where(file => Path.GetExtension(file) is ".txt" or ".html");
         foreach (var file in files.Where(file => !names.Contains(Path.GetFileName(file))))
         {
@@ -57,22 +61,32 @@ internal sealed class MailTemplates(MailOptions options)
         return new RenderedMail(
             subject,
             frame.Text.Render(all, isHtml: false, template.Text.Render(all, isHtml: false)),
-            frame.Html.Render(all, isHtml: true, template.Html.Render(all, isHtml: true)));
+            frame.Html.Render(all, isHtml: true, template.Html.Render(all, isHtml: true))
+        );
     }
 
     private static Dictionary<string, Template> Read(string? folder)
     {
-        var templates = Kinds.ToDictionary(kind => kind.Name, kind =>
-        {
-            var (subject, text) = TemplateFile.ReadMail(Find(folder, $"{kind.Name}.txt"));
-            return new Template(subject, text, TemplateFile.Read(Find(folder, $"{kind.Name}.html")));
-        });
-        templates[Frame] = new Template(Subject: null, TemplateFile.Read(Find(folder, $"{Frame}.txt")), TemplateFile.Read(Find(folder, $"{Frame}.html")));
+        var templates = Kinds.ToDictionary(
+            kind => kind.Name,
+            kind =>
+            {
+                var (subject, text) = TemplateFile.ReadMail(Find(folder, $"{kind.Name}.txt"));
+                return new Template(subject, text, TemplateFile.Read(Find(folder, $"{kind.Name}.html")));
+            }
+        );
+        templates[Frame] = new Template(
+            Subject: null,
+            TemplateFile.Read(Find(folder, $"{Frame}.txt")),
+            TemplateFile.Read(Find(folder, $"{Frame}.html"))
+        );
         return templates;
     }
 
     private static string Find(string? folder, string file) =>
-        folder is not null && Path.Combine(folder, file) is var own && File.Exists(own) ? own : Path.Combine(s_shipped, file);
+        folder is not null && Path.Combine(folder, file) is var own && File.Exists(own)
+            ? own
+            : Path.Combine(s_shipped, file);
 
     private sealed record Template(TemplateFile? Subject, TemplateFile Text, TemplateFile Html);
 }
@@ -90,9 +104,14 @@ internal sealed partial class TemplateFile
     private const int MaxBytes = 256 * 1024;
     private static readonly FluidParser s_parser = new();
     private static readonly HtmlEncoder s_html = HtmlEncoder.Create(UnicodeRanges.All);
+
     // a template of the operator's may loop, but neither for ever nor until the memory is full
     private static readonly TemplateOptions s_options = new TemplateOptionsBuilder()
-        .WithStrictVariables().WithStrictFilters().WithMaxSteps(1_000_000).WithMaxOutputSize(4 * 1024 * 1024).Build();
+        .WithStrictVariables()
+        .WithStrictFilters()
+        .WithMaxSteps(1_000_000)
+        .WithMaxOutputSize(4 * 1024 * 1024)
+        .Build();
 
     private readonly string _path;
     private readonly string _source;
@@ -104,7 +123,12 @@ internal sealed partial class TemplateFile
         (_path, _source, _firstLine) = (path, source, firstLine);
         if (!s_parser.TryParse(source, out _template!, out var error))
         {
-            throw Fault(Place().Match(error) is { Success: true } place ? int.Parse(place.Groups["line"].Value, CultureInfo.InvariantCulture) : 1, error.ReplaceLineEndings(" "));
+            throw Fault(
+                Place().Match(error) is { Success: true } place
+                    ? int.Parse(place.Groups["line"].Value, CultureInfo.InvariantCulture)
+                    : 1,
+                error.ReplaceLineEndings(" ")
+            );
         }
     }
 
@@ -117,7 +141,10 @@ internal sealed partial class TemplateFile
     {
         const string Mark = "Subject:";
         var lines = Load(path).Split('\n', 3);
-        return lines.Length == 3 && lines[0].StartsWith(Mark, StringComparison.Ordinal) && string.IsNullOrWhiteSpace(lines[1])
+        return
+            lines.Length == 3
+            && lines[0].StartsWith(Mark, StringComparison.Ordinal)
+            && string.IsNullOrWhiteSpace(lines[1])
             ? (new(path, lines[0][Mark.Length..].Trim(), firstLine: 1), new(path, lines[2], firstLine: 3))
             : throw new TemplateException($"{path}, line 1: a mail begins with a line 'Subject: …' and a blank one.");
     }
@@ -164,7 +191,10 @@ internal sealed partial class TemplateFile
     /// <summary>A fault found while filling in has no place: it is where the word stands that it speaks of.</summary>
     private int LineOf(string message)
     {
-        var places = Word().Matches(message).Select(word => _source.IndexOf(word.Groups["word"].Value, StringComparison.Ordinal)).Where(place => place >= 0);
+        var places = Word()
+            .Matches(message)
+            .Select(word => _source.IndexOf(word.Groups["word"].Value, StringComparison.Ordinal))
+            .Where(place => place >= 0);
         return 1 + _source.AsSpan(0, places.FirstOrDefault()).Count('\n');
     }
 
@@ -186,7 +216,20 @@ internal static class FrenchDates
     private static readonly string[] s_days = ["dimanche", "lundi", "mardi", "mercredi", "jeudi", "vendredi", "samedi"];
 
     private static readonly string[] s_months =
-        ["janvier", "février", "mars", "avril", "mai", "juin", "juillet", "août", "septembre", "octobre", "novembre", "décembre"];
+    [
+        "janvier",
+        "février",
+        "mars",
+        "avril",
+        "mai",
+        "juin",
+        "juillet",
+        "août",
+        "septembre",
+        "octobre",
+        "novembre",
+        "décembre",
+    ];
 
     public static string Day(DayOfWeek day) => s_days[(int)day];
 

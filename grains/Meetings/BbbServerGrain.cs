@@ -2,8 +2,13 @@ namespace Actors.Meetings;
 
 /// <inheritdoc cref="IBbbServerGrain"/>
 internal sealed partial class BbbServerGrain(
-    IBbbApi bbb, BbbServers servers, MeetingInstruments instruments, IOptions<MeetingOptions> options, TimeProvider time, ILogger<BbbServerGrain> log)
-    : Grain, IBbbServerGrain
+    IBbbApi bbb,
+    BbbServers servers,
+    MeetingInstruments instruments,
+    IOptions<MeetingOptions> options,
+    TimeProvider time,
+    ILogger<BbbServerGrain> log
+) : Grain, IBbbServerGrain
 {
     /// <summary>How long somebody who looked, or a conference that was put there, makes the server be asked often.</summary>
     private static readonly TimeSpan Interest = TimeSpan.FromMinutes(2);
@@ -49,17 +54,27 @@ internal sealed partial class BbbServerGrain(
         return Task.FromResult(
             _present.TryGetValue(meeting, out var presence) ? presence
             : _status.AskedAt is { } asked ? MeetingPresence.Nobody(asked)
-            : null);
+            : null
+        );
     }
 
-    public Task<ImmutableArray<RunningConference>> GetRunningAsync() => Task.FromResult<ImmutableArray<RunningConference>>(
-        [.. _present.Where(meeting => meeting.Value.Running).Select(meeting => new RunningConference(meeting.Key, meeting.Value.Participants))]);
+    public Task<ImmutableArray<RunningConference>> GetRunningAsync() =>
+        Task.FromResult<ImmutableArray<RunningConference>>([
+            .. _present
+                .Where(meeting => meeting.Value.Running)
+                .Select(meeting => new RunningConference(meeting.Key, meeting.Value.Participants)),
+        ]);
 
     public Task<ImmutableArray<MeetingAttendee>> GetAttendeesAsync(Guid meeting)
     {
         _interestUntil = time.GetUtcNow() + Interest;
         var id = $"{meeting:D}";
-        return Task.FromResult(_meetings.Where(conference => conference.Id == id).SelectMany(conference => conference.Attendees).ToImmutableArray());
+        return Task.FromResult(
+            _meetings
+                .Where(conference => conference.Id == id)
+                .SelectMany(conference => conference.Attendees)
+                .ToImmutableArray()
+        );
     }
 
     public async Task<bool> HasEndedAsync(Guid meeting)
@@ -123,7 +138,9 @@ internal sealed partial class BbbServerGrain(
         try
         {
             // a server that was removed has no conferences of ours
-            meetings = (await servers.ReadOrLastAsync()).All.ContainsKey(Name) ? await bbb.GetMeetingsAsync(Name, CancellationToken.None) : [];
+            meetings = (await servers.ReadOrLastAsync()).All.ContainsKey(Name)
+                ? await bbb.GetMeetingsAsync(Name, CancellationToken.None)
+                : [];
             instruments.Polls.Count("Done");
         }
         catch (IOException failure)
@@ -134,7 +151,13 @@ internal sealed partial class BbbServerGrain(
                 LogSilent(Name, failure.Message);
             }
 
-            _status = _status with { Answers = false, Failures = _status.Failures + 1, SilentSince = _status.SilentSince ?? asked, Problem = failure.Message };
+            _status = _status with
+            {
+                Answers = false,
+                Failures = _status.Failures + 1,
+                SilentSince = _status.SilentSince ?? asked,
+                Problem = failure.Message,
+            };
             return;
         }
         finally
@@ -152,17 +175,40 @@ internal sealed partial class BbbServerGrain(
             .Where(meeting => Guid.TryParseExact(meeting.Id, "D", out _))
             .GroupBy(meeting => Guid.ParseExact(meeting.Id, "D"))
             // two of one name were seen: https://github.com/bigbluebutton/bigbluebutton/issues/9980
-            .ToDictionary(same => same.Key, same => new MeetingPresence(
-                same.Any(meeting => meeting.Running), same.Sum(meeting => meeting.Participants), same.Sum(meeting => meeting.Moderators), asked));
-        _status = new(Answers: true, 0, SilentSince: null, Problem: null, meetings.Length, meetings.Sum(meeting => meeting.Participants), 0, asked);
+            .ToDictionary(
+                same => same.Key,
+                same => new MeetingPresence(
+                    same.Any(meeting => meeting.Running),
+                    same.Sum(meeting => meeting.Participants),
+                    same.Sum(meeting => meeting.Moderators),
+                    asked
+                )
+            );
+        _status = new(
+            Answers: true,
+            0,
+            SilentSince: null,
+            Problem: null,
+            meetings.Length,
+            meetings.Sum(meeting => meeting.Participants),
+            0,
+            asked
+        );
         await NotifyAsync(asked);
     }
 
     /// <summary>Tells the meetings of which something changed.</summary>
     private async Task NotifyAsync(DateTimeOffset asked)
     {
-        var changes = _present.Where(now => !_notified.TryGetValue(now.Key, out var before) || before with { At = now.Value.At } != now.Value)
-            .Concat(_notified.Keys.Where(meeting => !_present.ContainsKey(meeting)).Select(gone => KeyValuePair.Create(gone, MeetingPresence.Nobody(asked))))
+        var changes = _present
+            .Where(now =>
+                !_notified.TryGetValue(now.Key, out var before) || before with { At = now.Value.At } != now.Value
+            )
+            .Concat(
+                _notified
+                    .Keys.Where(meeting => !_present.ContainsKey(meeting))
+                    .Select(gone => KeyValuePair.Create(gone, MeetingPresence.Nobody(asked)))
+            )
             .ToList();
         foreach (var some in changes.Chunk(16))
         {
@@ -204,5 +250,7 @@ internal sealed class ServerWatch(IGrainFactory grains, BbbServers servers, Time
     : PeriodicService(TimeSpan.FromSeconds(30), time, log)
 {
     protected override async Task RunOnceAsync(CancellationToken cancellationToken) =>
-        await Task.WhenAll((await servers.ReadOrLastAsync()).All.Keys.Select(name => grains.GetBbbServerGrain(name).GetStatusAsync()));
+        await Task.WhenAll(
+            (await servers.ReadOrLastAsync()).All.Keys.Select(name => grains.GetBbbServerGrain(name).GetStatusAsync())
+        );
 }

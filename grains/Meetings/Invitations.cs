@@ -16,7 +16,8 @@ internal sealed class Invitations(MailQueue mails, MailOptions mail, IOptions<Pu
         var texts = InvitationTexts.For(invitation.Person.Locale, organisation.Value.Zone);
         var organizer = mail.From is null ? null : MailAddresses.Parse(mail.From);
         // what it says has a number, so that the same is never sent twice and a later one is not taken for it
-        var id = $"meeting-{invitation.Meeting:N}-{invitation.Link}-{invitation.Created.ToUnixTimeSeconds()}-{invitation.Sequence}";
+        var id =
+            $"meeting-{invitation.Meeting:N}-{invitation.Link}-{invitation.Created.ToUnixTimeSeconds()}-{invitation.Sequence}";
         var recipient = MailAddresses.Parse(invitation.Person.Email!) with { Name = invitation.Person.Name };
         return mails.EnqueueAsync(
             new OutgoingMail(id, [recipient], texts.Subject(invitation), texts.Text(invitation))
@@ -24,13 +25,23 @@ internal sealed class Invitations(MailQueue mails, MailOptions mail, IOptions<Pu
                 Html = texts.Html(invitation),
                 Calendar = Appointment.Of(invitation, texts, organizer),
             },
-            cancellationToken);
+            cancellationToken
+        );
     }
 }
 
 /// <param name="Sequence">How often what it says has changed (RFC 5545, section 3.8.7.4).</param>
 internal sealed record Invitation(
-    Guid Meeting, int Link, int Sequence, bool IsCancelled, MeetingContent Content, LinkContent Person, DateTimeOffset Created, DateTimeOffset At, string Url);
+    Guid Meeting,
+    int Link,
+    int Sequence,
+    bool IsCancelled,
+    MeetingContent Content,
+    LinkContent Person,
+    DateTimeOffset Created,
+    DateTimeOffset At,
+    string Url
+);
 
 /// <summary>
 /// The appointment of an invitation. PUBLISH and not REQUEST (RFC 5546, sections 3.2.1 and 3.2.2): a request asks for an
@@ -69,11 +80,23 @@ internal static class Appointment
         {
             appointment.Url = new Uri(invitation.Url);
             appointment.Description = texts.Description(invitation);
-            appointment.Alarms.Add(new Alarm { Action = AlarmAction.Display, Description = invitation.Content.Name, Trigger = new Trigger(Duration.FromTimeSpanExact(-Reminder)) });
+            appointment.Alarms.Add(
+                new Alarm
+                {
+                    Action = AlarmAction.Display,
+                    Description = invitation.Content.Name,
+                    Trigger = new Trigger(Duration.FromTimeSpanExact(-Reminder)),
+                }
+            );
         }
 
         var method = invitation.IsCancelled ? "CANCEL" : "PUBLISH";
-        var calendar = new Calendar { Method = method, ProductId = "-//Actors//Meetings//EN", Events = { appointment } };
+        var calendar = new Calendar
+        {
+            Method = method,
+            ProductId = "-//Actors//Meetings//EN",
+            Events = { appointment },
+        };
         return new MailCalendar(method, new CalendarSerializer().SerializeToString(calendar)!);
     }
 
@@ -86,7 +109,8 @@ internal static class Appointment
             return null;
         }
 
-        var end = plan.Minutes is { } minutes ? start.AddMinutes(minutes)
+        var end =
+            plan.Minutes is { } minutes ? start.AddMinutes(minutes)
             : plan.Start is null ? invitation.Person.NotAfter ?? invitation.Content.NotAfter
             : null;
         return (start, end > start ? end.Value : start.AddMinutes(30));
@@ -111,7 +135,15 @@ internal sealed class InvitationTexts
     public static InvitationTexts For(string locale, TimeZoneInfo zone) => new(locale != "en", zone);
 
     public string Subject(Invitation invitation) =>
-        (invitation.IsCancelled ? _isFrench ? "Annulé : " : "Cancelled: " : _isFrench ? "Rendez-vous : " : "Meeting: ") + invitation.Content.Name;
+        (
+            invitation.IsCancelled
+                ? _isFrench
+                    ? "Annulé : "
+                    : "Cancelled: "
+                : _isFrench
+                    ? "Rendez-vous : "
+                    : "Meeting: "
+        ) + invitation.Content.Name;
 
     public string Text(Invitation invitation)
     {
@@ -122,8 +154,10 @@ internal sealed class InvitationTexts
     public string Html(Invitation invitation)
     {
         var lines = string.Concat(Lines(invitation).Select(line => $"<p>{WebUtility.HtmlEncode(line)}</p>"));
-        const string button = "display:inline-block;padding:12px 24px;background:#0b3f46;color:#ffffff;text-decoration:none;border-radius:8px";
-        var link = $"<p><a href=\"{WebUtility.HtmlEncode(invitation.Url)}\" style=\"{button}\">{(_isFrench ? "Entrer dans la salle" : "Enter the room")}</a></p>";
+        const string button =
+            "display:inline-block;padding:12px 24px;background:#0b3f46;color:#ffffff;text-decoration:none;border-radius:8px";
+        var link =
+            $"<p><a href=\"{WebUtility.HtmlEncode(invitation.Url)}\" style=\"{button}\">{(_isFrench ? "Entrer dans la salle" : "Enter the room")}</a></p>";
         var body = invitation.IsCancelled ? lines : $"{lines}{link}<p>{WebUtility.HtmlEncode(Private(invitation))}</p>";
         return $"<!doctype html><html lang=\"{(_isFrench ? "fr" : "en")}\"><body style=\"font-family:sans-serif;font-size:16px;line-height:1.5\">{body}</body></html>";
     }
@@ -132,7 +166,12 @@ internal sealed class InvitationTexts
 
     /// <summary>What a notification says shortly before the meeting: its title and its text.</summary>
     /// <param name="locale"><c>en</c>, or else French.</param>
-    public static (string Summary, string Body) Reminder(string name, DateTimeOffset start, string locale, TimeZoneInfo zone)
+    public static (string Summary, string Body) Reminder(
+        string name,
+        DateTimeOffset start,
+        string locale,
+        TimeZoneInfo zone
+    )
     {
         var clock = TimeZoneInfo.ConvertTime(start, zone).ToString("HH:mm", CultureInfo.InvariantCulture);
         var line = new string([.. name.Where(character => !char.IsControl(character)).Take(150)]);
@@ -155,7 +194,9 @@ internal sealed class InvitationTexts
             yield break;
         }
 
-        yield return _isFrench ? $"vous êtes invité(e) au rendez-vous « {invitation.Content.Name} »." : $"you are invited to the meeting “{invitation.Content.Name}”.";
+        yield return _isFrench
+            ? $"vous êtes invité(e) au rendez-vous « {invitation.Content.Name} »."
+            : $"you are invited to the meeting “{invitation.Content.Name}”.";
         if (Appointment.TimeOf(invitation, Zone) is { } time)
         {
             yield return When(time.Start);
@@ -172,9 +213,14 @@ internal sealed class InvitationTexts
         }
     }
 
-    private string Private(Invitation invitation) => invitation.Person.IsSingle
-        ? _isFrench ? "Ce lien est à vous seul(e) et ne sert qu'une fois : ne le transmettez pas." : "This link is yours alone and works once: do not pass it on."
-        : _isFrench ? "Ce lien est à vous seul(e) : ne le transmettez pas." : "This link is yours alone: do not pass it on.";
+    private string Private(Invitation invitation) =>
+        invitation.Person.IsSingle
+            ? _isFrench
+                ? "Ce lien est à vous seul(e) et ne sert qu'une fois : ne le transmettez pas."
+                : "This link is yours alone and works once: do not pass it on."
+            : _isFrench
+                ? "Ce lien est à vous seul(e) : ne le transmettez pas."
+                : "This link is yours alone: do not pass it on.";
 
     public string When(DateTimeOffset time)
     {

@@ -56,7 +56,10 @@ internal sealed partial class MeetingGrain
 
         return pool.ServersOf(meeting.Content.Slug).Count == 0
             ? new(MeetingStatus.NoServer)
-            : new(MeetingStatus.Unavailable, Problem: new("drained", "No BigBlueButton server takes new conferences now: all have the weight 0."));
+            : new(
+                MeetingStatus.Unavailable,
+                Problem: new("drained", "No BigBlueButton server takes new conferences now: all have the weight 0.")
+            );
     }
 
     /// <summary>A meeting whose conference has ended is placed like a new one.</summary>
@@ -69,7 +72,8 @@ internal sealed partial class MeetingGrain
 
         var isRunning = _conference is not null && _presence is { Running: true };
         var hasChoice = pool.ServersOf(meeting.Content.Slug).Any(name => name != meeting.Server);
-        return (server.Weight == 0 || (hasChoice && !isRunning)) && await GrainFactory.GetBbbServerGrain(meeting.Server).HasEndedAsync(Id);
+        return (server.Weight == 0 || (hasChoice && !isRunning))
+            && await GrainFactory.GetBbbServerGrain(meeting.Server).HasEndedAsync(Id);
     }
 
     /// <summary>The conference, or the server's refusal; null when it did not answer.</summary>
@@ -77,10 +81,15 @@ internal sealed partial class MeetingGrain
     {
         var attendee = await secrets.DeriveAsync(AttendeePurpose, Id, CancellationToken.None);
         var moderator = await secrets.DeriveAsync(ModeratorPurpose, Id, CancellationToken.None);
-        var ended = $"{meeting.Content.UrlAt(meeting.Address, Id)}ended/{await secrets.DeriveAsync(EndedPurpose, Id, CancellationToken.None)}/";
+        var ended =
+            $"{meeting.Content.UrlAt(meeting.Address, Id)}ended/{await secrets.DeriveAsync(EndedPurpose, Id, CancellationToken.None)}/";
         try
         {
-            var answer = await bbb.CreateAsync(server, ConferenceCalls.Create(Id, meeting.Content, attendee, moderator, ended), CancellationToken.None);
+            var answer = await bbb.CreateAsync(
+                server,
+                ConferenceCalls.Create(Id, meeting.Content, attendee, moderator, ended),
+                CancellationToken.None
+            );
             if (answer.Problem is { } problem)
             {
                 return new(MeetingStatus.Refused, Problem: problem);
@@ -118,13 +127,18 @@ internal sealed partial class MeetingGrain
         var known = await Task.WhenAll(others.Select(async name => (Name: name, Status: await StatusOfAsync(name))));
         return known
             .OrderBy(server => server.Status?.Answers is false)
-            .ThenBy(server => (server.Status is { } status ? status.Participants + 15 * status.Placed : 0) / pool.All[server.Name].Weight)
+            .ThenBy(server =>
+                (server.Status is { } status ? status.Participants + 15 * status.Placed : 0)
+                / pool.All[server.Name].Weight
+            )
             .Select(server => server.Name)
-            .FirstOrDefault() ?? (pool.All.ContainsKey(current) ? current : null);
+            .FirstOrDefault()
+            ?? (pool.All.ContainsKey(current) ? current : null);
     }
 
     private async Task<bool> IsLostAsync(string server) =>
-        await StatusOfAsync(server) is { Answers: false, SilentSince: { } since } && time.GetUtcNow() - since >= _options.MoveAfter;
+        await StatusOfAsync(server) is { Answers: false, SilentSince: { } since }
+        && time.GetUtcNow() - since >= _options.MoveAfter;
 
     private async Task<BbbServerStatus?> StatusOfAsync(string server)
     {
@@ -148,7 +162,11 @@ internal sealed record Conference(string Server, ImmutableArray<MeetingParameter
     public string? CreateTime => Answer.FirstOrDefault(value => value.Name == "createTime")?.Value;
 }
 
-internal sealed record ConferenceOutcome(MeetingStatus Status, Conference? Conference = null, BbbProblem? Problem = null);
+internal sealed record ConferenceOutcome(
+    MeetingStatus Status,
+    Conference? Conference = null,
+    BbbProblem? Problem = null
+);
 
 /// <summary>The parameters of our calls; what is ours wins over what the caller gave.</summary>
 internal static class ConferenceCalls
@@ -156,7 +174,13 @@ internal static class ConferenceCalls
     /// <summary>What BigBlueButton takes as a name at most.</summary>
     private const int MaxName = 64;
 
-    public static ImmutableArray<MeetingParameter> Create(Guid meeting, MeetingContent content, string attendee, string moderator, string endedUrl)
+    public static ImmutableArray<MeetingParameter> Create(
+        Guid meeting,
+        MeetingContent content,
+        string attendee,
+        string moderator,
+        string endedUrl
+    )
     {
         ImmutableArray<MeetingParameter> own =
         [
@@ -170,11 +194,22 @@ internal static class ConferenceCalls
         return With(own, content.CreateParameters);
     }
 
-    public static ImmutableArray<MeetingParameter> Join(Guid meeting, JoinMeeting join, MeetingContent content, string password, string? createTime, string? userId)
+    public static ImmutableArray<MeetingParameter> Join(
+        Guid meeting,
+        JoinMeeting join,
+        MeetingContent content,
+        string password,
+        string? createTime,
+        string? userId
+    )
     {
         var isAgent = join.Role is MeetingRole.Agent;
         // who has a link of his own comes in as himself
-        var name = userId is not null ? join.FullName! : (isAgent ? content.AgentFullName : content.UserFullName) ?? join.FullName ?? (isAgent ? "Agent" : "Usager");
+        var name = userId is not null
+            ? join.FullName!
+            : (isAgent ? content.AgentFullName : content.UserFullName)
+                ?? join.FullName
+                ?? (isAgent ? "Agent" : "Usager");
         ImmutableArray<MeetingParameter> own =
         [
             new("fullName", Shorten(name)),
@@ -188,9 +223,17 @@ internal static class ConferenceCalls
         return With(own, isAgent ? content.AgentParameters : content.UserParameters);
     }
 
-    private static ImmutableArray<MeetingParameter> With(ImmutableArray<MeetingParameter> own, ImmutableArray<MeetingParameter> given) =>
-        own.AddRange(given.Where(parameter => !own.Any(ours => string.Equals(ours.Name, parameter.Name, StringComparison.OrdinalIgnoreCase))));
+    private static ImmutableArray<MeetingParameter> With(
+        ImmutableArray<MeetingParameter> own,
+        ImmutableArray<MeetingParameter> given
+    ) =>
+        own.AddRange(
+            given.Where(parameter =>
+                !own.Any(ours => string.Equals(ours.Name, parameter.Name, StringComparison.OrdinalIgnoreCase))
+            )
+        );
 
     /// <summary>Never half a character.</summary>
-    private static string Shorten(string name) => name.Length <= MaxName ? name : name[..(char.IsHighSurrogate(name[MaxName - 1]) ? MaxName - 1 : MaxName)];
+    private static string Shorten(string name) =>
+        name.Length <= MaxName ? name : name[..(char.IsHighSurrogate(name[MaxName - 1]) ? MaxName - 1 : MaxName)];
 }

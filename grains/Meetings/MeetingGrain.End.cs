@@ -45,7 +45,9 @@ internal sealed partial class MeetingGrain
             await this.RegisterOrUpdateReminder(Remind, BetweenTries, BetweenTries);
             // appointments that lie ahead are taken out of the calendars
             var now = time.GetUtcNow();
-            var links = _links.Select(link => link.Revoked is null && StartOf(meeting, link) > now ? link.RevokedAt(now) : link);
+            var links = _links.Select(link =>
+                link.Revoked is null && StartOf(meeting, link) > now ? link.RevokedAt(now) : link
+            );
             await StoreAsync(state.State with { Meeting = meeting with { Closed = now }, Links = [.. links] });
         }
 

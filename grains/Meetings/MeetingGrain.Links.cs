@@ -40,11 +40,23 @@ internal sealed partial class MeetingGrain
 
         var now = time.GetUtcNow();
         var link = new StoredLink(
-            state.State.LastLink + 1, command.Content, now, FirstUsed: null, UsedBy: null, Revoked: null,
-            command.Invites && command.Content.Email is not null ? now : null, Sequence: 0, command.Address, Mailed: 0, Joined: 0, IsReminded: false);
+            state.State.LastLink + 1,
+            command.Content,
+            now,
+            FirstUsed: null,
+            UsedBy: null,
+            Revoked: null,
+            command.Invites && command.Content.Email is not null ? now : null,
+            Sequence: 0,
+            command.Address,
+            Mailed: 0,
+            Joined: 0,
+            IsReminded: false
+        );
         await ScheduleAsync(meeting, [.. _links, link]);
         // revoked ones are kept to say so, while there is room
-        var kept = _links.Length < _options.MaxLinks ? _links : _links.Remove(_links.First(old => old.Revoked is not null));
+        var kept =
+            _links.Length < _options.MaxLinks ? _links : _links.Remove(_links.First(old => old.Revoked is not null));
         await StoreAsync(state.State with { Links = [.. kept, link], LastLink = link.Number });
         return await NotifyAsync(meeting, link);
     }
@@ -62,7 +74,9 @@ internal sealed partial class MeetingGrain
         if (Find(id) is not { } link)
         {
             // revoked before
-            return _links.LastOrDefault(old => old.Content.Id == id) is { } gone ? await NotifyAsync(meeting, gone) : new(LinkStatus.UnknownLink);
+            return _links.LastOrDefault(old => old.Content.Id == id) is { } gone
+                ? await NotifyAsync(meeting, gone)
+                : new(LinkStatus.UnknownLink);
         }
 
         var revoked = link.RevokedAt(time.GetUtcNow());
@@ -95,7 +109,8 @@ internal sealed partial class MeetingGrain
         return new(await JoinAsync(meeting, link, command), info);
     }
 
-    public async Task<LinkInfo?> FindLinkAsync(string key) => await FindByKeyAsync(key) is { } link ? await DescribeAsync(link) : null;
+    public async Task<LinkInfo?> FindLinkAsync(string key) =>
+        await FindByKeyAsync(key) is { } link ? await DescribeAsync(link) : null;
 
     private async Task<JoinOutcome> JoinAsync(StoredMeeting meeting, StoredLink link, JoinByLink command)
     {
@@ -105,7 +120,11 @@ internal sealed partial class MeetingGrain
         }
 
         var now = time.GetUtcNow();
-        var isAgain = link.FirstUsed is { } first && link.UsedBy is { } browser && browser == command.Visitor && now - first <= Grace;
+        var isAgain =
+            link.FirstUsed is { } first
+            && link.UsedBy is { } browser
+            && browser == command.Visitor
+            && now - first <= Grace;
         if (link.Content.IsSingle && link.FirstUsed is not null && !isAgain)
         {
             return new(MeetingStatus.Used);
@@ -124,13 +143,23 @@ internal sealed partial class MeetingGrain
         var join = new JoinMeeting(link.Content.Role, command.Key, link.Content.Name);
         var userId = await secrets.DeriveAsync($"link-user-{link.Number}", Id, CancellationToken.None);
         // used up with the same write that lets him in: not before there is a conference, and not after he is there
-        var used = link with { FirstUsed = link.FirstUsed ?? now, UsedBy = link.Content.IsSingle ? command.Visitor : null, Joined = link.Joined + 1 };
+        var used = link with
+        {
+            FirstUsed = link.FirstUsed ?? now,
+            UsedBy = link.Content.IsSingle ? command.Visitor : null,
+            Joined = link.Joined + 1,
+        };
         return await EnterAsync(meeting, join, userId, used);
     }
 
     private async Task<LinkOutcome> InviteAsync(StoredMeeting meeting, StoredLink link, string address)
     {
-        var next = link with { Invited = time.GetUtcNow(), Sequence = link.Invited is null ? 0 : link.Sequence + 1, Address = address };
+        var next = link with
+        {
+            Invited = time.GetUtcNow(),
+            Sequence = link.Invited is null ? 0 : link.Sequence + 1,
+            Address = address,
+        };
         await ReplaceAsync(next);
         return await NotifyAsync(meeting, next);
     }
@@ -142,8 +171,19 @@ internal sealed partial class MeetingGrain
         {
             var url = $"{meeting.Content.UrlAt(link.Address!, Id)}join/link/{await KeyOfAsync(link)}/";
             await invitations.SendAsync(
-                new Invitation(Id, link.Number, link.Sequence, link.Revoked is not null, meeting.Content, link.Content, link.Created, link.Revoked ?? link.Invited!.Value, url),
-                CancellationToken.None);
+                new Invitation(
+                    Id,
+                    link.Number,
+                    link.Sequence,
+                    link.Revoked is not null,
+                    meeting.Content,
+                    link.Content,
+                    link.Created,
+                    link.Revoked ?? link.Invited!.Value,
+                    url
+                ),
+                CancellationToken.None
+            );
             await ReplaceAsync(link with { Mailed = link.Sequence + 1 });
         }
 
@@ -152,7 +192,8 @@ internal sealed partial class MeetingGrain
 
     private Task ReplaceAsync(StoredLink link) => StoreAsync(state.State with { Links = With(link) });
 
-    private List<StoredLink> With(StoredLink link) => [.. state.State.Links.Select(known => known.Number == link.Number ? link : known)];
+    private List<StoredLink> With(StoredLink link) =>
+        [.. state.State.Links.Select(known => known.Number == link.Number ? link : known)];
 
     private StoredLink? Find(string id) => _links.LastOrDefault(link => link.Content.Id == id && link.Revoked is null);
 
@@ -162,7 +203,9 @@ internal sealed partial class MeetingGrain
         var link = isNumber ? _links.FirstOrDefault(link => link.Number == number) : null;
         // computed also where there is none: how long it takes tells nothing
         var right = await KeyOfAsync(number, link?.Created ?? default);
-        return CryptographicOperations.FixedTimeEquals(Encoding.UTF8.GetBytes(right), Encoding.UTF8.GetBytes(key)) ? link : null;
+        return CryptographicOperations.FixedTimeEquals(Encoding.UTF8.GetBytes(right), Encoding.UTF8.GetBytes(key))
+            ? link
+            : null;
     }
 
     private Task<string> KeyOfAsync(StoredLink link) => KeyOfAsync(link.Number, link.Created);
@@ -175,5 +218,13 @@ internal sealed partial class MeetingGrain
     }
 
     private async Task<LinkInfo> DescribeAsync(StoredLink link) =>
-        new(link.Content, await KeyOfAsync(link), link.Created, link.FirstUsed, link.Revoked, link.Invited, link.Joined);
+        new(
+            link.Content,
+            await KeyOfAsync(link),
+            link.Created,
+            link.FirstUsed,
+            link.Revoked,
+            link.Invited,
+            link.Joined
+        );
 }

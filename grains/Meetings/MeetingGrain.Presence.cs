@@ -60,7 +60,10 @@ internal sealed partial class MeetingGrain
     /// <summary>Asks the server's grain, which answers from its memory, where nothing was told of late.</summary>
     private async Task LookAsync()
     {
-        if (_meeting is not { Server.Length: > 0 } meeting || (_presence is { } known && time.GetUtcNow() - known.At < Stale))
+        if (
+            _meeting is not { Server.Length: > 0 } meeting
+            || (_presence is { } known && time.GetUtcNow() - known.At < Stale)
+        )
         {
             return;
         }
@@ -93,8 +96,15 @@ internal sealed partial class MeetingGrain
             _conference = null;
         }
 
-        if (_lastSeen is { } seen && _writing is null
-            && (_meeting!.LastTimeRunning is not { } written || presence.Running != wasRunning || seen - written > BetweenWrites))
+        if (
+            _lastSeen is { } seen
+            && _writing is null
+            && (
+                _meeting!.LastTimeRunning is not { } written
+                || presence.Running != wasRunning
+                || seen - written > BetweenWrites
+            )
+        )
         {
             _writing = this.RegisterGrainTimer(WriteLastSeenAsync, TimeSpan.Zero, Timeout.InfiniteTimeSpan);
         }

@@ -95,8 +95,16 @@ internal sealed partial class MeetingGrain
     private async Task SendReminderAsync(StoredMeeting meeting, StoredLink link, DateTimeOffset now)
     {
         // The id is stable, so a retry sends no duplicate, and secret, because it gives access to the link.
-        var id = "meeting-" + await secrets.DeriveAsync($"reminder-{link.Number}-{link.Created.UtcTicks}", Id, CancellationToken.None);
-        var command = new SendMessage([.. SHA256.HashData(Encoding.UTF8.GetBytes(id))], await ContentAsync(meeting, link, now), link.Content.User, Users: [], Group: null);
+        var id =
+            "meeting-"
+            + await secrets.DeriveAsync($"reminder-{link.Number}-{link.Created.UtcTicks}", Id, CancellationToken.None);
+        var command = new SendMessage(
+            [.. SHA256.HashData(Encoding.UTF8.GetBytes(id))],
+            await ContentAsync(meeting, link, now),
+            link.Content.User,
+            Users: [],
+            Group: null
+        );
         await GrainFactory.GetMessageGrain(id).SendAsync(command);
     }
 
@@ -111,20 +119,47 @@ internal sealed partial class MeetingGrain
 
     /// <summary>When the user of a link is to be reminded; null when he is not, or not any more.</summary>
     private DateTimeOffset? DueAt(StoredMeeting meeting, StoredLink link, DateTimeOffset now) =>
-        link is { IsReminded: false, Revoked: null, Content.User: not null } && _options.RemindBefore > TimeSpan.Zero && StartOf(meeting, link) is { } start && start > now
+        link is { IsReminded: false, Revoked: null, Content.User: not null }
+        && _options.RemindBefore > TimeSpan.Zero
+        && StartOf(meeting, link) is { } start
+        && start > now
             ? start - _options.RemindBefore
             : null;
 
     private DateTimeOffset? StartOf(StoredMeeting meeting, StoredLink? link = null) =>
-        new[] { MeetingPlan.Of(meeting.Content.Metadata, organisation.Value.Zone).Start ?? meeting.Content.NotBefore, link?.Content.NotBefore }.Max();
+        new[]
+        {
+            MeetingPlan.Of(meeting.Content.Metadata, organisation.Value.Zone).Start ?? meeting.Content.NotBefore,
+            link?.Content.NotBefore,
+        }.Max();
 
     private async Task<NotificationContent> ContentAsync(StoredMeeting meeting, StoredLink link, DateTimeOffset now)
     {
         var start = StartOf(meeting, link)!.Value;
-        var end = start + TimeSpan.FromMinutes(MeetingPlan.Of(meeting.Content.Metadata, organisation.Value.Zone).Minutes ?? 60);
-        var (summary, body) = InvitationTexts.Reminder(meeting.Content.Name, start, link.Content.Locale, organisation.Value.Zone);
+        var end =
+            start
+            + TimeSpan.FromMinutes(MeetingPlan.Of(meeting.Content.Metadata, organisation.Value.Zone).Minutes ?? 60);
+        var (summary, body) = InvitationTexts.Reminder(
+            meeting.Content.Name,
+            start,
+            link.Content.Locale,
+            organisation.Value.Zone
+        );
         var url = $"{link.Address ?? meeting.Address}/meeting/{Id:D}#link={await KeyOfAsync(link)}";
         return new NotificationContent(
-            "meetings", summary, body, url, Icon: null, Image: null, link.Content.Locale, Actions: [], (int)Math.Min(int.MaxValue, (end - now).TotalSeconds), Urgency.High, Topic: null, ValidFrom: null, end);
+            "meetings",
+            summary,
+            body,
+            url,
+            Icon: null,
+            Image: null,
+            link.Content.Locale,
+            Actions: [],
+            (int)Math.Min(int.MaxValue, (end - now).TotalSeconds),
+            Urgency.High,
+            Topic: null,
+            ValidFrom: null,
+            end
+        );
     }
 }

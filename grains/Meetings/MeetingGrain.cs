@@ -17,7 +17,8 @@ internal sealed partial class MeetingGrain(
     IOptions<MeetingOptions> options,
     IOptions<PublicOptions> organisation,
     TimeProvider time,
-    ILogger<MeetingGrain> log) : Grain, IMeetingGrain, IRemindable, IMayBeEmpty
+    ILogger<MeetingGrain> log
+) : Grain, IMeetingGrain, IRemindable, IMayBeEmpty
 {
     private const string UserPurpose = "join-user";
     private const string AgentPurpose = "join-agent";
@@ -46,11 +47,21 @@ internal sealed partial class MeetingGrain(
         if (_meeting is { } present)
         {
             await UpdateListAsync();
-            return present.Content.IsSame(command.Content) ? new(MeetingStatus.Done, await DescribeAsync(present)) : new(MeetingStatus.NotUnique);
+            return present.Content.IsSame(command.Content)
+                ? new(MeetingStatus.Done, await DescribeAsync(present))
+                : new(MeetingStatus.NotUnique);
         }
 
         var now = time.GetUtcNow();
-        var next = new StoredMeeting(command.Content, command.Address, now, now, Server: "", CreateAnswer: [], LastTimeRunning: null);
+        var next = new StoredMeeting(
+            command.Content,
+            command.Address,
+            now,
+            now,
+            Server: "",
+            CreateAnswer: [],
+            LastTimeRunning: null
+        );
         var outcome = await FindConferenceAsync(next);
         if (outcome is not { Status: MeetingStatus.Done, Conference: { } conference })
         {
@@ -59,7 +70,12 @@ internal sealed partial class MeetingGrain(
 
         // first what ends it, so that nothing stays for ever
         await this.RegisterOrUpdateReminder(Expiry, ExpiryCheck, ExpiryCheck);
-        await StoreAsync(state.State with { Meeting = next with { Server = conference.Server, CreateAnswer = conference.Answer } });
+        await StoreAsync(
+            state.State with
+            {
+                Meeting = next with { Server = conference.Server, CreateAnswer = conference.Answer },
+            }
+        );
         await UpdateListAsync();
         LogCreated(Id, conference.Server);
         return new(MeetingStatus.Done, await DescribeAsync(_meeting!));
@@ -78,7 +94,10 @@ internal sealed partial class MeetingGrain(
 
     public async Task<JoinOutcome> JoinAsync(JoinMeeting command)
     {
-        if (_meeting is not { } meeting || !await IsKeyAsync(command.Role is MeetingRole.Agent ? AgentPurpose : UserPurpose, command.Key))
+        if (
+            _meeting is not { } meeting
+            || !await IsKeyAsync(command.Role is MeetingRole.Agent ? AgentPurpose : UserPurpose, command.Key)
+        )
         {
             return new(MeetingStatus.Unknown);
         }
@@ -103,7 +122,11 @@ internal sealed partial class MeetingGrain(
     private JoinOutcome? CheckWindow(StoredMeeting meeting, MeetingRole role, LinkContent? link)
     {
         var now = time.GetUtcNow();
-        var opens = new[] { role is MeetingRole.User && _presence?.Running is not true ? meeting.Content.NotBefore : null, link?.NotBefore }.Max();
+        var opens = new[]
+        {
+            role is MeetingRole.User && _presence?.Running is not true ? meeting.Content.NotBefore : null,
+            link?.NotBefore,
+        }.Max();
         var closes = new[] { meeting.Content.NotAfter, link?.NotAfter }.Min();
         return meeting.Closed is { } closed ? new(MeetingStatus.TooLate, At: closed)
             : now < opens ? new(MeetingStatus.TooEarly, At: opens)
@@ -113,7 +136,12 @@ internal sealed partial class MeetingGrain(
 
     /// <summary>Leads somebody in who may: finds or makes the conference, and stores what has to be known before he is there.</summary>
     /// <param name="used">The personal link by which he comes, as it is from now on; or null.</param>
-    private async Task<JoinOutcome> EnterAsync(StoredMeeting meeting, JoinMeeting command, string? userId = null, StoredLink? used = null)
+    private async Task<JoinOutcome> EnterAsync(
+        StoredMeeting meeting,
+        JoinMeeting command,
+        string? userId = null,
+        StoredLink? used = null
+    )
     {
         var outcome = await FindConferenceAsync(meeting);
         instruments.Joins.Count(outcome.Status.ToString());
@@ -128,11 +156,24 @@ internal sealed partial class MeetingGrain(
         if (next != _meeting || used is not null)
         {
             // before anybody is sent there: who comes later must find the same server
-            await StoreAsync(state.State with { Meeting = next, Links = used is null ? state.State.Links : With(used) });
+            await StoreAsync(
+                state.State with
+                {
+                    Meeting = next,
+                    Links = used is null ? state.State.Links : With(used),
+                }
+            );
         }
 
-        var password = await secrets.DeriveAsync(command.Role is MeetingRole.Agent ? ModeratorPurpose : AttendeePurpose, Id, CancellationToken.None);
-        var url = bbb.JoinUrl(conference.Server, ConferenceCalls.Join(Id, command, meeting.Content, password, conference.CreateTime, userId));
+        var password = await secrets.DeriveAsync(
+            command.Role is MeetingRole.Agent ? ModeratorPurpose : AttendeePurpose,
+            Id,
+            CancellationToken.None
+        );
+        var url = bbb.JoinUrl(
+            conference.Server,
+            ConferenceCalls.Join(Id, command, meeting.Content, password, conference.CreateTime, userId)
+        );
         return new(MeetingStatus.Done, url.IsAbsoluteUri ? url.AbsoluteUri : url.OriginalString);
     }
 
@@ -142,10 +183,21 @@ internal sealed partial class MeetingGrain(
         return CryptographicOperations.FixedTimeEquals(Encoding.UTF8.GetBytes(right), Encoding.UTF8.GetBytes(key));
     }
 
-    private async Task<MeetingInfo> DescribeAsync(StoredMeeting meeting) => new(
-        Id, meeting.Content, meeting.Created, meeting.Updated, _presence?.Running ?? false, LastTimeRunning, _presence?.Participants ?? 0,
-        await secrets.DeriveAsync(UserPurpose, Id, CancellationToken.None), await secrets.DeriveAsync(AgentPurpose, Id, CancellationToken.None),
-        meeting.CreateAnswer, meeting.Server, meeting.Closed);
+    private async Task<MeetingInfo> DescribeAsync(StoredMeeting meeting) =>
+        new(
+            Id,
+            meeting.Content,
+            meeting.Created,
+            meeting.Updated,
+            _presence?.Running ?? false,
+            LastTimeRunning,
+            _presence?.Participants ?? 0,
+            await secrets.DeriveAsync(UserPurpose, Id, CancellationToken.None),
+            await secrets.DeriveAsync(AgentPurpose, Id, CancellationToken.None),
+            meeting.CreateAnswer,
+            meeting.Server,
+            meeting.Closed
+        );
 
     /// <summary>Follows the write of the state; a repeated request or the daily reminder makes up for a crash in between.</summary>
     private Task UpdateListAsync() => list.PutAsync([(Id, _meeting!)], organisation.Value.Zone, CancellationToken.None);
@@ -159,10 +211,16 @@ internal sealed partial class MeetingGrain(
     [LoggerMessage(Level = LogLevel.Information, Message = "Meeting {Meeting} was made on server {Server}.")]
     private partial void LogCreated(Guid meeting, string server);
 
-    [LoggerMessage(Level = LogLevel.Warning, Message = "Meeting {Meeting} moves from server {From}, which does not answer, to {To}.")]
+    [LoggerMessage(
+        Level = LogLevel.Warning,
+        Message = "Meeting {Meeting} moves from server {From}, which does not answer, to {To}."
+    )]
     private partial void LogMoved(Guid meeting, string from, string to);
 
-    [LoggerMessage(Level = LogLevel.Warning, Message = "Server {Server} could not be asked for meeting {Meeting}: {Problem}")]
+    [LoggerMessage(
+        Level = LogLevel.Warning,
+        Message = "Server {Server} could not be asked for meeting {Meeting}: {Problem}"
+    )]
     private partial void LogUnreachable(string server, Guid meeting, string problem);
 
     [LoggerMessage(Level = LogLevel.Information, Message = "Meeting {Meeting} was forgotten: its time is over.")]
@@ -194,17 +252,40 @@ internal sealed record MeetingState
 /// <param name="Mailed">One more than the last sequence that is known to be in the mail; 0 before the first.</param>
 [GenerateSerializer, Immutable, Alias("actors.meetings.stored-link")]
 internal sealed record StoredLink(
-    int Number, LinkContent Content, DateTimeOffset Created, DateTimeOffset? FirstUsed, string? UsedBy, DateTimeOffset? Revoked,
-    DateTimeOffset? Invited, int Sequence, string? Address, int Mailed, int Joined, bool IsReminded)
+    int Number,
+    LinkContent Content,
+    DateTimeOffset Created,
+    DateTimeOffset? FirstUsed,
+    string? UsedBy,
+    DateTimeOffset? Revoked,
+    DateTimeOffset? Invited,
+    int Sequence,
+    string? Address,
+    int Mailed,
+    int Joined,
+    bool IsReminded
+)
 {
     /// <summary>Whether its person has to be told something that may not be in the mail yet.</summary>
     public bool HasToNotify => Invited is not null && Mailed <= Sequence;
 
-    public StoredLink RevokedAt(DateTimeOffset now) => this with { Revoked = now, Sequence = Invited is null ? Sequence : Sequence + 1 };
+    public StoredLink RevokedAt(DateTimeOffset now) =>
+        this with
+        {
+            Revoked = now,
+            Sequence = Invited is null ? Sequence : Sequence + 1,
+        };
 }
 
 /// <summary>A meeting, as stored.</summary>
 [GenerateSerializer, Immutable, Alias("actors.meetings.stored")]
 internal sealed record StoredMeeting(
-    MeetingContent Content, string Address, DateTimeOffset Created, DateTimeOffset Updated, string Server,
-    ImmutableArray<MeetingParameter> CreateAnswer, DateTimeOffset? LastTimeRunning, DateTimeOffset? Closed = null);
+    MeetingContent Content,
+    string Address,
+    DateTimeOffset Created,
+    DateTimeOffset Updated,
+    string Server,
+    ImmutableArray<MeetingParameter> CreateAnswer,
+    DateTimeOffset? LastTimeRunning,
+    DateTimeOffset? Closed = null
+);

@@ -7,12 +7,17 @@ namespace Actors.Meetings;
 internal sealed class MeetingList(Tables tables, OrleansDatabase states, SettingStore settings)
 {
     private const string Columns = "number, id, slug, name, created, starts, closed";
-    private const string Written = "id text, slug text, name text, search_key text, created bigint, starts bigint, closed bigint";
+    private const string Written =
+        "id text, slug text, name text, search_key text, created bigint, starts bigint, closed bigint";
     private const string Backfilled = "meetings-listed";
 
     private static readonly JsonStateSerializer s_states = new();
 
-    public async Task PutAsync(IEnumerable<(Guid Id, StoredMeeting Meeting)> meetings, TimeZoneInfo zone, CancellationToken cancellationToken)
+    public async Task PutAsync(
+        IEnumerable<(Guid Id, StoredMeeting Meeting)> meetings,
+        TimeZoneInfo zone,
+        CancellationToken cancellationToken
+    )
     {
         var rows = meetings.Select(row => new
         {
@@ -21,7 +26,9 @@ internal sealed class MeetingList(Tables tables, OrleansDatabase states, Setting
             row.Meeting.Content.Name,
             SearchKey = $"{NameKey.Of(row.Meeting.Content.Name)} {NameKey.Of(row.Meeting.Content.IdempotentId)}",
             Created = ColumnTypes.Number(row.Meeting.Created),
-            Starts = ColumnTypes.Number(MeetingPlan.Of(row.Meeting.Content.Metadata, zone).Start ?? row.Meeting.Content.NotBefore),
+            Starts = ColumnTypes.Number(
+                MeetingPlan.Of(row.Meeting.Content.Metadata, zone).Start ?? row.Meeting.Content.NotBefore
+            ),
             Closed = ColumnTypes.Number(row.Meeting.Closed),
         });
         await tables.WriteAsync(
@@ -29,26 +36,51 @@ internal sealed class MeetingList(Tables tables, OrleansDatabase states, Setting
             INSERT INTO meeting ({Tables.NamesOf(Written)}) SELECT * FROM {tables.Rows("@rows", Written)} WHERE true
             ON CONFLICT (id) DO UPDATE SET closed = excluded.closed WHERE meeting.closed IS NULL AND excluded.closed IS NOT NULL
             """,
-            new { rows = ColumnTypes.Json(rows) }, cancellationToken);
+            new { rows = ColumnTypes.Json(rows) },
+            cancellationToken
+        );
     }
 
     public async Task RemoveAsync(Guid id, CancellationToken cancellationToken) =>
         await tables.WriteAsync("DELETE FROM meeting WHERE id = @id", new { id = $"{id}" }, cancellationToken);
 
     public ValueTask<ListedMeeting?> FindAsync(long number, CancellationToken cancellationToken) =>
-        tables.FindAsync($"SELECT {Columns} FROM meeting WHERE number = @number", new { number }, Read, cancellationToken);
+        tables.FindAsync(
+            $"SELECT {Columns} FROM meeting WHERE number = @number",
+            new { number },
+            Read,
+            cancellationToken
+        );
 
     /// <summary>The newest first; with <paramref name="from"/>, the open ones that start from then on, the next first.</summary>
     /// <param name="only">Which meetings, or null for all.</param>
-    public Task<ListPage<ListedMeeting>> ListAsync(ListQuery query, IEnumerable<Guid>? only, DateTimeOffset? from, CancellationToken cancellationToken)
+    public Task<ListPage<ListedMeeting>> ListAsync(
+        ListQuery query,
+        IEnumerable<Guid>? only,
+        DateTimeOffset? from,
+        CancellationToken cancellationToken
+    )
     {
         var list = new ListSql(Columns, "meeting", from is null ? "created DESC, number DESC" : "starts, number")
         {
-            Where = (only is null ? "true" : $"id IN {tables.Each("@only")}") + (from is null ? "" : " AND starts >= @from AND closed IS NULL"),
+            Where =
+                (only is null ? "true" : $"id IN {tables.Each("@only")}")
+                + (from is null ? "" : " AND starts >= @from AND closed IS NULL"),
             SearchKey = "search_key",
-            Sorts = { ["name"] = "search_key", ["start"] = "starts", ["created"] = "created" },
+            Sorts =
+            {
+                ["name"] = "search_key",
+                ["start"] = "starts",
+                ["created"] = "created",
+            },
         };
-        return tables.PageAsync(list, query, new { only = ColumnTypes.Json(only), from = from ?? default }, Read, cancellationToken);
+        return tables.PageAsync(
+            list,
+            query,
+            new { only = ColumnTypes.Json(only), from = from ?? default },
+            Read,
+            cancellationToken
+        );
     }
 
     /// <summary>The last mail of each link, as long as the mail queue remembers it.</summary>
@@ -58,8 +90,14 @@ internal sealed class MeetingList(Tables tables, OrleansDatabase states, Setting
         var mails = await tables.ListAsync(
             "SELECT id, state, last_error FROM mail WHERE id > @first AND id < @last ORDER BY length(id) DESC, id DESC LIMIT 10000",
             new { first = $"meeting-{meeting:N}-", last = $"meeting-{meeting:N}." },
-            row => new InvitationMail(row.GetString(0).Split('-')[2], row.GetString(0).Split('>')[1], (MailState)row.GetInt32(1), row.TextOrNull(2)),
-            cancellationToken);
+            row => new InvitationMail(
+                row.GetString(0).Split('-')[2],
+                row.GetString(0).Split('>')[1],
+                (MailState)row.GetInt32(1),
+                row.TextOrNull(2)
+            ),
+            cancellationToken
+        );
         return [.. mails.DistinctBy(mail => mail.Link)];
     }
 
@@ -73,7 +111,8 @@ internal sealed class MeetingList(Tables tables, OrleansDatabase states, Setting
 
         await using var connection = await states.Source.OpenConnectionAsync(cancellationToken);
         var rows = connection.QueryUnbufferedAsync<(string Key, string State)>(
-            $"SELECT key, payload FROM grain_state WHERE service = '{OrleansDatabase.ServiceId}' AND grain_type = 'meeting'");
+            $"SELECT key, payload FROM grain_state WHERE service = '{OrleansDatabase.ServiceId}' AND grain_type = 'meeting'"
+        );
         await foreach (var chunk in rows.Chunk(500).WithCancellation(cancellationToken))
         {
             await PutAsync(chunk.SelectMany(row => Parse(row.Key, row.State)), zone, cancellationToken);
@@ -86,7 +125,9 @@ internal sealed class MeetingList(Tables tables, OrleansDatabase states, Setting
     {
         try
         {
-            return s_states.Deserialize<MeetingState>(BinaryData.FromString(state)).Meeting is { } meeting ? [(Guid.Parse(key.Split(':')[1]), meeting)] : [];
+            return s_states.Deserialize<MeetingState>(BinaryData.FromString(state)).Meeting is { } meeting
+                ? [(Guid.Parse(key.Split(':')[1]), meeting)]
+                : [];
         }
         catch (JsonException)
         {
@@ -96,14 +137,30 @@ internal sealed class MeetingList(Tables tables, OrleansDatabase states, Setting
     }
 
     private static ListedMeeting Read(DbDataReader row) =>
-        new(row.GetInt64(0), Guid.Parse(row.GetString(1)), row.GetString(2), row.GetString(3), row.Time(4), row.TimeOrNull(5), row.TimeOrNull(6));
+        new(
+            row.GetInt64(0),
+            Guid.Parse(row.GetString(1)),
+            row.GetString(2),
+            row.GetString(3),
+            row.Time(4),
+            row.TimeOrNull(5),
+            row.TimeOrNull(6)
+        );
 }
 
 /// <summary>A meeting in the list.</summary>
 /// <param name="Number">Names it in the console's addresses; unlike its guid, it lets nobody in.</param>
 /// <param name="Participants">How many are in it now.</param>
 internal sealed record ListedMeeting(
-    long Number, Guid Guid, string Slug, string Name, DateTimeOffset Created, DateTimeOffset? Start, DateTimeOffset? Closed, int Participants = 0);
+    long Number,
+    Guid Guid,
+    string Slug,
+    string Name,
+    DateTimeOffset Created,
+    DateTimeOffset? Start,
+    DateTimeOffset? Closed,
+    int Participants = 0
+);
 
 /// <summary>What became of the last mail for a personal link.</summary>
 /// <param name="Link">The number with which the link's key begins.</param>

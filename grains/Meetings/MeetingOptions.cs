@@ -8,11 +8,13 @@ internal sealed partial class MeetingOptions : ISettings
     public static string Section => "Bbb";
 
     /// <summary>The servers by their names. A name that is in no pool is a slug of its own.</summary>
-    public IReadOnlyDictionary<string, BbbServerOptions> Servers { get; set; } = new Dictionary<string, BbbServerOptions>(StringComparer.Ordinal);
+    public IReadOnlyDictionary<string, BbbServerOptions> Servers { get; set; } =
+        new Dictionary<string, BbbServerOptions>(StringComparer.Ordinal);
 
     /// <summary>Several servers behind one slug, by their names.</summary>
     [NotSecret]
-    public IReadOnlyDictionary<string, IReadOnlyList<string>> Pools { get; set; } = new Dictionary<string, IReadOnlyList<string>>(StringComparer.Ordinal);
+    public IReadOnlyDictionary<string, IReadOnlyList<string>> Pools { get; set; } =
+        new Dictionary<string, IReadOnlyList<string>>(StringComparer.Ordinal);
 
     /// <summary>The longest wait for one answer of a server. Default: 00:00:04.</summary>
     [Range(typeof(TimeSpan), "00:00:00.1000000", "00:00:30", ErrorMessage = "{0} must be {1} to {2}")]
@@ -51,7 +53,9 @@ internal sealed partial class MeetingOptions : ISettings
 
     /// <summary>The names of the servers behind a slug; none when it is unknown.</summary>
     public IReadOnlyList<string> ServersOf(string slug) =>
-        Pools.TryGetValue(slug, out var pool) ? pool : Servers.ContainsKey(slug) ? [slug] : [];
+        Pools.TryGetValue(slug, out var pool) ? pool
+        : Servers.ContainsKey(slug) ? [slug]
+        : [];
 
     public static bool IsSlug(string name) => Slug().IsMatch(name);
 

@@ -10,13 +10,14 @@ internal static class MeetingServiceCollectionExtensions
     }
 
     /// <summary>What silos and servers have in common: the servers' API and invitations by mail.</summary>
-    public static IServiceCollection AddConferences(this IServiceCollection services) => services
-        .AddSingleton<MeetingSecrets>()
-        .AddSingleton<BbbServers>()
-        .AddSingleton<BbbHttp>()
-        .AddSingleton<BbbCheck>()
-        .AddSingleton<IBbbApi, BbbClient>()
-        .AddSingleton<Invitations>();
+    public static IServiceCollection AddConferences(this IServiceCollection services) =>
+        services
+            .AddSingleton<MeetingSecrets>()
+            .AddSingleton<BbbServers>()
+            .AddSingleton<BbbHttp>()
+            .AddSingleton<BbbCheck>()
+            .AddSingleton<IBbbApi, BbbClient>()
+            .AddSingleton<Invitations>();
 }
 
 /// <summary>Derives by HMAC-SHA-256 (RFC 2104) from a key that lies in the database, so that every process derives the same.</summary>
@@ -29,7 +30,9 @@ internal sealed class MeetingSecrets(SettingStore settings)
     /// <returns>32 lower-case hexadecimal digits.</returns>
     /// <exception cref="IOException">The key cannot be read.</exception>
     public async ValueTask<string> DeriveAsync(string purpose, Guid meeting, CancellationToken cancellationToken) =>
-        Convert.ToHexStringLower((await HashAsync($"{purpose}\n{meeting:D}", cancellationToken)).AsSpan(0, SecretBytes));
+        Convert.ToHexStringLower(
+            (await HashAsync($"{purpose}\n{meeting:D}", cancellationToken)).AsSpan(0, SecretBytes)
+        );
 
     /// <exception cref="IOException">The key cannot be read.</exception>
     public async ValueTask<Guid> GuidOfAsync(string slug, string idempotentId, CancellationToken cancellationToken)
@@ -43,7 +46,11 @@ internal sealed class MeetingSecrets(SettingStore settings)
 
     private async ValueTask<byte[]> HashAsync(string text, CancellationToken cancellationToken)
     {
-        _key ??= await settings.GetOrCreateAsync("meetings-key", static () => RandomNumberGenerator.GetBytes(32), cancellationToken);
+        _key ??= await settings.GetOrCreateAsync(
+            "meetings-key",
+            static () => RandomNumberGenerator.GetBytes(32),
+            cancellationToken
+        );
         return HMACSHA256.HashData(_key, Encoding.UTF8.GetBytes(text));
     }
 }

@@ -21,7 +21,8 @@ internal static class DeliveryRules
     /// <summary>Whether a device takes pushes that show nothing. Safari ends a subscription after three, Firefox after some sixteen.</summary>
     /// <param name="label">Browser and system, such as <c>Firefox, Linux</c>.</param>
     public static bool MayBeSilent(string endpoint, string label) =>
-        label.Split(',')[0] is not ("Firefox" or "Safari") && new Uri(endpoint).Host.Split('.') is not [.., "apple" or "mozilla", "com"];
+        label.Split(',')[0] is not ("Firefox" or "Safari")
+        && new Uri(endpoint).Host.Split('.') is not [.., "apple" or "mozilla", "com"];
 
     /// <summary>The wait before something is sent again: doubled each time, and between half and all of it, so that what failed together does not come together.</summary>
     /// <param name="attempts">How often it was sent, from 1.</param>
@@ -31,22 +32,41 @@ internal static class DeliveryRules
         return new[] { whole, options.MaxRetryDelay }.Min() * (0.5 + random / 2);
     }
 
-    public static DeliveryResult After(DueDelivery due, PushAnswer answer, PushOptions options, DateTimeOffset now, double random)
+    public static DeliveryResult After(
+        DueDelivery due,
+        PushAnswer answer,
+        PushOptions options,
+        DateTimeOffset now,
+        double random
+    )
     {
         var delivery = due.Delivery;
         return answer.Kind switch
         {
             PushAnswerKind.Accepted => Result(DeliveryState.Sent, now),
             PushAnswerKind.Gone => Result(DeliveryState.Gone, now),
-            PushAnswerKind.Retry or PushAnswerKind.Refused =>
-                Again(new[] { Backoff(due.Attempts + 1, options, random), answer.RetryAfter ?? TimeSpan.Zero }.Max()),
+            PushAnswerKind.Retry or PushAnswerKind.Refused => Again(
+                new[] { Backoff(due.Attempts + 1, options, random), answer.RetryAfter ?? TimeSpan.Zero }.Max()
+            ),
             _ => Result(DeliveryState.Failed, now),
         };
 
-        DeliveryResult Again(TimeSpan wait) => now + wait < delivery.Expires ? Result(DeliveryState.Retrying, now + wait) : Result(DeliveryState.Expired, now);
+        DeliveryResult Again(TimeSpan wait) =>
+            now + wait < delivery.Expires
+                ? Result(DeliveryState.Retrying, now + wait)
+                : Result(DeliveryState.Expired, now);
 
         DeliveryResult Result(DeliveryState state, DateTimeOffset next) =>
-            new(delivery.Notification, delivery.Device, delivery.Kind, state, answer.Kind is not PushAnswerKind.Forbidden, answer.Status, now, next);
+            new(
+                delivery.Notification,
+                delivery.Device,
+                delivery.Kind,
+                state,
+                answer.Kind is not PushAnswerKind.Forbidden,
+                answer.Status,
+                now,
+                next
+            );
     }
 
     public static int TtlSeconds(NotificationContent content, NewDelivery delivery, DateTimeOffset now)

@@ -6,7 +6,8 @@ namespace Actors.Notifications;
 /// <summary>What is to be sent to devices, and what came of it. A delivery is one notification, one device, one kind.</summary>
 internal sealed class DeliveryStore(Tables tables, TimeProvider time)
 {
-    public const string InfoColumns = "notification, user_id, device, state, attempts, last_status, last_attempt, shown_at";
+    public const string InfoColumns =
+        "notification, user_id, device, state, attempts, last_status, last_attempt, shown_at";
 
     private const string Waiting = "state < 2";
 
@@ -16,17 +17,34 @@ internal sealed class DeliveryStore(Tables tables, TimeProvider time)
 
     /// <param name="limit">1 to 1,000.</param>
     public async ValueTask<ImmutableArray<DueDelivery>> ReadDueAsync(
-        PushQueueKey queue, DeliveryPriority maxPriority, DateTimeOffset now, int limit, CancellationToken cancellationToken)
+        PushQueueKey queue,
+        DeliveryPriority maxPriority,
+        DateTimeOffset now,
+        int limit,
+        CancellationToken cancellationToken
+    )
     {
         var due = ImmutableArray<DueDelivery>.Empty;
         for (var priority = DeliveryPriority.Direct; priority <= maxPriority && due.Length < limit; priority++)
         {
-            due = due.AddRange(await tables.ListAsync(
-                $"""
-                SELECT d.notification, d.user_id, d.device, d.kind, d.message, d.priority, d.origin, d.part, d.endpoint, d.p256dh, d.auth, d.queued, d.due, d.expires, m.content, d.attempts
-                FROM push_delivery d JOIN push_message m ON m.id = d.message WHERE {InQueue} @priority AND d.due <= @now ORDER BY d.due LIMIT @limit
-                """,
-                new { origin = queue.Origin, part = queue.Part, priority, now, limit = limit - due.Length }, Due, cancellationToken));
+            due = due.AddRange(
+                await tables.ListAsync(
+                    $"""
+                    SELECT d.notification, d.user_id, d.device, d.kind, d.message, d.priority, d.origin, d.part, d.endpoint, d.p256dh, d.auth, d.queued, d.due, d.expires, m.content, d.attempts
+                    FROM push_delivery d JOIN push_message m ON m.id = d.message WHERE {InQueue} @priority AND d.due <= @now ORDER BY d.due LIMIT @limit
+                    """,
+                    new
+                    {
+                        origin = queue.Origin,
+                        part = queue.Part,
+                        priority,
+                        now,
+                        limit = limit - due.Length,
+                    },
+                    Due,
+                    cancellationToken
+                )
+            );
         }
 
         return due;
@@ -35,10 +53,17 @@ internal sealed class DeliveryStore(Tables tables, TimeProvider time)
     public ValueTask<DateTimeOffset?> NextDueAsync(PushQueueKey queue, CancellationToken cancellationToken) =>
         tables.FindAsync(
             $"SELECT min(due) FROM (SELECT min(d.due) AS due FROM push_delivery d WHERE {InQueue} 0 UNION ALL SELECT min(d.due) FROM push_delivery d WHERE {InQueue} 1) AS priority",
-            new { origin = queue.Origin, part = queue.Part }, row => row.TimeOrNull(0), cancellationToken);
+            new { origin = queue.Origin, part = queue.Part },
+            row => row.TimeOrNull(0),
+            cancellationToken
+        );
 
     /// <summary>From queue to queue by the index, whatever waits in each.</summary>
-    public ValueTask<ImmutableArray<PushQueueKey>> QueuesAsync(DateTimeOffset now, int limit, CancellationToken cancellationToken) =>
+    public ValueTask<ImmutableArray<PushQueueKey>> QueuesAsync(
+        DateTimeOffset now,
+        int limit,
+        CancellationToken cancellationToken
+    ) =>
         tables.ListAsync(
             $"""
             WITH RECURSIVE queue (origin, part) AS (
@@ -49,67 +74,132 @@ internal sealed class DeliveryStore(Tables tables, TimeProvider time)
             SELECT origin, part FROM queue q WHERE EXISTS (SELECT 1 FROM push_delivery d WHERE d.state < 2 AND d.origin = q.origin AND d.part = q.part AND d.priority = 0 AND d.due <= @now)
               OR EXISTS (SELECT 1 FROM push_delivery d WHERE d.state < 2 AND d.origin = q.origin AND d.part = q.part AND d.priority = 1 AND d.due <= @now) LIMIT @limit
             """,
-            new { now, limit }, row => new PushQueueKey(row.GetString(0), row.GetInt32(1)), cancellationToken);
+            new { now, limit },
+            row => new PushQueueKey(row.GetString(0), row.GetInt32(1)),
+            cancellationToken
+        );
 
     /// <summary>Writes what came of some, in one transaction. Only pending and retrying ones change; attempts count one up where <see cref="DeliveryResult.IsAttempt"/>.</summary>
-    public async ValueTask RecordAsync(ImmutableArray<DeliveryResult> results, CancellationToken cancellationToken, WebhookEvent[]? events = null) =>
+    public async ValueTask RecordAsync(
+        ImmutableArray<DeliveryResult> results,
+        CancellationToken cancellationToken,
+        WebhookEvent[]? events = null
+    ) =>
         await tables.WriteAsync(
             $"""
             {WebhookQueue.Insert(tables, events)}
             UPDATE push_delivery SET state = item.new_state, attempts = attempts + item.attempt, due = item.next,
               last_status = CASE WHEN item.attempt = 1 THEN item.status ELSE last_status END, last_attempt = CASE WHEN item.attempt = 1 THEN item.at ELSE last_attempt END
-            FROM {tables.Rows("@results", "id text, to_device text, what smallint, new_state smallint, attempt integer, status integer, at bigint, next bigint")}
+            FROM {tables.Rows(
+                "@results",
+                "id text, to_device text, what smallint, new_state smallint, attempt integer, status integer, at bigint, next bigint"
+            )}
             WHERE notification = item.id AND device = item.to_device AND kind = item.what AND {Waiting}
             """,
             new
             {
                 events = ColumnTypes.Json(events),
-                results = JsonSerializer.Serialize(results.Select(result => new
-                {
-                    id = result.Notification,
-                    to_device = result.Device,
-                    what = result.Kind,
-                    new_state = result.State,
-                    attempt = result.IsAttempt ? 1 : 0,
-                    status = result.Status,
-                    at = ColumnTypes.Number(result.At),
-                    next = ColumnTypes.Number(result.Due),
-                })),
+                results = JsonSerializer.Serialize(
+                    results.Select(result => new
+                    {
+                        id = result.Notification,
+                        to_device = result.Device,
+                        what = result.Kind,
+                        new_state = result.State,
+                        attempt = result.IsAttempt ? 1 : 0,
+                        status = result.Status,
+                        at = ColumnTypes.Number(result.At),
+                        next = ColumnTypes.Number(result.Due),
+                    })
+                ),
             },
-            cancellationToken);
+            cancellationToken
+        );
 
     /// <summary>The deliveries of a notification (kind Show), by device, at most <paramref name="limit"/>.</summary>
-    public ValueTask<ImmutableArray<DeliveryInfo>> ListAsync(string notification, int limit, CancellationToken cancellationToken) =>
+    public ValueTask<ImmutableArray<DeliveryInfo>> ListAsync(
+        string notification,
+        int limit,
+        CancellationToken cancellationToken
+    ) =>
         tables.ListAsync(
             $"SELECT {InfoColumns} FROM push_delivery WHERE notification = @notification AND kind = 0 ORDER BY device LIMIT @limit",
-            new { notification, limit }, ReadInfo, cancellationToken);
+            new { notification, limit },
+            ReadInfo,
+            cancellationToken
+        );
 
-    public static DeliveryInfo ReadInfo(DbDataReader row) => new(
-        row.GetString(0), row.GetString(1), row.GetString(2), (DeliveryState)row.GetInt32(3), row.GetInt32(4), (int?)row.NumberOrNull(5),
-        row.TimeOrNull(6), row.TimeOrNull(7));
+    public static DeliveryInfo ReadInfo(DbDataReader row) =>
+        new(
+            row.GetString(0),
+            row.GetString(1),
+            row.GetString(2),
+            (DeliveryState)row.GetInt32(3),
+            row.GetInt32(4),
+            (int?)row.NumberOrNull(5),
+            row.TimeOrNull(6),
+            row.TimeOrNull(7)
+        );
 
     /// <summary>How the deliveries (kind Show) of a whole message stand, by state; states without any are left out.</summary>
     public ValueTask<ImmutableArray<DeliveryCount>> CountAsync(string message, CancellationToken cancellationToken) =>
         tables.ListAsync(
             "SELECT state, count(*) FROM push_delivery WHERE message = @message AND kind = 0 GROUP BY state ORDER BY state",
-            new { message }, row => new DeliveryCount((DeliveryState)row.GetInt32(0), row.GetInt64(1)), cancellationToken);
+            new { message },
+            row => new DeliveryCount((DeliveryState)row.GetInt32(0), row.GetInt64(1)),
+            cancellationToken
+        );
 
-    public ValueTask<ImmutableArray<DeviceSuccess>> LastSuccessAsync(string user, CancellationToken cancellationToken) =>
+    public ValueTask<ImmutableArray<DeviceSuccess>> LastSuccessAsync(
+        string user,
+        CancellationToken cancellationToken
+    ) =>
         tables.ListAsync(
             "SELECT device, max(last_attempt) FROM push_delivery WHERE user_id = @user AND state = 2 GROUP BY device ORDER BY device",
-            new { user }, row => new DeviceSuccess(row.GetString(0), row.Time(1)), cancellationToken);
+            new { user },
+            row => new DeviceSuccess(row.GetString(0), row.Time(1)),
+            cancellationToken
+        );
 
     /// <summary>A device has a new subscription: what was not sent yet goes there.</summary>
-    public async ValueTask RedirectAsync(string user, string device, PushTarget target, CancellationToken cancellationToken) =>
+    public async ValueTask RedirectAsync(
+        string user,
+        string device,
+        PushTarget target,
+        CancellationToken cancellationToken
+    ) =>
         await tables.WriteAsync(
             $"UPDATE push_delivery SET origin = @Origin, part = @Part, endpoint = @Endpoint, p256dh = @p256dh, auth = @auth WHERE user_id = @user AND device = @device AND {Waiting}",
-            new { user, device, target.Queue.Origin, target.Queue.Part, target.Endpoint, p256dh = target.P256dh.ToArray(), auth = target.Auth.ToArray() }, cancellationToken);
+            new
+            {
+                user,
+                device,
+                target.Queue.Origin,
+                target.Queue.Part,
+                target.Endpoint,
+                p256dh = target.P256dh.ToArray(),
+                auth = target.Auth.ToArray(),
+            },
+            cancellationToken
+        );
 
     /// <summary>Makes a device the owner of an endpoint.</summary>
-    public async ValueTask ClaimEndpointAsync(string user, string device, string endpoint, CancellationToken cancellationToken) =>
+    public async ValueTask ClaimEndpointAsync(
+        string user,
+        string device,
+        string endpoint,
+        CancellationToken cancellationToken
+    ) =>
         await tables.WriteAsync(
             $"{DeleteSubscriber}; INSERT INTO push_subscriber (endpoint, user_id, device) VALUES (@endpoint, @user, @device)",
-            new { user, device, endpoint }, cancellationToken);
+            new
+            {
+                user,
+                device,
+                endpoint,
+            },
+            cancellationToken
+        );
 
     public async ValueTask ReleaseEndpointAsync(string user, string device, CancellationToken cancellationToken) =>
         await tables.WriteAsync(DeleteSubscriber, new { user, device }, cancellationToken);
@@ -118,61 +208,126 @@ internal sealed class DeliveryStore(Tables tables, TimeProvider time)
     public ValueTask<string?> OwnerAsync(string endpoint, CancellationToken cancellationToken) =>
         tables.FindAsync(
             "SELECT user_id FROM push_subscriber WHERE endpoint = @endpoint ORDER BY place DESC LIMIT 1",
-            new { endpoint }, row => row.TextOrNull(0), cancellationToken);
+            new { endpoint },
+            row => row.TextOrNull(0),
+            cancellationToken
+        );
 
     /// <summary>The devices that claimed an endpoint before its owner and have not released it.</summary>
-    public ValueTask<ImmutableArray<(string User, string Device)>> FormerOwnersAsync(string endpoint, CancellationToken cancellationToken) =>
+    public ValueTask<ImmutableArray<(string User, string Device)>> FormerOwnersAsync(
+        string endpoint,
+        CancellationToken cancellationToken
+    ) =>
         tables.ListAsync(
             "SELECT user_id, device FROM push_subscriber WHERE endpoint = @endpoint ORDER BY place DESC LIMIT 100 OFFSET 1",
-            new { endpoint }, row => (row.GetString(0), row.GetString(1)), cancellationToken);
+            new { endpoint },
+            row => (row.GetString(0), row.GetString(1)),
+            cancellationToken
+        );
 
     /// <summary>Devices whose endpoint another user has too, as earlier versions allowed; 1,000 at most.</summary>
-    public ValueTask<ImmutableArray<(string User, string Device, string Endpoint)>> SharedAsync(CancellationToken cancellationToken) =>
+    public ValueTask<ImmutableArray<(string User, string Device, string Endpoint)>> SharedAsync(
+        CancellationToken cancellationToken
+    ) =>
         tables.ListAsync(
             """
             SELECT user_id, device, endpoint FROM push_subscriber
             WHERE endpoint IN (SELECT endpoint FROM push_subscriber GROUP BY endpoint HAVING count(DISTINCT user_id) > 1) ORDER BY place DESC LIMIT 1000
             """,
-            parameters: null, row => (row.GetString(0), row.GetString(1), row.GetString(2)), cancellationToken);
+            parameters: null,
+            row => (row.GetString(0), row.GetString(1), row.GetString(2)),
+            cancellationToken
+        );
 
     /// <summary>A device is subscribed no more: what was not sent yet is gone.</summary>
     public async ValueTask CancelAsync(string user, string device, CancellationToken cancellationToken)
     {
         const string Unsent = $"user_id = @user AND device = @device AND {Waiting}";
-        WebhookEvent[] events = [.. await tables.ListAsync(
-            $"SELECT notification FROM push_delivery WHERE {Unsent} AND kind = 0", new { user, device },
-            row => WebhookEvent.OfDelivery(row.GetString(0), user, device, DeliveryState.Gone, time.GetUtcNow()), cancellationToken)];
+        WebhookEvent[] events =
+        [
+            .. await tables.ListAsync(
+                $"SELECT notification FROM push_delivery WHERE {Unsent} AND kind = 0",
+                new { user, device },
+                row => WebhookEvent.OfDelivery(row.GetString(0), user, device, DeliveryState.Gone, time.GetUtcNow()),
+                cancellationToken
+            ),
+        ];
         await tables.WriteAsync(
             $"{WebhookQueue.Insert(tables, events)} UPDATE push_delivery SET state = 5 WHERE {Unsent}",
-            new { user, device, events = ColumnTypes.Json(events) }, cancellationToken);
+            new
+            {
+                user,
+                device,
+                events = ColumnTypes.Json(events),
+            },
+            cancellationToken
+        );
     }
 
     /// <summary>A device says that it shows a notification; the first time counts. False when there was no such delivery.</summary>
-    public async ValueTask<bool> ShownAsync(string notification, string device, DateTimeOffset at, CancellationToken cancellationToken) =>
+    public async ValueTask<bool> ShownAsync(
+        string notification,
+        string device,
+        DateTimeOffset at,
+        CancellationToken cancellationToken
+    ) =>
         await tables.WriteAsync(
             "UPDATE push_delivery SET shown_at = coalesce(shown_at, @at) WHERE notification = @notification AND device = @device AND kind = 0",
-            new { notification, device, at }, cancellationToken) == 1;
+            new
+            {
+                notification,
+                device,
+                at,
+            },
+            cancellationToken
+        ) == 1;
 
     /// <summary>How much waits, by push service. What is held for quiet hours counts from their end.</summary>
-    public ValueTask<ImmutableArray<QueueLength>> LengthsAsync(DateTimeOffset now, int limit, CancellationToken cancellationToken) =>
+    public ValueTask<ImmutableArray<QueueLength>> LengthsAsync(
+        DateTimeOffset now,
+        int limit,
+        CancellationToken cancellationToken
+    ) =>
         tables.ListAsync(
             $"""
             SELECT origin, count(*), min(CASE WHEN state = 0 AND due > queued THEN due ELSE queued END) FROM push_delivery
             WHERE {Waiting} AND (state = 1 OR due <= @now) GROUP BY origin ORDER BY origin LIMIT @limit
             """,
-            new { now, limit }, row => new QueueLength(row.GetString(0), row.GetInt64(1), row.Time(2)), cancellationToken);
+            new { now, limit },
+            row => new QueueLength(row.GetString(0), row.GetInt64(1), row.Time(2)),
+            cancellationToken
+        );
 
     /// <summary>They lie nearly in the order of their times.</summary>
     public ValueTask<int> DeleteAsync(DateTimeOffset before, int limit, CancellationToken cancellationToken) =>
         tables.WriteAsync(
             "DELETE FROM push_delivery WHERE place IN (SELECT place FROM (SELECT place, queued FROM push_delivery ORDER BY place LIMIT @limit) AS oldest WHERE queued < @before)",
-            new { before, limit }, cancellationToken);
+            new { before, limit },
+            cancellationToken
+        );
 
-    private static DueDelivery Due(DbDataReader row) => new(
-        new NewDelivery(
-            row.GetString(0), row.GetString(1), row.GetString(2), (DeliveryKind)row.GetInt32(3), row.GetString(4), (DeliveryPriority)row.GetInt32(5),
-            new PushTarget(new PushQueueKey(row.GetString(6), row.GetInt32(7)), row.GetString(8), row.Bytes(9), row.Bytes(10)), row.Time(11), row.Time(12), row.Time(13)),
-        row.Bytes(14), row.GetInt32(15));
+    private static DueDelivery Due(DbDataReader row) =>
+        new(
+            new NewDelivery(
+                row.GetString(0),
+                row.GetString(1),
+                row.GetString(2),
+                (DeliveryKind)row.GetInt32(3),
+                row.GetString(4),
+                (DeliveryPriority)row.GetInt32(5),
+                new PushTarget(
+                    new PushQueueKey(row.GetString(6), row.GetInt32(7)),
+                    row.GetString(8),
+                    row.Bytes(9),
+                    row.Bytes(10)
+                ),
+                row.Time(11),
+                row.Time(12),
+                row.Time(13)
+            ),
+            row.Bytes(14),
+            row.GetInt32(15)
+        );
 }
 
 /// <summary>Deliveries put into the queues together with the notification that they are for.</summary>
@@ -186,28 +341,31 @@ internal static class DeliveryRows
     /// <param name="condition">What must hold at that moment.</param>
     public static string Insert(Tables tables, string condition) =>
         $"""
-        INSERT INTO push_delivery (notification, device, kind, user_id, message, priority, origin, part, endpoint, p256dh, auth, queued, due, expires)
-          SELECT notification, device, kind, user_id, message, priority, origin, part, endpoint, p256dh, auth, queued, due, expires
-          FROM {tables.Rows("@deliveries", Columns)} WHERE {condition} ON CONFLICT DO NOTHING
-        """;
+            INSERT INTO push_delivery (notification, device, kind, user_id, message, priority, origin, part, endpoint, p256dh, auth, queued, due, expires)
+              SELECT notification, device, kind, user_id, message, priority, origin, part, endpoint, p256dh, auth, queued, due, expires
+              FROM {tables.Rows("@deliveries", Columns)} WHERE {condition} ON CONFLICT DO NOTHING
+            """;
 
-    public static string Json(ImmutableArray<NewDelivery> deliveries) => JsonSerializer.Serialize(deliveries.Select(delivery => new
-    {
-        notification = delivery.Notification,
-        device = delivery.Device,
-        kind = delivery.Kind,
-        user_id = delivery.User,
-        message = delivery.Message,
-        priority = delivery.Priority,
-        origin = delivery.Target.Queue.Origin,
-        part = delivery.Target.Queue.Part,
-        endpoint = delivery.Target.Endpoint,
-        p256dh = ColumnTypes.Hex(delivery.Target.P256dh.Span),
-        auth = ColumnTypes.Hex(delivery.Target.Auth.Span),
-        queued = ColumnTypes.Number(delivery.Queued),
-        due = ColumnTypes.Number(delivery.Due),
-        expires = ColumnTypes.Number(delivery.Expires),
-    }));
+    public static string Json(ImmutableArray<NewDelivery> deliveries) =>
+        JsonSerializer.Serialize(
+            deliveries.Select(delivery => new
+            {
+                notification = delivery.Notification,
+                device = delivery.Device,
+                kind = delivery.Kind,
+                user_id = delivery.User,
+                message = delivery.Message,
+                priority = delivery.Priority,
+                origin = delivery.Target.Queue.Origin,
+                part = delivery.Target.Queue.Part,
+                endpoint = delivery.Target.Endpoint,
+                p256dh = ColumnTypes.Hex(delivery.Target.P256dh.Span),
+                auth = ColumnTypes.Hex(delivery.Target.Auth.Span),
+                queued = ColumnTypes.Number(delivery.Queued),
+                due = ColumnTypes.Number(delivery.Due),
+                expires = ColumnTypes.Number(delivery.Expires),
+            })
+        );
 }
 
 /// <summary>What a delivery is for. Numbers are stored: never renumber.</summary>
@@ -229,18 +387,40 @@ public enum DeliveryPriority
 /// <summary>Where a device is reached.</summary>
 /// <param name="P256dh">Its public key: 65 bytes.</param>
 /// <param name="Auth">Its secret: 16 bytes.</param>
-internal sealed record PushTarget(PushQueueKey Queue, string Endpoint, ReadOnlyMemory<byte> P256dh, ReadOnlyMemory<byte> Auth);
+internal sealed record PushTarget(
+    PushQueueKey Queue,
+    string Endpoint,
+    ReadOnlyMemory<byte> P256dh,
+    ReadOnlyMemory<byte> Auth
+);
 
 internal sealed record NewDelivery(
-    string Notification, string User, string Device, DeliveryKind Kind, string Message, DeliveryPriority Priority, PushTarget Target,
-    DateTimeOffset Queued, DateTimeOffset Due, DateTimeOffset Expires);
+    string Notification,
+    string User,
+    string Device,
+    DeliveryKind Kind,
+    string Message,
+    DeliveryPriority Priority,
+    PushTarget Target,
+    DateTimeOffset Queued,
+    DateTimeOffset Due,
+    DateTimeOffset Expires
+);
 
 internal sealed record DueDelivery(NewDelivery Delivery, ReadOnlyMemory<byte> Content, int Attempts);
 
 /// <param name="IsAttempt">Whether the push service was asked at all; else attempts and last status stay as they are.</param>
 /// <param name="Status">Its answer, 0 when there was none.</param>
 internal sealed record DeliveryResult(
-    string Notification, string Device, DeliveryKind Kind, DeliveryState State, bool IsAttempt, int Status, DateTimeOffset At, DateTimeOffset Due);
+    string Notification,
+    string Device,
+    DeliveryKind Kind,
+    DeliveryState State,
+    bool IsAttempt,
+    int Status,
+    DateTimeOffset At,
+    DateTimeOffset Due
+);
 
 internal sealed record DeviceSuccess(string Device, DateTimeOffset At);
 

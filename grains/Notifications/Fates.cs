@@ -45,14 +45,23 @@ internal static class Fates
 {
     /// <param name="devices">Null for notifications of versions that did not record them.</param>
     /// <param name="read">When the user dealt with it, or null.</param>
-    public static IReadOnlyList<DeviceFate> Of(IReadOnlyList<NotifiedDevice>? devices, IEnumerable<TracedDelivery> deliveries, DateTimeOffset? read) =>
-    [
-        .. (devices ?? deliveries.Select(delivery => new NotifiedDevice(delivery.Info.Device, delivery.Service)))
-            .Select(device => deliveries.FirstOrDefault(delivery => delivery.Info.Device == device.Id) is { } found
-                ? Of(device, found, read)
-                : new(device.Name, device.Hold is PushFate.DeviceOff or PushFate.Muted ? device.Hold.Value : PushFate.Unknown))
-            .DefaultIfEmpty(new(Device: null, devices is null ? PushFate.Unknown : PushFate.NoDevice)),
-    ];
+    public static IReadOnlyList<DeviceFate> Of(
+        IReadOnlyList<NotifiedDevice>? devices,
+        IEnumerable<TracedDelivery> deliveries,
+        DateTimeOffset? read
+    ) =>
+        [
+            .. (devices ?? deliveries.Select(delivery => new NotifiedDevice(delivery.Info.Device, delivery.Service)))
+                .Select(device =>
+                    deliveries.FirstOrDefault(delivery => delivery.Info.Device == device.Id) is { } found
+                        ? Of(device, found, read)
+                        : new(
+                            device.Name,
+                            device.Hold is PushFate.DeviceOff or PushFate.Muted ? device.Hold.Value : PushFate.Unknown
+                        )
+                )
+                .DefaultIfEmpty(new(Device: null, devices is null ? PushFate.Unknown : PushFate.NoDevice)),
+        ];
 
     private static DeviceFate Of(NotifiedDevice device, TracedDelivery delivery, DateTimeOffset? read)
     {

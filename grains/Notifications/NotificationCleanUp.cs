@@ -9,7 +9,8 @@ internal sealed class NotificationCleanUp(
     PushInstruments instruments,
     IOptions<PushOptions> options,
     TimeProvider time,
-    ILogger<NotificationCleanUp> log) : PeriodicService(options.Value.SweepInterval, time, log)
+    ILogger<NotificationCleanUp> log
+) : PeriodicService(options.Value.SweepInterval, time, log)
 {
     private const int MaxFound = 100;
 
@@ -26,19 +27,22 @@ internal sealed class NotificationCleanUp(
                 () => PublishStatisticsAsync(cancellationToken),
                 () => DeleteHourlyAsync(now, cancellationToken),
             ],
-            cancellationToken);
+            cancellationToken
+        );
     }
 
     private async Task WakeMessagesAsync(DateTimeOffset now, CancellationToken cancellationToken) =>
         await FanOut.EachAsync(
             await messages.UnfinishedAsync(now, MaxFound, cancellationToken),
             message => grains.GetMessageGrain(message).WakeAsync().WaitAsync(cancellationToken),
-            cancellationToken);
+            cancellationToken
+        );
 
     private async Task WakeQueuesAsync(DateTimeOffset now, CancellationToken cancellationToken)
     {
         var queues = await deliveries.QueuesAsync(now, MaxFound, cancellationToken);
-        await Task.WhenAll(queues.Select(queue => grains.GetPushQueueGrain(queue).WakeAsync())).WaitAsync(cancellationToken);
+        await Task.WhenAll(queues.Select(queue => grains.GetPushQueueGrain(queue).WakeAsync()))
+            .WaitAsync(cancellationToken);
         instruments.Queued(await deliveries.LengthsAsync(now, MaxFound, cancellationToken));
     }
 
@@ -49,25 +53,36 @@ internal sealed class NotificationCleanUp(
         {
             await FanOut.StepsAsync(
                 [() => RemoveSharedDevicesAsync(cancellationToken), () => DeleteOldAsync(now, cancellationToken)],
-                cancellationToken);
+                cancellationToken
+            );
             _nextDeletion = now + TimeSpan.FromHours(1);
         }
     }
 
     /// <summary>The owner of a device that several users share is unknown, so each has to subscribe again.</summary>
     private async Task RemoveSharedDevicesAsync(CancellationToken cancellationToken) =>
-        await FanOut.EachAsync(await deliveries.SharedAsync(cancellationToken), shared =>
-        {
-            var (user, device, endpoint) = shared;
-            return grains.GetUserGrain(user).DeviceGoneAsync(device, endpoint).WaitAsync(cancellationToken);
-        }, cancellationToken);
+        await FanOut.EachAsync(
+            await deliveries.SharedAsync(cancellationToken),
+            shared =>
+            {
+                var (user, device, endpoint) = shared;
+                return grains.GetUserGrain(user).DeviceGoneAsync(device, endpoint).WaitAsync(cancellationToken);
+            },
+            cancellationToken
+        );
 
     private async Task DeleteOldAsync(DateTimeOffset now, CancellationToken cancellationToken)
     {
         // deliveries before their notifications, and those before their messages, which hold what they say
-        await Tables.DeleteInStepsAsync(limit => deliveries.DeleteAsync(now - _options.KeepDeliveries, limit, cancellationToken));
-        await Tables.DeleteInStepsAsync(limit => notifications.DeleteAsync(now - _options.KeepNotifications, limit, cancellationToken));
-        await Tables.DeleteInStepsAsync(limit => messages.DeleteAsync(now - _options.KeepNotifications, limit, cancellationToken));
+        await Tables.DeleteInStepsAsync(limit =>
+            deliveries.DeleteAsync(now - _options.KeepDeliveries, limit, cancellationToken)
+        );
+        await Tables.DeleteInStepsAsync(limit =>
+            notifications.DeleteAsync(now - _options.KeepNotifications, limit, cancellationToken)
+        );
+        await Tables.DeleteInStepsAsync(limit =>
+            messages.DeleteAsync(now - _options.KeepNotifications, limit, cancellationToken)
+        );
     }
 
     private async Task PublishStatisticsAsync(CancellationToken cancellationToken)

@@ -8,12 +8,15 @@ namespace Actors.Notifications;
 /// </summary>
 internal sealed class PushHistory(Tables tables)
 {
-    private const string MessageColumns = "m.id, m.content, m.created, m.due, m.user_id, m.group_id, m.total, m.told, m.done";
+    private const string MessageColumns =
+        "m.id, m.content, m.created, m.due, m.user_id, m.group_id, m.total, m.told, m.done";
     private const string MemberColumns = "group_id, user_id, added";
 
-    public static string ReferenceOf(string message) => Convert.ToHexStringLower(SHA256.HashData(Encoding.UTF8.GetBytes(message)).AsSpan(0, 12));
+    public static string ReferenceOf(string message) =>
+        Convert.ToHexStringLower(SHA256.HashData(Encoding.UTF8.GetBytes(message)).AsSpan(0, 12));
 
-    public static string SearchKeyOf(NotificationContent content) => $"{NameKey.Of(content.Summary)} {NameKey.Of(content.Origin)}";
+    public static string SearchKeyOf(NotificationContent content) =>
+        $"{NameKey.Of(content.Summary)} {NameKey.Of(content.Origin)}";
 
     public async Task<ListPage<ListedMessage>> ListMessagesAsync(ListQuery query, CancellationToken cancellationToken)
     {
@@ -32,43 +35,88 @@ internal sealed class PushHistory(Tables tables)
         await BackfillAsync(cancellationToken);
         const string Count = "SELECT count(*) FROM push_delivery d WHERE d.message = m.id AND d.kind = 0 AND d.state";
         return await tables.FindAsync(
-            $"SELECT {MessageColumns}, ({Count} = 2), ({Count} < 2), ({Count} > 2) FROM push_message m WHERE m.reference = @reference", new { reference },
-            row => new MessageReport(ReadMessage(row), row.GetInt64(9), row.GetInt64(10), row.GetInt64(11)), cancellationToken);
+            $"SELECT {MessageColumns}, ({Count} = 2), ({Count} < 2), ({Count} > 2) FROM push_message m WHERE m.reference = @reference",
+            new { reference },
+            row => new MessageReport(ReadMessage(row), row.GetInt64(9), row.GetInt64(10), row.GetInt64(11)),
+            cancellationToken
+        );
     }
 
     /// <param name="undelivered">Only those for whom no push service took it, and who have not read it on the portal.</param>
-    public Task<ListPage<PushReceipt>> ListRecipientsAsync(string reference, bool undelivered, ListQuery query, CancellationToken cancellationToken)
+    public Task<ListPage<PushReceipt>> ListRecipientsAsync(
+        string reference,
+        bool undelivered,
+        ListQuery query,
+        CancellationToken cancellationToken
+    )
     {
         const string Sent = "SELECT 1 FROM push_delivery d WHERE d.notification = n.id AND d.kind = 0 AND d.state = 2";
         var list = Receipts("n.user_id") with
         {
-            Where = "n.message = (SELECT id FROM push_message WHERE reference = @reference)"
+            Where =
+                "n.message = (SELECT id FROM push_message WHERE reference = @reference)"
                 + (undelivered ? $" AND n.mark = 0 AND NOT EXISTS ({Sent})" : ""),
             SearchText = "n.user_id",
         };
         return ListReceiptsAsync(list, query, new { reference }, cancellationToken);
     }
 
-    public Task<ListPage<PushReceipt>> ListReceivedAsync(string user, ListQuery query, CancellationToken cancellationToken) => ListReceiptsAsync(
-        Receipts("n.created DESC, n.id DESC") with { Where = "n.user_id = @user", SearchKey = "m.search_key" }, query, new { user }, cancellationToken);
+    public Task<ListPage<PushReceipt>> ListReceivedAsync(
+        string user,
+        ListQuery query,
+        CancellationToken cancellationToken
+    ) =>
+        ListReceiptsAsync(
+            Receipts("n.created DESC, n.id DESC") with
+            {
+                Where = "n.user_id = @user",
+                SearchKey = "m.search_key",
+            },
+            query,
+            new { user },
+            cancellationToken
+        );
 
     /// <summary>The next 20 messages to a user or to one of the user's groups that are not due yet.</summary>
-    public ValueTask<ImmutableArray<ListedMessage>> ListScheduledAsync(string user, DateTimeOffset now, CancellationToken cancellationToken) =>
+    public ValueTask<ImmutableArray<ListedMessage>> ListScheduledAsync(
+        string user,
+        DateTimeOffset now,
+        CancellationToken cancellationToken
+    ) =>
         tables.ListAsync(
             $"""
             SELECT {MessageColumns} FROM push_message m WHERE NOT done AND m.due > @now AND (m.user_id = @user OR EXISTS (
               SELECT 1 FROM push_group_member g WHERE g.group_id = m.group_id AND g.user_id = @user AND g.added <= m.created)) ORDER BY m.due LIMIT 20
             """,
-            new { user, now }, ReadMessage, cancellationToken);
+            new { user, now },
+            ReadMessage,
+            cancellationToken
+        );
 
     /// <summary>Users who have a device.</summary>
-    public Task<ListPage<ListedUser>> ListUsersAsync(ListQuery query, CancellationToken cancellationToken) => tables.PageAsync(
-        Counted("push_subscriber", "user_id"), query, parameters: null, row => new ListedUser(row.GetString(0), row.GetInt64(1)), cancellationToken);
+    public Task<ListPage<ListedUser>> ListUsersAsync(ListQuery query, CancellationToken cancellationToken) =>
+        tables.PageAsync(
+            Counted("push_subscriber", "user_id"),
+            query,
+            parameters: null,
+            row => new ListedUser(row.GetString(0), row.GetInt64(1)),
+            cancellationToken
+        );
 
-    public Task<ListPage<ListedGroup>> ListGroupsAsync(ListQuery query, CancellationToken cancellationToken) => tables.PageAsync(
-        Counted("push_group_member", "group_id"), query, parameters: null, row => new ListedGroup(row.GetString(0), row.GetInt64(1)), cancellationToken);
+    public Task<ListPage<ListedGroup>> ListGroupsAsync(ListQuery query, CancellationToken cancellationToken) =>
+        tables.PageAsync(
+            Counted("push_group_member", "group_id"),
+            query,
+            parameters: null,
+            row => new ListedGroup(row.GetString(0), row.GetInt64(1)),
+            cancellationToken
+        );
 
-    public Task<ListPage<GroupMembership>> ListMembersAsync(string group, ListQuery query, CancellationToken cancellationToken)
+    public Task<ListPage<GroupMembership>> ListMembersAsync(
+        string group,
+        ListQuery query,
+        CancellationToken cancellationToken
+    )
     {
         var list = new ListSql(MemberColumns, "push_group_member", "user_id")
         {
@@ -79,45 +127,97 @@ internal sealed class PushHistory(Tables tables)
         return tables.PageAsync(list, query, new { group }, ReadMember, cancellationToken);
     }
 
-    public ValueTask<ImmutableArray<GroupMembership>> ListGroupsOfAsync(string user, CancellationToken cancellationToken) => tables.ListAsync(
-        $"SELECT {MemberColumns} FROM push_group_member WHERE user_id = @user ORDER BY group_id LIMIT 100", new { user }, ReadMember, cancellationToken);
+    public ValueTask<ImmutableArray<GroupMembership>> ListGroupsOfAsync(
+        string user,
+        CancellationToken cancellationToken
+    ) =>
+        tables.ListAsync(
+            $"SELECT {MemberColumns} FROM push_group_member WHERE user_id = @user ORDER BY group_id LIMIT 100",
+            new { user },
+            ReadMember,
+            cancellationToken
+        );
 
     private static ListSql Counted(string table, string column) =>
-        new("id, amount", $"(SELECT {column} AS id, count(*) AS amount FROM {table} GROUP BY {column}) AS counted", "id") { SearchText = "id" };
+        new(
+            "id, amount",
+            $"(SELECT {column} AS id, count(*) AS amount FROM {table} GROUP BY {column}) AS counted",
+            "id"
+        )
+        {
+            SearchText = "id",
+        };
 
     private static ListSql Receipts(string order) =>
-        new($"{MessageColumns}, n.id, n.user_id, n.marked_at, n.devices", "notification n JOIN push_message m ON m.id = n.message", order);
+        new(
+            $"{MessageColumns}, n.id, n.user_id, n.marked_at, n.devices",
+            "notification n JOIN push_message m ON m.id = n.message",
+            order
+        );
 
-    private async Task<ListPage<PushReceipt>> ListReceiptsAsync(ListSql list, ListQuery query, object parameters, CancellationToken cancellationToken)
+    private async Task<ListPage<PushReceipt>> ListReceiptsAsync(
+        ListSql list,
+        ListQuery query,
+        object parameters,
+        CancellationToken cancellationToken
+    )
     {
         await BackfillAsync(cancellationToken);
         var page = await tables.PageAsync(
-            list, query, parameters,
-            row => (Message: ReadMessage(row), Id: row.GetString(9), User: row.GetString(10), Read: row.TimeOrNull(11),
-                Devices: row.JsonOrNull<NotifiedDevice[]>(12)),
-            cancellationToken);
+            list,
+            query,
+            parameters,
+            row =>
+                (
+                    Message: ReadMessage(row),
+                    Id: row.GetString(9),
+                    User: row.GetString(10),
+                    Read: row.TimeOrNull(11),
+                    Devices: row.JsonOrNull<NotifiedDevice[]>(12)
+                ),
+            cancellationToken
+        );
         var deliveries = await tables.ListAsync(
             $"SELECT {DeliveryStore.InfoColumns}, origin, due, expires FROM push_delivery WHERE notification IN {tables.Each("@ids")} AND kind = 0",
             new { ids = ColumnTypes.Json(page.Items.Select(row => row.Id)) },
-            row => new TracedDelivery(DeliveryStore.ReadInfo(row), row.GetString(8), row.Time(9), row.Time(10)), cancellationToken);
+            row => new TracedDelivery(DeliveryStore.ReadInfo(row), row.GetString(8), row.Time(9), row.Time(10)),
+            cancellationToken
+        );
         var byNotification = deliveries.ToLookup(delivery => delivery.Info.Notification);
-        return page.Select(row => new PushReceipt(row.User, row.Message, row.Read, Fates.Of(row.Devices, byNotification[row.Id], row.Read)));
+        return page.Select(row => new PushReceipt(
+            row.User,
+            row.Message,
+            row.Read,
+            Fates.Of(row.Devices, byNotification[row.Id], row.Read)
+        ));
     }
 
     /// <summary>Gives the messages of earlier versions their reference and search key.</summary>
     private async Task BackfillAsync(CancellationToken cancellationToken)
     {
-        while (await tables.ListAsync(
-            "SELECT id, content FROM push_message WHERE reference IS NULL LIMIT 500", parameters: null,
-            row => new { message = row.GetString(0), hash = ReferenceOf(row.GetString(0)), words = SearchKeyOf(ContentCodec.Decode(row.Bytes(1))) },
-            cancellationToken) is { IsEmpty: false } rows)
+        while (
+            await tables.ListAsync(
+                "SELECT id, content FROM push_message WHERE reference IS NULL LIMIT 500",
+                parameters: null,
+                row => new
+                {
+                    message = row.GetString(0),
+                    hash = ReferenceOf(row.GetString(0)),
+                    words = SearchKeyOf(ContentCodec.Decode(row.Bytes(1))),
+                },
+                cancellationToken
+            )
+                is { IsEmpty: false } rows
+        )
         {
             await tables.WriteAsync(
                 $"""
                 UPDATE push_message SET reference = item.hash, search_key = item.words
                 FROM {tables.Rows("@rows", "message text, hash text, words text")} WHERE push_message.id = item.message
                 """,
-                new { rows = ColumnTypes.Json(rows) }, cancellationToken);
+                new { rows = ColumnTypes.Json(rows) },
+                cancellationToken
+            );
         }
     }
 
@@ -129,8 +229,19 @@ internal sealed class PushHistory(Tables tables)
         // a pin opens its file
         var body = Printing.PersonalPrinter.IsUser(row.TextOrNull(4)) ? "" : content.Body;
         return new(
-            ReferenceOf(row.GetString(0)), content.Origin, content.Summary, body, content.Urgency is Urgency.High, row.Time(2), row.Time(3),
-            row.TextOrNull(4), row.TextOrNull(5), row.GetInt32(6), row.GetInt32(7), row.GetBoolean(8));
+            ReferenceOf(row.GetString(0)),
+            content.Origin,
+            content.Summary,
+            body,
+            content.Urgency is Urgency.High,
+            row.Time(2),
+            row.Time(3),
+            row.TextOrNull(4),
+            row.TextOrNull(5),
+            row.GetInt32(6),
+            row.GetInt32(7),
+            row.GetBoolean(8)
+        );
     }
 }
 
@@ -141,15 +252,31 @@ internal sealed class PushHistory(Tables tables)
 /// <param name="Told">How many have it on their lists.</param>
 /// <param name="Done">Whether nobody is left to tell.</param>
 public sealed record ListedMessage(
-    string Reference, string Origin, string Summary, string Body, bool Urgent, DateTimeOffset Created, DateTimeOffset Due,
-    string? User, string? Group, int Total, int Told, bool Done);
+    string Reference,
+    string Origin,
+    string Summary,
+    string Body,
+    bool Urgent,
+    DateTimeOffset Created,
+    DateTimeOffset Due,
+    string? User,
+    string? Group,
+    int Total,
+    int Told,
+    bool Done
+);
 
 /// <summary>A message, and its deliveries counted by device.</summary>
 internal sealed record MessageReport(ListedMessage Message, long Sent, long Waiting, long Undelivered);
 
 /// <summary>What became of a message for one user.</summary>
 /// <param name="Read">When the user acknowledged or dismissed it, or null.</param>
-public sealed record PushReceipt(string User, ListedMessage Message, DateTimeOffset? Read, IReadOnlyList<DeviceFate> Devices);
+public sealed record PushReceipt(
+    string User,
+    ListedMessage Message,
+    DateTimeOffset? Read,
+    IReadOnlyList<DeviceFate> Devices
+);
 
 /// <summary>A user who has devices.</summary>
 internal sealed record ListedUser(string Id, long Devices);

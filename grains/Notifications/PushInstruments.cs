@@ -9,7 +9,10 @@ internal sealed class PushInstruments : IDisposable
     public const string MeterName = "Actors.Notifications";
 
     private const int MaxOrigins = 50;
-    private static readonly InstrumentAdvice<double> s_seconds = new() { HistogramBucketBoundaries = [0.05, 0.1, 0.25, 0.5, 1, 2.5, 10, 60, 600, 3_600] };
+    private static readonly InstrumentAdvice<double> s_seconds = new()
+    {
+        HistogramBucketBoundaries = [0.05, 0.1, 0.25, 0.5, 1, 2.5, 10, 60, 600, 3_600],
+    };
 
     private readonly Meter _meter;
     private readonly Counter<long> _sent;
@@ -23,11 +26,35 @@ internal sealed class PushInstruments : IDisposable
     {
         (_time, Answers) = (time, new AnswerTally(time));
         _meter = meters.Create(MeterName);
-        _sent = _meter.CreateCounter<long>("actors.push.sent", "{message}", "Messages that push services answered, by service and status; 0 is no answer.");
-        _duration = _meter.CreateHistogram<double>("actors.push.duration", "s", "From asking a push service to its answer.", advice: s_seconds);
-        _wait = _meter.CreateHistogram<double>("actors.push.wait", "s", "From queueing a message to the push service's taking it.", advice: s_seconds);
-        _meter.CreateObservableGauge("actors.push.queue.length", () => Queues(queue => queue.Waiting), "{message}", "Messages that wait, by service.");
-        _meter.CreateObservableGauge("actors.push.queue.age", () => Queues(queue => (_time.GetUtcNow() - queue.Oldest).TotalSeconds), "s", "How long the oldest waits, by service.");
+        _sent = _meter.CreateCounter<long>(
+            "actors.push.sent",
+            "{message}",
+            "Messages that push services answered, by service and status; 0 is no answer."
+        );
+        _duration = _meter.CreateHistogram<double>(
+            "actors.push.duration",
+            "s",
+            "From asking a push service to its answer.",
+            advice: s_seconds
+        );
+        _wait = _meter.CreateHistogram<double>(
+            "actors.push.wait",
+            "s",
+            "From queueing a message to the push service's taking it.",
+            advice: s_seconds
+        );
+        _meter.CreateObservableGauge(
+            "actors.push.queue.length",
+            () => Queues(queue => queue.Waiting),
+            "{message}",
+            "Messages that wait, by service."
+        );
+        _meter.CreateObservableGauge(
+            "actors.push.queue.age",
+            () => Queues(queue => (_time.GetUtcNow() - queue.Oldest).TotalSeconds),
+            "s",
+            "How long the oldest waits, by service."
+        );
     }
 
     internal AnswerTally Answers { get; }
@@ -41,7 +68,8 @@ internal sealed class PushInstruments : IDisposable
         _duration.Record(took.TotalSeconds, service);
     }
 
-    internal void Delivered(string origin, TimeSpan wait) => _wait.Record(wait.TotalSeconds, new KeyValuePair<string, object?>("service", NameOf(origin)));
+    internal void Delivered(string origin, TimeSpan wait) =>
+        _wait.Record(wait.TotalSeconds, new KeyValuePair<string, object?>("service", NameOf(origin)));
 
     internal void Queued(ImmutableArray<QueueLength> queues) => _queues = queues;
 
@@ -49,7 +77,14 @@ internal sealed class PushInstruments : IDisposable
 
     private IEnumerable<Measurement<T>> Queues<T>(Func<QueueLength, T> value)
         where T : struct =>
-        [.. _queues.Take(MaxOrigins).Select(queue => new Measurement<T>(value(queue), new KeyValuePair<string, object?>("service", queue.Origin)))];
+        [
+            .. _queues
+                .Take(MaxOrigins)
+                .Select(queue => new Measurement<T>(
+                    value(queue),
+                    new KeyValuePair<string, object?>("service", queue.Origin)
+                )),
+        ];
 
     private string NameOf(string origin)
     {

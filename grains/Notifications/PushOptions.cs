@@ -87,5 +87,6 @@ internal sealed class PushOptions : ISettings
     }
 
     private static bool IsSubject(string subject) =>
-        Uri.TryCreate(subject, UriKind.Absolute, out var uri) && (uri.Scheme == Uri.UriSchemeMailto || uri.Scheme == Uri.UriSchemeHttps);
+        Uri.TryCreate(subject, UriKind.Absolute, out var uri)
+        && (uri.Scheme == Uri.UriSchemeMailto || uri.Scheme == Uri.UriSchemeHttps);
 }

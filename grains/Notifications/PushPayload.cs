@@ -24,7 +24,17 @@ internal static class PushPayload
     /// <summary>A notification, with as much of its text as fits; the whole is on the user's list.</summary>
     public static byte[] Show(string id, NotificationContent content) => Pad(Fit(id, content));
 
-    public static byte[] Remove(string id) => Pad(Write(new { id, Tag = id, Remove = true }));
+    public static byte[] Remove(string id) =>
+        Pad(
+            Write(
+                new
+                {
+                    id,
+                    Tag = id,
+                    Remove = true,
+                }
+            )
+        );
 
     /// <summary>With blanks at its end, which JSON allows.</summary>
     private static byte[] Pad(byte[] json)
@@ -45,7 +55,7 @@ internal static class PushPayload
             bytes = Write(id, content);
         }
 
-        for (var body = content.Body; bytes.Length > MaxBytes && body.Length > 0;)
+        for (var body = content.Body; bytes.Length > MaxBytes && body.Length > 0; )
         {
             body = Cut(body, bytes.Length - MaxBytes);
             bytes = Write(id, content with { Body = body.Length > 0 ? body + Ellipsis : "" });
@@ -53,27 +63,34 @@ internal static class PushPayload
 
         if (bytes.Length > MaxBytes)
         {
-            content = content with { Body = "", Actions = [.. content.Actions.Select(action => action with { Url = null })] };
+            content = content with
+            {
+                Body = "",
+                Actions = [.. content.Actions.Select(action => action with { Url = null })],
+            };
             bytes = Write(id, content);
         }
 
         return bytes.Length > MaxBytes ? Write(id, content with { Url = null }) : bytes;
     }
 
-    private static byte[] Write(string id, NotificationContent content) => Write(new
-    {
-        id,
-        Tag = content.Topic is { } topic ? "topic:" + topic : id,
-        content.Origin,
-        content.Summary,
-        content.Body,
-        content.Url,
-        content.Icon,
-        content.Image,
-        content.Locale,
-        ValidTo = content.ValidTo?.UtcDateTime,
-        content.Actions,
-    });
+    private static byte[] Write(string id, NotificationContent content) =>
+        Write(
+            new
+            {
+                id,
+                Tag = content.Topic is { } topic ? "topic:" + topic : id,
+                content.Origin,
+                content.Summary,
+                content.Body,
+                content.Url,
+                content.Icon,
+                content.Image,
+                content.Locale,
+                ValidTo = content.ValidTo?.UtcDateTime,
+                content.Actions,
+            }
+        );
 
     private static byte[] Write(object payload) => JsonSerializer.SerializeToUtf8Bytes(payload, s_options);
 
@@ -92,21 +109,25 @@ internal static class PushPayload
 internal static class Topics
 {
     /// <summary>The caller's topic, or the notification's own. What only takes away must not take the place of another notification.</summary>
-    public static string Of(NewDelivery delivery, NotificationContent content) => (delivery.Kind, content.Topic) switch
-    {
-        (DeliveryKind.Show, { } topic) => Hash("topic:" + topic),
-        (DeliveryKind.Remove, { }) => Hash("remove:" + delivery.Notification),
-        _ => Hash(delivery.Notification),
-    };
+    public static string Of(NewDelivery delivery, NotificationContent content) =>
+        (delivery.Kind, content.Topic) switch
+        {
+            (DeliveryKind.Show, { } topic) => Hash("topic:" + topic),
+            (DeliveryKind.Remove, { }) => Hash("remove:" + delivery.Notification),
+            _ => Hash(delivery.Notification),
+        };
 
     /// <summary>24 bytes are the 32 characters that a topic may have. Apple refuses what is not valid base64url, such as 4n+1 letters.</summary>
-    private static string Hash(string text) => Base64Url.EncodeToString(SHA256.HashData(Encoding.UTF8.GetBytes(text)).AsSpan(0, 24));
+    private static string Hash(string text) =>
+        Base64Url.EncodeToString(SHA256.HashData(Encoding.UTF8.GetBytes(text)).AsSpan(0, 24));
 }
 
 /// <summary>Urgencies by their names in RFC 8030, section 5.3.</summary>
 internal static class Urgencies
 {
-    public static string ToText(this Urgency urgency) => JsonNamingPolicy.KebabCaseLower.ConvertName(urgency.ToString());
+    public static string ToText(this Urgency urgency) =>
+        JsonNamingPolicy.KebabCaseLower.ConvertName(urgency.ToString());
 
-    public static Urgency Parse(string text) => Enum.Parse<Urgency>(text.Replace("-", "", StringComparison.Ordinal), ignoreCase: true);
+    public static Urgency Parse(string text) =>
+        Enum.Parse<Urgency>(text.Replace("-", "", StringComparison.Ordinal), ignoreCase: true);
 }

@@ -15,7 +15,16 @@ internal sealed partial class PushQueueGrain
             var now = time.GetUtcNow();
             if (now >= delivery.Expires)
             {
-                var over = new DeliveryResult(delivery.Notification, delivery.Device, delivery.Kind, DeliveryState.Expired, IsAttempt: false, Status: 0, now, now);
+                var over = new DeliveryResult(
+                    delivery.Notification,
+                    delivery.Device,
+                    delivery.Kind,
+                    DeliveryState.Expired,
+                    IsAttempt: false,
+                    Status: 0,
+                    now,
+                    now
+                );
                 _results.Add((due, over, default));
                 return;
             }
@@ -44,9 +53,14 @@ internal sealed partial class PushQueueGrain
         var content = ContentCodec.Decode(due.Content);
         var isRemoval = delivery.Kind is DeliveryKind.Remove;
         return new PushMessage(
-            new Uri(delivery.Target.Endpoint), delivery.Target.P256dh.ToArray(), delivery.Target.Auth.ToArray(),
+            new Uri(delivery.Target.Endpoint),
+            delivery.Target.P256dh.ToArray(),
+            delivery.Target.Auth.ToArray(),
             isRemoval ? PushPayload.Remove(delivery.Notification) : PushPayload.Show(delivery.Notification, content),
-            DeliveryRules.TtlSeconds(content, delivery, now), isRemoval ? null : content.Urgency.ToText(), Topics.Of(delivery, content));
+            DeliveryRules.TtlSeconds(content, delivery, now),
+            isRemoval ? null : content.Urgency.ToText(),
+            Topics.Of(delivery, content)
+        );
     }
 
     private void Take(DueDelivery due, PushAnswer answer)
@@ -138,16 +152,25 @@ internal sealed partial class PushQueueGrain
         }
     }
 
-    [LoggerMessage(Level = LogLevel.Warning, Message = "Push service {Origin} does not answer ({Detail}); it is asked again from time to time.")]
+    [LoggerMessage(
+        Level = LogLevel.Warning,
+        Message = "Push service {Origin} does not answer ({Detail}); it is asked again from time to time."
+    )]
     private partial void LogDown(string origin, string? detail);
 
     [LoggerMessage(Level = LogLevel.Information, Message = "Push service {Origin} answers again.")]
     private partial void LogUp(string origin);
 
-    [LoggerMessage(Level = LogLevel.Error, Message = "Push service {Origin} refuses our keys ({Status}): see Push:Subject, Push:PublicKey, Push:PrivateKey and this machine's clock.")]
+    [LoggerMessage(
+        Level = LogLevel.Error,
+        Message = "Push service {Origin} refuses our keys ({Status}): see Push:Subject, Push:PublicKey, Push:PrivateKey and this machine's clock."
+    )]
     private partial void LogRefused(string origin, int status);
 
-    [LoggerMessage(Level = LogLevel.Error, Message = "Push service {Origin} refuses what we send ({Status} {Detail}); it is not sent again.")]
+    [LoggerMessage(
+        Level = LogLevel.Error,
+        Message = "Push service {Origin} refuses what we send ({Status} {Detail}); it is not sent again."
+    )]
     private partial void LogWrong(string origin, int status, string? detail);
 
     [LoggerMessage(Level = LogLevel.Information, Message = "Push service {Origin} asks us to come again ({Status}).")]

@@ -11,7 +11,8 @@ internal sealed partial class PushQueueGrain(
     PushInstruments instruments,
     IOptions<PushOptions> options,
     TimeProvider time,
-    ILogger<PushQueueGrain> log) : Grain, IPushQueueGrain
+    ILogger<PushQueueGrain> log
+) : Grain, IPushQueueGrain
 {
     private const int ReadAhead = 256;
 
@@ -37,7 +38,13 @@ internal sealed partial class PushQueueGrain(
     public override Task OnActivateAsync(CancellationToken cancellationToken)
     {
         _timer = this.RegisterGrainTimer(
-            _ => PumpAsync(), new GrainTimerCreationOptions(TimeSpan.Zero, Timeout.InfiniteTimeSpan) { Interleave = true, KeepAlive = true });
+            _ => PumpAsync(),
+            new GrainTimerCreationOptions(TimeSpan.Zero, Timeout.InfiniteTimeSpan)
+            {
+                Interleave = true,
+                KeepAlive = true,
+            }
+        );
         return Task.CompletedTask;
     }
 
@@ -71,7 +78,8 @@ internal sealed partial class PushQueueGrain(
 
     private static TaskCompletionSource NewSignal() => new(TaskCreationOptions.RunContinuationsAsynchronously);
 
-    private static (string Notification, string Device, DeliveryKind Kind) IdOf(DueDelivery due) => (due.Delivery.Notification, due.Delivery.Device, due.Delivery.Kind);
+    private static (string Notification, string Device, DeliveryKind Kind) IdOf(DueDelivery due) =>
+        (due.Delivery.Notification, due.Delivery.Device, due.Delivery.Kind);
 
     private async Task PumpAsync()
     {
@@ -86,9 +94,7 @@ internal sealed partial class PushQueueGrain(
         try
         {
             _isWoken = true;
-            while (await TurnAsync())
-            {
-            }
+            while (await TurnAsync()) { }
         }
         catch (Exception failure) when (failure is not OutOfMemoryException)
         {
@@ -133,7 +139,11 @@ internal sealed partial class PushQueueGrain(
             }
         }
 
-        if (_results.Count == 0 && (!_isWoken || _isStopping || _health.PausedUntil > time.GetUtcNow()) && _underWay > 0)
+        if (
+            _results.Count == 0
+            && (!_isWoken || _isStopping || _health.PausedUntil > time.GetUtcNow())
+            && _underWay > 0
+        )
         {
             await _signal.Task;
         }
@@ -160,7 +170,13 @@ internal sealed partial class PushQueueGrain(
     /// <summary>Those of a lane that are not known yet; how many.</summary>
     private async Task<int> ReadAsync(DeliveryPriority priority, bool isFirst)
     {
-        var due = await deliveries.ReadDueAsync(Key, priority, time.GetUtcNow(), ReadAhead + _known.Count, CancellationToken.None);
+        var due = await deliveries.ReadDueAsync(
+            Key,
+            priority,
+            time.GetUtcNow(),
+            ReadAhead + _known.Count,
+            CancellationToken.None
+        );
         var added = due.Where(delivery => _known.Add(IdOf(delivery))).ToList();
         _ready.InsertRange(isFirst ? 0 : _ready.Count, added);
         return added.Count;
@@ -176,7 +192,10 @@ internal sealed partial class PushQueueGrain(
         }
     }
 
-    private int Capacity(DeliveryPriority priority) => _health.IsDown ? 1 : priority is DeliveryPriority.Direct ? _options.Window + Reserve : _options.Window;
+    private int Capacity(DeliveryPriority priority) =>
+        _health.IsDown ? 1
+        : priority is DeliveryPriority.Direct ? _options.Window + Reserve
+        : _options.Window;
 
     private void Forget()
     {
@@ -193,7 +212,10 @@ internal sealed partial class PushQueueGrain(
         }
     }
 
-    [LoggerMessage(Level = LogLevel.Warning, Message = "Deliveries to {Origin} (part {Part}) could not be read or written; they are tried again.")]
+    [LoggerMessage(
+        Level = LogLevel.Warning,
+        Message = "Deliveries to {Origin} (part {Part}) could not be read or written; they are tried again."
+    )]
     private partial void LogInterrupted(Exception failure, string origin, int part);
 }
 

@@ -26,12 +26,25 @@ internal interface IPushSender
 /// <param name="TtlSeconds">For how many seconds the service may keep it, from 0.</param>
 /// <param name="Urgency"><c>very-low</c>, <c>low</c>, <c>normal</c> or <c>high</c>; null for the service's default.</param>
 /// <param name="Topic">It takes the place of an undelivered one of the same topic; at most 32 of A-Z, a-z, 0-9, - and _; or null.</param>
-internal sealed record PushMessage(Uri Endpoint, byte[] P256dh, byte[] Auth, ReadOnlyMemory<byte> Payload, int TtlSeconds, string? Urgency, string? Topic);
+internal sealed record PushMessage(
+    Uri Endpoint,
+    byte[] P256dh,
+    byte[] Auth,
+    ReadOnlyMemory<byte> Payload,
+    int TtlSeconds,
+    string? Urgency,
+    string? Topic
+);
 
 /// <param name="Status">The HTTP status: 201 for whatever says that it was taken; 0 when there was no answer.</param>
 /// <param name="RetryAfter">For how long the service wants to be left alone, or null.</param>
 /// <param name="Detail">What went wrong, without addresses and keys; or null.</param>
-internal readonly record struct PushAnswer(PushAnswerKind Kind, int Status, TimeSpan? RetryAfter = null, string? Detail = null);
+internal readonly record struct PushAnswer(
+    PushAnswerKind Kind,
+    int Status,
+    TimeSpan? RetryAfter = null,
+    string? Detail = null
+);
 
 /// <summary>What a push service's answer means (RFC 8030, section 5; facts.md, section 3.2).</summary>
 public enum PushAnswerKind
@@ -78,7 +91,13 @@ internal sealed class PushSender : IPushSender, IDisposable
     /// <param name="rules">Which endpoints are sent to; they may have changed since the device was subscribed.</param>
     /// <param name="trust">What certificates are judged by; null for what the machine trusts.</param>
     public PushSender(
-        VapidKeys keys, PushEndpointRules rules, IPushNetwork network, IOptions<PushOptions> settings, TimeProvider time, X509ChainPolicy? trust = null)
+        VapidKeys keys,
+        PushEndpointRules rules,
+        IPushNetwork network,
+        IOptions<PushOptions> settings,
+        TimeProvider time,
+        X509ChainPolicy? trust = null
+    )
     {
         (_keys, _rules, _settings, _time, _tokens) = (keys, rules, settings.Value, time, new VapidTokenCache(time));
         var connector = new PushConnector(network, settings.Value.AllowPrivateEndpoints);
@@ -94,7 +113,8 @@ internal sealed class PushSender : IPushSender, IDisposable
             MaxResponseHeadersLength = 16,
             MaxResponseDrainSize = 4_096,
             PooledConnectionLifetime = TimeSpan.FromMinutes(10),
-            ConnectCallback = (context, cancellationToken) => connector.ConnectAsync(context.DnsEndPoint, cancellationToken),
+            ConnectCallback = (context, cancellationToken) =>
+                connector.ConnectAsync(context.DnsEndPoint, cancellationToken),
             SslOptions = { CertificateChainPolicy = trust },
         };
         _http = new HttpClient(new RequestHandler(this, sockets)) { Timeout = Timeout.InfiniteTimeSpan };
@@ -134,7 +154,13 @@ internal sealed class PushSender : IPushSender, IDisposable
         using var limit = CancellationTokenSource.CreateLinkedTokenSource(late.Token, cancellationToken);
         try
         {
-            await _client.RequestPushMessageDeliveryAsync(subscription, ToLibrary(message), _authentication, VapidAuthenticationScheme.Vapid, limit.Token);
+            await _client.RequestPushMessageDeliveryAsync(
+                subscription,
+                ToLibrary(message),
+                _authentication,
+                VapidAuthenticationScheme.Vapid,
+                limit.Token
+            );
             return s_accepted;
         }
         catch (PushServiceClientException answer)
@@ -143,11 +169,17 @@ internal sealed class PushSender : IPushSender, IDisposable
         }
         catch (OperationCanceledException) when (!cancellationToken.IsCancellationRequested)
         {
-            return None(PushAnswerKind.Retry, late.IsCancellationRequested ? "no answer within 10 seconds" : "no connection within 5 seconds");
+            return None(
+                PushAnswerKind.Retry,
+                late.IsCancellationRequested ? "no answer within 10 seconds" : "no connection within 5 seconds"
+            );
         }
         catch (Exception failure) when (failure is HttpRequestException or IOException or AuthenticationException)
         {
-            return None(PushAnswerKind.Retry, (failure as HttpRequestException)?.HttpRequestError.ToString() ?? failure.GetType().Name);
+            return None(
+                PushAnswerKind.Retry,
+                (failure as HttpRequestException)?.HttpRequestError.ToString() ?? failure.GetType().Name
+            );
         }
     }
 
@@ -159,17 +191,22 @@ internal sealed class PushSender : IPushSender, IDisposable
 
     private static PushAnswer None(PushAnswerKind kind, string detail) => new(kind, Status: 0, Detail: detail);
 
-    private static Lib.Net.Http.WebPush.PushMessage ToLibrary(PushMessage message) => new(new ReadOnlyMemoryContent(message.Payload))
-    {
-        TimeToLive = message.TtlSeconds,
-        Topic = message.Topic,
-        Urgency = Enum.Parse<PushMessageUrgency>(Urgencies.Parse(message.Urgency ?? "normal").ToString()),
-    };
+    private static Lib.Net.Http.WebPush.PushMessage ToLibrary(PushMessage message) =>
+        new(new ReadOnlyMemoryContent(message.Payload))
+        {
+            TimeToLive = message.TtlSeconds,
+            Topic = message.Topic,
+            Urgency = Enum.Parse<PushMessageUrgency>(Urgencies.Parse(message.Urgency ?? "normal").ToString()),
+        };
 
     private async ValueTask<VapidAuthentication> AuthenticationAsync(CancellationToken cancellationToken)
     {
         var pair = await _keys.GetAsync(cancellationToken);
-        return new VapidAuthentication(pair.PublicKey, pair.PrivateKey) { Subject = new Uri(_settings.Subject ?? VapidSubject.None).AbsoluteUri, TokenCache = _tokens };
+        return new VapidAuthentication(pair.PublicKey, pair.PrivateKey)
+        {
+            Subject = new Uri(_settings.Subject ?? VapidSubject.None).AbsoluteUri,
+            TokenCache = _tokens,
+        };
     }
 
     private PushAnswer Judge(int status, RetryConditionHeaderValue? retryAfter, string origin)
@@ -185,26 +222,42 @@ internal sealed class PushSender : IPushSender, IDisposable
             404 or 410 => new(PushAnswerKind.Gone, status),
             401 or 403 => new(PushAnswerKind.Refused, status),
             408 or 425 or 429 or >= 500 => new(PushAnswerKind.Retry, status, WaitOf(retryAfter)),
-            _ => new(PushAnswerKind.Wrong, status, Detail: status is >= 300 and < 400 ? "a redirect is not followed" : null),
+            _ => new(
+                PushAnswerKind.Wrong,
+                status,
+                Detail: status is >= 300 and < 400 ? "a redirect is not followed" : null
+            ),
         };
     }
 
     private TimeSpan? WaitOf(RetryConditionHeaderValue? asked)
     {
         var wait = asked?.Delta ?? (asked?.Date - _time.GetUtcNow());
-        return wait is not { } known ? null : known < TimeSpan.Zero ? TimeSpan.Zero : known > LongestWait ? LongestWait : known;
+        return wait is not { } known ? null
+            : known < TimeSpan.Zero ? TimeSpan.Zero
+            : known > LongestWait ? LongestWait
+            : known;
     }
 
     /// <summary>What the library leaves out: the port in the token, HTTP/2, and not to read what an answer says.</summary>
     private sealed class RequestHandler(PushSender sender, HttpMessageHandler next) : DelegatingHandler(next)
     {
-        protected override async Task<HttpResponseMessage> SendAsync(HttpRequestMessage request, CancellationToken cancellationToken)
+        protected override async Task<HttpResponseMessage> SendAsync(
+            HttpRequestMessage request,
+            CancellationToken cancellationToken
+        )
         {
             var endpoint = request.RequestUri!;
-            request.Headers.Authorization = new AuthenticationHeaderValue("vapid", sender._authentication!.GetVapidSchemeAuthenticationHeaderValueParameter(OriginOf(endpoint)));
+            request.Headers.Authorization = new AuthenticationHeaderValue(
+                "vapid",
+                sender._authentication!.GetVapidSchemeAuthenticationHeaderValueParameter(OriginOf(endpoint))
+            );
             // over TLS both agree on it; in clear text nothing is agreed on
             request.Version = HttpVersion.Version20;
-            request.VersionPolicy = sender._settings.Http2Cleartext && endpoint.Scheme == Uri.UriSchemeHttp ? HttpVersionPolicy.RequestVersionExact : HttpVersionPolicy.RequestVersionOrLower;
+            request.VersionPolicy =
+                sender._settings.Http2Cleartext && endpoint.Scheme == Uri.UriSchemeHttp
+                    ? HttpVersionPolicy.RequestVersionExact
+                    : HttpVersionPolicy.RequestVersionOrLower;
             var response = await base.SendAsync(request, cancellationToken);
             response.Content.Dispose();
             response.Content = new ByteArrayContent([]);
@@ -219,9 +272,12 @@ internal sealed class VapidTokenCache(TimeProvider time) : IVapidTokenCache
     private const int MaxOrigins = 1_000;
     private static readonly TimeSpan Renewal = TimeSpan.FromHours(1);
 
-    private readonly ConcurrentDictionary<string, (string Token, DateTimeOffset Expires)> _tokens = new(StringComparer.Ordinal);
+    private readonly ConcurrentDictionary<string, (string Token, DateTimeOffset Expires)> _tokens = new(
+        StringComparer.Ordinal
+    );
 
-    public string? Get(string audience) => _tokens.TryGetValue(audience, out var known) && known.Expires - time.GetUtcNow() > Renewal ? known.Token : null;
+    public string? Get(string audience) =>
+        _tokens.TryGetValue(audience, out var known) && known.Expires - time.GetUtcNow() > Renewal ? known.Token : null;
 
     public void Put(string audience, DateTimeOffset expiration, string token)
     {

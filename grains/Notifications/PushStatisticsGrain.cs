@@ -2,7 +2,9 @@ namespace Actors.Notifications;
 
 /// <inheritdoc cref="IPushStatisticsGrain"/>
 internal sealed class PushStatisticsGrain(
-    [PersistentState("push-statistics")] IPersistentState<PushStatisticsState> state, TimeProvider time) : Grain, IPushStatisticsGrain
+    [PersistentState("push-statistics")] IPersistentState<PushStatisticsState> state,
+    TimeProvider time
+) : Grain, IPushStatisticsGrain
 {
     /// <summary>A day, and the hour that is under way.</summary>
     private static readonly TimeSpan Kept = TimeSpan.FromHours(25);
@@ -10,9 +12,13 @@ internal sealed class PushStatisticsGrain(
     private ImmutableArray<PushAnswers> Answers => state.State.Answers.IsDefault ? [] : state.State.Answers;
 
     public Task AddAsync(ImmutableArray<PushAnswers> answers) =>
-        this.StoreAsync(state, new PushStatisticsState { Answers = AnswerSums.Of(Answers.Concat(answers), time.GetUtcNow() - Kept) });
+        this.StoreAsync(
+            state,
+            new PushStatisticsState { Answers = AnswerSums.Of(Answers.Concat(answers), time.GetUtcNow() - Kept) }
+        );
 
-    public Task<ImmutableArray<PushAnswers>> ReadAsync(DateTimeOffset since) => Task.FromResult(AnswerSums.Of(Answers, since));
+    public Task<ImmutableArray<PushAnswers>> ReadAsync(DateTimeOffset since) =>
+        Task.FromResult(AnswerSums.Of(Answers, since));
 }
 
 /// <summary>The statistics' row: a day of sums, a few for each push service and hour.</summary>
@@ -28,20 +34,21 @@ internal static class AnswerSums
 {
     /// <summary>One sum for each service, hour and status, of the hours that began at or after a time.</summary>
     public static ImmutableArray<PushAnswers> Of(IEnumerable<PushAnswers> answers, DateTimeOffset since) =>
-    [
-        .. from answer in answers
-           where answer.Hour >= since
-           group answer by (answer.Service, answer.Hour, answer.Status) into same
-           orderby same.Key.Service, same.Key.Hour, same.Key.Status
-           select same.Aggregate(Add),
-    ];
+        [
+            .. from answer in answers
+            where answer.Hour >= since
+            group answer by (answer.Service, answer.Hour, answer.Status) into same
+            orderby same.Key.Service, same.Key.Hour, same.Key.Status
+            select same.Aggregate(Add),
+        ];
 
-    public static PushAnswers Add(PushAnswers one, PushAnswers other) => one with
-    {
-        Count = one.Count + other.Count,
-        Took = one.Took + other.Took,
-        Longest = one.Longest > other.Longest ? one.Longest : other.Longest,
-    };
+    public static PushAnswers Add(PushAnswers one, PushAnswers other) =>
+        one with
+        {
+            Count = one.Count + other.Count,
+            Took = one.Took + other.Took,
+            Longest = one.Longest > other.Longest ? one.Longest : other.Longest,
+        };
 }
 
 /// <summary>What push services answered to this process and the statistics were not told yet: seconds of it, which end with the process.</summary>

@@ -11,10 +11,20 @@ internal sealed partial class UserGrain
 
     public async Task<DeviceInfo> SubscribeDeviceAsync(SubscribeDevice command)
     {
-        var (devices, subscribed, gone) = Devices.Subscribe(state.State.Devices, command, _options.MaxDevices, time.GetUtcNow());
+        var (devices, subscribed, gone) = Devices.Subscribe(
+            state.State.Devices,
+            command,
+            _options.MaxDevices,
+            time.GetUtcNow()
+        );
 
         // first what waits, then the device: a crash between the two loses nothing
-        await deliveries.RedirectAsync(User, subscribed.Id, DeliveryPlan.TargetOf(User, subscribed), CancellationToken.None);
+        await deliveries.RedirectAsync(
+            User,
+            subscribed.Id,
+            DeliveryPlan.TargetOf(User, subscribed),
+            CancellationToken.None
+        );
         await deliveries.ClaimEndpointAsync(User, subscribed.Id, command.Subscription.Endpoint, CancellationToken.None);
         await StoreDevicesAsync(devices);
         foreach (var device in gone)
@@ -33,7 +43,12 @@ internal sealed partial class UserGrain
         }
 
         var successes = await deliveries.LastSuccessAsync(User, CancellationToken.None);
-        return [.. state.State.Devices.Select(device => Devices.Describe(device, successes.FirstOrDefault(success => success.Device == device.Id)?.At))];
+        return
+        [
+            .. state.State.Devices.Select(device =>
+                Devices.Describe(device, successes.FirstOrDefault(success => success.Device == device.Id)?.At)
+            ),
+        ];
     }
 
     public Task<bool> HasDeviceAsync(string device) => Task.FromResult(Find(device) is not null);
@@ -99,17 +114,32 @@ internal sealed partial class UserGrain
         await DeviceGoneAsync(device, endpoint);
     }
 
-    public Task<ImmutableArray<string>> GetExpiredDevicesAsync() => Task.FromResult<ImmutableArray<string>>([.. state.State.Expired ?? []]);
+    public Task<ImmutableArray<string>> GetExpiredDevicesAsync() =>
+        Task.FromResult<ImmutableArray<string>>([.. state.State.Expired ?? []]);
 
-    public Task<bool> HasOtherSecretAsync(PushSubscription subscription) => Task.FromResult(state.State.Devices.Exists(device =>
-        device.Subscription.Endpoint == subscription.Endpoint
-        && !CryptographicOperations.FixedTimeEquals(device.Subscription.Auth.AsSpan(), subscription.Auth.AsSpan())));
+    public Task<bool> HasOtherSecretAsync(PushSubscription subscription) =>
+        Task.FromResult(
+            state.State.Devices.Exists(device =>
+                device.Subscription.Endpoint == subscription.Endpoint
+                && !CryptographicOperations.FixedTimeEquals(
+                    device.Subscription.Auth.AsSpan(),
+                    subscription.Auth.AsSpan()
+                )
+            )
+        );
 
     public async Task DeviceStruckAsync(string device, int status)
     {
         if (Find(device) is { } known)
         {
-            await StoreDeviceAsync(known with { Strikes = known.Strikes + 1, LastStatus = status, LastStrike = time.GetUtcNow() });
+            await StoreDeviceAsync(
+                known with
+                {
+                    Strikes = known.Strikes + 1,
+                    LastStatus = status,
+                    LastStrike = time.GetUtcNow(),
+                }
+            );
         }
     }
 
@@ -119,18 +149,45 @@ internal sealed partial class UserGrain
         _tests.RemoveAll(earlier => now - earlier >= TimeSpan.FromMinutes(1));
         if (Find(device) is not { IsOff: false } known || _tests.Count >= TestsPerMinute)
         {
-            return new(Find(device) switch { null => NotificationStatus.Unknown, { IsOff: true } => NotificationStatus.Off, _ => NotificationStatus.TooOften });
+            return new(
+                Find(device) switch
+                {
+                    null => NotificationStatus.Unknown,
+                    { IsOff: true } => NotificationStatus.Off,
+                    _ => NotificationStatus.TooOften,
+                }
+            );
         }
 
         _tests.Add(now);
         var id = "test-" + Guid.NewGuid().ToString("n");
         var done = new MessageProgress(Notified: 1, Last: null, IsDone: true);
-        var message = new StoredMessage(id, [], ContentCodec.Encode(content), now, now, Group: null, User, Total: 1, done, PushHistory.SearchKeyOf(content));
+        var message = new StoredMessage(
+            id,
+            [],
+            ContentCodec.Encode(content),
+            now,
+            now,
+            Group: null,
+            User,
+            Total: 1,
+            done,
+            PushHistory.SearchKeyOf(content)
+        );
         await messages.AddAsync(message, [], CancellationToken.None);
         var delivery = DeliveryPlan.Test(User, known, id, now);
-        var notification = new StoredNotification(User, id, id, now, content.ValidTo, DeliveryPlan.Explain([known], [delivery]));
+        var notification = new StoredNotification(
+            User,
+            id,
+            id,
+            now,
+            content.ValidTo,
+            DeliveryPlan.Explain([known], [delivery])
+        );
         await notifications.AddAsync(notification, [delivery], CancellationToken.None);
-        await NotifyConnectionsAsync(new NotificationPush(new NotificationInfo(id, content, now, NotificationMark.None, MarkedAt: null)));
+        await NotifyConnectionsAsync(
+            new NotificationPush(new NotificationInfo(id, content, now, NotificationMark.None, MarkedAt: null))
+        );
         GrainFactory.WakeQueues(QueuesOf([delivery]));
         return new(NotificationStatus.Done, id);
     }
@@ -143,56 +200,107 @@ internal sealed partial class UserGrain
 
     private StoredDevice? Find(string device) => state.State.Devices.Find(known => known.Id == device);
 
-    private Task StoreDeviceAsync(StoredDevice device) => StoreDevicesAsync(state.State.Devices.Select(known => known.Id == device.Id ? device : known));
+    private Task StoreDeviceAsync(StoredDevice device) =>
+        StoreDevicesAsync(state.State.Devices.Select(known => known.Id == device.Id ? device : known));
 
-    private Task StoreDevicesAsync(IEnumerable<StoredDevice> devices) => this.StoreAsync(state, state.State with { Devices = [.. devices] });
+    private Task StoreDevicesAsync(IEnumerable<StoredDevice> devices) =>
+        this.StoreAsync(state, state.State with { Devices = [.. devices] });
 }
 
 /// <summary>A user's devices: unique by endpoint, bounded, the oldest first.</summary>
 internal static class Devices
 {
     /// <summary>With a browser's subscription in it, and which device that is; those that had to make room.</summary>
-    public static (ImmutableArray<StoredDevice> Devices, StoredDevice Subscribed, ImmutableArray<StoredDevice> Gone) Subscribe(
-        IReadOnlyList<StoredDevice> devices, SubscribeDevice command, int limit, DateTimeOffset now)
+    public static (
+        ImmutableArray<StoredDevice> Devices,
+        StoredDevice Subscribed,
+        ImmutableArray<StoredDevice> Gone
+    ) Subscribe(IReadOnlyList<StoredDevice> devices, SubscribeDevice command, int limit, DateTimeOffset now)
     {
         var same = devices.FirstOrDefault(device => device.Subscription.Endpoint == command.Subscription.Endpoint);
-        var known = same ?? devices.FirstOrDefault(device => command.Replaces is not null && device.Id == command.Replaces);
+        var known = same
+            ?? devices.FirstOrDefault(device => command.Replaces is not null && device.Id == command.Replaces);
         var subscribed = known is null
-            ? new StoredDevice(NewId(), command.Subscription, command.Label, Name: null, now, IsOff: false, Preferences: null, Strikes: 0, LastStatus: null, LastStrike: null)
-            : known with { Subscription = command.Subscription, Label = command.Label, Strikes = 0, LastStatus = null, LastStrike = null };
-        var all = known is null ? [.. devices, subscribed] : devices.Select(device => device.Id == known.Id ? subscribed : device).ToImmutableArray();
+            ? new StoredDevice(
+                NewId(),
+                command.Subscription,
+                command.Label,
+                Name: null,
+                now,
+                IsOff: false,
+                Preferences: null,
+                Strikes: 0,
+                LastStatus: null,
+                LastStrike: null
+            )
+            : known with
+            {
+                Subscription = command.Subscription,
+                Label = command.Label,
+                Strikes = 0,
+                LastStatus = null,
+                LastStrike = null,
+            };
+        var all = known is null
+            ? [.. devices, subscribed]
+            : devices.Select(device => device.Id == known.Id ? subscribed : device).ToImmutableArray();
 
         // a page that renews what another tab renewed before leaves its old self behind
-        var left = same is not null && command.Replaces is not null && command.Replaces != same.Id
-            ? all.Where(device => device.Id == command.Replaces).ToImmutableArray()
-            : [];
+        var left =
+            same is not null && command.Replaces is not null && command.Replaces != same.Id
+                ? all.Where(device => device.Id == command.Replaces).ToImmutableArray()
+                : [];
         var kept = all.RemoveRange(left);
-        var gone = kept.Where(device => device.Id != subscribed.Id).Take(Math.Max(0, kept.Length - limit)).ToImmutableArray();
+        var gone = kept.Where(device => device.Id != subscribed.Id)
+            .Take(Math.Max(0, kept.Length - limit))
+            .ToImmutableArray();
         return (kept.RemoveRange(gone), subscribed, [.. left, .. gone]);
     }
 
-    public static StoredDevice Change(StoredDevice device, ChangeDevice command) => device with
-    {
-        Name = command.Name switch { null => device.Name, "" => null, var name => name },
-        IsOff = command.IsOn is { } isOn ? !isOn : device.IsOff,
-        Preferences = command.Preferences is { } wanted
-            ? new(command.KeepsMuted ? device.MutedOrigins : wanted.MutedOrigins, command.KeepsQuiet ? device.Preferences?.Quiet : wanted.Quiet)
-            : device.Preferences,
-    };
+    public static StoredDevice Change(StoredDevice device, ChangeDevice command) =>
+        device with
+        {
+            Name = command.Name switch
+            {
+                null => device.Name,
+                "" => null,
+                var name => name,
+            },
+            IsOff = command.IsOn is { } isOn ? !isOn : device.IsOff,
+            Preferences = command.Preferences is { } wanted
+                ? new(
+                    command.KeepsMuted ? device.MutedOrigins : wanted.MutedOrigins,
+                    command.KeepsQuiet ? device.Preferences?.Quiet : wanted.Quiet
+                )
+                : device.Preferences,
+        };
 
     /// <param name="lastSuccess">When its push service last took something, or null.</param>
     public static DeviceInfo Describe(StoredDevice device, DateTimeOffset? lastSuccess)
     {
         var isWell = device.LastStrike is null || lastSuccess >= device.LastStrike;
         return new(
-            device.Id, device.Name, device.Label, OriginOf(device.Subscription), EndpointHash(device.Subscription.Endpoint), device.Created, lastSuccess,
-            isWell ? 0 : device.Strikes, isWell ? null : device.LastStatus, !device.IsOff, device.MutedOrigins, device.Preferences?.Quiet);
+            device.Id,
+            device.Name,
+            device.Label,
+            OriginOf(device.Subscription),
+            EndpointHash(device.Subscription.Endpoint),
+            device.Created,
+            lastSuccess,
+            isWell ? 0 : device.Strikes,
+            isWell ? null : device.LastStatus,
+            !device.IsOff,
+            device.MutedOrigins,
+            device.Preferences?.Quiet
+        );
     }
 
-    public static string OriginOf(PushSubscription subscription) => new Uri(subscription.Endpoint).GetLeftPart(UriPartial.Authority);
+    public static string OriginOf(PushSubscription subscription) =>
+        new Uri(subscription.Endpoint).GetLeftPart(UriPartial.Authority);
 
     /// <summary>By it a page finds the device that it is, without being told addresses of others.</summary>
-    public static string EndpointHash(string endpoint) => Convert.ToHexStringLower(SHA256.HashData(Encoding.UTF8.GetBytes(endpoint)).AsSpan(0, 8));
+    public static string EndpointHash(string endpoint) =>
+        Convert.ToHexStringLower(SHA256.HashData(Encoding.UTF8.GetBytes(endpoint)).AsSpan(0, 8));
 
     private static string NewId() => Base64Url.EncodeToString(RandomNumberGenerator.GetBytes(12));
 }

@@ -8,25 +8,44 @@ internal sealed partial class UserGrain(
     MessageStore messages,
     IOptions<PushOptions> options,
     TimeProvider time,
-    ILogger<UserGrain> log) : Grain, IUserGrain
+    ILogger<UserGrain> log
+) : Grain, IUserGrain
 {
     private readonly PushOptions _options = options.Value;
     private readonly Watchers _watchers = new(time, log);
 
     private string User => this.GetPortalId();
 
-    public Task<PushPreferences> GetPreferencesAsync() => Task.FromResult(state.State.Preferences ?? new PushPreferences([], Quiet: null));
+    public Task<PushPreferences> GetPreferencesAsync() =>
+        Task.FromResult(state.State.Preferences ?? new PushPreferences([], Quiet: null));
 
-    public Task SetPreferencesAsync(PushPreferences preferences) => this.StoreAsync(state, state.State with { Preferences = preferences });
+    public Task SetPreferencesAsync(PushPreferences preferences) =>
+        this.StoreAsync(state, state.State with { Preferences = preferences });
 
     public async Task<ImmutableArray<string>> NotifyAsync(NotifyUser command)
     {
         var plan = DeliveryPlan.Show(User, state.State, command, _options.GiveUpAfter, time.GetUtcNow());
         var notification = new StoredNotification(
-            User, command.Id, command.Message, command.Created, command.Content.ValidTo, DeliveryPlan.Explain(state.State.Devices, plan));
+            User,
+            command.Id,
+            command.Message,
+            command.Created,
+            command.Content.ValidTo,
+            DeliveryPlan.Explain(state.State.Devices, plan)
+        );
         if (await notifications.AddAsync(notification, plan, CancellationToken.None))
         {
-            await NotifyConnectionsAsync(new NotificationPush(new NotificationInfo(command.Id, command.Content, command.Created, NotificationMark.None, MarkedAt: null)));
+            await NotifyConnectionsAsync(
+                new NotificationPush(
+                    new NotificationInfo(
+                        command.Id,
+                        command.Content,
+                        command.Created,
+                        NotificationMark.None,
+                        MarkedAt: null
+                    )
+                )
+            );
         }
 
         // also when it was said before: whether its queues heard of it is not known
@@ -36,7 +55,14 @@ internal sealed partial class UserGrain(
     public async Task<NotificationPage> ListAsync(ListNotifications command)
     {
         var now = time.GetUtcNow();
-        var listed = await notifications.ListAsync(User, command.IsNew, command.Before, now, command.Limit + 1, CancellationToken.None);
+        var listed = await notifications.ListAsync(
+            User,
+            command.IsNew,
+            command.Before,
+            now,
+            command.Limit + 1,
+            CancellationToken.None
+        );
         ImmutableArray<NotificationInfo> page = [.. listed.Take(command.Limit).Select(Describe)];
         var next = listed.Length > command.Limit ? new NotificationCursor(page[^1].Created, page[^1].Id) : null;
         return new(page, await CountNewAsync(), next);
@@ -48,7 +74,10 @@ internal sealed partial class UserGrain(
         var sent = await deliveries.ListAsync(notification, _options.MaxDevices * 2, CancellationToken.None);
         var mine = sent.Where(delivery => delivery.User == User).ToList();
         var removals = DeliveryPlan.Remove(User, state.State, notification, mine, device, _options.GiveUpAfter, now);
-        if (await notifications.MarkAsync(User, notification, mark, now, removals, CancellationToken.None) is not { } before)
+        if (
+            await notifications.MarkAsync(User, notification, mark, now, removals, CancellationToken.None)
+            is not { } before
+        )
         {
             return NotificationStatus.Unknown;
         }
@@ -63,7 +92,9 @@ internal sealed partial class UserGrain(
     }
 
     public async Task<NotificationStatus> ShownAsync(string notification, string device) =>
-        await deliveries.ShownAsync(notification, device, time.GetUtcNow(), CancellationToken.None) ? NotificationStatus.Done : NotificationStatus.Unknown;
+        await deliveries.ShownAsync(notification, device, time.GetUtcNow(), CancellationToken.None)
+            ? NotificationStatus.Done
+            : NotificationStatus.Unknown;
 
     public async Task<Guid> WatchAsync(IPushObserver observer, Guid known)
     {
@@ -82,13 +113,20 @@ internal sealed partial class UserGrain(
         return Task.CompletedTask;
     }
 
-    private static NotificationInfo Describe(ListedNotification listed) => new(
-        listed.Notification.Id, ContentCodec.Decode(listed.Content), listed.Notification.Created, listed.Mark, listed.MarkedAt);
+    private static NotificationInfo Describe(ListedNotification listed) =>
+        new(
+            listed.Notification.Id,
+            ContentCodec.Decode(listed.Content),
+            listed.Notification.Created,
+            listed.Mark,
+            listed.MarkedAt
+        );
 
     private static ImmutableArray<string> QueuesOf(ImmutableArray<NewDelivery> plan) =>
         [.. plan.Select(delivery => delivery.Target.Queue.ToString()).Distinct(StringComparer.Ordinal)];
 
-    private ValueTask<int> CountNewAsync() => notifications.CountNewAsync(User, time.GetUtcNow(), 1_000, CancellationToken.None);
+    private ValueTask<int> CountNewAsync() =>
+        notifications.CountNewAsync(User, time.GetUtcNow(), 1_000, CancellationToken.None);
 
     /// <summary>What is new, and how many are; most users have no page open, and nothing is counted for them.</summary>
     private async Task NotifyConnectionsAsync(Push push)
@@ -122,8 +160,17 @@ internal sealed record UserState
 /// <param name="LastStatus">What the push service last refused with, or null.</param>
 [GenerateSerializer, Immutable, Alias("actors.notifications.stored-device")]
 internal sealed record StoredDevice(
-    string Id, PushSubscription Subscription, string Label, string? Name, DateTimeOffset Created, bool IsOff, PushPreferences? Preferences,
-    int Strikes, int? LastStatus, DateTimeOffset? LastStrike)
+    string Id,
+    PushSubscription Subscription,
+    string Label,
+    string? Name,
+    DateTimeOffset Created,
+    bool IsOff,
+    PushPreferences? Preferences,
+    int Strikes,
+    int? LastStatus,
+    DateTimeOffset? LastStrike
+)
 {
     /// <summary>The services of the portal that it is not to be told of.</summary>
     public ImmutableArray<string> MutedOrigins => Preferences?.MutedOrigins ?? [];
@@ -133,7 +180,13 @@ internal sealed record StoredDevice(
 internal static class DeliveryPlan
 {
     /// <summary>One delivery for each device that wants to hear of it.</summary>
-    public static ImmutableArray<NewDelivery> Show(string user, UserState state, NotifyUser command, TimeSpan giveUpAfter, DateTimeOffset now)
+    public static ImmutableArray<NewDelivery> Show(
+        string user,
+        UserState state,
+        NotifyUser command,
+        TimeSpan giveUpAfter,
+        DateTimeOffset now
+    )
     {
         var content = command.Content;
         var isUrgent = content.Urgency is Urgency.High;
@@ -143,45 +196,99 @@ internal static class DeliveryPlan
         return
         [
             .. from device in state.Devices
-               where !device.IsOff && (isUrgent || !IsMuted(state.Preferences, content.Origin) && !IsMuted(device.Preferences, content.Origin))
-               let due = isUrgent ? now : new[] { Quiet.EndAt(state.Preferences?.Quiet, now), Quiet.EndAt(device.Preferences?.Quiet, now) }.Max()
-               select new NewDelivery(
-                   command.Id, user, device.Id, DeliveryKind.Show, command.Message, command.IsBulk ? DeliveryPriority.Bulk : DeliveryPriority.Direct,
-                   TargetOf(user, device), now, due, expires),
+            where
+                !device.IsOff
+                && (
+                    isUrgent
+                    || !IsMuted(state.Preferences, content.Origin) && !IsMuted(device.Preferences, content.Origin)
+                )
+            let due = isUrgent
+                ? now
+                : new[]
+                {
+                    Quiet.EndAt(state.Preferences?.Quiet, now),
+                    Quiet.EndAt(device.Preferences?.Quiet, now),
+                }.Max()
+            select new NewDelivery(
+                command.Id,
+                user,
+                device.Id,
+                DeliveryKind.Show,
+                command.Message,
+                command.IsBulk ? DeliveryPriority.Bulk : DeliveryPriority.Direct,
+                TargetOf(user, device),
+                now,
+                due,
+                expires
+            ),
         ];
     }
 
     /// <summary>Why a plan leaves a device out or makes it wait. It is stored, because the user's wishes may change afterwards.</summary>
-    public static List<NotifiedDevice> Explain(List<StoredDevice> devices, ImmutableArray<NewDelivery> plan) => devices.ConvertAll(device =>
-        new NotifiedDevice(device.Id, device.Name ?? device.Label, plan.FirstOrDefault(delivery => delivery.Device == device.Id) switch
-        {
-            null => device.IsOff ? PushFate.DeviceOff : PushFate.Muted,
-            var delivery => delivery.Due > delivery.Queued ? PushFate.QuietHours : null,
-        }));
+    public static List<NotifiedDevice> Explain(List<StoredDevice> devices, ImmutableArray<NewDelivery> plan) =>
+        devices.ConvertAll(device => new NotifiedDevice(
+            device.Id,
+            device.Name ?? device.Label,
+            plan.FirstOrDefault(delivery => delivery.Device == device.Id) switch
+            {
+                null => device.IsOff ? PushFate.DeviceOff : PushFate.Muted,
+                var delivery => delivery.Due > delivery.Queued ? PushFate.QuietHours : null,
+            }
+        ));
 
     /// <summary>To a device alone, whatever it wants.</summary>
-    public static NewDelivery Test(string user, StoredDevice device, string notification, DateTimeOffset now) => new(
-        notification, user, device.Id, DeliveryKind.Show, notification, DeliveryPriority.Direct, TargetOf(user, device), now, now, now + TimeSpan.FromHours(1));
+    public static NewDelivery Test(string user, StoredDevice device, string notification, DateTimeOffset now) =>
+        new(
+            notification,
+            user,
+            device.Id,
+            DeliveryKind.Show,
+            notification,
+            DeliveryPriority.Direct,
+            TargetOf(user, device),
+            now,
+            now,
+            now + TimeSpan.FromHours(1)
+        );
 
     /// <summary>What takes a notification away from the devices that were sent it.</summary>
     public static ImmutableArray<NewDelivery> Remove(
-        string user, UserState state, string notification, IReadOnlyList<DeliveryInfo> sent, string? actingDevice, TimeSpan giveUpAfter, DateTimeOffset now) =>
-    [
-        .. from delivery in sent
-           where delivery.State is DeliveryState.Sent && delivery.Device != actingDevice
-           let device = state.Devices.FirstOrDefault(device => device.Id == delivery.Device)
-           where device is { IsOff: false } && DeliveryRules.MayBeSilent(device.Subscription.Endpoint, device.Label)
-           select new NewDelivery(
-               notification, user, device.Id, DeliveryKind.Remove, NotificationIds.MessageOf(notification), DeliveryPriority.Direct,
-               TargetOf(user, device), now, now, now + giveUpAfter),
-    ];
+        string user,
+        UserState state,
+        string notification,
+        IReadOnlyList<DeliveryInfo> sent,
+        string? actingDevice,
+        TimeSpan giveUpAfter,
+        DateTimeOffset now
+    ) =>
+        [
+            .. from delivery in sent
+            where delivery.State is DeliveryState.Sent && delivery.Device != actingDevice
+            let device = state.Devices.FirstOrDefault(device => device.Id == delivery.Device)
+            where device is { IsOff: false } && DeliveryRules.MayBeSilent(device.Subscription.Endpoint, device.Label)
+            select new NewDelivery(
+                notification,
+                user,
+                device.Id,
+                DeliveryKind.Remove,
+                NotificationIds.MessageOf(notification),
+                DeliveryPriority.Direct,
+                TargetOf(user, device),
+                now,
+                now,
+                now + giveUpAfter
+            ),
+        ];
 
     public static PushTarget TargetOf(string user, StoredDevice device)
     {
         var subscription = device.Subscription;
         return new(
-            new PushQueueKey(Devices.OriginOf(subscription), DeliveryRules.PartOf(user)), subscription.Endpoint,
-            subscription.P256dh.AsMemory(), subscription.Auth.AsMemory());
+            new PushQueueKey(Devices.OriginOf(subscription), DeliveryRules.PartOf(user)),
+            subscription.Endpoint,
+            subscription.P256dh.AsMemory(),
+            subscription.Auth.AsMemory()
+        );
     }
 
     private static bool IsMuted(PushPreferences? preferences, string origin) =>
@@ -200,7 +307,11 @@ internal static class Quiet
 
         var local = TimeZoneInfo.ConvertTime(time, zone);
         var minute = local.Hour * 60 + local.Minute;
-        if (quiet.From < quiet.To ? minute < quiet.From || minute >= quiet.To : minute < quiet.From && minute >= quiet.To)
+        if (
+            quiet.From < quiet.To
+                ? minute < quiet.From || minute >= quiet.To
+                : minute < quiet.From && minute >= quiet.To
+        )
         {
             return time;
         }

@@ -10,9 +10,11 @@ internal sealed class VapidKeys(IOptions<PushOptions> settings, SettingStore sto
 
     private VapidKeyPair? _pair;
 
-    public async ValueTask<VapidKeyPair> GetAsync(CancellationToken cancellationToken) => _pair ??=
-        settings.Value is { PublicKey: { } publicKey, PrivateKey: { } privateKey }
-            ? VapidKeyPair.TryParse(publicKey, privateKey, out var pair, out var wrong) ? pair : throw new InvalidDataException(wrong)
+    public async ValueTask<VapidKeyPair> GetAsync(CancellationToken cancellationToken) =>
+        _pair ??= settings.Value is { PublicKey: { } publicKey, PrivateKey: { } privateKey }
+            ? VapidKeyPair.TryParse(publicKey, privateKey, out var pair, out var wrong)
+                ? pair
+                : throw new InvalidDataException(wrong)
             : VapidKeyPair.FromPrivate(await store.GetOrCreateAsync(KeyName, VapidKeyPair.NewSecret, cancellationToken))
                 ?? throw new InvalidDataException($"The setting {KeyName} in the database is no key of P-256.");
 }
@@ -35,10 +37,16 @@ internal sealed class VapidKeyPair(string publicKey, string privateKey)
     }
 
     /// <summary>Takes a pair as it is written in settings, base64url or base64, with or without padding; or says what is wrong with it.</summary>
-    public static bool TryParse(string publicKey, string privateKey, [NotNullWhen(true)] out VapidKeyPair? pair, [NotNullWhen(false)] out string? wrong)
+    public static bool TryParse(
+        string publicKey,
+        string privateKey,
+        [NotNullWhen(true)] out VapidKeyPair? pair,
+        [NotNullWhen(false)] out string? wrong
+    )
     {
         pair = Decode(privateKey) is { Length: 32 } secret ? FromPrivate(secret) : null;
-        wrong = pair is null ? "Push:PrivateKey must be a key of P-256: 32 bytes as base64url (api -- vapid makes a pair)."
+        wrong =
+            pair is null ? "Push:PrivateKey must be a key of P-256: 32 bytes as base64url (api -- vapid makes a pair)."
             : Decode(publicKey) is not { Length: EcPoints.Bytes } point || point[0] != EcPoints.Uncompressed
                 ? "Push:PublicKey must be 65 bytes as base64url, an uncompressed point of P-256 (api -- vapid makes a pair)."
             : pair.PublicKey == Base64Url.EncodeToString(point) ? null
@@ -76,11 +84,12 @@ internal static class EcPoints
 
     public static byte[] Encode(ECPoint point) => [Uncompressed, .. point.X!, .. point.Y!];
 
-    public static ECPoint Decode(ReadOnlySpan<byte> bytes) => new()
-    {
-        X = bytes.Slice(1, CoordinateBytes).ToArray(),
-        Y = bytes.Slice(1 + CoordinateBytes, CoordinateBytes).ToArray(),
-    };
+    public static ECPoint Decode(ReadOnlySpan<byte> bytes) =>
+        new()
+        {
+            X = bytes.Slice(1, CoordinateBytes).ToArray(),
+            Y = bytes.Slice(1 + CoordinateBytes, CoordinateBytes).ToArray(),
+        };
 
     public static bool IsPoint(ReadOnlySpan<byte> bytes)
     {
@@ -91,7 +100,9 @@ internal static class EcPoints
 
         try
         {
-            using var key = ECDiffieHellman.Create(new ECParameters { Curve = ECCurve.NamedCurves.nistP256, Q = Decode(bytes) });
+            using var key = ECDiffieHellman.Create(
+                new ECParameters { Curve = ECCurve.NamedCurves.nistP256, Q = Decode(bytes) }
+            );
             return true;
         }
         catch (CryptographicException)
@@ -108,24 +119,41 @@ internal static class VapidSubject
     public const string None = "mailto:nobody@actors.invalid";
 
     // never found from outside (RFC 2606, RFC 6761, RFC 6762, RFC 9476)
-    private static readonly string[] s_inside = ["localhost", "invalid", "test", "example", "local", "internal", "alt", "lan", "localdomain", "home.arpa"];
+    private static readonly string[] s_inside =
+    [
+        "localhost",
+        "invalid",
+        "test",
+        "example",
+        "local",
+        "internal",
+        "alt",
+        "lan",
+        "localdomain",
+        "home.arpa",
+    ];
 
     /// <summary>Whether somebody outside can reach it, as far as the text tells.</summary>
     public static bool LooksReachable(string? subject)
     {
-        if (!Uri.TryCreate(subject, UriKind.Absolute, out var uri) || (uri.Scheme == Uri.UriSchemeMailto && uri.UserInfo.Length == 0))
+        if (
+            !Uri.TryCreate(subject, UriKind.Absolute, out var uri)
+            || (uri.Scheme == Uri.UriSchemeMailto && uri.UserInfo.Length == 0)
+        )
         {
             return false;
         }
 
         var host = uri.IdnHost.TrimEnd('.');
-        return uri.HostNameType is UriHostNameType.Dns && host.Contains('.', StringComparison.Ordinal)
+        return uri.HostNameType is UriHostNameType.Dns
+            && host.Contains('.', StringComparison.Ordinal)
             && !s_inside.Any(name => host.EndsWith($".{name}", StringComparison.OrdinalIgnoreCase));
     }
 }
 
 /// <summary>Tells at the start what would be found out only when nobody with an iPhone is told anything.</summary>
-internal sealed partial class VapidSubjectCheck(IOptions<PushOptions> settings, ILogger<VapidSubjectCheck> log) : IHostedService
+internal sealed partial class VapidSubjectCheck(IOptions<PushOptions> settings, ILogger<VapidSubjectCheck> log)
+    : IHostedService
 {
     public Task StartAsync(CancellationToken cancellationToken)
     {
@@ -143,9 +171,15 @@ internal sealed partial class VapidSubjectCheck(IOptions<PushOptions> settings, 
 
     public Task StopAsync(CancellationToken cancellationToken) => Task.CompletedTask;
 
-    [LoggerMessage(Level = LogLevel.Warning, Message = "Push:Subject is not set: Apple's push service refuses what is sent without an address to write to, such as mailto:it@your.domain")]
+    [LoggerMessage(
+        Level = LogLevel.Warning,
+        Message = "Push:Subject is not set: Apple's push service refuses what is sent without an address to write to, such as mailto:it@your.domain"
+    )]
     private static partial void LogNoSubject(ILogger log);
 
-    [LoggerMessage(Level = LogLevel.Warning, Message = "Push:Subject is {Subject}, which nobody outside can reach: Apple's push service refuses what is sent so")]
+    [LoggerMessage(
+        Level = LogLevel.Warning,
+        Message = "Push:Subject is {Subject}, which nobody outside can reach: Apple's push service refuses what is sent so"
+    )]
     private static partial void LogUnreachable(ILogger log, string subject);
 }

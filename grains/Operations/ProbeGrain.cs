@@ -9,14 +9,19 @@ internal sealed class ProbeGrain(MailOptions mail, BbbCheck bbb, TimeProvider ti
     private static readonly TimeSpan s_patience = TimeSpan.FromSeconds(30);
 
     private static readonly Bilingual s_checkAccount = new(
-        "Check Mail:User and Mail:Password, then restart.", "Vérifiez Mail:User et Mail:Password, puis redémarrez.");
+        "Check Mail:User and Mail:Password, then restart.",
+        "Vérifiez Mail:User et Mail:Password, puis redémarrez."
+    );
 
     private static readonly Bilingual s_checkEncryption = new(
         "Check that Mail:Security suits Mail:Port. A certificate of your own authority needs Mail:Authority.",
-        "Vérifiez que Mail:Security convient à Mail:Port. Un certificat de votre propre autorité demande Mail:Authority.");
+        "Vérifiez que Mail:Security convient à Mail:Port. Un certificat de votre propre autorité demande Mail:Authority."
+    );
 
     private static readonly Bilingual s_checkConnection = new(
-        "Check Mail:Host, Mail:Port, Mail:Security and the firewall.", "Vérifiez Mail:Host, Mail:Port, Mail:Security et le pare-feu.");
+        "Check Mail:Host, Mail:Port, Mail:Security and the firewall.",
+        "Vérifiez Mail:Host, Mail:Port, Mail:Security et le pare-feu."
+    );
 
     private static string Process => ProcessInfo.OwnName;
 
@@ -26,54 +31,114 @@ internal sealed class ProbeGrain(MailOptions mail, BbbCheck bbb, TimeProvider ti
     {
         if (!mail.Sends)
         {
-            return new(Process, Error, new("This process is not set up to send mail.", "Ce processus n’est pas configuré pour envoyer des courriels."),
-                new("Set Mail:Host and Mail:From, leave Mail:Enabled on, then restart.", "Réglez Mail:Host et Mail:From, activez Mail:Enabled, puis redémarrez."));
+            return new(
+                Process,
+                Error,
+                new(
+                    "This process is not set up to send mail.",
+                    "Ce processus n’est pas configuré pour envoyer des courriels."
+                ),
+                new(
+                    "Set Mail:Host and Mail:From, leave Mail:Enabled on, then restart.",
+                    "Réglez Mail:Host et Mail:From, activez Mail:Enabled, puis redémarrez."
+                )
+            );
         }
 
         try
         {
             var result = await SendAsync(MailAddresses.Parse(address));
             return result.Verdict is SmtpVerdict.Taken
-                ? new(Process, Ok, new("The mail server took the mail.", "Le serveur de messagerie a accepté le courriel."),
-                    new("Look for it in the inbox, and among the spam.", "Cherchez-le dans la boîte de réception et les indésirables."))
-                : new(Process, Error, new("The mail server refused the mail.", "Le serveur de messagerie a refusé le courriel."), result.Reason switch
-                {
-                    ['4', ..] => new("The refusal is temporary: try again in some minutes.", "Le refus est temporaire : réessayez dans quelques minutes."),
-                    ['5', '3', ..] => s_checkAccount,
-                    _ => new("Check the address, and that Mail:From may send there.", "Vérifiez l’adresse, et que Mail:From a le droit d’y écrire."),
-                }, result.Reason);
+                ? new(
+                    Process,
+                    Ok,
+                    new("The mail server took the mail.", "Le serveur de messagerie a accepté le courriel."),
+                    new(
+                        "Look for it in the inbox, and among the spam.",
+                        "Cherchez-le dans la boîte de réception et les indésirables."
+                    )
+                )
+                : new(
+                    Process,
+                    Error,
+                    new("The mail server refused the mail.", "Le serveur de messagerie a refusé le courriel."),
+                    result.Reason switch
+                    {
+                        ['4', ..] => new(
+                            "The refusal is temporary: try again in some minutes.",
+                            "Le refus est temporaire : réessayez dans quelques minutes."
+                        ),
+                        ['5', '3', ..] => s_checkAccount,
+                        _ => new(
+                            "Check the address, and that Mail:From may send there.",
+                            "Vérifiez l’adresse, et que Mail:From a le droit d’y écrire."
+                        ),
+                    },
+                    result.Reason
+                );
         }
         catch (Exception failure) when (failure is IOException or OperationCanceledException)
         {
             var server = $"{mail.Host}:{mail.EffectivePort}";
-            return new(Process, Error, new($"The connection to {server} failed.", $"La connexion à {server} a échoué."), failure.InnerException switch
-            {
-                MailKit.Security.AuthenticationException or MailKit.ServiceNotAuthenticatedException => s_checkAccount,
-                MailKit.Security.SslHandshakeException or NotSupportedException => s_checkEncryption,
-                _ => s_checkConnection,
-            }, failure is IOException ? failure.Message : $"no answer within {s_patience.TotalSeconds} s");
+            return new(
+                Process,
+                Error,
+                new($"The connection to {server} failed.", $"La connexion à {server} a échoué."),
+                failure.InnerException switch
+                {
+                    MailKit.Security.AuthenticationException or MailKit.ServiceNotAuthenticatedException =>
+                        s_checkAccount,
+                    MailKit.Security.SslHandshakeException or NotSupportedException => s_checkEncryption,
+                    _ => s_checkConnection,
+                },
+                failure is IOException ? failure.Message : $"no answer within {s_patience.TotalSeconds} s"
+            );
         }
     }
 
     public async Task<ImmutableArray<Finding>> TestBbbAsync()
     {
-        var none = new Finding(Process, Warning, new("No BigBlueButton server is set up.", "Aucun serveur BigBlueButton n’est configuré."),
-            new("Add one on the page Meetings.", "Ajoutez-en un sur la page Réunions."));
+        var none = new Finding(
+            Process,
+            Warning,
+            new("No BigBlueButton server is set up.", "Aucun serveur BigBlueButton n’est configuré."),
+            new("Add one on the page Meetings.", "Ajoutez-en un sur la page Réunions.")
+        );
         return [.. (await bbb.RunAsync(CancellationToken.None)).Select(Describe).DefaultIfEmpty(none)];
     }
 
-    private static Finding Describe(ServerCheck server) => server.Good
-        ? new(Process, Ok, new($"{server.Name} answers and knows the secret.", $"{server.Name} répond et connaît le secret."),
-            Detail: $"BigBlueButton {server.Version}, {server.Milliseconds:0} ms")
-        : new(Process, Error, new($"{server.Name}: {server.Problem}", $"Le test de {server.Name} a échoué."), new(server.Remedy!, server.French!));
+    private static Finding Describe(ServerCheck server) =>
+        server.Good
+            ? new(
+                Process,
+                Ok,
+                new($"{server.Name} answers and knows the secret.", $"{server.Name} répond et connaît le secret."),
+                Detail: $"BigBlueButton {server.Version}, {server.Milliseconds:0} ms"
+            )
+            : new(
+                Process,
+                Error,
+                new($"{server.Name}: {server.Problem}", $"Le test de {server.Name} a échoué."),
+                new(server.Remedy!, server.French!)
+            );
 
     private async Task<SmtpResult> SendAsync(MailParty to)
     {
         var from = MailAddresses.Parse(mail.From!);
-        var test = new OutgoingMail($"test-{Guid.NewGuid():N}", [to], "Actors: essai / test", $"L’envoi de courriels fonctionne.\nSending mail works.\n\n{Process}\n");
+        var test = new OutgoingMail(
+            $"test-{Guid.NewGuid():N}",
+            [to],
+            "Actors: essai / test",
+            $"L’envoi de courriels fonctionne.\nSending mail works.\n\n{Process}\n"
+        );
         using var late = new CancellationTokenSource(s_patience, time);
         using var session = new SmtpSession(mail);
-        var result = await session.SendAsync(MailMessages.Make(test, from, time.GetUtcNow()), from.Address, to.Address, late.Token);
+        var result = await session.SendAsync(
+            MailMessages.Make(test, from, time.GetUtcNow()),
+            from.Address,
+            to.Address,
+            late.Token
+        );
         await session.QuitAsync(late.Token);
         return result;
     }

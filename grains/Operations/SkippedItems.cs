@@ -32,9 +32,11 @@ internal sealed partial class SkippedItems(TimeProvider time, ILogger<SkippedIte
         LogSkipped(log ?? NullLogger<SkippedItems>.Instance, failure, job, item);
         var now = time.GetUtcNow();
         var first = new JobProblem(job, JobProblemKind.SkippedItems, now, Count: 1, failure.GetType().Name);
-        _jobs.AddOrUpdate(job, new Entry(first, now), (_, known) => IsRecent(known)
-            ? new Entry(first with { Since = known.Problem.Since, Count = known.Problem.Count + 1 }, now)
-            : new Entry(first, now));
+        _jobs.AddOrUpdate(job, new Entry(first, now), (_, known) =>
+            IsRecent(known)
+                ? new Entry(first with { Since = known.Problem.Since, Count = known.Problem.Count + 1 }, now)
+                : new Entry(first, now)
+        );
     }
 
     private bool IsRecent(Entry entry) => time.GetUtcNow() - entry.LastAt < s_reportFor;

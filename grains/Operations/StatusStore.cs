@@ -8,62 +8,93 @@ internal sealed class StatusStore(Tables tables, SettingStore settings, TimeProv
     private const string Backup = "last-backup";
     private static readonly TimeSpan s_overdueAfter = TimeSpan.FromMinutes(15);
 
-    public Task<QueueInfo> ReadMailAsync(CancellationToken cancellationToken) => ReadQueueAsync(
-        """
-        SELECT count(*), count(last_error), count(*) FILTER (WHERE next_attempt_at < @overdue),
-          (SELECT count(*) FROM mail WHERE state <> 1 AND next_attempt_at > @yesterday AND state = 3)
-        FROM mail WHERE state = 1
-        """,
-        cancellationToken);
+    public Task<QueueInfo> ReadMailAsync(CancellationToken cancellationToken) =>
+        ReadQueueAsync(
+            """
+            SELECT count(*), count(last_error), count(*) FILTER (WHERE next_attempt_at < @overdue),
+              (SELECT count(*) FROM mail WHERE state <> 1 AND next_attempt_at > @yesterday AND state = 3)
+            FROM mail WHERE state = 1
+            """,
+            cancellationToken
+        );
 
     /// <summary>A large mailing takes hours, so its emails are overdue only when no mailing makes progress.</summary>
-    public Task<QueueInfo> ReadTicketMailAsync(CancellationToken cancellationToken) => ReadQueueAsync(
-        $"""
-        SELECT count(*), CAST(0 AS bigint),
-          CASE WHEN (SELECT max(revised_at) FROM tally_letter) < @overdue THEN count(*) ELSE 0 END, NULL
-        FROM {CodeMailStore.Joined} WHERE {CodeMailStore.Ordered}
-        """,
-        cancellationToken);
+    public Task<QueueInfo> ReadTicketMailAsync(CancellationToken cancellationToken) =>
+        ReadQueueAsync(
+            $"""
+            SELECT count(*), CAST(0 AS bigint),
+              CASE WHEN (SELECT max(revised_at) FROM tally_letter) < @overdue THEN count(*) ELSE 0 END, NULL
+            FROM {CodeMailStore.Joined} WHERE {CodeMailStore.Ordered}
+            """,
+            cancellationToken
+        );
 
     /// <summary>A message whose fan-out has not finished in time counts as one overdue item.</summary>
-    public Task<QueueInfo> ReadPushAsync(CancellationToken cancellationToken) => ReadQueueAsync(
-        """
-        SELECT count(*), count(*) FILTER (WHERE state = 1),
-          count(*) FILTER (WHERE due < @overdue)
-            + (SELECT count(*) FROM push_message WHERE NOT done AND due < @overdue),
-          NULL
-        FROM push_delivery WHERE state < 2
-        """,
-        cancellationToken);
+    public Task<QueueInfo> ReadPushAsync(CancellationToken cancellationToken) =>
+        ReadQueueAsync(
+            """
+            SELECT count(*), count(*) FILTER (WHERE state = 1),
+              count(*) FILTER (WHERE due < @overdue)
+                + (SELECT count(*) FROM push_message WHERE NOT done AND due < @overdue),
+              NULL
+            FROM push_delivery WHERE state < 2
+            """,
+            cancellationToken
+        );
 
     /// <summary>Leaves out the hooks that the staff switched off. A failing hook retries one event, so those hooks are counted.</summary>
-    public Task<QueueInfo> ReadWebhooksAsync(CancellationToken cancellationToken) => ReadQueueAsync(
-        """
-        SELECT count(*), (SELECT count(*) FROM webhook WHERE failures > 0), count(*) FILTER (WHERE at < @overdue), NULL
-        FROM webhook_delivery WHERE state = 0 AND hook IN (SELECT id FROM webhook WHERE enabled OR failures > 0)
-        """,
-        cancellationToken);
+    public Task<QueueInfo> ReadWebhooksAsync(CancellationToken cancellationToken) =>
+        ReadQueueAsync(
+            """
+            SELECT count(*), (SELECT count(*) FROM webhook WHERE failures > 0), count(*) FILTER (WHERE at < @overdue), NULL
+            FROM webhook_delivery WHERE state = 0 AND hook IN (SELECT id FROM webhook WHERE enabled OR failures > 0)
+            """,
+            cancellationToken
+        );
 
     /// <summary>The size of the shared database, or of the embedded one's files in the data folder.</summary>
-    public async Task<long> ReadSizeAsync(string dataPath, CancellationToken cancellationToken) => tables.IsShared
-        ? await tables.FindAsync("SELECT pg_database_size(current_database())", parameters: null, row => row.GetInt64(0), cancellationToken)
-        : new DirectoryInfo(dataPath).EnumerateFiles().Where(file => file.Extension is ".db" or ".db-wal" && file.Exists).Sum(file => file.Length);
+    public async Task<long> ReadSizeAsync(string dataPath, CancellationToken cancellationToken) =>
+        tables.IsShared
+            ? await tables.FindAsync(
+                "SELECT pg_database_size(current_database())",
+                parameters: null,
+                row => row.GetInt64(0),
+                cancellationToken
+            )
+            : new DirectoryInfo(dataPath)
+                .EnumerateFiles()
+                .Where(file => file.Extension is ".db" or ".db-wal" && file.Exists)
+                .Sum(file => file.Length);
 
     public async Task<BackupInfo?> ReadBackupAsync(CancellationToken cancellationToken) =>
-        await settings.ReadAsync(Backup, cancellationToken) is { } json ? JsonSerializer.Deserialize<BackupInfo>(json) : null;
+        await settings.ReadAsync(Backup, cancellationToken) is { } json
+            ? JsonSerializer.Deserialize<BackupInfo>(json)
+            : null;
 
-    public async Task<BackupInfo> RecordBackupAsync(string by, CancellationToken cancellationToken, DateTimeOffset? madeAt = null)
+    public async Task<BackupInfo> RecordBackupAsync(
+        string by,
+        CancellationToken cancellationToken,
+        DateTimeOffset? madeAt = null
+    )
     {
         var backup = new BackupInfo(madeAt ?? time.GetUtcNow(), by);
         await tables.WriteAsync(
             "INSERT INTO setting (name, value) VALUES (@Backup, @value) ON CONFLICT (name) DO UPDATE SET value = excluded.value",
-            new { Backup, value = JsonSerializer.SerializeToUtf8Bytes(backup) }, cancellationToken);
+            new { Backup, value = JsonSerializer.SerializeToUtf8Bytes(backup) },
+            cancellationToken
+        );
         return backup;
     }
 
-    private async Task<QueueInfo> ReadQueueAsync(string sql, CancellationToken cancellationToken) => (await tables.ListAsync(
-        sql, new { overdue = time.GetUtcNow() - s_overdueAfter, yesterday = time.GetUtcNow().AddDays(-1) },
-        row => new QueueInfo(row.GetInt64(0), row.GetInt64(1), row.GetInt64(2), row.NumberOrNull(3)), cancellationToken))[0];
+    private async Task<QueueInfo> ReadQueueAsync(string sql, CancellationToken cancellationToken) =>
+        (
+            await tables.ListAsync(
+                sql,
+                new { overdue = time.GetUtcNow() - s_overdueAfter, yesterday = time.GetUtcNow().AddDays(-1) },
+                row => new QueueInfo(row.GetInt64(0), row.GetInt64(1), row.GetInt64(2), row.NumberOrNull(3)),
+                cancellationToken
+            )
+        )[0];
 }
 
 /// <summary>How a queue stands.</summary>

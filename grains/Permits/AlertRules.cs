@@ -7,27 +7,49 @@ internal sealed class AlertRules(WorkCalendar calendar, IOptions<PermitOptions> 
     private readonly PermitOptions _options = options.Value;
 
     /// <summary>What holds now, and when the clock alone will change that.</summary>
-    public Findings Judge(Dossier record, DateTimeOffset now) => record.State switch
-    {
-        DossierState.Closed => new([.. Dates(record), .. Unanswered(record, AlertCode.MessageAfterAcceptance).Codes], NextLook: null),
-        DossierState.Refused => Unanswered(record, AlertCode.MessageAfterRefusal),
-        DossierState.WithoutContinuation => Unanswered(record, AlertCode.MessageAfterFiling),
-        DossierState.Received => Delay(record, record.ReceivedAt, _options.MaxReceivedDays, AlertCode.ReceivedTooLong, now),
-        DossierState.Initiated => Delay(record, record.InitiatedAt, _options.MaxInitiatedDays, AlertCode.InitiatedTooLong, now),
-        _ => new([], NextLook: null),
-    };
+    public Findings Judge(Dossier record, DateTimeOffset now) =>
+        record.State switch
+        {
+            DossierState.Closed => new(
+                [.. Dates(record), .. Unanswered(record, AlertCode.MessageAfterAcceptance).Codes],
+                NextLook: null
+            ),
+            DossierState.Refused => Unanswered(record, AlertCode.MessageAfterRefusal),
+            DossierState.WithoutContinuation => Unanswered(record, AlertCode.MessageAfterFiling),
+            DossierState.Received => Delay(
+                record,
+                record.ReceivedAt,
+                _options.MaxReceivedDays,
+                AlertCode.ReceivedTooLong,
+                now
+            ),
+            DossierState.Initiated => Delay(
+                record,
+                record.InitiatedAt,
+                _options.MaxInitiatedDays,
+                AlertCode.InitiatedTooLong,
+                now
+            ),
+            _ => new([], NextLook: null),
+        };
 
-    private static IEnumerable<AlertCode> Dates(Dossier record) => new (AlertCode Code, bool IsSo)[]
-    {
-        (AlertCode.StartMissing, record.Starts is null),
-        (AlertCode.EndMissing, record.Ends is null),
-        (AlertCode.EndBeforeStart, record.Ends < record.Starts),
-        // from 29 February to the next year's 28 February are twelve months
-        (AlertCode.TooLong, record.Ends > record.Starts?.AddMonths(LongestMonths)),
-    }.Where(rule => rule.IsSo && !record.IsIntroduction).Select(rule => rule.Code);
+    private static IEnumerable<AlertCode> Dates(Dossier record) =>
+        new (AlertCode Code, bool IsSo)[]
+        {
+            (AlertCode.StartMissing, record.Starts is null),
+            (AlertCode.EndMissing, record.Ends is null),
+            (AlertCode.EndBeforeStart, record.Ends < record.Starts),
+            // from 29 February to the next year's 28 February are twelve months
+            (AlertCode.TooLong, record.Ends > record.Starts?.AddMonths(LongestMonths)),
+        }
+            .Where(rule => rule.IsSo && !record.IsIntroduction)
+            .Select(rule => rule.Code);
 
     private static Findings Unanswered(Dossier record, AlertCode code) =>
-        new(record.Messages is [.., { IsOurs: false } last] && last.Last > record.ProcessedAt ? [code] : [], NextLook: null);
+        new(
+            record.Messages is [.., { IsOurs: false } last] && last.Last > record.ProcessedAt ? [code] : [],
+            NextLook: null
+        );
 
     private Findings Delay(Dossier record, DateTimeOffset? since, int days, AlertCode code, DateTimeOffset now)
     {
@@ -61,28 +83,52 @@ internal static class AlertBook
     private static readonly TimeSpan MailedWithin = TimeSpan.FromDays(2);
 
     /// <summary>Only about a permit that does not hold its applicant has to hear.</summary>
-    public static ImmutableArray<AlertCode> Mailed { get; } = [AlertCode.StartMissing, AlertCode.EndMissing, AlertCode.EndBeforeStart, AlertCode.TooLong];
+    public static ImmutableArray<AlertCode> Mailed { get; } =
+    [AlertCode.StartMissing, AlertCode.EndMissing, AlertCode.EndBeforeStart, AlertCode.TooLong];
 
     /// <summary>Opens, keeps and closes alerts; they are in the order of their codes.</summary>
-    public static ImmutableArray<PermitAlert> Update(ImmutableArray<PermitAlert> alerts, Dossier record, ImmutableArray<AlertCode> found, DateTimeOffset now) =>
-    [
-        .. found.Where(code => !alerts.Any(alert => alert.Code == code)).Select(code => Open(record, code, now, comment: null))
-            .Concat(alerts.Select(alert => (alert.ClosedAt is null, found.Contains(alert.Code)) switch
-            {
-                (true, true) => Describe(alert, record),
-                (true, false) => Close(Describe(alert, record), record, now),
-                (false, true) => Open(record, alert.Code, now, alert.Comment),
-                _ => alert,
-            }))
-            .OrderBy(alert => alert.Code),
-    ];
+    public static ImmutableArray<PermitAlert> Update(
+        ImmutableArray<PermitAlert> alerts,
+        Dossier record,
+        ImmutableArray<AlertCode> found,
+        DateTimeOffset now
+    ) =>
+        [
+            .. found
+                .Where(code => !alerts.Any(alert => alert.Code == code))
+                .Select(code => Open(record, code, now, comment: null))
+                .Concat(
+                    alerts.Select(alert =>
+                        (alert.ClosedAt is null, found.Contains(alert.Code)) switch
+                        {
+                            (true, true) => Describe(alert, record),
+                            (true, false) => Close(Describe(alert, record), record, now),
+                            (false, true) => Open(record, alert.Code, now, alert.Comment),
+                            _ => alert,
+                        }
+                    )
+                )
+                .OrderBy(alert => alert.Code),
+        ];
 
-    public static bool IsInTime(DateTimeOffset? processedAt, DateTimeOffset now) => processedAt is not { } decided || now - decided <= MailedWithin;
+    public static bool IsInTime(DateTimeOffset? processedAt, DateTimeOffset now) =>
+        processedAt is not { } decided || now - decided <= MailedWithin;
 
     private static PermitAlert Open(Dossier record, AlertCode code, DateTimeOffset now, string? comment)
     {
-        var mail = !Mailed.Contains(code) ? AlertMail.None : IsInTime(record.ProcessedAt, now) ? AlertMail.ToSend : AlertMail.Blocked;
-        var alert = new PermitAlert { Key = record.Key, Code = code, Group = record.Group, OpenedAt = now, Comment = comment, Mail = mail };
+        var mail =
+            !Mailed.Contains(code) ? AlertMail.None
+            : IsInTime(record.ProcessedAt, now) ? AlertMail.ToSend
+            : AlertMail.Blocked;
+        var alert = new PermitAlert
+        {
+            Key = record.Key,
+            Code = code,
+            Group = record.Group,
+            OpenedAt = now,
+            Comment = comment,
+            Mail = mail,
+        };
         return Describe(alert with { MailAt = mail is AlertMail.Blocked ? now : null }, record);
     }
 
@@ -106,39 +152,48 @@ internal static class AlertBook
             Group = record.Group,
             State = record.State,
             ProcessedAt = record.ProcessedAt,
-            Instructors = instructors.Length <= MaxInstructors ? instructors : instructors[..instructors.LastIndexOf(',', MaxInstructors)],
+            Instructors =
+                instructors.Length <= MaxInstructors
+                    ? instructors
+                    : instructors[..instructors.LastIndexOf(',', MaxInstructors)],
         };
     }
 
-    private static string Reason(AlertCode code, Dossier record) => (code, record.State) switch
-    {
-        (_, DossierState.Closed) when Mailed.Contains(code) => "les dates de l'APT ont été corrigées",
-        (AlertCode.MessageAfterAcceptance, DossierState.Closed) or (AlertCode.MessageAfterRefusal, DossierState.Refused)
+    private static string Reason(AlertCode code, Dossier record) =>
+        (code, record.State) switch
+        {
+            (_, DossierState.Closed) when Mailed.Contains(code) => "les dates de l'APT ont été corrigées",
+
+            (AlertCode.MessageAfterAcceptance, DossierState.Closed)
+            or
+            (AlertCode.MessageAfterRefusal, DossierState.Refused)
             or (AlertCode.MessageAfterFiling, DossierState.WithoutContinuation) => "une réponse a été envoyée",
-        (AlertCode.ReceivedTooLong, DossierState.Received) or (AlertCode.InitiatedTooLong, DossierState.Initiated) => "le délai a été recalculé",
-        (_, DossierState.Initiated) => "le dossier est repassé en construction",
-        (_, DossierState.Received) => "le dossier est passé en instruction",
-        (_, DossierState.Closed) => "le dossier a été accepté",
-        (_, DossierState.Refused) => "le dossier a été refusé",
-        (_, DossierState.WithoutContinuation) => "le dossier a été classé sans suite",
-        _ => "l'état du dossier n'est plus connu",
-    };
+            (AlertCode.ReceivedTooLong, DossierState.Received)
+            or (AlertCode.InitiatedTooLong, DossierState.Initiated) => "le délai a été recalculé",
+            (_, DossierState.Initiated) => "le dossier est repassé en construction",
+            (_, DossierState.Received) => "le dossier est passé en instruction",
+            (_, DossierState.Closed) => "le dossier a été accepté",
+            (_, DossierState.Refused) => "le dossier a été refusé",
+            (_, DossierState.WithoutContinuation) => "le dossier a été classé sans suite",
+            _ => "l'état du dossier n'est plus connu",
+        };
 }
 
 /// <summary>Why a dossier needs somebody, in French.</summary>
 internal static class AlertTexts
 {
-    public static string French(AlertCode code) => code switch
-    {
-        AlertCode.StartMissing => "dossier accepté, date de début APT manquante",
-        AlertCode.EndMissing => "dossier accepté, date de fin APT manquante",
-        AlertCode.EndBeforeStart => "dossier accepté, date de fin APT antérieure à Date de début APT",
-        AlertCode.TooLong => "dossier accepté, durée APT supérieure à 12 mois",
-        AlertCode.MessageAfterAcceptance => "dossier accepté, message envoyé après acceptation",
-        AlertCode.MessageAfterRefusal => "dossier refusé, message envoyé après refus",
-        AlertCode.MessageAfterFiling => "dossier classé sans suite, message après classement sans suite",
-        AlertCode.ReceivedTooLong => "durée d'instruction de dossier dépassée",
-        AlertCode.InitiatedTooLong => "durée de construction de dossier dépassée",
-        _ => throw new ArgumentOutOfRangeException(nameof(code), code, "There is no such alert."),
-    };
+    public static string French(AlertCode code) =>
+        code switch
+        {
+            AlertCode.StartMissing => "dossier accepté, date de début APT manquante",
+            AlertCode.EndMissing => "dossier accepté, date de fin APT manquante",
+            AlertCode.EndBeforeStart => "dossier accepté, date de fin APT antérieure à Date de début APT",
+            AlertCode.TooLong => "dossier accepté, durée APT supérieure à 12 mois",
+            AlertCode.MessageAfterAcceptance => "dossier accepté, message envoyé après acceptation",
+            AlertCode.MessageAfterRefusal => "dossier refusé, message envoyé après refus",
+            AlertCode.MessageAfterFiling => "dossier classé sans suite, message après classement sans suite",
+            AlertCode.ReceivedTooLong => "durée d'instruction de dossier dépassée",
+            AlertCode.InitiatedTooLong => "durée de construction de dossier dépassée",
+            _ => throw new ArgumentOutOfRangeException(nameof(code), code, "There is no such alert."),
+        };
 }

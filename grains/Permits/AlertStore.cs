@@ -8,9 +8,15 @@ internal sealed class AlertStore(Tables tables)
     private const int PageSize = 1_000;
 
     /// <summary>Alerts by when they were opened, the oldest first, then by dossier and code.</summary>
-    public ValueTask<ImmutableArray<PermitAlert>> ListAsync(AlertFilter filter, PermitAlert? after, int limit, CancellationToken cancellationToken)
+    public ValueTask<ImmutableArray<PermitAlert>> ListAsync(
+        AlertFilter filter,
+        PermitAlert? after,
+        int limit,
+        CancellationToken cancellationToken
+    )
     {
-        var rows = "SELECT opened_at, key, code, record FROM permit_alert WHERE (opened_at, key, code) > (@openedAt, @key, @lastCode)"
+        var rows =
+            "SELECT opened_at, key, code, record FROM permit_alert WHERE (opened_at, key, code) > (@openedAt, @key, @lastCode)"
             + (filter.Group is null ? "" : " AND group_id = @Group")
             + (filter.Code is null ? "" : " AND code = @Code")
             + (filter.Mail is null ? "" : " AND mail = @Mail");
@@ -33,25 +39,51 @@ internal sealed class AlertStore(Tables tables)
                 filter.Code,
                 filter.Mail,
             },
-            row => DossierCodec.Decode<PermitAlert>(row.Bytes(3)), cancellationToken);
+            row => DossierCodec.Decode<PermitAlert>(row.Bytes(3)),
+            cancellationToken
+        );
     }
 
     /// <summary>All alerts in that order, page by page.</summary>
-    public IAsyncEnumerable<ImmutableArray<PermitAlert>> PagesAsync(AlertFilter filter, CancellationToken cancellationToken) =>
-        Pages.ReadAsync<PermitAlert>(last => ListAsync(filter, last, PageSize, cancellationToken));
+    public IAsyncEnumerable<ImmutableArray<PermitAlert>> PagesAsync(
+        AlertFilter filter,
+        CancellationToken cancellationToken
+    ) => Pages.ReadAsync<PermitAlert>(last => ListAsync(filter, last, PageSize, cancellationToken));
 
     /// <summary>Alerts in that order, searched by their dossiers' keys.</summary>
-    public Task<ListPage<PermitAlert>> SearchAsync(AlertSearch search, ListQuery query, DateTimeOffset now, CancellationToken cancellationToken) =>
+    public Task<ListPage<PermitAlert>> SearchAsync(
+        AlertSearch search,
+        ListQuery query,
+        DateTimeOffset now,
+        CancellationToken cancellationToken
+    ) =>
         tables.PageAsync(
             new("record", "permit_alert", "opened_at, key, code")
             {
-                Where = (search.Group is null ? "1 = 1" : "group_id = @group") + (search.Code is null ? "" : " AND code = @Code")
-                    + And(!search.Open, "closed") + And(search.Handled, "coalesce(handled, false)")
+                Where =
+                    (search.Group is null ? "1 = 1" : "group_id = @group")
+                    + (search.Code is null ? "" : " AND code = @Code")
+                    + And(!search.Open, "closed")
+                    + And(search.Handled, "coalesce(handled, false)")
                     + And(search.Snoozed, "(NOT closed AND coalesce(snoozed_until, 0) > @now)"),
                 SearchText = "key",
-                Sorts = { ["dossier"] = "key", ["code"] = "code", ["openedAt"] = "opened_at" },
+                Sorts =
+                {
+                    ["dossier"] = "key",
+                    ["code"] = "code",
+                    ["openedAt"] = "opened_at",
+                },
             },
-            query, new { group = ColumnText.Cut(search.Group ?? ""), search.Code, now }, Read, cancellationToken);
+            query,
+            new
+            {
+                group = ColumnText.Cut(search.Group ?? ""),
+                search.Code,
+                now,
+            },
+            Read,
+            cancellationToken
+        );
 
     /// <summary>Fills the columns handled and snoozed_until of rows that were written without them.</summary>
     public async Task BackfillAsync(CancellationToken cancellationToken)
@@ -59,14 +91,22 @@ internal sealed class AlertStore(Tables tables)
         const string Unfilled = "SELECT record FROM permit_alert WHERE handled IS NULL LIMIT @PageSize";
         while (await tables.ListAsync(Unfilled, new { PageSize }, Read, cancellationToken) is { IsEmpty: false } page)
         {
-            var rows = page.Select(alert => new { alert.Key, alert.Code, Done = alert.HandledAt is not null, Wakes = ColumnTypes.Number(alert.SnoozedUntil) });
+            var rows = page.Select(alert => new
+            {
+                alert.Key,
+                alert.Code,
+                Done = alert.HandledAt is not null,
+                Wakes = ColumnTypes.Number(alert.SnoozedUntil),
+            });
             await tables.WriteAsync(
                 $"""
                 UPDATE permit_alert SET handled = item.done, snoozed_until = item.wakes
                 FROM {tables.Rows("@rows", "key text, code smallint, done boolean, wakes bigint")}
                 WHERE permit_alert.key = item.key AND permit_alert.code = item.code AND handled IS NULL
                 """,
-                new { rows = ColumnTypes.Json(rows) }, cancellationToken);
+                new { rows = ColumnTypes.Json(rows) },
+                cancellationToken
+            );
         }
     }
 
@@ -74,18 +114,37 @@ internal sealed class AlertStore(Tables tables)
     public async ValueTask<IReadOnlyDictionary<string, long>> CountAsync(CancellationToken cancellationToken)
     {
         const string Sql = "SELECT group_id, count(*) FROM permit_alert WHERE NOT closed GROUP BY group_id";
-        return (await tables.ListAsync(Sql, parameters: null, row => (row.GetString(0), row.GetInt64(1)), cancellationToken)).ToDictionary();
+        return (
+            await tables.ListAsync(Sql, parameters: null, row => (row.GetString(0), row.GetInt64(1)), cancellationToken)
+        ).ToDictionary();
     }
 
     private static PermitAlert Read(DbDataReader row) => DossierCodec.Decode<PermitAlert>(row.Bytes(0));
 
-    private static string And(bool? holds, string condition) => holds switch { true => $" AND {condition}", false => $" AND NOT {condition}", _ => "" };
+    private static string And(bool? holds, string condition) =>
+        holds switch
+        {
+            true => $" AND {condition}",
+            false => $" AND NOT {condition}",
+            _ => "",
+        };
 }
 
 /// <summary>Which alerts; a null asks for all.</summary>
 /// <param name="IsOpen">Those whose cause lasts, or those whose cause is gone.</param>
-internal sealed record AlertFilter(string? Group = null, AlertCode? Code = null, bool? IsOpen = null, AlertMail? Mail = null);
+internal sealed record AlertFilter(
+    string? Group = null,
+    AlertCode? Code = null,
+    bool? IsOpen = null,
+    AlertMail? Mail = null
+);
 
 /// <summary>Which alerts are searched; a null asks for all.</summary>
 /// <param name="Snoozed">Those that are open and snoozed now, or the others.</param>
-internal sealed record AlertSearch(string? Group = null, AlertCode? Code = null, bool? Open = null, bool? Handled = null, bool? Snoozed = null);
+internal sealed record AlertSearch(
+    string? Group = null,
+    AlertCode? Code = null,
+    bool? Open = null,
+    bool? Handled = null,
+    bool? Snoozed = null
+);

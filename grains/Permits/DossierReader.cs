@@ -12,7 +12,14 @@ internal sealed class DossierReader(IOptions<PermitOptions> options, IOptions<Pu
     private const int MaxPart = 32;
 
     /// <summary>What a check shows besides names and days (seed 002).</summary>
-    private static readonly string[] s_shown = ["Lieu de naissance", "Nationalité", "Type de contrat", "Emploi occupé", "Nombre d'heures"];
+    private static readonly string[] s_shown =
+    [
+        "Lieu de naissance",
+        "Nationalité",
+        "Type de contrat",
+        "Emploi occupé",
+        "Nombre d'heures",
+    ];
 
     private static readonly Dictionary<string, DossierState> s_states = new()
     {
@@ -26,7 +33,10 @@ internal sealed class DossierReader(IOptions<PermitOptions> options, IOptions<Pu
     private readonly TimeZoneInfo _zone = organisation.Value.Zone;
 
     public static bool IsKey(string text) =>
-        text.Length is > 2 and <= MaxKey && text.IndexOf('-', StringComparison.Ordinal) is > 0 and var dash && dash < text.Length - 1 && text.All(IsOfId);
+        text.Length is > 2 and <= MaxKey
+        && text.IndexOf('-', StringComparison.Ordinal) is > 0 and var dash
+        && dash < text.Length - 1
+        && text.All(IsOfId);
 
     /// <summary>The dossier, or why there is none.</summary>
     public (Dossier? Record, string? Problem) Read(JsonElement record)
@@ -46,14 +56,20 @@ internal sealed class DossierReader(IOptions<PermitOptions> options, IOptions<Pu
         var (metadata, data) = (source["metadata"], source["ds_data"]);
         var group = metadata["group"];
         var isIntroduction = NameKey.AreSame(group["type"].Text(MaxPart) ?? "", "introduction");
-        var (form, decision) = (new DossierForm(data["champs"], faults), new DossierForm(data["champs_private"], faults));
+        var (form, decision) = (
+            new DossierForm(data["champs"], faults),
+            new DossierForm(data["champs_private"], faults)
+        );
         var read = new Dossier
         {
             Key = key,
             SourceId = source["id"].Text(MaxKey),
             Number = data["id"].Number() ?? NumberIn(key),
             State = StateOf(metadata["state"].Text(MaxPart), faults),
-            Group = new DossierGroup(group["id"].Text(MaxPart) is { } id && id.All(IsOfId) ? id : "", group["label"].Text() ?? ""),
+            Group = new DossierGroup(
+                group["id"].Text(MaxPart) is { } id && id.All(IsOfId) ? id : "",
+                group["label"].Text() ?? ""
+            ),
             IsIntroduction = isIntroduction,
             CreatedAt = metadata["created_at"].Time(_zone),
             InitiatedAt = metadata["initiated_at"].Time(_zone),
@@ -67,7 +83,12 @@ internal sealed class DossierReader(IOptions<PermitOptions> options, IOptions<Pu
             Nationality = form.Text("Nationalité"),
             Starts = isIntroduction ? null : decision.Day("Date de début APT", _zone),
             Ends = isIntroduction ? null : decision.Day("Date de fin APT", _zone),
-            Fields = [.. s_shown.Where(label => form.Text(label) is not null).Select(label => new DossierField(label, form.Text(label)!))],
+            Fields =
+            [
+                .. s_shown
+                    .Where(label => form.Text(label) is not null)
+                    .Select(label => new DossierField(label, form.Text(label)!)),
+            ],
             Messages = Messages(data["commentaires"]),
             Email = data["email"].Text(),
             Instructors = People(data["instructeurs"]),
@@ -84,10 +105,24 @@ internal sealed class DossierReader(IOptions<PermitOptions> options, IOptions<Pu
     private static bool IsOfId(char character) => char.IsAsciiLetterOrDigit(character) || character is '-' or '_';
 
     private static long? NumberIn(string key) =>
-        long.TryParse(key.AsSpan(key.LastIndexOf('-') + 1), NumberStyles.None, CultureInfo.InvariantCulture, out var number) ? number : null;
+        long.TryParse(
+            key.AsSpan(key.LastIndexOf('-') + 1),
+            NumberStyles.None,
+            CultureInfo.InvariantCulture,
+            out var number
+        )
+            ? number
+            : null;
 
     private static ImmutableArray<string> People(SourceValue list) =>
-        [.. list.Items().Select(item => item.Text()).OfType<string>().Where(text => text.Length > 0).Distinct().Take(MaxPeople)];
+        [
+            .. list.Items()
+                .Select(item => item.Text())
+                .OfType<string>()
+                .Where(text => text.Length > 0)
+                .Distinct()
+                .Take(MaxPeople),
+        ];
 
     private static DossierState StateOf(string? text, DossierFaults faults)
     {
@@ -100,15 +135,33 @@ internal sealed class DossierReader(IOptions<PermitOptions> options, IOptions<Pu
     }
 
     /// <summary>What each rule needs.</summary>
-    private static IEnumerable<string> Lacks(Dossier read) => new (bool IsSo, string Fault)[]
-    {
-        (read is { State: DossierState.Initiated, InitiatedAt: null }, "metadata.initiated_at manque : le délai de construction n'est pas surveillé"),
-        (read is { State: DossierState.Received, ReceivedAt: null }, "metadata.received_at manque : le délai d'instruction n'est pas surveillé"),
-        (read is { State: DossierState.Closed or DossierState.Refused or DossierState.WithoutContinuation, ProcessedAt: null },
-            "metadata.processed_at manque : le dossier n'est dans aucun rapport mensuel"),
-        (read is { State: DossierState.Closed, BirthDate: null }, "« Date de naissance » manque : l'autorisation ne peut pas être vérifiée"),
-        (read.Group.Id.Length == 0, "metadata.group.id manque : le dossier n'est à aucun groupe"),
-    }.Where(lack => lack.IsSo).Select(lack => lack.Fault);
+    private static IEnumerable<string> Lacks(Dossier read) =>
+        new (bool IsSo, string Fault)[]
+        {
+            (
+                read is { State: DossierState.Initiated, InitiatedAt: null },
+                "metadata.initiated_at manque : le délai de construction n'est pas surveillé"
+            ),
+            (
+                read is { State: DossierState.Received, ReceivedAt: null },
+                "metadata.received_at manque : le délai d'instruction n'est pas surveillé"
+            ),
+            (
+                read
+                    is {
+                        State: DossierState.Closed or DossierState.Refused or DossierState.WithoutContinuation,
+                        ProcessedAt: null
+                    },
+                "metadata.processed_at manque : le dossier n'est dans aucun rapport mensuel"
+            ),
+            (
+                read is { State: DossierState.Closed, BirthDate: null },
+                "« Date de naissance » manque : l'autorisation ne peut pas être vérifiée"
+            ),
+            (read.Group.Id.Length == 0, "metadata.group.id manque : le dossier n'est à aucun groupe"),
+        }
+            .Where(lack => lack.IsSo)
+            .Select(lack => lack.Fault);
 
     /// <summary>Who wrote when: messages of one side that follow each other are one.</summary>
     private ImmutableArray<DossierMessages> Messages(SourceValue comments)
@@ -117,9 +170,19 @@ internal sealed class DossierReader(IOptions<PermitOptions> options, IOptions<Pu
         foreach (var comment in comments.Items())
         {
             var sender = comment["email"].Text()?.Trim() ?? "";
-            if (!options.Value.SystemSenders.Contains(sender, StringComparer.OrdinalIgnoreCase) && comment["created_at"].Time(_zone) is { } at)
+            if (
+                !options.Value.SystemSenders.Contains(sender, StringComparer.OrdinalIgnoreCase)
+                && comment["created_at"].Time(_zone) is { } at
+            )
             {
-                messages.Add((at, options.Value.StaffDomains.Any(domain => sender.EndsWith(domain, StringComparison.OrdinalIgnoreCase))));
+                messages.Add(
+                    (
+                        at,
+                        options.Value.StaffDomains.Any(domain =>
+                            sender.EndsWith(domain, StringComparison.OrdinalIgnoreCase)
+                        )
+                    )
+                );
             }
         }
 
@@ -172,7 +235,13 @@ internal readonly record struct SourceValue(JsonElement Json, string Name, Dossi
         get
         {
             var isObject = Json.ValueKind is JsonValueKind.Object || Fault<bool>("n'est pas un objet");
-            return new(isObject && Json.TryGetProperty(name, out var member) && member.ValueKind is not JsonValueKind.Null ? member : default, name, Faults);
+            return new(
+                isObject && Json.TryGetProperty(name, out var member) && member.ValueKind is not JsonValueKind.Null
+                    ? member
+                    : default,
+                name,
+                Faults
+            );
         }
     }
 
@@ -209,20 +278,36 @@ internal readonly record struct SourceValue(JsonElement Json, string Name, Dossi
 
     /// <summary>A whole number, or the digits of one.</summary>
     public long? Number() =>
-        long.TryParse(Text(), NumberStyles.None, CultureInfo.InvariantCulture, out var number) ? number : Fault<long?>("n'est pas un nombre entier");
+        long.TryParse(Text(), NumberStyles.None, CultureInfo.InvariantCulture, out var number)
+            ? number
+            : Fault<long?>("n'est pas un nombre entier");
 
     /// <summary>A time: milliseconds since 1970, ISO 8601, or with the day first.</summary>
     public DateTimeOffset? Time(TimeZoneInfo zone)
     {
         var text = Text();
-        if (long.TryParse(text, NumberStyles.None, CultureInfo.InvariantCulture, out var milliseconds) && milliseconds is > 0 and < LastMillisecond)
+        if (
+            long.TryParse(text, NumberStyles.None, CultureInfo.InvariantCulture, out var milliseconds)
+            && milliseconds is > 0 and < LastMillisecond
+        )
         {
             return DateTimeOffset.FromUnixTimeMilliseconds(milliseconds);
         }
 
-        return Json.ValueKind is JsonValueKind.String
-            && Times.TryParse(text, zone, out var time, "d/M/yyyy", "d/M/yyyy H:mm", "d/M/yyyy H:mm:ss", "yyyy-MM-dd HH:mm:ss K")
-            && time?.Year is > 1970 and < 2200 ? time : Fault<DateTimeOffset?>($"est « {text} », qui n'est pas une date");
+        return
+            Json.ValueKind is JsonValueKind.String
+            && Times.TryParse(
+                text,
+                zone,
+                out var time,
+                "d/M/yyyy",
+                "d/M/yyyy H:mm",
+                "d/M/yyyy H:mm:ss",
+                "yyyy-MM-dd HH:mm:ss K"
+            )
+            && time?.Year is > 1970 and < 2200
+            ? time
+            : Fault<DateTimeOffset?>($"est « {text} », qui n'est pas une date");
     }
 
     /// <summary>Notes what is wrong, unless the value is missing.</summary>
@@ -250,8 +335,11 @@ internal sealed class DossierForm
         _faults = faults;
         foreach (var field in fields.Items())
         {
-            if (field["type_de_champ"]["libelle"].Text() is { } label && field["value"].Text()?.Trim() is { Length: > 0 } value
-                && !_values.TryAdd(NameKey.Of(label), value))
+            if (
+                field["type_de_champ"]["libelle"].Text() is { } label
+                && field["value"].Text()?.Trim() is { Length: > 0 } value
+                && !_values.TryAdd(NameKey.Of(label), value)
+            )
             {
                 faults.Add($"« {label} » est là deux fois : la première compte");
             }
@@ -265,7 +353,11 @@ internal sealed class DossierForm
     {
         // some have a time behind them
         var text = Text(label);
-        if (Times.TryParse(text, zone, out var time) && time?.Year < 2200 && zone.LocalOf(time.Value) is { TimeOfDay.Ticks: 0 } midnight)
+        if (
+            Times.TryParse(text, zone, out var time)
+            && time?.Year < 2200
+            && zone.LocalOf(time.Value) is { TimeOfDay.Ticks: 0 } midnight
+        )
         {
             // JavaScript writes the local midnight in UTC, which is on the day before
             return DateOnly.FromDateTime(midnight);
@@ -292,7 +384,10 @@ internal static class DossierLinks
     public static string Of(string key)
     {
         var dash = key.LastIndexOf('-');
-        var (procedure, dossier) = (Uri.EscapeDataString(key[..Math.Max(dash, 0)]), Uri.EscapeDataString(key[(dash + 1)..]));
+        var (procedure, dossier) = (
+            Uri.EscapeDataString(key[..Math.Max(dash, 0)]),
+            Uri.EscapeDataString(key[(dash + 1)..])
+        );
         return $"https://www.demarches-simplifiees.fr/procedures/{procedure}/dossiers/{dossier}";
     }
 }

@@ -20,9 +20,14 @@ internal interface IDossierSource
 /// list is asked for what changed since, page by page, as fast as the server likes.
 /// </summary>
 internal sealed partial class KintoSource(
-    DossierReader reader, DossierStore dossiers, IGrainFactory grains, IOptions<PermitOptions> options,
-    SkippedItems skipped, TimeProvider time, ILogger<KintoSource> log)
-    : IDossierSource, IDisposable
+    DossierReader reader,
+    DossierStore dossiers,
+    IGrainFactory grains,
+    IOptions<PermitOptions> options,
+    SkippedItems skipped,
+    TimeProvider time,
+    ILogger<KintoSource> log
+) : IDossierSource, IDisposable
 {
     private const int PageSize = 500;
     private const int MaxRecordBytes = 64 << 20;
@@ -37,13 +42,15 @@ internal sealed partial class KintoSource(
     private static readonly TimeSpan LongestPause = TimeSpan.FromMinutes(1);
     private static readonly TimeSpan AnswerTime = TimeSpan.FromMinutes(1);
 
-    private readonly HttpClient _http = new(new SocketsHttpHandler
-    {
-        AllowAutoRedirect = false,
-        UseCookies = false,
-        AutomaticDecompression = DecompressionMethods.All,
-        PooledConnectionLifetime = TimeSpan.FromMinutes(5),
-    })
+    private readonly HttpClient _http = new(
+        new SocketsHttpHandler
+        {
+            AllowAutoRedirect = false,
+            UseCookies = false,
+            AutomaticDecompression = DecompressionMethods.All,
+            PooledConnectionLifetime = TimeSpan.FromMinutes(5),
+        }
+    )
     {
         Timeout = Timeout.InfiniteTimeSpan,
     };
@@ -63,7 +70,12 @@ internal sealed partial class KintoSource(
         var from = since is { } last ? $"&_since={(last - Overlap).ToUnixTimeMilliseconds()}" : "";
         var list = $"{source.AbsoluteUri.TrimEnd('/')}/dossiers/records?_sort=last_modified&_limit={PageSize}";
         var run = new Run([], []);
-        var (changed, version) = await TakePagesAsync(new Uri(list + from), since is null ? null : _version, run, cancellationToken);
+        var (changed, version) = await TakePagesAsync(
+            new Uri(list + from),
+            since is null ? null : _version,
+            run,
+            cancellationToken
+        );
 
         // the source may still have a deleted dossier under another id, which an earlier run passed over as outdated
         foreach (var ids in run.Deleted.Chunk(KeysPerRequest).ToList())
@@ -71,7 +83,9 @@ internal sealed partial class KintoSource(
             var keys = await Task.WhenAll(ids.Select(async id => await dossiers.FindAsync(id, cancellationToken)));
             if (string.Join(',', keys.OfType<string>()) is { Length: > 0 } filter)
             {
-                changed += (await TakePagesAsync(new Uri($"{list}&in_ds_key={filter}"), known: null, run, cancellationToken)).Changed;
+                changed += (
+                    await TakePagesAsync(new Uri($"{list}&in_ds_key={filter}"), known: null, run, cancellationToken)
+                ).Changed;
             }
         }
 
@@ -80,7 +94,12 @@ internal sealed partial class KintoSource(
         return changed;
     }
 
-    private async Task<(long Changed, string? Version)> TakePagesAsync(Uri address, string? known, Run run, CancellationToken cancellationToken)
+    private async Task<(long Changed, string? Version)> TakePagesAsync(
+        Uri address,
+        string? known,
+        Run run,
+        CancellationToken cancellationToken
+    )
     {
         var (changed, version) = (0L, (string?)null);
         while (true)
@@ -113,7 +132,10 @@ internal sealed partial class KintoSource(
         try
         {
             var charset = Charset.Named(page.Content.Headers.ContentType?.CharSet) ?? new(declared: null);
-            await using var body = await charset.OpenAsync(await page.Content.ReadAsStreamAsync(cancellationToken), cancellationToken);
+            await using var body = await charset.OpenAsync(
+                await page.Content.ReadAsStreamAsync(cancellationToken),
+                cancellationToken
+            );
             await foreach (var element in ListElements.ReadAsync(body, MaxRecordBytes, cancellationToken))
             {
                 // nobody can correct a line here: a text that stays unreadable is a fault of its dossier, which the staff sees
@@ -129,16 +151,24 @@ internal sealed partial class KintoSource(
         }
 
         // of two records of one dossier the later counts
-        Dossier[] latest = [.. records.GroupBy(record => record.Key).Select(same => same.OrderBy(record => record.UpdatedAt).Last())];
-        return await FanOut.CountAsync(latest, options.Value.FanOut, record => SaveAsync(record, run), cancellationToken);
+        Dossier[] latest =
+        [
+            .. records.GroupBy(record => record.Key).Select(same => same.OrderBy(record => record.UpdatedAt).Last()),
+        ];
+        return await FanOut.CountAsync(
+            latest,
+            options.Value.FanOut,
+            record => SaveAsync(record, run),
+            cancellationToken
+        );
     }
 
     private async Task<bool> SaveAsync(Dossier record, Run run)
     {
         var status = SaveDossierStatus.Unchanged;
-        await skipped.RunOrSkipAsync(
-            nameof(KintoSource), $"dossier {record.Key}",
-            async () => status = await grains.GetDossierGrain(record.Key).SaveAsync(record, isBulk: true));
+        await skipped.RunOrSkipAsync(nameof(KintoSource), $"dossier {record.Key}", async () =>
+            status = await grains.GetDossierGrain(record.Key).SaveAsync(record, isBulk: true)
+        );
         if (status is SaveDossierStatus.Outdated)
         {
             run.Outdated[record.Key] = record;
@@ -148,14 +178,20 @@ internal sealed partial class KintoSource(
     }
 
     /// <summary>After all pages: a dossier that came again under a new id is no longer found by its old one, and keeps its alerts.</summary>
-    private Task<long> DeleteAsync(Run run, CancellationToken cancellationToken) => FanOut.CountAsync(run.Deleted, options.Value.FanOut, async id =>
-    {
-        var isChanged = false;
-        await skipped.RunOrSkipAsync(
-            nameof(KintoSource), "a deleted record",
-            async () => isChanged = await DeleteAsync(id, run, cancellationToken));
-        return isChanged;
-    }, cancellationToken);
+    private Task<long> DeleteAsync(Run run, CancellationToken cancellationToken) =>
+        FanOut.CountAsync(
+            run.Deleted,
+            options.Value.FanOut,
+            async id =>
+            {
+                var isChanged = false;
+                await skipped.RunOrSkipAsync(nameof(KintoSource), "a deleted record", async () =>
+                    isChanged = await DeleteAsync(id, run, cancellationToken)
+                );
+                return isChanged;
+            },
+            cancellationToken
+        );
 
     private async Task<bool> DeleteAsync(string id, Run run, CancellationToken cancellationToken)
     {
@@ -219,8 +255,11 @@ internal sealed partial class KintoSource(
             try
             {
                 var response = await SendAsync(address, version, cancellationToken);
-                if (response is { StatusCode: HttpStatusCode.NotModified }
-                    or { StatusCode: HttpStatusCode.OK, Content.Headers.ContentType.MediaType: "application/json" })
+                if (
+                    response
+                    is { StatusCode: HttpStatusCode.NotModified }
+                        or { StatusCode: HttpStatusCode.OK, Content.Headers.ContentType.MediaType: "application/json" }
+                )
                 {
                     return response;
                 }
@@ -229,7 +268,8 @@ internal sealed partial class KintoSource(
                 {
                     var problem = response.StatusCode switch
                     {
-                        HttpStatusCode.Unauthorized or HttpStatusCode.Forbidden => "refuse l'identifiant ou le mot de passe (DS_API_LOGIN, DS_API_PASSWORD)",
+                        HttpStatusCode.Unauthorized or HttpStatusCode.Forbidden =>
+                            "refuse l'identifiant ou le mot de passe (DS_API_LOGIN, DS_API_PASSWORD)",
                         HttpStatusCode.NotFound => $"ne connaît pas {address.GetLeftPart(UriPartial.Path)} (DS_API)",
                         HttpStatusCode.OK => "a répondu autre chose que du JSON (DS_API)",
                         HttpStatusCode.TooManyRequests or >= HttpStatusCode.InternalServerError => null,
@@ -240,7 +280,10 @@ internal sealed partial class KintoSource(
                         throw new IOException($"Kinto {problem}.");
                     }
 
-                    (failure, pause) = ($"répond {(int)response.StatusCode}", PauseOf(response, "Retry-After") ?? pause);
+                    (failure, pause) = (
+                        $"répond {(int)response.StatusCode}",
+                        PauseOf(response, "Retry-After") ?? pause
+                    );
                 }
             }
             catch (HttpRequestException unreachable)
@@ -289,11 +332,14 @@ internal sealed partial class KintoSource(
 
     private static TimeSpan? PauseOf(HttpResponseMessage response, string header) =>
         response.Headers.TryGetValues(header, out var values)
-            && int.TryParse(values.First(), NumberStyles.None, CultureInfo.InvariantCulture, out var seconds)
+        && int.TryParse(values.First(), NumberStyles.None, CultureInfo.InvariantCulture, out var seconds)
             ? TimeSpan.FromSeconds(seconds)
             : null;
 
-    [LoggerMessage(Level = LogLevel.Warning, Message = "A record of the source is no dossier and was left out: {Reason}")]
+    [LoggerMessage(
+        Level = LogLevel.Warning,
+        Message = "A record of the source is no dossier and was left out: {Reason}"
+    )]
     private partial void LogRefused(string reason);
 
     /// <summary>What is left for the end of a run: the ids that the source deleted, and by key the older records that may take their place.</summary>

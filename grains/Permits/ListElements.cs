@@ -20,7 +20,11 @@ internal static class ListElements
     /// <param name="maxBytes">The largest object; of a larger one only an empty memory is told.</param>
     /// <returns>The bytes of each, good until the next is asked for.</returns>
     /// <exception cref="IOException">It is no JSON object, or breaks off.</exception>
-    public static async IAsyncEnumerable<ReadOnlyMemory<byte>> ReadAsync(Stream body, int maxBytes, [EnumeratorCancellation] CancellationToken cancellationToken)
+    public static async IAsyncEnumerable<ReadOnlyMemory<byte>> ReadAsync(
+        Stream body,
+        int maxBytes,
+        [EnumeratorCancellation] CancellationToken cancellationToken
+    )
     {
         var (chunk, element, isTooLarge) = (new byte[ChunkBytes], new ArrayBufferWriter<byte>(), false);
         var (depth, isList, isText, isEscaped, isWhole) = (0, false, false, false, false);

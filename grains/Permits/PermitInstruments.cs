@@ -7,9 +7,22 @@ internal sealed class PermitInstruments(IMeterFactory meters)
 {
     public const string MeterName = "Actors.Permits";
 
-    public Counter<long> Checks { get; } = meters.Create(MeterName).CreateCounterAtZero(
-        "actors.permits.checks", "Permits that were looked up by number and birth date.", "Valid", "Invalid");
+    public Counter<long> Checks { get; } =
+        meters
+            .Create(MeterName)
+            .CreateCounterAtZero(
+                "actors.permits.checks",
+                "Permits that were looked up by number and birth date.",
+                "Valid",
+                "Invalid"
+            );
 
-    public Counter<long> Dossiers { get; } = meters.Create(MeterName).CreateCounterAtZero(
-        "actors.permits.dossiers", "Dossiers that were handed in.", Enum.GetNames<SaveDossierStatus>());
+    public Counter<long> Dossiers { get; } =
+        meters
+            .Create(MeterName)
+            .CreateCounterAtZero(
+                "actors.permits.dossiers",
+                "Dossiers that were handed in.",
+                Enum.GetNames<SaveDossierStatus>()
+            );
 }

@@ -16,7 +16,8 @@ internal interface IPermitMails
     ValueTask<bool> SendDashboardAsync(Dashboard dashboard, CancellationToken cancellationToken);
 }
 
-internal sealed class PermitMails(MailQueue mails, MailTemplates templates, IOptions<PermitOptions> options) : IPermitMails
+internal sealed class PermitMails(MailQueue mails, MailTemplates templates, IOptions<PermitOptions> options)
+    : IPermitMails
 {
     private const int MaxRecipients = 50;
     private const string ReportTemplate = "monthly-report";
@@ -25,7 +26,9 @@ internal sealed class PermitMails(MailQueue mails, MailTemplates templates, IOpt
     /// <summary>The mails that have templates, with examples.</summary>
     public static IReadOnlyList<TemplateKind> Kinds { get; } =
     [
-        .. AlertBook.Mailed.Select(code => new TemplateKind(TemplateOf(code), () => PermitValues.Of(PermitExample.Case(code)))),
+        .. AlertBook.Mailed.Select(code => new TemplateKind(TemplateOf(code), () =>
+            PermitValues.Of(PermitExample.Case(code))
+        )),
         new(ReportTemplate, static () => PermitValues.Of(PermitExample.Report)),
         new(DashboardTemplate, static () => PermitValues.Of(PermitExample.Dashboard)),
     ];
@@ -41,7 +44,14 @@ internal sealed class PermitMails(MailQueue mails, MailTemplates templates, IOpt
         // those who work on the dossier hear of it even when its applicant cannot be written to
         var (to, copies) = applicant.IsEmpty ? (instructors, applicant) : (applicant, instructors);
         var id = $"permit-alert-{record.Key}-{(int)alert.Code}-{alert.OpenedAt.ToUnixTimeMilliseconds()}";
-        return await SendAsync(id, to, TemplateOf(alert.Code), PermitValues.Of(record), mail => mail with { Cc = copies }, cancellationToken);
+        return await SendAsync(
+            id,
+            to,
+            TemplateOf(alert.Code),
+            PermitValues.Of(record),
+            mail => mail with { Cc = copies },
+            cancellationToken
+        );
     }
 
     public async ValueTask<bool> SendReportAsync(StoredReport report, CancellationToken cancellationToken)
@@ -53,31 +63,59 @@ internal sealed class PermitMails(MailQueue mails, MailTemplates templates, IOpt
 
         using var workbook = new MemoryStream();
         await ReportSheet.WriteAsync(report, workbook, cancellationToken);
-        var attachment = new MailAttachment(ReportSheet.FileName(report.Report), Workbook.ContentType, workbook.ToArray());
+        var attachment = new MailAttachment(
+            ReportSheet.FileName(report.Report),
+            Workbook.ContentType,
+            workbook.ToArray()
+        );
         var id = $"permit-report-{report.Report.Group.Id}-{report.Report.Month:yyyy-MM}-{report.Revision}";
         var values = PermitValues.Of(report.Report);
-        return await SendAsync(id, recipients, ReportTemplate, values, mail => mail with { Attachments = [attachment] }, cancellationToken);
+        return await SendAsync(
+            id,
+            recipients,
+            ReportTemplate,
+            values,
+            mail => mail with { Attachments = [attachment] },
+            cancellationToken
+        );
     }
 
     public ValueTask<bool> SendDashboardAsync(Dashboard dashboard, CancellationToken cancellationToken)
     {
         var id = $"permit-dashboard-{dashboard.From:yyyy-MM-dd}-{dashboard.To:yyyy-MM-dd}";
         var recipients = Reachable(MailAddresses.Split(options.Value.DashboardTo));
-        return SendAsync(id, recipients, DashboardTemplate, PermitValues.Of(dashboard), static mail => mail, cancellationToken);
+        return SendAsync(
+            id,
+            recipients,
+            DashboardTemplate,
+            PermitValues.Of(dashboard),
+            static mail => mail,
+            cancellationToken
+        );
     }
 
     private static string TemplateOf(AlertCode code) => $"alert-{(int)code}";
 
     /// <summary>Addresses come from what people typed elsewhere: one that no server takes must not keep a mail from the others.</summary>
     private static ImmutableArray<MailParty> Reachable(IEnumerable<string?> addresses) =>
-    [
-        .. addresses.OfType<string>().Select(address => address.Trim()).Where(MailAddresses.IsValid).Select(MailAddresses.Parse)
-            .DistinctBy(party => party.Address, StringComparer.OrdinalIgnoreCase).Take(MaxRecipients),
-    ];
+        [
+            .. addresses
+                .OfType<string>()
+                .Select(address => address.Trim())
+                .Where(MailAddresses.IsValid)
+                .Select(MailAddresses.Parse)
+                .DistinctBy(party => party.Address, StringComparer.OrdinalIgnoreCase)
+                .Take(MaxRecipients),
+        ];
 
     private async ValueTask<bool> SendAsync(
-        string id, ImmutableArray<MailParty> to, string template, Dictionary<string, object> values, Func<OutgoingMail, OutgoingMail> complete,
-        CancellationToken cancellationToken)
+        string id,
+        ImmutableArray<MailParty> to,
+        string template,
+        Dictionary<string, object> values,
+        Func<OutgoingMail, OutgoingMail> complete,
+        CancellationToken cancellationToken
+    )
     {
         if (to.IsEmpty)
         {
@@ -85,7 +123,10 @@ internal sealed class PermitMails(MailQueue mails, MailTemplates templates, IOpt
         }
 
         var content = templates.Render(template, values);
-        await mails.EnqueueAsync(complete(new OutgoingMail(id, to, content.Subject, content.Text) { Html = content.Html }), cancellationToken);
+        await mails.EnqueueAsync(
+            complete(new OutgoingMail(id, to, content.Subject, content.Text) { Html = content.Html }),
+            cancellationToken
+        );
         return true;
     }
 }
@@ -96,48 +137,53 @@ internal static class PermitValues
     /// <summary>So many days after its first one a permit that is too long is best asked for anew.</summary>
     private const int RenewalDays = 330;
 
-    public static Dictionary<string, object> Of(Dossier record) => new()
-    {
-        ["dossier"] = record.Key[(record.Key.LastIndexOf('-') + 1)..],
-        ["department"] = record.Group.Id,
-        ["department_name"] = record.Group.Label,
-        ["starts"] = Day(record.Starts),
-        ["ends"] = Day(record.Ends),
-        ["renewable_from"] = Day(record.Starts?.AddDays(RenewalDays)),
-    };
+    public static Dictionary<string, object> Of(Dossier record) =>
+        new()
+        {
+            ["dossier"] = record.Key[(record.Key.LastIndexOf('-') + 1)..],
+            ["department"] = record.Group.Id,
+            ["department_name"] = record.Group.Label,
+            ["starts"] = Day(record.Starts),
+            ["ends"] = Day(record.Ends),
+            ["renewable_from"] = Day(record.Starts?.AddDays(RenewalDays)),
+        };
 
-    public static Dictionary<string, object> Of(MonthlyReport report) => new()
-    {
-        ["department"] = report.Group.Id,
-        ["department_name"] = report.Group.Label,
-        ["month"] = $"{FrenchDates.Month(report.Month.Month)} {report.Month.Year}",
-        ["accepted"] = report.AcceptedLong.Keys.Length + report.AcceptedShort.Keys.Length,
-        ["refused"] = report.Refused.Keys.Length,
-        ["filed"] = report.Filed.Keys.Length,
-    };
+    public static Dictionary<string, object> Of(MonthlyReport report) =>
+        new()
+        {
+            ["department"] = report.Group.Id,
+            ["department_name"] = report.Group.Label,
+            ["month"] = $"{FrenchDates.Month(report.Month.Month)} {report.Month.Year}",
+            ["accepted"] = report.AcceptedLong.Keys.Length + report.AcceptedShort.Keys.Length,
+            ["refused"] = report.Refused.Keys.Length,
+            ["filed"] = report.Filed.Keys.Length,
+        };
 
-    public static Dictionary<string, object> Of(Dashboard dashboard) => new()
-    {
-        ["from"] = Day(dashboard.From),
-        ["to"] = Day(dashboard.To),
-        ["groups"] = dashboard.Groups.Select(Of).ToArray(),
-    };
+    public static Dictionary<string, object> Of(Dashboard dashboard) =>
+        new()
+        {
+            ["from"] = Day(dashboard.From),
+            ["to"] = Day(dashboard.To),
+            ["groups"] = dashboard.Groups.Select(Of).ToArray(),
+        };
 
-    private static Dictionary<string, object> Of(GroupDashboard group) => new()
-    {
-        ["id"] = group.Group.Id,
-        ["name"] = group.Group.Label,
-        ["initiated"] = group.Initiated,
-        ["received"] = group.Received,
-        ["decided"] = group.Decided,
-        ["median_days"] = Days(group.MedianDays),
-        ["ninetieth_days"] = Days(group.NinetiethDays),
-        ["open_alerts"] = group.OpenAlerts,
-    };
+    private static Dictionary<string, object> Of(GroupDashboard group) =>
+        new()
+        {
+            ["id"] = group.Group.Id,
+            ["name"] = group.Group.Label,
+            ["initiated"] = group.Initiated,
+            ["received"] = group.Received,
+            ["decided"] = group.Decided,
+            ["median_days"] = Days(group.MedianDays),
+            ["ninetieth_days"] = Days(group.NinetiethDays),
+            ["open_alerts"] = group.OpenAlerts,
+        };
 
     private static string Day(DateOnly? day) => day?.ToString("dd'/'MM'/'yyyy", CultureInfo.InvariantCulture) ?? "";
 
-    private static string Days(double? days) => days?.ToString("0.#", CultureInfo.InvariantCulture).Replace('.', ',') ?? "–";
+    private static string Days(double? days) =>
+        days?.ToString("0.#", CultureInfo.InvariantCulture).Replace('.', ',') ?? "–";
 }
 
 /// <summary>What previews of mails speak of.</summary>
@@ -148,25 +194,32 @@ internal static class PermitExample
 
     public static MonthlyReport Report { get; } = new(s_paris, s_first, Count(174), Count(83), Count(12), Count(9));
 
-    public static Dashboard Dashboard { get; } = new(
-        s_first,
-        s_first.AddDays(6),
-        [new(s_paris, 41, 28, 63, 4.5, 11, 7), new(new DossierGroup("2A", "2A - Corse-du-Sud"), 1, 0, 0, MedianDays: null, NinetiethDays: null, 0)]);
+    public static Dashboard Dashboard { get; } =
+        new(
+            s_first,
+            s_first.AddDays(6),
+            [
+                new(s_paris, 41, 28, 63, 4.5, 11, 7),
+                new(new DossierGroup("2A", "2A - Corse-du-Sud"), 1, 0, 0, MedianDays: null, NinetiethDays: null, 0),
+            ]
+        );
 
     /// <summary>A permit with the fault that an alert is about.</summary>
-    public static Dossier Case(AlertCode code) => new()
-    {
-        Key = "1234-567890",
-        Group = s_paris,
-        State = DossierState.Closed,
-        Starts = code is AlertCode.StartMissing ? null : s_first,
-        Ends = code switch
+    public static Dossier Case(AlertCode code) =>
+        new()
         {
-            AlertCode.EndMissing => null,
-            AlertCode.EndBeforeStart => s_first.AddMonths(-1),
-            _ => s_first.AddMonths(14),
-        },
-    };
+            Key = "1234-567890",
+            Group = s_paris,
+            State = DossierState.Closed,
+            Starts = code is AlertCode.StartMissing ? null : s_first,
+            Ends = code switch
+            {
+                AlertCode.EndMissing => null,
+                AlertCode.EndBeforeStart => s_first.AddMonths(-1),
+                _ => s_first.AddMonths(14),
+            },
+        };
 
-    private static ReportCount Count(int dossiers) => new([.. Enumerable.Range(567_001, dossiers).Select(number => $"1234-{number}")], []);
+    private static ReportCount Count(int dossiers) =>
+        new([.. Enumerable.Range(567_001, dossiers).Select(number => $"1234-{number}")], []);
 }

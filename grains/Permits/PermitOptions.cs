@@ -22,7 +22,10 @@ internal sealed class PermitOptions : ISettings
 
     /// <summary>The part of the staff's addresses after <c>/api/</c>. Default: 20190501.</summary>
     [ConfigurationKeyName("API_PREFIX")]
-    [RegularExpression("[A-Za-z0-9_-]{1,64}", ErrorMessage = "{0} must be 1 to 64 of A-Z, a-z, 0-9, - and _"), NotSecret]
+    [
+        RegularExpression("[A-Za-z0-9_-]{1,64}", ErrorMessage = "{0} must be 1 to 64 of A-Z, a-z, 0-9, - and _"),
+        NotSecret
+    ]
     public string Prefix { get; set; } = "20190501";
 
     /// <summary>Whether dossiers are fetched for the checks of permits. Default: true.</summary>
@@ -104,21 +107,43 @@ internal sealed class PermitOptions : ISettings
 
     public IEnumerable<string> Problems()
     {
-        foreach (var property in typeof(PermitOptions).GetProperties().Where(property => property.Name.EndsWith("Cron", StringComparison.Ordinal)))
+        foreach (
+            var property in typeof(PermitOptions)
+                .GetProperties()
+                .Where(property => property.Name.EndsWith("Cron", StringComparison.Ordinal))
+        )
         {
-            if (property.GetValue(this) is string cron and not PermitJobs.Never && !CronExpression.TryParse(cron, CronFormat.IncludeSeconds, out _))
+            if (
+                property.GetValue(this) is string cron and not PermitJobs.Never
+                && !CronExpression.TryParse(cron, CronFormat.IncludeSeconds, out _)
+            )
             {
-                var name = property.GetCustomAttributes(inherit: false).OfType<ConfigurationKeyNameAttribute>().First().Name;
+                var name = property
+                    .GetCustomAttributes(inherit: false)
+                    .OfType<ConfigurationKeyNameAttribute>()
+                    .First()
+                    .Name;
                 yield return $"Permits:{name} is '{cron}', which is no schedule: seconds, minutes, hours, days, months and days of the week, such as 0 30 6 * * *; or - for never.";
             }
         }
 
-        if (Holidays.FirstOrDefault(day => !DateOnly.TryParseExact(day, "yyyy-MM-dd", CultureInfo.InvariantCulture, DateTimeStyles.None, out _)) is { } holiday)
+        if (
+            Holidays.FirstOrDefault(day =>
+                !DateOnly.TryParseExact(day, "yyyy-MM-dd", CultureInfo.InvariantCulture, DateTimeStyles.None, out _)
+            ) is
+            { } holiday
+        )
         {
             yield return $"Permits:Holidays has '{holiday}', which is no day such as 2026-12-24.";
         }
 
-        foreach (var (name, addresses) in new[] { ("MONTHLY_REPORT_EMAIL_RECIPIENT", ReportRecipient), ("DASHBOARD_EMAIL_RECIPIENT", DashboardRecipient) })
+        foreach (
+            var (name, addresses) in new[]
+            {
+                ("MONTHLY_REPORT_EMAIL_RECIPIENT", ReportRecipient),
+                ("DASHBOARD_EMAIL_RECIPIENT", DashboardRecipient),
+            }
+        )
         {
             if (MailAddresses.Split(addresses).FirstOrDefault(address => !MailAddresses.IsValid(address)) is { } wrong)
             {

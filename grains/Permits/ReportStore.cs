@@ -28,18 +28,40 @@ internal sealed class ReportStore(Tables tables)
                 report.MailedAt,
                 json = DossierCodec.Encode(report.Report),
             },
-            cancellationToken) == 1;
+            cancellationToken
+        ) == 1;
 
     /// <summary>Notes that a revision was mailed; without effect when there is a newer one.</summary>
-    public async ValueTask MarkMailedAsync(string group, DateOnly month, int revision, DateTimeOffset at, CancellationToken cancellationToken) =>
+    public async ValueTask MarkMailedAsync(
+        string group,
+        DateOnly month,
+        int revision,
+        DateTimeOffset at,
+        CancellationToken cancellationToken
+    ) =>
         await tables.WriteAsync(
             $"UPDATE permit_report SET mailed_at = coalesce(mailed_at, @at) WHERE {Which} AND revision = @revision",
-            new { group, month = month.DayNumber, revision, at }, cancellationToken);
+            new
+            {
+                group,
+                month = month.DayNumber,
+                revision,
+                at,
+            },
+            cancellationToken
+        );
 
-    public ValueTask<ImmutableArray<StoredReport>> ListAsync(DateOnly from, DateOnly until, CancellationToken cancellationToken) =>
+    public ValueTask<ImmutableArray<StoredReport>> ListAsync(
+        DateOnly from,
+        DateOnly until,
+        CancellationToken cancellationToken
+    ) =>
         tables.ListAsync(
             $"{Columns} WHERE month >= @from AND month <= @until ORDER BY month, group_id",
-            new { from = from.DayNumber, until = until.DayNumber }, Read, cancellationToken);
+            new { from = from.DayNumber, until = until.DayNumber },
+            Read,
+            cancellationToken
+        );
 
     private static StoredReport Read(DbDataReader row) =>
         new(DossierCodec.Decode<MonthlyReport>(row.Bytes(0)), row.GetInt32(1), row.Time(2), row.TimeOrNull(3));
@@ -55,23 +77,54 @@ internal sealed class RunStore(Tables tables)
             INSERT INTO permit_run (id, schedule, started, ended, done, error) VALUES (@Id, @Schedule, @Started, @Ended, @Done, @Error)
             ON CONFLICT (id) DO UPDATE SET schedule = excluded.schedule, started = excluded.started, ended = excluded.ended, done = excluded.done, error = excluded.error
             """,
-            run, cancellationToken);
+            run,
+            cancellationToken
+        );
 
     /// <summary>Runs of a schedule, the latest first.</summary>
-    public ValueTask<ImmutableArray<ScheduleRun>> ListAsync(string schedule, int limit, CancellationToken cancellationToken) =>
+    public ValueTask<ImmutableArray<ScheduleRun>> ListAsync(
+        string schedule,
+        int limit,
+        CancellationToken cancellationToken
+    ) =>
         tables.ListAsync(
             "SELECT id, schedule, started, ended, done, error FROM permit_run WHERE schedule = @schedule ORDER BY started DESC LIMIT @limit",
             new { schedule, limit },
-            row => new ScheduleRun(row.Uuid(0), row.GetString(1), row.Time(2), row.TimeOrNull(3), row.GetInt64(4), row.TextOrNull(5)), cancellationToken);
+            row => new ScheduleRun(
+                row.Uuid(0),
+                row.GetString(1),
+                row.Time(2),
+                row.TimeOrNull(3),
+                row.GetInt64(4),
+                row.TextOrNull(5)
+            ),
+            cancellationToken
+        );
 
     /// <summary>Deletes runs that began before a time, at most <paramref name="limit"/>; how many.</summary>
     public ValueTask<int> DeleteAsync(DateTimeOffset before, int limit, CancellationToken cancellationToken) =>
-        tables.WriteAsync("DELETE FROM permit_run WHERE id IN (SELECT id FROM permit_run WHERE started < @before LIMIT @limit)", new { before, limit }, cancellationToken);
+        tables.WriteAsync(
+            "DELETE FROM permit_run WHERE id IN (SELECT id FROM permit_run WHERE started < @before LIMIT @limit)",
+            new { before, limit },
+            cancellationToken
+        );
 }
 
 /// <param name="Revision">1 for the first, and one more for each that says something else.</param>
 /// <param name="MailedAt">When this revision was mailed, or null.</param>
-internal sealed record StoredReport(MonthlyReport Report, int Revision, DateTimeOffset ComputedAt, DateTimeOffset? MailedAt);
+internal sealed record StoredReport(
+    MonthlyReport Report,
+    int Revision,
+    DateTimeOffset ComputedAt,
+    DateTimeOffset? MailedAt
+);
 
 /// <param name="Error">What went wrong, in words for the staff, at most 1,000 characters; null when nothing.</param>
-internal sealed record ScheduleRun(Guid Id, [property: JsonIgnore] string Schedule, DateTimeOffset Started, DateTimeOffset? Ended, long Done, string? Error);
+internal sealed record ScheduleRun(
+    Guid Id,
+    [property: JsonIgnore] string Schedule,
+    DateTimeOffset Started,
+    DateTimeOffset? Ended,
+    long Done,
+    string? Error
+);

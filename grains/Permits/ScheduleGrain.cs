@@ -12,7 +12,8 @@ internal sealed partial class ScheduleGrain(
     RunStore runs,
     WorkCalendar calendar,
     TimeProvider time,
-    ILogger<ScheduleGrain> log) : Grain, IScheduleGrain
+    ILogger<ScheduleGrain> log
+) : Grain, IScheduleGrain
 {
     private const int MaxError = 1_000;
     private const int MostDoublings = 6;
@@ -34,7 +35,14 @@ internal sealed partial class ScheduleGrain(
 
         if (state.State.Run is { } left)
         {
-            var broken = new ScheduleRun(left, Name, state.State.Started ?? now, now, Done: 0, "Le processus s'est arrêté ; la tâche recommence.");
+            var broken = new ScheduleRun(
+                left,
+                Name,
+                state.State.Started ?? now,
+                now,
+                Done: 0,
+                "Le processus s'est arrêté ; la tâche recommence."
+            );
             await runs.WriteAsync(broken, CancellationToken.None);
             await BeginAsync(now);
         }
@@ -60,8 +68,16 @@ internal sealed partial class ScheduleGrain(
         return state.State.Run ?? Guid.Empty;
     }
 
-    public Task<ScheduleInfo> GetAsync() => Task.FromResult(new ScheduleInfo(
-        Name, Cron, _isRunning, state.State.Cron == Cron ? state.State.Next : NextAfter(time.GetUtcNow()), state.State.LastSuccess));
+    public Task<ScheduleInfo> GetAsync() =>
+        Task.FromResult(
+            new ScheduleInfo(
+                Name,
+                Cron,
+                _isRunning,
+                state.State.Cron == Cron ? state.State.Next : NextAfter(time.GetUtcNow()),
+                state.State.LastSuccess
+            )
+        );
 
     private async Task BeginAsync(DateTimeOffset now)
     {
@@ -71,7 +87,13 @@ internal sealed partial class ScheduleGrain(
 
         // in turns of their own, so that callers have their answers meanwhile
         this.RegisterGrainTimer(
-            token => WorkAsync(run, token), new GrainTimerCreationOptions(TimeSpan.Zero, Timeout.InfiniteTimeSpan) { Interleave = true, KeepAlive = true });
+            token => WorkAsync(run, token),
+            new GrainTimerCreationOptions(TimeSpan.Zero, Timeout.InfiniteTimeSpan)
+            {
+                Interleave = true,
+                KeepAlive = true,
+            }
+        );
     }
 
     private async Task WorkAsync(ScheduleRun run, CancellationToken cancellationToken)
@@ -110,7 +132,9 @@ internal sealed partial class ScheduleGrain(
         catch (Exception failure) when (failure is not OutOfMemoryException)
         {
             LogFailed(failure, run.Schedule);
-            var error = failure is IOException or TimeoutException ? failure.Message : $"{failure.GetType().Name} : voir le journal du serveur.";
+            var error = failure is IOException or TimeoutException
+                ? failure.Message
+                : $"{failure.GetType().Name} : voir le journal du serveur.";
             return run with { Ended = time.GetUtcNow(), Error = error.Length <= MaxError ? error : error[..MaxError] };
         }
     }
@@ -130,14 +154,22 @@ internal sealed partial class ScheduleGrain(
 
     /// <summary>The next time after another, by the clocks of the departments; null when there is none.</summary>
     private DateTimeOffset? NextAfter(DateTimeOffset now) =>
-        Cron == PermitJobs.Never ? null : CronExpression.Parse(Cron, CronFormat.IncludeSeconds).GetNextOccurrence(now, calendar.Zone)?.ToUniversalTime();
+        Cron == PermitJobs.Never
+            ? null
+            : CronExpression
+                .Parse(Cron, CronFormat.IncludeSeconds)
+                .GetNextOccurrence(now, calendar.Zone)
+                ?.ToUniversalTime();
 
     private Task StoreAsync(ScheduleState next) => this.StoreAsync(state, next);
 
     [LoggerMessage(Level = LogLevel.Error, Message = "The schedule {Schedule} failed; it runs again in a while.")]
     private partial void LogFailed(Exception failure, string schedule);
 
-    [LoggerMessage(Level = LogLevel.Warning, Message = "How the schedule {Schedule} ended could not be written; it begins again.")]
+    [LoggerMessage(
+        Level = LogLevel.Warning,
+        Message = "How the schedule {Schedule} ended could not be written; it begins again."
+    )]
     private partial void LogUnwritten(Exception failure, string schedule);
 }
 
@@ -146,16 +178,22 @@ internal sealed partial class ScheduleGrain(
 internal sealed record ScheduleState
 {
     /// <summary>The cron expression by which the next time was found.</summary>
-    [Id(0)] public string? Cron { get; init; }
+    [Id(0)]
+    public string? Cron { get; init; }
 
-    [Id(1)] public DateTimeOffset? Next { get; init; }
+    [Id(1)]
+    public DateTimeOffset? Next { get; init; }
 
     /// <summary>The run under way, or null.</summary>
-    [Id(2)] public Guid? Run { get; init; }
+    [Id(2)]
+    public Guid? Run { get; init; }
 
-    [Id(3)] public DateTimeOffset? Started { get; init; }
+    [Id(3)]
+    public DateTimeOffset? Started { get; init; }
 
-    [Id(4)] public DateTimeOffset? LastSuccess { get; init; }
+    [Id(4)]
+    public DateTimeOffset? LastSuccess { get; init; }
 
-    [Id(5)] public int Failures { get; init; }
+    [Id(5)]
+    public int Failures { get; init; }
 }

@@ -32,7 +32,7 @@ internal sealed class WorkCalendar
         var (at, left) = (Zone.LocalOf(start), TimeSpan.FromDays(days));
         foreach (var pause in pauses.Append(new Pause(DateTimeOffset.MaxValue, Until: null)))
         {
-            for (var stop = Zone.LocalOf(pause.From); at < stop;)
+            for (var stop = Zone.LocalOf(pause.From); at < stop; )
             {
                 var midnight = at.Date.AddDays(1);
                 var end = _isWorkingDays && midnight < stop ? midnight : stop;

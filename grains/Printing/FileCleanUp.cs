@@ -6,14 +6,22 @@ namespace Actors.Printing;
 /// finds nothing.
 /// </summary>
 internal sealed partial class FileCleanUp(
-    StoredFiles stored, IFileStore files, PrinterStore printers, IGrainFactory grains, IOptions<PrintingOptions> options, TimeProvider time,
-    ILogger<FileCleanUp> log) : PeriodicService(TimeSpan.FromHours(1), time, log, first: TimeSpan.FromMinutes(1))
+    StoredFiles stored,
+    IFileStore files,
+    PrinterStore printers,
+    IGrainFactory grains,
+    IOptions<PrintingOptions> options,
+    TimeProvider time,
+    ILogger<FileCleanUp> log
+) : PeriodicService(TimeSpan.FromHours(1), time, log, first: TimeSpan.FromMinutes(1))
 {
     private const int AtOnce = 16;
 
-    protected override Task RunOnceAsync(CancellationToken cancellationToken) => FanOut.StepsAsync(
-        [() => DeleteFilesAsync(cancellationToken), () => DeletePrinterJobsAsync(cancellationToken)],
-        cancellationToken);
+    protected override Task RunOnceAsync(CancellationToken cancellationToken) =>
+        FanOut.StepsAsync(
+            [() => DeleteFilesAsync(cancellationToken), () => DeletePrinterJobsAsync(cancellationToken)],
+            cancellationToken
+        );
 
     private async Task DeletePrinterJobsAsync(CancellationToken cancellationToken) =>
         await printers.ForgetAsync(Time.GetUtcNow().AddHours(-options.Value.StorageTime), cancellationToken);
@@ -30,12 +38,19 @@ internal sealed partial class FileCleanUp(
 
         async Task<long> DeleteAsync() => await files.DeleteOldAsync(Time.GetUtcNow() - age, cancellationToken);
 
-        async Task<long> ExpireAsync() => await FanOut.CountAsync(
-            await stored.ListExpiredAsync(cancellationToken), AtOnce,
-            pin => grains.GetPrintFileGrain(pin).ExpireAsync().WaitAsync(cancellationToken), cancellationToken);
+        async Task<long> ExpireAsync() =>
+            await FanOut.CountAsync(
+                await stored.ListExpiredAsync(cancellationToken),
+                AtOnce,
+                pin => grains.GetPrintFileGrain(pin).ExpireAsync().WaitAsync(cancellationToken),
+                cancellationToken
+            );
     }
 
-    [LoggerMessage(Level = LogLevel.Information, Message = "{Files} files whose time is over were deleted, and {Contents} contents that no pin led to.")]
+    [LoggerMessage(
+        Level = LogLevel.Information,
+        Message = "{Files} files whose time is over were deleted, and {Contents} contents that no pin led to."
+    )]
     private static partial void LogDeleted(ILogger logger, long files, long contents);
 }
 

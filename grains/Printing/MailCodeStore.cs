@@ -23,7 +23,12 @@ internal sealed class MailCodeStore(Tables tables, TimeProvider time)
     /// <summary>Stores a code, which replaces the printer's earlier ones. False when a rate limit is reached.</summary>
     /// <param name="caller">The network address of the request.</param>
     public async Task<bool> AddAsync(
-        PersonalPrinter printer, string address, string code, string caller, CancellationToken cancellationToken)
+        PersonalPrinter printer,
+        string address,
+        string code,
+        string caller,
+        CancellationToken cancellationToken
+    )
     {
         var now = time.GetUtcNow();
         var recipient = WithoutTag(address);
@@ -37,8 +42,20 @@ internal sealed class MailCodeStore(Tables tables, TimeProvider time)
               AND {Count("caller = @caller")} < {MaxPerCaller}
             RETURNING 1
             """,
-            new { printer.Id, printer.Member, address, recipient, caller, code, now, since = now - Window },
-            static _ => true, cancellationToken);
+            new
+            {
+                printer.Id,
+                printer.Member,
+                address,
+                recipient,
+                caller,
+                code,
+                now,
+                since = now - Window,
+            },
+            static _ => true,
+            cancellationToken
+        );
         return !added.IsEmpty;
 
         static string Count(string condition) =>
@@ -46,9 +63,18 @@ internal sealed class MailCodeStore(Tables tables, TimeProvider time)
     }
 
     /// <summary>The address whose code the printer can still confirm, or null.</summary>
-    public ValueTask<string?> FindPendingAsync(string printer, CancellationToken cancellationToken) => tables.FindAsync(
-        $"SELECT address FROM print_mail_code WHERE {Valid}",
-        new { printer, MaxAttempts, since = time.GetUtcNow() - Lifetime }, row => row.GetString(0), cancellationToken);
+    public ValueTask<string?> FindPendingAsync(string printer, CancellationToken cancellationToken) =>
+        tables.FindAsync(
+            $"SELECT address FROM print_mail_code WHERE {Valid}",
+            new
+            {
+                printer,
+                MaxAttempts,
+                since = time.GetUtcNow() - Lifetime,
+            },
+            row => row.GetString(0),
+            cancellationToken
+        );
 
     /// <summary>Counts an attempt. The correct code is used up and returns its address; others return null.</summary>
     public async Task<string?> RedeemAsync(string printer, string code, CancellationToken cancellationToken)
@@ -58,8 +84,16 @@ internal sealed class MailCodeStore(Tables tables, TimeProvider time)
             UPDATE print_mail_code SET attempts = CASE WHEN code = @code THEN @MaxAttempts ELSE attempts + 1 END
             WHERE {Valid} RETURNING CASE WHEN code = @code THEN address END
             """,
-            new { printer, code, MaxAttempts, since = time.GetUtcNow() - Lifetime },
-            row => row.TextOrNull(0), cancellationToken);
+            new
+            {
+                printer,
+                code,
+                MaxAttempts,
+                since = time.GetUtcNow() - Lifetime,
+            },
+            row => row.TextOrNull(0),
+            cancellationToken
+        );
         return addresses.FirstOrDefault();
     }
 

@@ -19,7 +19,9 @@ internal sealed record PageRanges(string Text, long Count, int Last)
             return null;
         }
 
-        text = text.Any(char.IsWhiteSpace) ? string.Concat(text.Where(character => !char.IsWhiteSpace(character))) : text;
+        text = text.Any(char.IsWhiteSpace)
+            ? string.Concat(text.Where(character => !char.IsWhiteSpace(character)))
+            : text;
         var (count, last) = (0L, 0);
         foreach (var range in text.Length == 0 ? [] : text.Split(','))
         {
@@ -40,11 +42,18 @@ internal sealed record PageRanges(string Text, long Count, int Last)
 
     /// <summary>Ranges without the pages after the last; null when none is left.</summary>
     /// <param name="text">As <see cref="Text"/> has it.</param>
-    public static string? Within(string text, int pages) => text.Length == 0 ? text
-        : text.Split(',').Select(range => range.Split('-').Select(number => ParseNumber(number)!.Value).ToList()).Where(range => range[0] <= pages)
-            .Select(range => Math.Min(range[^1], pages) is var last && last > range[0] ? $"{range[0]}-{last}" : $"{range[0]}").ToList() is [_, ..] left
+    public static string? Within(string text, int pages) =>
+        text.Length == 0 ? text
+        : text.Split(',')
+            .Select(range => range.Split('-').Select(number => ParseNumber(number)!.Value).ToList())
+            .Where(range => range[0] <= pages)
+            .Select(range =>
+                Math.Min(range[^1], pages) is var last && last > range[0] ? $"{range[0]}-{last}" : $"{range[0]}"
+            )
+            .ToList()
+            is [_, ..] left
             ? string.Join(',', left)
-            : null;
+        : null;
 
     public static long Sheets(int pages, PrintOptions options)
     {
@@ -64,5 +73,6 @@ internal sealed record PageRanges(string Text, long Count, int Last)
     private static int? ParseNumber(string text) =>
         text.Length == 0 || !text.All(char.IsAsciiDigit) ? null
         : !int.TryParse(text, out var number) ? int.MaxValue
-        : number > 0 ? number : null;
+        : number > 0 ? number
+        : null;
 }

@@ -1,8 +1,11 @@
 namespace Actors.Printing;
 
 /// <inheritdoc cref="IPairingGrain"/>
-internal sealed class PairingGrain(
-    [PersistentState("pairing")] IPersistentState<PairedKiosk> state, TimeProvider time) : Grain, IPairingGrain, IRemindable, IMayBeEmpty
+internal sealed class PairingGrain([PersistentState("pairing")] IPersistentState<PairedKiosk> state, TimeProvider time)
+    : Grain,
+        IPairingGrain,
+        IRemindable,
+        IMayBeEmpty
 {
     private const string Expiry = "expiry";
     private static readonly TimeSpan ExpiryRetry = TimeSpan.FromHours(1);
@@ -33,14 +36,17 @@ internal sealed class PairingGrain(
             return false;
         }
 
-        await this.StoreAsync(state, new PairedKiosk
-        {
-            Kiosk = kiosk.Kiosk,
-            Until = kiosk.Until,
-            Name = name,
-            ConfirmedBy = confirmedBy,
-            TokenExpiresAt = tokenExpiresAt,
-        });
+        await this.StoreAsync(
+            state,
+            new PairedKiosk
+            {
+                Kiosk = kiosk.Kiosk,
+                Until = kiosk.Until,
+                Name = name,
+                ConfirmedBy = confirmedBy,
+                TokenExpiresAt = tokenExpiresAt,
+            }
+        );
         return true;
     }
 

@@ -18,28 +18,64 @@ internal sealed class PrintFacts(Tables tables)
             INSERT INTO print_fact (id, file, member, terminal, at, sheets) VALUES (@Id, @File, @Member, @Terminal, @At, @Sheets)
             ON CONFLICT (id) DO NOTHING
             """,
-            new { fact.Id, fact.File, fact.Member, fact.Terminal, fact.At, fact.Sheets, events = ColumnTypes.Json(events) }, cancellationToken);
+            new
+            {
+                fact.Id,
+                fact.File,
+                fact.Member,
+                fact.Terminal,
+                fact.At,
+                fact.Sheets,
+                events = ColumnTypes.Json(events),
+            },
+            cancellationToken
+        );
     }
 
     /// <summary>What was printed in a time, divided; the parts in the order of their keys, those without a key first.</summary>
     /// <param name="until">The first moment after it.</param>
     /// <param name="limit">How many parts at most, 1 to 100,000.</param>
     public async ValueTask<ImmutableArray<PrintSum>> SumAsync(
-        PrintSumBy by, DateTimeOffset since, DateTimeOffset until, TimeZoneInfo zone, int limit, CancellationToken cancellationToken)
+        PrintSumBy by,
+        DateTimeOffset since,
+        DateTimeOffset until,
+        TimeZoneInfo zone,
+        int limit,
+        CancellationToken cancellationToken
+    )
     {
         // SQLite knows no zones; the days of each are whole quarters of an hour
         const long quarter = 15 * TimeSpan.TicksPerMinute;
-        var key = by switch { PrintSumBy.Day => $"at / {quarter}", PrintSumBy.Member => "member", _ => "terminal" };
+        var key = by switch
+        {
+            PrintSumBy.Day => $"at / {quarter}",
+            PrintSumBy.Member => "member",
+            _ => "terminal",
+        };
         var sums = await tables.ListAsync(
             $"""
             SELECT CAST({key} AS text) AS name, count(*), CAST(sum(sheets) AS bigint) FROM print_fact
             WHERE {During} GROUP BY {key} ORDER BY {key} NULLS FIRST LIMIT @limit
             """,
-            new { since, until, limit = by is PrintSumBy.Day ? limit * 100 : limit },
-            row => new PrintSum(row.TextOrNull(0), row.GetInt64(1), row.GetInt64(2)), cancellationToken);
-        return by is not PrintSumBy.Day ? sums : [.. sums
-            .GroupBy(sum => $"{zone.LocalOf(DateTimeOffset.UnixEpoch.AddTicks(long.Parse(sum.Key!) * quarter)):yyyy-MM-dd}")
-            .Select(day => new PrintSum(day.Key, day.Sum(sum => sum.Prints), day.Sum(sum => sum.Sheets))).Take(limit)];
+            new
+            {
+                since,
+                until,
+                limit = by is PrintSumBy.Day ? limit * 100 : limit,
+            },
+            row => new PrintSum(row.TextOrNull(0), row.GetInt64(1), row.GetInt64(2)),
+            cancellationToken
+        );
+        return by is not PrintSumBy.Day
+            ? sums
+            :
+            [
+                .. sums.GroupBy(sum =>
+                        $"{zone.LocalOf(DateTimeOffset.UnixEpoch.AddTicks(long.Parse(sum.Key!) * quarter)):yyyy-MM-dd}"
+                    )
+                    .Select(day => new PrintSum(day.Key, day.Sum(sum => sum.Prints), day.Sum(sum => sum.Sheets)))
+                    .Take(limit),
+            ];
     }
 }
 
@@ -49,7 +85,8 @@ internal sealed class MemberDirectory(Tables tables)
     private const string Columns = "SELECT id, surname, union_number, student_number FROM print_member";
     private const int Replacing = 2;
 
-    private string AnyNumber => $"union_number IN {tables.Each("@numbers")} OR student_number IN {tables.Each("@numbers")}";
+    private string AnyNumber =>
+        $"union_number IN {tables.Each("@numbers")} OR student_number IN {tables.Each("@numbers")}";
 
     /// <summary>The surname and the end of a number, to tell namesakes apart: a surname and a whole number are all that a member prints by.</summary>
     public static string LabelOf(PrintOwner member) =>
@@ -66,87 +103,182 @@ internal sealed class MemberDirectory(Tables tables)
             }
         }
 
-        return (await tables.WriteAsync(
-            """
-            INSERT INTO print_member (surname, union_number, student_number, search_key) VALUES (@Surname, @UnionNumber, @StudentNumber, @key)
-            ON CONFLICT DO NOTHING RETURNING id
-            """,
-            new { member.Surname, member.UnionNumber, member.StudentNumber, key = SearchKeyOf(member) }, row => row.NumberOrNull(0), cancellationToken))
-            .FirstOrDefault();
+        return (
+            await tables.WriteAsync(
+                """
+                INSERT INTO print_member (surname, union_number, student_number, search_key) VALUES (@Surname, @UnionNumber, @StudentNumber, @key)
+                ON CONFLICT DO NOTHING RETURNING id
+                """,
+                new
+                {
+                    member.Surname,
+                    member.UnionNumber,
+                    member.StudentNumber,
+                    key = SearchKeyOf(member),
+                },
+                row => row.NumberOrNull(0),
+                cancellationToken
+            )
+        ).FirstOrDefault();
     }
 
     /// <summary>Each has the id of the first member whose number it has: prints refer to ids.</summary>
     public async ValueTask ReplaceAsync(ImmutableArray<NewMember> members, CancellationToken cancellationToken)
     {
-        string[] numbers = [.. members.SelectMany(member => (string?[])[member.UnionNumber, member.StudentNumber]).OfType<string>()];
+        string[] numbers =
+        [
+            .. members.SelectMany(member => (string?[])[member.UnionNumber, member.StudentNumber]).OfType<string>(),
+        ];
         var known = await SimilarAsync(numbers, cancellationToken);
-        var (byUnion, byStudent) = (known.ToLookup(old => KeyOf(old.UnionNumber)), known.ToLookup(old => KeyOf(old.StudentNumber)));
+        var (byUnion, byStudent) = (
+            known.ToLookup(old => KeyOf(old.UnionNumber)),
+            known.ToLookup(old => KeyOf(old.StudentNumber))
+        );
         var replaced = new HashSet<long>();
-        var rows = members.Select(member =>
-        {
-            // a spreadsheet drops leading zeros: 7 replaces 007 of the same surname, and stands beside 007 of another
-            var ids = Same(byUnion, member.UnionNumber, old => old.UnionNumber).Concat(Same(byStudent, member.StudentNumber, old => old.StudentNumber));
-            var searchKey = SearchKeyOf(member);
-            return new { Id = ids.Where(replaced.Add).Min(id => (long?)id), member.Surname, member.UnionNumber, member.StudentNumber, searchKey };
+        var rows = members
+            .Select(member =>
+            {
+                // a spreadsheet drops leading zeros: 7 replaces 007 of the same surname, and stands beside 007 of another
+                var ids = Same(byUnion, member.UnionNumber, old => old.UnionNumber)
+                    .Concat(Same(byStudent, member.StudentNumber, old => old.StudentNumber));
+                var searchKey = SearchKeyOf(member);
+                return new
+                {
+                    Id = ids.Where(replaced.Add).Min(id => (long?)id),
+                    member.Surname,
+                    member.UnionNumber,
+                    member.StudentNumber,
+                    searchKey,
+                };
 
-            IEnumerable<long> Same(ILookup<string?, PrintOwner> by, string? number, Func<PrintOwner, string?> numberOf) => number is null ? []
-                : by[KeyOf(number)].Where(old => numberOf(old) == number || NameKey.AreSame(old.Surname, member.Surname)).Select(old => old.Id);
-        }).ToList();
-        var items = tables.Rows("@rows", "id bigint, surname text, union_number text, student_number text, search_key text");
+                IEnumerable<long> Same(
+                    ILookup<string?, PrintOwner> by,
+                    string? number,
+                    Func<PrintOwner, string?> numberOf
+                ) =>
+                    number is null
+                        ? []
+                        : by[KeyOf(number)]
+                            .Where(old => numberOf(old) == number || NameKey.AreSame(old.Surname, member.Surname))
+                            .Select(old => old.Id);
+            })
+            .ToList();
+        var items = tables.Rows(
+            "@rows",
+            "id bigint, surname text, union_number text, student_number text, search_key text"
+        );
         await tables.WriteAsync(
             $"""
-            {tables.OneAtATime(Replacing)} DELETE FROM print_member WHERE id IN (SELECT id FROM {tables.Rows("@replaced", "id bigint")})
+            {tables.OneAtATime(Replacing)} DELETE FROM print_member WHERE id IN (SELECT id FROM {tables.Rows(
+                "@replaced",
+                "id bigint"
+            )})
               OR union_number IN (SELECT union_number FROM {items}) OR student_number IN (SELECT student_number FROM {items});
             INSERT INTO print_member (id, surname, union_number, student_number, search_key)
             SELECT id, surname, union_number, student_number, search_key FROM {items} WHERE id IS NOT NULL;
             INSERT INTO print_member (surname, union_number, student_number, search_key)
             SELECT surname, union_number, student_number, search_key FROM {items} WHERE id IS NULL
             """,
-            new { replaced = JsonSerializer.Serialize(replaced.Select(id => new { id })), rows = ColumnTypes.Json(rows) }, cancellationToken);
+            new
+            {
+                replaced = JsonSerializer.Serialize(replaced.Select(id => new { id })),
+                rows = ColumnTypes.Json(rows),
+            },
+            cancellationToken
+        );
     }
 
     /// <summary>The member with this surname and one of whose numbers is this one, or null.</summary>
     /// <param name="number">A union or student number in upper case; a union number comes first.</param>
     /// <param name="students">Whether members without a union number exist.</param>
-    public async ValueTask<PrintOwner?> FindAsync(string surname, string number, bool students, CancellationToken cancellationToken) =>
+    public async ValueTask<PrintOwner?> FindAsync(
+        string surname,
+        string number,
+        bool students,
+        CancellationToken cancellationToken
+    ) =>
         (await SimilarAsync(number, cancellationToken))
             .Where(member => NameKey.AreSame(member.Surname, surname) && (students || member.UnionNumber is not null))
-            .MinBy(member => member.UnionNumber == number ? 0 : member.StudentNumber == number ? 1 : 2);
+            .MinBy(member =>
+                member.UnionNumber == number ? 0
+                : member.StudentNumber == number ? 1
+                : 2
+            );
 
     /// <summary>Members by their ids.</summary>
     /// <param name="after">An id; that one and those before it are left out.</param>
     /// <param name="limit">1 to 1,000.</param>
-    public ValueTask<ImmutableArray<PrintOwner>> ListAsync(long after, int limit, CancellationToken cancellationToken) =>
-        tables.ListAsync($"{Columns} WHERE id > @after ORDER BY id LIMIT @limit", new { after, limit }, Read, cancellationToken);
+    public ValueTask<ImmutableArray<PrintOwner>> ListAsync(
+        long after,
+        int limit,
+        CancellationToken cancellationToken
+    ) =>
+        tables.ListAsync(
+            $"{Columns} WHERE id > @after ORDER BY id LIMIT @limit",
+            new { after, limit },
+            Read,
+            cancellationToken
+        );
 
     /// <summary>Those of these members that are there.</summary>
-    public ValueTask<ImmutableArray<PrintOwner>> ListAsync(IEnumerable<long> ids, CancellationToken cancellationToken) => tables.ListAsync(
-        $"{Columns} WHERE id IN (SELECT id FROM {tables.Rows("@rows", "id bigint")})",
-        new { rows = JsonSerializer.Serialize(ids.Select(id => new { id })) }, Read, cancellationToken);
+    public ValueTask<ImmutableArray<PrintOwner>> ListAsync(
+        IEnumerable<long> ids,
+        CancellationToken cancellationToken
+    ) =>
+        tables.ListAsync(
+            $"{Columns} WHERE id IN (SELECT id FROM {tables.Rows("@rows", "id bigint")})",
+            new { rows = JsonSerializer.Serialize(ids.Select(id => new { id })) },
+            Read,
+            cancellationToken
+        );
 
     /// <summary>Members by parts of their surnames and numbers, whatever their leading zeros, in the order of their surnames.</summary>
-    public Task<ListPage<PrintOwner>> SearchAsync(ListQuery query, CancellationToken cancellationToken) => tables.PageAsync(
-        new("id, surname, union_number, student_number", "print_member", "search_key, id")
-        {
-            SearchKey = "search_key",
-            Sorts = { ["surname"] = "search_key", ["unionNumber"] = "union_number" },
-        },
-        query with { Search = string.Join(' ', (query.Search ?? "").Split(' ').Select(word => KeyOf(word) is [_, ..] key ? key : word)) },
-        parameters: null, Read, cancellationToken);
+    public Task<ListPage<PrintOwner>> SearchAsync(ListQuery query, CancellationToken cancellationToken) =>
+        tables.PageAsync(
+            new("id, surname, union_number, student_number", "print_member", "search_key, id")
+            {
+                SearchKey = "search_key",
+                Sorts = { ["surname"] = "search_key", ["unionNumber"] = "union_number" },
+            },
+            query with
+            {
+                Search = string.Join(
+                    ' ',
+                    (query.Search ?? "").Split(' ').Select(word => KeyOf(word) is [_, ..] key ? key : word)
+                ),
+            },
+            parameters: null,
+            Read,
+            cancellationToken
+        );
 
     /// <summary>Makes the members of an earlier version searchable.</summary>
     public async Task FillSearchKeysAsync(CancellationToken cancellationToken)
     {
-        while (await tables.ListAsync($"{Columns} WHERE search_key = '' LIMIT 1000", parameters: null, Read, cancellationToken) is [_, ..] members)
+        while (
+            await tables.ListAsync(
+                $"{Columns} WHERE search_key = '' LIMIT 1000",
+                parameters: null,
+                Read,
+                cancellationToken
+            )
+                is [_, ..] members
+        )
         {
-            var rows = members.Select(member => new { member.Id, Filled = SearchKeyOf(new(member.Surname, member.UnionNumber, member.StudentNumber)) });
+            var rows = members.Select(member => new
+            {
+                member.Id,
+                Filled = SearchKeyOf(new(member.Surname, member.UnionNumber, member.StudentNumber)),
+            });
             // by length, or SQLite walks the index of all empty keys
             await tables.WriteAsync(
                 $"""
                 UPDATE print_member SET search_key = item.filled FROM {tables.Rows("@rows", "id bigint, filled text")}
                 WHERE print_member.id = item.id AND length(search_key) = 0
                 """,
-                new { rows = ColumnTypes.Json(rows) }, cancellationToken);
+                new { rows = ColumnTypes.Json(rows) },
+                cancellationToken
+            );
         }
     }
 
@@ -171,29 +303,54 @@ internal sealed class MemberDirectory(Tables tables)
         var similar = await SimilarAsync(number, cancellationToken);
         return similar is [var only]
             ? [only.Id]
-            : [.. similar.Where(member => member.UnionNumber == number || member.StudentNumber == number).Select(member => member.Id)];
+            :
+            [
+                .. similar
+                    .Where(member => member.UnionNumber == number || member.StudentNumber == number)
+                    .Select(member => member.Id),
+            ];
     }
 
-    private ValueTask<ImmutableArray<PrintOwner>> SimilarAsync(string number, CancellationToken cancellationToken) => tables.ListAsync(
-        $"{Columns} WHERE {Key("union_number")} = @key OR {Key("student_number")} = @key OR union_number = @number OR student_number = @number",
-        new { number, key = KeyOf(number) }, Read, cancellationToken);
+    private ValueTask<ImmutableArray<PrintOwner>> SimilarAsync(string number, CancellationToken cancellationToken) =>
+        tables.ListAsync(
+            $"{Columns} WHERE {Key("union_number")} = @key OR {Key("student_number")} = @key OR union_number = @number OR student_number = @number",
+            new { number, key = KeyOf(number) },
+            Read,
+            cancellationToken
+        );
 
     /// <summary>The members who have one of these numbers, however it is written.</summary>
-    public ValueTask<ImmutableArray<PrintOwner>> SimilarAsync(string[] numbers, CancellationToken cancellationToken) => tables.ListAsync(
-        $"{Columns} WHERE {Key("union_number")} IN {tables.Each("@keys")} OR {Key("student_number")} IN {tables.Each("@keys")} OR {AnyNumber}",
-        new { numbers = JsonSerializer.Serialize(numbers), keys = JsonSerializer.Serialize(numbers.Select(KeyOf)) }, Read, cancellationToken);
+    public ValueTask<ImmutableArray<PrintOwner>> SimilarAsync(string[] numbers, CancellationToken cancellationToken) =>
+        tables.ListAsync(
+            $"{Columns} WHERE {Key("union_number")} IN {tables.Each("@keys")} OR {Key("student_number")} IN {tables.Each("@keys")} OR {AnyNumber}",
+            new { numbers = JsonSerializer.Serialize(numbers), keys = JsonSerializer.Serialize(numbers.Select(KeyOf)) },
+            Read,
+            cancellationToken
+        );
 
     private static string SearchKeyOf(NewMember member) =>
-        ColumnText.Cut($"{NameKey.Of(member.Surname)} {NameKey.Of(member.UnionNumber ?? "")} {NameKey.Of(member.StudentNumber ?? "")}");
+        ColumnText.Cut(
+            $"{NameKey.Of(member.Surname)} {NameKey.Of(member.UnionNumber ?? "")} {NameKey.Of(member.StudentNumber ?? "")}"
+        );
 
     /// <summary>A number without blanks, dashes and leading zeros.</summary>
-    public static string? KeyOf(string? number) => number is null ? null : string.Concat(number.Where(character =>
-        !char.IsWhiteSpace(character) && char.GetUnicodeCategory(character) is not (UnicodeCategory.DashPunctuation or UnicodeCategory.Format))).TrimStart('0');
+    public static string? KeyOf(string? number) =>
+        number is null
+            ? null
+            : string.Concat(
+                    number.Where(character =>
+                        !char.IsWhiteSpace(character)
+                        && char.GetUnicodeCategory(character)
+                            is not (UnicodeCategory.DashPunctuation or UnicodeCategory.Format)
+                    )
+                )
+                .TrimStart('0');
 
     /// <summary>The same in SQL, as the indexes have it.</summary>
     private static string Key(string column) => $"ltrim(replace(replace({column}, ' ', ''), '-', ''), '0')";
 
-    private static PrintOwner Read(DbDataReader row) => new(row.GetInt64(0), row.GetString(1), row.TextOrNull(2), row.TextOrNull(3));
+    private static PrintOwner Read(DbDataReader row) =>
+        new(row.GetInt64(0), row.GetString(1), row.TextOrNull(2), row.TextOrNull(3));
 }
 
 /// <summary>How much is kept for each member and for each address that files come from.</summary>
@@ -211,19 +368,28 @@ internal sealed class KeptFiles(Tables tables, TimeProvider time)
             ON CONFLICT (id) DO UPDATE SET bytes = excluded.bytes, upload_key = excluded.upload_key,
               until = CASE WHEN excluded.upload_key IS NULL THEN excluded.until ELSE print_kept.until END
             """,
-            file, cancellationToken);
+            file,
+            cancellationToken
+        );
         // after it is stored, so that of many that come at once the last see them all
-        return (await tables.FindAsync(
-            $"SELECT {Sum("member")}, {Sum("address")} FROM print_kept own WHERE id = @Id",
-            new { file.Id, now = time.GetUtcNow() },
-            row => new KeptSum(row.GetInt64(0), row.GetInt64(1), row.GetInt64(2), row.GetInt64(3)), cancellationToken))!;
+        return (
+            await tables.FindAsync(
+                $"SELECT {Sum("member")}, {Sum("address")} FROM print_kept own WHERE id = @Id",
+                new { file.Id, now = time.GetUtcNow() },
+                row => new KeptSum(row.GetInt64(0), row.GetInt64(1), row.GetInt64(2), row.GetInt64(3)),
+                cancellationToken
+            )
+        )!;
     }
 
     /// <summary>A file is kept no more, or one note of it.</summary>
     /// <remarks>Unfinished uploads of a deleted file still occupy the disk, so their notes stay.</remarks>
-    public async ValueTask ForgetAsync(Guid id, CancellationToken cancellationToken) => await tables.WriteAsync(
-        "DELETE FROM print_kept WHERE id = @id OR (file = @id AND upload_key IS NULL) OR until < @now",
-        new { id, now = time.GetUtcNow() }, cancellationToken);
+    public async ValueTask ForgetAsync(Guid id, CancellationToken cancellationToken) =>
+        await tables.WriteAsync(
+            "DELETE FROM print_kept WHERE id = @id OR (file = @id AND upload_key IS NULL) OR until < @now",
+            new { id, now = time.GetUtcNow() },
+            cancellationToken
+        );
 
     /// <summary>Makes the earlier uploads with the same key expire within <paramref name="grace"/>.</summary>
     /// <returns>Whether any of them still counts.</returns>
@@ -235,14 +401,32 @@ internal sealed class KeptFiles(Tables tables, TimeProvider time)
             UPDATE print_kept SET until = CASE WHEN until < @soon THEN until ELSE @soon END
             WHERE upload_key = @UploadKey AND id <> @Id AND until < @Until AND until > @now
             """,
-            new { upload.Id, upload.UploadKey, upload.Until, now, soon = now + grace }, cancellationToken);
+            new
+            {
+                upload.Id,
+                upload.UploadKey,
+                upload.Until,
+                now,
+                soon = now + grace,
+            },
+            cancellationToken
+        );
         return count > 0;
     }
 
     /// <summary>Whether an unfinished upload has neither been superseded nor expired.</summary>
-    public ValueTask<bool> IsCurrentAsync(KeptFile upload, CancellationToken cancellationToken) => tables.FindAsync(
-        "SELECT 1 FROM print_kept WHERE id = @Id AND until = @Until AND until > @now",
-        new { upload.Id, upload.Until, now = time.GetUtcNow() }, static _ => true, cancellationToken);
+    public ValueTask<bool> IsCurrentAsync(KeptFile upload, CancellationToken cancellationToken) =>
+        tables.FindAsync(
+            "SELECT 1 FROM print_kept WHERE id = @Id AND until = @Until AND until > @now",
+            new
+            {
+                upload.Id,
+                upload.Until,
+                now = time.GetUtcNow(),
+            },
+            static _ => true,
+            cancellationToken
+        );
 
     private static string Sum(string owner) =>
         $"(SELECT count(DISTINCT file) FROM print_kept WHERE {owner} = own.{owner} AND until > @now), "
@@ -259,12 +443,16 @@ internal sealed class StoredFiles(OrleansDatabase database, TimeProvider time)
 
     /// <summary>The pins of the files that are wanted.</summary>
     /// <exception cref="IOException">The database did not answer.</exception>
-    public async Task<ImmutableArray<string>> ListAsync(Func<StoredPrintFile, bool> isWanted, CancellationToken cancellationToken)
+    public async Task<ImmutableArray<string>> ListAsync(
+        Func<StoredPrintFile, bool> isWanted,
+        CancellationToken cancellationToken
+    )
     {
         var pins = ImmutableArray.CreateBuilder<string>();
         await using var connection = await database.Source.OpenConnectionAsync(cancellationToken);
         await using var command = connection.CreateCommand();
-        command.CommandText = $"SELECT key, payload FROM grain_state WHERE service = '{OrleansDatabase.ServiceId}' AND grain_type = '{PrintFileState.Name}'";
+        command.CommandText =
+            $"SELECT key, payload FROM grain_state WHERE service = '{OrleansDatabase.ServiceId}' AND grain_type = '{PrintFileState.Name}'";
         await using var rows = await command.ExecuteReaderAsync(cancellationToken);
         while (await rows.ReadAsync(cancellationToken))
         {
@@ -322,7 +510,14 @@ internal sealed record NewMember(string Surname, string? UnionNumber, string? St
 /// <param name="Until">When it is forgotten by itself.</param>
 /// <param name="UploadKey">Set while the upload is unfinished. An upload and its retries have the same key.</param>
 internal sealed record KeptFile(
-    Guid Id, Guid File, long? Member, string? Address, long Bytes, DateTimeOffset Until, string? UploadKey = null);
+    Guid Id,
+    Guid File,
+    long? Member,
+    string? Address,
+    long Bytes,
+    DateTimeOffset Until,
+    string? UploadKey = null
+);
 
 /// <summary>What somebody has kept.</summary>
 internal sealed record KeptSum(long MemberFiles, long MemberBytes, long AddressFiles, long AddressBytes);

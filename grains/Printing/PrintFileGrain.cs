@@ -2,8 +2,14 @@ namespace Actors.Printing;
 
 /// <inheritdoc cref="IPrintFileGrain"/>
 internal sealed class PrintFileGrain(
-    [PersistentState(PrintFileState.Name)] IPersistentState<PrintFileState> state, IFileStore files, PrintFacts facts,
-    PrintFileList list, PrintingInstruments instruments, IOptions<PrintingOptions> options, TimeProvider time) : Grain, IPrintFileGrain, IMayBeEmpty
+    [PersistentState(PrintFileState.Name)] IPersistentState<PrintFileState> state,
+    IFileStore files,
+    PrintFacts facts,
+    PrintFileList list,
+    PrintingInstruments instruments,
+    IOptions<PrintingOptions> options,
+    TimeProvider time
+) : Grain, IPrintFileGrain, IMayBeEmpty
 {
     /// <summary>How long a terminal that asks again is taken to ask for the same print.</summary>
     private static readonly TimeSpan SamePrint = TimeSpan.FromMinutes(1);
@@ -33,9 +39,22 @@ internal sealed class PrintFileGrain(
         }
 
         await ClearAsync();
-        await StoreAsync(new StoredPrintFile(
-            command.Id, command.Name, command.Source, command.Member, command.Options, time.GetUtcNow() + TimeSpan.FromHours(_options.StorageTime),
-            StoredName: null, Pages: 0, Bytes: 0, Terminal: null, TakenAt: null, Job: null));
+        await StoreAsync(
+            new StoredPrintFile(
+                command.Id,
+                command.Name,
+                command.Source,
+                command.Member,
+                command.Options,
+                time.GetUtcNow() + TimeSpan.FromHours(_options.StorageTime),
+                StoredName: null,
+                Pages: 0,
+                Bytes: 0,
+                Terminal: null,
+                TakenAt: null,
+                Job: null
+            )
+        );
         return _file!.Describe(Pin);
     }
 
@@ -45,15 +64,23 @@ internal sealed class PrintFileGrain(
     {
         var wasEmpty = _file?.StoredName is null;
         var outcome = await ChangeAsync(file =>
-            file.StoredName is null ? file with { StoredName = command.StoredName, Pages = command.Pages, Bytes = command.Bytes }
+            file.StoredName is null
+                ? file with
+                {
+                    StoredName = command.StoredName,
+                    Pages = command.Pages,
+                    Bytes = command.Bytes,
+                }
             // its own answer may have been lost
             : file.StoredName == command.StoredName ? file
-            : null);
+            : null
+        );
         instruments.Uploads.Add(wasEmpty && outcome.Status is PrintFileStatus.Done ? 1 : 0);
         return outcome;
     }
 
-    public Task<PrintFileOutcome> ChangeAsync(PrintOptionsChange change) => ChangeAsync(file => file with { Options = file.Options.With(change) });
+    public Task<PrintFileOutcome> ChangeAsync(PrintOptionsChange change) =>
+        ChangeAsync(file => file with { Options = file.Options.With(change) });
 
     public async Task<TakeOutcome> TakeAsync(string terminal)
     {
@@ -65,9 +92,20 @@ internal sealed class PrintFileGrain(
         var now = time.GetUtcNow();
         if (file.Terminal != terminal || now - file.TakenAt >= SamePrint)
         {
-            var print = new PrintFact(Guid.NewGuid(), file.Id, file.Owner?.Id, terminal, now, file.Describe(Pin).Sheets);
+            var print = new PrintFact(
+                Guid.NewGuid(),
+                file.Id,
+                file.Owner?.Id,
+                terminal,
+                now,
+                file.Describe(Pin).Sheets
+            );
             var quota = print.Member is { } member ? GrainFactory.GetPrintQuotaGrain(member) : null;
-            if (quota is not null && await quota.ReserveAsync([new SheetReservation(print.Id, print.Sheets)]) is { IsReserved: false } refused)
+            if (
+                quota is not null
+                && await quota.ReserveAsync([new SheetReservation(print.Id, print.Sheets)])
+                    is { IsReserved: false } refused
+            )
             {
                 return new(IsInQuota: false, file.Describe(Pin), refused.Limit);
             }
@@ -101,11 +139,16 @@ internal sealed class PrintFileGrain(
             return false;
         }
 
-        var job = file.Job is { } place ? await GrainFactory.GetTerminalGrain(place.Terminal).GetJobAsync(place.Job) : null;
+        var job = file.Job is { } place
+            ? await GrainFactory.GetTerminalGrain(place.Terminal).GetJobAsync(place.Job)
+            : null;
         // a terminal remembers only its last jobs
-        var prints = job is null || job.QueuedAt < file.TakenAt
-            ? (await list.ListPrintsAsync([file.Id], CancellationToken.None)).Select(counted => FileProgress.Of(counted.Print))
-            : [FileProgress.Of(file.Id, file.Job!.Terminal, job)];
+        var prints =
+            job is null || job.QueuedAt < file.TakenAt
+                ? (await list.ListPrintsAsync([file.Id], CancellationToken.None)).Select(counted =>
+                    FileProgress.Of(counted.Print)
+                )
+                : [FileProgress.Of(file.Id, file.Job!.Terminal, job)];
         await list.PutAsync(file.Describe(Pin), file.ExpiresAt.AddHours(-_options.StorageTime), CancellationToken.None);
         await list.SetProgressAsync(prints, CancellationToken.None);
         return true;
@@ -201,10 +244,33 @@ internal sealed class PrintFileState
 /// <summary>A file, as stored.</summary>
 [GenerateSerializer, Immutable, Alias("actors.printing.stored-file")]
 internal sealed record StoredPrintFile(
-    Guid Id, string Name, string Source, PrintOwner? Owner, PrintOptions Options, DateTimeOffset ExpiresAt,
-    string? StoredName, int Pages, long Bytes, string? Terminal, DateTimeOffset? TakenAt, PrintJobPlace? Job)
+    Guid Id,
+    string Name,
+    string Source,
+    PrintOwner? Owner,
+    PrintOptions Options,
+    DateTimeOffset ExpiresAt,
+    string? StoredName,
+    int Pages,
+    long Bytes,
+    string? Terminal,
+    DateTimeOffset? TakenAt,
+    PrintJobPlace? Job
+)
 {
-    public PrintFileInfo Describe(string pin) => new(
-        Id, pin, Name, Owner, Options, StoredName, Pages, StoredName is null ? 0 : (int)PageRanges.Sheets(Pages, Options), ExpiresAt, Job,
-        Terminal, TakenAt);
+    public PrintFileInfo Describe(string pin) =>
+        new(
+            Id,
+            pin,
+            Name,
+            Owner,
+            Options,
+            StoredName,
+            Pages,
+            StoredName is null ? 0 : (int)PageRanges.Sheets(Pages, Options),
+            ExpiresAt,
+            Job,
+            Terminal,
+            TakenAt
+        );
 }

@@ -22,31 +22,52 @@ internal sealed class PrintFileList(Tables tables, TimeProvider time)
             INSERT INTO print_file (id, pin, name, owner, search_key, sheets, expires_at, at, stage)
             VALUES (@Id, @Pin, @name, @owner, @key, @Sheets, @ExpiresAt, @at, '{Waiting}') ON CONFLICT (id) DO UPDATE SET sheets = excluded.sheets
             """,
-            new { file.Id, file.Pin, name, owner, key, file.Sheets, file.ExpiresAt, at }, cancellationToken);
+            new
+            {
+                file.Id,
+                file.Pin,
+                name,
+                owner,
+                key,
+                file.Sheets,
+                file.ExpiresAt,
+                at,
+            },
+            cancellationToken
+        );
     }
 
     /// <summary>Notes how far prints are; of several prints of a file, the one that was asked for last counts.</summary>
     public async Task SetProgressAsync(IEnumerable<FileProgress> prints, CancellationToken cancellationToken)
     {
-        var rows = prints.OrderByDescending(print => print.At).DistinctBy(print => print.File).Select(print => new
-        {
-            print.File,
-            print.Terminal,
-            print.Job,
-            At = ColumnTypes.Number(print.At),
-            Stage = StageOf(print.State),
-            State = (int)print.State,
-            Reason = print.Reason is null ? null : ColumnText.Cut(print.Reason),
-        }).ToList();
+        var rows = prints
+            .OrderByDescending(print => print.At)
+            .DistinctBy(print => print.File)
+            .Select(print => new
+            {
+                print.File,
+                print.Terminal,
+                print.Job,
+                At = ColumnTypes.Number(print.At),
+                Stage = StageOf(print.State),
+                State = (int)print.State,
+                Reason = print.Reason is null ? null : ColumnText.Cut(print.Reason),
+            })
+            .ToList();
         if (rows.Count > 0)
         {
             await tables.WriteAsync(
                 $"""
                 UPDATE print_file SET terminal = item.terminal, job = item.job, at = item.at, stage = item.stage, state = item.state, reason = item.reason
-                FROM {tables.Rows("@rows", "file uuid, terminal text, job uuid, at bigint, stage text, state integer, reason text")}
+                FROM {tables.Rows(
+                    "@rows",
+                    "file uuid, terminal text, job uuid, at bigint, stage text, state integer, reason text"
+                )}
                 WHERE print_file.id = item.file AND (print_file.state IS NULL OR print_file.at <= item.at)
                 """,
-                new { rows = ColumnTypes.Json(rows) }, cancellationToken);
+                new { rows = ColumnTypes.Json(rows) },
+                cancellationToken
+            );
         }
     }
 
@@ -61,22 +82,45 @@ internal sealed class PrintFileList(Tables tables, TimeProvider time)
 
     /// <summary>The files that have not expired, the newest first.</summary>
     /// <param name="stage">Null for all.</param>
-    public Task<ListPage<ListedFile>> SearchAsync(ListQuery query, string? stage, CancellationToken cancellationToken) => tables.PageAsync(
-        new(Columns, "print_file", "at DESC, id DESC")
-        {
-            Where = "expires_at > @now" + (stage is null ? "" : " AND stage = @stage"),
-            SearchKey = "search_key",
-            Sorts = { ["at"] = "at", ["owner"] = "search_key", ["sheets"] = "sheets" },
-        },
-        query, new { now = time.GetUtcNow(), stage }, Read, cancellationToken);
+    public Task<ListPage<ListedFile>> SearchAsync(
+        ListQuery query,
+        string? stage,
+        CancellationToken cancellationToken
+    ) =>
+        tables.PageAsync(
+            new(Columns, "print_file", "at DESC, id DESC")
+            {
+                Where = "expires_at > @now" + (stage is null ? "" : " AND stage = @stage"),
+                SearchKey = "search_key",
+                Sorts =
+                {
+                    ["at"] = "at",
+                    ["owner"] = "search_key",
+                    ["sheets"] = "sheets",
+                },
+            },
+            query,
+            new { now = time.GetUtcNow(), stage },
+            Read,
+            cancellationToken
+        );
 
     /// <summary>How many of them are at each stage.</summary>
-    public async Task<Dictionary<string, long>> CountAsync(CancellationToken cancellationToken) => (await tables.ListAsync(
-        "SELECT stage, count(*) FROM print_file WHERE expires_at > @now GROUP BY stage",
-        new { now = time.GetUtcNow() }, row => (row.GetString(0), row.GetInt64(1)), cancellationToken)).ToDictionary();
+    public async Task<Dictionary<string, long>> CountAsync(CancellationToken cancellationToken) =>
+        (
+            await tables.ListAsync(
+                "SELECT stage, count(*) FROM print_file WHERE expires_at > @now GROUP BY stage",
+                new { now = time.GetUtcNow() },
+                row => (row.GetString(0), row.GetInt64(1)),
+                cancellationToken
+            )
+        ).ToDictionary();
 
     /// <summary>The prints that were counted for these files, the oldest first.</summary>
-    public ValueTask<ImmutableArray<(PrintFact Print, bool IsRefunded)>> ListPrintsAsync(IEnumerable<Guid> files, CancellationToken cancellationToken) =>
+    public ValueTask<ImmutableArray<(PrintFact Print, bool IsRefunded)>> ListPrintsAsync(
+        IEnumerable<Guid> files,
+        CancellationToken cancellationToken
+    ) =>
         tables.ListAsync(
             $"""
             SELECT fact.id, fact.file, fact.member, fact.terminal, fact.at, fact.sheets, refund.id
@@ -84,53 +128,112 @@ internal sealed class PrintFileList(Tables tables, TimeProvider time)
             WHERE fact.file IN (SELECT id FROM {tables.Rows("@rows", "id uuid")}) ORDER BY fact.place
             """,
             new { rows = ColumnTypes.Json(files.Select(id => new { id })) },
-            row => (new PrintFact(row.Uuid(0), row.Uuid(1), row.NumberOrNull(2), row.GetString(3), row.Time(4), row.GetInt32(5)), !row.IsDBNull(6)),
-            cancellationToken);
+            row =>
+                (
+                    new PrintFact(
+                        row.Uuid(0),
+                        row.Uuid(1),
+                        row.NumberOrNull(2),
+                        row.GetString(3),
+                        row.Time(4),
+                        row.GetInt32(5)
+                    ),
+                    !row.IsDBNull(6)
+                ),
+            cancellationToken
+        );
 
     /// <summary>Taken counts as printed: print-api's terminal reports nothing after it.</summary>
-    private static string StageOf(PrintState state) => state switch
-    {
-        PrintState.Taken or PrintState.Done => Printed,
-        PrintState.Stopped or PrintState.Failed or PrintState.Unknown => Failed,
-        _ => Waiting,
-    };
+    private static string StageOf(PrintState state) =>
+        state switch
+        {
+            PrintState.Taken or PrintState.Done => Printed,
+            PrintState.Stopped or PrintState.Failed or PrintState.Unknown => Failed,
+            _ => Waiting,
+        };
 
-    private static ListedFile Read(DbDataReader row) => new(
-        row.Uuid(0), row.GetString(1), row.GetString(2), row.TextOrNull(3), row.GetInt32(4), row.Time(5), row.Time(6), row.GetString(7),
-        row.IsDBNull(8) ? null : (PrintState)row.GetInt32(8), row.TextOrNull(9), row.TextOrNull(10), row.UuidOrNull(11));
+    private static ListedFile Read(DbDataReader row) =>
+        new(
+            row.Uuid(0),
+            row.GetString(1),
+            row.GetString(2),
+            row.TextOrNull(3),
+            row.GetInt32(4),
+            row.Time(5),
+            row.Time(6),
+            row.GetString(7),
+            row.IsDBNull(8) ? null : (PrintState)row.GetInt32(8),
+            row.TextOrNull(9),
+            row.TextOrNull(10),
+            row.UuidOrNull(11)
+        );
 }
 
 /// <summary>A row of print_file.</summary>
 internal sealed record ListedFile(
-    Guid Id, string Pin, string Name, string? Owner, int Sheets, DateTimeOffset ExpiresAt, DateTimeOffset At, string Stage,
-    PrintState? State, string? Reason, string? Terminal, Guid? Job);
+    Guid Id,
+    string Pin,
+    string Name,
+    string? Owner,
+    int Sheets,
+    DateTimeOffset ExpiresAt,
+    DateTimeOffset At,
+    string Stage,
+    PrintState? State,
+    string? Reason,
+    string? Terminal,
+    Guid? Job
+);
 
 /// <summary>How far a print of a file is.</summary>
 /// <param name="Job">Null where a terminal fetched the file by its pin.</param>
 /// <param name="At">When the print was asked for.</param>
-internal sealed record FileProgress(Guid File, string Terminal, Guid? Job, DateTimeOffset At, PrintState State, string? Reason = null)
+internal sealed record FileProgress(
+    Guid File,
+    string Terminal,
+    Guid? Job,
+    DateTimeOffset At,
+    PrintState State,
+    string? Reason = null
+)
 {
     public static FileProgress Of(Guid file, string terminal, PrintJobInfo job) =>
         new(file, terminal, job.Id, job.QueuedAt, job.Progress.State, job.Progress.Reason);
 
-    public static FileProgress Of(PrintFact print) => new(print.File, print.Terminal, Job: null, print.At, PrintState.Taken);
+    public static FileProgress Of(PrintFact print) =>
+        new(print.File, print.Terminal, Job: null, print.At, PrintState.Taken);
 }
 
 /// <summary>Adds to the staff's lists what they lack: members and files of an earlier version, and a file whose process ended amid its upload.</summary>
 internal sealed class PrintBackfill(
-    MemberDirectory members, StoredFiles stored, PrintFileList list, IGrainFactory grains, TimeProvider time, ILogger<PrintBackfill> log)
-    : PeriodicService(TimeSpan.FromHours(1), time, log, first: TimeSpan.FromSeconds(10))
+    MemberDirectory members,
+    StoredFiles stored,
+    PrintFileList list,
+    IGrainFactory grains,
+    TimeProvider time,
+    ILogger<PrintBackfill> log
+) : PeriodicService(TimeSpan.FromHours(1), time, log, first: TimeSpan.FromSeconds(10))
 {
     private const int AtOnce = 8;
 
-    protected override Task RunOnceAsync(CancellationToken cancellationToken) => FanOut.StepsAsync(
-        [async () => await members.FillSearchKeysAsync(cancellationToken), () => AddFilesAsync(cancellationToken)],
-        cancellationToken);
+    protected override Task RunOnceAsync(CancellationToken cancellationToken) =>
+        FanOut.StepsAsync(
+            [async () => await members.FillSearchKeysAsync(cancellationToken), () => AddFilesAsync(cancellationToken)],
+            cancellationToken
+        );
 
     private async Task AddFilesAsync(CancellationToken cancellationToken)
     {
         var listed = (await list.ListIdsAsync(cancellationToken)).ToHashSet();
-        var pins = await stored.ListAsync(file => file.StoredName is not null && !listed.Contains(file.Id), cancellationToken);
-        await FanOut.CountAsync(pins, AtOnce, pin => grains.GetPrintFileGrain(pin).AddToListAsync().WaitAsync(cancellationToken), cancellationToken);
+        var pins = await stored.ListAsync(
+            file => file.StoredName is not null && !listed.Contains(file.Id),
+            cancellationToken
+        );
+        await FanOut.CountAsync(
+            pins,
+            AtOnce,
+            pin => grains.GetPrintFileGrain(pin).AddToListAsync().WaitAsync(cancellationToken),
+            cancellationToken
+        );
     }
 }

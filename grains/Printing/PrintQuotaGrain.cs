@@ -2,8 +2,12 @@ namespace Actors.Printing;
 
 /// <inheritdoc cref="IPrintQuotaGrain"/>
 internal sealed class PrintQuotaGrain(
-    [PersistentState("print-quota")] IPersistentState<PrintQuotaState> state, QuotaStore store,
-    IOptions<PrintingOptions> options, IOptions<PublicOptions> organisation, TimeProvider time) : Grain, IPrintQuotaGrain
+    [PersistentState("print-quota")] IPersistentState<PrintQuotaState> state,
+    QuotaStore store,
+    IOptions<PrintingOptions> options,
+    IOptions<PublicOptions> organisation,
+    TimeProvider time
+) : Grain, IPrintQuotaGrain
 {
     private const int MaxPrints = 1_000;
 
@@ -16,7 +20,8 @@ internal sealed class PrintQuotaGrain(
 
     private long Held => Live(time.GetUtcNow()).Sum(known => (long)known.Sheets);
 
-    public override async Task OnActivateAsync(CancellationToken cancellationToken) => _limit = (await ReadMonthAsync()).Limit(_options);
+    public override async Task OnActivateAsync(CancellationToken cancellationToken) =>
+        _limit = (await ReadMonthAsync()).Limit(_options);
 
     public async Task<QuotaOutcome> ReserveAsync(ImmutableArray<SheetReservation> prints)
     {
@@ -73,12 +78,14 @@ internal sealed class PrintQuotaGrain(
         return true;
     }
 
-    private async Task<MemberMonth> ReadMonthAsync() => (await store.ListAsync([Member], organisation.Value.Zone, CancellationToken.None))[0];
+    private async Task<MemberMonth> ReadMonthAsync() =>
+        (await store.ListAsync([Member], organisation.Value.Zone, CancellationToken.None))[0];
 
     private ImmutableArray<HeldSheets> Live(DateTimeOffset now) =>
         state.State.Held.IsDefaultOrEmpty ? [] : state.State.Held.RemoveAll(known => known.Until <= now);
 
-    private Task StoreAsync(ImmutableArray<HeldSheets> held) => this.StoreAsync(state, new PrintQuotaState { Held = held });
+    private Task StoreAsync(ImmutableArray<HeldSheets> held) =>
+        this.StoreAsync(state, new PrintQuotaState { Held = held });
 }
 
 /// <summary>What is held back of a member's sheets, as stored.</summary>

@@ -30,7 +30,13 @@ internal sealed class PrintingOptions : ISettings
     public bool AllowStudentNumber { get; set; }
 
     /// <summary>What pins are made of; case does not count. Default: letters and digits without 0, O, 1 and I.</summary>
-    [RegularExpression("^[A-Z0-9]{2,36}$", ErrorMessage = "{0} must be capital letters A to Z and digits, at least two"), ConfigurationKeyName("PIN_SYMBOLS")]
+    [
+        RegularExpression(
+            "^[A-Z0-9]{2,36}$",
+            ErrorMessage = "{0} must be capital letters A to Z and digits, at least two"
+        ),
+        ConfigurationKeyName("PIN_SYMBOLS")
+    ]
     [NotSecret]
     public string PinSymbols { get; set; } = UnambiguousSymbols;
 
@@ -43,7 +49,10 @@ internal sealed class PrintingOptions : ISettings
     public string? QrTokenPrefix { get; set; }
 
     /// <summary>What QR tokens are made of. Default: letters and digits without 0, O, 1 and I.</summary>
-    [RegularExpression("^[A-Za-z0-9]{2,62}$", ErrorMessage = "{0} must be letters and digits, at least two"), ConfigurationKeyName("QR_TOKEN_SYMBOLS")]
+    [
+        RegularExpression("^[A-Za-z0-9]{2,62}$", ErrorMessage = "{0} must be letters and digits, at least two"),
+        ConfigurationKeyName("QR_TOKEN_SYMBOLS")
+    ]
     [NotSecret]
     public string QrTokenSymbols { get; set; } = UnambiguousSymbols;
 
@@ -133,7 +142,10 @@ internal sealed class PrintingOptions : ISettings
 
     public IEnumerable<string> Problems()
     {
-        if (Converter is not (null or ['/', ..] and { Length: < 100 }) && !(Uri.TryCreate($"tcp://{Converter}", UriKind.Absolute, out var address) && address.Port > 0))
+        if (
+            Converter is not (null or ['/', ..] and { Length: < 100 })
+            && !(Uri.TryCreate($"tcp://{Converter}", UriKind.Absolute, out var address) && address.Port > 0)
+        )
         {
             yield return $"Print:Converter is '{Converter}', but must be the path of a socket, or a host and a port such as converter:7000.";
         }
@@ -148,7 +160,10 @@ internal sealed class PrintingOptions : ISettings
             yield return "Print:STATIC_FOLDER and Print:STATIC_PATH are two names of one setting, but differ.";
         }
 
-        if (PinSymbols.Distinct().Count() < PinSymbols.Length || QrTokenSymbols.Distinct().Count() < QrTokenSymbols.Length)
+        if (
+            PinSymbols.Distinct().Count() < PinSymbols.Length
+            || QrTokenSymbols.Distinct().Count() < QrTokenSymbols.Length
+        )
         {
             yield return "Print:PIN_SYMBOLS and Print:QR_TOKEN_SYMBOLS must not name a symbol twice.";
         }

@@ -4,33 +4,68 @@ namespace Actors.Printing;
 internal sealed class QuotaStore(Tables tables, TimeProvider time)
 {
     /// <summary>The present month of each of these members.</summary>
-    public ValueTask<ImmutableArray<MemberMonth>> ListAsync(IEnumerable<long> members, TimeZoneInfo zone, CancellationToken cancellationToken)
+    public ValueTask<ImmutableArray<MemberMonth>> ListAsync(
+        IEnumerable<long> members,
+        TimeZoneInfo zone,
+        CancellationToken cancellationToken
+    )
     {
         var today = zone.LocalOf(time.GetUtcNow()).Date;
         var first = today.AddDays(1 - today.Day);
         return tables.ListAsync(
             $"""
-            SELECT item.id, (SELECT sheets FROM print_limit WHERE member = item.id), {Sum("print_grant")}, {Sum("print_fact")}
+            SELECT item.id, (SELECT sheets FROM print_limit WHERE member = item.id), {Sum("print_grant")}, {Sum(
+                "print_fact"
+            )}
             FROM {tables.Rows("@rows", "id bigint")}
             """,
-            new { rows = ColumnTypes.Json(members.Select(id => new { id })), since = zone.InstantOf(first), until = zone.InstantOf(first.AddMonths(1)) },
-            row => new MemberMonth(row.GetInt64(0), row.IsDBNull(1) ? null : row.GetInt32(1), row.GetInt64(2), row.GetInt64(3)), cancellationToken);
+            new
+            {
+                rows = ColumnTypes.Json(members.Select(id => new { id })),
+                since = zone.InstantOf(first),
+                until = zone.InstantOf(first.AddMonths(1)),
+            },
+            row => new MemberMonth(
+                row.GetInt64(0),
+                row.IsDBNull(1) ? null : row.GetInt32(1),
+                row.GetInt64(2),
+                row.GetInt64(3)
+            ),
+            cancellationToken
+        );
 
         static string Sum(string table) =>
             $"(SELECT CAST(coalesce(sum(sheets), 0) AS bigint) FROM {table} WHERE member = item.id AND at >= @since AND at < @until)";
     }
 
-    public async Task SetLimitAsync(long member, int? sheets, CancellationToken cancellationToken) => await tables.WriteAsync(
-        "INSERT INTO print_limit (member, sheets) VALUES (@member, @sheets) ON CONFLICT (member) DO UPDATE SET sheets = excluded.sheets",
-        new { member, sheets }, cancellationToken);
+    public async Task SetLimitAsync(long member, int? sheets, CancellationToken cancellationToken) =>
+        await tables.WriteAsync(
+            "INSERT INTO print_limit (member, sheets) VALUES (@member, @sheets) ON CONFLICT (member) DO UPDATE SET sheets = excluded.sheets",
+            new { member, sheets },
+            cancellationToken
+        );
 
     /// <summary>Adds sheets to the present month, once for each member and id.</summary>
-    public async Task GrantAsync(Guid id, long member, int sheets, CancellationToken cancellationToken) => await tables.WriteAsync(
-        "INSERT INTO print_grant (id, member, at, sheets) VALUES (@id, @member, @now, @sheets) ON CONFLICT (member, id) DO NOTHING",
-        new { id, member, now = time.GetUtcNow(), sheets }, cancellationToken);
+    public async Task GrantAsync(Guid id, long member, int sheets, CancellationToken cancellationToken) =>
+        await tables.WriteAsync(
+            "INSERT INTO print_grant (id, member, at, sheets) VALUES (@id, @member, @now, @sheets) ON CONFLICT (member, id) DO NOTHING",
+            new
+            {
+                id,
+                member,
+                now = time.GetUtcNow(),
+                sheets,
+            },
+            cancellationToken
+        );
 
     public ValueTask<bool> HasGrantAsync(Guid id, long member, CancellationToken cancellationToken) =>
-        tables.FindAsync("SELECT 1 FROM print_grant WHERE member = @member AND id = @id", new { id, member }, _ => true, cancellationToken);
+        tables.FindAsync(
+            "SELECT 1 FROM print_grant WHERE member = @member AND id = @id",
+            new { id, member },
+            _ => true,
+            cancellationToken
+        );
 }
 
 /// <summary>A member's sheets in a month.</summary>

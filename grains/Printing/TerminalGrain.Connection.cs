@@ -138,7 +138,11 @@ internal sealed partial class TerminalGrain
 
     private void Adopt(Guid connection, IPushObserver observer, TerminalAbilities abilities)
     {
-        _connection = new TerminalConnection(connection, observer) { Abilities = abilities, RenewedAt = time.GetUtcNow() };
+        _connection = new TerminalConnection(connection, observer)
+        {
+            Abilities = abilities,
+            RenewedAt = time.GetUtcNow(),
+        };
         StopTimers();
         _rotation = this.RegisterGrainTimer(RotateAsync, Shown, Shown);
         TidySoon();
@@ -184,7 +188,9 @@ internal sealed partial class TerminalGrain
         }
 
         var good = now + GoodAfter;
-        var kept = before.Tokens.Select(token => !token.IsClaim && token.GoodUntil > good ? token with { ShownUntil = now, GoodUntil = good } : token);
+        var kept = before.Tokens.Select(token =>
+            !token.IsClaim && token.GoodUntil > good ? token with { ShownUntil = now, GoodUntil = good } : token
+        );
         if (before.Spare is { } old && old != spare)
         {
             kept = kept.Prepend(old.Used());
@@ -196,7 +202,11 @@ internal sealed partial class TerminalGrain
             TidySoon();
         }
 
-        return before with { Tokens = [.. kept, new StoredQrToken(spare.Text, shownUntil, shownUntil + GoodAfter)], Spare = null };
+        return before with
+        {
+            Tokens = [.. kept, new StoredQrToken(spare.Text, shownUntil, shownUntil + GoodAfter)],
+            Spare = null,
+        };
     }
 
     /// <summary>What nobody waits for: frees the codes that were used or have left the screen, and draws the one after the next.</summary>
@@ -228,13 +238,19 @@ internal sealed partial class TerminalGrain
         for (var draw = 0; draw < MaxDraws; draw++)
         {
             var text = RandomNumberGenerator.GetString(_options.QrTokenSymbols, _options.QrTokenLength);
-            if (_state.Spare?.Text != text && _state.Tokens.All(token => token.Text != text) && await GrainFactory.GetQrTokenGrain(text).BindAsync(Id, until))
+            if (
+                _state.Spare?.Text != text
+                && _state.Tokens.All(token => token.Text != text)
+                && await GrainFactory.GetQrTokenGrain(text).BindAsync(Id, until)
+            )
             {
                 return text;
             }
         }
 
-        throw new InvalidOperationException($"Of {MaxDraws} QR tokens none was free: make them longer (Print:QR_TOKEN_LENGTH).");
+        throw new InvalidOperationException(
+            $"Of {MaxDraws} QR tokens none was free: make them longer (Print:QR_TOKEN_LENGTH)."
+        );
     }
 
     private async Task PushTokenAsync()
@@ -250,11 +266,16 @@ internal sealed partial class TerminalGrain
         if (IsConnected && _state.Items.Any(item => !item.IsTaken))
         {
             _connection!.OfferedAt = time.GetUtcNow();
-            await _connection.Observer.OnPushAsync(new ItemsPush([.. _state.Items.Where(item => !item.IsTaken).Select(item => item.Rest)], token));
+            await _connection.Observer.OnPushAsync(
+                new ItemsPush([.. _state.Items.Where(item => !item.IsTaken).Select(item => item.Rest)], token)
+            );
         }
     }
 
-    [LoggerMessage(Level = LogLevel.Information, Message = "Terminal {Terminal} did not answer on its old connection; a new one has its place.")]
+    [LoggerMessage(
+        Level = LogLevel.Information,
+        Message = "Terminal {Terminal} did not answer on its old connection; a new one has its place."
+    )]
     private partial void LogReplaced(string terminal);
 }
 
@@ -276,7 +297,9 @@ internal sealed record TerminalConnection(Guid Id, IPushObserver Observer)
 
 /// <inheritdoc cref="IQrTokenGrain"/>
 internal sealed class QrTokenGrain(
-    [PersistentState("qr-token")] IPersistentState<QrTokenState> state, TimeProvider time) : Grain, IQrTokenGrain, IMayBeEmpty
+    [PersistentState("qr-token")] IPersistentState<QrTokenState> state,
+    TimeProvider time
+) : Grain, IQrTokenGrain, IMayBeEmpty
 {
     private QrTokenState? Live => state.RecordExists && state.State.Until > time.GetUtcNow() ? state.State : null;
 

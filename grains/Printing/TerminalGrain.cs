@@ -2,8 +2,14 @@ namespace Actors.Printing;
 
 /// <inheritdoc cref="ITerminalGrain"/>
 internal sealed partial class TerminalGrain(
-    [PersistentState("terminal")] IPersistentState<TerminalState> state, PrintFacts facts, PrintingInstruments instruments,
-    PrintFileList list, IOptions<PrintingOptions> options, TimeProvider time, ILogger<TerminalGrain> log) : Grain, ITerminalGrain
+    [PersistentState("terminal")] IPersistentState<TerminalState> state,
+    PrintFacts facts,
+    PrintingInstruments instruments,
+    PrintFileList list,
+    IOptions<PrintingOptions> options,
+    TimeProvider time,
+    ILogger<TerminalGrain> log
+) : Grain, ITerminalGrain
 {
     private readonly PrintingOptions _options = options.Value;
 
@@ -21,9 +27,11 @@ internal sealed partial class TerminalGrain(
         return Task.CompletedTask;
     }
 
-    public Task<QueueStatus> PrintAsync(QueuePrint command) => QueueAsync(new TerminalItem(command.Id, command.Files, Command: null), command.Token);
+    public Task<QueueStatus> PrintAsync(QueuePrint command) =>
+        QueueAsync(new TerminalItem(command.Id, command.Files, Command: null), command.Token);
 
-    public Task<QueueStatus> CommandAsync(Guid id, TerminalCommand command) => QueueAsync(new TerminalItem(id, Files: [], command), token: null);
+    public Task<QueueStatus> CommandAsync(Guid id, TerminalCommand command) =>
+        QueueAsync(new TerminalItem(id, Files: [], command), token: null);
 
     public Task<PrintJobInfo?> GetJobAsync(Guid job) =>
         Task.FromResult(_state.Find(job)?.Describe() ?? _state.Ended.FirstOrDefault(ended => ended.Id == job));
@@ -41,7 +49,12 @@ internal sealed partial class TerminalGrain(
         }
 
         // print-api's terminal prints what it was sent, and asks nobody
-        if (found.IsTaken || found.IsPlain || !found.Fetched.IsEmpty || (IsConnected && !_connection!.Abilities.Acknowledges))
+        if (
+            found.IsTaken
+            || found.IsPlain
+            || !found.Fetched.IsEmpty
+            || (IsConnected && !_connection!.Abilities.Acknowledges)
+        )
         {
             return CancelStatus.Taken;
         }
@@ -58,7 +71,9 @@ internal sealed partial class TerminalGrain(
             return await GetJobAsync(job) is { Progress.State: PrintState.Cancelled };
         }
 
-        await StoreAsync(_state.End(found with { Progress = found.Progress with { State = PrintState.Cancelled, Reason = null } }));
+        await StoreAsync(
+            _state.End(found with { Progress = found.Progress with { State = PrintState.Cancelled, Reason = null } })
+        );
         await GrainFactory.ReleaseSheetsAsync(found.Item.Files);
         if (IsConnected)
         {
@@ -89,7 +104,10 @@ internal sealed partial class TerminalGrain(
 
     public async Task FetchedAsync(string storedName)
     {
-        if (_state.FindUnfetched(storedName) is not var (item, file) || (_connection?.Abilities.Acknowledges == true && !item.IsPlain))
+        if (
+            _state.FindUnfetched(storedName) is not var (item, file)
+            || (_connection?.Abilities.Acknowledges == true && !item.IsPlain)
+        )
         {
             return;
         }
@@ -155,14 +173,18 @@ internal sealed partial class TerminalGrain(
         }
     }
 
-    public Task<TerminalInfo> GetAsync() => Task.FromResult(new TerminalInfo(
-        Id,
-        IsConnected,
-        IsConnected ? time.GetUtcNow() : _state.SeenAt,
-        _state.Items.Count(item => !item.IsTaken),
-        [.. _state.Jobs()],
-        _state.Printer,
-        _state.Items.Count(item => item.Item.Command is null)));
+    public Task<TerminalInfo> GetAsync() =>
+        Task.FromResult(
+            new TerminalInfo(
+                Id,
+                IsConnected,
+                IsConnected ? time.GetUtcNow() : _state.SeenAt,
+                _state.Items.Count(item => !item.IsTaken),
+                [.. _state.Jobs()],
+                _state.Printer,
+                _state.Items.Count(item => item.Item.Command is null)
+            )
+        );
 
     /// <summary>Queues something to do, for the code that was scanned where it needs one.</summary>
     private async Task<QueueStatus> QueueAsync(TerminalItem item, string? token)
@@ -173,7 +195,10 @@ internal sealed partial class TerminalGrain(
         }
 
         var now = time.GetUtcNow();
-        if (_state.IsRemoved || (token is not null && !_state.Tokens.Any(shown => shown.Text == token && shown.GoodUntil > now)))
+        if (
+            _state.IsRemoved
+            || (token is not null && !_state.Tokens.Any(shown => shown.Text == token && shown.GoodUntil > now))
+        )
         {
             return QueueStatus.UnknownToken;
         }
@@ -183,7 +208,10 @@ internal sealed partial class TerminalGrain(
             return QueueStatus.Full;
         }
 
-        var next = _state.Add(item, now) with { Tokens = [.. _state.Tokens.Select(shown => shown.Text == token ? shown.Used() : shown)] };
+        var next = _state.Add(item, now) with
+        {
+            Tokens = [.. _state.Tokens.Select(shown => shown.Text == token ? shown.Used() : shown)],
+        };
         await StoreStateAsync(IsConnected ? await ShowNextAsync(next) : next);
         if (item.Command is { } command)
         {
@@ -201,7 +229,10 @@ internal sealed partial class TerminalGrain(
 
     private async Task CountAsync(QueuedFile file)
     {
-        await facts.AddAsync(new PrintFact(file.Print, file.File, file.Owner, Id, time.GetUtcNow(), file.Sheets), CancellationToken.None);
+        await facts.AddAsync(
+            new PrintFact(file.Print, file.File, file.Owner, Id, time.GetUtcNow(), file.Sheets),
+            CancellationToken.None
+        );
         instruments.Sheets.Add(file.Sheets);
     }
 
@@ -224,7 +255,8 @@ internal sealed partial class TerminalGrain(
 
         _state = next;
 
-        static IEnumerable<(Guid, PrintState)> StatesOf(TerminalState terminal) => terminal.Jobs().Select(job => (job.Id, job.Progress.State));
+        static IEnumerable<(Guid, PrintState)> StatesOf(TerminalState terminal) =>
+            terminal.Jobs().Select(job => (job.Id, job.Progress.State));
     }
 
     private async Task UpdateListAsync()
@@ -244,7 +276,10 @@ internal sealed partial class TerminalGrain(
             terminal.Jobs().SelectMany(job => (job.FileIds ?? []).Select(file => FileProgress.Of(file, Id, job)));
     }
 
-    [LoggerMessage(Level = LogLevel.Warning, Message = "The jobs of terminal {Terminal} could not be written to the list of files.")]
+    [LoggerMessage(
+        Level = LogLevel.Warning,
+        Message = "The jobs of terminal {Terminal} could not be written to the list of files."
+    )]
     private partial void LogNotListed(Exception failure, string terminal);
 
     [LoggerMessage(Level = LogLevel.Information, Message = "Terminal {Terminal} has a job of {Files} files.")]

@@ -34,7 +34,13 @@ internal sealed class ClusterOptions : ISettings
     public static string Section => "Cluster";
 
     /// <summary>Name of the cluster. Default: actors.</summary>
-    [RegularExpression("^[a-z0-9][a-z0-9-]{0,62}$", ErrorMessage = "{0} must be 1 to 63 characters of a-z, 0-9 and -"), NotSecret]
+    [
+        RegularExpression(
+            "^[a-z0-9][a-z0-9-]{0,62}$",
+            ErrorMessage = "{0} must be 1 to 63 characters of a-z, 0-9 and -"
+        ),
+        NotSecret
+    ]
     public string Id { get; set; } = "actors";
 
     /// <summary>
@@ -86,8 +92,12 @@ internal sealed class ClusterOptions : ISettings
 
     private static bool IsEndpoint(string text) =>
         (IPEndPoint.TryParse(text, out var endpoint) && endpoint.Port != 0)
-        || (text.Split(':') is [var host, var port] && (host.Length == 0 || Uri.CheckHostName(host) == UriHostNameType.Dns)
-            && ushort.TryParse(port, out var number) && number != 0);
+        || (
+            text.Split(':') is [var host, var port]
+            && (host.Length == 0 || Uri.CheckHostName(host) == UriHostNameType.Dns)
+            && ushort.TryParse(port, out var number)
+            && number != 0
+        );
 }
 
 /// <summary>Where this machine keeps what must last.</summary>
@@ -101,7 +111,8 @@ internal sealed class DataOptions : ISettings
 
     public string FullPath => System.IO.Path.GetFullPath(Path);
 
-    public IEnumerable<string> Problems() => Path.Contains('\0', StringComparison.Ordinal) ? ["Data:Path is not a path."] : [];
+    public IEnumerable<string> Problems() =>
+        Path.Contains('\0', StringComparison.Ordinal) ? ["Data:Path is not a path."] : [];
 }
 
 /// <summary>Where traces and metrics go; the standard OTEL_EXPORTER_OTLP_ variables work too.</summary>
@@ -132,9 +143,13 @@ internal sealed class PrometheusOptions : ISettings
     [NotSecret]
     public string? Listen { get; set; }
 
-    public IEnumerable<string> Problems() => Listen is null || (IPEndPoint.TryParse(Listen, out var endpoint) && endpoint.Port != 0)
-        ? []
-        : [$"Prometheus:Listen is '{Listen}', but must be an address of this machine and a port such as 127.0.0.1:9464."];
+    public IEnumerable<string> Problems() =>
+        Listen is null || (IPEndPoint.TryParse(Listen, out var endpoint) && endpoint.Port != 0)
+            ? []
+            :
+            [
+                $"Prometheus:Listen is '{Listen}', but must be an address of this machine and a port such as 127.0.0.1:9464.",
+            ];
 }
 
 /// <summary>How telemetry travels.</summary>
@@ -161,7 +176,10 @@ internal sealed class PublicOptions : ISettings
 
     public IEnumerable<string> Problems()
     {
-        if (Url is not null && (Url.Query.Length > 0 || Url.Fragment.Length > 0 || Url.UserInfo.Length > 0 || Url.AbsolutePath != "/"))
+        if (
+            Url is not null
+            && (Url.Query.Length > 0 || Url.Fragment.Length > 0 || Url.UserInfo.Length > 0 || Url.AbsolutePath != "/")
+        )
         {
             yield return "Public:Url must be a scheme and a host only, such as https://actors.example.org.";
         }

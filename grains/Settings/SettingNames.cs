@@ -18,9 +18,11 @@ internal static class SettingNames
             {
                 var section = path.Split(':')[0];
                 // the environment is everybody's: MAIL=/var/mail/x is none of ours, MAIL__HOST is
-                var ours = provider is EnvironmentVariablesConfigurationProvider
-                    ? path.Contains(':', StringComparison.Ordinal) && catalog.IsSection(section)
-                    : provider is JsonConfigurationProvider or CommandLineConfigurationProvider || catalog.IsSection(section);
+                var ours =
+                    provider is EnvironmentVariablesConfigurationProvider
+                        ? path.Contains(':', StringComparison.Ordinal) && catalog.IsSection(section)
+                        : provider is JsonConfigurationProvider or CommandLineConfigurationProvider
+                            || catalog.IsSection(section);
                 if (ours && !catalog.IsFramework(section) && !catalog.IsKnown(path))
                 {
                     unknown.TryAdd(path, Source(provider, path));
@@ -28,7 +30,9 @@ internal static class SettingNames
             }
         }
 
-        return unknown.Select(item => $"{item.Value} is not a setting of this program.{Suggest(item.Key, catalog.Names)}");
+        return unknown.Select(item =>
+            $"{item.Value} is not a setting of this program.{Suggest(item.Key, catalog.Names)}"
+        );
     }
 
     /// <summary>" Did you mean X?" when one of the names is near, else nothing.</summary>
@@ -38,16 +42,20 @@ internal static class SettingNames
             .Select(candidate => (candidate, distance: Distance(name.ToUpperInvariant(), candidate.ToUpperInvariant())))
             .OrderBy(pair => pair.distance)
             .FirstOrDefault();
-        return best.candidate is not null && best.distance <= Math.Max(2, name.Length / 4) ? $" Did you mean {best.candidate}?" : "";
+        return best.candidate is not null && best.distance <= Math.Max(2, name.Length / 4)
+            ? $" Did you mean {best.candidate}?"
+            : "";
     }
 
-    private static string Source(IConfigurationProvider provider, string path) => provider switch
-    {
-        EnvironmentVariablesConfigurationProvider => $"The environment variable {path.Replace(":", "__", StringComparison.Ordinal)}",
-        CommandLineConfigurationProvider => $"The argument --{path}",
-        JsonConfigurationProvider json => $"{path} in {json.Source.Path}",
-        _ => path,
-    };
+    private static string Source(IConfigurationProvider provider, string path) =>
+        provider switch
+        {
+            EnvironmentVariablesConfigurationProvider =>
+                $"The environment variable {path.Replace(":", "__", StringComparison.Ordinal)}",
+            CommandLineConfigurationProvider => $"The argument --{path}",
+            JsonConfigurationProvider json => $"{path} in {json.Source.Path}",
+            _ => path,
+        };
 
     private static IEnumerable<string> Leaves(IConfigurationProvider provider, string? parent)
     {

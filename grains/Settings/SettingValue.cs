@@ -10,9 +10,16 @@ internal static class SettingValue
 
     /// <summary>What a table has under each name of the operator's own (<c>Bbb:Servers:one:Url</c>), or null when the type is none.</summary>
     public static Type? ItemOf(Type type) =>
-        type is { IsGenericType: true } && type.GetGenericTypeDefinition() == typeof(IReadOnlyDictionary<,>) ? type.GetGenericArguments()[1] : null;
+        type is { IsGenericType: true } && type.GetGenericTypeDefinition() == typeof(IReadOnlyDictionary<,>)
+            ? type.GetGenericArguments()[1]
+            : null;
 
-    public static void Assign(object target, PropertyInfo property, IConfigurationSection section, List<string> problems)
+    public static void Assign(
+        object target,
+        PropertyInfo property,
+        IConfigurationSection section,
+        List<string> problems
+    )
     {
         if (Read(property.PropertyType, section, problems) is not { } value)
         {
@@ -20,7 +27,13 @@ internal static class SettingValue
         }
 
         var results = new List<ValidationResult>();
-        if (Validator.TryValidateProperty(value, new ValidationContext(target) { MemberName = property.Name, DisplayName = section.Path }, results))
+        if (
+            Validator.TryValidateProperty(
+                value,
+                new ValidationContext(target) { MemberName = property.Name, DisplayName = section.Path },
+                results
+            )
+        )
         {
             property.SetValue(target, value);
         }
@@ -29,16 +42,19 @@ internal static class SettingValue
     }
 
     /// <summary>Whether what follows a table's name, the item's own name first, is a setting.</summary>
-    public static bool IsInTable(Type item, string[] parts) => parts switch
-    {
-        [_] => true,
-        [_, var name] => IsList(item)
-            ? int.TryParse(name, out _)
-            : PropertiesOf(item).Any(property => string.Equals(property.Name, name, StringComparison.OrdinalIgnoreCase)),
-        _ => false,
-    };
+    public static bool IsInTable(Type item, string[] parts) =>
+        parts switch
+        {
+            [_] => true,
+            [_, var name] => IsList(item)
+                ? int.TryParse(name, out _)
+                : PropertiesOf(item)
+                    .Any(property => string.Equals(property.Name, name, StringComparison.OrdinalIgnoreCase)),
+            _ => false,
+        };
 
-    public static IEnumerable<PropertyInfo> PropertiesOf(Type item) => item.GetProperties().Where(property => property.CanWrite);
+    public static IEnumerable<PropertyInfo> PropertiesOf(Type item) =>
+        item.GetProperties().Where(property => property.CanWrite);
 
     private static object? Read(Type type, IConfigurationSection section, List<string> problems)
     {
@@ -49,7 +65,8 @@ internal static class SettingValue
 
         if (ItemOf(type) is { } item)
         {
-            var table = (System.Collections.IDictionary)Activator.CreateInstance(typeof(Dictionary<,>).MakeGenericType(typeof(string), item))!;
+            var table = (System.Collections.IDictionary)
+                Activator.CreateInstance(typeof(Dictionary<,>).MakeGenericType(typeof(string), item))!;
             foreach (var child in section.GetChildren())
             {
                 table.Add(child.Key, IsList(item) ? ReadList(child) ?? [] : ReadItem(item, child, problems));
@@ -106,21 +123,27 @@ internal static class SettingValue
             }
         }
 
-        var items = section.GetChildren().Select(child => child.Value).Append(section.Value)
-            .SelectMany(text => (text ?? "").Split(',', StringSplitOptions.RemoveEmptyEntries | StringSplitOptions.TrimEntries))
+        var items = section
+            .GetChildren()
+            .Select(child => child.Value)
+            .Append(section.Value)
+            .SelectMany(text =>
+                (text ?? "").Split(',', StringSplitOptions.RemoveEmptyEntries | StringSplitOptions.TrimEntries)
+            )
             .ToArray();
         return items.Length == 0 ? null : items;
     }
 
     /// <summary>The binder takes "5" for five days, "7" for a name without a number, and any text for an address.</summary>
-    private static bool IsMeant(object value, string text) => value switch
-    {
-        TimeSpan => text.Contains(':', StringComparison.Ordinal),
-        double number => double.IsFinite(number),
-        Uri uri => uri.IsAbsoluteUri && uri.Scheme is "http" or "https",
-        Enum => !char.IsAsciiDigit(text.Trim()[0]) && Enum.IsDefined(value.GetType(), value),
-        _ => true,
-    };
+    private static bool IsMeant(object value, string text) =>
+        value switch
+        {
+            TimeSpan => text.Contains(':', StringComparison.Ordinal),
+            double number => double.IsFinite(number),
+            Uri uri => uri.IsAbsoluteUri && uri.Scheme is "http" or "https",
+            Enum => !char.IsAsciiDigit(text.Trim()[0]) && Enum.IsDefined(value.GetType(), value),
+            _ => true,
+        };
 
     private static string Expected(Type type) =>
         type == typeof(bool) ? "true or false"

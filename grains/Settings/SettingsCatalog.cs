@@ -30,22 +30,26 @@ internal sealed class SettingsCatalog
     private readonly HashSet<string> _frameworkSections = new(StringComparer.OrdinalIgnoreCase);
 
     /// <summary>The full names of all known settings, such as <c>Data:Path</c>.</summary>
-    public IEnumerable<string> Names => _entries.SelectMany(entry => entry.Properties.Keys.Select(name => $"{entry.Section}:{name}"));
+    public IEnumerable<string> Names =>
+        _entries.SelectMany(entry => entry.Properties.Keys.Select(name => $"{entry.Section}:{name}"));
 
     public SettingsCatalog Add<T>()
         where T : class, ISettings, new()
     {
-        var properties = typeof(T).GetProperties(BindingFlags.Public | BindingFlags.Instance)
+        var properties = typeof(T)
+            .GetProperties(BindingFlags.Public | BindingFlags.Instance)
             .Where(property => property.CanWrite)
             .ToDictionary(
-                property => property.GetCustomAttribute<ConfigurationKeyNameAttribute>()?.Name ?? property.Name, StringComparer.OrdinalIgnoreCase);
+                property => property.GetCustomAttribute<ConfigurationKeyNameAttribute>()?.Name ?? property.Name,
+                StringComparer.OrdinalIgnoreCase
+            );
         _entries.Add(new Entry(T.Section, properties, static services =>
-        {
-            var value = new T();
-            services.TryAddSingleton(value);
-            services.TryAddSingleton(Options.Create(value));
-            return value;
-        }));
+            {
+                var value = new T();
+                services.TryAddSingleton(value);
+                services.TryAddSingleton(Options.Create(value));
+                return value;
+            }));
         return this;
     }
 
@@ -98,29 +102,56 @@ internal sealed class SettingsCatalog
     internal bool IsKnown(string path)
     {
         var parts = path.Split(':');
-        return _entries.Exists(entry => entry.Properties.Keys.Where(IsBare).Contains(parts[0], StringComparer.OrdinalIgnoreCase)
-                || entry.Properties.Values.SelectMany(OtherNames).Contains(path, StringComparer.OrdinalIgnoreCase))
-            || (parts.Length >= 2 && Find(parts[0]) is { } entry && entry.Properties.TryGetValue(parts[1], out var property)
-                && (parts.Length == 2
-                    || (parts.Length == 3 && SettingValue.IsList(property.PropertyType) && int.TryParse(parts[2], out _))
-                    || (SettingValue.ItemOf(property.PropertyType) is { } item && SettingValue.IsInTable(item, parts[2..]))));
+        return _entries.Exists(entry =>
+                entry.Properties.Keys.Where(IsBare).Contains(parts[0], StringComparer.OrdinalIgnoreCase)
+                || entry.Properties.Values.SelectMany(OtherNames).Contains(path, StringComparer.OrdinalIgnoreCase)
+            )
+            || (
+                parts.Length >= 2
+                && Find(parts[0]) is { } entry
+                && entry.Properties.TryGetValue(parts[1], out var property)
+                && (
+                    parts.Length == 2
+                    || (
+                        parts.Length == 3 && SettingValue.IsList(property.PropertyType) && int.TryParse(parts[2], out _)
+                    )
+                    || (
+                        SettingValue.ItemOf(property.PropertyType) is { } item
+                        && SettingValue.IsInTable(item, parts[2..])
+                    )
+                )
+            );
     }
 
-    private Entry? Find(string section) => _entries.Find(entry => string.Equals(entry.Section, section, StringComparison.OrdinalIgnoreCase));
+    private Entry? Find(string section) =>
+        _entries.Find(entry => string.Equals(entry.Section, section, StringComparison.OrdinalIgnoreCase));
 
     /// <summary>Names such as STATIC_PATH, which scripts of other programs set, are known without their section as well.</summary>
-    private static bool IsBare(string name) => name.All(character => character is '_' || char.IsAsciiLetterUpper(character));
+    private static bool IsBare(string name) =>
+        name.All(character => character is '_' || char.IsAsciiLetterUpper(character));
 
-    private static IEnumerable<string> OtherNames(PropertyInfo property) => property.GetCustomAttribute<AlsoNamedAttribute>()?.Names ?? [];
+    private static IEnumerable<string> OtherNames(PropertyInfo property) =>
+        property.GetCustomAttribute<AlsoNamedAttribute>()?.Names ?? [];
 
     /// <summary>The one of a setting's names that is given; two that say something else are refused, since nobody could know which counts.</summary>
-    private static IConfigurationSection Choose(IConfiguration configuration, IConfigurationSection section, PropertyInfo property, List<string> problems)
+    private static IConfigurationSection Choose(
+        IConfiguration configuration,
+        IConfigurationSection section,
+        PropertyInfo property,
+        List<string> problems
+    )
     {
-        var given = OtherNames(property).Select(configuration.GetSection).Prepend(section).Where(item => !string.IsNullOrWhiteSpace(item.Value)).ToArray();
+        var given = OtherNames(property)
+            .Select(configuration.GetSection)
+            .Prepend(section)
+            .Where(item => !string.IsNullOrWhiteSpace(item.Value))
+            .ToArray();
         if (given.FirstOrDefault(item => item.Value!.Trim() != given[0].Value!.Trim()) is { } other)
         {
             // what they say may be a password
-            problems.Add($"{given[0].Path} and {other.Path} are two names of one setting, but differ: leave one of them out.");
+            problems.Add(
+                $"{given[0].Path} and {other.Path} are two names of one setting, but differ: leave one of them out."
+            );
         }
 
         return given.FirstOrDefault() ?? section;

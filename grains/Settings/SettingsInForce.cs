@@ -15,7 +15,15 @@ internal sealed class SettingsInForce(IConfigurationRoot configuration)
 {
     public const string Mask = "••••••";
 
-    private static readonly string[] s_plainFramework = ["Urls", "Http_Ports", "Https_Ports", "AllowedHosts", "Environment", "Logging"];
+    private static readonly string[] s_plainFramework =
+    [
+        "Urls",
+        "Http_Ports",
+        "Https_Ports",
+        "AllowedHosts",
+        "Environment",
+        "Logging",
+    ];
     private readonly List<SettingInfo> _settings = [];
 
     public IEnumerable<SettingInfo> All => _settings.OrderBy(setting => setting.Name, StringComparer.OrdinalIgnoreCase);
@@ -43,17 +51,19 @@ internal sealed class SettingsInForce(IConfigurationRoot configuration)
     private static IEnumerable<KeyValuePair<string, string?>> Leaves(IConfigurationSection section) =>
         section.AsEnumerable().Where(leaf => !string.IsNullOrWhiteSpace(leaf.Value));
 
-    private static string? Show(object? value, bool isPlain) => value switch
-    {
-        null or ICollection { Count: 0 } => null,
-        bool or Enum => $"{value}".ToLowerInvariant(),
-        int or long or double or TimeSpan => $"{value}",
-        Uri address when isPlain => WithoutCredentials(address.OriginalString),
-        Uri address when !address.OriginalString.Contains('@') => $"{address.Scheme}://{address.Authority}/{(address.PathAndQuery == "/" ? "" : Mask)}",
-        string text when isPlain => WithoutCredentials(text),
-        IEnumerable<string> items when isPlain => string.Join(", ", items.Select(item => Show(item, isPlain))),
-        _ => Mask,
-    };
+    private static string? Show(object? value, bool isPlain) =>
+        value switch
+        {
+            null or ICollection { Count: 0 } => null,
+            bool or Enum => $"{value}".ToLowerInvariant(),
+            int or long or double or TimeSpan => $"{value}",
+            Uri address when isPlain => WithoutCredentials(address.OriginalString),
+            Uri address when !address.OriginalString.Contains('@') =>
+                $"{address.Scheme}://{address.Authority}/{(address.PathAndQuery == "/" ? "" : Mask)}",
+            string text when isPlain => WithoutCredentials(text),
+            IEnumerable<string> items when isPlain => string.Join(", ", items.Select(item => Show(item, isPlain))),
+            _ => Mask,
+        };
 
     /// <summary>Masks user, password, query and fragment of an address. Not by <see cref="Uri"/>, which takes a password with a slash for a path.</summary>
     private static string WithoutCredentials(string text)
@@ -65,14 +75,18 @@ internal sealed class SettingsInForce(IConfigurationRoot configuration)
 
         var end = (rest + "?").AsSpan().IndexOfAny('?', '#');
         var at = rest.LastIndexOf('@');
-        return at > end ? Mask : $"{scheme}://{(at < 0 ? "" : Mask)}{rest[Math.Max(at, 0)..end]}{(end < rest.Length ? rest[end] + Mask : "")}";
+        return at > end
+            ? Mask
+            : $"{scheme}://{(at < 0 ? "" : Mask)}{rest[Math.Max(at, 0)..end]}{(end < rest.Length ? rest[end] + Mask : "")}";
     }
 
     private void Add(string name, object? value, bool isPlain, IConfigurationSection given)
     {
         if (value is not IDictionary { Count: > 0 } table)
         {
-            _settings.Add(new(name, Show(value, isPlain), [.. Leaves(given).Select(leaf => SourceOf(leaf.Key)).Distinct()]));
+            _settings.Add(
+                new(name, Show(value, isPlain), [.. Leaves(given).Select(leaf => SourceOf(leaf.Key)).Distinct()])
+            );
             return;
         }
 
@@ -91,14 +105,20 @@ internal sealed class SettingsInForce(IConfigurationRoot configuration)
         }
     }
 
-    private SettingSource SourceOf(string path) => configuration.Providers.Last(provider => provider.TryGet(path, out _)) switch
-    {
-        CommandLineConfigurationProvider => new(SettingSourceKind.CommandLine, $"--{path}"),
-        EnvironmentVariablesConfigurationProvider => new(SettingSourceKind.Environment, path.Replace(":", "__", StringComparison.Ordinal)),
-        FileConfigurationProvider { Source: { Path: { } file } source } =>
-            new(SettingSourceKind.File, source.FileProvider?.GetFileInfo(file).PhysicalPath ?? file),
-        _ => new(SettingSourceKind.Program, path),
-    };
+    private SettingSource SourceOf(string path) =>
+        configuration.Providers.Last(provider => provider.TryGet(path, out _)) switch
+        {
+            CommandLineConfigurationProvider => new(SettingSourceKind.CommandLine, $"--{path}"),
+            EnvironmentVariablesConfigurationProvider => new(
+                SettingSourceKind.Environment,
+                path.Replace(":", "__", StringComparison.Ordinal)
+            ),
+            FileConfigurationProvider { Source: { Path: { } file } source } => new(
+                SettingSourceKind.File,
+                source.FileProvider?.GetFileInfo(file).PhysicalPath ?? file
+            ),
+            _ => new(SettingSourceKind.Program, path),
+        };
 }
 
 /// <summary>A setting in force.</summary>

@@ -15,12 +15,15 @@ internal static class TimeZones
         TryFind(id, out var zone) ? zone : throw new TimeZoneNotFoundException($"The time zone '{id}' was not found.");
 
     public static bool TryFind(string id, [NotNullWhen(true)] out TimeZoneInfo? zone) =>
-        TimeZoneInfo.TryFindSystemTimeZoneById(id, out zone) || (OperatingSystem.IsWindows() && TryFindOnWindows(id, out zone));
+        TimeZoneInfo.TryFindSystemTimeZoneById(id, out zone)
+        || (OperatingSystem.IsWindows() && TryFindOnWindows(id, out zone));
 
     private static bool TryFindOnWindows(string id, [NotNullWhen(true)] out TimeZoneInfo? zone)
     {
-        if (!TzdbDateTimeZoneSource.Default.TzdbToWindowsIds.TryGetValue(id, out var windowsId)
-            || !TimeZoneInfo.TryFindSystemTimeZoneById(windowsId, out var windowsZone))
+        if (
+            !TzdbDateTimeZoneSource.Default.TzdbToWindowsIds.TryGetValue(id, out var windowsId)
+            || !TimeZoneInfo.TryFindSystemTimeZoneById(windowsId, out var windowsZone)
+        )
         {
             zone = null;
             return false;
@@ -31,6 +34,13 @@ internal static class TimeZones
         return true;
     }
 
-    private static TimeZoneInfo Rename(string id, TimeZoneInfo zone) => TimeZoneInfo.CreateCustomTimeZone(
-        id, zone.BaseUtcOffset, zone.DisplayName, zone.StandardName, zone.DaylightName, zone.GetAdjustmentRules());
+    private static TimeZoneInfo Rename(string id, TimeZoneInfo zone) =>
+        TimeZoneInfo.CreateCustomTimeZone(
+            id,
+            zone.BaseUtcOffset,
+            zone.DisplayName,
+            zone.StandardName,
+            zone.DaylightName,
+            zone.GetAdjustmentRules()
+        );
 }

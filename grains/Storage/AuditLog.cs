@@ -23,32 +23,77 @@ internal sealed class AuditLog : IDisposable
 
     /// <summary>Events after a place, in the order of their places.</summary>
     /// <param name="after">A place, or 0 for the beginning.</param>
-    public ValueTask<ImmutableArray<(long Place, AuditEvent Event)>> ReadAsync(long after, int limit, CancellationToken cancellationToken) => _tables.ListAsync(
-        $"SELECT id, {s_columns} FROM audit_event WHERE id > @after ORDER BY id LIMIT @limit", new { after, limit }, Read, cancellationToken);
+    public ValueTask<ImmutableArray<(long Place, AuditEvent Event)>> ReadAsync(
+        long after,
+        int limit,
+        CancellationToken cancellationToken
+    ) =>
+        _tables.ListAsync(
+            $"SELECT id, {s_columns} FROM audit_event WHERE id > @after ORDER BY id LIMIT @limit",
+            new { after, limit },
+            Read,
+            cancellationToken
+        );
 
     /// <summary>Events of a period, the newest first.</summary>
     /// <param name="refused">Whether only those are wanted that did not succeed.</param>
     public Task<ListPage<(long Place, AuditEvent Event)>> SearchAsync(
-        ListQuery query, DateTimeOffset? from, DateTimeOffset? before, bool refused, CancellationToken cancellationToken) => _tables.PageAsync(
-        new($"id, {s_columns}", "audit_event", "id DESC")
-        {
-            Where = "id >= @from AND id < @before" + (refused ? " AND outcome NOT LIKE '2%'" : ""),
-            SearchText = "who || ' ' || address || ' ' || what || ' ' || about || ' ' || outcome",
-            Sorts = { ["time"] = "id", ["who"] = "who" },
-        },
-        query, new { from = LogHead.At(from ?? DateTimeOffset.UnixEpoch), before = LogHead.At(before ?? DateTimeOffset.MaxValue) }, Read, cancellationToken);
+        ListQuery query,
+        DateTimeOffset? from,
+        DateTimeOffset? before,
+        bool refused,
+        CancellationToken cancellationToken
+    ) =>
+        _tables.PageAsync(
+            new($"id, {s_columns}", "audit_event", "id DESC")
+            {
+                Where = "id >= @from AND id < @before" + (refused ? " AND outcome NOT LIKE '2%'" : ""),
+                SearchText = "who || ' ' || address || ' ' || what || ' ' || about || ' ' || outcome",
+                Sorts = { ["time"] = "id", ["who"] = "who" },
+            },
+            query,
+            new
+            {
+                from = LogHead.At(from ?? DateTimeOffset.UnixEpoch),
+                before = LogHead.At(before ?? DateTimeOffset.MaxValue),
+            },
+            Read,
+            cancellationToken
+        );
 
     public async ValueTask ForgetAsync(DateTimeOffset before, CancellationToken cancellationToken) =>
-        await _tables.WriteAsync("DELETE FROM audit_event WHERE id < @before", new { before = LogHead.At(before) }, cancellationToken);
+        await _tables.WriteAsync(
+            "DELETE FROM audit_event WHERE id < @before",
+            new { before = LogHead.At(before) },
+            cancellationToken
+        );
 
     public void Dispose() => _events.Dispose();
 
     private static (long Place, AuditEvent Event) Read(DbDataReader row) =>
-        (row.GetInt64(0), new AuditEvent(row.GetString(1), row.GetString(2), row.GetString(3), row.GetString(4), row.GetString(5)));
+        (
+            row.GetInt64(0),
+            new AuditEvent(row.GetString(1), row.GetString(2), row.GetString(3), row.GetString(4), row.GetString(5))
+        );
 
-    private async Task<bool[]> WriteAsync(List<AuditEvent> events) => (await _tables.InsertAsync(new PlacedRows(
-        LogHead.Audit, LogHead.At(_time.GetUtcNow()), "audit_event", "id", Types, "ON CONFLICT DO NOTHING",
-        [.. events.Select(audited => new object?[] { audited.Who, audited.Address, audited.What, audited.About, audited.Outcome })]))).Stored;
+    private async Task<bool[]> WriteAsync(List<AuditEvent> events) =>
+        (
+            await _tables.InsertAsync(
+                new PlacedRows(
+                    LogHead.Audit,
+                    LogHead.At(_time.GetUtcNow()),
+                    "audit_event",
+                    "id",
+                    Types,
+                    "ON CONFLICT DO NOTHING",
+                    [
+                        .. events.Select(audited =>
+                            new object?[] { audited.Who, audited.Address, audited.What, audited.About, audited.Outcome }
+                        ),
+                    ]
+                )
+            )
+        ).Stored;
 }
 
 /// <summary>Something that concerns security.</summary>

@@ -32,7 +32,11 @@ internal static partial class BackupArchive
         RespectRequiredConstructorParameters = true,
     };
 
-    [GeneratedRegex(@"^(actors\.db|state\.db|(files|https)/[\w-][\w.-]*)\z", RegexOptions.ExplicitCapture, matchTimeoutMilliseconds: 10_000)]
+    [GeneratedRegex(
+        @"^(actors\.db|state\.db|(files|https)/[\w-][\w.-]*)\z",
+        RegexOptions.ExplicitCapture,
+        matchTimeoutMilliseconds: 10_000
+    )]
     private static partial Regex KnownPath { get; }
 
     public static string Hash(string file)
@@ -42,17 +46,36 @@ internal static partial class BackupArchive
     }
 
     /// <summary>Packs the databases, uploads and keys of a folder that nobody else uses.</summary>
-    public static void Write(string folder, DateTimeOffset madeAt, Stream output, string? passphrase, CancellationToken cancellationToken)
+    public static void Write(
+        string folder,
+        DateTimeOffset madeAt,
+        Stream output,
+        string? passphrase,
+        CancellationToken cancellationToken
+    )
     {
-        var paths = Directory.EnumerateFiles(folder, "*", SearchOption.AllDirectories)
-            .Select(file => Path.GetRelativePath(folder, file).Replace('\\', '/')).Where(path => KnownPath.IsMatch(path)).Order(StringComparer.Ordinal).ToList();
-        var manifest = new BackupManifest(madeAt, paths.ToDictionary(path => path, path => Hash(Path.Combine(folder, path)), StringComparer.Ordinal));
+        var paths = Directory
+            .EnumerateFiles(folder, "*", SearchOption.AllDirectories)
+            .Select(file => Path.GetRelativePath(folder, file).Replace('\\', '/'))
+            .Where(path => KnownPath.IsMatch(path))
+            .Order(StringComparer.Ordinal)
+            .ToList();
+        var manifest = new BackupManifest(
+            madeAt,
+            paths.ToDictionary(path => path, path => Hash(Path.Combine(folder, path)), StringComparer.Ordinal)
+        );
         OwnerFile.Write(Path.Combine(folder, ManifestName), JsonSerializer.SerializeToUtf8Bytes(manifest, s_json));
 
         using var encrypted = passphrase is null ? null : Encrypt(output, passphrase);
         using var literal = encrypted is null
             ? null
-            : new PgpLiteralDataGenerator().Open(encrypted, PgpLiteralData.Binary, "actors.tar.gz", madeAt.UtcDateTime, new byte[BufferBytes]);
+            : new PgpLiteralDataGenerator().Open(
+                encrypted,
+                PgpLiteralData.Binary,
+                "actors.tar.gz",
+                madeAt.UtcDateTime,
+                new byte[BufferBytes]
+            );
         using var gzip = new GZipStream(literal ?? output, CompressionLevel.Fastest, leaveOpen: true);
         using var tar = new TarWriter(gzip, leaveOpen: true);
         foreach (var path in paths.Prepend(ManifestName))
@@ -65,7 +88,12 @@ internal static partial class BackupArchive
     /// <summary>Unpacks into an empty folder, reads each file back and compares it with the manifest.</summary>
     /// <exception cref="InvalidDataException">It is no backup, is damaged, or needs another passphrase.</exception>
     public static BackupManifest Read(
-        Stream input, string? passphrase, bool allowUnencrypted, string folder, CancellationToken cancellationToken)
+        Stream input,
+        string? passphrase,
+        bool allowUnencrypted,
+        string folder,
+        CancellationToken cancellationToken
+    )
     {
         const string Damaged = "The file is no backup of Actors, or it is damaged or incomplete. Nothing was restored.";
         using var source = new PushbackStream(new BufferedStream(input, BufferBytes));
@@ -76,7 +104,8 @@ internal static partial class BackupArchive
             // Only the passphrase authenticates a backup: the checksums in the manifest can be recomputed.
             throw new InvalidDataException(
                 "Backup:Passphrase is set, but this backup is not encrypted, so it may have been replaced. "
-                + "Nothing was restored. If you trust the file, run restore again with --allow-unencrypted.");
+                    + "Nothing was restored. If you trust the file, run restore again with --allow-unencrypted."
+            );
         }
 
         try
@@ -85,30 +114,58 @@ internal static partial class BackupArchive
             var content = encrypted is null ? source : Decrypt(encrypted, passphrase);
             var manifest = Unpack(content, folder, cancellationToken);
             content.CopyTo(Stream.Null);
-            return encrypted?.Verify() is not false && IsWhole(folder, manifest) ? manifest : throw new InvalidDataException("A checksum differs.");
+            return encrypted?.Verify() is not false && IsWhole(folder, manifest)
+                ? manifest
+                : throw new InvalidDataException("A checksum differs.");
         }
         catch (PgpDataValidationException wrong)
         {
             throw new InvalidDataException(
-                passphrase is null ? "The backup is encrypted: set Backup:Passphrase." : "Backup:Passphrase is not the one with which this backup was made.", wrong);
+                passphrase is null
+                    ? "The backup is encrypted: set Backup:Passphrase."
+                    : "Backup:Passphrase is not the one with which this backup was made.",
+                wrong
+            );
         }
-        catch (Exception failure) when (failure is InvalidDataException or EndOfStreamException or PgpException or JsonException or FormatException
-            or OverflowException or NotSupportedException or ArgumentException || (failure is IOException && failure.Source?.StartsWith("BouncyCastle", StringComparison.Ordinal) is true))
+        catch (Exception failure)
+            when (failure
+                    is InvalidDataException
+                        or EndOfStreamException
+                        or PgpException
+                        or JsonException
+                        or FormatException
+                        or OverflowException
+                        or NotSupportedException
+                        or ArgumentException
+                || (
+                    failure is IOException
+                    && failure.Source?.StartsWith("BouncyCastle", StringComparison.Ordinal) is true
+                )
+            )
         {
             throw new InvalidDataException(Damaged, failure);
         }
     }
 
     private static bool IsWhole(string folder, BackupManifest manifest) =>
-        manifest.Files.ContainsKey(SqliteDatabase.TablesName) && manifest.Files.ContainsKey(SqliteDatabase.StateName)
-        && manifest.Files.All(file => KnownPath.IsMatch(file.Key) && Path.Combine(folder, file.Key) is var path && File.Exists(path) && Hash(path) == file.Value);
+        manifest.Files.ContainsKey(SqliteDatabase.TablesName)
+        && manifest.Files.ContainsKey(SqliteDatabase.StateName)
+        && manifest.Files.All(file =>
+            KnownPath.IsMatch(file.Key)
+            && Path.Combine(folder, file.Key) is var path
+            && File.Exists(path)
+            && Hash(path) == file.Value
+        );
 
     private static BackupManifest Unpack(Stream content, string folder, CancellationToken cancellationToken)
     {
         using var gzip = new GZipStream(content, CompressionMode.Decompress, leaveOpen: true);
         using var tar = new TarReader(gzip, leaveOpen: true);
-        var manifest = (tar.GetNextEntry() is { Name: ManifestName, DataStream: { } json } ? JsonSerializer.Deserialize<BackupManifest>(json, s_json) : null)
-            ?? throw new InvalidDataException("There is no manifest.");
+        var manifest = (
+            tar.GetNextEntry() is { Name: ManifestName, DataStream: { } json }
+                ? JsonSerializer.Deserialize<BackupManifest>(json, s_json)
+                : null
+        ) ?? throw new InvalidDataException("There is no manifest.");
         while (tar.GetNextEntry() is { } entry)
         {
             cancellationToken.ThrowIfCancellationRequested();
@@ -134,18 +191,25 @@ internal static partial class BackupArchive
 
     private static Stream Encrypt(Stream output, string passphrase)
     {
-        var generator = new PgpEncryptedDataGenerator(SymmetricKeyAlgorithmTag.Aes256, withIntegrityPacket: true, new SecureRandom());
+        var generator = new PgpEncryptedDataGenerator(
+            SymmetricKeyAlgorithmTag.Aes256,
+            withIntegrityPacket: true,
+            new SecureRandom()
+        );
         generator.AddMethodUtf8(passphrase.ToCharArray(), HashAlgorithmTag.Sha256, PassphraseRounds);
         return generator.Open(output, new byte[BufferBytes]);
     }
 
     private static PgpPbeEncryptedData FindEncrypted(Stream source) =>
-        new PgpObjectFactory(source).NextPgpObject() is PgpEncryptedDataList { Count: > 0 } list && list[0] is PgpPbeEncryptedData data && data.IsIntegrityProtected()
+        new PgpObjectFactory(source).NextPgpObject() is PgpEncryptedDataList { Count: > 0 } list
+        && list[0] is PgpPbeEncryptedData data
+        && data.IsIntegrityProtected()
             ? data
             : throw new InvalidDataException("It is neither gzip nor encrypted by a passphrase.");
 
     private static Stream Decrypt(PgpPbeEncryptedData data, string? passphrase) =>
-        new PgpObjectFactory(data.GetDataStreamUtf8((passphrase ?? "").ToCharArray())).NextPgpObject() is PgpLiteralData literal
+        new PgpObjectFactory(data.GetDataStreamUtf8((passphrase ?? "").ToCharArray())).NextPgpObject()
+            is PgpLiteralData literal
             ? literal.GetInputStream()
             : throw new InvalidDataException("The message holds no file.");
 }

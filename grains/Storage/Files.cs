@@ -27,7 +27,13 @@ internal static class OwnerFile
 
     public static FileStream Open(string path, FileShare share)
     {
-        var options = new FileStreamOptions { Mode = FileMode.OpenOrCreate, Access = FileAccess.ReadWrite, Share = share, BufferSize = 0 };
+        var options = new FileStreamOptions
+        {
+            Mode = FileMode.OpenOrCreate,
+            Access = FileAccess.ReadWrite,
+            Share = share,
+            BufferSize = 0,
+        };
         if (!OperatingSystem.IsWindows())
         {
             options.UnixCreateMode = Own;
@@ -66,7 +72,14 @@ internal static class FileFlush
 {
     public static async ValueTask FileAsync(string path)
     {
-        await using var file = new FileStream(path, FileMode.Open, FileAccess.ReadWrite, FileShare.ReadWrite, bufferSize: 0, FileOptions.Asynchronous);
+        await using var file = new FileStream(
+            path,
+            FileMode.Open,
+            FileAccess.ReadWrite,
+            FileShare.ReadWrite,
+            bufferSize: 0,
+            FileOptions.Asynchronous
+        );
         file.Flush(flushToDisk: true);
     }
 
@@ -82,7 +95,9 @@ internal static class FileFlush
         using var handle = OpenFolder(folder, readOnly);
         if (handle.IsInvalid || Sync(handle) != 0)
         {
-            throw new IOException($"The folder {folder} could not be written to the disk (error {Marshal.GetLastPInvokeError()}).");
+            throw new IOException(
+                $"The folder {folder} could not be written to the disk (error {Marshal.GetLastPInvokeError()})."
+            );
         }
     }
 
@@ -107,10 +122,12 @@ internal sealed class FolderFileStore(string folder) : IFileStore
     /// <summary>What is in the spool for so long is of an upload that ended otherwise.</summary>
     private static readonly TimeSpan s_spoolAge = TimeSpan.FromDays(1);
 
-    private static readonly SearchValues<char> s_allowed =
-        SearchValues.Create("ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789-_.");
+    private static readonly SearchValues<char> s_allowed = SearchValues.Create(
+        "ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789-_."
+    );
 
-    public string Spool { get; } = OwnerFile.MakeFolder(Path.Combine(OwnerFile.MakeFolder(Path.GetFullPath(folder)), ".spool"));
+    public string Spool { get; } =
+        OwnerFile.MakeFolder(Path.Combine(OwnerFile.MakeFolder(Path.GetFullPath(folder)), ".spool"));
 
     /// <summary>Whether a name leads nowhere else.</summary>
     public static bool IsSafe(string name) =>
@@ -155,11 +172,18 @@ internal sealed class FolderFileStore(string folder) : IFileStore
     {
         try
         {
-            return ValueTask.FromResult<Stream?>(IsSafe(name)
-                ? new FileStream(
-                    PathOf(name), FileMode.Open, FileAccess.Read, FileShare.Read | FileShare.Delete, bufferSize: 0,
-                    FileOptions.Asynchronous | FileOptions.SequentialScan)
-                : null);
+            return ValueTask.FromResult<Stream?>(
+                IsSafe(name)
+                    ? new FileStream(
+                        PathOf(name),
+                        FileMode.Open,
+                        FileAccess.Read,
+                        FileShare.Read | FileShare.Delete,
+                        bufferSize: 0,
+                        FileOptions.Asynchronous | FileOptions.SequentialScan
+                    )
+                    : null
+            );
         }
         catch (Exception missing) when (missing is FileNotFoundException or DirectoryNotFoundException)
         {
@@ -176,11 +200,15 @@ internal sealed class FolderFileStore(string folder) : IFileStore
     public ValueTask<int> DeleteOldAsync(DateTimeOffset before, CancellationToken cancellationToken)
     {
         var spoolBefore = before > DateTimeOffset.MinValue + s_spoolAge ? before - s_spoolAge : before;
-        return ValueTask.FromResult(DeleteOld(folder, before, cancellationToken) + DeleteOld(Spool, spoolBefore, cancellationToken));
+        return ValueTask.FromResult(
+            DeleteOld(folder, before, cancellationToken) + DeleteOld(Spool, spoolBefore, cancellationToken)
+        );
     }
 
     private string PathOf(string name) =>
-        IsSafe(name) ? Path.Combine(folder, name) : throw new ArgumentException("This is no name of a content.", nameof(name));
+        IsSafe(name)
+            ? Path.Combine(folder, name)
+            : throw new ArgumentException("This is no name of a content.", nameof(name));
 }
 
 /// <summary>Contents in the database, in chunks: every process of a cluster reaches them, and they are in its backups.</summary>
@@ -194,63 +222,119 @@ internal sealed class TableFileStore(Tables tables, string dataPath, TimeProvide
     public async ValueTask SaveAsync(string name, string path, CancellationToken cancellationToken)
     {
         await using var file = new FileStream(
-            path, FileMode.Open, FileAccess.Read, FileShare.Read, bufferSize: 0,
-            FileOptions.Asynchronous | FileOptions.SequentialScan | FileOptions.DeleteOnClose);
+            path,
+            FileMode.Open,
+            FileAccess.Read,
+            FileShare.Read,
+            bufferSize: 0,
+            FileOptions.Asynchronous | FileOptions.SequentialScan | FileOptions.DeleteOnClose
+        );
         await SaveAsync(name, file, time.GetUtcNow(), cancellationToken);
     }
 
     /// <summary>Takes a content of a certain age, which decides when it is deleted.</summary>
-    public async Task SaveAsync(string name, Stream content, DateTimeOffset savedAt, CancellationToken cancellationToken)
+    public async Task SaveAsync(
+        string name,
+        Stream content,
+        DateTimeOffset savedAt,
+        CancellationToken cancellationToken
+    )
     {
         var chunk = new byte[ChunkBytes];
         var (length, chunks) = (0L, 0);
-        for (; await content.ReadAtLeastAsync(chunk, ChunkBytes, throwOnEndOfStream: false, cancellationToken) is > 0 and var read; chunks++)
+        for (
+            ;
+            await content.ReadAtLeastAsync(chunk, ChunkBytes, throwOnEndOfStream: false, cancellationToken)
+                is > 0
+                    and var read;
+            chunks++
+        )
         {
             await tables.WriteAsync(
                 "INSERT INTO print_chunk (name, ordinal, content, saved_at) VALUES (@name, @chunks, @content, @savedAt) ON CONFLICT DO NOTHING",
-                new { name, chunks, content = chunk[..read], savedAt }, cancellationToken);
+                new
+                {
+                    name,
+                    chunks,
+                    content = chunk[..read],
+                    savedAt,
+                },
+                cancellationToken
+            );
             length += read;
         }
 
         await tables.WriteAsync(
             "INSERT INTO print_content (name, length, chunks, saved_at) VALUES (@name, @length, @chunks, @savedAt) ON CONFLICT DO NOTHING",
-            new { name, length, chunks, savedAt }, cancellationToken);
+            new
+            {
+                name,
+                length,
+                chunks,
+                savedAt,
+            },
+            cancellationToken
+        );
     }
 
-    public async ValueTask<Stream?> OpenAsync(string name, CancellationToken cancellationToken) => FolderFileStore.IsSafe(name)
-        ? await tables.FindAsync(
-            "SELECT length, chunks FROM print_content WHERE name = @name", new { name },
-            row => new ChunkStream(row.GetInt64(0), row.GetInt32(1), (ordinal, cancel) => ReadAsync(name, ordinal, cancel)), cancellationToken)
-        : null;
+    public async ValueTask<Stream?> OpenAsync(string name, CancellationToken cancellationToken) =>
+        FolderFileStore.IsSafe(name)
+            ? await tables.FindAsync(
+                "SELECT length, chunks FROM print_content WHERE name = @name",
+                new { name },
+                row => new ChunkStream(row.GetInt64(0), row.GetInt32(1), (ordinal, cancel) =>
+                    ReadAsync(name, ordinal, cancel)
+                ),
+                cancellationToken
+            )
+            : null;
 
     public async ValueTask DeleteAsync(string name, CancellationToken cancellationToken) =>
-        await tables.WriteAsync("DELETE FROM print_content WHERE name = @name; DELETE FROM print_chunk WHERE name = @name", new { name }, cancellationToken);
+        await tables.WriteAsync(
+            "DELETE FROM print_content WHERE name = @name; DELETE FROM print_chunk WHERE name = @name",
+            new { name },
+            cancellationToken
+        );
 
     public async ValueTask<int> DeleteOldAsync(DateTimeOffset before, CancellationToken cancellationToken)
     {
-        var contents = await DeleteAllAsync("DELETE FROM print_content WHERE name IN (SELECT name FROM print_content WHERE saved_at < @before LIMIT @limit)");
-        await DeleteAllAsync("DELETE FROM print_chunk WHERE (name, ordinal) IN (SELECT name, ordinal FROM print_chunk WHERE saved_at < @before LIMIT @limit)");
+        var contents = await DeleteAllAsync(
+            "DELETE FROM print_content WHERE name IN (SELECT name FROM print_content WHERE saved_at < @before LIMIT @limit)"
+        );
+        await DeleteAllAsync(
+            "DELETE FROM print_chunk WHERE (name, ordinal) IN (SELECT name, ordinal FROM print_chunk WHERE saved_at < @before LIMIT @limit)"
+        );
         FolderFileStore.DeleteOld(Spool, before, cancellationToken);
         return contents;
 
         Task<int> DeleteAllAsync(string sql) =>
-            Tables.DeleteInStepsAsync(limit => tables.WriteAsync(sql, new { before, limit }, cancellationToken), DeleteAtOnce);
+            Tables.DeleteInStepsAsync(
+                limit => tables.WriteAsync(sql, new { before, limit }, cancellationToken),
+                DeleteAtOnce
+            );
     }
 
     private async ValueTask<byte[]> ReadAsync(string name, int ordinal, CancellationToken cancellationToken) =>
         await tables.FindAsync(
-            "SELECT content FROM print_chunk WHERE name = @name AND ordinal = @ordinal", new { name, ordinal }, row => row.Bytes(0), cancellationToken)
-        ?? throw new IOException("The content was deleted while it was read.");
+            "SELECT content FROM print_chunk WHERE name = @name AND ordinal = @ordinal",
+            new { name, ordinal },
+            row => row.Bytes(0),
+            cancellationToken
+        ) ?? throw new IOException("The content was deleted while it was read.");
 
     /// <summary>Has one chunk in memory at a time.</summary>
-    private sealed class ChunkStream(long length, int chunks, Func<int, CancellationToken, ValueTask<byte[]>> read) : ReadStream
+    private sealed class ChunkStream(long length, int chunks, Func<int, CancellationToken, ValueTask<byte[]>> read)
+        : ReadStream
     {
         private ReadOnlyMemory<byte> _rest;
         private int _next;
 
         public override long Length => length;
 
-        public override async ValueTask<int> ReadAsync(Memory<byte> buffer, CancellationToken cancellationToken = default)
+        public override async ValueTask<int> ReadAsync(
+            Memory<byte> buffer,
+            CancellationToken cancellationToken = default
+        )
         {
             if (_rest.IsEmpty && _next < chunks)
             {
@@ -283,16 +367,18 @@ internal abstract class ReadStream : Stream
         set => throw new NotSupportedException();
     }
 
-    public abstract override ValueTask<int> ReadAsync(Memory<byte> buffer, CancellationToken cancellationToken = default);
+    public abstract override ValueTask<int> ReadAsync(
+        Memory<byte> buffer,
+        CancellationToken cancellationToken = default
+    );
 
     public override Task<int> ReadAsync(byte[] buffer, int offset, int count, CancellationToken cancellationToken) =>
         ReadAsync(buffer.AsMemory(offset, count), cancellationToken).AsTask();
 
-    public override int Read(byte[] buffer, int offset, int count) => throw new NotSupportedException("This is read asynchronously.");
+    public override int Read(byte[] buffer, int offset, int count) =>
+        throw new NotSupportedException("This is read asynchronously.");
 
-    public override void Flush()
-    {
-    }
+    public override void Flush() { }
 
     public override long Seek(long offset, SeekOrigin origin) => throw new NotSupportedException();
 

@@ -72,7 +72,8 @@ internal sealed class GenerationGuard(Action<DatabaseRestoredException>? replace
     {
         try
         {
-            return await connection.QueryFirstOrDefaultAsync<Seen>(Query) ?? throw new DatabaseRestoredException("its tables are empty");
+            return await connection.QueryFirstOrDefaultAsync<Seen>(Query)
+                ?? throw new DatabaseRestoredException("its tables are empty");
         }
         catch (PostgresException missing) when (missing.SqlState == PostgresErrorCodes.UndefinedTable)
         {
@@ -83,12 +84,16 @@ internal sealed class GenerationGuard(Action<DatabaseRestoredException>? replace
     private static string? Difference(Seen before, Seen now) =>
         now.Id != before.Id ? "it is another database"
         : now.Counter < before.Counter ? $"its generation is {now.Counter}, and {before.Counter} was seen before"
-        : now.System == before.System && now.Timeline == before.Timeline && now.Flushed < before.Flushed ? "its log ends before a place that was seen before"
+        : now.System == before.System && now.Timeline == before.Timeline && now.Flushed < before.Flushed
+            ? "its log ends before a place that was seen before"
         : null;
 
     private sealed record Seen(Guid Id, long Counter, long System, string Timeline, long Flushed);
 }
 
 /// <summary>The database is not the one that this process wrote to, or an older copy of it. The process must end: what it remembers is not stored there.</summary>
-internal sealed class DatabaseRestoredException(string what, Exception? inner = null) : IOException(
-    $"The database was replaced behind this process: {what}. Stop every silo and api process of this cluster before a backup is restored, then start them again.", inner);
+internal sealed class DatabaseRestoredException(string what, Exception? inner = null)
+    : IOException(
+        $"The database was replaced behind this process: {what}. Stop every silo and api process of this cluster before a backup is restored, then start them again.",
+        inner
+    );

@@ -10,7 +10,13 @@ namespace Actors.Storage;
 /// <param name="Descending">Whether that column is sorted from the highest value.</param>
 /// <param name="Offset">How many rows to skip.</param>
 /// <param name="Limit">How many rows to return, 1 to 1,000.</param>
-public sealed record ListQuery([AllowNull] string Search = null, [AllowNull] string Sort = null, bool Descending = false, int Offset = 0, int Limit = 50)
+public sealed record ListQuery(
+    [AllowNull] string Search = null,
+    [AllowNull] string Sort = null,
+    bool Descending = false,
+    int Offset = 0,
+    int Limit = 50
+)
 {
     // the request delegate generator writes code that does not compile for a constructor with a nullable string
     public string? Search { get; init; } = Search;
@@ -53,7 +59,13 @@ internal static class Lists
     private const int MaxWords = 8;
 
     public static async Task<ListPage<T>> PageAsync<T>(
-        this Tables tables, ListSql list, ListQuery query, object? parameters, Func<DbDataReader, T> read, CancellationToken cancellationToken)
+        this Tables tables,
+        ListSql list,
+        ListQuery query,
+        object? parameters,
+        Func<DbDataReader, T> read,
+        CancellationToken cancellationToken
+    )
     {
         Check(query, list.Sorts.Keys);
         var values = new DynamicParameters(parameters);
@@ -66,23 +78,43 @@ internal static class Lists
             where.Append($" OR lower({list.SearchText ?? "''"}) LIKE lower(@word{index}) ESCAPE '!')");
         }
 
-        var order = query.Sort is null ? list.Order : $"{list.Sorts[query.Sort]} {(query.Descending ? "DESC" : "ASC")} NULLS LAST, {list.Order}";
+        var order = query.Sort is null
+            ? list.Order
+            : $"{list.Sorts[query.Sort]} {(query.Descending ? "DESC" : "ASC")} NULLS LAST, {list.Order}";
         var rows = await tables.ListAsync(
-            $"SELECT {list.Columns} FROM {list.From} WHERE {where} ORDER BY {order} LIMIT {query.Limit} OFFSET {query.Offset}", values, read, cancellationToken);
+            $"SELECT {list.Columns} FROM {list.From} WHERE {where} ORDER BY {order} LIMIT {query.Limit} OFFSET {query.Offset}",
+            values,
+            read,
+            cancellationToken
+        );
         var isLast = rows.Length < query.Limit && (rows.Length > 0 || query.Offset == 0);
-        return new(rows, isLast
-            ? query.Offset + rows.Length
-            : await tables.FindAsync($"SELECT count(*) FROM {list.From} WHERE {where}", values, row => (int)row.GetInt64(0), cancellationToken));
+        return new(
+            rows,
+            isLast
+                ? query.Offset + rows.Length
+                : await tables.FindAsync(
+                    $"SELECT count(*) FROM {list.From} WHERE {where}",
+                    values,
+                    row => (int)row.GetInt64(0),
+                    cancellationToken
+                )
+        );
     }
 
     /// <summary>The same for a short list that is in memory.</summary>
     /// <param name="text">What is searched in a row.</param>
     public static ListPage<T> Page<T>(
-        this IEnumerable<T> rows, ListQuery query, Func<T, string>? text = null, params (string Name, Func<T, object?> Value)[] sorts)
+        this IEnumerable<T> rows,
+        ListQuery query,
+        Func<T, string>? text = null,
+        params (string Name, Func<T, object?> Value)[] sorts
+    )
     {
         Check(query, sorts.Select(sort => sort.Name));
         var keys = Words(query).Select(NameKey.Of).ToList();
-        rows = rows.Where(row => keys.TrueForAll(key => NameKey.Of(text?.Invoke(row) ?? "").Contains(key, StringComparison.Ordinal)));
+        rows = rows.Where(row =>
+            keys.TrueForAll(key => NameKey.Of(text?.Invoke(row) ?? "").Contains(key, StringComparison.Ordinal))
+        );
         if (Array.Find(sorts, sort => sort.Name == query.Sort).Value is { } value)
         {
             object? Key(T row) => value(row) is string name ? NameKey.Of(name) : value(row);
@@ -94,9 +126,14 @@ internal static class Lists
     }
 
     private static IEnumerable<string> Words(ListQuery query) =>
-        ColumnText.Cut(query.Search ?? "").Replace(',', ' ').Split((char[]?)null, StringSplitOptions.RemoveEmptyEntries).Take(MaxWords);
+        ColumnText
+            .Cut(query.Search ?? "")
+            .Replace(',', ' ')
+            .Split((char[]?)null, StringSplitOptions.RemoveEmptyEntries)
+            .Take(MaxWords);
 
-    private static string Pattern(string word) => $"%{string.Concat(word.Select(sign => sign is '%' or '_' or '!' ? $"!{sign}" : $"{sign}"))}%";
+    private static string Pattern(string word) =>
+        $"%{string.Concat(word.Select(sign => sign is '%' or '_' or '!' ? $"!{sign}" : $"{sign}"))}%";
 
     private static void Check(ListQuery query, IEnumerable<string> sorts)
     {
@@ -105,7 +142,8 @@ internal static class Lists
             { Limit: < 1 or > 1_000 } => "'limit' is not 1 to 1000.",
             { Offset: < 0 } => "'offset' is negative.",
             { Search.Length: > ColumnText.MaxLength } => $"'search' has more than {ColumnText.MaxLength} characters.",
-            { Sort: { } sort } when !sorts.Contains(sort) => $"'sort' is none of this list's columns: {string.Join(", ", sorts.DefaultIfEmpty("it has one order only"))}.",
+            { Sort: { } sort } when !sorts.Contains(sort) =>
+                $"'sort' is none of this list's columns: {string.Join(", ", sorts.DefaultIfEmpty("it has one order only"))}.",
             _ => null,
         };
         if (problem is not null)

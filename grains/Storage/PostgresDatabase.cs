@@ -30,9 +30,25 @@ internal sealed partial class PostgresDatabase : IDisposable
         });
         Health = new StorageHealth(logger);
         Tables = PostgresSetup.Open(options with { MaxConnections = TableConnections }, _guard, logger);
-        Groups = PostgresSetup.Build(options with { MaxConnections = 1, WriteBufferBytes = GroupBytes, CommandTimeoutSeconds = GroupSeconds }, _guard);
+        Groups = PostgresSetup.Build(
+            options with
+            {
+                MaxConnections = 1,
+                WriteBufferBytes = GroupBytes,
+                CommandTimeoutSeconds = GroupSeconds,
+            },
+            _guard
+        );
         Grains = PostgresSetup.Build(options with { MaxConnections = GrainConnections }, _guard);
-        Membership = PostgresSetup.Build(options with { MaxConnections = MembershipConnections, CommandTimeoutSeconds = 2, ConnectTimeoutSeconds = 2 }, _guard);
+        Membership = PostgresSetup.Build(
+            options with
+            {
+                MaxConnections = MembershipConnections,
+                CommandTimeoutSeconds = 2,
+                ConnectTimeoutSeconds = 2,
+            },
+            _guard
+        );
     }
 
     public StorageHealth Health { get; }
@@ -109,7 +125,7 @@ internal static partial class PostgresSetup
         var source = Build(options, guard);
         try
         {
-            for (var began = TimeProvider.System.GetTimestamp(); ;)
+            for (var began = TimeProvider.System.GetTimestamp(); ; )
             {
                 try
                 {
@@ -119,8 +135,11 @@ internal static partial class PostgresSetup
                     guard.Arm(connection);
                     return source;
                 }
-                catch (NpgsqlException failure) when (PostgresFailure.IsStarting(failure)
-                    && TimeProvider.System.GetElapsedTime(began) < options.StartPatience && !options.Stopping.IsCancellationRequested)
+                catch (NpgsqlException failure)
+                    when (PostgresFailure.IsStarting(failure)
+                        && TimeProvider.System.GetElapsedTime(began) < options.StartPatience
+                        && !options.Stopping.IsCancellationRequested
+                    )
                 {
                     LogWaiting(logger ?? NullLogger.Instance, PostgresFailure.ToIOException(failure).Message);
                     options.Stopping.WaitHandle.WaitOne(s_pause);
@@ -137,8 +156,10 @@ internal static partial class PostgresSetup
     /// <summary>A pool whose connections are all set up alike; none is opened yet.</summary>
     public static NpgsqlDataSource Build(PostgresOptions options, GenerationGuard guard)
     {
-        var settings = Parse(options.ConnectionString) ?? throw new InvalidDataException(
-            "The connection string is not one of PostgreSQL: expected Host=…;Database=…;Username=…;Password=… (setting ConnectionStrings:Actors).");
+        var settings = Parse(options.ConnectionString)
+            ?? throw new InvalidDataException(
+                "The connection string is not one of PostgreSQL: expected Host=…;Database=…;Username=…;Password=… (setting ConnectionStrings:Actors)."
+            );
         settings.Pooling = true;
         settings.MaxPoolSize = options.MaxConnections;
         settings.MinPoolSize = 0;
@@ -161,7 +182,8 @@ internal static partial class PostgresSetup
         // The rows of a batch are found by their keys, never by scanning: a plan made while a table was empty must not stay when
         // it has grown.
         var setup = $"""
-            SET lock_timeout = 3000; SET idle_in_transaction_session_timeout = 2000; SET statement_timeout = {options.CommandTimeoutSeconds * 1_000};
+            SET lock_timeout = 3000; SET idle_in_transaction_session_timeout = 2000; SET statement_timeout = {options.CommandTimeoutSeconds
+                * 1_000};
             SET tcp_keepalives_idle = 10; SET tcp_keepalives_interval = 5; SET tcp_keepalives_count = 3;
             SET enable_seqscan = off; SET enable_hashjoin = off; SET enable_mergejoin = off; SET jit = off
             """;
@@ -173,7 +195,8 @@ internal static partial class PostgresSetup
             {
                 await connection.ExecuteAsync(setup);
                 await guard.CheckAsync(connection);
-            });
+            }
+        );
         return builder.Build();
     }
 
@@ -195,9 +218,11 @@ internal static partial class PostgresSetup
     {
         var (commit, encoding, sync, pages, isStandby) = connection.QuerySingle<(string, string, string, string, bool)>(
             "SELECT current_setting('synchronous_commit'), current_setting('server_encoding'), current_setting('fsync'), "
-            + "current_setting('full_page_writes'), pg_is_in_recovery()");
+                + "current_setting('full_page_writes'), pg_is_in_recovery()"
+        );
         var problem =
-            connection.PostgreSqlVersion.Major < OldestMajor ? $"it is version {connection.PostgreSqlVersion}, and {OldestMajor} is the oldest that is tested"
+            connection.PostgreSqlVersion.Major < OldestMajor
+                ? $"it is version {connection.PostgreSqlVersion}, and {OldestMajor} is the oldest that is tested"
             // local: a replica may miss what was acknowledged, the server itself does not
             : commit is "off"
                 ? "synchronous_commit is off, so that acknowledged writes would be lost in a crash; set it to on (or remote_write, remote_apply, local)"

@@ -6,8 +6,7 @@ namespace Actors.Storage;
 internal sealed class SessionStore(Tables tables, TimeProvider time)
 {
     private const string Columns = "id, subject, name, scopes, expires_at, idle_expires_at";
-    private const string Valid =
-        """
+    private const string Valid = """
         expires_at > @now
         AND (idle_expires_at IS NULL OR idle_expires_at > @now)
         AND NOT EXISTS (
@@ -16,7 +15,11 @@ internal sealed class SessionStore(Tables tables, TimeProvider time)
 
     /// <summary>Adds a session, and deletes those that have expired.</summary>
     public async Task InsertAsync(
-        StaffSession session, byte[] hash, ProviderLogin? login, CancellationToken cancellationToken) =>
+        StaffSession session,
+        byte[] hash,
+        ProviderLogin? login,
+        CancellationToken cancellationToken
+    ) =>
         await tables.WriteAsync(
             $"""
             DELETE FROM console_session WHERE expires_at <= @now;
@@ -37,7 +40,8 @@ internal sealed class SessionStore(Tables tables, TimeProvider time)
                 login?.AuthTime,
                 now = time.GetUtcNow(),
             },
-            cancellationToken);
+            cancellationToken
+        );
 
     /// <summary>Records for one day that a login at the provider was used; false if it was used before.</summary>
     public async Task<bool> TryUseLoginAsync(string subject, long authTime, CancellationToken cancellationToken)
@@ -49,9 +53,16 @@ internal sealed class SessionStore(Tables tables, TimeProvider time)
             INSERT INTO used_login (subject, auth_time, expires_at) VALUES (@subject, @authTime, @expiresAt)
             ON CONFLICT DO NOTHING RETURNING 1
             """,
-            new { subject, authTime, expiresAt = now.AddDays(1), now },
+            new
+            {
+                subject,
+                authTime,
+                expiresAt = now.AddDays(1),
+                now,
+            },
             static _ => true,
-            cancellationToken);
+            cancellationToken
+        );
         return !inserted.IsEmpty;
     }
 
@@ -59,22 +70,49 @@ internal sealed class SessionStore(Tables tables, TimeProvider time)
     public async Task ExtendAsync(string id, DateTimeOffset idleExpiresAt, CancellationToken cancellationToken) =>
         await tables.WriteAsync(
             $"UPDATE console_session SET idle_expires_at = @idleExpiresAt WHERE id = @id AND {Valid}",
-            new { id, idleExpiresAt, now = time.GetUtcNow() },
-            cancellationToken);
+            new
+            {
+                id,
+                idleExpiresAt,
+                now = time.GetUtcNow(),
+            },
+            cancellationToken
+        );
 
-    public ValueTask<StaffSession?> FindAsync(byte[] hash, CancellationToken cancellationToken) => tables.FindAsync(
-        $"SELECT {Columns} FROM console_session WHERE hash = @hash AND {Valid}", new { hash, now = time.GetUtcNow() }, Read, cancellationToken);
+    public ValueTask<StaffSession?> FindAsync(byte[] hash, CancellationToken cancellationToken) =>
+        tables.FindAsync(
+            $"SELECT {Columns} FROM console_session WHERE hash = @hash AND {Valid}",
+            new { hash, now = time.GetUtcNow() },
+            Read,
+            cancellationToken
+        );
 
-    public ValueTask<ImmutableArray<string>> FindValidAsync(IReadOnlyCollection<string> ids, CancellationToken cancellationToken) => tables.ListAsync(
-        $"SELECT id FROM console_session WHERE id IN {tables.Each("@ids")} AND {Valid}",
-        new { ids = JsonSerializer.Serialize(ids), now = time.GetUtcNow() }, row => row.GetString(0), cancellationToken);
+    public ValueTask<ImmutableArray<string>> FindValidAsync(
+        IReadOnlyCollection<string> ids,
+        CancellationToken cancellationToken
+    ) =>
+        tables.ListAsync(
+            $"SELECT id FROM console_session WHERE id IN {tables.Each("@ids")} AND {Valid}",
+            new { ids = JsonSerializer.Serialize(ids), now = time.GetUtcNow() },
+            row => row.GetString(0),
+            cancellationToken
+        );
 
-    public Task<ListPage<StaffSession>> ListAsync(ListQuery query, CancellationToken cancellationToken) => tables.PageAsync(
-        new(Columns, "console_session", "expires_at DESC, id") { Where = Valid, SearchText = "name" },
-        query, new { now = time.GetUtcNow() }, Read, cancellationToken);
+    public Task<ListPage<StaffSession>> ListAsync(ListQuery query, CancellationToken cancellationToken) =>
+        tables.PageAsync(
+            new(Columns, "console_session", "expires_at DESC, id") { Where = Valid, SearchText = "name" },
+            query,
+            new { now = time.GetUtcNow() },
+            Read,
+            cancellationToken
+        );
 
     public async Task<bool> DeleteAsync(string id, CancellationToken cancellationToken) =>
-        await tables.WriteAsync("DELETE FROM console_session WHERE id = @id", new { id = ColumnText.Cut(id) }, cancellationToken) == 1;
+        await tables.WriteAsync(
+            "DELETE FROM console_session WHERE id = @id",
+            new { id = ColumnText.Cut(id) },
+            cancellationToken
+        ) == 1;
 
     /// <summary>Deletes a session and returns the ID token that opened it, if there is one.</summary>
     public async Task<string?> DeleteAndGetIdTokenAsync(string id, CancellationToken cancellationToken)
@@ -83,7 +121,8 @@ internal sealed class SessionStore(Tables tables, TimeProvider time)
             "DELETE FROM console_session WHERE id = @id RETURNING id_token",
             new { id },
             row => row.TextOrNull(0),
-            cancellationToken);
+            cancellationToken
+        );
         return tokens.FirstOrDefault();
     }
 
@@ -95,7 +134,11 @@ internal sealed class SessionStore(Tables tables, TimeProvider time)
     /// <param name="sid">The provider's session id, or empty.</param>
     /// <param name="logoutTime">Unix seconds on the provider's clock.</param>
     public ValueTask<ImmutableArray<StaffSession>> DeleteByProviderLogoutAsync(
-        string subject, string sid, long logoutTime, CancellationToken cancellationToken) =>
+        string subject,
+        string sid,
+        long logoutTime,
+        CancellationToken cancellationToken
+    ) =>
         tables.WriteAsync(
             $"""
             DELETE FROM console_session
@@ -103,13 +146,25 @@ internal sealed class SessionStore(Tables tables, TimeProvider time)
                OR (subject = @subject AND (@sid = '' OR provider_sid IS NULL) AND coalesce(auth_time, 0) <= @logoutTime)
             RETURNING {Columns}
             """,
-            new { subject, sid, logoutTime },
+            new
+            {
+                subject,
+                sid,
+                logoutTime,
+            },
             Read,
-            cancellationToken);
+            cancellationToken
+        );
 
     private static StaffSession Read(DbDataReader row) =>
-        new(row.GetString(0), row.GetString(1), row.GetString(2), row.GetString(3).Split(' '), row.Time(4),
-            row.TimeOrNull(5));
+        new(
+            row.GetString(0),
+            row.GetString(1),
+            row.GetString(2),
+            row.GetString(3).Split(' '),
+            row.Time(4),
+            row.TimeOrNull(5)
+        );
 }
 
 /// <summary>A browser that is signed in at the console.</summary>
@@ -120,5 +175,10 @@ internal sealed class SessionStore(Tables tables, TimeProvider time)
 /// <param name="ExpiresAt">When it ends by itself.</param>
 /// <param name="IdleExpiresAt">When it ends unless its user is active before then.</param>
 public sealed record StaffSession(
-    string Id, string Subject, string Name, IReadOnlyList<string> Scopes, DateTimeOffset ExpiresAt,
-    DateTimeOffset? IdleExpiresAt = null);
+    string Id,
+    string Subject,
+    string Name,
+    IReadOnlyList<string> Scopes,
+    DateTimeOffset ExpiresAt,
+    DateTimeOffset? IdleExpiresAt = null
+);

@@ -9,9 +9,18 @@ internal sealed class SettingStore(Tables tables)
         tables.FindAsync(Select, new { name }, row => row.Bytes(0), cancellationToken);
 
     /// <summary>The value; where there is none, the one that <paramref name="create"/> makes. Of many that try at once one wins, and all get its value.</summary>
-    public async ValueTask<byte[]> GetOrCreateAsync(string name, Func<byte[]> create, CancellationToken cancellationToken) =>
+    public async ValueTask<byte[]> GetOrCreateAsync(
+        string name,
+        Func<byte[]> create,
+        CancellationToken cancellationToken
+    ) =>
         await ReadAsync(name, cancellationToken)
-        ?? (await tables.WriteAsync(
-            $"INSERT INTO setting (name, value) VALUES (@name, @value) ON CONFLICT (name) DO NOTHING; {Select}",
-            new { name, value = create() }, row => row.Bytes(0), cancellationToken))[0];
+        ?? (
+            await tables.WriteAsync(
+                $"INSERT INTO setting (name, value) VALUES (@name, @value) ON CONFLICT (name) DO NOTHING; {Select}",
+                new { name, value = create() },
+                row => row.Bytes(0),
+                cancellationToken
+            )
+        )[0];
 }

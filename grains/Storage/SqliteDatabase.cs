@@ -31,7 +31,8 @@ internal sealed class SqliteDatabase : IDisposable
     }
 
     /// <summary>Both databases with their write-ahead logs.</summary>
-    public static ImmutableArray<string> FileNames { get; } = [.. new[] { TablesName, StateName }.SelectMany(name => (string[])[name, $"{name}-wal", $"{name}-shm"])];
+    public static ImmutableArray<string> FileNames { get; } =
+    [.. new[] { TablesName, StateName }.SelectMany(name => (string[])[name, $"{name}-wal", $"{name}-shm"])];
 
     /// <summary>Of the tables, for Microsoft.Data.Sqlite.</summary>
     public string TablesConnection => Connection(_tablesFile);
@@ -84,8 +85,16 @@ internal sealed class SqliteDatabase : IDisposable
 
     /// <summary>The lock of the one process that serves from a folder.</summary>
     /// <exception cref="DataFolderInUseException">Another one has it.</exception>
-    public static FileStream Lock(string folder) => OwnerFile.TryLock(Path.Combine(folder, "actors.lock")) ?? throw new DataFolderInUseException(
-        folder, Path.Combine(folder, PidName) is var file && File.Exists(file) && int.TryParse(File.ReadAllText(file), out var pid) ? pid : null);
+    public static FileStream Lock(string folder) =>
+        OwnerFile.TryLock(Path.Combine(folder, "actors.lock"))
+        ?? throw new DataFolderInUseException(
+            folder,
+            Path.Combine(folder, PidName) is var file
+            && File.Exists(file)
+            && int.TryParse(File.ReadAllText(file), out var pid)
+                ? pid
+                : null
+        );
 
     public static void ThrowIfHalfRestored(string folder)
     {
@@ -98,8 +107,10 @@ internal sealed class SqliteDatabase : IDisposable
 
 /// <summary>Another process serves from this data folder.</summary>
 /// <param name="processId">The process that holds it, when it told.</param>
-internal sealed class DataFolderInUseException(string path, int? processId) : IOException(
-    $"The data folder {path} is in use by {(processId is { } pid ? $"process {pid}" : "another process")}. One process at a time can serve from it.")
+internal sealed class DataFolderInUseException(string path, int? processId)
+    : IOException(
+        $"The data folder {path} is in use by {(processId is { } pid ? $"process {pid}" : "another process")}. One process at a time can serve from it."
+    )
 {
     public int? ProcessId => processId;
 }
@@ -130,7 +141,14 @@ internal sealed class SqliteState : OrleansDatabase, IDisposable
 
     public override async Task<T> WriteAsync<T>(Func<Task<T>> write)
     {
-        var result = await Task.Factory.StartNew(write, CancellationToken.None, TaskCreationOptions.DenyChildAttach, _turns.ExclusiveScheduler).Unwrap();
+        var result = await Task
+            .Factory.StartNew(
+                write,
+                CancellationToken.None,
+                TaskCreationOptions.DenyChildAttach,
+                _turns.ExclusiveScheduler
+            )
+            .Unwrap();
         await _flushes.AddAsync(item: true);
         return result;
     }

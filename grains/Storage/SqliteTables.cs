@@ -25,10 +25,14 @@ internal sealed class SqliteTables : Tables, IDisposable
     {
         _connectionString = connectionString;
         // its settings must not go to others by the pool
-        _writer = new SqliteConnection(new SqliteConnectionStringBuilder(connectionString) { Pooling = false }.ToString());
+        _writer = new SqliteConnection(
+            new SqliteConnectionStringBuilder(connectionString) { Pooling = false }.ToString()
+        );
         _writer.Open();
-        _writer.Execute($"PRAGMA synchronous = FULL; PRAGMA cache_size = -{CacheKiB}; PRAGMA wal_autocheckpoint = {CheckpointPages}"
-            + (maxPages is { } pages ? $"; PRAGMA max_page_count = {pages}" : ""));
+        _writer.Execute(
+            $"PRAGMA synchronous = FULL; PRAGMA cache_size = -{CacheKiB}; PRAGMA wal_autocheckpoint = {CheckpointPages}"
+                + (maxPages is { } pages ? $"; PRAGMA max_page_count = {pages}" : "")
+        );
     }
 
     public override bool IsShared => false;
@@ -39,26 +43,38 @@ internal sealed class SqliteTables : Tables, IDisposable
 
     public override string Rows(string parameter, string columns)
     {
-        var selected = columns.Split(", ").Select(column => column.Split(' ')).Select(column => column[1] switch
-        {
-            "uuid" => $"unhex(value ->> '$.{column[0]}', '-') AS {column[0]}",
-            "bytea" => $"unhex(substr(value ->> '$.{column[0]}', 3)) AS {column[0]}",
-            _ => $"value ->> '$.{column[0]}' AS {column[0]}",
-        });
+        var selected = columns
+            .Split(", ")
+            .Select(column => column.Split(' '))
+            .Select(column =>
+                column[1] switch
+                {
+                    "uuid" => $"unhex(value ->> '$.{column[0]}', '-') AS {column[0]}",
+                    "bytea" => $"unhex(substr(value ->> '$.{column[0]}', 3)) AS {column[0]}",
+                    _ => $"value ->> '$.{column[0]}' AS {column[0]}",
+                }
+            );
         return $"(SELECT {string.Join(", ", selected)} FROM json_each({parameter})) AS item";
     }
 
     public override string OneAtATime(int what) => "";
 
     /// <summary>One row after the other, by a statement that stays prepared: that is much quicker than one that takes JSON apart.</summary>
-    public override ValueTask<RowsPlaced> InsertAsync(PlacedRows rows) => this.TraceAsync("SQL write", InsertText(rows), () => WriteAsync(async connection =>
-    {
-        await connection.ExecuteAsync(rows.Head.Advance, new { now = rows.Now, count = (long)rows.Values.Count });
-        var (end, previous) = await connection.QuerySingleAsync<(long, long)>(rows.Head.Step);
-        var insert = Prepared(rows);
-        var place = end - rows.Values.Count;
-        return new RowsPlaced(previous, end, [.. rows.Values.Select(row => insert.Run(row, ++place))]);
-    }, CancellationToken.None));
+    public override ValueTask<RowsPlaced> InsertAsync(PlacedRows rows) =>
+        this.TraceAsync("SQL write", InsertText(rows), () => WriteAsync(
+                async connection =>
+                {
+                    await connection.ExecuteAsync(
+                        rows.Head.Advance,
+                        new { now = rows.Now, count = (long)rows.Values.Count }
+                    );
+                    var (end, previous) = await connection.QuerySingleAsync<(long, long)>(rows.Head.Step);
+                    var insert = Prepared(rows);
+                    var place = end - rows.Values.Count;
+                    return new RowsPlaced(previous, end, [.. rows.Values.Select(row => insert.Run(row, ++place))]);
+                },
+                CancellationToken.None
+            ));
 
     public void Dispose()
     {
@@ -71,7 +87,10 @@ internal sealed class SqliteTables : Tables, IDisposable
         _turn.Dispose();
     }
 
-    protected override async ValueTask<T> ReadAsync<T>(Func<DbConnection, Task<T>> read, CancellationToken cancellationToken)
+    protected override async ValueTask<T> ReadAsync<T>(
+        Func<DbConnection, Task<T>> read,
+        CancellationToken cancellationToken
+    )
     {
         cancellationToken.ThrowIfCancellationRequested();
         try
@@ -86,19 +105,25 @@ internal sealed class SqliteTables : Tables, IDisposable
         }
     }
 
-    protected override async ValueTask<T> WriteAsync<T>(Func<DbConnection, Task<T>> write, CancellationToken cancellationToken)
+    protected override async ValueTask<T> WriteAsync<T>(
+        Func<DbConnection, Task<T>> write,
+        CancellationToken cancellationToken
+    )
     {
         await _turn.WaitAsync(cancellationToken);
         try
         {
             // the driver waits for the disk on the thread that calls it, which may be a grain's
-            var result = await Task.Run(async () =>
-            {
-                await using var transaction = await _writer.BeginTransactionAsync(CancellationToken.None);
-                var answer = await write(_writer);
-                await transaction.CommitAsync(CancellationToken.None);
-                return answer;
-            }, CancellationToken.None);
+            var result = await Task.Run(
+                async () =>
+                {
+                    await using var transaction = await _writer.BeginTransactionAsync(CancellationToken.None);
+                    var answer = await write(_writer);
+                    await transaction.CommitAsync(CancellationToken.None);
+                    return answer;
+                },
+                CancellationToken.None
+            );
             Health.Report(problem: null);
             return result;
         }
@@ -131,16 +156,20 @@ internal sealed class SqliteTables : Tables, IDisposable
         return insert;
     }
 
-    private static IOException ToIOException(SqliteException failure) => failure.SqliteErrorCode switch
-    {
-        raw.SQLITE_FULL => new IOException("Nothing was written: the disk or the database file is full.", failure),
-        raw.SQLITE_BUSY => new IOException("Nothing was written: another process holds the database.", failure),
-        raw.SQLITE_READONLY => new IOException("Nothing was written: the database file is read-only.", failure),
-        raw.SQLITE_CORRUPT or raw.SQLITE_NOTADB => new IOException("The database file is damaged.", failure),
-        raw.SQLITE_TOOBIG => new RowRefusedException("Nothing was written: the row is too large.", failure),
-        raw.SQLITE_CONSTRAINT or raw.SQLITE_MISMATCH or raw.SQLITE_ERROR => new RowRefusedException($"The database refused: {failure.Message}", failure),
-        _ => new IOException($"The database refused: {failure.Message}", failure),
-    };
+    private static IOException ToIOException(SqliteException failure) =>
+        failure.SqliteErrorCode switch
+        {
+            raw.SQLITE_FULL => new IOException("Nothing was written: the disk or the database file is full.", failure),
+            raw.SQLITE_BUSY => new IOException("Nothing was written: another process holds the database.", failure),
+            raw.SQLITE_READONLY => new IOException("Nothing was written: the database file is read-only.", failure),
+            raw.SQLITE_CORRUPT or raw.SQLITE_NOTADB => new IOException("The database file is damaged.", failure),
+            raw.SQLITE_TOOBIG => new RowRefusedException("Nothing was written: the row is too large.", failure),
+            raw.SQLITE_CONSTRAINT or raw.SQLITE_MISMATCH or raw.SQLITE_ERROR => new RowRefusedException(
+                $"The database refused: {failure.Message}",
+                failure
+            ),
+            _ => new IOException($"The database refused: {failure.Message}", failure),
+        };
 }
 
 /// <summary>A statement that inserts a row, and stays prepared. The driver's own commands look for each parameter by its name, each time.</summary>

@@ -14,7 +14,10 @@ internal static class StatementSpans
     {
         if (s_source.HasListeners())
         {
-            s_callers.Value = [.. callers.Where(caller => caller is { Recorded: true }).Select(caller => caller!.Context).Distinct()];
+            s_callers.Value =
+            [
+                .. callers.Where(caller => caller is { Recorded: true }).Select(caller => caller!.Context).Distinct(),
+            ];
         }
     }
 
@@ -24,21 +27,28 @@ internal static class StatementSpans
     private static async ValueTask<T> RecordAsync<T>(string system, string name, string sql, Func<ValueTask<T>> run)
     {
         var parents = s_callers.Value ?? (Activity.Current is { Recorded: true } current ? [current.Context] : []);
-        var spans = parents.Select(parent => s_source.StartActivity(name, ActivityKind.Client, parent)).OfType<Activity>().ToList();
+        var spans = parents
+            .Select(parent => s_source.StartActivity(name, ActivityKind.Client, parent))
+            .OfType<Activity>()
+            .ToList();
         try
         {
             return await run();
         }
         catch (Exception failure)
         {
-            spans.ForEach(span => span.SetStatus(ActivityStatusCode.Error).SetTag("error.type", failure.GetType().FullName));
+            spans.ForEach(span =>
+                span.SetStatus(ActivityStatusCode.Error).SetTag("error.type", failure.GetType().FullName)
+            );
             throw;
         }
         finally
         {
             // each one that ends makes the one before it current again
             spans.Reverse();
-            spans.ForEach(span => span.SetTag("db.system.name", system).SetTag("db.query.text", ColumnText.Cut(sql, MaxText)).Dispose());
+            spans.ForEach(span =>
+                span.SetTag("db.system.name", system).SetTag("db.query.text", ColumnText.Cut(sql, MaxText)).Dispose()
+            );
         }
     }
 }

@@ -18,21 +18,33 @@ internal static class StorageServiceCollectionExtensions
 {
     /// <summary>The embedded database in a folder, opened when the first of its stores is asked for.</summary>
     /// <param name="exclusive">Whether this process serves from the folder, which one at a time can; false for commands that run beside it.</param>
-    public static IServiceCollection AddSqliteStorage(this IServiceCollection services, string dataPath, bool exclusive = true)
+    public static IServiceCollection AddSqliteStorage(
+        this IServiceCollection services,
+        string dataPath,
+        bool exclusive = true
+    )
     {
         services.TryAddSingleton(TimeProvider.System);
         return services
             .AddSingleton(_ => SqliteDatabase.Open(dataPath, exclusive))
-            .AddSingleton<OrleansDatabase>(provider => new SqliteState(provider.GetRequiredService<SqliteDatabase>().StateFile))
+            .AddSingleton<OrleansDatabase>(provider => new SqliteState(
+                provider.GetRequiredService<SqliteDatabase>().StateFile
+            ))
             .AddSingleton<Tables>(provider => new SqliteTables(
-                provider.GetRequiredService<SqliteDatabase>().TablesConnection, new StorageHealth(provider.GetService<ILogger<StorageHealth>>())))
+                provider.GetRequiredService<SqliteDatabase>().TablesConnection,
+                new StorageHealth(provider.GetService<ILogger<StorageHealth>>())
+            ))
             .AddStores(_ => new FolderFileStore(Path.Combine(dataPath, FolderFileStore.DefaultName)));
     }
 
     /// <summary>A PostgreSQL database that all processes of a cluster share, opened when the first of its stores is asked for.</summary>
     /// <param name="connectionString">Npgsql's form: <c>Host=…;Database=…;Username=…;Password=…</c>.</param>
     /// <param name="dataPath">A folder of this process alone, where uploads are received.</param>
-    public static IServiceCollection AddPostgresStorage(this IServiceCollection services, string connectionString, string dataPath)
+    public static IServiceCollection AddPostgresStorage(
+        this IServiceCollection services,
+        string connectionString,
+        string dataPath
+    )
     {
         services.TryAddSingleton(TimeProvider.System);
         return services
@@ -44,58 +56,72 @@ internal static class StorageServiceCollectionExtensions
                     Stopping = provider.GetService<IHostApplicationLifetime>()?.ApplicationStopping ?? default,
                     Replaced = () => ProcessEnd.Begin(provider.GetService<IHostApplicationLifetime>()),
                 },
-                provider.GetService<ILogger<PostgresDatabase>>()))
-            .AddSingleton(provider => new OrleansDatabase(PostgresDatabase.Invariant, provider.GetRequiredService<PostgresDatabase>().Grains))
+                provider.GetService<ILogger<PostgresDatabase>>()
+            ))
+            .AddSingleton(provider => new OrleansDatabase(
+                PostgresDatabase.Invariant,
+                provider.GetRequiredService<PostgresDatabase>().Grains
+            ))
             .AddSingleton<Tables, PostgresTables>()
-            .AddStores(provider => new TableFileStore(provider.GetRequiredService<Tables>(), dataPath, provider.GetRequiredService<TimeProvider>()));
+            .AddStores(provider => new TableFileStore(
+                provider.GetRequiredService<Tables>(),
+                dataPath,
+                provider.GetRequiredService<TimeProvider>()
+            ));
     }
 
     /// <param name="files">Where uploads are kept, unless the settings name a folder.</param>
-    private static IServiceCollection AddStores(this IServiceCollection services, Func<IServiceProvider, IFileStore> files) => services
-        .AddSingleton(provider => provider.GetService<IOptions<PrintingOptions>>()?.Value is { } options
-            && (options.StaticFolder ?? options.StaticPath) is { } folder
-            ? new FolderFileStore(folder)
-            : files(provider))
-        .AddSingleton<ITallyLog, TallyLog>()
-        .AddSingleton<CertificateStore>()
-        .AddSingleton<CampaignStore>()
-        .AddSingleton<AttendanceStore>()
-        .AddSingleton<AttendanceIndex>()
-        .AddSingleton<TokenStore>()
-        .AddSingleton<SessionStore>()
-        .AddSingleton<AuditLog>()
-        .AddSingleton<SettingStore>()
-        .AddSingleton<ProcessStore>()
-        .AddSingleton<StatusStore>()
-        .AddSingleton<SkippedItems>()
-        .AddSingleton<MailStore>()
-        .AddSingleton<HolderStore>()
-        .AddSingleton<CodeMailStore>()
-        .AddSingleton<WebhookStore>()
-        .AddSingleton<WebhookQueue>()
-        .AddSingleton<TallyEvents>()
-        .AddSingleton<MeetingEvents>()
-        .AddSingleton<MemberDirectory>()
-        .AddSingleton<PrintFacts>()
-        .AddSingleton<KeptFiles>()
-        .AddSingleton<StoredFiles>()
-        .AddSingleton<PrintFileList>()
-        .AddSingleton<QuotaStore>()
-        .AddSingleton<PrinterStore>()
-        .AddSingleton<MailCodeStore>()
-        .AddSingleton<Leases>()
-        .AddSingleton<MessageStore>()
-        .AddSingleton<NotificationStore>()
-        .AddSingleton<PushHistory>()
-        .AddSingleton<DeliveryStore>()
-        .AddSingleton<GroupStore>()
-        .AddSingleton<MeetingList>()
-        .AddSingleton<BbbServerStore>()
-        .AddSingleton<DossierStore>()
-        .AddSingleton<AlertStore>()
-        .AddSingleton<PermitStore>()
-        .AddSingleton<ReportStore>()
-        .AddSingleton<RunStore>();
+    private static IServiceCollection AddStores(
+        this IServiceCollection services,
+        Func<IServiceProvider, IFileStore> files
+    ) =>
+        services
+            .AddSingleton(provider =>
+                provider.GetService<IOptions<PrintingOptions>>()?.Value is { } options
+                && (options.StaticFolder ?? options.StaticPath) is { } folder
+                    ? new FolderFileStore(folder)
+                    : files(provider)
+            )
+            .AddSingleton<ITallyLog, TallyLog>()
+            .AddSingleton<CertificateStore>()
+            .AddSingleton<CampaignStore>()
+            .AddSingleton<AttendanceStore>()
+            .AddSingleton<AttendanceIndex>()
+            .AddSingleton<TokenStore>()
+            .AddSingleton<SessionStore>()
+            .AddSingleton<AuditLog>()
+            .AddSingleton<SettingStore>()
+            .AddSingleton<ProcessStore>()
+            .AddSingleton<StatusStore>()
+            .AddSingleton<SkippedItems>()
+            .AddSingleton<MailStore>()
+            .AddSingleton<HolderStore>()
+            .AddSingleton<CodeMailStore>()
+            .AddSingleton<WebhookStore>()
+            .AddSingleton<WebhookQueue>()
+            .AddSingleton<TallyEvents>()
+            .AddSingleton<MeetingEvents>()
+            .AddSingleton<MemberDirectory>()
+            .AddSingleton<PrintFacts>()
+            .AddSingleton<KeptFiles>()
+            .AddSingleton<StoredFiles>()
+            .AddSingleton<PrintFileList>()
+            .AddSingleton<QuotaStore>()
+            .AddSingleton<PrinterStore>()
+            .AddSingleton<MailCodeStore>()
+            .AddSingleton<Leases>()
+            .AddSingleton<MessageStore>()
+            .AddSingleton<NotificationStore>()
+            .AddSingleton<PushHistory>()
+            .AddSingleton<DeliveryStore>()
+            .AddSingleton<GroupStore>()
+            .AddSingleton<MeetingList>()
+            .AddSingleton<BbbServerStore>()
+            .AddSingleton<DossierStore>()
+            .AddSingleton<AlertStore>()
+            .AddSingleton<PermitStore>()
+            .AddSingleton<ReportStore>()
+            .AddSingleton<RunStore>();
 }
 
 /// <summary>Where Orleans' own providers store, in their terms.</summary>

@@ -15,21 +15,46 @@ internal sealed class TableCopy(SqliteConnection embedded, NpgsqlConnection shar
     private const string Heads = "log_head";
 
     /// <summary>Tables that each database has for itself.</summary>
-    private static readonly string[] s_own = ["schemaversions", "orleansquery", "probe", "sqlite_sequence", "sqlite_stat1", "sqlite_stat4"];
+    private static readonly string[] s_own =
+    [
+        "schemaversions",
+        "orleansquery",
+        "probe",
+        "sqlite_sequence",
+        "sqlite_stat1",
+        "sqlite_stat4",
+    ];
 
-    private readonly List<Table> _tables = [.. shared.Query<(string Table, string Name, string Type, bool IsIdentity)>(
-            "SELECT table_name, column_name, data_type, is_identity = 'YES' FROM information_schema.columns "
-            + "WHERE table_schema = current_schema() AND table_name = ANY(@names) ORDER BY table_name, ordinal_position",
-            new { names = NamesIn(embedded) })
-        .GroupBy(column => column.Table)
-        .Select(table => new Table(table.Key, [.. table.Select(column => (column.Name, column.Type))], table.FirstOrDefault(column => column.IsIdentity).Name))];
+    private readonly List<Table> _tables =
+    [
+        .. shared
+            .Query<(string Table, string Name, string Type, bool IsIdentity)>(
+                "SELECT table_name, column_name, data_type, is_identity = 'YES' FROM information_schema.columns "
+                    + "WHERE table_schema = current_schema() AND table_name = ANY(@names) ORDER BY table_name, ordinal_position",
+                new { names = NamesIn(embedded) }
+            )
+            .GroupBy(column => column.Table)
+            .Select(table => new Table(
+                table.Key,
+                [.. table.Select(column => (column.Name, column.Type))],
+                table.FirstOrDefault(column => column.IsIdentity).Name
+            )),
+    ];
 
     /// <summary>The tables that hold data.</summary>
-    public static string[] NamesIn(SqliteConnection embedded) => [.. embedded
-        .Query<string>("SELECT lower(name) FROM main.sqlite_schema WHERE type = 'table' UNION SELECT lower(name) FROM orleans.sqlite_schema WHERE type = 'table'")
-        .Except(s_own, StringComparer.Ordinal)];
+    public static string[] NamesIn(SqliteConnection embedded) =>
+        [
+            .. embedded
+                .Query<string>(
+                    "SELECT lower(name) FROM main.sqlite_schema WHERE type = 'table' UNION SELECT lower(name) FROM orleans.sqlite_schema WHERE type = 'table'"
+                )
+                .Except(s_own, StringComparer.Ordinal),
+        ];
 
-    public bool IsSharedEmpty() => _tables.TrueForAll(table => table.Name == Heads || !shared.ExecuteScalar<bool>($"SELECT EXISTS (SELECT 1 FROM {table.Name})"));
+    public bool IsSharedEmpty() =>
+        _tables.TrueForAll(table =>
+            table.Name == Heads || !shared.ExecuteScalar<bool>($"SELECT EXISTS (SELECT 1 FROM {table.Name})")
+        );
 
     /// <summary>Replaces the rows of PostgreSQL.</summary>
     /// <exception cref="InvalidDataException">What arrived is not what was sent.</exception>
@@ -39,7 +64,11 @@ internal sealed class TableCopy(SqliteConnection embedded, NpgsqlConnection shar
         {
             shared.Execute($"TRUNCATE {table.Name}");
             using var sent = new RowHash();
-            using (var import = shared.BeginBinaryImport($"COPY {table.Name} ({table.ColumnList}) FROM STDIN (FORMAT binary)"))
+            using (
+                var import = shared.BeginBinaryImport(
+                    $"COPY {table.Name} ({table.ColumnList}) FROM STDIN (FORMAT binary)"
+                )
+            )
             {
                 foreach (var values in table.Read(embedded, cancellationToken))
                 {
@@ -59,8 +88,13 @@ internal sealed class TableCopy(SqliteConnection embedded, NpgsqlConnection shar
             {
                 // New rows get numbers after all that were given out: a new member must not inherit the quota and prints of a deleted
                 // one. It is never lowered, since a rollback does not undo setval.
-                var last = embedded.ExecuteScalar<long>("SELECT coalesce(max(seq), 0) FROM sqlite_sequence WHERE name = @Name", new { table.Name });
-                shared.Execute($"SELECT setval('{SequenceOf(table)}', {Math.Max(last, LastNumberOf(table)) + 1}, false)");
+                var last = embedded.ExecuteScalar<long>(
+                    "SELECT coalesce(max(seq), 0) FROM sqlite_sequence WHERE name = @Name",
+                    new { table.Name }
+                );
+                shared.Execute(
+                    $"SELECT setval('{SequenceOf(table)}', {Math.Max(last, LastNumberOf(table)) + 1}, false)"
+                );
             }
 
             shared.Execute($"ANALYZE {table.Name}");
@@ -77,14 +111,19 @@ internal sealed class TableCopy(SqliteConnection embedded, NpgsqlConnection shar
             embedded.Execute($"DELETE FROM {table.Name}");
             using var sent = new RowHash();
             using var insert = embedded.CreateCommand();
-            var parameters = table.Columns.Select((_, i) => insert.Parameters.AddWithValue($"@p{i}", DBNull.Value)).ToList();
-            insert.CommandText = $"INSERT INTO {table.Name} ({table.ColumnList}) VALUES ({string.Join(", ", parameters.Select(parameter => parameter.ParameterName))})";
+            var parameters = table
+                .Columns.Select((_, i) => insert.Parameters.AddWithValue($"@p{i}", DBNull.Value))
+                .ToList();
+            insert.CommandText =
+                $"INSERT INTO {table.Name} ({table.ColumnList}) VALUES ({string.Join(", ", parameters.Select(parameter => parameter.ParameterName))})";
             foreach (var values in table.Read(shared, cancellationToken))
             {
                 sent.Add(values);
                 for (var i = 0; i < values.Length; i++)
                 {
-                    parameters[i].Value = values[i] is Guid uuid ? uuid.ToByteArray(bigEndian: true) : values[i] ?? DBNull.Value;
+                    parameters[i].Value = values[i] is Guid uuid
+                        ? uuid.ToByteArray(bigEndian: true)
+                        : values[i] ?? DBNull.Value;
                 }
 
                 insert.ExecuteNonQuery();
@@ -94,7 +133,9 @@ internal sealed class TableCopy(SqliteConnection embedded, NpgsqlConnection shar
             if (table.Identity is not null)
             {
                 embedded.Execute(
-                    "DELETE FROM sqlite_sequence WHERE name = @Name; INSERT INTO sqlite_sequence VALUES (@Name, @last)", new { table.Name, last = LastNumberOf(table) });
+                    "DELETE FROM sqlite_sequence WHERE name = @Name; INSERT INTO sqlite_sequence VALUES (@Name, @last)",
+                    new { table.Name, last = LastNumberOf(table) }
+                );
             }
         }
 
@@ -111,13 +152,22 @@ internal sealed class TableCopy(SqliteConnection embedded, NpgsqlConnection shar
 
         if (sent.Rows != there.Rows || sent.Sum != there.Sum)
         {
-            throw new InvalidDataException($"The copy of the table {table.Name} differs: {sent.Rows} rows were written, {there.Rows} are read back. Nothing was kept.");
+            throw new InvalidDataException(
+                $"The copy of the table {table.Name} differs: {sent.Rows} rows were written, {there.Rows} are read back. Nothing was kept."
+            );
         }
     }
 
-    private string SequenceOf(Table table) => shared.ExecuteScalar<string>("SELECT pg_get_serial_sequence(@Name, @Identity)", new { table.Name, table.Identity })!;
+    private string SequenceOf(Table table) =>
+        shared.ExecuteScalar<string>(
+            "SELECT pg_get_serial_sequence(@Name, @Identity)",
+            new { table.Name, table.Identity }
+        )!;
 
-    private long LastNumberOf(Table table) => shared.ExecuteScalar<long>($"SELECT last_value - CASE WHEN is_called THEN 0 ELSE 1 END FROM {SequenceOf(table)}");
+    private long LastNumberOf(Table table) =>
+        shared.ExecuteScalar<long>(
+            $"SELECT last_value - CASE WHEN is_called THEN 0 ELSE 1 END FROM {SequenceOf(table)}"
+        );
 
     /// <summary>A value of the embedded database as it is to be in the shared one, which keeps microseconds.</summary>
     private static object Convert(object value, string type)
@@ -133,7 +183,11 @@ internal sealed class TableCopy(SqliteConnection embedded, NpgsqlConnection shar
             case "uuid":
                 return new Guid((byte[])value, bigEndian: true);
             case "timestamp with time zone":
-                var time = DateTime.Parse((string)value, CultureInfo.InvariantCulture, DateTimeStyles.AssumeUniversal | DateTimeStyles.AdjustToUniversal);
+                var time = DateTime.Parse(
+                    (string)value,
+                    CultureInfo.InvariantCulture,
+                    DateTimeStyles.AssumeUniversal | DateTimeStyles.AdjustToUniversal
+                );
                 return time.AddTicks(-time.Ticks % TimeSpan.TicksPerMicrosecond);
             default:
                 return value;
@@ -156,7 +210,10 @@ internal sealed class TableCopy(SqliteConnection embedded, NpgsqlConnection shar
                 cancellationToken.ThrowIfCancellationRequested();
                 for (var i = 0; i < values.Length; i++)
                 {
-                    values[i] = rows.IsDBNull(i) ? null : connection is SqliteConnection ? Convert(rows.GetValue(i), Columns[i].Type) : rows.GetValue(i);
+                    values[i] =
+                        rows.IsDBNull(i) ? null
+                        : connection is SqliteConnection ? Convert(rows.GetValue(i), Columns[i].Type)
+                        : rows.GetValue(i);
                 }
 
                 yield return values;
@@ -187,7 +244,10 @@ internal sealed class TableCopy(SqliteConnection embedded, NpgsqlConnection shar
                     byte[] content => ('b', content),
                     Guid uuid => ('u', uuid.ToByteArray(bigEndian: true)),
                     DateTime time => ('d', BitConverter.GetBytes(time.Ticks)),
-                    _ => ('n', Encoding.ASCII.GetBytes($"{System.Convert.ToInt64(value, CultureInfo.InvariantCulture)}")),
+                    _ => (
+                        'n',
+                        Encoding.ASCII.GetBytes($"{System.Convert.ToInt64(value, CultureInfo.InvariantCulture)}")
+                    ),
                 };
                 // with its length, so that two values cannot be read as other two
                 header[0] = (byte)kind;

@@ -33,7 +33,10 @@ internal abstract class Tables(StorageHealth health)
 
     /// <summary>The names in a list of columns with their types.</summary>
     public static string NamesOf(string columns) =>
-        string.Join(", ", columns.Split(", ").Select(column => column[..column.IndexOf(' ', StringComparison.Ordinal)]));
+        string.Join(
+            ", ",
+            columns.Split(", ").Select(column => column[..column.IndexOf(' ', StringComparison.Ordinal)])
+        );
 
     /// <summary>Repeats a deletion of at most <paramref name="limit"/> rows until none is left, so that no other write waits long; how many went.</summary>
     public static async Task<int> DeleteInStepsAsync(Func<int, ValueTask<int>> delete, int limit = 1_000)
@@ -61,21 +64,41 @@ internal abstract class Tables(StorageHealth health)
     /// <summary>What this process has stored is there no more: the database was restored from a backup. Nothing is read or written any longer.</summary>
     public virtual void GiveUp(string why) => throw new IOException($"The database was replaced: {why}.");
 
-    public ValueTask<ImmutableArray<T>> ListAsync<T>(string sql, object? parameters, Func<DbDataReader, T> read, CancellationToken cancellationToken) =>
-        this.TraceAsync("SQL read", sql, () => ReadAsync(connection => RunAsync(connection, sql, parameters, read), cancellationToken));
+    public ValueTask<ImmutableArray<T>> ListAsync<T>(
+        string sql,
+        object? parameters,
+        Func<DbDataReader, T> read,
+        CancellationToken cancellationToken
+    ) =>
+        this.TraceAsync("SQL read", sql, () =>
+            ReadAsync(connection => RunAsync(connection, sql, parameters, read), cancellationToken)
+        );
 
     /// <summary>The first row of a query, or the default value where there is none.</summary>
-    public async ValueTask<T?> FindAsync<T>(string sql, object? parameters, Func<DbDataReader, T> read, CancellationToken cancellationToken) =>
-        (await ListAsync(sql, parameters, read, cancellationToken)).FirstOrDefault();
+    public async ValueTask<T?> FindAsync<T>(
+        string sql,
+        object? parameters,
+        Func<DbDataReader, T> read,
+        CancellationToken cancellationToken
+    ) => (await ListAsync(sql, parameters, read, cancellationToken)).FirstOrDefault();
 
     /// <summary>Changes rows, durably. Several statements in one text are all or none.</summary>
     /// <returns>How many rows changed.</returns>
     public ValueTask<int> WriteAsync(string sql, object? parameters, CancellationToken cancellationToken) =>
-        this.TraceAsync("SQL write", sql, () => WriteAsync(connection => connection.ExecuteAsync(sql, parameters), cancellationToken));
+        this.TraceAsync("SQL write", sql, () =>
+            WriteAsync(connection => connection.ExecuteAsync(sql, parameters), cancellationToken)
+        );
 
     /// <summary>The same for statements that return rows (<c>RETURNING</c>).</summary>
-    public ValueTask<ImmutableArray<T>> WriteAsync<T>(string sql, object? parameters, Func<DbDataReader, T> read, CancellationToken cancellationToken) =>
-        this.TraceAsync("SQL write", sql, () => WriteAsync(connection => RunAsync(connection, sql, parameters, read), cancellationToken));
+    public ValueTask<ImmutableArray<T>> WriteAsync<T>(
+        string sql,
+        object? parameters,
+        Func<DbDataReader, T> read,
+        CancellationToken cancellationToken
+    ) =>
+        this.TraceAsync("SQL write", sql, () =>
+            WriteAsync(connection => RunAsync(connection, sql, parameters, read), cancellationToken)
+        );
 
     /// <summary>Inserts many rows, durably, all that are not there already.</summary>
     public abstract ValueTask<RowsPlaced> InsertAsync(PlacedRows rows);
@@ -99,9 +122,17 @@ internal abstract class Tables(StorageHealth health)
     protected abstract ValueTask<T> ReadAsync<T>(Func<DbConnection, Task<T>> read, CancellationToken cancellationToken);
 
     /// <summary>Runs a text of statements in a transaction of its own.</summary>
-    protected abstract ValueTask<T> WriteAsync<T>(Func<DbConnection, Task<T>> write, CancellationToken cancellationToken);
+    protected abstract ValueTask<T> WriteAsync<T>(
+        Func<DbConnection, Task<T>> write,
+        CancellationToken cancellationToken
+    );
 
-    protected static async Task<ImmutableArray<T>> RunAsync<T>(DbConnection connection, string sql, object? parameters, Func<DbDataReader, T> read)
+    protected static async Task<ImmutableArray<T>> RunAsync<T>(
+        DbConnection connection,
+        string sql,
+        object? parameters,
+        Func<DbDataReader, T> read
+    )
     {
         var found = ImmutableArray.CreateBuilder<T>();
         await using var rows = await connection.ExecuteReaderAsync(sql, parameters);
@@ -111,8 +142,7 @@ internal abstract class Tables(StorageHealth health)
             {
                 found.Add(read(rows));
             }
-        }
-        while (await rows.NextResultAsync());
+        } while (await rows.NextResultAsync());
 
         return found.DrainToImmutable();
     }
@@ -148,31 +178,39 @@ internal static class ColumnTypes
     /// <summary>JSON with the names that columns have, which <see cref="Json{T}(DbDataReader, int)"/> reads.</summary>
     public static string Json<T>(T value) => JsonSerializer.Serialize(value, s_json);
 
-    public static T Json<T>(this DbDataReader row, int column) => JsonSerializer.Deserialize<T>(row.GetString(column), s_json)!;
+    public static T Json<T>(this DbDataReader row, int column) =>
+        JsonSerializer.Deserialize<T>(row.GetString(column), s_json)!;
 
     public static T? JsonOrNull<T>(this DbDataReader row, int column)
         where T : class => row.IsDBNull(column) ? null : row.Json<T>(column);
 
-    public static DateTimeOffset Time(this DbDataReader row, int column) => DateTimeOffset.UnixEpoch.AddTicks(row.GetInt64(column));
+    public static DateTimeOffset Time(this DbDataReader row, int column) =>
+        DateTimeOffset.UnixEpoch.AddTicks(row.GetInt64(column));
 
-    public static DateTimeOffset? TimeOrNull(this DbDataReader row, int column) => row.IsDBNull(column) ? null : row.Time(column);
+    public static DateTimeOffset? TimeOrNull(this DbDataReader row, int column) =>
+        row.IsDBNull(column) ? null : row.Time(column);
 
-    public static string? TextOrNull(this DbDataReader row, int column) => row.IsDBNull(column) ? null : row.GetString(column);
+    public static string? TextOrNull(this DbDataReader row, int column) =>
+        row.IsDBNull(column) ? null : row.GetString(column);
 
-    public static long? NumberOrNull(this DbDataReader row, int column) => row.IsDBNull(column) ? null : row.GetInt64(column);
+    public static long? NumberOrNull(this DbDataReader row, int column) =>
+        row.IsDBNull(column) ? null : row.GetInt64(column);
 
     /// <summary>A day, counted from 0001-01-01.</summary>
-    public static DateOnly? DayOrNull(this DbDataReader row, int column) => row.IsDBNull(column) ? null : DateOnly.FromDayNumber(row.GetInt32(column));
+    public static DateOnly? DayOrNull(this DbDataReader row, int column) =>
+        row.IsDBNull(column) ? null : DateOnly.FromDayNumber(row.GetInt32(column));
 
     public static byte[] Bytes(this DbDataReader row, int column) => row.GetFieldValue<byte[]>(column);
 
-    public static Guid Uuid(this DbDataReader row, int column) => row.GetValue(column) is byte[] bytes ? new Guid(bytes, bigEndian: true) : row.GetGuid(column);
+    public static Guid Uuid(this DbDataReader row, int column) =>
+        row.GetValue(column) is byte[] bytes ? new Guid(bytes, bigEndian: true) : row.GetGuid(column);
 
     public static Guid? UuidOrNull(this DbDataReader row, int column) => row.IsDBNull(column) ? null : row.Uuid(column);
 
     private sealed class TimeHandler : SqlMapper.TypeHandler<DateTimeOffset>
     {
-        public override void SetValue(IDbDataParameter parameter, DateTimeOffset value) => parameter.Value = Number(value);
+        public override void SetValue(IDbDataParameter parameter, DateTimeOffset value) =>
+            parameter.Value = Number(value);
 
         public override DateTimeOffset Parse(object value) => DateTimeOffset.UnixEpoch.AddTicks((long)value);
     }
@@ -182,7 +220,8 @@ internal static class ColumnTypes
         public override void SetValue(IDbDataParameter parameter, Guid value) =>
             parameter.Value = parameter is SqliteParameter ? value.ToByteArray(bigEndian: true) : value;
 
-        public override Guid Parse(object value) => value is byte[] bytes ? new Guid(bytes, bigEndian: true) : (Guid)value;
+        public override Guid Parse(object value) =>
+            value is byte[] bytes ? new Guid(bytes, bigEndian: true) : (Guid)value;
     }
 }
 
@@ -191,7 +230,9 @@ internal sealed class Groups<TItem, TResult> : IDisposable
 {
     private const int MaxWaiting = 10_000;
 
-    private readonly Channel<Waiting> _queue = Channel.CreateBounded<Waiting>(new BoundedChannelOptions(MaxWaiting) { SingleReader = true });
+    private readonly Channel<Waiting> _queue = Channel.CreateBounded<Waiting>(
+        new BoundedChannelOptions(MaxWaiting) { SingleReader = true }
+    );
     private readonly Func<List<TItem>, Task<TResult[]>> _run;
     private readonly Task _running;
 
@@ -205,7 +246,11 @@ internal sealed class Groups<TItem, TResult> : IDisposable
     /// <summary>Waits for room in the queue, then for the result.</summary>
     public async Task<TResult> AddAsync(TItem item)
     {
-        var waiting = new Waiting(item, new TaskCompletionSource<TResult>(TaskCreationOptions.RunContinuationsAsynchronously), Activity.Current);
+        var waiting = new Waiting(
+            item,
+            new TaskCompletionSource<TResult>(TaskCreationOptions.RunContinuationsAsynchronously),
+            Activity.Current
+        );
         await _queue.Writer.WriteAsync(waiting);
         return await waiting.Result.Task;
     }
@@ -265,7 +310,14 @@ internal sealed class Groups<TItem, TResult> : IDisposable
 /// <param name="OnConflict">What becomes of a row that is there already: <c>ON CONFLICT …</c>.</param>
 /// <param name="Values">The values of each row. An object in a text is its JSON.</param>
 internal sealed record PlacedRows(
-    LogHead Head, long Now, string Table, string Place, string Columns, string OnConflict, IReadOnlyList<object?[]> Values)
+    LogHead Head,
+    long Now,
+    string Table,
+    string Place,
+    string Columns,
+    string OnConflict,
+    IReadOnlyList<object?[]> Values
+)
 {
     /// <summary>The columns' names, the place last.</summary>
     public string Names { get; } = $"{Tables.NamesOf(Columns)}, {Place}";
@@ -275,7 +327,8 @@ internal sealed record PlacedRows(
 internal sealed record RowsPlaced(long Previous, long End, bool[] Stored)
 {
     /// <summary>The place of each row, null where it was not stored.</summary>
-    public IEnumerable<long?> Places => Stored.Select((isStored, index) => isStored ? End - Stored.Length + 1 + index : (long?)null);
+    public IEnumerable<long?> Places =>
+        Stored.Select((isStored, index) => isStored ? End - Stored.Length + 1 + index : (long?)null);
 }
 
 /// <summary>
@@ -298,7 +351,8 @@ internal sealed class LogHead(string name)
     /// <summary>In that write, where it is now and was before.</summary>
     public string Step { get; } = $"SELECT place, previous FROM log_head WHERE name = '{name}'";
 
-    public static long At(DateTimeOffset time) => (time - DateTimeOffset.UnixEpoch).Ticks / TimeSpan.TicksPerMicrosecond;
+    public static long At(DateTimeOffset time) =>
+        (time - DateTimeOffset.UnixEpoch).Ticks / TimeSpan.TicksPerMicrosecond;
 }
 
 /// <summary>Texts of others in columns that are indexed: without the character that PostgreSQL has not, and no longer than an index can hold.</summary>
@@ -312,6 +366,8 @@ internal static class ColumnText
     {
         text = text.Replace("\0", "", StringComparison.Ordinal);
         var length = Math.Min(text.Length, maxLength);
-        return text[..(length > 0 && length < text.Length && char.IsHighSurrogate(text[length - 1]) ? length - 1 : length)];
+        return text[
+            ..(length > 0 && length < text.Length && char.IsHighSurrogate(text[length - 1]) ? length - 1 : length)
+        ];
     }
 }

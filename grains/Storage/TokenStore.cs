@@ -8,89 +8,146 @@ internal sealed class TokenStore(Tables tables, TimeProvider time)
 {
     private const string Columns = "id, name, scopes, hash, created_at, revoked_at, expires_at, created_by";
     private const string Values = "@Id, @Name, @Scopes, @Hash, @CreatedAt, @RevokedAt, @ExpiresAt, @CreatedBy";
-    private const string InForce = "revoked_at IS NULL AND (expires_at IS NULL OR expires_at > @now) "
+    private const string InForce =
+        "revoked_at IS NULL AND (expires_at IS NULL OR expires_at > @now) "
         + "AND replace(' ' || scopes || ' ', ' ' || @scope || ' ', '') <> ' ' || scopes || ' '";
     private const int First = 1;
 
     /// <summary>Adds a token; false when the id or the hash is known already.</summary>
     public async ValueTask<bool> InsertAsync(ApiToken token, CancellationToken cancellationToken) =>
-        await tables.WriteAsync($"INSERT INTO api_token ({Columns}) VALUES ({Values}) ON CONFLICT DO NOTHING", Row(token), cancellationToken) == 1;
+        await tables.WriteAsync(
+            $"INSERT INTO api_token ({Columns}) VALUES ({Values}) ON CONFLICT DO NOTHING",
+            Row(token),
+            cancellationToken
+        ) == 1;
 
     /// <summary>Adds a token only while no token in force has this scope; of many that try at once, one succeeds.</summary>
     public async ValueTask<bool> InsertFirstAsync(ApiToken token, string scope, CancellationToken cancellationToken) =>
-        (await tables.WriteAsync(
-            $"{tables.OneAtATime(First)} INSERT INTO api_token ({Columns}) SELECT {Values} "
-            + $"WHERE NOT EXISTS (SELECT 1 FROM api_token WHERE {InForce}) ON CONFLICT DO NOTHING RETURNING 1",
-            Row(token, scope), static _ => true, cancellationToken)).Any();
+        (
+            await tables.WriteAsync(
+                $"{tables.OneAtATime(First)} INSERT INTO api_token ({Columns}) SELECT {Values} "
+                    + $"WHERE NOT EXISTS (SELECT 1 FROM api_token WHERE {InForce}) ON CONFLICT DO NOTHING RETURNING 1",
+                Row(token, scope),
+                static _ => true,
+                cancellationToken
+            )
+        ).Any();
 
     public ValueTask<ApiToken?> FindByHashAsync(ReadOnlyMemory<byte> hash, CancellationToken cancellationToken) =>
-        tables.FindAsync($"SELECT {Columns}, used_at, used_for FROM api_token WHERE hash = @hash", new { hash = hash.ToArray() }, Read, cancellationToken);
+        tables.FindAsync(
+            $"SELECT {Columns}, used_at, used_for FROM api_token WHERE hash = @hash",
+            new { hash = hash.ToArray() },
+            Read,
+            cancellationToken
+        );
 
     public ValueTask<ImmutableArray<ApiToken>> ListAsync(CancellationToken cancellationToken) =>
-        tables.ListAsync($"SELECT {Columns}, used_at, used_for FROM api_token ORDER BY created_at, id", parameters: null, Read, cancellationToken);
+        tables.ListAsync(
+            $"SELECT {Columns}, used_at, used_for FROM api_token ORDER BY created_at, id",
+            parameters: null,
+            Read,
+            cancellationToken
+        );
 
     /// <summary>Revokes a token; false when it is unknown or was revoked before.</summary>
     public async ValueTask<bool> RevokeAsync(string id, DateTimeOffset at, CancellationToken cancellationToken) =>
-        await tables.WriteAsync("UPDATE api_token SET revoked_at = @at WHERE id = @id AND revoked_at IS NULL", new { id, at }, cancellationToken) == 1;
+        await tables.WriteAsync(
+            "UPDATE api_token SET revoked_at = @at WHERE id = @id AND revoked_at IS NULL",
+            new { id, at },
+            cancellationToken
+        ) == 1;
 
     public async ValueTask<bool> RenameAsync(string id, string name, CancellationToken cancellationToken) =>
-        await tables.WriteAsync("UPDATE api_token SET name = @name WHERE id = @id", new { id, name }, cancellationToken) == 1;
+        await tables.WriteAsync("UPDATE api_token SET name = @name WHERE id = @id", new { id, name }, cancellationToken)
+        == 1;
 
     /// <summary>When a token expires; null if it never does or the id is unknown.</summary>
     public ValueTask<DateTimeOffset?> FindExpiryAsync(string id, CancellationToken cancellationToken) =>
         tables.FindAsync(
-            "SELECT expires_at FROM api_token WHERE id = @id", new { id }, row => row.TimeOrNull(0), cancellationToken);
+            "SELECT expires_at FROM api_token WHERE id = @id",
+            new { id },
+            row => row.TimeOrNull(0),
+            cancellationToken
+        );
 
     /// <summary>Those of the given tokens that are revoked or expired.</summary>
-    public ValueTask<ImmutableArray<string>> FindEndedAsync(IReadOnlyCollection<string> ids, CancellationToken cancellationToken) =>
+    public ValueTask<ImmutableArray<string>> FindEndedAsync(
+        IReadOnlyCollection<string> ids,
+        CancellationToken cancellationToken
+    ) =>
         tables.ListAsync(
             $"SELECT id FROM api_token WHERE (revoked_at IS NOT NULL OR expires_at <= @now) "
-            + $"AND id IN {tables.Each("@ids")}",
+                + $"AND id IN {tables.Each("@ids")}",
             new { ids = JsonSerializer.Serialize(ids), now = time.GetUtcNow() },
-            row => row.GetString(0), cancellationToken);
+            row => row.GetString(0),
+            cancellationToken
+        );
 
     /// <summary>Notes what a token was used for, unless a later use is known.</summary>
-    public async Task RecordUseAsync(string id, DateTimeOffset at, string what, CancellationToken cancellationToken) => await tables.WriteAsync(
-        "UPDATE api_token SET used_at = @at, used_for = @what WHERE id = @id AND (used_at IS NULL OR used_at <= @at)",
-        new { id, at, what = ColumnText.Cut(what) }, cancellationToken);
+    public async Task RecordUseAsync(string id, DateTimeOffset at, string what, CancellationToken cancellationToken) =>
+        await tables.WriteAsync(
+            "UPDATE api_token SET used_at = @at, used_for = @what WHERE id = @id AND (used_at IS NULL OR used_at <= @at)",
+            new
+            {
+                id,
+                at,
+                what = ColumnText.Cut(what),
+            },
+            cancellationToken
+        );
 
     public ValueTask<int> CountActiveAsync(string scope, CancellationToken cancellationToken) =>
         tables.FindAsync(
             $"SELECT count(*) FROM api_token WHERE {InForce}",
-            new { scope, now = time.GetUtcNow() }, row => (int)row.GetInt64(0), cancellationToken);
+            new { scope, now = time.GetUtcNow() },
+            row => (int)row.GetInt64(0),
+            cancellationToken
+        );
 
-    private object Row(ApiToken token, string? scope = null) => new
-    {
-        token.Id,
-        token.Name,
-        Scopes = string.Join(' ', token.Scopes),
-        Hash = token.Hash.ToArray(),
-        token.CreatedAt,
-        token.RevokedAt,
-        ExpiresAt = ColumnTypes.Number(token.ExpiresAt),
-        token.CreatedBy,
-        scope,
-        now = time.GetUtcNow(),
-    };
+    private object Row(ApiToken token, string? scope = null) =>
+        new
+        {
+            token.Id,
+            token.Name,
+            Scopes = string.Join(' ', token.Scopes),
+            Hash = token.Hash.ToArray(),
+            token.CreatedAt,
+            token.RevokedAt,
+            ExpiresAt = ColumnTypes.Number(token.ExpiresAt),
+            token.CreatedBy,
+            scope,
+            now = time.GetUtcNow(),
+        };
 
-    private static ApiToken Read(DbDataReader row) => new(
-        row.GetString(0),
-        row.GetString(1),
-        [.. row.GetString(2).Split(' ', StringSplitOptions.RemoveEmptyEntries)],
-        ImmutableCollectionsMarshal.AsImmutableArray(row.Bytes(3)),
-        row.Time(4),
-        row.TimeOrNull(5),
-        ExpiresAt: row.TimeOrNull(6),
-        CreatedBy: row.TextOrNull(7),
-        UsedAt: row.TimeOrNull(8),
-        UsedFor: row.TextOrNull(9));
+    private static ApiToken Read(DbDataReader row) =>
+        new(
+            row.GetString(0),
+            row.GetString(1),
+            [.. row.GetString(2).Split(' ', StringSplitOptions.RemoveEmptyEntries)],
+            ImmutableCollectionsMarshal.AsImmutableArray(row.Bytes(3)),
+            row.Time(4),
+            row.TimeOrNull(5),
+            ExpiresAt: row.TimeOrNull(6),
+            CreatedBy: row.TextOrNull(7),
+            UsedAt: row.TimeOrNull(8),
+            UsedFor: row.TextOrNull(9)
+        );
 }
 
 /// <summary>An API token.</summary>
 /// <param name="Scopes">What it may do; names without blanks.</param>
 internal sealed record ApiToken(
-    string Id, string Name, ImmutableArray<string> Scopes, ImmutableArray<byte> Hash, DateTimeOffset CreatedAt, DateTimeOffset? RevokedAt,
-    DateTimeOffset? ExpiresAt = null, string? CreatedBy = null, DateTimeOffset? UsedAt = null, string? UsedFor = null)
+    string Id,
+    string Name,
+    ImmutableArray<string> Scopes,
+    ImmutableArray<byte> Hash,
+    DateTimeOffset CreatedAt,
+    DateTimeOffset? RevokedAt,
+    DateTimeOffset? ExpiresAt = null,
+    string? CreatedBy = null,
+    DateTimeOffset? UsedAt = null,
+    string? UsedFor = null
+)
 {
     public bool IsValidAt(DateTimeOffset now) => RevokedAt is null && (ExpiresAt is null || now < ExpiresAt);
 }

@@ -30,20 +30,54 @@ internal sealed class AttendanceIndex(Tables tables, AttendanceStore store, Skip
             """
             SELECT (SELECT max(change) FROM tally_certificate WHERE campaign = @campaign), (SELECT max(id) FROM tally_event WHERE campaign = @campaign)
             """,
-            new { campaign }, row => new Cursor(row.NumberOrNull(0) ?? 0, row.NumberOrNull(1) ?? 0), cancellationToken);
+            new { campaign },
+            row => new Cursor(row.NumberOrNull(0) ?? 0, row.NumberOrNull(1) ?? 0),
+            cancellationToken
+        );
         var turn = _turns.GetOrAdd(campaign, static _ => new SemaphoreSlim(1));
         await turn.WaitAsync(cancellationToken);
         try
         {
-            for (var step = 0; await FindCursorAsync(campaign, end, cancellationToken) is var from && (from.Change < end.Change || from.Place < end.Place); step++)
+            for (
+                var step = 0;
+                await FindCursorAsync(campaign, end, cancellationToken) is var from
+                    && (from.Change < end.Change || from.Place < end.Place);
+                step++
+            )
             {
                 // a backlog goes in large steps
                 var scans = step < SmallSteps ? SmallStep : LargeStep;
-                var changed = await ReadStepAsync("tally_certificate", "change", LargeStep, campaign, from.Change, end.Change, cancellationToken);
-                var scanned = await ReadStepAsync("tally_event", "id", scans, campaign, from.Place, end.Place, cancellationToken);
+                var changed = await ReadStepAsync(
+                    "tally_certificate",
+                    "change",
+                    LargeStep,
+                    campaign,
+                    from.Change,
+                    end.Change,
+                    cancellationToken
+                );
+                var scanned = await ReadStepAsync(
+                    "tally_event",
+                    "id",
+                    scans,
+                    campaign,
+                    from.Place,
+                    end.Place,
+                    cancellationToken
+                );
                 var people = await FindReadableAsync(
-                    campaign, [.. changed.Certificates.Union(scanned.Certificates)], cancellationToken);
-                await WriteAsync(campaign, people, from, new Cursor(changed.Last, scanned.Last), lateAfter, cancellationToken);
+                    campaign,
+                    [.. changed.Certificates.Union(scanned.Certificates)],
+                    cancellationToken
+                );
+                await WriteAsync(
+                    campaign,
+                    people,
+                    from,
+                    new Cursor(changed.Last, scanned.Last),
+                    lateAfter,
+                    cancellationToken
+                );
             }
         }
         finally
@@ -54,7 +88,10 @@ internal sealed class AttendanceIndex(Tables tables, AttendanceStore store, Skip
 
     /// <summary>If a step contains an unreadable ticket, reads its tickets one by one and skips that one.</summary>
     private async Task<List<Attendee>> FindReadableAsync(
-        string campaign, Guid[] certificates, CancellationToken cancellationToken)
+        string campaign,
+        Guid[] certificates,
+        CancellationToken cancellationToken
+    )
     {
         try
         {
@@ -65,9 +102,9 @@ internal sealed class AttendanceIndex(Tables tables, AttendanceStore store, Skip
             var people = new List<Attendee>();
             foreach (var id in certificates)
             {
-                await skipped.RunOrSkipAsync(
-                    nameof(AttendanceIndex), $"ticket {new Masked(id)}",
-                    async () => people.AddRange(await store.FindAsync(campaign, [id], cancellationToken)));
+                await skipped.RunOrSkipAsync(nameof(AttendanceIndex), $"ticket {new Masked(id)}", async () =>
+                    people.AddRange(await store.FindAsync(campaign, [id], cancellationToken))
+                );
             }
 
             return [.. people.DistinctBy(person => person.Certificate.Id)];
@@ -75,21 +112,42 @@ internal sealed class AttendanceIndex(Tables tables, AttendanceStore store, Skip
     }
 
     /// <summary>A new cursor skips the log: each certificate is still to be read, with all its rows.</summary>
-    private async Task<Cursor> FindCursorAsync(string campaign, Cursor end, CancellationToken cancellationToken) => await tables.FindAsync<Cursor?>(
-        "SELECT change, place FROM tally_person_cursor WHERE campaign = @campaign",
-        new { campaign }, row => new Cursor(row.GetInt64(0), row.GetInt64(1)), cancellationToken) ?? end with { Change = 0 };
+    private async Task<Cursor> FindCursorAsync(string campaign, Cursor end, CancellationToken cancellationToken) =>
+        await tables.FindAsync<Cursor?>(
+            "SELECT change, place FROM tally_person_cursor WHERE campaign = @campaign",
+            new { campaign },
+            row => new Cursor(row.GetInt64(0), row.GetInt64(1)),
+            cancellationToken
+        ) ?? end with { Change = 0 };
 
     private async Task<(IEnumerable<Guid> Certificates, long Last)> ReadStepAsync(
-        string table, string place, int size, string campaign, long after, long end, CancellationToken cancellationToken)
+        string table,
+        string place,
+        int size,
+        string campaign,
+        long after,
+        long end,
+        CancellationToken cancellationToken
+    )
     {
         var rows = await tables.ListAsync(
             $"SELECT certificate, {place} FROM {table} WHERE campaign = @campaign AND {place} > @after ORDER BY {place} LIMIT {size}",
-            new { campaign, after }, row => (Certificate: row.Uuid(0), Place: row.GetInt64(1)), cancellationToken);
+            new { campaign, after },
+            row => (Certificate: row.Uuid(0), Place: row.GetInt64(1)),
+            cancellationToken
+        );
         return (rows.Select(row => row.Certificate), rows is [.., var last] ? last.Place : Math.Max(after, end));
     }
 
     /// <summary>Writes nothing if another process has moved the cursor meanwhile: its rows may be newer.</summary>
-    private async Task WriteAsync(string campaign, List<Attendee> people, Cursor from, Cursor to, TimeSpan lateAfter, CancellationToken cancellationToken)
+    private async Task WriteAsync(
+        string campaign,
+        List<Attendee> people,
+        Cursor from,
+        Cursor to,
+        TimeSpan lateAfter,
+        CancellationToken cancellationToken
+    )
     {
         const string Unmoved = "campaign = @campaign AND change = @change AND place = @place";
         const string IsCurrent = $"EXISTS (SELECT 1 FROM tally_person_cursor WHERE {Unmoved})";
@@ -101,11 +159,20 @@ internal sealed class AttendanceIndex(Tables tables, AttendanceStore store, Skip
             {tables.OneAtATime(LockNumber)}
             INSERT INTO tally_person_cursor (campaign, change, place) VALUES (@campaign, @change, @place) ON CONFLICT DO NOTHING;
             DELETE FROM tally_person WHERE certificate IN ({replaced}) AND {IsCurrent};
-            INSERT INTO tally_person (campaign, {columns}) SELECT @campaign, {columns} FROM {tables.Rows("@people", PersonTypes)} WHERE {IsCurrent}
-            ON CONFLICT (certificate) DO UPDATE SET {string.Join(", ", columns.Split(", ").Skip(1).Select(name => $"{name} = excluded.{name}"))};
+            INSERT INTO tally_person (campaign, {columns}) SELECT @campaign, {columns} FROM {tables.Rows(
+                "@people",
+                PersonTypes
+            )} WHERE {IsCurrent}
+            ON CONFLICT (certificate) DO UPDATE SET {string.Join(
+                ", ",
+                columns.Split(", ").Skip(1).Select(name => $"{name} = excluded.{name}")
+            )};
             DELETE FROM tally_conflict WHERE campaign = @campaign AND certificate IN ({ids} UNION {replaced}) AND {IsCurrent};
             INSERT INTO tally_conflict (campaign, certificate, event_id, first_event)
-            SELECT @campaign, item.* FROM {tables.Rows("@conflicts", "certificate uuid, event_id uuid, first_event uuid")} WHERE {IsCurrent};
+            SELECT @campaign, item.* FROM {tables.Rows(
+                "@conflicts",
+                "certificate uuid, event_id uuid, first_event uuid"
+            )} WHERE {IsCurrent};
             UPDATE tally_person_cursor SET change = @nextChange, place = @nextPlace WHERE {Unmoved}
             """,
             new
@@ -117,25 +184,36 @@ internal sealed class AttendanceIndex(Tables tables, AttendanceStore store, Skip
                 nextPlace = to.Place,
                 ids = ColumnTypes.Json(people.Select(person => new { Certificate = person.Certificate.Id })),
                 people = ColumnTypes.Json(people.Select(Values)),
-                conflicts = ColumnTypes.Json(people.SelectMany(
-                    person => person.OpenConflicts(lateAfter),
-                    (person, conflict) => new { Certificate = person.Certificate.Id, conflict.Later.EventId, FirstEvent = conflict.First.EventId })),
+                conflicts = ColumnTypes.Json(
+                    people.SelectMany(
+                        person => person.OpenConflicts(lateAfter),
+                        (person, conflict) =>
+                            new
+                            {
+                                Certificate = person.Certificate.Id,
+                                conflict.Later.EventId,
+                                FirstEvent = conflict.First.EventId,
+                            }
+                    )
+                ),
             },
-            cancellationToken);
+            cancellationToken
+        );
     }
 
-    private static object Values(Attendee person) => new
-    {
-        Certificate = person.Certificate.Id,
-        Name = ColumnText.Cut(person.Name),
-        Email = person.Email is { } email ? ColumnText.Cut(email) : null,
-        Reference = person.Reference is { } reference ? ColumnText.Cut(reference) : null,
-        NameKey = ColumnText.Cut(NameKey.Of(person.Name)),
-        person.SearchKey,
-        person.Status,
-        FirstEntry = ColumnTypes.Number(person.FirstEntry?.Time),
-        Gate = person.FirstGate,
-    };
+    private static object Values(Attendee person) =>
+        new
+        {
+            Certificate = person.Certificate.Id,
+            Name = ColumnText.Cut(person.Name),
+            Email = person.Email is { } email ? ColumnText.Cut(email) : null,
+            Reference = person.Reference is { } reference ? ColumnText.Cut(reference) : null,
+            NameKey = ColumnText.Cut(NameKey.Of(person.Name)),
+            person.SearchKey,
+            person.Status,
+            FirstEntry = ColumnTypes.Number(person.FirstEntry?.Time),
+            Gate = person.FirstGate,
+        };
 
     [StructLayout(LayoutKind.Auto)]
     private readonly record struct Cursor(long Change, long Place);

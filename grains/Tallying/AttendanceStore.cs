@@ -8,7 +8,15 @@ namespace Actors.Tallying;
 /// <param name="Status">expected, inside, left or revoked.</param>
 /// <param name="FirstEntry">Null for somebody who has not come.</param>
 /// <param name="Gate">Of the first entry.</param>
-public sealed record AttendeeLine(Guid Uuid, string Name, string? Email, string? Reference, string Status, DateTimeOffset? FirstEntry, string? Gate);
+public sealed record AttendeeLine(
+    Guid Uuid,
+    string Name,
+    string? Email,
+    string? Reference,
+    string Status,
+    DateTimeOffset? FirstEntry,
+    string? Gate
+);
 
 /// <summary>How many of a campaign's people came, and when.</summary>
 /// <param name="People">Without those whose certificate was revoked before they came.</param>
@@ -21,7 +29,14 @@ public sealed record FirstEntryCount(DateTimeOffset Start, long Count);
 /// <summary>A conflict that nobody has dealt with.</summary>
 /// <param name="EventId">The later scan, by which the conflict is resolved.</param>
 public sealed record OpenConflict(
-    Guid EventId, Guid CertificateId, string Name, string ReaderName, DateTimeOffset Time, string FirstReaderName, DateTimeOffset FirstTime);
+    Guid EventId,
+    Guid CertificateId,
+    string Name,
+    string ReaderName,
+    DateTimeOffset Time,
+    string FirstReaderName,
+    DateTimeOffset FirstTime
+);
 
 /// <summary>A campaign's people. Lists and counts are as new as the last <see cref="AttendanceIndex.UpdateAsync"/>.</summary>
 internal sealed class AttendanceStore(Tables tables)
@@ -34,7 +49,11 @@ internal sealed class AttendanceStore(Tables tables)
     private const int PageSize = 1_000;
 
     /// <summary>The holders of these certificates as they are now; a replaced certificate leads to its replacement.</summary>
-    public async Task<List<Attendee>> FindAsync(string campaign, IEnumerable<Guid> certificates, CancellationToken cancellationToken)
+    public async Task<List<Attendee>> FindAsync(
+        string campaign,
+        IEnumerable<Guid> certificates,
+        CancellationToken cancellationToken
+    )
     {
         var items = tables.Rows("@ids", "wanted uuid");
         var found = await tables.ListAsync(
@@ -44,7 +63,10 @@ internal sealed class AttendanceStore(Tables tables)
               SELECT coalesce(c.certificate, wanted) FROM {items}
               LEFT JOIN tally_replacement r ON r.certificate = wanted LEFT JOIN tally_certificate c ON c.certificate = r.replacement)
             """,
-            Ids(certificates), CertificateStore.Read, cancellationToken);
+            Ids(certificates),
+            CertificateStore.Read,
+            cancellationToken
+        );
         found = found.RemoveAll(certificate => certificate.Campaign != campaign);
         var rows = await tables.ListAsync(
             $"""
@@ -53,42 +75,81 @@ internal sealed class AttendanceStore(Tables tables)
               UNION ALL SELECT replacement, certificate FROM tally_replacement WHERE replacement IN (SELECT wanted FROM {items})) AS codes
             CROSS JOIN tally_event WHERE certificate = held
             """,
-            Ids(found.Select(certificate => certificate.Id)), row => (Holder: row.Uuid(row.FieldCount - 1), Row: TallyLog.Read(row)), cancellationToken);
+            Ids(found.Select(certificate => certificate.Id)),
+            row => (Holder: row.Uuid(row.FieldCount - 1), Row: TallyLog.Read(row)),
+            cancellationToken
+        );
         var byHolder = rows.OrderBy(row => row.Row.Place).ToLookup(row => row.Holder, row => row.Row);
         return [.. found.Select(certificate => new Attendee(certificate, [.. byHolder[certificate.Id]]))];
 
-        static object Ids(IEnumerable<Guid> ids) => new { ids = ColumnTypes.Json(ids.Select(wanted => new { wanted })) };
+        static object Ids(IEnumerable<Guid> ids) =>
+            new { ids = ColumnTypes.Json(ids.Select(wanted => new { wanted })) };
     }
 
     /// <summary>Call it before the replacement is saved: that change makes the index read both.</summary>
-    public async Task NoteReplacementAsync(Guid certificate, Guid replacement, CancellationToken cancellationToken) => await tables.WriteAsync(
-        """
-        UPDATE tally_replacement SET replacement = @replacement WHERE replacement = @certificate;
-        INSERT INTO tally_replacement (certificate, replacement) VALUES (@certificate, @replacement) ON CONFLICT DO NOTHING
-        """,
-        new { certificate, replacement }, cancellationToken);
+    public async Task NoteReplacementAsync(Guid certificate, Guid replacement, CancellationToken cancellationToken) =>
+        await tables.WriteAsync(
+            """
+            UPDATE tally_replacement SET replacement = @replacement WHERE replacement = @certificate;
+            INSERT INTO tally_replacement (certificate, replacement) VALUES (@certificate, @replacement) ON CONFLICT DO NOTHING
+            """,
+            new { certificate, replacement },
+            cancellationToken
+        );
 
     /// <param name="status">A status, <see cref="Came"/>, or null for everybody.</param>
     /// <param name="certificate">Only the holder of this one, or null.</param>
-    public Task<ListPage<AttendeeLine>> ListAsync(string campaign, ListQuery query, string? status, Guid? certificate, CancellationToken cancellationToken)
+    public Task<ListPage<AttendeeLine>> ListAsync(
+        string campaign,
+        ListQuery query,
+        string? status,
+        Guid? certificate,
+        CancellationToken cancellationToken
+    )
     {
         // coalesce keeps the planner on tally_person_name, which has all that is filtered
-        var ofStatus = status switch { null => "", Came => "AND coalesce(first_entry, 0) <> 0", _ => "AND status = @status" };
-        var ofHolder = certificate is null ? "" : "AND certificate = coalesce((SELECT replacement FROM tally_replacement r WHERE r.certificate = @id), @id)";
+        var ofStatus = status switch
+        {
+            null => "",
+            Came => "AND coalesce(first_entry, 0) <> 0",
+            _ => "AND status = @status",
+        };
+        var ofHolder = certificate is null
+            ? ""
+            : "AND certificate = coalesce((SELECT replacement FROM tally_replacement r WHERE r.certificate = @id), @id)";
         var list = new ListSql(LineColumns, "tally_person p", "name_key, certificate")
         {
             Where = $"campaign = @campaign {ofStatus} {ofHolder}",
             SearchKey = "search_key",
-            Sorts = { ["name"] = "name_key", ["status"] = "status", ["firstEntry"] = "first_entry" },
+            Sorts =
+            {
+                ["name"] = "name_key",
+                ["status"] = "status",
+                ["firstEntry"] = "first_entry",
+            },
         };
-        return tables.PageAsync(list, query, new { campaign, status, id = certificate ?? Guid.Empty }, ReadLine, cancellationToken);
+        return tables.PageAsync(
+            list,
+            query,
+            new
+            {
+                campaign,
+                status,
+                id = certificate ?? Guid.Empty,
+            },
+            ReadLine,
+            cancellationToken
+        );
     }
 
     /// <summary>All who came, by name, with what their certificates say.</summary>
-    public async IAsyncEnumerable<(AttendeeLine Line, ImmutableArray<TextPair> Data, ImmutableArray<TextPair> Metadata)> ReadWhoCameAsync(
-        string campaign, [EnumeratorCancellation] CancellationToken cancellationToken)
+    public async IAsyncEnumerable<(
+        AttendeeLine Line,
+        ImmutableArray<TextPair> Data,
+        ImmutableArray<TextPair> Metadata
+    )> ReadWhoCameAsync(string campaign, [EnumeratorCancellation] CancellationToken cancellationToken)
     {
-        for (var (key, id, more) = ("", Guid.Empty, true); more;)
+        for (var (key, id, more) = ("", Guid.Empty, true); more; )
         {
             var rows = await tables.ListAsync(
                 $"""
@@ -96,8 +157,21 @@ internal sealed class AttendanceStore(Tables tables)
                 WHERE p.campaign = @campaign AND coalesce(first_entry, 0) <> 0 AND (name_key, p.certificate) > (@key, @id)
                 ORDER BY name_key, p.certificate LIMIT {PageSize}
                 """,
-                new { campaign, key, id },
-                row => (ReadLine(row), row.Json<ImmutableArray<TextPair>>(7), row.Json<ImmutableArray<TextPair>>(8), row.GetString(9)), cancellationToken);
+                new
+                {
+                    campaign,
+                    key,
+                    id,
+                },
+                row =>
+                    (
+                        ReadLine(row),
+                        row.Json<ImmutableArray<TextPair>>(7),
+                        row.Json<ImmutableArray<TextPair>>(8),
+                        row.GetString(9)
+                    ),
+                cancellationToken
+            );
             more = rows.Length == PageSize;
             foreach (var (line, data, metadata, nameKey) in rows)
             {
@@ -114,18 +188,31 @@ internal sealed class AttendanceStore(Tables tables)
             SELECT count(*), count(first_entry), max(first_entry) FROM tally_person
             WHERE campaign = @campaign AND (status <> 'revoked' OR first_entry IS NOT NULL)
             """,
-            new { campaign }, row => (row.GetInt64(0), row.GetInt64(1), row.NumberOrNull(2) ?? 0), cancellationToken);
-        return new Attendance(people, came, await tables.ListAsync(
-            $"""
-            SELECT first_entry / {QuarterTicks} * {QuarterTicks}, count(*) FROM tally_person
-            WHERE campaign = @campaign AND first_entry >= @since GROUP BY 1 ORDER BY 1
-            """,
-            new { campaign, since = (last / QuarterTicks + 1) * QuarterTicks - TimeSpan.TicksPerDay },
-            row => new FirstEntryCount(row.Time(0), row.GetInt64(1)), cancellationToken));
+            new { campaign },
+            row => (row.GetInt64(0), row.GetInt64(1), row.NumberOrNull(2) ?? 0),
+            cancellationToken
+        );
+        return new Attendance(
+            people,
+            came,
+            await tables.ListAsync(
+                $"""
+                SELECT first_entry / {QuarterTicks} * {QuarterTicks}, count(*) FROM tally_person
+                WHERE campaign = @campaign AND first_entry >= @since GROUP BY 1 ORDER BY 1
+                """,
+                new { campaign, since = (last / QuarterTicks + 1) * QuarterTicks - TimeSpan.TicksPerDay },
+                row => new FirstEntryCount(row.Time(0), row.GetInt64(1)),
+                cancellationToken
+            )
+        );
     }
 
     /// <summary>The newest first.</summary>
-    public Task<ListPage<OpenConflict>> ListConflictsAsync(string campaign, ListQuery query, CancellationToken cancellationToken)
+    public Task<ListPage<OpenConflict>> ListConflictsAsync(
+        string campaign,
+        ListQuery query,
+        CancellationToken cancellationToken
+    )
     {
         var list = new ListSql(
             "c.event_id, c.certificate, p.name, later.reader_name, later.time, earlier.reader_name, earlier.time",
@@ -133,22 +220,53 @@ internal sealed class AttendanceStore(Tables tables)
             tally_conflict c JOIN tally_person p ON p.certificate = c.certificate
             JOIN tally_event later ON later.event_id = c.event_id JOIN tally_event earlier ON earlier.event_id = c.first_event
             """,
-            "later.time DESC, c.event_id")
+            "later.time DESC, c.event_id"
+        )
         {
             Where = "c.campaign = @campaign",
             SearchKey = "p.search_key",
         };
         return tables.PageAsync(
-            list, query, new { campaign },
-            row => new OpenConflict(row.Uuid(0), row.Uuid(1), row.GetString(2), row.GetString(3), row.Time(4), row.GetString(5), row.Time(6)),
-            cancellationToken);
+            list,
+            query,
+            new { campaign },
+            row => new OpenConflict(
+                row.Uuid(0),
+                row.Uuid(1),
+                row.GetString(2),
+                row.GetString(3),
+                row.Time(4),
+                row.GetString(5),
+                row.Time(6)
+            ),
+            cancellationToken
+        );
     }
 
     /// <summary>The names in the metadata of the 1,000 certificates that changed last.</summary>
-    public async Task<IEnumerable<string>> ListMetadataNamesAsync(string campaign, CancellationToken cancellationToken) => (await tables.ListAsync(
-        $"SELECT metadata FROM tally_certificate WHERE campaign = @campaign ORDER BY change DESC LIMIT {PageSize}",
-        new { campaign }, row => row.Json<List<TextPair>>(0).ConvertAll(pair => pair.Key), cancellationToken)).SelectMany(names => names).Distinct();
+    public async Task<IEnumerable<string>> ListMetadataNamesAsync(
+        string campaign,
+        CancellationToken cancellationToken
+    ) =>
+        (
+            await tables.ListAsync(
+                $"SELECT metadata FROM tally_certificate WHERE campaign = @campaign ORDER BY change DESC LIMIT {PageSize}",
+                new { campaign },
+                row => row.Json<List<TextPair>>(0).ConvertAll(pair => pair.Key),
+                cancellationToken
+            )
+        )
+            .SelectMany(names => names)
+            .Distinct();
 
     private static AttendeeLine ReadLine(DbDataReader row) =>
-        new(row.Uuid(0), row.GetString(1), row.TextOrNull(2), row.TextOrNull(3), row.GetString(4), row.TimeOrNull(5), row.TextOrNull(6));
+        new(
+            row.Uuid(0),
+            row.GetString(1),
+            row.TextOrNull(2),
+            row.TextOrNull(3),
+            row.GetString(4),
+            row.TimeOrNull(5),
+            row.TextOrNull(6)
+        );
 }

@@ -147,8 +147,16 @@ internal sealed partial class CampaignGossip
     {
         lock (_lock)
         {
-            var events = _events.Values.Where(known => known.Position > after).OrderBy(known => known.Position).ToList();
-            if (after >= _start && events.Count > limit && Math.Min(events[limit - 1].Position, _cursor) is var last && last >= events[0].Position)
+            var events = _events
+                .Values.Where(known => known.Position > after)
+                .OrderBy(known => known.Position)
+                .ToList();
+            if (
+                after >= _start
+                && events.Count > limit
+                && Math.Min(events[limit - 1].Position, _cursor) is var last
+                && last >= events[0].Position
+            )
             {
                 return new EventPage(last, More: true, [.. events.TakeWhile(known => known.Position <= last)]);
             }
@@ -169,8 +177,18 @@ internal sealed partial class CampaignGossip
             {
                 first = known switch
                 {
-                    { Type: TallyEventType.Seen, Outcome: ScanOutcome.First } => new FirstScan(known.EventId, known.ReaderId, known.ReaderName, known.Time),
-                    { Type: TallyEventType.Reorder, WinnerEventId: { } winner } => new FirstScan(winner, known.ReaderId, known.ReaderName, known.Time),
+                    { Type: TallyEventType.Seen, Outcome: ScanOutcome.First } => new FirstScan(
+                        known.EventId,
+                        known.ReaderId,
+                        known.ReaderName,
+                        known.Time
+                    ),
+                    { Type: TallyEventType.Reorder, WinnerEventId: { } winner } => new FirstScan(
+                        winner,
+                        known.ReaderId,
+                        known.ReaderName,
+                        known.Time
+                    ),
                     { Outcome: ScanOutcome.Left or ScanOutcome.Undone } => null,
                     _ => first,
                 };
@@ -243,7 +261,11 @@ internal sealed partial class CampaignGossip
     {
         try
         {
-            _start = _cursor = await _services.TallyLog.FindStartAsync(_campaign, _cursor, _services.Options.RecentEvents);
+            _start = _cursor = await _services.TallyLog.FindStartAsync(
+                _campaign,
+                _cursor,
+                _services.Options.RecentEvents
+            );
         }
         catch (IOException)
         {
@@ -274,14 +296,21 @@ internal sealed partial class CampaignGossip
                 _arrivals.Enqueue(tallied.EventId);
                 if (tallied.Type != TallyEventType.Refused)
                 {
-                    _ofCertificates[tallied.CertificateId] = _ofCertificates.GetValueOrDefault(tallied.CertificateId, []).Add(tallied);
+                    _ofCertificates[tallied.CertificateId] = _ofCertificates
+                        .GetValueOrDefault(tallied.CertificateId, [])
+                        .Add(tallied);
                 }
             }
 
-            while (_arrivals.Count > _services.Options.RecentEvents && _events.Remove(_arrivals.Dequeue(), out var oldest))
+            while (
+                _arrivals.Count > _services.Options.RecentEvents && _events.Remove(_arrivals.Dequeue(), out var oldest)
+            )
             {
                 _start = Math.Max(_start, oldest.Position);
-                if (_ofCertificates.TryGetValue(oldest.CertificateId, out var others) && (_ofCertificates[oldest.CertificateId] = others.Remove(oldest)).IsEmpty)
+                if (
+                    _ofCertificates.TryGetValue(oldest.CertificateId, out var others)
+                    && (_ofCertificates[oldest.CertificateId] = others.Remove(oldest)).IsEmpty
+                )
                 {
                     _ofCertificates.Remove(oldest.CertificateId);
                 }
@@ -310,7 +339,11 @@ internal sealed partial class CampaignGossip
             }
 
             _services.Instruments.Pushes.Add(1);
-            Push(toPush.Count > _services.Options.PushPageSize ? new EventsPush([], More: true) : new EventsPush([.. toPush]));
+            Push(
+                toPush.Count > _services.Options.PushPageSize
+                    ? new EventsPush([], More: true)
+                    : new EventsPush([.. toPush])
+            );
             if (toPassOn.Count > 0)
             {
                 foreach (var peer in ChoosePeers())
@@ -336,8 +369,12 @@ internal sealed partial class CampaignGossip
         return others.Remove(next).Shuffle().Take(RandomPeers).Prepend(next);
     }
 
-    private IReaderGrain Reader(ReaderNode node) => _services.Grains.GetReaderGrain(node.Readers[Random.Shared.Next(node.Readers.Length)]);
+    private IReaderGrain Reader(ReaderNode node) =>
+        _services.Grains.GetReaderGrain(node.Readers[Random.Shared.Next(node.Readers.Length)]);
 
-    [LoggerMessage(Level = LogLevel.Warning, Message = "The readers of campaign {Campaign} could not look for what they missed; they will in a moment.")]
+    [LoggerMessage(
+        Level = LogLevel.Warning,
+        Message = "The readers of campaign {Campaign} could not look for what they missed; they will in a moment."
+    )]
     private partial void LogNotRefreshed(Exception failure, string campaign);
 }

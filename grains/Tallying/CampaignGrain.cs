@@ -9,7 +9,8 @@ internal sealed partial class CampaignGrain(
     TimeProvider time,
     IOptions<TallyingOptions> options,
     TallyingInstruments instruments,
-    ILogger<CampaignGrain> log) : Grain, ICampaignGrain, IMayBeEmpty
+    ILogger<CampaignGrain> log
+) : Grain, ICampaignGrain, IMayBeEmpty
 {
     private const int MaxConflictsOfCertificate = 1_000;
 
@@ -66,7 +67,10 @@ internal sealed partial class CampaignGrain(
         if (_current is { Doors: var known } && change is not (null, null, null))
         {
             var doors = new DoorSettings(
-                change.Gates ?? known?.Gates, change.ReadableMetadata ?? known?.ReadableMetadata, change.OfflineRoster ?? known?.OfflineRoster);
+                change.Gates ?? known?.Gates,
+                change.ReadableMetadata ?? known?.ReadableMetadata,
+                change.OfflineRoster ?? known?.OfflineRoster
+            );
             await StoreAsync(_current with { Doors = doors });
         }
 
@@ -97,7 +101,9 @@ internal sealed partial class CampaignGrain(
         Task.FromResult<ImmutableArray<byte>?>(_current is null ? null : [.. _current.DeriveSecret()]);
 
     public async Task<EventPage?> ReadEventsAsync(long after, int limit) =>
-        _current is null ? null : await tallyLog.ReadSinceAsync(Slug, after, limit, time.GetUtcNow() - options.Value.RecentWindow);
+        _current is null
+            ? null
+            : await tallyLog.ReadSinceAsync(Slug, after, limit, time.GetUtcNow() - options.Value.RecentWindow);
 
     public async Task<ConflictPage?> ReadConflictsAsync(long after, int limit) =>
         _current is null ? null : await tallyLog.ReadConflictsAsync(Slug, after, limit, options.Value.LateAfter);
@@ -109,7 +115,13 @@ internal sealed partial class CampaignGrain(
             return null;
         }
 
-        var page = await tallyLog.ReadConflictsAsync(Slug, after: 0, MaxConflictsOfCertificate, options.Value.LateAfter, row.Certificate);
+        var page = await tallyLog.ReadConflictsAsync(
+            Slug,
+            after: 0,
+            MaxConflictsOfCertificate,
+            options.Value.LateAfter,
+            row.Certificate
+        );
         var conflict = page.Conflicts.FirstOrDefault(found => found.Later.EventId == eventId);
         if (conflict is not { ResolvedAt: null })
         {
@@ -118,15 +130,29 @@ internal sealed partial class CampaignGrain(
 
         // readers get it from the log, which their processes read every few seconds
         var now = TimeCorrection.ToMicroseconds(time.GetUtcNow());
-        await GrainFactory.GetCertificateGrain(row.Certificate).ScanAsync(
-            new Scan(Guid.NewGuid(), Guid.Empty, "", Slug, now, TallyEventType.Resolve, eventId, ReaderTime: now, ReceivedAt: now));
+        await GrainFactory
+            .GetCertificateGrain(row.Certificate)
+            .ScanAsync(
+                new Scan(
+                    Guid.NewGuid(),
+                    Guid.Empty,
+                    "",
+                    Slug,
+                    now,
+                    TallyEventType.Resolve,
+                    eventId,
+                    ReaderTime: now,
+                    ReceivedAt: now
+                )
+            );
         return conflict with { ResolvedAt = now };
     }
 
     public async Task<CertificateChanges?> ReadChangesAsync(long after, int limit) =>
         _current is null ? null : await certificates.ReadChangesAsync(Slug, after, limit, CancellationToken.None);
 
-    public async Task<ImmutableArray<Guid>> FindByCodeAsync(string code) => await certificates.FindByCodeAsync(Slug, code, CancellationToken.None);
+    public async Task<ImmutableArray<Guid>> FindByCodeAsync(string code) =>
+        await certificates.FindByCodeAsync(Slug, code, CancellationToken.None);
 
     public async Task<CampaignStatistics?> GetStatisticsAsync()
     {
@@ -175,7 +201,11 @@ internal sealed partial class CampaignGrain(
         await _counting;
         if (_tally.Cursor != counts.State.Cursor)
         {
-            _storing ??= this.RegisterGrainTimer(StoreCountsAsync, options.Value.CountsInterval, options.Value.CountsInterval);
+            _storing ??= this.RegisterGrainTimer(
+                StoreCountsAsync,
+                options.Value.CountsInterval,
+                options.Value.CountsInterval
+            );
         }
     }
 
@@ -220,7 +250,10 @@ internal sealed partial class CampaignGrain(
     [LoggerMessage(Level = LogLevel.Information, Message = "Campaign {Campaign} signs with key {KeyId} from now on.")]
     private partial void LogRotated(string campaign, string keyId);
 
-    [LoggerMessage(Level = LogLevel.Warning, Message = "Campaign {Campaign} is full: {Inside} are inside, {Capacity} may be.")]
+    [LoggerMessage(
+        Level = LogLevel.Warning,
+        Message = "Campaign {Campaign} is full: {Inside} are inside, {Capacity} may be."
+    )]
     private partial void LogFull(string campaign, long inside, int capacity);
 }
 
@@ -228,17 +261,33 @@ internal sealed partial class CampaignGrain(
 /// <param name="Keys">The newest last; it signs.</param>
 /// <param name="Capacity">How many may be inside at most, or null.</param>
 [GenerateSerializer, Alias("actors.tallying.campaign-state")]
-internal sealed record CampaignState(string Name, List<StoredKey> Keys, int? Capacity = null, DoorSettings? Doors = null)
+internal sealed record CampaignState(
+    string Name,
+    List<StoredKey> Keys,
+    int? Capacity = null,
+    DoorSettings? Doors = null
+)
 {
     /// <summary>Keys of a campaign at most: readers carry them all.</summary>
     public const int MaxKeys = 16;
 
     /// <summary>A secret of the campaign's own (HKDF, RFC 5869): from its first signing key, which is never given up.</summary>
     public byte[] DeriveSecret() =>
-        HKDF.DeriveKey(HashAlgorithmName.SHA256, Keys[0].PrivateKey, outputLength: 32, info: "actors certificate secret"u8.ToArray());
+        HKDF.DeriveKey(
+            HashAlgorithmName.SHA256,
+            Keys[0].PrivateKey,
+            outputLength: 32,
+            info: "actors certificate secret"u8.ToArray()
+        );
 
     public CampaignInfo Describe(string slug) =>
-        new(slug, Name, [.. Keys.Select(key => new SigningKeyInfo(key.KeyId, key.X, key.Y, key.CreatedAt))], Capacity, Doors);
+        new(
+            slug,
+            Name,
+            [.. Keys.Select(key => new SigningKeyInfo(key.KeyId, key.X, key.Y, key.CreatedAt))],
+            Capacity,
+            Doors
+        );
 }
 
 /// <summary>A signing key, as stored.</summary>

@@ -25,7 +25,13 @@ internal sealed class CampaignTally
     {
         if (stored is not null)
         {
-            (Cursor, _seen, _reordered, _entries, _exits) = (stored.Cursor, stored.Seen, stored.Reordered, stored.Entries, stored.Exits);
+            (Cursor, _seen, _reordered, _entries, _exits) = (
+                stored.Cursor,
+                stored.Seen,
+                stored.Reordered,
+                stored.Entries,
+                stored.Exits
+            );
             stored.Outcomes.ForEach(count => _outcomes[count.Outcome] = count.Count);
             stored.Readers.ForEach(count => _readers[count.ReaderId] = count);
             stored.Hours.ForEach(count => _hours[count.Start] = count);
@@ -38,7 +44,7 @@ internal sealed class CampaignTally
 
     public async Task CatchUpAsync(ITallyLog log, string campaign)
     {
-        for (var more = true; more;)
+        for (var more = true; more; )
         {
             var page = await log.ReadAsync(campaign, Cursor, PageSize, CancellationToken.None);
             foreach (var tallied in page.Events.Where(tallied => tallied.Type != TallyEventType.Resolve))
@@ -85,18 +91,34 @@ internal sealed class CampaignTally
         }
     }
 
-    public CampaignCounters Counters(int? capacity, DateTimeOffset now) => new(Cursor, now, _entries, _exits, capacity, [.. _gates.Values]);
+    public CampaignCounters Counters(int? capacity, DateTimeOffset now) =>
+        new(Cursor, now, _entries, _exits, capacity, [.. _gates.Values]);
 
-    public CampaignStatistics Describe(int? capacity, DateTimeOffset now) => new(
-        Cursor, _seen, _reordered,
-        [.. Outcomes().OrderBy(count => count.Outcome)],
-        [.. _readers.Values.OrderByDescending(count => count.Seen).ThenBy(count => count.ReaderId)],
-        [.. _hours.Values],
-        Counters(capacity, now),
-        [.. _quarters.Values]);
+    public CampaignStatistics Describe(int? capacity, DateTimeOffset now) =>
+        new(
+            Cursor,
+            _seen,
+            _reordered,
+            [.. Outcomes().OrderBy(count => count.Outcome)],
+            [.. _readers.Values.OrderByDescending(count => count.Seen).ThenBy(count => count.ReaderId)],
+            [.. _hours.Values],
+            Counters(capacity, now),
+            [.. _quarters.Values]
+        );
 
-    public CampaignCounts ToState() => new(
-        Cursor, _seen, _reordered, _entries, _exits, [.. Outcomes()], [.. _readers.Values], [.. _hours.Values], [.. _gates.Values], [.. _quarters.Values]);
+    public CampaignCounts ToState() =>
+        new(
+            Cursor,
+            _seen,
+            _reordered,
+            _entries,
+            _exits,
+            [.. Outcomes()],
+            [.. _readers.Values],
+            [.. _hours.Values],
+            [.. _gates.Values],
+            [.. _quarters.Values]
+        );
 
     private IEnumerable<OutcomeCount> Outcomes() => _outcomes.Select(count => new OutcomeCount(count.Key, count.Value));
 
@@ -105,7 +127,12 @@ internal sealed class CampaignTally
         if (_readers.TryGetValue(tallied.ReaderId, out var count) || _readers.Count < MaxReaders)
         {
             _readers[tallied.ReaderId] = new ReaderCount(
-                tallied.ReaderId, tallied.ReaderName, (count?.Seen ?? 0) + 1, (count?.First ?? 0) + first, tallied.ReceivedAt);
+                tallied.ReaderId,
+                tallied.ReaderName,
+                (count?.Seen ?? 0) + 1,
+                (count?.First ?? 0) + first,
+                tallied.ReceivedAt
+            );
         }
     }
 
@@ -130,15 +157,29 @@ internal sealed class CampaignTally
     {
         var start = Start(tallied.Time, 15 * TimeSpan.TicksPerMinute);
         var count = _quarters.GetValueOrDefault(start) ?? new QuarterCount(start, 0, 0, 0, 0);
-        var refused = tallied.Type != TallyEventType.Undo && tallied.Outcome
-            is ScanOutcome.Unknown or ScanOutcome.Foreign or ScanOutcome.Expired or ScanOutcome.Early or ScanOutcome.Revoked or ScanOutcome.Forged;
+        var refused =
+            tallied.Type != TallyEventType.Undo
+            && tallied.Outcome
+                is ScanOutcome.Unknown
+                    or ScanOutcome.Foreign
+                    or ScanOutcome.Expired
+                    or ScanOutcome.Early
+                    or ScanOutcome.Revoked
+                    or ScanOutcome.Forged;
         refused |= DirectionRules.IsRefusal(tallied.Type, tallied.Outcome);
         var seen = tallied is { Type: TallyEventType.Seen, RelatedEventId: null } ? 1 : 0;
-        _quarters[start] = new QuarterCount(start, count.Seen + seen, count.Entries + entries, count.Exits + exits, count.Refused + (refused ? 1 : 0));
+        _quarters[start] = new QuarterCount(
+            start,
+            count.Seen + seen,
+            count.Entries + entries,
+            count.Exits + exits,
+            count.Refused + (refused ? 1 : 0)
+        );
         DropOldest(_quarters, MaxQuarters);
     }
 
-    private static DateTimeOffset Start(DateTimeOffset time, long span) => new(time.UtcTicks - time.UtcTicks % span, TimeSpan.Zero);
+    private static DateTimeOffset Start(DateTimeOffset time, long span) =>
+        new(time.UtcTicks - time.UtcTicks % span, TimeSpan.Zero);
 
     private static void DropOldest<TCount>(SortedDictionary<DateTimeOffset, TCount> counts, int max)
     {
@@ -155,5 +196,14 @@ internal sealed class CampaignTally
 /// </summary>
 [GenerateSerializer, Alias("actors.tallying.campaign-counts")]
 internal sealed record CampaignCounts(
-    long Cursor, long Seen, long Reordered, long Entries, long Exits,
-    List<OutcomeCount> Outcomes, List<ReaderCount> Readers, List<HourCount> Hours, List<GateCount> Gates, List<QuarterCount> Quarters);
+    long Cursor,
+    long Seen,
+    long Reordered,
+    long Entries,
+    long Exits,
+    List<OutcomeCount> Outcomes,
+    List<ReaderCount> Readers,
+    List<HourCount> Hours,
+    List<GateCount> Gates,
+    List<QuarterCount> Quarters
+);

@@ -7,7 +7,12 @@ namespace Actors.Tallying;
 /// sent twice, a second activation, an answer lost at the commit), it goes on from its newest row and decides again.
 /// </summary>
 internal sealed partial class CertificateGrain(
-    CertificateStore store, ITallyLog tallyLog, CertificateSecrets secrets, TimeProvider time, ILogger<CertificateGrain> log) : Grain, ICertificateGrain, IMayBeEmpty
+    CertificateStore store,
+    ITallyLog tallyLog,
+    CertificateSecrets secrets,
+    TimeProvider time,
+    ILogger<CertificateGrain> log
+) : Grain, ICertificateGrain, IMayBeEmpty
 {
     private const int MaxAttempts = 5;
 
@@ -17,7 +22,8 @@ internal sealed partial class CertificateGrain(
 
     bool IMayBeEmpty.IsEmpty => _known.State is null;
 
-    public override async Task OnActivateAsync(CancellationToken cancellationToken) => _known = await store.FindAsync(Id);
+    public override async Task OnActivateAsync(CancellationToken cancellationToken) =>
+        _known = await store.FindAsync(Id);
 
     public Task<CertificateInfo?> GetAsync() => Task.FromResult(_known.State);
 
@@ -25,12 +31,17 @@ internal sealed partial class CertificateGrain(
         Task.FromResult<ImmutableArray<TextPair>?>(
             _known.State is { } certificate && certificate.Campaign == campaign
                 ? [.. certificate.Metadata.Where(pair => keys.Contains(pair.Key))]
-                : null);
+                : null
+        );
 
     public async Task<SaveCertificateOutcome> SaveAsync(SaveCertificate command)
     {
         // whole seconds, as the QR code says them, so that server and offline readers agree to the second
-        command = command with { ValidityStart = ToSeconds(command.ValidityStart), ValidityEnd = ToSeconds(command.ValidityEnd) };
+        command = command with
+        {
+            ValidityStart = ToSeconds(command.ValidityStart),
+            ValidityEnd = ToSeconds(command.ValidityEnd),
+        };
         if (ProblemOf(command) is { } problem)
         {
             return new(problem, Certificate: null);
@@ -65,8 +76,27 @@ internal sealed partial class CertificateGrain(
         while (!_known.Visit.Revoked)
         {
             var now = time.GetUtcNow();
-            var scan = new Scan(Guid.NewGuid(), Guid.Empty, "", campaign, now, TallyEventType.Revoked, ReaderTime: now, ReceivedAt: now);
-            if (await AppendAsync(scan, new ScanDecision(ScanOutcome.Revoked, First: null, Displaced: null), _known.Visit with { Revoked = true }) is null)
+            var scan = new Scan(
+                Guid.NewGuid(),
+                Guid.Empty,
+                "",
+                campaign,
+                now,
+                TallyEventType.Revoked,
+                ReaderTime: now,
+                ReceivedAt: now
+            );
+            if (
+                await AppendAsync(
+                    scan,
+                    new ScanDecision(ScanOutcome.Revoked, First: null, Displaced: null),
+                    _known.Visit with
+                    {
+                        Revoked = true,
+                    }
+                )
+                is null
+            )
             {
                 _known = await store.FindAsync(Id);
             }
@@ -78,7 +108,10 @@ internal sealed partial class CertificateGrain(
 
     public async Task<ScanAnswer> ScanAsync(Scan scan)
     {
-        if (scan is { Type: not TallyEventType.Seen, RelatedEventId: { } related } && !await MayReferToAsync(scan, related))
+        if (
+            scan is { Type: not TallyEventType.Seen, RelatedEventId: { } related }
+            && !await MayReferToAsync(scan, related)
+        )
         {
             scan = scan with { RelatedEventId = null };
         }
@@ -101,7 +134,10 @@ internal sealed partial class CertificateGrain(
             if (await tallyLog.FindAsync(scan.EventId) is { } known)
             {
                 // an event of another certificate says nothing of this one: whoever uses a uuid twice is let in once
-                var answer = known.Certificate == Id ? known.Answer : new ScanDecision(ScanOutcome.Unknown, First: null, Displaced: null);
+                var answer =
+                    known.Certificate == Id
+                        ? known.Answer
+                        : new ScanDecision(ScanOutcome.Unknown, First: null, Displaced: null);
                 return new ScanAnswer(answer, Place: null, VisitRules.IsReturn(answer, known.Visit));
             }
 
@@ -115,7 +151,13 @@ internal sealed partial class CertificateGrain(
     private async Task<VisitDecision> DecideAsync(Scan scan)
     {
         var decision = VisitRules.Decide(_known.State, _known.Visit, scan);
-        if (decision.Answer.Outcome is ScanOutcome.Unknown or ScanOutcome.Foreign or ScanOutcome.Early or ScanOutcome.Expired)
+        if (
+            decision.Answer.Outcome
+            is ScanOutcome.Unknown
+                or ScanOutcome.Foreign
+                or ScanOutcome.Early
+                or ScanOutcome.Expired
+        )
         {
             _known = await store.FindAsync(Id);
             decision = VisitRules.Decide(_known.State, _known.Visit, scan);
@@ -138,34 +180,61 @@ internal sealed partial class CertificateGrain(
 
     /// <summary>Of this certificate's scans and exits, a reader takes back its own and resolves any of its campaign; the staff (no reader) may do both.</summary>
     private async Task<bool> MayReferToAsync(Scan scan, Guid related) =>
-        await tallyLog.FindAsync(related) is { Scan.Type: TallyEventType.Seen or TallyEventType.Exit } target && target.Certificate == Id
-        && (scan.Type == TallyEventType.Resolve || scan.ReaderId == Guid.Empty ? target.Scan.Campaign == scan.Campaign : target.Scan.ReaderId == scan.ReaderId);
+        await tallyLog.FindAsync(related) is { Scan.Type: TallyEventType.Seen or TallyEventType.Exit } target
+        && target.Certificate == Id
+        && (
+            scan.Type == TallyEventType.Resolve || scan.ReaderId == Guid.Empty
+                ? target.Scan.Campaign == scan.Campaign
+                : target.Scan.ReaderId == scan.ReaderId
+        );
 
-    private SaveCertificateStatus? ProblemOf(SaveCertificate command) => _known.State switch
-    {
-        _ when !CertificateLimits.Allow(command.Data, command.Metadata) => SaveCertificateStatus.TooLarge,
-        { } known when known.Campaign != command.Campaign => SaveCertificateStatus.OtherCampaign,
-        { Revoked: true } => SaveCertificateStatus.Revoked,
-        _ => null,
-    };
+    private SaveCertificateStatus? ProblemOf(SaveCertificate command) =>
+        _known.State switch
+        {
+            _ when !CertificateLimits.Allow(command.Data, command.Metadata) => SaveCertificateStatus.TooLarge,
+            { } known when known.Campaign != command.Campaign => SaveCertificateStatus.OtherCampaign,
+            { Revoked: true } => SaveCertificateStatus.Revoked,
+            _ => null,
+        };
 
-    private bool Says(SaveCertificate command) => _known.State is { } known
-        && known.Data.SequenceEqual(command.Data) && known.Metadata.SequenceEqual(command.Metadata)
-        && known.ValidityStart == command.ValidityStart && known.ValidityEnd == command.ValidityEnd;
+    private bool Says(SaveCertificate command) =>
+        _known.State is { } known
+        && known.Data.SequenceEqual(command.Data)
+        && known.Metadata.SequenceEqual(command.Metadata)
+        && known.ValidityStart == command.ValidityStart
+        && known.ValidityEnd == command.ValidityEnd;
 
     private async Task<CertificateInfo?> SignAsync(SaveCertificate command)
     {
         var version = Math.Max(time.GetUtcNow().ToUnixTimeSeconds(), (_known.State?.Version ?? 0) + 1);
-        var claims = new CertificateClaims(Id, version, command.ValidityStart?.ToUnixTimeSeconds(), command.ValidityEnd?.ToUnixTimeSeconds(), command.Data);
-        return await GrainFactory.GetCampaignGrain(command.Campaign).SignAsync([.. ClaimsCodec.Encode(claims)]) is { } text
-            ? new(Id, command.Campaign, command.Data, command.Metadata, command.ValidityStart, command.ValidityEnd, version, Revoked: false, text)
+        var claims = new CertificateClaims(
+            Id,
+            version,
+            command.ValidityStart?.ToUnixTimeSeconds(),
+            command.ValidityEnd?.ToUnixTimeSeconds(),
+            command.Data
+        );
+        return
+            await GrainFactory.GetCampaignGrain(command.Campaign).SignAsync([.. ClaimsCodec.Encode(claims)]) is { } text
+            ? new(
+                Id,
+                command.Campaign,
+                command.Data,
+                command.Metadata,
+                command.ValidityStart,
+                command.ValidityEnd,
+                version,
+                Revoked: false,
+                text
+            )
             : null;
     }
 
     /// <summary>A failure, whose effect is unknown, and a newer version by another activation end this one.</summary>
     private async Task StoreAsync(CertificateInfo next)
     {
-        var secret = await secrets.FindAsync(next.Campaign) ?? throw new InvalidOperationException($"There is no campaign {next.Campaign}.");
+        var secret = await secrets.FindAsync(next.Campaign)
+            ?? throw new InvalidOperationException($"There is no campaign {next.Campaign}.");
         await this.OrDeactivateAsync(async () =>
         {
             if (!await store.SaveAsync(next, secret.CodeOf(Id)))

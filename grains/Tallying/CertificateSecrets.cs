@@ -13,7 +13,8 @@ internal sealed class CertificateSecrets(IGrainFactory grains)
     /// <summary>A campaign's secret, or null when there is no such campaign.</summary>
     public async ValueTask<CertificateSecret?> FindAsync(string campaign) =>
         _known.TryGetValue(campaign, out var known) ? known
-        : await grains.GetCampaignGrain(campaign).GetSecretAsync() is { } secret ? _known.GetOrAdd(campaign, new CertificateSecret(secret))
+        : await grains.GetCampaignGrain(campaign).GetSecretAsync() is { } secret
+            ? _known.GetOrAdd(campaign, new CertificateSecret(secret))
         : null;
 }
 
@@ -29,7 +30,10 @@ internal sealed class CertificateSecret(ImmutableArray<byte> secret)
     public string KeyOf(Guid certificate) => Base64Url.EncodeToString(Hash("key", certificate).AsSpan(0, KeyBytes));
 
     public bool IsKeyOf(Guid certificate, string key) =>
-        CryptographicOperations.FixedTimeEquals(Encoding.UTF8.GetBytes(key), Encoding.UTF8.GetBytes(KeyOf(certificate)));
+        CryptographicOperations.FixedTimeEquals(
+            Encoding.UTF8.GetBytes(key),
+            Encoding.UTF8.GetBytes(KeyOf(certificate))
+        );
 
     /// <summary>The code under a QR code that a person can type, 8 characters.</summary>
     public string CodeOf(Guid certificate) => ShortCode.Of(Hash("code", certificate));
@@ -38,7 +42,8 @@ internal sealed class CertificateSecret(ImmutableArray<byte> secret)
     public Guid ReplacementOf(Guid lost) => HashedUuid.Of(Hash("replacement", lost));
 
     /// <summary>The uuid of an imported person: the same each time, and telling nothing of who it is.</summary>
-    public Guid IdOf(string person) => HashedUuid.Of(HMACSHA256.HashData(secret.AsSpan(), Encoding.UTF8.GetBytes($"person:{person}")));
+    public Guid IdOf(string person) =>
+        HashedUuid.Of(HMACSHA256.HashData(secret.AsSpan(), Encoding.UTF8.GetBytes($"person:{person}")));
 
     /// <summary>The key that signs the passes of phones. It signs no certificate, and stays when those keys are rotated.</summary>
     public ECDsa CreatePassKey()
@@ -49,7 +54,8 @@ internal sealed class CertificateSecret(ImmutableArray<byte> secret)
         return ECDsa.Create(new ECParameters { Curve = ECCurve.NamedCurves.nistP256, D = scalar });
     }
 
-    private byte[] Hash(string use, Guid certificate) => HMACSHA256.HashData(secret.AsSpan(), Encoding.UTF8.GetBytes($"{use}:{certificate:D}"));
+    private byte[] Hash(string use, Guid certificate) =>
+        HMACSHA256.HashData(secret.AsSpan(), Encoding.UTF8.GetBytes($"{use}:{certificate:D}"));
 }
 
 /// <summary>
@@ -75,8 +81,19 @@ internal static class ShortCode
     /// <summary>Reads a typed code: case, dashes and blanks do not matter, I and L are 1, O is 0.</summary>
     public static bool TryParse(string? typed, [NotNullWhen(true)] out string? code)
     {
-        var characters = typed is { Length: <= MaxTyped } ? typed.Where(c => c is not '-' && !char.IsWhiteSpace(c)) : [];
-        code = string.Concat(characters.Select(c => char.ToUpperInvariant(c) switch { 'I' or 'L' => '1', 'O' => '0', var other => other }));
+        var characters = typed is { Length: <= MaxTyped }
+            ? typed.Where(c => c is not '-' && !char.IsWhiteSpace(c))
+            : [];
+        code = string.Concat(
+            characters.Select(c =>
+                char.ToUpperInvariant(c) switch
+                {
+                    'I' or 'L' => '1',
+                    'O' => '0',
+                    var other => other,
+                }
+            )
+        );
         return code.Length == Length && code.All(Alphabet.Contains);
     }
 }

@@ -4,12 +4,20 @@ namespace Actors.Tallying;
 /// Has certificates decide scans: many certificates at a time, each one's scans one after the other and the earliest first, so
 /// that scans of one synchronisation do not displace each other, and an undo comes after what it takes back.
 /// </summary>
-internal sealed partial class CertificateService(IGrainFactory grains, ITallyLog tallyLog, TimeProvider time, TallyingOptions options, ILogger log)
+internal sealed partial class CertificateService(
+    IGrainFactory grains,
+    ITallyLog tallyLog,
+    TimeProvider time,
+    TallyingOptions options,
+    ILogger log
+)
 {
     private static readonly TimeSpan s_pause = TimeSpan.FromMilliseconds(50);
 
     /// <summary>The answers by event and certificate; what was not decided in time is missing.</summary>
-    public async Task<Dictionary<(Guid Event, Guid Certificate), ScanAnswer>> DecideAsync(IReadOnlyList<ReceivedScan> scans)
+    public async Task<Dictionary<(Guid Event, Guid Certificate), ScanAnswer>> DecideAsync(
+        IReadOnlyList<ReceivedScan> scans
+    )
     {
         var answers = new Dictionary<(Guid Event, Guid Certificate), ScanAnswer>(scans.Count);
         if (scans is [var only])
@@ -22,13 +30,28 @@ internal sealed partial class CertificateService(IGrainFactory grains, ITallyLog
             return answers;
         }
 
-        var certificates = new Queue<IEnumerable<ReceivedScan>>(scans.GroupBy(received => received.Certificate).Select(group => group
-            .OrderBy(received => received.Scan.Time).ThenBy(received => received.Scan.Type).ThenBy(received => received.Scan.EventId)));
-        await Task.WhenAll(Enumerable.Range(0, Math.Min(options.FanOut, certificates.Count)).Select(_ => WorkAsync(certificates, answers)));
+        var certificates = new Queue<IEnumerable<ReceivedScan>>(
+            scans
+                .GroupBy(received => received.Certificate)
+                .Select(group =>
+                    group
+                        .OrderBy(received => received.Scan.Time)
+                        .ThenBy(received => received.Scan.Type)
+                        .ThenBy(received => received.Scan.EventId)
+                )
+        );
+        await Task.WhenAll(
+            Enumerable
+                .Range(0, Math.Min(options.FanOut, certificates.Count))
+                .Select(_ => WorkAsync(certificates, answers))
+        );
         return answers;
     }
 
-    private async Task WorkAsync(Queue<IEnumerable<ReceivedScan>> certificates, Dictionary<(Guid Event, Guid Certificate), ScanAnswer> answers)
+    private async Task WorkAsync(
+        Queue<IEnumerable<ReceivedScan>> certificates,
+        Dictionary<(Guid Event, Guid Certificate), ScanAnswer> answers
+    )
     {
         while (certificates.TryDequeue(out var scans))
         {
@@ -47,16 +70,20 @@ internal sealed partial class CertificateService(IGrainFactory grains, ITallyLog
 
     private async Task<ScanAnswer?> DecideAsync(ReceivedScan received)
     {
-        for (var began = time.GetTimestamp(); ;)
+        for (var began = time.GetTimestamp(); ; )
         {
             try
             {
-                var deciding = received.Scan.Type == TallyEventType.Refused
-                    ? KeepAsync(received)
-                    : grains.GetCertificateGrain(received.Certificate).ScanAsync(received.Scan);
+                var deciding =
+                    received.Scan.Type == TallyEventType.Refused
+                        ? KeepAsync(received)
+                        : grains.GetCertificateGrain(received.Certificate).ScanAsync(received.Scan);
                 return await deciding.WaitAsync(options.CallTimeout - time.GetElapsedTime(began), time);
             }
-            catch (Exception e) when (e is not (OutOfMemoryException or IOException or TimeoutException) && time.GetElapsedTime(began) + s_pause < options.CallTimeout)
+            catch (Exception e)
+                when (e is not (OutOfMemoryException or IOException or TimeoutException)
+                    && time.GetElapsedTime(began) + s_pause < options.CallTimeout
+                )
             {
                 // its silo is leaving, or gone: it is somewhere else in a moment, and an event that is asked twice is one
                 await Task.Delay(s_pause, TimeProvider.System);
@@ -91,7 +118,10 @@ internal sealed partial class CertificateService(IGrainFactory grains, ITallyLog
         return new ScanAnswer(decision, place, WrongDirection: wrongDirection);
     }
 
-    [LoggerMessage(Level = LogLevel.Warning, Message = "Certificate {Certificate} did not decide event {EventId}; its page hands it in again.")]
+    [LoggerMessage(
+        Level = LogLevel.Warning,
+        Message = "Certificate {Certificate} did not decide event {EventId}; its page hands it in again."
+    )]
     private partial void LogUnconfirmed(Exception error, Masked certificate, Guid eventId);
 }
 
@@ -103,13 +133,29 @@ internal sealed record ReceivedScan(Guid Certificate, Scan Scan, ScanOutcome Pro
     public (Guid Event, Guid Certificate) Key => (Scan.EventId, Certificate);
 
     public static ReceivedScan Of(
-        ReaderInfo reader, ScanReport report, DateTimeOffset now, TimeSpan offset, DateTimeOffset? notBefore)
+        ReaderInfo reader,
+        ScanReport report,
+        DateTimeOffset now,
+        TimeSpan offset,
+        DateTimeOffset? notBefore
+    )
     {
         var scan = new Scan(
-            report.EventId, reader.Id, reader.Name, reader.Campaign,
+            report.EventId,
+            reader.Id,
+            reader.Name,
+            reader.Campaign,
             TimeCorrection.ToMicroseconds(TimeCorrection.Correct(report.ReaderTime, offset, now, notBefore)),
-            report.Type, report.RelatedEventId, TimeCorrection.ToMicroseconds(report.ReaderTime), offset, now,
-            notBefore, report.Offline, reader.Gate, EntryOnly: reader.Direction == ReaderDirection.Entry);
+            report.Type,
+            report.RelatedEventId,
+            TimeCorrection.ToMicroseconds(report.ReaderTime),
+            offset,
+            now,
+            notBefore,
+            report.Offline,
+            reader.Gate,
+            EntryOnly: reader.Direction == ReaderDirection.Entry
+        );
         return DirectionRules.Allows(reader, scan.Type, scan.Time)
             ? new(report.CertificateId, scan, report.Problem)
             : new(report.CertificateId, scan with { Type = TallyEventType.Refused }, DirectionRules.Refusal);
@@ -173,7 +219,12 @@ internal static class TimeCorrection
     public static TimeSpan Offset(DateTimeOffset received, DateTimeOffset? readerNow) =>
         readerNow is { } now ? received - now : TimeSpan.Zero;
 
-    public static DateTimeOffset Correct(DateTimeOffset readerTime, TimeSpan offset, DateTimeOffset received, DateTimeOffset? lastSync)
+    public static DateTimeOffset Correct(
+        DateTimeOffset readerTime,
+        TimeSpan offset,
+        DateTimeOffset received,
+        DateTimeOffset? lastSync
+    )
     {
         // both are at most 10,000 years, so their sum fits
         var ticks = readerTime.UtcTicks + offset.Ticks;
@@ -194,10 +245,18 @@ internal static class Conflicts
     public static ConflictInfo? Describe(TallyRow duplicate, ILookup<Guid?, TallyRow> byRelated)
     {
         var (scan, first) = (duplicate.Scan, duplicate.Answer.First!);
-        var later = duplicate.Answer.Displaced ?? new FirstScan(scan.EventId, scan.ReaderId, scan.ReaderName, scan.Time);
-        return byRelated[first.EventId].Concat(byRelated[later.EventId]).Any(row => row.Scan.Type == TallyEventType.Undo)
+        var later = duplicate.Answer.Displaced
+            ?? new FirstScan(scan.EventId, scan.ReaderId, scan.ReaderName, scan.Time);
+        return byRelated[first.EventId]
+            .Concat(byRelated[later.EventId])
+            .Any(row => row.Scan.Type == TallyEventType.Undo)
             ? null
-            : new ConflictInfo(duplicate.Certificate, first, later, byRelated[later.EventId].FirstOrDefault()?.Scan.Time);
+            : new ConflictInfo(
+                duplicate.Certificate,
+                first,
+                later,
+                byRelated[later.EventId].FirstOrDefault()?.Scan.Time
+            );
     }
 
     /// <summary>
@@ -215,10 +274,12 @@ internal static class Conflicts
 
         // the other scan: the one that lost its place, or the first that keeps it
         var other = row.Answer.Displaced ?? (scan.Offline || scan.ReceivedAt - scan.Time > lateAfter ? first : null);
-        return other is null || other.ReaderId == scan.ReaderId ? [] :
-        [
-            (other.ReaderId, new ScanConflict(other.EventId, row.Certificate, first)),
-            (scan.ReaderId, new ScanConflict(scan.EventId, row.Certificate, first)),
-        ];
+        return other is null || other.ReaderId == scan.ReaderId
+            ? []
+            :
+            [
+                (other.ReaderId, new ScanConflict(other.EventId, row.Certificate, first)),
+                (scan.ReaderId, new ScanConflict(scan.EventId, row.Certificate, first)),
+            ];
     }
 }

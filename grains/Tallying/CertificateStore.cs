@@ -38,26 +38,59 @@ internal class CertificateStore : IDisposable
     public Task<bool> SaveAsync(CertificateInfo certificate, string code) => _saves.AddAsync((certificate, code));
 
     /// <summary>Certificates of a campaign that changed after a cursor, by change; 0 starts from the beginning.</summary>
-    public async Task<CertificateChanges> ReadChangesAsync(string campaign, long after, int limit, CancellationToken cancellationToken)
+    public async Task<CertificateChanges> ReadChangesAsync(
+        string campaign,
+        long after,
+        int limit,
+        CancellationToken cancellationToken
+    )
     {
         var rows = await _tables.ListAsync(
             """
             SELECT change, certificate, version, revoked, validity_start, validity_end, data FROM tally_certificate
             WHERE campaign = @campaign AND change > @after ORDER BY change LIMIT @limit
             """,
-            new { campaign, after, limit = limit + 1 },
-            row => (Change: row.GetInt64(0), Certificate: new CertificateChange(
-                row.Uuid(1), row.GetInt64(2), row.GetBoolean(3), row.TimeOrNull(4), row.TimeOrNull(5), row.Json<ImmutableArray<TextPair>>(6))),
-            cancellationToken);
+            new
+            {
+                campaign,
+                after,
+                limit = limit + 1,
+            },
+            row =>
+                (
+                    Change: row.GetInt64(0),
+                    Certificate: new CertificateChange(
+                        row.Uuid(1),
+                        row.GetInt64(2),
+                        row.GetBoolean(3),
+                        row.TimeOrNull(4),
+                        row.TimeOrNull(5),
+                        row.Json<ImmutableArray<TextPair>>(6)
+                    )
+                ),
+            cancellationToken
+        );
         var more = rows.Length > limit;
         rows = more ? rows[..limit] : rows;
-        return new CertificateChanges(rows is [.., var last] ? last.Change : after, more, [.. rows.Select(row => row.Certificate)]);
+        return new CertificateChanges(
+            rows is [.., var last] ? last.Change : after,
+            more,
+            [.. rows.Select(row => row.Certificate)]
+        );
     }
 
     /// <summary>Certificates of a campaign with this short code; more than one only by an accident of 40 bits.</summary>
-    public async Task<ImmutableArray<Guid>> FindByCodeAsync(string campaign, string code, CancellationToken cancellationToken) => await _tables.ListAsync(
-        "SELECT certificate FROM tally_certificate WHERE campaign = @campaign AND code = @code ORDER BY certificate LIMIT 10",
-        new { campaign, code }, row => row.Uuid(0), cancellationToken);
+    public async Task<ImmutableArray<Guid>> FindByCodeAsync(
+        string campaign,
+        string code,
+        CancellationToken cancellationToken
+    ) =>
+        await _tables.ListAsync(
+            "SELECT certificate FROM tally_certificate WHERE campaign = @campaign AND code = @code ORDER BY certificate LIMIT 10",
+            new { campaign, code },
+            row => row.Uuid(0),
+            cancellationToken
+        );
 
     /// <summary>Stores what still waits.</summary>
     public void Dispose()
@@ -68,41 +101,79 @@ internal class CertificateStore : IDisposable
 
     private async Task<StoredCertificate[]> ReadAsync(List<Guid> certificates)
     {
-        var found = await _tables.ListAsync(
-            $"""
-            SELECT item.certificate, c.campaign, c.version, c.revoked, c.validity_start, c.validity_end, c.data, c.metadata, c.qr_text, newest.number, newest.visit
-            FROM {_tables.Rows("@certificates", "certificate uuid")}
-            LEFT JOIN tally_certificate c ON c.certificate = item.certificate
-            LEFT JOIN tally_event newest ON newest.certificate = item.certificate
-              AND newest.number = (SELECT max(number) FROM tally_event e WHERE e.certificate = item.certificate)
-            """,
-            new { certificates = ColumnTypes.Json(certificates.Select(certificate => new { certificate })) },
-            row => KeyValuePair.Create(row.Uuid(0), new StoredCertificate(
-                row.IsDBNull(1) ? null : Read(row), (int?)row.NumberOrNull(9) ?? 0, row.JsonOrNull<VisitState>(10) ?? new VisitState())),
-            CancellationToken.None).AsTask().WaitAsync(s_patience, TimeProvider.System);
+        var found = await _tables
+            .ListAsync(
+                $"""
+                SELECT item.certificate, c.campaign, c.version, c.revoked, c.validity_start, c.validity_end, c.data, c.metadata, c.qr_text, newest.number, newest.visit
+                FROM {_tables.Rows("@certificates", "certificate uuid")}
+                LEFT JOIN tally_certificate c ON c.certificate = item.certificate
+                LEFT JOIN tally_event newest ON newest.certificate = item.certificate
+                  AND newest.number = (SELECT max(number) FROM tally_event e WHERE e.certificate = item.certificate)
+                """,
+                new { certificates = ColumnTypes.Json(certificates.Select(certificate => new { certificate })) },
+                row =>
+                    KeyValuePair.Create(
+                        row.Uuid(0),
+                        new StoredCertificate(
+                            row.IsDBNull(1) ? null : Read(row),
+                            (int?)row.NumberOrNull(9) ?? 0,
+                            row.JsonOrNull<VisitState>(10) ?? new VisitState()
+                        )
+                    ),
+                CancellationToken.None
+            )
+            .AsTask()
+            .WaitAsync(s_patience, TimeProvider.System);
         var byId = found.DistinctBy(pair => pair.Key).ToDictionary();
         return [.. certificates.Select(certificate => byId[certificate])];
     }
 
     private async Task<bool[]> WriteAsync(List<(CertificateInfo Certificate, string Code)> rows)
     {
-        var written = await _tables.ForGroups.InsertAsync(new PlacedRows(
-            LogHead.Certificates, LogHead.At(_time.GetUtcNow()), "tally_certificate", "change", Types,
-            $"""
-            ON CONFLICT (certificate) DO UPDATE SET ({s_columns}, change) = ({string.Join(", ", s_columns.Split(", ").Select(name => "excluded." + name))}, excluded.change)
-              WHERE NOT tally_certificate.revoked AND (tally_certificate.version < excluded.version OR excluded.revoked)
-            """,
-            [.. rows.Select(row => Values(row.Certificate, row.Code))]));
+        var written = await _tables.ForGroups.InsertAsync(
+            new PlacedRows(
+                LogHead.Certificates,
+                LogHead.At(_time.GetUtcNow()),
+                "tally_certificate",
+                "change",
+                Types,
+                $"""
+                ON CONFLICT (certificate) DO UPDATE SET ({s_columns}, change) = ({string.Join(
+                    ", ",
+                    s_columns.Split(", ").Select(name => "excluded." + name)
+                )}, excluded.change)
+                  WHERE NOT tally_certificate.revoked AND (tally_certificate.version < excluded.version OR excluded.revoked)
+                """,
+                [.. rows.Select(row => Values(row.Certificate, row.Code))]
+            )
+        );
         return written.Stored;
     }
 
     private static object?[] Values(CertificateInfo certificate, string code) =>
-    [
-        certificate.Id, certificate.Campaign, code, certificate.Version, certificate.Revoked,
-        ColumnTypes.Number(certificate.ValidityStart), ColumnTypes.Number(certificate.ValidityEnd), certificate.Data, certificate.Metadata, certificate.QrText,
-    ];
+        [
+            certificate.Id,
+            certificate.Campaign,
+            code,
+            certificate.Version,
+            certificate.Revoked,
+            ColumnTypes.Number(certificate.ValidityStart),
+            ColumnTypes.Number(certificate.ValidityEnd),
+            certificate.Data,
+            certificate.Metadata,
+            certificate.QrText,
+        ];
 
-    public static CertificateInfo Read(DbDataReader row) => new(
-        row.Uuid(0), row.GetString(1), row.Json<ImmutableArray<TextPair>>(6), row.Json<ImmutableArray<TextPair>>(7),
-        row.TimeOrNull(4), row.TimeOrNull(5), row.GetInt64(2), row.GetBoolean(3), row.GetString(8));
+    public static CertificateInfo Read(DbDataReader row) =>
+        new(
+            row.Uuid(0),
+            row.GetString(1),
+            row.Json<ImmutableArray<TextPair>>(6),
+            row.Json<ImmutableArray<TextPair>>(7),
+            row.TimeOrNull(4),
+            row.TimeOrNull(5),
+            row.GetInt64(2),
+            row.GetBoolean(3),
+            row.GetString(8)
+        );
 }

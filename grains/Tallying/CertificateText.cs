@@ -13,7 +13,10 @@ internal static class CertificateText
     {
         var header = new CoseHeaderMap();
         header.Add(CoseHeaderLabel.KeyIdentifier, SigningKeys.KeyId(key));
-        return Prefix + Base45.Encode(CoseSign1Message.SignEmbedded(claims, new CoseSigner(key, HashAlgorithmName.SHA256, header)));
+        return Prefix
+            + Base45.Encode(
+                CoseSign1Message.SignEmbedded(claims, new CoseSigner(key, HashAlgorithmName.SHA256, header))
+            );
     }
 }
 
@@ -28,7 +31,12 @@ internal static class SigningKeys
     public static SigningKeyInfo Describe(ECDsa key, DateTimeOffset createdAt)
     {
         var point = key.ExportParameters(includePrivateParameters: false).Q;
-        return new(Base64Url.EncodeToString(KeyId(key)), Base64Url.EncodeToString(point.X), Base64Url.EncodeToString(point.Y), createdAt);
+        return new(
+            Base64Url.EncodeToString(KeyId(key)),
+            Base64Url.EncodeToString(point.X),
+            Base64Url.EncodeToString(point.Y),
+            createdAt
+        );
     }
 }
 
@@ -37,7 +45,13 @@ internal static class SigningKeys
 /// <param name="IssuedAt">Its version (<c>iat</c>), seconds since the Unix epoch.</param>
 /// <param name="NotBefore">Not valid before (<c>nbf</c>), or null.</param>
 /// <param name="Expires">Not valid from then on (<c>exp</c>), or null.</param>
-public sealed record CertificateClaims(Guid Id, long IssuedAt, long? NotBefore, long? Expires, ImmutableArray<TextPair> Data);
+public sealed record CertificateClaims(
+    Guid Id,
+    long IssuedAt,
+    long? NotBefore,
+    long? Expires,
+    ImmutableArray<TextPair> Data
+);
 
 /// <summary>The CWT claims map (RFC 8392) of a certificate, in deterministic CBOR.</summary>
 internal static class ClaimsCodec
@@ -89,7 +103,12 @@ internal static class ClaimsCodec
         static int TextLength(string text)
         {
             var bytes = Encoding.UTF8.GetByteCount(text);
-            return bytes + (bytes < 24 ? 1 : bytes < 256 ? 2 : 3);
+            return bytes
+                + (
+                    bytes < 24 ? 1
+                    : bytes < 256 ? 2
+                    : 3
+                );
         }
     }
 }
@@ -109,7 +128,8 @@ internal static class CertificateLimits
         HaveGoodKeys(data)
         && HaveGoodKeys(metadata)
         && ClaimsCodec.DataLength(data) <= MaxDataBytes
-        && metadata.Sum(pair => Encoding.UTF8.GetByteCount(pair.Key) + Encoding.UTF8.GetByteCount(pair.Value)) <= MaxMetadataBytes;
+        && metadata.Sum(pair => Encoding.UTF8.GetByteCount(pair.Key) + Encoding.UTF8.GetByteCount(pair.Value))
+            <= MaxMetadataBytes;
 
     private static bool HaveGoodKeys(ImmutableArray<TextPair> pairs) =>
         pairs.Length <= MaxEntries
@@ -133,6 +153,8 @@ internal static class Base45
             bytes = rest;
         }
 
-        return bytes is [var last] ? text.Append(Alphabet[last % 45]).Append(Alphabet[last / 45]).ToString() : text.ToString();
+        return bytes is [var last]
+            ? text.Append(Alphabet[last % 45]).Append(Alphabet[last / 45]).ToString()
+            : text.ToString();
     }
 }

@@ -36,38 +36,65 @@ internal sealed class CodeMailStore(Tables tables, TimeProvider time)
 
     private readonly ConcurrentDictionary<string, (string? Version, CodeMailCounts Counts)> _counted = new();
 
-    public async Task SaveLetterAsync(CodeLetter letter, CancellationToken cancellationToken) => await tables.WriteAsync(
-        """
-        INSERT INTO tally_letter (campaign, subject, body, site) VALUES (@Campaign, @Subject, @Text, @Site)
-        ON CONFLICT (campaign) DO UPDATE SET subject = excluded.subject, body = excluded.body, site = excluded.site
-        """, letter, cancellationToken);
+    public async Task SaveLetterAsync(CodeLetter letter, CancellationToken cancellationToken) =>
+        await tables.WriteAsync(
+            """
+            INSERT INTO tally_letter (campaign, subject, body, site) VALUES (@Campaign, @Subject, @Text, @Site)
+            ON CONFLICT (campaign) DO UPDATE SET subject = excluded.subject, body = excluded.body, site = excluded.site
+            """,
+            letter,
+            cancellationToken
+        );
 
-    public ValueTask<CodeLetter?> FindLetterAsync(string campaign, CancellationToken cancellationToken) => tables.FindAsync(
-        "SELECT subject, body, site FROM tally_letter WHERE campaign = @campaign", new { campaign },
-        row => new CodeLetter(campaign, row.GetString(0), row.GetString(1), row.GetString(2)), cancellationToken);
+    public ValueTask<CodeLetter?> FindLetterAsync(string campaign, CancellationToken cancellationToken) =>
+        tables.FindAsync(
+            "SELECT subject, body, site FROM tally_letter WHERE campaign = @campaign",
+            new { campaign },
+            row => new CodeLetter(campaign, row.GetString(0), row.GetString(1), row.GetString(2)),
+            cancellationToken
+        );
 
     /// <summary>Orders a mail for each of these people whose address has had none; how many that were. One that waits for an earlier address is dropped.</summary>
     /// <param name="again">Mails in these states are ordered once more.</param>
-    public async Task<int> OrderAsync(string campaign, IEnumerable<Holder> people, MailState[] again, CancellationToken cancellationToken)
+    public async Task<int> OrderAsync(
+        string campaign,
+        IEnumerable<Holder> people,
+        MailState[] again,
+        CancellationToken cancellationToken
+    )
     {
-        const string Types = "certificate uuid, mail text, name_key text, address text, entry text, state smallint, error text";
+        const string Types =
+            "certificate uuid, mail text, name_key text, address text, entry text, state smallint, error text";
         var count = 0;
         foreach (var some in people.Where(holder => !holder.Revoked && holder.Email.Length > 0).Chunk(RowsPerWrite))
         {
             var ordered = await tables.WriteAsync(
                 $"""
                 {tables.OneAtATime(Writing)} {Revise} = @campaign;
-                DELETE FROM mail WHERE id IN (SELECT m.mail FROM (SELECT certificate, entry FROM {tables.Rows("@rows", Types)}) r
+                DELETE FROM mail WHERE id IN (SELECT m.mail FROM (SELECT certificate, entry FROM {tables.Rows(
+                    "@rows",
+                    Types
+                )}) r
                   CROSS JOIN tally_code_mail m WHERE m.certificate = r.certificate AND m.entry <> r.entry);
                 INSERT INTO tally_code_mail (campaign, {Tables.NamesOf(Types)})
                 SELECT @campaign, {Tables.NamesOf(Types)} FROM {tables.Rows("@rows", Types)} WHERE true
                 ON CONFLICT (certificate) DO UPDATE SET (mail, name_key, address, entry, state, error)
                   = (excluded.mail, excluded.name_key, excluded.address, excluded.entry, excluded.state, excluded.error)
-                WHERE tally_code_mail.entry <> excluded.entry OR tally_code_mail.state IN ({string.Join(", ", again.Select(state => (int)state).Append(Stopped))})
+                WHERE tally_code_mail.entry <> excluded.entry OR tally_code_mail.state IN ({string.Join(
+                    ", ",
+                    again.Select(state => (int)state).Append(Stopped)
+                )})
                 RETURNING 1
                 """,
-                new { campaign, now = time.GetUtcNow(), rows = ColumnTypes.Json(some.Select(RowOf)) },
-                _ => true, cancellationToken);
+                new
+                {
+                    campaign,
+                    now = time.GetUtcNow(),
+                    rows = ColumnTypes.Json(some.Select(RowOf)),
+                },
+                _ => true,
+                cancellationToken
+            );
             count += ordered.Length;
         }
 
@@ -79,7 +106,10 @@ internal sealed class CodeMailStore(Tables tables, TimeProvider time)
     {
         var waiting = await tables.ListAsync(
             "SELECT certificate FROM tally_code_mail WHERE campaign = @campaign AND state IN (0, 1) ORDER BY state DESC",
-            new { campaign }, row => new { Certificate = row.Uuid(0) }, cancellationToken);
+            new { campaign },
+            row => new { Certificate = row.Uuid(0) },
+            cancellationToken
+        );
         var named = $"certificate IN (SELECT certificate FROM {tables.Rows("@rows", "certificate uuid")})";
         var count = 0;
         foreach (var some in waiting.Chunk(RowsPerWrite))
@@ -90,7 +120,15 @@ internal sealed class CodeMailStore(Tables tables, TimeProvider time)
                 DELETE FROM mail WHERE id IN (SELECT m.mail FROM tally_code_mail m WHERE {named}) AND (tries = 0 OR (state = 1 AND last_error IS NOT NULL));
                 UPDATE tally_code_mail AS m SET state = {Stopped}, error = NULL WHERE {named} AND NOT EXISTS (SELECT 1 FROM mail q WHERE q.id = m.mail) RETURNING 1
                 """,
-                new { campaign, now = time.GetUtcNow(), rows = ColumnTypes.Json(some) }, _ => true, cancellationToken);
+                new
+                {
+                    campaign,
+                    now = time.GetUtcNow(),
+                    rows = ColumnTypes.Json(some),
+                },
+                _ => true,
+                cancellationToken
+            );
             count += stopped.Length;
         }
 
@@ -102,7 +140,10 @@ internal sealed class CodeMailStore(Tables tables, TimeProvider time)
     {
         var untried = await tables.FindAsync(
             "SELECT count(*) FROM tally_code_mail m JOIN mail q ON q.id = m.mail WHERE m.state = 1 AND q.tries = 0",
-            parameters: null, row => row.GetInt64(0), cancellationToken);
+            parameters: null,
+            row => row.GetInt64(0),
+            cancellationToken
+        );
         return await tables.ListAsync(
             $"""
             SELECT {HolderStore.Columns}, m.mail, m.address, l.campaign, l.subject, l.body, l.site
@@ -111,8 +152,13 @@ internal sealed class CodeMailStore(Tables tables, TimeProvider time)
             """,
             new { limit = Math.Max(0, window - untried) },
             row => new OrderedMail(
-                HolderStore.Read(row), row.GetString(9), row.GetString(10), new(row.GetString(11), row.GetString(12), row.GetString(13), row.GetString(14))),
-            cancellationToken);
+                HolderStore.Read(row),
+                row.GetString(9),
+                row.GetString(10),
+                new(row.GetString(11), row.GetString(12), row.GetString(13), row.GetString(14))
+            ),
+            cancellationToken
+        );
     }
 
     /// <summary>Gives up an ordered email that cannot enter the mail queue.</summary>
@@ -123,8 +169,16 @@ internal sealed class CodeMailStore(Tables tables, TimeProvider time)
             UPDATE tally_code_mail SET state = {(int)MailState.Failed}, error = @error
             WHERE certificate = @Id AND mail = @QueueId AND state = 0
             """,
-            new { mail.Letter.Campaign, mail.Holder.Id, mail.QueueId, error, now = time.GetUtcNow() },
-            cancellationToken);
+            new
+            {
+                mail.Letter.Campaign,
+                mail.Holder.Id,
+                mail.QueueId,
+                error,
+                now = time.GetUtcNow(),
+            },
+            cancellationToken
+        );
 
     /// <summary>Copies from the mail queue what became of the mails in it. Only rows that changed are written: scans share SQLite's one writer.</summary>
     /// <param name="added">The certificates whose mails were just put into the queue.</param>
@@ -132,7 +186,10 @@ internal sealed class CodeMailStore(Tables tables, TimeProvider time)
     {
         var changed = await tables.ListAsync(
             "SELECT m.certificate FROM tally_code_mail m JOIN mail q ON q.id = m.mail WHERE m.state = 1 AND (q.state <> 1 OR q.last_error <> coalesce(m.error, ''))",
-            parameters: null, row => row.Uuid(0), cancellationToken);
+            parameters: null,
+            row => row.Uuid(0),
+            cancellationToken
+        );
         var named = $"m.certificate IN (SELECT certificate FROM {tables.Rows("@rows", "certificate uuid")})";
         foreach (var some in changed.Union(added).Chunk(RowsPerWrite))
         {
@@ -142,7 +199,8 @@ internal sealed class CodeMailStore(Tables tables, TimeProvider time)
                 UPDATE tally_code_mail AS m SET state = q.state, error = q.last_error FROM mail q WHERE q.id = m.mail AND {named}
                 """,
                 new { now = time.GetUtcNow(), rows = ColumnTypes.Json(some.Select(id => new { certificate = id })) },
-                cancellationToken);
+                cancellationToken
+            );
         }
     }
 
@@ -151,7 +209,10 @@ internal sealed class CodeMailStore(Tables tables, TimeProvider time)
     {
         var version = await tables.FindAsync(
             "SELECT (SELECT max(change) FROM tally_certificate WHERE campaign = @campaign), (SELECT revision FROM tally_letter WHERE campaign = @campaign)",
-            new { campaign }, row => $"{row.NumberOrNull(0)} {row.NumberOrNull(1)}", cancellationToken);
+            new { campaign },
+            row => $"{row.NumberOrNull(0)} {row.NumberOrNull(1)}",
+            cancellationToken
+        );
         if (_counted.TryGetValue(campaign, out var known) && known.Version == version)
         {
             return known.Counts;
@@ -164,8 +225,22 @@ internal sealed class CodeMailStore(Tables tables, TimeProvider time)
               WHEN replace(c.metadata, @any, '') <> c.metadata AND replace(c.metadata, @empty, '') = c.metadata THEN -1 ELSE -2 END, count(*)
             FROM tally_certificate c LEFT JOIN tally_code_mail m ON m.certificate = c.certificate WHERE c.campaign = @campaign AND NOT c.revoked GROUP BY 1
             """,
-            new { campaign, any = EntryOf("")[..^2], empty = EntryOf("") }, row => (State: row.GetInt32(0), Count: (int)row.GetInt64(1)), cancellationToken);
-        var result = new CodeMailCounts(WithoutAddress: Of(-2), Unsent: Of(-1), Queued: Of(0) + Of(1), Sent: Of(2), Failed: Of(3));
+            new
+            {
+                campaign,
+                any = EntryOf("")[..^2],
+                empty = EntryOf(""),
+            },
+            row => (State: row.GetInt32(0), Count: (int)row.GetInt64(1)),
+            cancellationToken
+        );
+        var result = new CodeMailCounts(
+            WithoutAddress: Of(-2),
+            Unsent: Of(-1),
+            Queued: Of(0) + Of(1),
+            Sent: Of(2),
+            Failed: Of(3)
+        );
         _counted[campaign] = (version, result);
         return result;
 
@@ -173,17 +248,32 @@ internal sealed class CodeMailStore(Tables tables, TimeProvider time)
     }
 
     /// <param name="failed">Whether only those are wanted that failed, for good or at their last try.</param>
-    public Task<ListPage<CodeMail>> ListAsync(string campaign, ListQuery query, bool failed, CancellationToken cancellationToken) => tables.PageAsync(
-        new ListSql($"{HolderStore.Columns}, m.address, m.state, m.error", Joined, "m.name_key, m.certificate")
-        {
-            Where = $"m.campaign = @campaign AND m.state <> {Stopped} AND NOT c.revoked {(failed ? "AND m.error IS NOT NULL" : "")}",
-            SearchKey = "m.name_key",
-            SearchText = "m.address",
-            Sorts = { ["name"] = "m.name_key", ["state"] = "m.state" },
-        },
-        query, new { campaign },
-        row => new CodeMail(row.Uuid(0), HolderStore.Read(row).Name, row.GetString(9), (MailState)Math.Max(1, row.GetInt32(10)), row.TextOrNull(11)),
-        cancellationToken);
+    public Task<ListPage<CodeMail>> ListAsync(
+        string campaign,
+        ListQuery query,
+        bool failed,
+        CancellationToken cancellationToken
+    ) =>
+        tables.PageAsync(
+            new ListSql($"{HolderStore.Columns}, m.address, m.state, m.error", Joined, "m.name_key, m.certificate")
+            {
+                Where =
+                    $"m.campaign = @campaign AND m.state <> {Stopped} AND NOT c.revoked {(failed ? "AND m.error IS NOT NULL" : "")}",
+                SearchKey = "m.name_key",
+                SearchText = "m.address",
+                Sorts = { ["name"] = "m.name_key", ["state"] = "m.state" },
+            },
+            query,
+            new { campaign },
+            row => new CodeMail(
+                row.Uuid(0),
+                HolderStore.Read(row).Name,
+                row.GetString(9),
+                (MailState)Math.Max(1, row.GetInt32(10)),
+                row.TextOrNull(11)
+            ),
+            cancellationToken
+        );
 
     private static string EntryOf(string email) => ColumnTypes.Json(new TextPair(Attendee.EmailField, email));
 

@@ -5,13 +5,26 @@ namespace Actors.Tallying;
 
 /// <summary>What the readers of this process know, by campaign.</summary>
 internal sealed class GossipService(
-    IGrainFactory grains, ITallyLog tallyLog, TimeProvider time, IOptions<TallyingOptions> options, TallyingInstruments instruments, ILogger<GossipService> log)
-    : PeriodicService(TimeSpan.FromSeconds(3), time, log)
+    IGrainFactory grains,
+    ITallyLog tallyLog,
+    TimeProvider time,
+    IOptions<TallyingOptions> options,
+    TallyingInstruments instruments,
+    ILogger<GossipService> log
+) : PeriodicService(TimeSpan.FromSeconds(3), time, log)
 {
     private const int AtOnce = 8;
 
     private readonly ConcurrentDictionary<string, CampaignGossip> _campaigns = new(StringComparer.Ordinal);
-    private readonly GossipServices _services = new(Guid.NewGuid(), grains, tallyLog, time, options.Value, instruments, log);
+    private readonly GossipServices _services = new(
+        Guid.NewGuid(),
+        grains,
+        tallyLog,
+        time,
+        options.Value,
+        instruments,
+        log
+    );
 
     public CampaignGossip Of(string campaign)
     {
@@ -40,7 +53,14 @@ internal sealed class GossipService(
 
 /// <summary>What the campaigns of a process share.</summary>
 internal sealed record GossipServices(
-    Guid Node, IGrainFactory Grains, ITallyLog TallyLog, TimeProvider Time, TallyingOptions Options, TallyingInstruments Instruments, ILogger Log);
+    Guid Node,
+    IGrainFactory Grains,
+    ITallyLog TallyLog,
+    TimeProvider Time,
+    TallyingOptions Options,
+    TallyingInstruments Instruments,
+    ILogger Log
+);
 
 /// <summary>
 /// Who is inside, as this process last heard. Events make it ask the campaign again, in intervals however many they are;
@@ -48,7 +68,9 @@ internal sealed record GossipServices(
 /// </summary>
 internal sealed partial class CounterCache
 {
-    private readonly Channel<bool> _wanted = Channel.CreateBounded<bool>(new BoundedChannelOptions(1) { FullMode = BoundedChannelFullMode.DropWrite });
+    private readonly Channel<bool> _wanted = Channel.CreateBounded<bool>(
+        new BoundedChannelOptions(1) { FullMode = BoundedChannelFullMode.DropWrite }
+    );
     private readonly string _campaign;
     private readonly GossipServices _services;
     private readonly Action<Push> _push;
@@ -133,7 +155,11 @@ internal sealed class ReaderDirectoryGrain(CampaignStore store, TimeProvider tim
         _nodes[report.Node] = (new ReaderNode(report.Node, report.Readers), now + Lease);
         foreach (var contact in report.Contacts)
         {
-            if (_contacts.TryGetValue(contact.Reader, out var known) ? known.At <= contact.At && known != contact : _contacts.Count < MaxContacts)
+            if (
+                _contacts.TryGetValue(contact.Reader, out var known)
+                    ? known.At <= contact.At && known != contact
+                    : _contacts.Count < MaxContacts
+            )
             {
                 _contacts[contact.Reader] = contact;
                 _unsaved.Add(contact.Reader);
@@ -152,9 +178,13 @@ internal sealed class ReaderDirectoryGrain(CampaignStore store, TimeProvider tim
     }
 
     public Task NotifyConfigurationAsync() =>
-        Task.WhenAll(Live(time.GetUtcNow()).Select(node => GrainFactory.GetReaderGrain(node.Readers[0]).OnConfigurationChangedAsync()));
+        Task.WhenAll(
+            Live(time.GetUtcNow())
+                .Select(node => GrainFactory.GetReaderGrain(node.Readers[0]).OnConfigurationChangedAsync())
+        );
 
-    public Task<ImmutableArray<ReaderContact>> ReadContactsAsync() => Task.FromResult<ImmutableArray<ReaderContact>>([.. _contacts.Values]);
+    public Task<ImmutableArray<ReaderContact>> ReadContactsAsync() =>
+        Task.FromResult<ImmutableArray<ReaderContact>>([.. _contacts.Values]);
 
     private ImmutableArray<ReaderNode> Live(DateTimeOffset now)
     {

@@ -6,8 +6,16 @@ namespace Actors.Tallying;
 /// <param name="Code">The short code, as printed.</param>
 /// <param name="Change">The place of its last change.</param>
 internal sealed record Holder(
-    Guid Id, ImmutableArray<TextPair> Data, ImmutableArray<TextPair> Metadata, DateTimeOffset? ValidityStart, DateTimeOffset? ValidityEnd,
-    bool Revoked, string Code, string QrText, long Change)
+    Guid Id,
+    ImmutableArray<TextPair> Data,
+    ImmutableArray<TextPair> Metadata,
+    DateTimeOffset? ValidityStart,
+    DateTimeOffset? ValidityEnd,
+    bool Revoked,
+    string Code,
+    string QrText,
+    long Change
+)
 {
     public const string CategoryField = "category";
 
@@ -25,34 +33,57 @@ internal sealed record Holder(
         : entries.FirstOrDefault(entry => entry.Key == key) is { } old ? entries.Replace(old, new(key, value))
         : entries.Add(new(key, value));
 
-    private static string Get(ImmutableArray<TextPair> entries, string key) => entries.FirstOrDefault(entry => entry.Key == key)?.Value ?? "";
+    private static string Get(ImmutableArray<TextPair> entries, string key) =>
+        entries.FirstOrDefault(entry => entry.Key == key)?.Value ?? "";
 }
 
 /// <summary>Reads whole certificates of a campaign without activating their grains.</summary>
 internal sealed class HolderStore(Tables tables)
 {
     /// <summary>Of <c>tally_certificate c</c>.</summary>
-    public const string Columns = "c.certificate, c.data, c.metadata, c.validity_start, c.validity_end, c.revoked, c.code, c.qr_text, c.change";
+    public const string Columns =
+        "c.certificate, c.data, c.metadata, c.validity_start, c.validity_end, c.revoked, c.code, c.qr_text, c.change";
 
     private const int RowsPerRead = 2_000;
 
-    public static Holder Read(DbDataReader row) => new(
-        row.Uuid(0), row.Json<ImmutableArray<TextPair>>(1), row.Json<ImmutableArray<TextPair>>(2), row.TimeOrNull(3), row.TimeOrNull(4),
-        row.GetBoolean(5), ShortCode.Format(row.GetString(6)), row.GetString(7), row.GetInt64(8));
+    public static Holder Read(DbDataReader row) =>
+        new(
+            row.Uuid(0),
+            row.Json<ImmutableArray<TextPair>>(1),
+            row.Json<ImmutableArray<TextPair>>(2),
+            row.TimeOrNull(3),
+            row.TimeOrNull(4),
+            row.GetBoolean(5),
+            ShortCode.Format(row.GetString(6)),
+            row.GetString(7),
+            row.GetInt64(8)
+        );
 
-    public ValueTask<Holder?> FindAsync(string campaign, Guid certificate, CancellationToken cancellationToken) => tables.FindAsync(
-        $"SELECT {Columns} FROM tally_certificate c WHERE campaign = @campaign AND certificate = @certificate", new { campaign, certificate }, Read, cancellationToken);
+    public ValueTask<Holder?> FindAsync(string campaign, Guid certificate, CancellationToken cancellationToken) =>
+        tables.FindAsync(
+            $"SELECT {Columns} FROM tally_certificate c WHERE campaign = @campaign AND certificate = @certificate",
+            new { campaign, certificate },
+            Read,
+            cancellationToken
+        );
 
     /// <summary>All of them, the revoked ones too, or those that were made or changed since a time.</summary>
-    public async Task<IReadOnlyList<Holder>> ListAsync(string campaign, DateTimeOffset? since, CancellationToken cancellationToken)
+    public async Task<IReadOnlyList<Holder>> ListAsync(
+        string campaign,
+        DateTimeOffset? since,
+        CancellationToken cancellationToken
+    )
     {
         // one that changes meanwhile is read twice
         var all = new Dictionary<Guid, Holder>();
-        for (var after = PlaceOf(since); ;)
+        for (var after = PlaceOf(since); ; )
         {
             var page = await tables.ListAsync(
                 $"SELECT {Columns} FROM tally_certificate c WHERE campaign = @campaign AND change > @after ORDER BY change LIMIT {RowsPerRead}",
-                new { campaign, after }, Read, cancellationToken);
+                new { campaign, after },
+                Read,
+                cancellationToken
+            );
             foreach (var holder in page)
             {
                 (all[holder.Id], after) = (holder, holder.Change);
@@ -66,9 +97,13 @@ internal sealed class HolderStore(Tables tables)
     }
 
     /// <summary>How many that are not revoked were made or changed since a time.</summary>
-    public ValueTask<int> CountAsync(string campaign, DateTimeOffset? since, CancellationToken cancellationToken) => tables.FindAsync(
-        "SELECT count(*) FROM tally_certificate WHERE campaign = @campaign AND change > @after AND NOT revoked",
-        new { campaign, after = PlaceOf(since) }, row => (int)row.GetInt64(0), cancellationToken);
+    public ValueTask<int> CountAsync(string campaign, DateTimeOffset? since, CancellationToken cancellationToken) =>
+        tables.FindAsync(
+            "SELECT count(*) FROM tally_certificate WHERE campaign = @campaign AND change > @after AND NOT revoked",
+            new { campaign, after = PlaceOf(since) },
+            row => (int)row.GetInt64(0),
+            cancellationToken
+        );
 
     private static long PlaceOf(DateTimeOffset? time) => LogHead.At(time ?? DateTimeOffset.UnixEpoch);
 }

@@ -47,7 +47,13 @@ internal interface ITallyLog
     /// <summary>A campaign's conflicts after a place, in order, without those of which a scan was taken back.</summary>
     /// <param name="lateAfter">A duplicate received this long after it was made counts as made offline.</param>
     /// <param name="certificate">Only those of this certificate, or null for all.</param>
-    Task<ConflictPage> ReadConflictsAsync(string campaign, long after, int limit, TimeSpan lateAfter, Guid? certificate = null);
+    Task<ConflictPage> ReadConflictsAsync(
+        string campaign,
+        long after,
+        int limit,
+        TimeSpan lateAfter,
+        Guid? certificate = null
+    );
 
     /// <summary>A place after which a campaign has so many rows at most.</summary>
     /// <param name="campaign">The slug.</param>
@@ -66,14 +72,35 @@ internal interface ITallyLog
 /// <param name="Number">Its place among the certificate's rows, from 1; null of a code that a page refused by itself.</param>
 /// <param name="Visit">Who is seen with the certificate from now on; null without a number.</param>
 /// <param name="Place">Its place in the log, given when it is stored.</param>
-internal sealed record TallyRow(Guid Certificate, int? Number, Scan Scan, ScanDecision Answer, VisitState? Visit, long Place = 0)
+internal sealed record TallyRow(
+    Guid Certificate,
+    int? Number,
+    Scan Scan,
+    ScanDecision Answer,
+    VisitState? Visit,
+    long Place = 0
+)
 {
     /// <summary>The row as others see it: the scan, and when it took the place of another one, that too.</summary>
     public IEnumerable<TallyEvent> Events()
     {
         var scanned = new TallyEvent(
-            Place, Scan.EventId, Certificate, Scan.ReaderId, Scan.ReaderName, Scan.Type, Answer.Outcome,
-            Scan.Time, Scan.ReaderTime, Scan.ReceivedAt, Scan.Offset, Scan.RelatedEventId, WinnerEventId: null, Scan.Offline, Scan.Gate);
+            Place,
+            Scan.EventId,
+            Certificate,
+            Scan.ReaderId,
+            Scan.ReaderName,
+            Scan.Type,
+            Answer.Outcome,
+            Scan.Time,
+            Scan.ReaderTime,
+            Scan.ReceivedAt,
+            Scan.Offset,
+            Scan.RelatedEventId,
+            WinnerEventId: null,
+            Scan.Offline,
+            Scan.Gate
+        );
         yield return scanned;
         if (Answer.Displaced is { EventId: var displaced })
         {

@@ -2,7 +2,8 @@ namespace Actors.Tallying;
 
 /// <inheritdoc cref="IMetadataQuotaGrain"/>
 internal sealed class MetadataQuotaGrain(TimeProvider time, IOptions<TallyingOptions> options)
-    : Grain, IMetadataQuotaGrain
+    : Grain,
+        IMetadataQuotaGrain
 {
     private static readonly TimeSpan s_window = TimeSpan.FromMinutes(1);
 

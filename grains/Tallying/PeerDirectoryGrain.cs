@@ -76,18 +76,25 @@ internal sealed class PeerDirectoryGrain(CampaignStore store, TimeProvider time)
         var ring = _phones
             .Select(other => (Id: other.Key, other.Value.Reader, IsRemote: other.Value.Network != caller.Network))
             .OrderBy(other => (other.IsRemote, other.Id < caller.Phone, other.Id));
-        var shares = ring.GroupBy(other => other.Reader)
-            .SelectMany(phones => phones.Take(MaxProposedOfReader).Index());
-        var inTurns = shares
-            .OrderBy(share => (share.Item.IsRemote, share.Index, share.Item.Id < caller.Phone, share.Item.Id));
+        var shares = ring.GroupBy(other => other.Reader).SelectMany(phones => phones.Take(MaxProposedOfReader).Index());
+        var inTurns = shares.OrderBy(share =>
+            (share.Item.IsRemote, share.Index, share.Item.Id < caller.Phone, share.Item.Id)
+        );
         return [.. inTurns.Take(MaxProposed).Select(share => share.Item.Id)];
     }
 
     private async Task RefreshAsync(DateTimeOffset now)
     {
         var readers = await store.ListReadersAsync(this.GetId(), CancellationToken.None);
-        _revoked = [.. readers.Where(reader => !reader.Tally || ReaderRules.MayOpen(reader, now) == ReaderStatus.Expired)
-            .OrderByDescending(reader => reader.ValidityEnd ?? DateTimeOffset.MaxValue).Take(MaxRevoked).Select(reader => ReaderRules.PublicId(reader.Id)).Order()];
+        _revoked =
+        [
+            .. readers
+                .Where(reader => !reader.Tally || ReaderRules.MayOpen(reader, now) == ReaderStatus.Expired)
+                .OrderByDescending(reader => reader.ValidityEnd ?? DateTimeOffset.MaxValue)
+                .Take(MaxRevoked)
+                .Select(reader => ReaderRules.PublicId(reader.Id))
+                .Order(),
+        ];
         _readAt = now;
         foreach (var (phone, _) in _phones.Where(phone => phone.Value.Until < now).ToList())
         {

@@ -9,7 +9,8 @@ internal sealed partial class ReaderGrain(
     TimeProvider time,
     IOptions<TallyingOptions> options,
     TallyingInstruments instruments,
-    ILogger<ReaderGrain> log) : Grain, IReaderGrain, IMayBeEmpty
+    ILogger<ReaderGrain> log
+) : Grain, IReaderGrain, IMayBeEmpty
 {
     /// <summary>Scans in one call at most.</summary>
     private const int MaxScans = 1_000;
@@ -101,15 +102,21 @@ internal sealed partial class ReaderGrain(
         if (command.Unsent is { } others)
         {
             // the page also keeps what was not decided
-            _unsent = others + command.Events.Count(report => !answers.ContainsKey((report.EventId, report.CertificateId)));
+            _unsent =
+                others + command.Events.Count(report => !answers.ContainsKey((report.EventId, report.CertificateId)));
             _gossip!.Saw(new ReaderContact(Id, _reader!.Name, time.GetUtcNow(), _unsent));
         }
 
         return new(
             status,
-            [.. command.Events.Select(report => Answer(report, answers.GetValueOrDefault((report.EventId, report.CertificateId))))],
+            [
+                .. command.Events.Select(report =>
+                    Answer(report, answers.GetValueOrDefault((report.EventId, report.CertificateId)))
+                ),
+            ],
             _gossip!.Counters,
-            command.List is { } list ? await ReadAsync(_reader!, list) : null);
+            command.List is { } list ? await ReadAsync(_reader!, list) : null
+        );
     }
 
     public async Task<Guid> WatchAsync(IPushObserver observer, Guid known)
@@ -148,7 +155,8 @@ internal sealed partial class ReaderGrain(
         return Task.CompletedTask;
     }
 
-    public Task<EventPage> RecallAsync(long after, int limit) => Task.FromResult(_gossip?.Read(after, limit) ?? new EventPage(after, More: false, []));
+    public Task<EventPage> RecallAsync(long after, int limit) =>
+        Task.FromResult(_gossip?.Read(after, limit) ?? new EventPage(after, More: false, []));
 
     public Task OnConfigurationChangedAsync()
     {
@@ -179,7 +187,9 @@ internal sealed partial class ReaderGrain(
         var since = time.GetUtcNow() - options.Value.RecentWindow;
         try
         {
-            return await tallyLog.ReadSinceAsync(reader.Campaign, list.After, list.Limit, since).WaitAsync(LogPatience, time);
+            return await tallyLog
+                .ReadSinceAsync(reader.Campaign, list.After, list.Limit, since)
+                .WaitAsync(LogPatience, time);
         }
         catch (Exception failure) when (failure is IOException or TimeoutException)
         {
@@ -188,21 +198,30 @@ internal sealed partial class ReaderGrain(
         }
     }
 
-    private async Task<Dictionary<(Guid Event, Guid Certificate), ScanAnswer>> DecideAsync(ReaderInfo reader, SyncScans command, DateTimeOffset now)
+    private async Task<Dictionary<(Guid Event, Guid Certificate), ScanAnswer>> DecideAsync(
+        ReaderInfo reader,
+        SyncScans command,
+        DateTimeOffset now
+    )
     {
         if (!_floor.IsKnown && !command.Events.IsEmpty)
         {
             _floor.Recall(await tallyLog.FindSyncAsync(Id));
         }
 
-        var (offset, notBefore) = (TimeCorrection.Offset(now, command.ReaderNow), command.Relayed ? _floor.Last : _floor.Begin(now));
+        var (offset, notBefore) = (
+            TimeCorrection.Offset(now, command.ReaderNow),
+            command.Relayed ? _floor.Last : _floor.Begin(now)
+        );
         if (notBefore is null || notBefore < reader.CreatedAt)
         {
             notBefore = reader.CreatedAt;
         }
 
-        var scans = command.Events.DistinctBy(report => (report.EventId, report.CertificateId))
-            .Select(report => ReceivedScan.Of(reader, report, now, offset, notBefore)).ToList();
+        var scans = command
+            .Events.DistinctBy(report => (report.EventId, report.CertificateId))
+            .Select(report => ReceivedScan.Of(reader, report, now, offset, notBefore))
+            .ToList();
         var answers = await new CertificateService(GrainFactory, tallyLog, time, options.Value, log).DecideAsync(scans);
         if (!command.Relayed)
         {
@@ -216,8 +235,16 @@ internal sealed partial class ReaderGrain(
             tallyLog.NoteSyncAsync(Id, _noted).Ignore();
         }
 
-        var decided = scans.Where(scan => answers.TryGetValue(scan.Key, out var answer) && answer.Place is not null)
-            .Select(scan => new TallyRow(scan.Certificate, Number: null, scan.Scan, answers[scan.Key].Decision, Visit: null, answers[scan.Key].Place!.Value))
+        var decided = scans
+            .Where(scan => answers.TryGetValue(scan.Key, out var answer) && answer.Place is not null)
+            .Select(scan => new TallyRow(
+                scan.Certificate,
+                Number: null,
+                scan.Scan,
+                answers[scan.Key].Decision,
+                Visit: null,
+                answers[scan.Key].Place!.Value
+            ))
             .OrderBy(row => row.Place)
             .ToList();
         _gossip!.Notify([.. decided.SelectMany(row => row.Events())]);
@@ -238,15 +265,26 @@ internal sealed partial class ReaderGrain(
     /// <summary>The other readers' grains are told by one call each and not waited for; the log says it, too.</summary>
     private void NotifyConflicts(IEnumerable<TallyRow> decided)
     {
-        foreach (var notice in decided.SelectMany(row => Conflicts.Of(row, options.Value.LateAfter)).GroupBy(notice => notice.Reader, notice => notice.Conflict))
+        foreach (
+            var notice in decided
+                .SelectMany(row => Conflicts.Of(row, options.Value.LateAfter))
+                .GroupBy(notice => notice.Reader, notice => notice.Conflict)
+        )
         {
             ImmutableArray<ScanConflict> conflicts = [.. notice.Take(MaxConflicts)];
             instruments.Conflicts.Add(conflicts.Length);
-            (notice.Key == Id ? OnConflictsAsync(conflicts) : GrainFactory.GetReaderGrain(notice.Key).OnConflictsAsync(conflicts)).Ignore();
+            (
+                notice.Key == Id
+                    ? OnConflictsAsync(conflicts)
+                    : GrainFactory.GetReaderGrain(notice.Key).OnConflictsAsync(conflicts)
+            ).Ignore();
         }
     }
 
-    [LoggerMessage(Level = LogLevel.Warning, Message = "The log could not be read; reader {Reader} answers by what it has heard.")]
+    [LoggerMessage(
+        Level = LogLevel.Warning,
+        Message = "The log could not be read; reader {Reader} answers by what it has heard."
+    )]
     private partial void LogServedWithoutLog(Exception failure, Masked reader);
 }
 
@@ -271,26 +309,31 @@ internal static class ReaderRules
     }
 
     /// <summary>The reader with the rights that it has under its campaign's settings.</summary>
-    public static ReaderInfo Restrict(ReaderInfo reader, DoorSettings? doors) => reader with
-    {
-        ReadableMetadata = doors?.ReadableMetadata is { } allowed
-            ? [.. reader.FollowsCampaign ? allowed : reader.ReadableMetadata.Intersect(allowed)]
-            : reader.ReadableMetadata,
-        OfflineRoster = doors?.OfflineRoster is { } mayHold ? mayHold && (reader.FollowsCampaign || reader.OfflineRoster) : reader.OfflineRoster,
-    };
+    public static ReaderInfo Restrict(ReaderInfo reader, DoorSettings? doors) =>
+        reader with
+        {
+            ReadableMetadata = doors?.ReadableMetadata is { } allowed
+                ? [.. reader.FollowsCampaign ? allowed : reader.ReadableMetadata.Intersect(allowed)]
+                : reader.ReadableMetadata,
+            OfflineRoster = doors?.OfflineRoster is { } mayHold
+                ? mayHold && (reader.FollowsCampaign || reader.OfflineRoster)
+                : reader.OfflineRoster,
+        };
 
     /// <summary>Whether the reader may be opened and verify certificates.</summary>
-    public static ReaderStatus MayOpen(ReaderInfo? reader, DateTimeOffset now) => reader switch
-    {
-        null => ReaderStatus.Unknown,
-        _ when now >= reader.ValidityEnd => ReaderStatus.Expired,
-        _ when now < reader.ValidityStart => ReaderStatus.Early,
-        _ => ReaderStatus.Usable,
-    };
+    public static ReaderStatus MayOpen(ReaderInfo? reader, DateTimeOffset now) =>
+        reader switch
+        {
+            null => ReaderStatus.Unknown,
+            _ when now >= reader.ValidityEnd => ReaderStatus.Expired,
+            _ when now < reader.ValidityStart => ReaderStatus.Early,
+            _ => ReaderStatus.Usable,
+        };
 
-    public static ReaderStatus MayTally(ReaderInfo? reader, DateTimeOffset now) => MayOpen(reader, now) switch
-    {
-        ReaderStatus.Usable when !reader!.Tally => ReaderStatus.NotTallying,
-        var status => status,
-    };
+    public static ReaderStatus MayTally(ReaderInfo? reader, DateTimeOffset now) =>
+        MayOpen(reader, now) switch
+        {
+            ReaderStatus.Usable when !reader!.Tally => ReaderStatus.NotTallying,
+            var status => status,
+        };
 }

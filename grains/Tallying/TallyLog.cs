@@ -37,17 +37,30 @@ internal sealed class TallyLog : ITallyLog, IDisposable
     public Task<long?> AppendAsync(TallyRow row) => _appends.AddAsync((row, Values(row)));
 
     public async Task<TallyRow?> FindAsync(Guid eventId) =>
-        await _tables.FindAsync($"SELECT {Columns}, id FROM tally_event WHERE event_id = @eventId", new { eventId }, Read, CancellationToken.None);
+        await _tables.FindAsync(
+            $"SELECT {Columns}, id FROM tally_event WHERE event_id = @eventId",
+            new { eventId },
+            Read,
+            CancellationToken.None
+        );
 
-    public async Task NoteSyncAsync(Guid reader, DateTimeOffset at) => await _tables.WriteAsync(
-        """
-        INSERT INTO tally_reader (reader, synced_at) VALUES (@reader, @at)
-        ON CONFLICT (reader) DO UPDATE SET synced_at = excluded.synced_at WHERE tally_reader.synced_at < excluded.synced_at
-        """,
-        new { reader, at }, CancellationToken.None);
+    public async Task NoteSyncAsync(Guid reader, DateTimeOffset at) =>
+        await _tables.WriteAsync(
+            """
+            INSERT INTO tally_reader (reader, synced_at) VALUES (@reader, @at)
+            ON CONFLICT (reader) DO UPDATE SET synced_at = excluded.synced_at WHERE tally_reader.synced_at < excluded.synced_at
+            """,
+            new { reader, at },
+            CancellationToken.None
+        );
 
     public async Task<DateTimeOffset?> FindSyncAsync(Guid reader) =>
-        await _tables.FindAsync("SELECT synced_at FROM tally_reader WHERE reader = @reader", new { reader }, row => row.TimeOrNull(0), CancellationToken.None);
+        await _tables.FindAsync(
+            "SELECT synced_at FROM tally_reader WHERE reader = @reader",
+            new { reader },
+            row => row.TimeOrNull(0),
+            CancellationToken.None
+        );
 
     public async Task<EventPage> ReadAsync(string campaign, long after, int limit, CancellationToken cancellationToken)
     {
@@ -60,13 +73,31 @@ internal sealed class TallyLog : ITallyLog, IDisposable
 
         var rows = await _tables.ListAsync(
             $"SELECT {Columns}, id FROM tally_event WHERE campaign = @campaign AND id > @after AND type <> {Revoked} ORDER BY id LIMIT @limit",
-            new { campaign, after, limit = limit + 1 }, Read, cancellationToken);
+            new
+            {
+                campaign,
+                after,
+                limit = limit + 1,
+            },
+            Read,
+            cancellationToken
+        );
         var more = rows.Length > limit;
         rows = more ? rows[..limit] : rows;
-        return new EventPage(rows is [.., var last] ? last.Place : after, more, [.. rows.SelectMany(row => row.Events())]);
+        return new EventPage(
+            rows is [.., var last] ? last.Place : after,
+            more,
+            [.. rows.SelectMany(row => row.Events())]
+        );
     }
 
-    public async Task<ConflictPage> ReadConflictsAsync(string campaign, long after, int limit, TimeSpan lateAfter, Guid? certificate = null)
+    public async Task<ConflictPage> ReadConflictsAsync(
+        string campaign,
+        long after,
+        int limit,
+        TimeSpan lateAfter,
+        Guid? certificate = null
+    )
     {
         // the duplicates that let somebody in, and the undos and resolves of their certificates
         var rows = await _tables.ListAsync(
@@ -74,42 +105,75 @@ internal sealed class TallyLog : ITallyLog, IDisposable
             WITH found AS (
               SELECT {Columns}, id FROM tally_event
               WHERE campaign = @campaign AND id > @after {(certificate is null ? "" : "AND certificate = @certificate")}
-                AND outcome = {(int)ScanOutcome.Duplicate} AND (displaced IS NOT NULL OR offline OR received_at - time > @late)
+                AND outcome = {(int)
+                ScanOutcome.Duplicate} AND (displaced IS NOT NULL OR offline OR received_at - time > @late)
               ORDER BY id LIMIT @limit)
             SELECT * FROM found
             UNION ALL SELECT {Columns}, id FROM tally_event WHERE certificate IN (SELECT certificate FROM found) AND related_event IS NOT NULL
             ORDER BY id
             """,
-            new { campaign, after, certificate = certificate ?? Guid.Empty, late = lateAfter.Ticks, limit = limit + 1 }, Read, CancellationToken.None);
+            new
+            {
+                campaign,
+                after,
+                certificate = certificate ?? Guid.Empty,
+                late = lateAfter.Ticks,
+                limit = limit + 1,
+            },
+            Read,
+            CancellationToken.None
+        );
         var byRelated = rows.ToLookup(row => row.Scan.RelatedEventId);
         var page = byRelated[null].Take(limit).ToList();
         return new ConflictPage(
             page is [.., var last] ? last.Place : after,
             byRelated[null].Count() > limit,
-            [.. page.Select(row => Conflicts.Describe(row, byRelated)).OfType<ConflictInfo>()]);
+            [.. page.Select(row => Conflicts.Describe(row, byRelated)).OfType<ConflictInfo>()]
+        );
     }
 
-    public async Task<long> FindStartAsync(string campaign, long after, int newest) => await _tables.FindAsync(
-        "SELECT id FROM tally_event WHERE campaign = @campaign AND id > @after ORDER BY id DESC LIMIT 1 OFFSET @newest",
-        new { campaign, after, newest }, row => row.NumberOrNull(0), CancellationToken.None) ?? after;
+    public async Task<long> FindStartAsync(string campaign, long after, int newest) =>
+        await _tables.FindAsync(
+            "SELECT id FROM tally_event WHERE campaign = @campaign AND id > @after ORDER BY id DESC LIMIT 1 OFFSET @newest",
+            new
+            {
+                campaign,
+                after,
+                newest,
+            },
+            row => row.NumberOrNull(0),
+            CancellationToken.None
+        ) ?? after;
 
-    public async Task<long> FindEndAsync(CancellationToken cancellationToken) => !_tables.IsShared && _tail.IsBegun
-        ? _tail.End
-        : await _tables.FindAsync(LogHead.Log.Find, parameters: null, row => row.GetInt64(0), cancellationToken);
+    public async Task<long> FindEndAsync(CancellationToken cancellationToken) =>
+        !_tables.IsShared && _tail.IsBegun
+            ? _tail.End
+            : await _tables.FindAsync(LogHead.Log.Find, parameters: null, row => row.GetInt64(0), cancellationToken);
 
     public async Task<long> ForgetAsync(DateTimeOffset before, CancellationToken cancellationToken)
     {
         var forgotten = 0L;
         foreach (var campaign in await ListCampaignsAsync(cancellationToken))
         {
-            for (var from = 0L; await FindStepAsync(campaign, from, LogHead.At(before), cancellationToken) is { } to; from = to)
+            for (
+                var from = 0L;
+                await FindStepAsync(campaign, from, LogHead.At(before), cancellationToken) is { } to;
+                from = to
+            )
             {
                 forgotten += await _tables.WriteAsync(
                     """
                     DELETE FROM tally_event WHERE campaign = @campaign AND id > @from AND id <= @to
                     AND (number IS NULL OR number < (SELECT max(number) FROM tally_event newer WHERE newer.certificate = tally_event.certificate))
                     """,
-                    new { campaign, from, to }, cancellationToken);
+                    new
+                    {
+                        campaign,
+                        from,
+                        to,
+                    },
+                    cancellationToken
+                );
             }
         }
 
@@ -125,7 +189,12 @@ internal sealed class TallyLog : ITallyLog, IDisposable
         }
 
         var began = _time.GetTimestamp();
-        var end = await _tables.FindAsync(LogHead.Log.Find, parameters: null, row => row.GetInt64(0), cancellationToken);
+        var end = await _tables.FindAsync(
+            LogHead.Log.Find,
+            parameters: null,
+            row => row.GetInt64(0),
+            cancellationToken
+        );
         _tail.Begin(end);
         NoteCurrent(end <= _tail.End, began);
         return _isCurrent;
@@ -144,7 +213,16 @@ internal sealed class TallyLog : ITallyLog, IDisposable
     {
         var known = _tail.End;
         var written = await _tables.ForGroups.InsertAsync(
-            new PlacedRows(LogHead.Log, LogHead.At(_time.GetUtcNow()), "tally_event", "id", Types, "ON CONFLICT DO NOTHING", rows.ConvertAll(row => row.Values)));
+            new PlacedRows(
+                LogHead.Log,
+                LogHead.At(_time.GetUtcNow()),
+                "tally_event",
+                "id",
+                Types,
+                "ON CONFLICT DO NOTHING",
+                rows.ConvertAll(row => row.Values)
+            )
+        );
         if (written.Previous < known)
         {
             _tables.GiveUp("its log ends before a place that was written");
@@ -152,8 +230,11 @@ internal sealed class TallyLog : ITallyLog, IDisposable
 
         long?[] places = [.. written.Places];
         _tail.Add(
-            written.Previous, written.End,
-            rows.Zip(places, (row, place) => row.Row with { Place = place ?? 0 }).Where(row => row.Place > 0 && row.Scan.Type != TallyEventType.Revoked));
+            written.Previous,
+            written.End,
+            rows.Zip(places, (row, place) => row.Row with { Place = place ?? 0 })
+                .Where(row => row.Place > 0 && row.Scan.Type != TallyEventType.Revoked)
+        );
         NoteCurrent(isCurrent: true, _time.GetTimestamp());
         return places;
     }
@@ -163,37 +244,89 @@ internal sealed class TallyLog : ITallyLog, IDisposable
         var scan = row.Scan;
         return
         [
-            row.Certificate, row.Number, scan.EventId, scan.Campaign, (int)scan.Type, scan.RelatedEventId, scan.ReaderId, scan.ReaderName, scan.Gate, scan.Offline,
-            ColumnTypes.Number(scan.ReaderTime), scan.Offset.Ticks, ColumnTypes.Number(scan.NotBefore), ColumnTypes.Number(scan.ReceivedAt), ColumnTypes.Number(scan.Time),
-            (int)row.Answer.Outcome, Json(row.Answer.First), Json(row.Answer.Displaced), Json(row.Visit),
+            row.Certificate,
+            row.Number,
+            scan.EventId,
+            scan.Campaign,
+            (int)scan.Type,
+            scan.RelatedEventId,
+            scan.ReaderId,
+            scan.ReaderName,
+            scan.Gate,
+            scan.Offline,
+            ColumnTypes.Number(scan.ReaderTime),
+            scan.Offset.Ticks,
+            ColumnTypes.Number(scan.NotBefore),
+            ColumnTypes.Number(scan.ReceivedAt),
+            ColumnTypes.Number(scan.Time),
+            (int)row.Answer.Outcome,
+            Json(row.Answer.First),
+            Json(row.Answer.Displaced),
+            Json(row.Visit),
         ];
 
         static string? Json<T>(T? value) => value is null ? null : ColumnTypes.Json(value);
     }
 
-    public static TallyRow Read(DbDataReader row) => new(
-        row.Uuid(0),
-        (int?)row.NumberOrNull(1),
-        new Scan(
-            row.Uuid(2), row.Uuid(6), row.GetString(7), row.GetString(3), row.Time(14), (TallyEventType)row.GetInt32(4), row.UuidOrNull(5),
-            row.Time(10), TimeSpan.FromTicks(row.GetInt64(11)), row.Time(13), row.TimeOrNull(12), row.GetBoolean(9), row.TextOrNull(8)),
-        new ScanDecision((ScanOutcome)row.GetInt32(15), row.JsonOrNull<FirstScan>(16), row.JsonOrNull<FirstScan>(17)),
-        row.JsonOrNull<VisitState>(18),
-        row.GetInt64(19));
+    public static TallyRow Read(DbDataReader row) =>
+        new(
+            row.Uuid(0),
+            (int?)row.NumberOrNull(1),
+            new Scan(
+                row.Uuid(2),
+                row.Uuid(6),
+                row.GetString(7),
+                row.GetString(3),
+                row.Time(14),
+                (TallyEventType)row.GetInt32(4),
+                row.UuidOrNull(5),
+                row.Time(10),
+                TimeSpan.FromTicks(row.GetInt64(11)),
+                row.Time(13),
+                row.TimeOrNull(12),
+                row.GetBoolean(9),
+                row.TextOrNull(8)
+            ),
+            new ScanDecision(
+                (ScanOutcome)row.GetInt32(15),
+                row.JsonOrNull<FirstScan>(16),
+                row.JsonOrNull<FirstScan>(17)
+            ),
+            row.JsonOrNull<VisitState>(18),
+            row.GetInt64(19)
+        );
 
     /// <summary>From one to the next by the index: there are few of them in many rows.</summary>
-    private ValueTask<ImmutableArray<string>> ListCampaignsAsync(CancellationToken cancellationToken) => _tables.ListAsync(
-        """
-        WITH RECURSIVE found (campaign) AS (
-          SELECT min(campaign) FROM tally_event
-          UNION ALL SELECT (SELECT min(campaign) FROM tally_event WHERE tally_event.campaign > found.campaign) FROM found WHERE found.campaign IS NOT NULL)
-        SELECT campaign FROM found WHERE campaign IS NOT NULL
-        """,
-        parameters: null, row => row.GetString(0), cancellationToken);
+    private ValueTask<ImmutableArray<string>> ListCampaignsAsync(CancellationToken cancellationToken) =>
+        _tables.ListAsync(
+            """
+            WITH RECURSIVE found (campaign) AS (
+              SELECT min(campaign) FROM tally_event
+              UNION ALL SELECT (SELECT min(campaign) FROM tally_event WHERE tally_event.campaign > found.campaign) FROM found WHERE found.campaign IS NOT NULL)
+            SELECT campaign FROM found WHERE campaign IS NOT NULL
+            """,
+            parameters: null,
+            row => row.GetString(0),
+            cancellationToken
+        );
 
-    private ValueTask<long?> FindStepAsync(string campaign, long from, long before, CancellationToken cancellationToken) => _tables.FindAsync(
-        $"SELECT max(id) FROM (SELECT id FROM tally_event WHERE campaign = @campaign AND id > @from AND id < @before ORDER BY id LIMIT {ForgottenAtOnce}) AS step",
-        new { campaign, from, before }, row => row.NumberOrNull(0), cancellationToken);
+    private ValueTask<long?> FindStepAsync(
+        string campaign,
+        long from,
+        long before,
+        CancellationToken cancellationToken
+    ) =>
+        _tables.FindAsync(
+            $"SELECT max(id) FROM (SELECT id FROM tally_event WHERE campaign = @campaign AND id > @from AND id < @before ORDER BY id LIMIT {ForgottenAtOnce}) AS step",
+            new
+            {
+                campaign,
+                from,
+                before,
+            },
+            row => row.NumberOrNull(0),
+            cancellationToken
+        );
 }
 
 /// <summary>
@@ -282,7 +415,11 @@ internal sealed class LogTail
                 events.AddRange(row.Events);
             }
 
-            return new EventPage(page.IsEmpty ? after : page[^1].Place, rows.Length > page.Length, events.DrainToImmutable());
+            return new EventPage(
+                page.IsEmpty ? after : page[^1].Place,
+                rows.Length > page.Length,
+                events.DrainToImmutable()
+            );
         }
     }
 

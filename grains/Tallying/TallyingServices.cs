@@ -24,7 +24,11 @@ internal sealed class TallyingInstruments
     public TallyingInstruments(IMeterFactory meters)
     {
         var meter = meters.Create("Actors.Tallying");
-        Scans = meter.CreateCounterAtZero("actors.tallying.scans", "Scans answered, by outcome.", Enum.GetNames<ScanOutcome>());
+        Scans = meter.CreateCounterAtZero(
+            "actors.tallying.scans",
+            "Scans answered, by outcome.",
+            Enum.GetNames<ScanOutcome>()
+        );
         Conflicts = meter.CreateCounterAtZero("actors.tallying.conflicts", "Scans that met another one made offline.");
         Pushes = meter.CreateCounterAtZero("actors.tallying.pushes", "Pages of events pushed to readers.");
         Full = meter.CreateCounterAtZero("actors.tallying.full", "How often a campaign reached its capacity.");
@@ -44,18 +48,28 @@ internal sealed class TallyingInstruments
 
 /// <summary>Forgets the log's old rows, hour by hour; certificates keep their first scans and campaigns their counts.</summary>
 internal sealed partial class LogRetention(
-    ITallyLog tallyLog, TimeProvider time, IOptions<TallyingOptions> options, ILogger<LogRetention> log)
-    : PeriodicService(TimeSpan.FromHours(1), time, log)
+    ITallyLog tallyLog,
+    TimeProvider time,
+    IOptions<TallyingOptions> options,
+    ILogger<LogRetention> log
+) : PeriodicService(TimeSpan.FromHours(1), time, log)
 {
     protected override async Task RunOnceAsync(CancellationToken cancellationToken)
     {
-        if (await tallyLog.ForgetAsync(Time.GetUtcNow() - options.Value.LogRetention, cancellationToken) is > 0 and var forgotten)
+        if (
+            await tallyLog.ForgetAsync(Time.GetUtcNow() - options.Value.LogRetention, cancellationToken)
+            is > 0
+                and var forgotten
+        )
         {
             LogForgotten(Log, forgotten, options.Value.LogRetention);
         }
     }
 
-    [LoggerMessage(Level = LogLevel.Information, Message = "Forgot {Count} events that were received more than {Retention} ago (Tally:LogRetention).")]
+    [LoggerMessage(
+        Level = LogLevel.Information,
+        Message = "Forgot {Count} events that were received more than {Retention} ago (Tally:LogRetention)."
+    )]
     private static partial void LogForgotten(ILogger logger, long count, TimeSpan retention);
 }
 

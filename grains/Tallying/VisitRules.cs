@@ -36,7 +36,8 @@ internal static class VisitRules
     }
 
     /// <summary>Whether a decision lets in somebody who had left, by the state that is stored with it.</summary>
-    public static bool IsReturn(ScanDecision decision, VisitState? visit) => decision.Outcome == ScanOutcome.First && visit?.Closed.Count > 0;
+    public static bool IsReturn(ScanDecision decision, VisitState? visit) =>
+        decision.Outcome == ScanOutcome.First && visit?.Closed.Count > 0;
 
     /// <summary>Whether this is an entry reader's undo that would change the state once too often.</summary>
     public static bool ExceedsUndoLimit(VisitState visit, Scan scan) =>
@@ -44,7 +45,8 @@ internal static class VisitRules
         && visit.EntryReaderUndos >= MaxEntryReaderUndos
         && Undo(visit, scan).Next is not null;
 
-    private static VisitDecision Same(ScanOutcome outcome, FirstScan? first = null) => new(new ScanDecision(outcome, first, Displaced: null), Next: null);
+    private static VisitDecision Same(ScanOutcome outcome, FirstScan? first = null) =>
+        new(new ScanDecision(outcome, first, Displaced: null), Next: null);
 
     private static VisitDecision Enter(VisitState visit, Scan scan)
     {
@@ -57,29 +59,51 @@ internal static class VisitRules
         var candidate = new FirstScan(scan.EventId, scan.ReaderId, scan.ReaderName, scan.Time);
         if (visit.First is not { } first)
         {
-            return new(new ScanDecision(ScanOutcome.First, candidate, Displaced: null), visit with { First = candidate, OpenedBy = scan.EventId });
+            return new(
+                new ScanDecision(ScanOutcome.First, candidate, Displaced: null),
+                visit with
+                {
+                    First = candidate,
+                    OpenedBy = scan.EventId,
+                }
+            );
         }
 
         // at the same time by uuid, in the order of its text
         return (candidate.Time, candidate.EventId).CompareTo((first.Time, first.EventId)) >= 0
             ? Same(ScanOutcome.Duplicate, first)
-            : new(new ScanDecision(ScanOutcome.Duplicate, candidate, first), visit with
-            {
-                First = candidate,
-                LatestDisplacedAt = visit.LatestDisplacedAt > first.Time ? visit.LatestDisplacedAt : first.Time,
-                Displacements = [.. visit.Displacements.TakeLast(VisitState.MaxDisplacements - 1), new Displacement(scan.EventId, first)],
-            });
+            : new(
+                new ScanDecision(ScanOutcome.Duplicate, candidate, first),
+                visit with
+                {
+                    First = candidate,
+                    LatestDisplacedAt = visit.LatestDisplacedAt > first.Time ? visit.LatestDisplacedAt : first.Time,
+                    Displacements =
+                    [
+                        .. visit.Displacements.TakeLast(VisitState.MaxDisplacements - 1),
+                        new Displacement(scan.EventId, first),
+                    ],
+                }
+            );
     }
 
     /// <summary>Who is inside may always leave, with a certificate that ran out or was revoked meanwhile, too.</summary>
-    private static VisitDecision Leave(VisitState visit, Scan scan) => visit.First is not { } first || scan.Time < first.Time
-        ? Same(ScanOutcome.Absent)
-        : new(new ScanDecision(ScanOutcome.Left, first, Displaced: null), visit with
-        {
-            First = null,
-            OpenedBy = Guid.Empty,
-            Closed = [.. visit.Closed.TakeLast(VisitState.MaxPast - 1), new ClosedVisit(visit.OpenedBy, first, scan.EventId, scan.Time)],
-        });
+    private static VisitDecision Leave(VisitState visit, Scan scan) =>
+        visit.First is not { } first || scan.Time < first.Time
+            ? Same(ScanOutcome.Absent)
+            : new(
+                new ScanDecision(ScanOutcome.Left, first, Displaced: null),
+                visit with
+                {
+                    First = null,
+                    OpenedBy = Guid.Empty,
+                    Closed =
+                    [
+                        .. visit.Closed.TakeLast(VisitState.MaxPast - 1),
+                        new ClosedVisit(visit.OpenedBy, first, scan.EventId, scan.Time),
+                    ],
+                }
+            );
 
     /// <summary>Only what counts now changes; the row of the undo itself is the trail of the rest.</summary>
     private static VisitDecision Undo(VisitState visit, Scan undo)
@@ -99,21 +123,32 @@ internal static class VisitRules
         {
             // the scan whose place it had taken gets it back; when there is none, nobody was seen
             return first.EventId != target ? Same(ScanOutcome.Unchanged, first)
-                : visit.Displacements.Find(other => other.Winner == target) is { Displaced: var before } ? Answer(visit with { First = before }, ScanOutcome.Unchanged)
+                : visit.Displacements.Find(other => other.Winner == target) is { Displaced: var before }
+                    ? Answer(visit with { First = before }, ScanOutcome.Unchanged)
                 : Answer(visit with { First = null, OpenedBy = Guid.Empty }, ScanOutcome.Undone);
         }
 
         return visit.Closed is [.. var others, var last] && last.ClosedBy == target
-            ? Answer(visit with { First = last.First, OpenedBy = last.OpenedBy, Closed = others }, ScanOutcome.Reinstated)
+            ? Answer(
+                visit with
+                {
+                    First = last.First,
+                    OpenedBy = last.OpenedBy,
+                    Closed = others,
+                },
+                ScanOutcome.Reinstated
+            )
             : Same(ScanOutcome.Unchanged);
 
-        VisitDecision Answer(VisitState next, ScanOutcome outcome) => new(
-            new ScanDecision(outcome, next.First, Displaced: null),
-            next with
-            {
-                Undone = [.. next.Undone.TakeLast(VisitState.MaxPast - 1), new UndoAnswer(undo.EventId, outcome)],
-                EntryReaderUndos = next.EntryReaderUndos + (undo.EntryOnly ? 1 : 0),
-            });
+        VisitDecision Answer(VisitState next, ScanOutcome outcome) =>
+            new(
+                new ScanDecision(outcome, next.First, Displaced: null),
+                next with
+                {
+                    Undone = [.. next.Undone.TakeLast(VisitState.MaxPast - 1), new UndoAnswer(undo.EventId, outcome)],
+                    EntryReaderUndos = next.EntryReaderUndos + (undo.EntryOnly ? 1 : 0),
+                }
+            );
     }
 
     /// <summary>Removes a displaced scan from the chain, and keeps the scan that it had displaced itself.</summary>
@@ -125,7 +160,8 @@ internal static class VisitRules
             return visit.Displacements.FindAll(link => link.Displaced.EventId != removed);
         }
 
-        return visit.Displacements.FindAll(link => link.Winner != removed)
+        return visit
+            .Displacements.FindAll(link => link.Winner != removed)
             .ConvertAll(link => link.Displaced.EventId == removed ? link with { Displaced = predecessor } : link);
     }
 
@@ -139,15 +175,25 @@ internal static class VisitRules
 
         if (visit.Displacements.Find(displacement => displacement.Winner == eventId) is { } displacement)
         {
-            return new ScanDecision(ScanOutcome.Duplicate, visit.First ?? visit.Closed.LastOrDefault()?.First, displacement.Displaced);
+            return new ScanDecision(
+                ScanOutcome.Duplicate,
+                visit.First ?? visit.Closed.LastOrDefault()?.First,
+                displacement.Displaced
+            );
         }
 
         if (visit.Closed.Find(closed => closed.OpenedBy == eventId || closed.ClosedBy == eventId) is { } past)
         {
-            return new ScanDecision(past.OpenedBy == eventId ? ScanOutcome.First : ScanOutcome.Left, past.First, Displaced: null);
+            return new ScanDecision(
+                past.OpenedBy == eventId ? ScanOutcome.First : ScanOutcome.Left,
+                past.First,
+                Displaced: null
+            );
         }
 
-        return visit.Undone.Find(undo => undo.EventId == eventId) is { } undone ? new ScanDecision(undone.Outcome, visit.First, Displaced: null) : null;
+        return visit.Undone.Find(undo => undo.EventId == eventId) is { } undone
+            ? new ScanDecision(undone.Outcome, visit.First, Displaced: null)
+            : null;
     }
 }
 

@@ -7,6 +7,8 @@ internal sealed class WebhookInstruments(IMeterFactory meters)
 {
     public const string MeterName = "Actors.Webhooks";
 
-    public Counter<long> Posts { get; } = meters.Create(MeterName).CreateCounterAtZero(
-        "actors.webhooks.posts", "Attempts to deliver an event.", "Done", "Failed");
+    public Counter<long> Posts { get; } =
+        meters
+            .Create(MeterName)
+            .CreateCounterAtZero("actors.webhooks.posts", "Attempts to deliver an event.", "Done", "Failed");
 }

@@ -4,7 +4,8 @@ using Actors.Notifications;
 namespace Actors.Webhooks;
 
 /// <summary>Posts events as Standard Webhooks (https://www.standardwebhooks.com), to public addresses and to the hosts that the settings allow.</summary>
-internal sealed class WebhookSender(IPushNetwork network, IOptions<WebhookOptions> options, TimeProvider time) : IDisposable
+internal sealed class WebhookSender(IPushNetwork network, IOptions<WebhookOptions> options, TimeProvider time)
+    : IDisposable
 {
     private const string SecretPrefix = "whsec_";
     private static readonly TimeSpan s_timeout = TimeSpan.FromSeconds(15);
@@ -14,31 +15,50 @@ internal sealed class WebhookSender(IPushNetwork network, IOptions<WebhookOption
     public static string CreateSecret() => SecretPrefix + Convert.ToBase64String(RandomNumberGenerator.GetBytes(32));
 
     /// <summary>Whatever the receiver or the network does is a value. The answer's body is not read.</summary>
-    public async Task<WebhookAttempt> SendAsync(Webhook hook, WebhookDelivery delivery, CancellationToken cancellationToken)
+    public async Task<WebhookAttempt> SendAsync(
+        Webhook hook,
+        WebhookDelivery delivery,
+        CancellationToken cancellationToken
+    )
     {
         var now = time.GetUtcNow();
         // the settings may have changed since the hook was registered
-        var answer = options.Value.Allows(hook.Url) ? await PostAsync(hook, delivery, now.ToUnixTimeSeconds(), cancellationToken) : "address";
+        var answer = options.Value.Allows(hook.Url)
+            ? await PostAsync(hook, delivery, now.ToUnixTimeSeconds(), cancellationToken)
+            : "address";
         return new(delivery.Id, ColumnTypes.Number(now), answer);
     }
 
     public void Dispose() => _http.Dispose();
 
-    private async Task<string> PostAsync(Webhook hook, WebhookDelivery delivery, long timestamp, CancellationToken cancellationToken)
+    private async Task<string> PostAsync(
+        Webhook hook,
+        WebhookDelivery delivery,
+        long timestamp,
+        CancellationToken cancellationToken
+    )
     {
         var key = Convert.FromBase64String(hook.Secret[SecretPrefix.Length..]);
         var signature = HMACSHA256.HashData(key, Encoding.UTF8.GetBytes($"{delivery.Id}.{timestamp}.{delivery.Body}"));
-        using var request = new HttpRequestMessage(HttpMethod.Post, hook.Url) { Content = new StringContent(delivery.Body, Encoding.UTF8, "application/json") };
+        using var request = new HttpRequestMessage(HttpMethod.Post, hook.Url)
+        {
+            Content = new StringContent(delivery.Body, Encoding.UTF8, "application/json"),
+        };
         request.Headers.Add("User-Agent", "Actors");
         request.Headers.Add("webhook-id", delivery.Id);
         request.Headers.Add("webhook-timestamp", $"{timestamp}");
         request.Headers.Add("webhook-signature", $"v1,{Convert.ToBase64String(signature)}");
         try
         {
-            using var response = await _http.SendAsync(request, HttpCompletionOption.ResponseHeadersRead, cancellationToken);
+            using var response = await _http.SendAsync(
+                request,
+                HttpCompletionOption.ResponseHeadersRead,
+                cancellationToken
+            );
             return $"{(int)response.StatusCode:000}";
         }
-        catch (Exception failure) when (failure is not OutOfMemoryException && !cancellationToken.IsCancellationRequested)
+        catch (Exception failure)
+            when (failure is not OutOfMemoryException && !cancellationToken.IsCancellationRequested)
         {
             return failure switch
             {
@@ -63,7 +83,10 @@ internal sealed class WebhookSender(IPushNetwork network, IOptions<WebhookOption
             MaxResponseDrainSize = 4_096,
             PooledConnectionLifetime = TimeSpan.FromMinutes(10),
             ConnectCallback = (context, cancellationToken) =>
-                new PushConnector(network, options.IsInternalHost(context.DnsEndPoint.Host)).ConnectAsync(context.DnsEndPoint, cancellationToken),
+                new PushConnector(network, options.IsInternalHost(context.DnsEndPoint.Host)).ConnectAsync(
+                    context.DnsEndPoint,
+                    cancellationToken
+                ),
         };
         return new HttpClient(handler) { Timeout = s_timeout };
     }

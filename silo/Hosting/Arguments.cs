@@ -54,7 +54,8 @@ internal sealed record Arguments(ParseResult Parsed, string[] Settings)
     }
 
     private static bool IsOption(Command command, string argument) =>
-        command.Options.Any(option => option.Name == argument.Split('=')[0]) || command.Subcommands.Any(below => IsOption(below, argument));
+        command.Options.Any(option => option.Name == argument.Split('=')[0])
+        || command.Subcommands.Any(below => IsOption(below, argument));
 
     private static string Problem(ParseResult parsed)
     {

@@ -22,20 +22,34 @@ internal sealed class CallRetry(SiloLosses losses, IServiceProvider services) : 
         {
             await context.Invoke();
         }
-        catch (OrleansException failure) when (
-            failure is OrleansMessageRejectionException or ConnectionFailedException or InconsistentStateException && MayRepeat(context))
+        catch (OrleansException failure)
+            when (failure is OrleansMessageRejectionException or ConnectionFailedException or InconsistentStateException
+                && MayRepeat(context)
+            )
         {
             // as a new call, which passes this filter again: the context still waits for the answer to the first one
             s_isRepeating.Value = true;
             var runtime = services.GetRequiredService<IGrainReferenceRuntime>();
             context.Result = await Retry.UntilAnsweredAsync(
-                _ => runtime.InvokeMethodAsync<object>((GrainReference)context.Grain, context.Request, ((IRequest)context.Request).Options).AsTask(),
-                Patience - TimeProvider.System.GetElapsedTime(began), TimeProvider.System, CancellationToken.None);
+                _ =>
+                    runtime
+                        .InvokeMethodAsync<object>(
+                            (GrainReference)context.Grain,
+                            context.Request,
+                            ((IRequest)context.Request).Options
+                        )
+                        .AsTask(),
+                Patience - TimeProvider.System.GetElapsedTime(began),
+                TimeProvider.System,
+                CancellationToken.None
+            );
         }
     }
 
     private bool MayRepeat(IOutgoingGrainCallContext call) =>
-        !s_isRepeating.Value && losses.HasSilos && !call.TargetId.IsSystemTarget()
+        !s_isRepeating.Value
+        && losses.HasSilos
+        && !call.TargetId.IsSystemTarget()
         && !((IRequest)call.Request).Options.HasFlag(InvokeMethodOptions.OneWay)
         && !call.InterfaceMethod.IsDefined(typeof(AtMostOnceAttribute), inherit: false);
 }

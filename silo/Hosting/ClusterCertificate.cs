@@ -33,10 +33,18 @@ internal sealed class ClusterCertificate : IDisposable
     /// </summary>
     public TlsOptions BetweenSilos(SiloAddress self, Func<ClusterMembershipSnapshot> members)
     {
-        var tls = Options(endpoint => members().Members.Values
-            .Where(member => member.Status is not SiloStatus.Dead && member.SiloAddress.Endpoint.Equals(endpoint))
-            .MaxBy(member => member.SiloAddress.Generation) is { } wanted ? NameOf(wanted.SiloAddress) : OrleansDatabase.ServiceId);
-        tls.LocalServerCertificateSelector = (_, name) => name == NameOf(self) || name == OrleansDatabase.ServiceId ? _known[0] : null!;
+        var tls = Options(endpoint =>
+            members()
+                .Members.Values.Where(member =>
+                    member.Status is not SiloStatus.Dead && member.SiloAddress.Endpoint.Equals(endpoint)
+                )
+                .MaxBy(member => member.SiloAddress.Generation)
+                is { } wanted
+                ? NameOf(wanted.SiloAddress)
+                : OrleansDatabase.ServiceId
+        );
+        tls.LocalServerCertificateSelector = (_, name) =>
+            name == NameOf(self) || name == OrleansDatabase.ServiceId ? _known[0] : null!;
         return tls;
     }
 
@@ -48,15 +56,18 @@ internal sealed class ClusterCertificate : IDisposable
         }
     }
 
-    private static string NameOf(SiloAddress silo) => string.Create(CultureInfo.InvariantCulture, $"{silo.Generation}.{OrleansDatabase.ServiceId}");
+    private static string NameOf(SiloAddress silo) =>
+        string.Create(CultureInfo.InvariantCulture, $"{silo.Generation}.{OrleansDatabase.ServiceId}");
 
-    private TlsOptions Options(Func<EndPoint?, string> nameOf) => new()
-    {
-        LocalCertificate = _known[0],
-        ClientCertificateMode = RemoteCertificateMode.RequireCertificate,
-        RemoteCertificateValidation = (shown, _, _) => _known.Any(known => known.RawDataMemory.Span.SequenceEqual(shown.RawDataMemory.Span)),
-        OnAuthenticateAsClient = (connection, client) => client.TargetHost = nameOf(connection.RemoteEndPoint),
-    };
+    private TlsOptions Options(Func<EndPoint?, string> nameOf) =>
+        new()
+        {
+            LocalCertificate = _known[0],
+            ClientCertificateMode = RemoteCertificateMode.RequireCertificate,
+            RemoteCertificateValidation = (shown, _, _) =>
+                _known.Any(known => known.RawDataMemory.Span.SequenceEqual(shown.RawDataMemory.Span)),
+            OnAuthenticateAsClient = (connection, client) => client.TargetHost = nameOf(connection.RemoteEndPoint),
+        };
 
     /// <summary>The first certificate is shown, with the file's key; the others are accepted too, so that one can follow another.</summary>
     private static X509Certificate2Collection FromFile(string file)
@@ -69,22 +80,36 @@ internal sealed class ClusterCertificate : IDisposable
             all[0] = X509Certificate2.CreateFromPemFile(file);
             return all;
         }
-        catch (Exception failure) when (failure is IOException or UnauthorizedAccessException or CryptographicException or ArgumentException)
+        catch (Exception failure)
+            when (failure is IOException or UnauthorizedAccessException or CryptographicException or ArgumentException)
         {
-            throw new InvalidDataException($"The file {file} (setting Cluster:Certificate) holds no certificate with its private key as PEM: {failure.Message}", failure);
+            throw new InvalidDataException(
+                $"The file {file} (setting Cluster:Certificate) holds no certificate with its private key as PEM: {failure.Message}",
+                failure
+            );
         }
     }
 
 #pragma warning disable VSTHRD002 // asked for once, while the host is built, which is synchronous
     private static X509Certificate2Collection FromSettings(SettingStore settings) =>
-        [X509CertificateLoader.LoadPkcs12(settings.GetOrCreateAsync(Setting, Make, CancellationToken.None).AsTask().GetAwaiter().GetResult(), password: null)];
+        [
+            X509CertificateLoader.LoadPkcs12(
+                settings.GetOrCreateAsync(Setting, Make, CancellationToken.None).AsTask().GetAwaiter().GetResult(),
+                password: null
+            ),
+        ];
 #pragma warning restore VSTHRD002
 
     private static byte[] Make()
     {
         using var key = ECDsa.Create(ECCurve.NamedCurves.nistP256);
         var request = new CertificateRequest($"CN={OrleansDatabase.ServiceId}", key, HashAlgorithmName.SHA256);
-        request.CertificateExtensions.Add(new X509EnhancedKeyUsageExtension([new Oid(ServerAuthentication), new Oid(ClientAuthentication)], critical: false));
+        request.CertificateExtensions.Add(
+            new X509EnhancedKeyUsageExtension(
+                [new Oid(ServerAuthentication), new Oid(ClientAuthentication)],
+                critical: false
+            )
+        );
         var now = TimeProvider.System.GetUtcNow();
         using var certificate = request.CreateSelfSigned(now.AddDays(-1), now.AddYears(50));
         return certificate.Export(X509ContentType.Pkcs12);

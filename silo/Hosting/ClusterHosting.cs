@@ -12,14 +12,24 @@ namespace Actors.Silo.Hosting;
 internal static partial class ClusterHosting
 {
     /// <summary>One silo that takes no calls from outside: no gateway, and who connects to its port is thrown out.</summary>
-    public static ISiloBuilder BeAlone(this ISiloBuilder silo) => silo
-        .UseLocalhostClustering(FreePort(), serviceId: OrleansDatabase.ServiceId, clusterId: OrleansDatabase.ServiceId)
-        .Configure<EndpointOptions>(endpoints => endpoints.GatewayPort = 0)
-        .Configure<SiloConnectionOptions>(connections => connections.ConfigureSiloInboundConnection(inbound => inbound.Use(_ => connection =>
-        {
-            connection.Abort();
-            return Task.CompletedTask;
-        })));
+    public static ISiloBuilder BeAlone(this ISiloBuilder silo) =>
+        silo.UseLocalhostClustering(
+                FreePort(),
+                serviceId: OrleansDatabase.ServiceId,
+                clusterId: OrleansDatabase.ServiceId
+            )
+            .Configure<EndpointOptions>(endpoints => endpoints.GatewayPort = 0)
+            .Configure<SiloConnectionOptions>(connections =>
+                connections.ConfigureSiloInboundConnection(inbound =>
+                    inbound.Use(_ =>
+                        connection =>
+                        {
+                            connection.Abort();
+                            return Task.CompletedTask;
+                        }
+                    )
+                )
+            );
 
     public static ISiloBuilder JoinCluster(this ISiloBuilder silo, Settings.ClusterOptions options, string? redis)
     {
@@ -33,13 +43,17 @@ internal static partial class ClusterHosting
         silo.Services.AddLivenessTimes();
         silo.Services.ListenAlone();
         silo.Services.AddOptions<SiloConnectionOptions>()
-            .Configure<ClusterCertificate, ILocalSiloDetails, IServiceProvider>((connections, certificate, self, services) =>
-        {
-            var tls = certificate.BetweenSilos(self.SiloAddress, () => services.GetRequiredService<IClusterMembershipService>().CurrentSnapshot);
-            connections.ConfigureSiloInboundConnection(inbound => inbound.UseServerTls(tls));
-            connections.ConfigureSiloOutboundConnection(outbound => outbound.UseClientTls(tls));
-            connections.ConfigureGatewayInboundConnection(inbound => inbound.UseServerTls(certificate.Tls));
-        });
+            .Configure<ClusterCertificate, ILocalSiloDetails, IServiceProvider>(
+                (connections, certificate, self, services) =>
+                {
+                    var tls = certificate.BetweenSilos(self.SiloAddress, () =>
+                        services.GetRequiredService<IClusterMembershipService>().CurrentSnapshot
+                    );
+                    connections.ConfigureSiloInboundConnection(inbound => inbound.UseServerTls(tls));
+                    connections.ConfigureSiloOutboundConnection(outbound => outbound.UseClientTls(tls));
+                    connections.ConfigureGatewayInboundConnection(inbound => inbound.UseServerTls(certificate.Tls));
+                }
+            );
         silo.Configure<EndpointOptions>(endpoints =>
         {
             var own = Reachable(options.Endpoint);
@@ -49,7 +63,10 @@ internal static partial class ClusterHosting
             if (options.Listen is not null)
             {
                 endpoints.SiloListeningEndpoint = IPEndPoint.Parse(options.Listen);
-                endpoints.GatewayListeningEndpoint = new IPEndPoint(endpoints.SiloListeningEndpoint.Address, endpoints.GatewayPort);
+                endpoints.GatewayListeningEndpoint = new IPEndPoint(
+                    endpoints.SiloListeningEndpoint.Address,
+                    endpoints.GatewayPort
+                );
             }
         });
         silo.AddStartupTask(CheckClockAsync, ServiceLifecycleStage.RuntimeInitialize + 1);
@@ -57,28 +74,43 @@ internal static partial class ClusterHosting
         silo.Services.AddSingleton<DatabaseWitnessClient>();
         silo.Services.AddSingleton<DatabaseWatch>();
         silo.Services.AddHostedService(services => services.GetRequiredService<DatabaseWatch>());
-        silo.AddStartupTask((services, _) =>
-        {
-            var address = services.GetRequiredService<ILocalSiloDetails>().SiloAddress;
-            services.GetRequiredService<ILogger<DatabaseWatch>>().LogActive(address);
-            return Task.CompletedTask;
-        });
+        silo.AddStartupTask(
+            (services, _) =>
+            {
+                var address = services.GetRequiredService<ILocalSiloDetails>().SiloAddress;
+                services.GetRequiredService<ILogger<DatabaseWatch>>().LogActive(address);
+                return Task.CompletedTask;
+            }
+        );
         return redis is not null
             ? silo.UseRedisClustering(redis)
-            : silo.UseAdoNetClustering(clustering => clustering.Configure<PostgresDatabase>((membership, database) =>
-                (membership.Invariant, membership.DataSource) = (PostgresDatabase.Invariant, database.Membership)));
+            : silo.UseAdoNetClustering(clustering =>
+                clustering.Configure<PostgresDatabase>(
+                    (membership, database) =>
+                        (membership.Invariant, membership.DataSource) = (
+                            PostgresDatabase.Invariant,
+                            database.Membership
+                        )
+                )
+            );
     }
 
     public static IClientBuilder JoinCluster(this IClientBuilder client, Settings.ClusterOptions options, string? redis)
     {
         client.Services.AddCaller(options);
-        client.Services.AddOptions<ClientConnectionOptions>().Configure<ClusterCertificate>((connections, certificate) =>
-            connections.ConfigureConnection(outbound => outbound.UseClientTls(certificate.Tls)));
+        client
+            .Services.AddOptions<ClientConnectionOptions>()
+            .Configure<ClusterCertificate>(
+                (connections, certificate) =>
+                    connections.ConfigureConnection(outbound => outbound.UseClientTls(certificate.Tls))
+            );
         client.Services.AddSingleton<IClientConnectionRetryFilter, ConnectionPatience>();
         client.Services.AddSingleton<SiloLosses>();
         client.AddOutgoingGrainCallFilter<CallRetry>();
         client.Services.AddSingleton<IOutgoingGrainCallFilter>(services => services.GetRequiredService<SiloLosses>());
-        client.Services.AddSingleton<IClusterConnectionStatusObserver>(services => services.GetRequiredService<SiloLosses>());
+        client.Services.AddSingleton<IClusterConnectionStatusObserver>(services =>
+            services.GetRequiredService<SiloLosses>()
+        );
         client.Configure<ClientMessagingOptions>(messaging => messaging.ResponseTimeout = CallRetry.Patience);
         // The server listens, and says that it is not ready, while there is no silo yet.
         client.Services.Configure<HostOptions>(host => host.ServicesStartConcurrently = true);
@@ -88,11 +120,20 @@ internal static partial class ClusterHosting
         }
         else
         {
-            client.UseAdoNetClustering(clustering => clustering.Configure<PostgresDatabase>((membership, database) =>
-                (membership.Invariant, membership.DataSource) = (PostgresDatabase.Invariant, database.Membership)));
+            client.UseAdoNetClustering(clustering =>
+                clustering.Configure<PostgresDatabase>(
+                    (membership, database) =>
+                        (membership.Invariant, membership.DataSource) = (
+                            PostgresDatabase.Invariant,
+                            database.Membership
+                        )
+                )
+            );
         }
 
-        client.Services.Decorate<IGatewayListProvider>((list, services) => new WatchedGateways(list, services.GetRequiredService<SiloLosses>()));
+        client.Services.Decorate<IGatewayListProvider>(
+            (list, services) => new WatchedGateways(list, services.GetRequiredService<SiloLosses>())
+        );
         return client;
     }
 
@@ -102,32 +143,43 @@ internal static partial class ClusterHosting
     /// </summary>
     private static void ListenAlone(this IServiceCollection services)
     {
-        foreach (var listener in services.Where(service => service.ServiceType == typeof(IConnectionListenerFactory)).ToList())
+        foreach (
+            var listener in services
+                .Where(service => service.ServiceType == typeof(IConnectionListenerFactory))
+                .ToList()
+        )
         {
             services.Remove(listener);
-            services.AddKeyedSingleton<IConnectionListenerFactory>(
-                listener.ServiceKey, (provider, _) => ActivatorUtilities.CreateInstance<SocketTransportFactory>(provider));
+            services.AddKeyedSingleton<IConnectionListenerFactory>(listener.ServiceKey, (provider, _) =>
+                ActivatorUtilities.CreateInstance<SocketTransportFactory>(provider)
+            );
         }
     }
 
     /// <summary>A silo's generation is the second of its start. Orleans aborts one whose address has had a later generation, without saying why.</summary>
     private static async Task CheckClockAsync(IServiceProvider services, CancellationToken cancellationToken)
     {
-        var (table, self) = (services.GetRequiredService<IMembershipTable>(), services.GetRequiredService<ILocalSiloDetails>().SiloAddress);
+        var (table, self) = (
+            services.GetRequiredService<IMembershipTable>(),
+            services.GetRequiredService<ILocalSiloDetails>().SiloAddress
+        );
         await table.InitializeMembershipTableAsync(tryInitTableVersion: true, cancellationToken);
         var silos = (await table.ReadAllAsync(cancellationToken)).Members.Select(member => member.Item1.SiloAddress);
         if (silos.Where(silo => silo.IsSuccessorOf(self)).MaxBy(silo => silo.Generation) is { } later)
         {
             throw new InvalidOperationException(
                 $"The clock is {later.Generation - self.Generation} s behind the last start of a silo at {self.Endpoint}. "
-                + "Set it right; if it is right now, wait that long or choose another port in Cluster:Endpoint.");
+                    + "Set it right; if it is right now, wait that long or choose another port in Cluster:Endpoint."
+            );
         }
     }
 
     /// <summary>What silos and servers have in common.</summary>
     private static void AddCaller(this IServiceCollection services, Settings.ClusterOptions options)
     {
-        services.Configure<ClusterOptions>(names => (names.ClusterId, names.ServiceId) = (options.Id, OrleansDatabase.ServiceId));
+        services.Configure<ClusterOptions>(names =>
+            (names.ClusterId, names.ServiceId) = (options.Id, OrleansDatabase.ServiceId)
+        );
         services.AddSingleton<ClusterCertificate>();
         services.Configure<GatewayOptions>(gateways => gateways.GatewayListRefreshPeriod = TimeSpan.FromSeconds(1));
         services.Configure<ConnectionOptions>(connection =>
@@ -178,8 +230,10 @@ internal static partial class ClusterHosting
 
         var colon = given.LastIndexOf(':');
         var addresses = Dns.GetHostAddresses(colon == 0 ? Dns.GetHostName() : given[..colon]);
-        var address = addresses.OrderBy(candidate => IPAddress.IsLoopback(candidate) || candidate.IsIPv6LinkLocal)
-            .ThenBy(candidate => candidate.AddressFamily is not AddressFamily.InterNetwork).First();
+        var address = addresses
+            .OrderBy(candidate => IPAddress.IsLoopback(candidate) || candidate.IsIPv6LinkLocal)
+            .ThenBy(candidate => candidate.AddressFamily is not AddressFamily.InterNetwork)
+            .First();
         return new IPEndPoint(address, int.Parse(given.AsSpan(colon + 1), CultureInfo.InvariantCulture));
     }
 
@@ -211,6 +265,10 @@ internal sealed partial class ConnectionPatience(ILogger<ConnectionPatience> log
         return true;
     }
 
-    [LoggerMessage(EventId = 2, Level = LogLevel.Warning, Message = "No silo takes calls yet, so this process waits: {Reason}")]
+    [LoggerMessage(
+        EventId = 2,
+        Level = LogLevel.Warning,
+        Message = "No silo takes calls yet, so this process waits: {Reason}"
+    )]
     private static partial void Waiting(ILogger logger, string reason);
 }

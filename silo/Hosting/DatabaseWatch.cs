@@ -9,8 +9,13 @@ namespace Actors.Silo.Hosting;
 /// write of theirs. Where nobody reaches the database all stay.
 /// </summary>
 internal sealed partial class DatabaseWatch(
-    PostgresDatabase database, DatabaseWitnessClient witnesses, IClusterMembershipService membership, ILocalSiloDetails self,
-    IHostApplicationLifetime lifetime, ILogger<DatabaseWatch> logger) : BackgroundService
+    PostgresDatabase database,
+    DatabaseWitnessClient witnesses,
+    IClusterMembershipService membership,
+    ILocalSiloDetails self,
+    IHostApplicationLifetime lifetime,
+    ILogger<DatabaseWatch> logger
+) : BackgroundService
 {
     private static readonly TimeSpan s_interval = TimeSpan.FromSeconds(1);
     private static readonly TimeSpan s_patience = TimeSpan.FromSeconds(5);
@@ -50,9 +55,12 @@ internal sealed partial class DatabaseWatch(
 
     private async Task<bool> AnotherSeesItAsync()
     {
-        var others = membership.CurrentSnapshot.Members.Values
-            .Where(member => member.Status is SiloStatus.Active && !member.SiloAddress.Equals(self.SiloAddress))
-            .Select(member => member.SiloAddress).ToImmutableArray();
+        var others = membership
+            .CurrentSnapshot.Members.Values.Where(member =>
+                member.Status is SiloStatus.Active && !member.SiloAddress.Equals(self.SiloAddress)
+            )
+            .Select(member => member.SiloAddress)
+            .ToImmutableArray();
         return (await Task.WhenAll(others.Select(silo => IsDoneAsync(witnesses.AskAsync(silo))))).Contains(true);
     }
 
@@ -70,7 +78,10 @@ internal sealed partial class DatabaseWatch(
         }
     }
 
-    [LoggerMessage(Level = LogLevel.Critical, Message = "This silo has lost the database, which others reach: it stops, and whatever starts it may start it again. {Problem}")]
+    [LoggerMessage(
+        Level = LogLevel.Critical,
+        Message = "This silo has lost the database, which others reach: it stops, and whatever starts it may start it again. {Problem}"
+    )]
     private static partial void LogAlone(ILogger logger, string? problem);
 }
 
@@ -84,7 +95,8 @@ internal interface IDatabaseWitness : IGrainService
 
 /// <inheritdoc cref="IDatabaseWitness"/>
 internal sealed class DatabaseWitness(GrainId id, Orleans.Runtime.Silo silo, DatabaseWatch watch)
-    : GrainService(id, silo, NullLoggerFactory.Instance), IDatabaseWitness
+    : GrainService(id, silo, NullLoggerFactory.Instance),
+        IDatabaseWitness
 {
     public Task<bool> SeesDatabaseAsync() => Task.FromResult(watch.SeesDatabase);
 }

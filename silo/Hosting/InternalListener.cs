@@ -14,16 +14,30 @@ internal sealed class InternalListener(RequestDelegate answer) : IHttpApplicatio
     /// <summary>Answers until the result is disposed.</summary>
     /// <param name="setting">The one that names the port.</param>
     /// <exception cref="IOException">The port cannot be had.</exception>
-    public static async Task<IDisposable> StartAsync(IServiceProvider services, string setting, Action<KestrelServerOptions> listen, RequestDelegate answer)
+    public static async Task<IDisposable> StartAsync(
+        IServiceProvider services,
+        string setting,
+        Action<KestrelServerOptions> listen,
+        RequestDelegate answer
+    )
     {
         var options = new KestrelServerOptions
         {
             AddServerHeader = false,
             ApplicationServices = services,
-            Limits = { MaxConcurrentConnections = 100, MaxRequestBodySize = 0, KeepAliveTimeout = TimeSpan.FromSeconds(5), RequestHeadersTimeout = TimeSpan.FromSeconds(5) },
+            Limits =
+            {
+                MaxConcurrentConnections = 100,
+                MaxRequestBodySize = 0,
+                KeepAliveTimeout = TimeSpan.FromSeconds(5),
+                RequestHeadersTimeout = TimeSpan.FromSeconds(5),
+            },
         };
         listen(options);
-        var sockets = new SocketTransportFactory(Options.Create(new SocketTransportOptions()), NullLoggerFactory.Instance);
+        var sockets = new SocketTransportFactory(
+            Options.Create(new SocketTransportOptions()),
+            NullLoggerFactory.Instance
+        );
         var server = new KestrelServer(Options.Create(options), sockets, NullLoggerFactory.Instance);
         try
         {
@@ -43,7 +57,5 @@ internal sealed class InternalListener(RequestDelegate answer) : IHttpApplicatio
 
     public Task ProcessRequestAsync(HttpContext context) => answer(context);
 
-    public void DisposeContext(HttpContext context, Exception? exception)
-    {
-    }
+    public void DisposeContext(HttpContext context, Exception? exception) { }
 }

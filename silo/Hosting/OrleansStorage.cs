@@ -79,7 +79,8 @@ internal sealed class OrderlyReminders(IReminderTable table, OrleansDatabase dat
 
     public Task<string?> UpsertRow(ReminderEntry entry) => database.WriteAsync(() => table.UpsertRow(entry));
 
-    public Task<bool> RemoveRow(GrainId grainId, string reminderName, string eTag) => database.WriteAsync(() => table.RemoveRow(grainId, reminderName, eTag));
+    public Task<bool> RemoveRow(GrainId grainId, string reminderName, string eTag) =>
+        database.WriteAsync(() => table.RemoveRow(grainId, reminderName, eTag));
 
     public Task TestOnlyClearTable() => table.TestOnlyClearTable();
 

@@ -20,7 +20,9 @@ internal sealed class SiloHealth(IServiceProvider services)
         var (status, text) = context.Request.Path.Value switch
         {
             "/healthz" => (StatusCodes.Status200OK, "alive"),
-            "/readyz" => Problem() is { } problem ? (StatusCodes.Status503ServiceUnavailable, problem) : (StatusCodes.Status200OK, "ready"),
+            "/readyz" => Problem() is { } problem
+                ? (StatusCodes.Status503ServiceUnavailable, problem)
+                : (StatusCodes.Status200OK, "ready"),
             _ => (StatusCodes.Status404NotFound, "A silo answers /healthz and /readyz."),
         };
         context.Response.StatusCode = status;

@@ -24,7 +24,12 @@ internal static class SiloHosting
     /// <summary>The stores of a process: in the shared database where there is a connection string (<c>ConnectionStrings:Actors</c>), otherwise in the embedded one.</summary>
     /// <param name="connectionString">Of PostgreSQL, or null.</param>
     /// <param name="exclusive">Whether this process serves, which one at a time can from a folder.</param>
-    public static IServiceCollection AddActorsStorage(this IServiceCollection services, string dataPath, string? connectionString, bool exclusive)
+    public static IServiceCollection AddActorsStorage(
+        this IServiceCollection services,
+        string dataPath,
+        string? connectionString,
+        bool exclusive
+    )
     {
         // SQLite and the flushing of files hold their thread while the disk writes: others use the processors meanwhile
         // (on two of them a fifth more prints a second than with two threads, a tenth more scans)
@@ -54,12 +59,24 @@ internal static class SiloHosting
     }
 
     /// <summary>A silo of the cluster that shares a database and, where there is one, a Redis.</summary>
-    public static IHostApplicationBuilder AddClusterSilo(this IHostApplicationBuilder builder, Settings.ClusterOptions cluster, string? redis) =>
-        builder.UseOrleans(silo => silo.JoinCluster(cluster, redis).AddTracing().AddActorsGrains().AddDashboard(WithoutLogs));
+    public static IHostApplicationBuilder AddClusterSilo(
+        this IHostApplicationBuilder builder,
+        Settings.ClusterOptions cluster,
+        string? redis
+    ) =>
+        builder.UseOrleans(silo =>
+            silo.JoinCluster(cluster, redis).AddTracing().AddActorsGrains().AddDashboard(WithoutLogs)
+        );
 
     /// <summary>A process that calls the grains of a cluster and holds none.</summary>
-    public static IHostApplicationBuilder AddClusterClient(this IHostApplicationBuilder builder, Settings.ClusterOptions cluster, string? redis) =>
-        builder.UseOrleansClient(client => client.AddTracing().JoinCluster(cluster, redis).AddDashboard(WithoutLogs).Services.AddExceptionTypes());
+    public static IHostApplicationBuilder AddClusterClient(
+        this IHostApplicationBuilder builder,
+        Settings.ClusterOptions cluster,
+        string? redis
+    ) =>
+        builder.UseOrleansClient(client =>
+            client.AddTracing().JoinCluster(cluster, redis).AddDashboard(WithoutLogs).Services.AddExceptionTypes()
+        );
 
     /// <summary>The product's grains, what they need, and where Orleans stores their state and reminders.</summary>
     public static ISiloBuilder AddActorsGrains(this ISiloBuilder silo)
@@ -74,18 +91,29 @@ internal static class SiloHosting
         silo.Services.AddNotifications();
         silo.Services.AddPermits();
         silo.Services.AddWebhooks();
-        silo.Services.AddGrainStorage(
-            ProviderConstants.DEFAULT_STORAGE_PROVIDER_NAME,
-            (services, _) => new OutageStorage(services.GetRequiredKeyedService<IGrainStorage>(AdoNet), services.GetRequiredService<OrleansDatabase>()));
-        silo.AddAdoNetGrainStorage(AdoNet, options => options.Configure<OrleansDatabase>((storage, database) =>
-        {
-            (storage.Invariant, storage.DataSource) = (database.Invariant, database.Source);
-            storage.GrainStorageSerializer = new JsonStateSerializer();
-            storage.DeleteStateOnClear = true;
-        }));
-        silo.UseAdoNetReminderService(options => options.Configure<OrleansDatabase>((reminders, database) =>
-            (reminders.Invariant, reminders.DataSource) = (database.Invariant, database.Source)));
-        silo.Services.Decorate<IReminderTable>((table, services) => new OrderlyReminders(table, services.GetRequiredService<OrleansDatabase>()));
+        silo.Services.AddGrainStorage(ProviderConstants.DEFAULT_STORAGE_PROVIDER_NAME, (services, _) =>
+            new OutageStorage(
+                services.GetRequiredKeyedService<IGrainStorage>(AdoNet),
+                services.GetRequiredService<OrleansDatabase>()
+            )
+        );
+        silo.AddAdoNetGrainStorage(AdoNet, options => options.Configure<OrleansDatabase>(
+                (storage, database) =>
+                {
+                    (storage.Invariant, storage.DataSource) = (database.Invariant, database.Source);
+                    storage.GrainStorageSerializer = new JsonStateSerializer();
+                    storage.DeleteStateOnClear = true;
+                }
+            ));
+        silo.UseAdoNetReminderService(options =>
+            options.Configure<OrleansDatabase>(
+                (reminders, database) =>
+                    (reminders.Invariant, reminders.DataSource) = (database.Invariant, database.Source)
+            )
+        );
+        silo.Services.Decorate<IReminderTable>(
+            (table, services) => new OrderlyReminders(table, services.GetRequiredService<OrleansDatabase>())
+        );
         return silo;
     }
 
@@ -95,8 +123,15 @@ internal static class SiloHosting
     {
         var registered = services.Last(service => service.ServiceType == typeof(T));
         services.Remove(registered);
-        services.AddSingleton(provider => around(
-            (T)(registered.ImplementationFactory?.Invoke(provider) ?? ActivatorUtilities.CreateInstance(provider, registered.ImplementationType!)), provider));
+        services.AddSingleton(provider =>
+            around(
+                (T)(
+                    registered.ImplementationFactory?.Invoke(provider)
+                    ?? ActivatorUtilities.CreateInstance(provider, registered.ImplementationType!)
+                ),
+                provider
+            )
+        );
     }
 
     /// <summary>The dashboard's stream of logs would show what the console masks.</summary>
@@ -104,25 +139,28 @@ internal static class SiloHosting
 
     /// <summary>What grains throw reaches callers in other processes as what it is.</summary>
     public static void AddExceptionTypes(this IServiceCollection services) =>
-        services.Configure<ExceptionSerializationOptions>(exceptions => exceptions.SupportedNamespacePrefixes.UnionWith(["Actors", "Npgsql"]));
+        services.Configure<ExceptionSerializationOptions>(exceptions =>
+            exceptions.SupportedNamespacePrefixes.UnionWith(["Actors", "Npgsql"])
+        );
 }
 
 /// <summary>All settings of a silo that runs by itself.</summary>
 internal static class SiloSettings
 {
-    public static SettingsCatalog Create() => new SettingsCatalog()
-        .Add<DataOptions>()
-        .Add<ConnectionStringsOptions>()
-        .Add<ClusterOptions>()
-        .Add<MailOptions>()
-        .Add<OtlpOptions>()
-        .Add<PrometheusOptions>()
-        .Add<TallyingOptions>()
-        .Add<PrintingOptions>()
-        .Add<PublicOptions>()
-        .Add<MeetingOptions>()
-        .Add<PushOptions>()
-        .Add<PermitOptions>()
-        .Add<WebhookOptions>()
-        .AddFramework("Logging", "Environment", "ContentRoot", "ApplicationName", "ShutdownTimeoutSeconds");
+    public static SettingsCatalog Create() =>
+        new SettingsCatalog()
+            .Add<DataOptions>()
+            .Add<ConnectionStringsOptions>()
+            .Add<ClusterOptions>()
+            .Add<MailOptions>()
+            .Add<OtlpOptions>()
+            .Add<PrometheusOptions>()
+            .Add<TallyingOptions>()
+            .Add<PrintingOptions>()
+            .Add<PublicOptions>()
+            .Add<MeetingOptions>()
+            .Add<PushOptions>()
+            .Add<PermitOptions>()
+            .Add<WebhookOptions>()
+            .AddFramework("Logging", "Environment", "ContentRoot", "ApplicationName", "ShutdownTimeoutSeconds");
 }

@@ -43,12 +43,24 @@ internal sealed class SiloLosses : IOutgoingGrainCallFilter, IClusterConnectionS
         }
         catch (OperationCanceledException end) when (lost.IsCancellationRequested && !call.IsCompleted)
         {
-            _ = call.ContinueWith(static late => late.Exception, CancellationToken.None, TaskContinuationOptions.OnlyOnFaulted, TaskScheduler.Default);
-            throw new SiloUnavailableException($"A silo was lost while {context.InterfaceName}.{context.MethodName} was under way.", end);
+            _ = call.ContinueWith(
+                static late => late.Exception,
+                CancellationToken.None,
+                TaskContinuationOptions.OnlyOnFaulted,
+                TaskScheduler.Default
+            );
+            throw new SiloUnavailableException(
+                $"A silo was lost while {context.InterfaceName}.{context.MethodName} was under way.",
+                end
+            );
         }
     }
 
-    public void NotifyGatewayCountChanged(int currentNumberOfGateways, int previousNumberOfGateways, bool connectionRecovered)
+    public void NotifyGatewayCountChanged(
+        int currentNumberOfGateways,
+        int previousNumberOfGateways,
+        bool connectionRecovered
+    )
     {
         if (currentNumberOfGateways < previousNumberOfGateways)
         {
@@ -57,9 +69,7 @@ internal sealed class SiloLosses : IOutgoingGrainCallFilter, IClusterConnectionS
     }
 
     /// <summary>The count tells it, too.</summary>
-    public void NotifyClusterConnectionLost()
-    {
-    }
+    public void NotifyClusterConnectionLost() { }
 
     /// <summary>The silos that take calls, as the cluster has them now.</summary>
     public void Saw(IEnumerable<Uri> silos)

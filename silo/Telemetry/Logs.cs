@@ -35,15 +35,24 @@ internal static class Logs
     /// <summary>Adds the console with our formats; any file, variable or argument may say otherwise.</summary>
     public static void AddLogs(this IHostApplicationBuilder builder, LogLevel level = LogLevel.Information)
     {
-        builder.Configuration.Sources.Insert(0, new MemoryConfigurationSource { InitialData = Defaults.Append(new("Logging:LogLevel:Default", $"{level}")) });
+        builder.Configuration.Sources.Insert(
+            0,
+            new MemoryConfigurationSource { InitialData = Defaults.Append(new("Logging:LogLevel:Default", $"{level}")) }
+        );
         // the framework's slim host fixes the formatter before it reads the settings
-        builder.Logging.AddConsole(console => console.FormatterName = builder.Configuration["Logging:Console:FormatterName"])
+        builder
+            .Logging.AddConsole(console =>
+                console.FormatterName = builder.Configuration["Logging:Console:FormatterName"]
+            )
             .AddConsoleFormatter<LineFormatter, ConsoleFormatterOptions>();
-        foreach (var format in builder.Services.Where(service => service.ServiceType == typeof(ConsoleFormatter)).ToList())
+        foreach (
+            var format in builder.Services.Where(service => service.ServiceType == typeof(ConsoleFormatter)).ToList()
+        )
         {
             builder.Services.Remove(format);
-            builder.Services.AddSingleton<ConsoleFormatter>(services =>
-                new MaskedFormatter((ConsoleFormatter)ActivatorUtilities.CreateInstance(services, format.ImplementationType!)));
+            builder.Services.AddSingleton<ConsoleFormatter>(services => new MaskedFormatter(
+                (ConsoleFormatter)ActivatorUtilities.CreateInstance(services, format.ImplementationType!)
+            ));
         }
 
         // the framework's request log shows whole addresses, and ours hold uuids that are keys; at any other level it costs each request an activity
@@ -58,44 +67,67 @@ internal sealed class LineFormatter(TimeProvider time) : ConsoleFormatter(Format
 
     private readonly RepeatLimiter _repeats = new(time);
 
-    public override void Write<TState>(in LogEntry<TState> logEntry, IExternalScopeProvider? scopeProvider, TextWriter textWriter)
+    public override void Write<TState>(
+        in LogEntry<TState> logEntry,
+        IExternalScopeProvider? scopeProvider,
+        TextWriter textWriter
+    )
     {
         if (IsStartFailure(logEntry) || !_repeats.Admit(logEntry, out var note))
         {
             return;
         }
 
-        var reason = logEntry.Exception is not { } exception ? "" : $" | {(NeedsStack(logEntry) ? exception.ToString() : Reasons(exception))}";
+        var reason = logEntry.Exception is not { } exception
+            ? ""
+            : $" | {(NeedsStack(logEntry) ? exception.ToString() : Reasons(exception))}";
         // Orleans and Polly quote stacks in their messages
-        var message = string.Join(' ', logEntry.Formatter(logEntry.State, logEntry.Exception).Split('\n')
-            .Where(part => !part.StartsWith("   at ", StringComparison.Ordinal)));
+        var message = string.Join(
+            ' ',
+            logEntry
+                .Formatter(logEntry.State, logEntry.Exception)
+                .Split('\n')
+                .Where(part => !part.StartsWith("   at ", StringComparison.Ordinal))
+        );
         var trace = Activity.Current is { Recorded: true, IsStopped: false } span ? $" trace={span.TraceId}" : "";
-        var line = $"{time.GetUtcNow():yyyy-MM-dd'T'HH:mm:ss.fff'Z'} {Level(logEntry.LogLevel)} {logEntry.Category}: {message}{reason}{note}{trace}";
+        var line =
+            $"{time.GetUtcNow():yyyy-MM-dd'T'HH:mm:ss.fff'Z'} {Level(logEntry.LogLevel)} {logEntry.Category}: {message}{reason}{note}{trace}";
         textWriter.WriteLine(line.ReplaceLineEndings(" "));
     }
 
     /// <summary>An error has its stack, unless a library tells of an outage.</summary>
-    private static bool NeedsStack<TState>(in LogEntry<TState> entry) => entry.LogLevel >= LogLevel.Error
-        && !(entry.Category.Split('.')[0] is "Orleans" or "Polly"
-            && entry.Exception is DbException or IOException or TimeoutException or OrleansException or OperationCanceledException or StackExchange.Redis.RedisException);
+    private static bool NeedsStack<TState>(in LogEntry<TState> entry) =>
+        entry.LogLevel >= LogLevel.Error
+        && !(
+            entry.Category.Split('.')[0] is "Orleans" or "Polly"
+            && entry.Exception
+                is DbException
+                    or IOException
+                    or TimeoutException
+                    or OrleansException
+                    or OperationCanceledException
+                    or StackExchange.Redis.RedisException
+        );
 
     /// <summary>Host and server log why they cannot start, with a stack; the program says it in one sentence.</summary>
-    private static bool IsStartFailure<TState>(in LogEntry<TState> entry) => entry.Category switch
-    {
-        "Microsoft.Extensions.Hosting.Internal.Host" => entry.EventId.Name is "HostedServiceStartupFaulted",
-        "Microsoft.AspNetCore.Server.Kestrel" => entry.LogLevel is LogLevel.Critical,
-        _ => false,
-    };
+    private static bool IsStartFailure<TState>(in LogEntry<TState> entry) =>
+        entry.Category switch
+        {
+            "Microsoft.Extensions.Hosting.Internal.Host" => entry.EventId.Name is "HostedServiceStartupFaulted",
+            "Microsoft.AspNetCore.Server.Kestrel" => entry.LogLevel is LogLevel.Critical,
+            _ => false,
+        };
 
-    private static string Level(LogLevel level) => level switch
-    {
-        LogLevel.Trace => "trace",
-        LogLevel.Debug => "debug",
-        LogLevel.Information => "info ",
-        LogLevel.Warning => "warn ",
-        LogLevel.Error => "error",
-        _ => "fatal",
-    };
+    private static string Level(LogLevel level) =>
+        level switch
+        {
+            LogLevel.Trace => "trace",
+            LogLevel.Debug => "debug",
+            LogLevel.Information => "info ",
+            LogLevel.Warning => "warn ",
+            LogLevel.Error => "error",
+            _ => "fatal",
+        };
 
     /// <summary>What happened and why, the cause last: in an outage each call that fails has a line.</summary>
     private static string Reasons(Exception exception)
@@ -118,14 +150,20 @@ internal sealed class RepeatLimiter(TimeProvider time)
     private static readonly TimeSpan s_window = TimeSpan.FromMinutes(1);
 
     private readonly Lock _lock = new();
-    private readonly Dictionary<(string Category, LogLevel Level, int Event, Type? Failure), (long Since, int Count)> _seen = [];
+    private readonly Dictionary<
+        (string Category, LogLevel Level, int Event, Type? Failure),
+        (long Since, int Count)
+    > _seen = [];
 
     /// <param name="note">What the line should say of those that are left out.</param>
     public bool Admit<TState>(in LogEntry<TState> entry, out string note)
     {
         note = "";
         // an event that the security log could not store is recorded nowhere else
-        if (entry.LogLevel is not (LogLevel.Warning or LogLevel.Error) || entry.Category is "Actors.Api.Auth.AuditTrail")
+        if (
+            entry.LogLevel is not (LogLevel.Warning or LogLevel.Error)
+            || entry.Category is "Actors.Api.Auth.AuditTrail"
+        )
         {
             return true;
         }
@@ -150,7 +188,11 @@ internal sealed class RepeatLimiter(TimeProvider time)
 /// <summary>Any of the console's formats, with keys cut short wherever they stand: in messages, values, scopes or exceptions.</summary>
 internal sealed class MaskedFormatter(ConsoleFormatter inner) : ConsoleFormatter(inner.Name)
 {
-    public override void Write<TState>(in LogEntry<TState> logEntry, IExternalScopeProvider? scopeProvider, TextWriter textWriter)
+    public override void Write<TState>(
+        in LogEntry<TState> logEntry,
+        IExternalScopeProvider? scopeProvider,
+        TextWriter textWriter
+    )
     {
         using var whole = new StringWriter();
         inner.Write(logEntry, scopeProvider, whole);
@@ -165,13 +207,26 @@ internal static partial class Masking
     /// A path or a line in which each uuid keeps its first 8 digits, enough to find it and too few to use it. Pins and codes are
     /// too short to keep any; they are known by what stands before them.
     /// </summary>
-    public static string Keys(string text) => ShortKey().Replace(
-        Uuid().Replace(text, match => match.Groups["trace"].Success ? match.Value : string.Concat(match.ValueSpan[..8], "…")), "${place}…");
+    public static string Keys(string text) =>
+        ShortKey()
+            .Replace(
+                Uuid()
+                    .Replace(text, match =>
+                        match.Groups["trace"].Success ? match.Value : string.Concat(match.ValueSpan[..8], "…")
+                    ),
+                "${place}…"
+            );
 
     /// <summary>A trace id looks like a uuid, but opens nothing.</summary>
-    [GeneratedRegex("""(?<trace> trace=|TraceId:|"TraceId":")?[0-9A-Fa-f]{8}-?(?:[0-9A-Fa-f]{4}-?){3}[0-9A-Fa-f]{12}""", RegexOptions.NonBacktracking)]
+    [GeneratedRegex(
+        """(?<trace> trace=|TraceId:|"TraceId":")?[0-9A-Fa-f]{8}-?(?:[0-9A-Fa-f]{4}-?){3}[0-9A-Fa-f]{12}""",
+        RegexOptions.NonBacktracking
+    )]
     private static partial Regex Uuid();
 
-    [GeneratedRegex("""(?<place>/file/|/print/files/|/static/|/pointage/code/|/pairings/|/print/members/|/print/printers/|/ipp/print/|/join/(?:agent|user|link)/|/ended/|/bbb/room/|/demo/device/|print-file:|qr-token:|pairing:)[0-9A-Za-z_-][^/\s"'?]*|(?<place>/apt_validity_check/)[^\s"'?]*""", RegexOptions.NonBacktracking | RegexOptions.IgnoreCase | RegexOptions.CultureInvariant)]
+    [GeneratedRegex(
+        """(?<place>/file/|/print/files/|/static/|/pointage/code/|/pairings/|/print/members/|/print/printers/|/ipp/print/|/join/(?:agent|user|link)/|/ended/|/bbb/room/|/demo/device/|print-file:|qr-token:|pairing:)[0-9A-Za-z_-][^/\s"'?]*|(?<place>/apt_validity_check/)[^\s"'?]*""",
+        RegexOptions.NonBacktracking | RegexOptions.IgnoreCase | RegexOptions.CultureInvariant
+    )]
     private static partial Regex ShortKey();
 }

@@ -1,7 +1,11 @@
 namespace Actors.Silo.Telemetry;
 
 /// <summary>Says when silos come and go. Orleans' warnings tell of failed connections, but not of what came of them.</summary>
-internal sealed partial class MembershipLog(IClusterMembershipService membership, IHostApplicationLifetime lifetime, ILogger<MembershipLog> log) : BackgroundService
+internal sealed partial class MembershipLog(
+    IClusterMembershipService membership,
+    IHostApplicationLifetime lifetime,
+    ILogger<MembershipLog> log
+) : BackgroundService
 {
     protected override async Task ExecuteAsync(CancellationToken stoppingToken)
     {
@@ -20,9 +24,16 @@ internal sealed partial class MembershipLog(IClusterMembershipService membership
     }
 
     private static ImmutableHashSet<SiloAddress> Active(ClusterMembershipSnapshot snapshot) =>
-        [.. snapshot.Members.Values.Where(member => member.Status is SiloStatus.Active).Select(member => member.SiloAddress)];
+        [
+            .. snapshot
+                .Members.Values.Where(member => member.Status is SiloStatus.Active)
+                .Select(member => member.SiloAddress),
+        ];
 
-    [LoggerMessage(Level = LogLevel.Information, Message = "Silo {Silo} has {Change} the cluster, which now has {Count}.")]
+    [LoggerMessage(
+        Level = LogLevel.Information,
+        Message = "Silo {Silo} has {Change} the cluster, which now has {Count}."
+    )]
     private partial void LogChange(SiloAddress silo, string change, int count);
 
     [LoggerMessage(Level = LogLevel.Information, Message = "This silo is stopping.")]

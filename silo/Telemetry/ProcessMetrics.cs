@@ -6,8 +6,13 @@ using Microsoft.AspNetCore.Builder;
 namespace Actors.Silo.Telemetry;
 
 /// <summary>The gauges that every process has, and /metrics at <c>Prometheus:Listen</c>, which is never the public address.</summary>
-internal sealed class ProcessMetrics(IServiceProvider services, IMeterFactory meters, ProcessHeartbeat self, PrometheusOptions options, TimeProvider time)
-    : IHostedLifecycleService, IDisposable
+internal sealed class ProcessMetrics(
+    IServiceProvider services,
+    IMeterFactory meters,
+    ProcessHeartbeat self,
+    PrometheusOptions options,
+    TimeProvider time
+) : IHostedLifecycleService, IDisposable
 {
     private IDisposable? _listener;
 
@@ -15,13 +20,33 @@ internal sealed class ProcessMetrics(IServiceProvider services, IMeterFactory me
     public async Task StartingAsync(CancellationToken cancellationToken)
     {
         var (meter, started) = (meters.Create("Actors.Process"), time.GetUtcNow().ToUnixTimeSeconds());
-        meter.CreateObservableGauge("actors.process.start_time", () => started, "s", "When this process started, since 1970.");
-        meter.CreateObservableGauge("actors.process.time", () => time.GetUtcNow().ToUnixTimeMilliseconds() / 1e3, "s", "Its clock, since 1970.");
-        meter.CreateObservableGauge("actors.disk.free", ReadFreeBytes, "By", "Room on the disk of its data folder, if it has one.");
+        meter.CreateObservableGauge(
+            "actors.process.start_time",
+            () => started,
+            "s",
+            "When this process started, since 1970."
+        );
+        meter.CreateObservableGauge(
+            "actors.process.time",
+            () => time.GetUtcNow().ToUnixTimeMilliseconds() / 1e3,
+            "s",
+            "Its clock, since 1970."
+        );
+        meter.CreateObservableGauge(
+            "actors.disk.free",
+            ReadFreeBytes,
+            "By",
+            "Room on the disk of its data folder, if it has one."
+        );
         if (options.Listen is { } listen)
         {
             var answer = new ApplicationBuilder(services).UseOpenTelemetryPrometheusScrapingEndpoint().Build();
-            _listener = await InternalListener.StartAsync(services, "Prometheus:Listen", kestrel => kestrel.Listen(IPEndPoint.Parse(listen)), answer);
+            _listener = await InternalListener.StartAsync(
+                services,
+                "Prometheus:Listen",
+                kestrel => kestrel.Listen(IPEndPoint.Parse(listen)),
+                answer
+            );
         }
     }
 

@@ -15,7 +15,8 @@ internal static class Tracing
     public static IClientBuilder AddTracing(this IClientBuilder client) =>
         IsOn(client.Services) ? client.AddOutgoingGrainCallFilter(ForgetParentAsync).AddActivityPropagation() : client;
 
-    private static bool IsOn(IServiceCollection services) => services.Any(service => service.ServiceType == typeof(TracerProvider));
+    private static bool IsOn(IServiceCollection services) =>
+        services.Any(service => service.ServiceType == typeof(TracerProvider));
 
     /// <summary>A call that gets no span would pass on the parent that its own caller sent, and so return into the trace.</summary>
     private static Task ForgetParentAsync(IOutgoingGrainCallContext context)
@@ -35,16 +36,27 @@ internal sealed class RequestSampler(double ratio) : Sampler
     private readonly ConditionalWeakTable<Activity, StrongBox<int>> _children = [];
 
     public override SamplingResult ShouldSample(in SamplingParameters samplingParameters) =>
-        IsRequest(samplingParameters) ? _requests.ShouldSample(samplingParameters) : new(TakesChild(samplingParameters.ParentContext));
+        IsRequest(samplingParameters)
+            ? _requests.ShouldSample(samplingParameters)
+            : new(TakesChild(samplingParameters.ParentContext));
 
-    private static bool IsRequest(in SamplingParameters span) => span.Name is "Microsoft.AspNetCore.Hosting.HttpRequestIn"
-        || (span is { Name: "Microsoft.AspNetCore.SignalR.Server.InvocationIn", Tags: { } tags }
-            && tags.Any(tag => tag is { Key: "rpc.service", Value: string hub } && hub.StartsWith("Actors.", StringComparison.Ordinal)));
+    private static bool IsRequest(in SamplingParameters span) =>
+        span.Name is "Microsoft.AspNetCore.Hosting.HttpRequestIn"
+        || (
+            span is { Name: "Microsoft.AspNetCore.SignalR.Server.InvocationIn", Tags: { } tags }
+            && tags.Any(tag =>
+                tag is { Key: "rpc.service", Value: string hub } && hub.StartsWith("Actors.", StringComparison.Ordinal)
+            )
+        );
 
     /// <summary>A loop that a request has started, such as gossip, inherits its span and may outlive it by hours.</summary>
-    private bool TakesChild(ActivityContext parent) => parent.TraceFlags.HasFlag(ActivityTraceFlags.Recorded)
-        && (Activity.Current is not { } local || local.SpanId != parent.SpanId
-            || (!local.IsStopped && Interlocked.Increment(ref _children.GetOrCreateValue(local).Value) <= MaxChildren));
+    private bool TakesChild(ActivityContext parent) =>
+        parent.TraceFlags.HasFlag(ActivityTraceFlags.Recorded)
+        && (
+            Activity.Current is not { } local
+            || local.SpanId != parent.SpanId
+            || (!local.IsStopped && Interlocked.Increment(ref _children.GetOrCreateValue(local).Value) <= MaxChildren)
+        );
 }
 
 /// <summary>Keeps only the tags that are known to be harmless: paths, grain ids and the texts of exceptions hold keys, pins and names.</summary>
@@ -52,9 +64,25 @@ internal sealed class SpanScrubber : BaseProcessor<Activity>
 {
     private static readonly FrozenSet<string> s_kept = FrozenSet.Create(
         StringComparer.Ordinal,
-        "http.request.method", "http.route", "http.response.status_code", "url.scheme", "network.protocol.version", "server.address", "server.port",
-        "rpc.system", "rpc.system.name", "rpc.service", "rpc.method", "orleans.grain.type", "orleans.silo.id", "orleans.storage.state.name",
-        "db.system.name", "db.query.text", "error.type", "exception.type");
+        "http.request.method",
+        "http.route",
+        "http.response.status_code",
+        "url.scheme",
+        "network.protocol.version",
+        "server.address",
+        "server.port",
+        "rpc.system",
+        "rpc.system.name",
+        "rpc.service",
+        "rpc.method",
+        "orleans.grain.type",
+        "orleans.silo.id",
+        "orleans.storage.state.name",
+        "db.system.name",
+        "db.query.text",
+        "error.type",
+        "exception.type"
+    );
 
     public override void OnEnd(Activity data)
     {

@@ -9,7 +9,13 @@ namespace Actors.Api.Tests;
 /// <summary>Starts <see cref="Auth.AccessTests"/> first, so that the run does not end with it alone.</summary>
 public sealed class LongestTestFirst : ITestCollectionOrderer
 {
-    public IReadOnlyCollection<TTestCollection> OrderTestCollections<TTestCollection>(IReadOnlyCollection<TTestCollection> testCollections)
+    public IReadOnlyCollection<TTestCollection> OrderTestCollections<TTestCollection>(
+        IReadOnlyCollection<TTestCollection> testCollections
+    )
         where TTestCollection : ITestCollection =>
-        [.. testCollections.OrderByDescending(collection => collection.TestCollectionDisplayName.Contains($".{nameof(Auth.AccessTests)}", StringComparison.Ordinal))];
+        [
+            .. testCollections.OrderByDescending(collection =>
+                collection.TestCollectionDisplayName.Contains($".{nameof(Auth.AccessTests)}", StringComparison.Ordinal)
+            ),
+        ];
 }

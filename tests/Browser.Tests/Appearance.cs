@@ -35,10 +35,15 @@ internal static class Appearance
                 await page.SetViewportSizeAsync(width, height);
                 if (folder is not null)
                 {
-                    await page.ScreenshotAsync(new() { Path = Path.Combine(folder, $"{name}-{width}x{height}-{scheme}.png") });
+                    await page.ScreenshotAsync(
+                        new() { Path = Path.Combine(folder, $"{name}-{width}x{height}-{scheme}.png") }
+                    );
                 }
 
-                Assert.True(await page.EvaluateAsync<int>("document.documentElement.scrollWidth") <= width, $"{name} is wider than {width} pixels.");
+                Assert.True(
+                    await page.EvaluateAsync<int>("document.documentElement.scrollWidth") <= width,
+                    $"{name} is wider than {width} pixels."
+                );
             }
 
             var violations = await page.EvaluateAsync<string[]>(RunAxe, scheme is ColorScheme.Dark);

@@ -29,7 +29,9 @@ public sealed class LongTestsFirst : ITestCollectionOrderer
         nameof(Tallying.ExitTests),
     ];
 
-    public IReadOnlyCollection<TTestCollection> OrderTestCollections<TTestCollection>(IReadOnlyCollection<TTestCollection> testCollections)
+    public IReadOnlyCollection<TTestCollection> OrderTestCollections<TTestCollection>(
+        IReadOnlyCollection<TTestCollection> testCollections
+    )
         where TTestCollection : ITestCollection =>
         [.. testCollections.OrderBy(collection => RankOf(collection.TestCollectionDisplayName))];
 

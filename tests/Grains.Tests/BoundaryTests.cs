@@ -8,12 +8,31 @@ namespace Actors.Grains.Tests;
 /// </summary>
 public sealed class BoundaryTests
 {
-    private static readonly Assembly[] Assemblies = [Assembly.Load("Actors.GrainInterfaces"), Assembly.Load("Actors.Grains")];
+    private static readonly Assembly[] Assemblies =
+    [
+        Assembly.Load("Actors.GrainInterfaces"),
+        Assembly.Load("Actors.Grains"),
+    ];
 
     private static readonly HashSet<Type> Scalars =
     [
-        typeof(bool), typeof(byte), typeof(short), typeof(int), typeof(uint), typeof(long), typeof(ulong), typeof(double), typeof(float),
-        typeof(decimal), typeof(string), typeof(Guid), typeof(DateTime), typeof(DateTimeOffset), typeof(TimeSpan), typeof(DateOnly), typeof(TimeOnly),
+        typeof(bool),
+        typeof(byte),
+        typeof(short),
+        typeof(int),
+        typeof(uint),
+        typeof(long),
+        typeof(ulong),
+        typeof(double),
+        typeof(float),
+        typeof(decimal),
+        typeof(string),
+        typeof(Guid),
+        typeof(DateTime),
+        typeof(DateTimeOffset),
+        typeof(TimeSpan),
+        typeof(DateOnly),
+        typeof(TimeOnly),
     ];
 
     public static TheoryData<string, Type> Crossing()
@@ -21,7 +40,10 @@ public sealed class BoundaryTests
         var data = new TheoryData<string, Type>();
         foreach (var method in GrainInterfaces().SelectMany(i => i.GetMethods()))
         {
-            var parameters = method.GetParameters().Select(p => p.ParameterType).Where(t => t != typeof(CancellationToken));
+            var parameters = method
+                .GetParameters()
+                .Select(p => p.ParameterType)
+                .Where(t => t != typeof(CancellationToken));
             foreach (var type in parameters.Append(ResultOf(method)).OfType<Type>().Distinct())
             {
                 data.Add($"{method.DeclaringType!.Name}.{method.Name}", type);
@@ -58,7 +80,8 @@ public sealed class BoundaryTests
 
     [Theory]
     [MemberData(nameof(Crossing))]
-    public void Value_CrossingABoundary_CannotChange(string method, Type type) => Assert.Null(WhyChangeable(type, method, []));
+    public void Value_CrossingABoundary_CannotChange(string method, Type type) =>
+        Assert.Null(WhyChangeable(type, method, []));
 
     [Theory]
     [MemberData(nameof(States))]
@@ -81,7 +104,9 @@ public sealed class BoundaryTests
         Assemblies.SelectMany(a => a.GetTypes()).Where(t => t.IsInterface && typeof(IAddressable).IsAssignableFrom(t));
 
     private static IEnumerable<Type> GrainClasses() =>
-        Assemblies.SelectMany(a => a.GetTypes()).Where(t => t is { IsClass: true, IsAbstract: false } && typeof(Grain).IsAssignableFrom(t));
+        Assemblies
+            .SelectMany(a => a.GetTypes())
+            .Where(t => t is { IsClass: true, IsAbstract: false } && typeof(Grain).IsAssignableFrom(t));
 
     private static Type? ResultOf(MethodInfo method) =>
         method.ReturnType.IsGenericType ? method.ReturnType.GetGenericArguments()[0] : null;
@@ -93,7 +118,12 @@ public sealed class BoundaryTests
             return WhyChangeable(inner, path, seen);
         }
 
-        if (Scalars.Contains(type) || type.IsEnum || (type.IsInterface && typeof(IAddressable).IsAssignableFrom(type)) || !seen.Add(type))
+        if (
+            Scalars.Contains(type)
+            || type.IsEnum
+            || (type.IsInterface && typeof(IAddressable).IsAssignableFrom(type))
+            || !seen.Add(type)
+        )
         {
             return null;
         }
@@ -103,7 +133,10 @@ public sealed class BoundaryTests
             return WhyChangeable(type.GetGenericArguments()[0], $"{path}[]", seen);
         }
 
-        if (type.GetCustomAttribute<GenerateSerializerAttribute>() is null || type.GetCustomAttribute<AliasAttribute>() is null)
+        if (
+            type.GetCustomAttribute<GenerateSerializerAttribute>() is null
+            || type.GetCustomAttribute<AliasAttribute>() is null
+        )
         {
             return $"{path}: {type} has no [GenerateSerializer] with [Alias].";
         }
@@ -115,7 +148,10 @@ public sealed class BoundaryTests
 
         foreach (var property in Properties(type))
         {
-            if (property.SetMethod is { } setter && !setter.ReturnParameter.GetRequiredCustomModifiers().Any(m => m.Name == "IsExternalInit"))
+            if (
+                property.SetMethod is { } setter
+                && !setter.ReturnParameter.GetRequiredCustomModifiers().Any(m => m.Name == "IsExternalInit")
+            )
             {
                 return $"{path}.{property.Name} can be set.";
             }
@@ -142,8 +178,13 @@ public sealed class BoundaryTests
             return null;
         }
 
-        if (type.Namespace is "System.Collections.Frozen" or "System.Collections.ObjectModel"
-            || (type.Namespace == "System.Collections.Immutable" && type.GetGenericTypeDefinition() != typeof(ImmutableArray<>)))
+        if (
+            type.Namespace is "System.Collections.Frozen" or "System.Collections.ObjectModel"
+            || (
+                type.Namespace == "System.Collections.Immutable"
+                && type.GetGenericTypeDefinition() != typeof(ImmutableArray<>)
+            )
+        )
         {
             return $"{path} is a {type.Name}, which is not read back.";
         }
@@ -151,13 +192,19 @@ public sealed class BoundaryTests
         if (type.IsGenericType || type.IsArray)
         {
             var parts = type.IsArray ? [type.GetElementType()!] : type.GetGenericArguments();
-            return parts.Select(part => WhyUnstorable(part, $"{path}[]", seen)).FirstOrDefault(reason => reason is not null);
+            return parts
+                .Select(part => WhyUnstorable(part, $"{path}[]", seen))
+                .FirstOrDefault(reason => reason is not null);
         }
 
         var made = type.GetConstructor(Type.EmptyTypes) is { } constructor ? constructor.Invoke(null) : null;
         foreach (var property in Properties(type))
         {
-            if (made is not null && property.SetMethod is not null && !IsDefault(property.GetValue(made), property.PropertyType))
+            if (
+                made is not null
+                && property.SetMethod is not null
+                && !IsDefault(property.GetValue(made), property.PropertyType)
+            )
             {
                 return $"{path}.{property.Name} starts as something else than its type's default.";
             }
@@ -175,11 +222,12 @@ public sealed class BoundaryTests
         type.GetProperties(BindingFlags.Public | BindingFlags.NonPublic | BindingFlags.Instance)
             .Where(property => property.GetCustomAttribute<IdAttribute>() is not null);
 
-    private static bool IsDefault(object? value, Type type) => value switch
-    {
-        null => true,
-        string text => text.Length == 0,
-        System.Collections.ICollection collection when !type.IsValueType => collection.Count == 0,
-        _ => type.IsValueType && value.Equals(Activator.CreateInstance(type)),
-    };
+    private static bool IsDefault(object? value, Type type) =>
+        value switch
+        {
+            null => true,
+            string text => text.Length == 0,
+            System.Collections.ICollection collection when !type.IsValueType => collection.Count == 0,
+            _ => type.IsValueType && value.Equals(Activator.CreateInstance(type)),
+        };
 }

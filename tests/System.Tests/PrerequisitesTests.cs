@@ -25,9 +25,14 @@ public sealed class PrerequisitesTests
 
         var (code, output) = await new Shell().TryAsync(
             $"""dotnet=$(command -v dotnet); CI={ci} PATH=/nonexistent "$dotnet" '{assembly}' -noColor -class {testClass}""",
-            TestContext.Current.CancellationToken);
+            TestContext.Current.CancellationToken
+        );
 
-        Assert.Contains("This test needs the package redis-server. Run tests/install-prerequisites.sh system.", output, StringComparison.Ordinal);
+        Assert.Contains(
+            "This test needs the package redis-server. Run tests/install-prerequisites.sh system.",
+            output,
+            StringComparison.Ordinal
+        );
         Assert.Contains(totals, output, StringComparison.Ordinal);
         Assert.Equal(exitCode, code);
     }

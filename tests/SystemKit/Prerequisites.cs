@@ -11,7 +11,12 @@ public static class Prerequisites
         .. File.ReadLines(Repository.PathOf("tests/prerequisites.txt"))
             .Where(line => line.Length > 0 && !line.StartsWith('#'))
             .Select(line => line.Split(' ', StringSplitOptions.RemoveEmptyEntries))
-            .Select(columns => new Row(columns[0], Enum.Parse<Prerequisite>(columns[1], ignoreCase: true), columns[2], columns[3])),
+            .Select(columns => new Row(
+                columns[0],
+                Enum.Parse<Prerequisite>(columns[1], ignoreCase: true),
+                columns[2],
+                columns[3]
+            )),
     ];
 
     /// <summary>
@@ -22,7 +27,11 @@ public static class Prerequisites
     {
         if (FindMissing(prerequisites) is { } reason)
         {
-            var isCi = string.Equals(Environment.GetEnvironmentVariable("CI"), "true", StringComparison.OrdinalIgnoreCase);
+            var isCi = string.Equals(
+                Environment.GetEnvironmentVariable("CI"),
+                "true",
+                StringComparison.OrdinalIgnoreCase
+            );
             throw new InvalidOperationException(isCi ? reason : SkipToken + reason);
         }
     }
@@ -44,7 +53,9 @@ public static class Prerequisites
             return $"This test needs the package {missing.Package}. Run tests/install-prerequisites.sh {missing.Level}.";
         }
 
-        return prerequisites.Contains(Prerequisite.Root) && !Environment.IsPrivilegedProcess ? "This test needs root." : null;
+        return prerequisites.Contains(Prerequisite.Root) && !Environment.IsPrivilegedProcess
+            ? "This test needs root."
+            : null;
     }
 
     private static bool IsInstalled(string probe)
@@ -58,7 +69,9 @@ public static class Prerequisites
         IEnumerable<string> matches = ["/"];
         foreach (var part in probe.Split('/', StringSplitOptions.RemoveEmptyEntries))
         {
-            matches = matches.Where(Directory.Exists).SelectMany(folder => Directory.EnumerateFileSystemEntries(folder, part));
+            matches = matches
+                .Where(Directory.Exists)
+                .SelectMany(folder => Directory.EnumerateFileSystemEntries(folder, part));
         }
 
         return matches.Any();

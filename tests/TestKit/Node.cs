@@ -10,21 +10,27 @@ public static class Node
     /// <summary>Starts a script with its standard streams redirected.</summary>
     /// <param name="script">The path from the repository root.</param>
     public static Process Start(string script, params string[] arguments) =>
-        Process.Start(new ProcessStartInfo("node", [Repository.PathOf(script), .. arguments])
-        {
-            UseShellExecute = false,
-            RedirectStandardInput = true,
-            RedirectStandardOutput = true,
-            RedirectStandardError = true,
-            // The default on Windows is the console's code page.
-            StandardInputEncoding = s_utf8,
-            StandardOutputEncoding = s_utf8,
-            StandardErrorEncoding = s_utf8,
-        })!;
+        Process.Start(
+            new ProcessStartInfo("node", [Repository.PathOf(script), .. arguments])
+            {
+                UseShellExecute = false,
+                RedirectStandardInput = true,
+                RedirectStandardOutput = true,
+                RedirectStandardError = true,
+                // The default on Windows is the console's code page.
+                StandardInputEncoding = s_utf8,
+                StandardOutputEncoding = s_utf8,
+                StandardErrorEncoding = s_utf8,
+            }
+        )!;
 
     /// <summary>Runs a script to its end and returns its exit code, and its output followed by its errors.</summary>
     /// <param name="script">The path from the repository root.</param>
-    public static async Task<(int Code, string Output)> RunAsync(string script, string[] arguments, CancellationToken cancellationToken)
+    public static async Task<(int Code, string Output)> RunAsync(
+        string script,
+        string[] arguments,
+        CancellationToken cancellationToken
+    )
     {
         using var node = Start(script, arguments);
         await using var killing = cancellationToken.Register(() => node.Kill(entireProcessTree: true));

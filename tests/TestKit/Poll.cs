@@ -10,18 +10,27 @@ public static class Poll
 
     /// <exception cref="TimeoutException">The condition is still false after <see cref="Timeout"/>.</exception>
     public static Task UntilAsync(
-        Func<Task<bool>> condition, CancellationToken cancellationToken, [CallerArgumentExpression(nameof(condition))] string description = "") =>
-        UntilAsync(condition, () => description, TimeSpan.FromMilliseconds(100), cancellationToken);
+        Func<Task<bool>> condition,
+        CancellationToken cancellationToken,
+        [CallerArgumentExpression(nameof(condition))] string description = ""
+    ) => UntilAsync(condition, () => description, TimeSpan.FromMilliseconds(100), cancellationToken);
 
     /// <exception cref="TimeoutException">The condition is still false after <see cref="Timeout"/>.</exception>
     public static Task UntilAsync(
-        Func<bool> condition, CancellationToken cancellationToken, [CallerArgumentExpression(nameof(condition))] string description = "") =>
-        UntilAsync(() => Task.FromResult(condition()), cancellationToken, description);
+        Func<bool> condition,
+        CancellationToken cancellationToken,
+        [CallerArgumentExpression(nameof(condition))] string description = ""
+    ) => UntilAsync(() => Task.FromResult(condition()), cancellationToken, description);
 
     /// <param name="describe">Returns the text of the exception.</param>
     /// <param name="maxPause">The pause between two checks starts at a millisecond and doubles up to this.</param>
     /// <exception cref="TimeoutException">The condition is still false after <see cref="Timeout"/>.</exception>
-    public static async Task UntilAsync(Func<Task<bool>> condition, Func<string> describe, TimeSpan maxPause, CancellationToken cancellationToken)
+    public static async Task UntilAsync(
+        Func<Task<bool>> condition,
+        Func<string> describe,
+        TimeSpan maxPause,
+        CancellationToken cancellationToken
+    )
     {
         var start = TimeProvider.System.GetTimestamp();
         var pause = TimeSpan.FromMilliseconds(1);

@@ -31,7 +31,9 @@ public sealed class AlarmState
 /// Orleans leaves out a tick that failed or that came while nothing ran: then the next one finds what is due.
 /// </remarks>
 public sealed class AlarmGrain([PersistentState("alarm")] IPersistentState<AlarmState> state, TimeProvider time)
-    : Grain, IAlarmGrain, IRemindable
+    : Grain,
+        IAlarmGrain,
+        IRemindable
 {
     private const string Reminder = "alarm";
 

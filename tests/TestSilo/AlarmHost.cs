@@ -14,14 +14,21 @@ public static class AlarmHost
     public static IHost Build(string[] arguments, bool holdsGrains)
     {
         var builder = Host.CreateApplicationBuilder(arguments);
-        var database = builder.Configuration["ConnectionStrings:Actors"] ?? throw new ArgumentException("ConnectionStrings:Actors is missing.", nameof(arguments));
+        var database = builder.Configuration["ConnectionStrings:Actors"]
+            ?? throw new ArgumentException("ConnectionStrings:Actors is missing.", nameof(arguments));
         builder.Services.AddSingleton(TimeProvider.System);
-        builder.Services.AddActorsStorage(builder.Configuration["Data:Path"] ?? Path.GetTempPath(), database, exclusive: true);
+        builder.Services.AddActorsStorage(
+            builder.Configuration["Data:Path"] ?? Path.GetTempPath(),
+            database,
+            exclusive: true
+        );
         var cluster = new ClusterOptions { Endpoint = builder.Configuration["Cluster:Endpoint"] };
         if (holdsGrains)
         {
             builder.AddClusterSilo(cluster, redis: null);
-            builder.Services.Configure<ReminderOptions>(reminders => reminders.MinimumReminderPeriod = AlarmGrain.Period);
+            builder.Services.Configure<ReminderOptions>(reminders =>
+                reminders.MinimumReminderPeriod = AlarmGrain.Period
+            );
         }
         else
         {

@@ -44,9 +44,27 @@ public static class SqliteWriter
         var now = TimeProvider.System.GetUtcNow();
         var first = new FirstScan(Guid.NewGuid(), Guid.NewGuid(), "Gate", now);
         var scan = new Scan(
-            first.EventId, first.ReaderId, first.ReaderName, "expo", now, TallyEventType.Exit, Guid.NewGuid(),
-            now, TimeSpan.Zero, now, now, Offline: true, "North");
+            first.EventId,
+            first.ReaderId,
+            first.ReaderName,
+            "expo",
+            now,
+            TallyEventType.Exit,
+            Guid.NewGuid(),
+            now,
+            TimeSpan.Zero,
+            now,
+            now,
+            Offline: true,
+            "North"
+        );
         var decision = new ScanDecision(ScanOutcome.Left, first, Displaced: null);
-        return new TallyRow(Guid.NewGuid(), 1, scan, decision, new VisitState { OpenedBy = first.EventId, First = first });
+        return new TallyRow(
+            Guid.NewGuid(),
+            1,
+            scan,
+            decision,
+            new VisitState { OpenedBy = first.EventId, First = first }
+        );
     }
 }

@@ -5,7 +5,9 @@ public sealed class NameKeyTests
     [Fact]
     public void Of_TheSpellingsOfAName_AreEqual_AndNoOthers()
     {
-        var names = JsonSerializer.Deserialize<string[][]>(File.ReadAllText(Path.Combine(AppContext.BaseDirectory, "names.json")))!;
+        var names = JsonSerializer.Deserialize<string[][]>(
+            File.ReadAllText(Path.Combine(AppContext.BaseDirectory, "names.json"))
+        )!;
 
         Assert.Distinct(names.Select(spellings => Assert.Single(spellings.Select(NameKey.Of).Distinct())));
     }

@@ -24,7 +24,11 @@ internal sealed record VitestRun(int ExitCode, string Output, IReadOnlyList<Vite
                 $"--outputFile.json={reportPath}",
             ];
             using var timeout = new CancellationTokenSource(s_timeout);
-            var (exitCode, output) = await Node.RunAsync("web/node_modules/vitest/vitest.mjs", arguments, timeout.Token);
+            var (exitCode, output) = await Node.RunAsync(
+                "web/node_modules/vitest/vitest.mjs",
+                arguments,
+                timeout.Token
+            );
             if (!File.Exists(reportPath))
             {
                 return new VitestRun(exitCode, output, []);
@@ -49,7 +53,8 @@ internal sealed record VitestRun(int ExitCode, string Output, IReadOnlyList<Vite
                 yield return new VitestResult(
                     Name: $"{fileName}: {test.GetProperty("fullName")}",
                     Status: test.GetProperty("status").ToString(),
-                    Failure: string.Join(Environment.NewLine, test.GetProperty("failureMessages").EnumerateArray()));
+                    Failure: string.Join(Environment.NewLine, test.GetProperty("failureMessages").EnumerateArray())
+                );
             }
         }
     }

@@ -14,8 +14,11 @@ public sealed class VitestTests
     public static async Task<IEnumerable<TheoryDataRow<string, string>>> GetResultsAsync()
     {
         var run = await Run;
-        return run.Results.Select(result =>
-            new TheoryDataRow<string, string>(result.Status, result.Failure) { TestDisplayName = result.Name, Label = "" });
+        return run.Results.Select(result => new TheoryDataRow<string, string>(result.Status, result.Failure)
+        {
+            TestDisplayName = result.Name,
+            Label = "",
+        });
     }
 
     // Without DisableDiscoveryEnumeration, listing the tests or running other tests would start vitest.

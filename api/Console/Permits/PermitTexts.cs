@@ -4,33 +4,38 @@ namespace Actors.Api.StaffConsole.Permits;
 internal static class PermitTexts
 {
     public static string Department(this ConsoleState state, DossierGroup group) =>
-        group.Label.Length > 0 ? group.Label : group.Id.Length > 0 ? group.Id : state.L("no department", "sans département");
+        group.Label.Length > 0 ? group.Label
+        : group.Id.Length > 0 ? group.Id
+        : state.L("no department", "sans département");
 
-    public static string Cause(this ConsoleState state, AlertCode code) => $"{(int)code} · " + state.L(English(code), AlertTexts.French(code));
+    public static string Cause(this ConsoleState state, AlertCode code) =>
+        $"{(int)code} · " + state.L(English(code), AlertTexts.French(code));
 
-    public static string Schedule(this ConsoleState state, string name) => name switch
-    {
-        PermitJobs.Checks => state.L("Fetching the dossiers", "Lecture des dossiers"),
-        PermitJobs.Cleaning => state.L("Clearing expired permits", "Purge des permis expirés"),
-        PermitJobs.Alerts => state.L("Review of the alerts", "Revue des alertes"),
-        PermitJobs.AlertMails => state.L("Mails of the alerts", "Courriels des alertes"),
-        PermitJobs.Reports => state.L("Monthly reports", "Rapports mensuels"),
-        PermitJobs.AllReports => state.L("Recount of all reports", "Recalcul de tous les rapports"),
-        PermitJobs.Dashboard => state.L("Dashboard by mail", "Tableau de bord par courriel"),
-        _ => name,
-    };
+    public static string Schedule(this ConsoleState state, string name) =>
+        name switch
+        {
+            PermitJobs.Checks => state.L("Fetching the dossiers", "Lecture des dossiers"),
+            PermitJobs.Cleaning => state.L("Clearing expired permits", "Purge des permis expirés"),
+            PermitJobs.Alerts => state.L("Review of the alerts", "Revue des alertes"),
+            PermitJobs.AlertMails => state.L("Mails of the alerts", "Courriels des alertes"),
+            PermitJobs.Reports => state.L("Monthly reports", "Rapports mensuels"),
+            PermitJobs.AllReports => state.L("Recount of all reports", "Recalcul de tous les rapports"),
+            PermitJobs.Dashboard => state.L("Dashboard by mail", "Tableau de bord par courriel"),
+            _ => name,
+        };
 
-    private static string English(AlertCode code) => code switch
-    {
-        AlertCode.StartMissing => "accepted, first day of the permit missing",
-        AlertCode.EndMissing => "accepted, last day of the permit missing",
-        AlertCode.EndBeforeStart => "accepted, last day before the first",
-        AlertCode.TooLong => "accepted for more than 12 months",
-        AlertCode.MessageAfterAcceptance => "accepted, message sent afterwards",
-        AlertCode.MessageAfterRefusal => "refused, message sent afterwards",
-        AlertCode.MessageAfterFiling => "filed without a decision, message sent afterwards",
-        AlertCode.ReceivedTooLong => "with an instructor for too long",
-        AlertCode.InitiatedTooLong => "waiting for an instructor for too long",
-        _ => code.ToString(),
-    };
+    private static string English(AlertCode code) =>
+        code switch
+        {
+            AlertCode.StartMissing => "accepted, first day of the permit missing",
+            AlertCode.EndMissing => "accepted, last day of the permit missing",
+            AlertCode.EndBeforeStart => "accepted, last day before the first",
+            AlertCode.TooLong => "accepted for more than 12 months",
+            AlertCode.MessageAfterAcceptance => "accepted, message sent afterwards",
+            AlertCode.MessageAfterRefusal => "refused, message sent afterwards",
+            AlertCode.MessageAfterFiling => "filed without a decision, message sent afterwards",
+            AlertCode.ReceivedTooLong => "with an instructor for too long",
+            AlertCode.InitiatedTooLong => "waiting for an instructor for too long",
+            _ => code.ToString(),
+        };
 }

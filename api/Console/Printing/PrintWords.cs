@@ -4,28 +4,38 @@ namespace Actors.Api.StaffConsole.Printing;
 internal static class PrintWords
 {
     public static string Sheets(this ConsoleState state, long count) =>
-        state.L($"{count} sheet{(count == 1 ? "" : "s")}", $"{count} feuille{(count < 2 ? "" : "s")}", $"{count} " + (count % 100, count % 10) switch
-        {
-            (11 or 12 or 13 or 14, _) => "листов",
-            (_, 1) => "лист",
-            (_, 2 or 3 or 4) => "листа",
-            _ => "листов",
-        });
+        state.L(
+            $"{count} sheet{(count == 1 ? "" : "s")}",
+            $"{count} feuille{(count < 2 ? "" : "s")}",
+            $"{count} "
+                + (count % 100, count % 10) switch
+                {
+                    (11 or 12 or 13 or 14, _) => "листов",
+                    (_, 1) => "лист",
+                    (_, 2 or 3 or 4) => "листа",
+                    _ => "листов",
+                }
+        );
 
     /// <summary>Why a terminal stands or failed; a reason that is not known stays as the terminal gave it.</summary>
-    public static string ReasonWords(this ConsoleState state, string reason) => reason switch
-    {
-        "paper-out" => state.L("no paper", "plus de papier", "нет бумаги"),
-        "paper-jam" => state.L("paper jam", "bourrage papier", "замятие бумаги"),
-        "toner-out" => state.L("no toner", "plus de toner", "нет тонера"),
-        "cover-open" => state.L("cover open", "capot ouvert", "открыта крышка"),
-        "offline" => state.L("printer off", "imprimante éteinte", "принтер выключен"),
-        "stopped" => state.L("printer stopped", "imprimante arrêtée", "принтер остановлен"),
-        "no-answer" => state.L("printer does not answer", "l’imprimante ne répond pas", "принтер не отвечает"),
-        "not-taken" => state.L("refused by the printer", "refusé par l’imprimante", "отклонено принтером"),
-        "file-missing" => state.L("file could not be fetched", "fichier introuvable", "не удалось получить файл"),
-        "file-unreadable" => state.L("file unreadable", "fichier illisible", "файл не читается"),
-        "pages-missing" => state.L("file lacks these pages", "pages absentes du fichier", "в файле нет этих страниц"),
-        _ => reason,
-    };
+    public static string ReasonWords(this ConsoleState state, string reason) =>
+        reason switch
+        {
+            "paper-out" => state.L("no paper", "plus de papier", "нет бумаги"),
+            "paper-jam" => state.L("paper jam", "bourrage papier", "замятие бумаги"),
+            "toner-out" => state.L("no toner", "plus de toner", "нет тонера"),
+            "cover-open" => state.L("cover open", "capot ouvert", "открыта крышка"),
+            "offline" => state.L("printer off", "imprimante éteinte", "принтер выключен"),
+            "stopped" => state.L("printer stopped", "imprimante arrêtée", "принтер остановлен"),
+            "no-answer" => state.L("printer does not answer", "l’imprimante ne répond pas", "принтер не отвечает"),
+            "not-taken" => state.L("refused by the printer", "refusé par l’imprimante", "отклонено принтером"),
+            "file-missing" => state.L("file could not be fetched", "fichier introuvable", "не удалось получить файл"),
+            "file-unreadable" => state.L("file unreadable", "fichier illisible", "файл не читается"),
+            "pages-missing" => state.L(
+                "file lacks these pages",
+                "pages absentes du fichier",
+                "в файле нет этих страниц"
+            ),
+            _ => reason,
+        };
 }

@@ -6,26 +6,30 @@ namespace Actors.Api.StaffConsole.Webhooks;
 /// <summary>The words that the pages of webhooks share.</summary>
 internal static class WebhookTexts
 {
-    public static string EventName(this ConsoleState state, string type) => type switch
-    {
-        WebhookEvent.FirstEntry => state.L("First entry", "Première entrée"),
-        WebhookEvent.Conflict => state.L("Conflict between scans", "Conflit entre scans"),
-        WebhookEvent.Printed => state.L("File printed", "Fichier imprimé"),
-        WebhookEvent.MeetingEnded => state.L("Meeting ended", "Réunion terminée"),
-        WebhookEvent.MessageFailed => state.L("Message failed", "Message non remis"),
-        WebhookEvent.AlertOpened => state.L("Alert opened", "Alerte ouverte"),
-        _ => "Test",
-    };
+    public static string EventName(this ConsoleState state, string type) =>
+        type switch
+        {
+            WebhookEvent.FirstEntry => state.L("First entry", "Première entrée"),
+            WebhookEvent.Conflict => state.L("Conflict between scans", "Conflit entre scans"),
+            WebhookEvent.Printed => state.L("File printed", "Fichier imprimé"),
+            WebhookEvent.MeetingEnded => state.L("Meeting ended", "Réunion terminée"),
+            WebhookEvent.MessageFailed => state.L("Message failed", "Message non remis"),
+            WebhookEvent.AlertOpened => state.L("Alert opened", "Alerte ouverte"),
+            _ => "Test",
+        };
 
-    public static (string Tone, string Text) Status(this ConsoleState state, WebhookInfo hook) => hook switch
-    {
-        { Enabled: true, Failures: 0 } => ("good", state.L("on", "activé")),
-        { Enabled: true } => ("warn", state.L("failing", "en échec")),
-        { Failures: 0 } => ("", state.L("off", "désactivé")),
-        _ => ("bad", state.L("off after failures", "désactivé après échecs")),
-    };
+    public static (string Tone, string Text) Status(this ConsoleState state, WebhookInfo hook) =>
+        hook switch
+        {
+            { Enabled: true, Failures: 0 } => ("good", state.L("on", "activé")),
+            { Enabled: true } => ("warn", state.L("failing", "en échec")),
+            { Failures: 0 } => ("", state.L("off", "désactivé")),
+            _ => ("bad", state.L("off after failures", "désactivé après échecs")),
+        };
 
-    public static string SecretHint(this ConsoleState state) => state.L(
-        "The receiver verifies our signatures with this secret (Standard Webhooks). Copy it now: it is not shown again.",
-        "Le destinataire vérifie nos signatures avec ce secret (Standard Webhooks). Copiez-le maintenant : il ne sera plus affiché.");
+    public static string SecretHint(this ConsoleState state) =>
+        state.L(
+            "The receiver verifies our signatures with this secret (Standard Webhooks). Copy it now: it is not shown again.",
+            "Le destinataire vérifie nos signatures avec ce secret (Standard Webhooks). Copiez-le maintenant : il ne sera plus affiché."
+        );
 }

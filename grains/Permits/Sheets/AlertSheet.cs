@@ -10,13 +10,33 @@ internal static class AlertSheet
     public const string FileName = "WIF_dossiers-en-souffrance.xlsx";
 
     private const string Name = "Dossiers en souffrance";
-    private static readonly (string Title, int Width)[] s_columns = [("Identifiant", 20), ("Groupe", 20), ("Alerte", 60), ("Instructeurs", 50), ("Lien", 75)];
+    private static readonly (string Title, int Width)[] s_columns =
+    [
+        ("Identifiant", 20),
+        ("Groupe", 20),
+        ("Alerte", 60),
+        ("Instructeurs", 50),
+        ("Lien", 75),
+    ];
 
     /// <summary>Writes alerts; those that are more than a sheet takes begin another.</summary>
-    public static Task WriteAsync(IAsyncEnumerable<PermitAlert> alerts, Stream output, CancellationToken cancellationToken) =>
-        Workbook.WriteAsync(output, book => WriteAsync(book, alerts, cancellationToken), complete: null, cancellationToken);
+    public static Task WriteAsync(
+        IAsyncEnumerable<PermitAlert> alerts,
+        Stream output,
+        CancellationToken cancellationToken
+    ) =>
+        Workbook.WriteAsync(
+            output,
+            book => WriteAsync(book, alerts, cancellationToken),
+            complete: null,
+            cancellationToken
+        );
 
-    private static async Task WriteAsync(Spreadsheet book, IAsyncEnumerable<PermitAlert> alerts, CancellationToken cancellationToken)
+    private static async Task WriteAsync(
+        Spreadsheet book,
+        IAsyncEnumerable<PermitAlert> alerts,
+        CancellationToken cancellationToken
+    )
     {
         var (text, link) = (book.AddStyle(Workbook.Text), book.AddStyle(Workbook.Link));
         var header = book.AddStyle(new Style { Font = { Bold = true } });
@@ -31,22 +51,34 @@ internal static class AlertSheet
 
             await book.AddRowAsync(
                 [
-                    Workbook.TextOf(alert.Key, text), Workbook.TextOf(alert.Group.Label, text), Workbook.TextOf(AlertTexts.French(alert.Code), text),
-                    Workbook.TextOf(alert.Instructors, text), Workbook.LinkTo(DossierLinks.Of(alert.Key), link),
+                    Workbook.TextOf(alert.Key, text),
+                    Workbook.TextOf(alert.Group.Label, text),
+                    Workbook.TextOf(AlertTexts.French(alert.Code), text),
+                    Workbook.TextOf(alert.Instructors, text),
+                    Workbook.LinkTo(DossierLinks.Of(alert.Key), link),
                 ],
-                cancellationToken);
+                cancellationToken
+            );
         }
 
         async Task BeginAsync()
         {
-            var sheet = new WorksheetOptions { FrozenRows = 1, AutoFilter = new AutoFilterOptions($"A1:E{Workbook.MaxRows}") };
+            var sheet = new WorksheetOptions
+            {
+                FrozenRows = 1,
+                AutoFilter = new AutoFilterOptions($"A1:E{Workbook.MaxRows}"),
+            };
             for (var column = 0; column < s_columns.Length; column++)
             {
                 sheet.Column(column + 1).Width = s_columns[column].Width;
             }
 
             await book.StartWorksheetAsync(++sheets == 1 ? Name : $"{Name} ({sheets})", sheet, cancellationToken);
-            await book.AddHeaderRowAsync(Array.ConvertAll(s_columns, column => column.Title), header, cancellationToken);
+            await book.AddHeaderRowAsync(
+                Array.ConvertAll(s_columns, column => column.Title),
+                header,
+                cancellationToken
+            );
         }
     }
 }

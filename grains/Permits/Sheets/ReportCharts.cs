@@ -1,7 +1,7 @@
-using A = DocumentFormat.OpenXml.Drawing;
 using DocumentFormat.OpenXml;
 using DocumentFormat.OpenXml.Drawing.Charts;
 using DocumentFormat.OpenXml.Packaging;
+using A = DocumentFormat.OpenXml.Drawing;
 using S = DocumentFormat.OpenXml.Spreadsheet;
 using Xdr = DocumentFormat.OpenXml.Drawing.Spreadsheet;
 
@@ -28,24 +28,62 @@ internal static class ReportCharts
         }
 
         // printed on sheets of A4, as wide as the page
-        part.Worksheet!.SheetProperties = new S.SheetProperties { PageSetupProperties = new S.PageSetupProperties { FitToPage = true } };
+        part.Worksheet!.SheetProperties = new S.SheetProperties
+        {
+            PageSetupProperties = new S.PageSetupProperties { FitToPage = true },
+        };
         part.Worksheet.Append(
-            new S.PageMargins { Left = 0.5, Right = 0.5, Top = 0.5, Bottom = 0.5, Header = 0.3, Footer = 0.3 },
+            new S.PageMargins
+            {
+                Left = 0.5,
+                Right = 0.5,
+                Top = 0.5,
+                Bottom = 0.5,
+                Header = 0.3,
+                Footer = 0.3,
+            },
             new S.PageSetup { PaperSize = 9, FitToHeight = 0 },
-            new S.Drawing { Id = part.GetIdOfPart(drawings) });
+            new S.Drawing { Id = part.GetIdOfPart(drawings) }
+        );
     }
 
-    private static Xdr.TwoCellAnchor Place(BarChart chart, uint number, string id) => new(
-        new Xdr.FromMarker(new Xdr.ColumnId($"{chart.Left}"), new Xdr.ColumnOffset("0"), new Xdr.RowId($"{chart.Top}"), new Xdr.RowOffset("0")),
-        new Xdr.ToMarker(new Xdr.ColumnId($"{chart.Right}"), new Xdr.ColumnOffset("0"), new Xdr.RowId($"{chart.Bottom}"), new Xdr.RowOffset("0")),
-        new Xdr.GraphicFrame(
-            new Xdr.NonVisualGraphicFrameProperties(
-                new Xdr.NonVisualDrawingProperties { Id = number + 1, Name = $"Graphique {number}", Description = chart.Title },
-                new Xdr.NonVisualGraphicFrameDrawingProperties()),
-            new Xdr.Transform(new A.Offset { X = 0, Y = 0 }, new A.Extents { Cx = 0, Cy = 0 }),
-            new A.Graphic(new A.GraphicData(new ChartReference { Id = id }) { Uri = "http://schemas.openxmlformats.org/drawingml/2006/chart" }))
-        { Macro = "" },
-        new Xdr.ClientData());
+    private static Xdr.TwoCellAnchor Place(BarChart chart, uint number, string id) =>
+        new(
+            new Xdr.FromMarker(
+                new Xdr.ColumnId($"{chart.Left}"),
+                new Xdr.ColumnOffset("0"),
+                new Xdr.RowId($"{chart.Top}"),
+                new Xdr.RowOffset("0")
+            ),
+            new Xdr.ToMarker(
+                new Xdr.ColumnId($"{chart.Right}"),
+                new Xdr.ColumnOffset("0"),
+                new Xdr.RowId($"{chart.Bottom}"),
+                new Xdr.RowOffset("0")
+            ),
+            new Xdr.GraphicFrame(
+                new Xdr.NonVisualGraphicFrameProperties(
+                    new Xdr.NonVisualDrawingProperties
+                    {
+                        Id = number + 1,
+                        Name = $"Graphique {number}",
+                        Description = chart.Title,
+                    },
+                    new Xdr.NonVisualGraphicFrameDrawingProperties()
+                ),
+                new Xdr.Transform(new A.Offset { X = 0, Y = 0 }, new A.Extents { Cx = 0, Cy = 0 }),
+                new A.Graphic(
+                    new A.GraphicData(new ChartReference { Id = id })
+                    {
+                        Uri = "http://schemas.openxmlformats.org/drawingml/2006/chart",
+                    }
+                )
+            )
+            {
+                Macro = "",
+            },
+            new Xdr.ClientData()
+        );
 
     private static Chart Draw(BarChart chart, string sheet)
     {
@@ -55,45 +93,101 @@ internal static class ReportCharts
             new ChartShapeProperties(new A.SolidFill(new A.RgbColorModelHex { Val = Green })),
             new InvertIfNegative { Val = false },
             new DataLabels(
-                new ShowLegendKey { Val = false }, new ShowValue { Val = true }, new ShowCategoryName { Val = false },
-                new ShowSeriesName { Val = false }, new ShowPercent { Val = false }, new ShowBubbleSize { Val = false }),
-            new CategoryAxisData(new StringReference(
-                new Formula(sheet + chart.Labels), new StringCache(Points<StringPoint>(chart, bar => bar.Label)))),
-            new Values(new NumberReference(
-                new Formula(sheet + chart.Values), new NumberingCache(Points<NumericPoint>(chart, bar => bar.Value.ToString(CultureInfo.InvariantCulture))))));
+                new ShowLegendKey { Val = false },
+                new ShowValue { Val = true },
+                new ShowCategoryName { Val = false },
+                new ShowSeriesName { Val = false },
+                new ShowPercent { Val = false },
+                new ShowBubbleSize { Val = false }
+            ),
+            new CategoryAxisData(
+                new StringReference(
+                    new Formula(sheet + chart.Labels),
+                    new StringCache(Points<StringPoint>(chart, bar => bar.Label))
+                )
+            ),
+            new Values(
+                new NumberReference(
+                    new Formula(sheet + chart.Values),
+                    new NumberingCache(
+                        Points<NumericPoint>(chart, bar => bar.Value.ToString(CultureInfo.InvariantCulture))
+                    )
+                )
+            )
+        );
         // the first bar is the topmost, as in the cells
         return new Chart(
             new Title(
-                new ChartText(new RichText(new A.BodyProperties(), new A.Paragraph(new A.Run(new A.RunProperties { Language = "fr-FR", FontSize = 1200, Bold = true }, new A.Text(chart.Title))))),
-                new Overlay { Val = false }),
+                new ChartText(
+                    new RichText(
+                        new A.BodyProperties(),
+                        new A.Paragraph(
+                            new A.Run(
+                                new A.RunProperties
+                                {
+                                    Language = "fr-FR",
+                                    FontSize = 1200,
+                                    Bold = true,
+                                },
+                                new A.Text(chart.Title)
+                            )
+                        )
+                    )
+                ),
+                new Overlay { Val = false }
+            ),
             new AutoTitleDeleted { Val = false },
             new PlotArea(
                 new Layout(),
                 new DocumentFormat.OpenXml.Drawing.Charts.BarChart(
-                    new BarDirection { Val = BarDirectionValues.Bar }, new BarGrouping { Val = BarGroupingValues.Clustered }, new VaryColors { Val = false },
-                    bars, new GapWidth { Val = 60 }, new AxisId { Val = 1 }, new AxisId { Val = 2 }),
+                    new BarDirection { Val = BarDirectionValues.Bar },
+                    new BarGrouping { Val = BarGroupingValues.Clustered },
+                    new VaryColors { Val = false },
+                    bars,
+                    new GapWidth { Val = 60 },
+                    new AxisId { Val = 1 },
+                    new AxisId { Val = 2 }
+                ),
                 new CategoryAxis(
-                    new AxisId { Val = 1 }, new Scaling(new Orientation { Val = OrientationValues.MaxMin }), new Delete { Val = false },
-                    new AxisPosition { Val = AxisPositionValues.Left }, new MajorTickMark { Val = TickMarkValues.None }, new MinorTickMark { Val = TickMarkValues.None },
-                    new TickLabelPosition { Val = TickLabelPositionValues.NextTo }, new CrossingAxis { Val = 2 }),
+                    new AxisId { Val = 1 },
+                    new Scaling(new Orientation { Val = OrientationValues.MaxMin }),
+                    new Delete { Val = false },
+                    new AxisPosition { Val = AxisPositionValues.Left },
+                    new MajorTickMark { Val = TickMarkValues.None },
+                    new MinorTickMark { Val = TickMarkValues.None },
+                    new TickLabelPosition { Val = TickLabelPositionValues.NextTo },
+                    new CrossingAxis { Val = 2 }
+                ),
                 new ValueAxis(
-                    new AxisId { Val = 2 }, new Scaling(new MinAxisValue { Val = 0 }), new Delete { Val = true }, new AxisPosition { Val = AxisPositionValues.Top },
-                    new NumberingFormat { FormatCode = "0", SourceLinked = false }, new CrossingAxis { Val = 1 })),
+                    new AxisId { Val = 2 },
+                    new Scaling(new MinAxisValue { Val = 0 }),
+                    new Delete { Val = true },
+                    new AxisPosition { Val = AxisPositionValues.Top },
+                    new NumberingFormat { FormatCode = "0", SourceLinked = false },
+                    new CrossingAxis { Val = 1 }
+                )
+            ),
             new PlotVisibleOnly { Val = true },
-            new DisplayBlanksAs { Val = DisplayBlanksAsValues.Gap });
+            new DisplayBlanksAs { Val = DisplayBlanksAsValues.Gap }
+        );
     }
 
-    private static IEnumerable<OpenXmlElement> Points<TPoint>(BarChart chart, Func<(string Label, long Value), string> text)
+    private static IEnumerable<OpenXmlElement> Points<TPoint>(
+        BarChart chart,
+        Func<(string Label, long Value), string> text
+    )
         where TPoint : OpenXmlElement, new() =>
         [
             new PointCount { Val = (uint)chart.Bars.Length },
-            .. chart.Bars.Select((bar, index) =>
-            {
-                var point = new TPoint();
-                point.SetAttribute(new OpenXmlAttribute("idx", "", $"{index}"));
-                point.Append(new NumericValue(text(bar)));
-                return point;
-            }),
+            .. chart.Bars.Select(
+                (bar, index) =>
+                {
+                    var point = new TPoint();
+                    point.SetAttribute(new OpenXmlAttribute("idx", "", $"{index}"));
+                    point.Append(new NumericValue(text(bar)));
+                    return point;
+                }
+            ),
         ];
 }
 
@@ -102,4 +196,13 @@ internal static class ReportCharts
 /// <param name="Top">Its first row, from 0.</param>
 /// <param name="Labels">The cells with the names of the bars, such as <c>$B$17:$B$26</c>.</param>
 /// <param name="Bars">What is in these cells, for programs that do not look there.</param>
-internal sealed record BarChart(string Title, int Left, int Top, int Right, int Bottom, string Labels, string Values, ImmutableArray<(string Label, long Value)> Bars);
+internal sealed record BarChart(
+    string Title,
+    int Left,
+    int Top,
+    int Right,
+    int Bottom,
+    string Labels,
+    string Values,
+    ImmutableArray<(string Label, long Value)> Bars
+);

@@ -15,28 +15,53 @@ internal static class ReportSheet
     {
         var summary = new ReportSummary(stored.Report);
         return Workbook.WriteAsync(
-            output, book => WriteAsync(book, summary, stored.Report, cancellationToken), file => ReportCharts.Add(file, summary.Charts), cancellationToken);
+            output,
+            book => WriteAsync(book, summary, stored.Report, cancellationToken),
+            file => ReportCharts.Add(file, summary.Charts),
+            cancellationToken
+        );
     }
 
-    private static async Task WriteAsync(Spreadsheet book, ReportSummary summary, MonthlyReport report, CancellationToken cancellationToken)
+    private static async Task WriteAsync(
+        Spreadsheet book,
+        ReportSummary summary,
+        MonthlyReport report,
+        CancellationToken cancellationToken
+    )
     {
         var styles = new ReportStyles(book);
         await summary.WriteAsync(book, styles, $"{Month(report)} - Synthèse", cancellationToken);
         foreach (var (index, keys) in report.Refused.Keys.Chunk(Workbook.MaxRows - FirstLinkRow).Index())
         {
-            await WriteLinksAsync(book, styles, $"{Month(report)} - dossier refusés{(index == 0 ? "" : $" ({index + 1})")}", keys, cancellationToken);
+            await WriteLinksAsync(
+                book,
+                styles,
+                $"{Month(report)} - dossier refusés{(index == 0 ? "" : $" ({index + 1})")}",
+                keys,
+                cancellationToken
+            );
         }
     }
 
     private static string Month(MonthlyReport report) => $"{report.Month:yyyy-MM}";
 
-    private static async Task WriteLinksAsync(Spreadsheet book, ReportStyles styles, string name, string[] keys, CancellationToken cancellationToken)
+    private static async Task WriteLinksAsync(
+        Spreadsheet book,
+        ReportStyles styles,
+        string name,
+        string[] keys,
+        CancellationToken cancellationToken
+    )
     {
         var sheet = new WorksheetOptions();
         (sheet.Column(1).Width, sheet.Column(2).Width) = (4, 75);
         await book.StartWorksheetAsync(name, sheet, cancellationToken);
         await book.AddRowAsync(Array.Empty<Cell>(), cancellationToken);
-        await book.AddRowAsync([default, new Cell("Rapport Mensuel - dossiers refusés", styles.Title)], new RowOptions { Height = ReportSummary.TitleHeight }, cancellationToken);
+        await book.AddRowAsync(
+            [default, new Cell("Rapport Mensuel - dossiers refusés", styles.Title)],
+            new RowOptions { Height = ReportSummary.TitleHeight },
+            cancellationToken
+        );
         await book.AddRowAsync(Array.Empty<Cell>(), cancellationToken);
         foreach (var key in keys)
         {
@@ -55,7 +80,11 @@ internal sealed class ReportSummary(MonthlyReport report)
     private const int RowHeight = 20;
     private static readonly int[] s_widths = [4, 15, 18, 9, 9, 4, 15, 18, 9, 9];
 
-    private readonly Block[] _blocks = [new('B', "APT + 3mois", report.AcceptedLong), new('G', "APT - 3mois", report.AcceptedShort)];
+    private readonly Block[] _blocks =
+    [
+        new('B', "APT + 3mois", report.AcceptedLong),
+        new('G', "APT - 3mois", report.AcceptedShort),
+    ];
 
     private readonly ImmutableArray<(string Label, long Value)> _decisions =
     [
@@ -65,12 +94,26 @@ internal sealed class ReportSummary(MonthlyReport report)
     ];
 
     public IEnumerable<BarChart> Charts =>
-    [
-        new("Décisions du mois", Left: 1, Top: 28, Right: 10, Bottom: 38, Labels: "$G$4:$G$6", Values: "$H$4:$H$6", _decisions),
-        .. _blocks.Where(block => block.Top.Length > 0).Select(block => block.Chart),
-    ];
+        [
+            new(
+                "Décisions du mois",
+                Left: 1,
+                Top: 28,
+                Right: 10,
+                Bottom: 38,
+                Labels: "$G$4:$G$6",
+                Values: "$H$4:$H$6",
+                _decisions
+            ),
+            .. _blocks.Where(block => block.Top.Length > 0).Select(block => block.Chart),
+        ];
 
-    public async Task WriteAsync(Spreadsheet book, ReportStyles styles, string name, CancellationToken cancellationToken)
+    public async Task WriteAsync(
+        Spreadsheet book,
+        ReportStyles styles,
+        string name,
+        CancellationToken cancellationToken
+    )
     {
         var sheet = new WorksheetOptions();
         foreach (var (column, width) in s_widths.Index())
@@ -91,13 +134,21 @@ internal sealed class ReportSummary(MonthlyReport report)
             Wide(10, block.Labels, block.End, block.Title, styles.Section);
             Pairs(12, block.Labels, [("Acceptées", block.Accepted.Keys.Length)]);
             Wide(14, block.Labels, block.End, "Top 10 des nationalités les plus concernées", styles.Caption);
-            (rows[16][block.Labels - 'A'], rows[16][block.Values - 'A']) = (new Cell("Nationalité", styles.Header), new Cell("Nombre", styles.Header));
+            (rows[16][block.Labels - 'A'], rows[16][block.Values - 'A']) = (
+                new Cell("Nationalité", styles.Header),
+                new Cell("Nombre", styles.Header)
+            );
             Pairs(FirstNationalityRow, block.Labels, block.Top);
         }
 
         foreach (var (row, cells) in rows)
         {
-            int? height = row switch { 2 => TitleHeight, 10 or 12 or 14 or 16 => RowHeight, _ => null };
+            int? height = row switch
+            {
+                2 => TitleHeight,
+                10 or 12 or 14 or 16 => RowHeight,
+                _ => null,
+            };
             await book.AddRowAsync(cells, new RowOptions { Height = height }, cancellationToken);
         }
 
@@ -132,24 +183,61 @@ internal sealed class ReportSummary(MonthlyReport report)
 
         public ImmutableArray<(string Label, long Value)> Top { get; } =
         [
-            .. Accepted.Nationalities.Take(TopNationalities)
-                .Select(item => (item.Nationality.Length == 0 ? "non renseignée" : Workbook.Clean(item.Nationality), (long)item.Count)),
+            .. Accepted
+                .Nationalities.Take(TopNationalities)
+                .Select(item =>
+                    (
+                        item.Nationality.Length == 0 ? "non renseignée" : Workbook.Clean(item.Nationality),
+                        (long)item.Count
+                    )
+                ),
         ];
 
-        public BarChart Chart => new($"{Title} : nationalités", Left: Labels - 'A', Top: 39, Right: End - 'A' + 1, Bottom: 58, Range(Labels), Range(Values), Top);
+        public BarChart Chart =>
+            new(
+                $"{Title} : nationalités",
+                Left: Labels - 'A',
+                Top: 39,
+                Right: End - 'A' + 1,
+                Bottom: 58,
+                Range(Labels),
+                Range(Values),
+                Top
+            );
 
-        private string Range(char column) => $"${column}${FirstNationalityRow}:${column}${FirstNationalityRow + Top.Length - 1}";
+        private string Range(char column) =>
+            $"${column}${FirstNationalityRow}:${column}${FirstNationalityRow + Top.Length - 1}";
     }
 }
 
 /// <summary>How the cells of a report look.</summary>
 internal sealed class ReportStyles(Spreadsheet book)
 {
-    public StyleId Title { get; } = book.AddStyle(new Style { Font = { Bold = true, Size = 16 }, Border = Around(BorderStyle.DoubleLine), Alignment = Centred });
+    public StyleId Title { get; } =
+        book.AddStyle(
+            new Style
+            {
+                Font = { Bold = true, Size = 16 },
+                Border = Around(BorderStyle.DoubleLine),
+                Alignment = Centred,
+            }
+        );
 
-    public StyleId Section { get; } = book.AddStyle(new Style { Font = { Bold = true, Size = 14 }, Border = Around(BorderStyle.Thin) });
+    public StyleId Section { get; } =
+        book.AddStyle(new Style { Font = { Bold = true, Size = 14 }, Border = Around(BorderStyle.Thin) });
 
-    public StyleId Caption { get; } = book.AddStyle(new Style { Font = { Bold = true, Size = 12, Underline = Underline.Single } });
+    public StyleId Caption { get; } =
+        book.AddStyle(
+            new Style
+            {
+                Font =
+                {
+                    Bold = true,
+                    Size = 12,
+                    Underline = Underline.Single,
+                },
+            }
+        );
 
     public StyleId Header { get; } = book.AddStyle(new Style { Font = { Bold = true }, Alignment = Centred });
 
@@ -159,8 +247,15 @@ internal sealed class ReportStyles(Spreadsheet book)
 
     public StyleId Link { get; } = book.AddStyle(Workbook.Link);
 
-    private static Alignment Centred => new() { Horizontal = HorizontalAlignment.Center, Vertical = VerticalAlignment.Center };
+    private static Alignment Centred =>
+        new() { Horizontal = HorizontalAlignment.Center, Vertical = VerticalAlignment.Center };
 
     private static Border Around(BorderStyle style) =>
-        new() { Left = { BorderStyle = style }, Right = { BorderStyle = style }, Top = { BorderStyle = style }, Bottom = { BorderStyle = style } };
+        new()
+        {
+            Left = { BorderStyle = style },
+            Right = { BorderStyle = style },
+            Top = { BorderStyle = style },
+            Bottom = { BorderStyle = style },
+        };
 }

@@ -18,8 +18,7 @@ public sealed class AccessTests(AccessTests.PermissiveApi api) : IClassFixture<A
     /// in the path. Else scopes, one of which is needed, or all of them when there is a plus; <c>admin</c> opens all of them.
     /// At the console a caller is signed in with his token.
     /// </summary>
-    private const string Table =
-        """
+    private const string Table = """
         anyone                    GET    /
         token                     GET    /_framework/opaque-redirect
         print.terminal.service    POST   /admin/reboot
@@ -332,7 +331,9 @@ public sealed class AccessTests(AccessTests.PermissiveApi api) : IClassFixture<A
             {
                 var status = await AskAsync(client, route, caller, (campaign.Slug, certificate, code));
                 // who knows no reader's uuid is not told whether there is such a reader
-                var isRefused = s_refusals.Contains(status) || (rule.EndsWith("reader", StringComparison.Ordinal) && status == HttpStatusCode.NotFound);
+                var isRefused =
+                    s_refusals.Contains(status)
+                    || (rule.EndsWith("reader", StringComparison.Ordinal) && status == HttpStatusCode.NotFound);
                 if (isRefused == caller.MayPass(rule) || status >= HttpStatusCode.InternalServerError)
                 {
                     wrong.Add($"{route} ({rule}) answered {(int)status} to {caller.Name}");
@@ -349,13 +350,23 @@ public sealed class AccessTests(AccessTests.PermissiveApi api) : IClassFixture<A
         using var campaign = await api.NewCampaignAsync();
         var callers = await CallersAsync(campaign);
         var rules = Rules(row => row.Method == "HUB");
-        var hubs = api.Services.GetRequiredService<EndpointDataSource>().Endpoints.OfType<RouteEndpoint>()
-            .Where(endpoint => endpoint.Metadata.GetMetadata<HubMetadata>() is not null && endpoint.Metadata.GetMetadata<NegotiateMetadata>() is null)
-            .Select(endpoint => (Path: endpoint.RoutePattern.RawText!, endpoint.Metadata.GetMetadata<HubMetadata>()!.HubType))
+        var hubs = api
+            .Services.GetRequiredService<EndpointDataSource>()
+            .Endpoints.OfType<RouteEndpoint>()
+            .Where(endpoint =>
+                endpoint.Metadata.GetMetadata<HubMetadata>() is not null
+                && endpoint.Metadata.GetMetadata<NegotiateMetadata>() is null
+            )
+            .Select(endpoint =>
+                (Path: endpoint.RoutePattern.RawText!, endpoint.Metadata.GetMetadata<HubMetadata>()!.HubType)
+            )
             .Where(hub => hub.Path != "/_blazor")
             .ToList();
         var methods = hubs.SelectMany(hub => MethodsOf(hub.HubType)).ToList();
-        Assert.Equal(methods.Order(StringComparer.Ordinal), rules.Keys.Select(row => row["HUB ".Length..]).Order(StringComparer.Ordinal));
+        Assert.Equal(
+            methods.Order(StringComparer.Ordinal),
+            rules.Keys.Select(row => row["HUB ".Length..]).Order(StringComparer.Ordinal)
+        );
 
         var wrong = new List<string>();
         foreach (var caller in callers)
@@ -369,38 +380,71 @@ public sealed class AccessTests(AccessTests.PermissiveApi api) : IClassFixture<A
             foreach (var caller in callers)
             {
                 var isIn = await EnterAsync(path, caller);
-                wrong.AddRange(MethodsOf(hub).Where(method => isIn != caller.MayPass(rules["HUB " + method])).Select(method => $"{method} was {(isIn ? "open" : "closed")} to {caller.Name}"));
+                wrong.AddRange(
+                    MethodsOf(hub)
+                        .Where(method => isIn != caller.MayPass(rules["HUB " + method]))
+                        .Select(method => $"{method} was {(isIn ? "open" : "closed")} to {caller.Name}")
+                );
             }
         }
 
         Assert.True(wrong.Count == 0, string.Join('\n', wrong));
     }
 
-    private static Dictionary<string, string> Rules(Func<Route, bool> isWanted) => Table.Split('\n')
-        .Select(line => (Rule: line[..26].Trim(), Row: line[26..].Split(' ', StringSplitOptions.RemoveEmptyEntries | StringSplitOptions.TrimEntries)))
-        .Where(row => isWanted(new Route(row.Row[0], row.Row[1])))
-        .ToDictionary(row => string.Join(' ', row.Row), row => row.Rule, StringComparer.Ordinal);
+    private static Dictionary<string, string> Rules(Func<Route, bool> isWanted) =>
+        Table
+            .Split('\n')
+            .Select(line =>
+                (
+                    Rule: line[..26].Trim(),
+                    Row: line[26..].Split(' ', StringSplitOptions.RemoveEmptyEntries | StringSplitOptions.TrimEntries)
+                )
+            )
+            .Where(row => isWanted(new Route(row.Row[0], row.Row[1])))
+            .ToDictionary(row => string.Join(' ', row.Row), row => row.Rule, StringComparer.Ordinal);
 
-    private static IEnumerable<string> MethodsOf(Type hub) => hub.GetMethods()
-        .Where(method => method.DeclaringType == hub && method.GetBaseDefinition().DeclaringType == hub)
-        .Select(method => $"{hub.Name}.{method.Name}");
+    private static IEnumerable<string> MethodsOf(Type hub) =>
+        hub.GetMethods()
+            .Where(method => method.DeclaringType == hub && method.GetBaseDefinition().DeclaringType == hub)
+            .Select(method => $"{hub.Name}.{method.Name}");
 
-    private static async Task<HttpStatusCode> AskAsync(HttpClient client, Route route, Caller caller, (string Campaign, string Certificate, string Code) known)
+    private static async Task<HttpStatusCode> AskAsync(
+        HttpClient client,
+        Route route,
+        Caller caller,
+        (string Campaign, string Certificate, string Code) known
+    )
     {
         var reader = caller.Reader ?? Guid.NewGuid().ToString();
-        var isReaders = route.Pattern.Contains("reader/{uuid}", StringComparison.Ordinal) && !route.Pattern.Contains("get-", StringComparison.Ordinal) && !route.Pattern.Contains("save-", StringComparison.Ordinal);
-        var path = route.Fill(name => name switch
-        {
-            "campaign" or "slug" => known.Campaign,
-            "code" when route.Pattern.StartsWith("/pointage", StringComparison.Ordinal) => known.Code,
-            "reader" => reader,
-            "uuid" when isReaders => reader,
-            "uuid" or "guid" => Guid.NewGuid().ToString(),
-            _ => "1",
-        });
-        using var request = new HttpRequestMessage(new HttpMethod(route.Method), $"{path}?uuid={reader}&certificate={known.Certificate}");
-        request.Headers.Authorization = caller.Token is null ? null : new AuthenticationHeaderValue("Bearer", caller.Token);
-        if (route.Method is "GET" && (path.StartsWith("/console", StringComparison.Ordinal) || path.StartsWith("/_framework", StringComparison.Ordinal)))
+        var isReaders =
+            route.Pattern.Contains("reader/{uuid}", StringComparison.Ordinal)
+            && !route.Pattern.Contains("get-", StringComparison.Ordinal)
+            && !route.Pattern.Contains("save-", StringComparison.Ordinal);
+        var path = route.Fill(name =>
+            name switch
+            {
+                "campaign" or "slug" => known.Campaign,
+                "code" when route.Pattern.StartsWith("/pointage", StringComparison.Ordinal) => known.Code,
+                "reader" => reader,
+                "uuid" when isReaders => reader,
+                "uuid" or "guid" => Guid.NewGuid().ToString(),
+                _ => "1",
+            }
+        );
+        using var request = new HttpRequestMessage(
+            new HttpMethod(route.Method),
+            $"{path}?uuid={reader}&certificate={known.Certificate}"
+        );
+        request.Headers.Authorization = caller.Token is null
+            ? null
+            : new AuthenticationHeaderValue("Bearer", caller.Token);
+        if (
+            route.Method is "GET"
+            && (
+                path.StartsWith("/console", StringComparison.Ordinal)
+                || path.StartsWith("/_framework", StringComparison.Ordinal)
+            )
+        )
         {
             request.Headers.Add("Cookie", caller.Cookie ?? "none=");
         }
@@ -416,10 +460,14 @@ public sealed class AccessTests(AccessTests.PermissiveApi api) : IClassFixture<A
         try
         {
             await using var hub = await HubClient.ConnectAsync(
-                new Uri($"http://localhost{path}?reader={caller.Reader}&access_token={caller.Token}"), Stop, api.Server.CreateWebSocketClient().ConnectAsync);
+                new Uri($"http://localhost{path}?reader={caller.Reader}&access_token={caller.Token}"),
+                Stop,
+                api.Server.CreateWebSocketClient().ConnectAsync
+            );
             return await IsAnsweredAsync(hub);
         }
-        catch (InvalidOperationException refused) when (refused.Message.Contains("status code: 4", StringComparison.Ordinal))
+        catch (InvalidOperationException refused)
+            when (refused.Message.Contains("status code: 4", StringComparison.Ordinal))
         {
             // the test server's word for an answer without a websocket
             return false;
@@ -461,15 +509,29 @@ public sealed class AccessTests(AccessTests.PermissiveApi api) : IClassFixture<A
         foreach (var scope in Api.Auth.Scopes.All)
         {
             using var client = await api.CreateClientWithScopesAsync(scope);
-            callers.Add(new Caller(scope, client.DefaultRequestHeaders.Authorization!.Parameter, scope, Cookie: await SessionTests.SignInAsync(api, client)));
+            callers.Add(
+                new Caller(
+                    scope,
+                    client.DefaultRequestHeaders.Authorization!.Parameter,
+                    scope,
+                    Cookie: await SessionTests.SignInAsync(api, client)
+                )
+            );
         }
 
         using var revoked = await api.CreateClientWithScopesAsync("admin");
         var cookie = await SessionTests.SignInAsync(api, revoked);
         using var self = await revoked.GetAsync("/auth/me".ToUri(), Stop);
-        using var ended = await revoked.DeleteAsync($"/api/tokens/{(string)(await self.ReadJsonAsync())["id"]!}".ToUri(), Stop);
+        using var ended = await revoked.DeleteAsync(
+            $"/api/tokens/{(string)(await self.ReadJsonAsync())["id"]!}".ToUri(),
+            Stop
+        );
         Assert.Equal(HttpStatusCode.NoContent, ended.StatusCode);
-        return [.. callers, new Caller("a revoked token", revoked.DefaultRequestHeaders.Authorization!.Parameter, Cookie: cookie)];
+        return
+        [
+            .. callers,
+            new Caller("a revoked token", revoked.DefaultRequestHeaders.Authorization!.Parameter, Cookie: cookie),
+        ];
     }
 
     /// <summary>Has the demo routes, and no limit on failed attempts.</summary>
@@ -485,16 +547,25 @@ public sealed class AccessTests(AccessTests.PermissiveApi api) : IClassFixture<A
         }
     }
 
-    private sealed record Caller(string Name, string? Token = null, string? Scope = null, string? Reader = null, bool IsForeign = false, bool IsUser = false, string? Cookie = null)
+    private sealed record Caller(
+        string Name,
+        string? Token = null,
+        string? Scope = null,
+        string? Reader = null,
+        bool IsForeign = false,
+        bool IsUser = false,
+        string? Cookie = null
+    )
     {
-        public bool MayPass(string rule) => rule switch
-        {
-            "anyone" => true,
-            "token" => Scope is not null,
-            "user" => IsUser,
-            "reader" => Reader is not null,
-            "own reader" => Reader is not null && !IsForeign,
-            _ => Scope == "admin" || rule.Split('+').All(needed => needed.Split(' ').Contains(Scope)),
-        };
+        public bool MayPass(string rule) =>
+            rule switch
+            {
+                "anyone" => true,
+                "token" => Scope is not null,
+                "user" => IsUser,
+                "reader" => Reader is not null,
+                "own reader" => Reader is not null && !IsForeign,
+                _ => Scope == "admin" || rule.Split('+').All(needed => needed.Split(' ').Contains(Scope)),
+            };
     }
 }

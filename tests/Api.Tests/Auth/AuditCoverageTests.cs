@@ -35,7 +35,8 @@ public sealed class AuditCoverageTests(TallyApi api) : IClassFixture<TallyApi>
     {
         using var campaign = await api.NewCampaignAsync();
         var ticket = await campaign.NewCertificateAsync(new { data = new { name = "Lovelace" } });
-        var path = route.Replace("{slug}", campaign.Slug, StringComparison.Ordinal)
+        var path = route
+            .Replace("{slug}", campaign.Slug, StringComparison.Ordinal)
             .Replace("{ticket}", ticket, StringComparison.Ordinal);
         var (client, id) = await CreateAdminAsync();
 
@@ -90,7 +91,9 @@ public sealed class AuditCoverageTests(TallyApi api) : IClassFixture<TallyApi>
         await campaign.NewCertificateAsync();
         var reader = await campaign.NewReaderAsync(new { name = "program", offline_roster = true });
 
-        await TallyCampaign.DataAsync(await campaign.Page.GetAsync($"/pointage/certificates?uuid={reader}".ToUri(), Stop));
+        await TallyCampaign.DataAsync(
+            await campaign.Page.GetAsync($"/pointage/certificates?uuid={reader}".ToUri(), Stop)
+        );
 
         var record = Assert.Single(await ReadRecordsAsync($"reader {await campaign.PublicIdAsync(reader)}"));
         Assert.DoesNotContain(reader, record.ToJsonString(), StringComparison.Ordinal);
@@ -135,7 +138,9 @@ public sealed class AuditCoverageTests(TallyApi api) : IClassFixture<TallyApi>
     {
         using var admin = api.CreateClientWith();
         var log = await admin.GetFromJsonAsync<JsonNode>("/api/audit?limit=1000", Stop);
-        return [.. log!["events"]!.AsArray().OfType<JsonNode>()
-            .Where(line => $"{line["who"]}" == $"program ({tokenId})")];
+        return
+        [
+            .. log!["events"]!.AsArray().OfType<JsonNode>().Where(line => $"{line["who"]}" == $"program ({tokenId})"),
+        ];
     }
 }

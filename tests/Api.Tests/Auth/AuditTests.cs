@@ -27,7 +27,10 @@ public sealed class AuditTests(ApiFactory api) : IClassFixture<ApiFactory>
         Assert.Contains(log, line => Is(line, "", "guess tokens", "", "wrong"));
         Assert.Contains(log, line => Is(line, $"auditor ({id})", $"DELETE /api/tokens/{id}", "", "403"));
         Assert.Contains(log, line => Is(line, "admin (", "DELETE /api/tokens/unknown", "", "404"));
-        Assert.DoesNotContain(log, line => line.ToJsonString().Contains(secret, StringComparison.Ordinal) || line.ToJsonString().Contains("act_wrong_one", StringComparison.Ordinal));
+        Assert.DoesNotContain(log, line =>
+            line.ToJsonString().Contains(secret, StringComparison.Ordinal)
+            || line.ToJsonString().Contains("act_wrong_one", StringComparison.Ordinal)
+        );
     }
 
     [Theory]
@@ -42,7 +45,10 @@ public sealed class AuditTests(ApiFactory api) : IClassFixture<ApiFactory>
     }
 
     private static bool Is(JsonNode line, string who, string what, string about, string outcome) =>
-        ((string)line["who"]!).StartsWith(who, StringComparison.Ordinal) && (string)line["what"]! == what && (string)line["about"]! == about && (string)line["outcome"]! == outcome;
+        ((string)line["who"]!).StartsWith(who, StringComparison.Ordinal)
+        && (string)line["what"]! == what
+        && (string)line["about"]! == about
+        && (string)line["outcome"]! == outcome;
 
     private static async Task<List<JsonNode>> ReadAllAsync(HttpClient client)
     {

@@ -5,7 +5,8 @@ public sealed class CrossSiteTests(SharedApiFactory api)
 {
     private const string Act = "/api/20190501/alerts/sync-all";
 
-    private static readonly string s_password = "Basic " + Convert.ToBase64String(Encoding.UTF8.GetBytes($"staff:{ApiFactory.AdminToken}"));
+    private static readonly string s_password =
+        "Basic " + Convert.ToBase64String(Encoding.UTF8.GetBytes($"staff:{ApiFactory.AdminToken}"));
 
     private static CancellationToken Stop => TestContext.Current.CancellationToken;
 
@@ -22,8 +23,11 @@ public sealed class CrossSiteTests(SharedApiFactory api)
         Assert.Equal(HttpStatusCode.Unauthorized, form.StatusCode);
 
         var socket = api.Server.CreateWebSocketClient();
-        socket.ConfigureRequest = request => (request.Headers.Authorization, request.Headers[header]) = (s_password, value);
-        var refused = await Assert.ThrowsAsync<InvalidOperationException>(() => socket.ConnectAsync(new Uri("ws://localhost/hubs/terminals"), Stop));
+        socket.ConfigureRequest = request =>
+            (request.Headers.Authorization, request.Headers[header]) = (s_password, value);
+        var refused = await Assert.ThrowsAsync<InvalidOperationException>(() =>
+            socket.ConnectAsync(new Uri("ws://localhost/hubs/terminals"), Stop)
+        );
         Assert.Contains("status code: 401", refused.Message, StringComparison.Ordinal);
     }
 
@@ -32,18 +36,35 @@ public sealed class CrossSiteTests(SharedApiFactory api)
     {
         using var script = await SendAsync(HttpMethod.Post, Act);
         Assert.Equal(HttpStatusCode.OK, script.StatusCode);
-        using var page = await SendAsync(HttpMethod.Post, Act, ("Sec-Fetch-Site", "same-origin"), ("Origin", "http://localhost"));
+        using var page = await SendAsync(
+            HttpMethod.Post,
+            Act,
+            ("Sec-Fetch-Site", "same-origin"),
+            ("Origin", "http://localhost")
+        );
         Assert.Equal(HttpStatusCode.OK, page.StatusCode);
 
         // a link in a mail
-        using var link = await SendAsync(HttpMethod.Get, "/api/20190501/alerts/download", ("Sec-Fetch-Site", "cross-site"), ("Sec-Fetch-Mode", "navigate"));
+        using var link = await SendAsync(
+            HttpMethod.Get,
+            "/api/20190501/alerts/download",
+            ("Sec-Fetch-Site", "cross-site"),
+            ("Sec-Fetch-Mode", "navigate")
+        );
         Assert.Equal(HttpStatusCode.OK, link.StatusCode);
     }
 
-    private async Task<HttpResponseMessage> SendAsync(HttpMethod method, string path, params (string Name, string Value)[] headers)
+    private async Task<HttpResponseMessage> SendAsync(
+        HttpMethod method,
+        string path,
+        params (string Name, string Value)[] headers
+    )
     {
         using var client = api.CreateClient();
-        using var request = new HttpRequestMessage(method, path) { Headers = { Authorization = AuthenticationHeaderValue.Parse(s_password) } };
+        using var request = new HttpRequestMessage(method, path)
+        {
+            Headers = { Authorization = AuthenticationHeaderValue.Parse(s_password) },
+        };
         foreach (var (name, value) in headers)
         {
             request.Headers.TryAddWithoutValidation(name, value);

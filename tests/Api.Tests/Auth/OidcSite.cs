@@ -5,12 +5,13 @@ internal sealed class OidcSite(OidcFeatures features) : IAsyncDisposable
 {
     private int _providerOffsetSeconds;
 
-    public IdentityProvider Provider { get; } = new()
-    {
-        AlwaysSendsAuthTime = features.AlwaysSendsAuthTime,
-        PushedRequests = features.PushedRequests,
-        EndSession = features.EndSession,
-    };
+    public IdentityProvider Provider { get; } =
+        new()
+        {
+            AlwaysSendsAuthTime = features.AlwaysSendsAuthTime,
+            PushedRequests = features.PushedRequests,
+            EndSession = features.EndSession,
+        };
 
     public ClockedApi Api { get; } = new();
 
@@ -42,4 +43,8 @@ internal sealed class OidcSite(OidcFeatures features) : IAsyncDisposable
     }
 }
 
-internal sealed record OidcFeatures(bool AlwaysSendsAuthTime = false, bool PushedRequests = false, bool EndSession = true);
+internal sealed record OidcFeatures(
+    bool AlwaysSendsAuthTime = false,
+    bool PushedRequests = false,
+    bool EndSession = true
+);

@@ -14,7 +14,12 @@ public sealed class OpenConnectionsTests
     {
         var store = TestStorage.Open<TokenStore>();
         using var open = new OpenConnections(
-            new TokenService(store, uses: null!, new MachineKey(), audit: null!, _clock), sessions: null!, grains: null!, _clock, NullLogger<OpenConnections>.Instance);
+            new TokenService(store, uses: null!, new MachineKey(), audit: null!, _clock),
+            sessions: null!,
+            grains: null!,
+            _clock,
+            NullLogger<OpenConnections>.Instance
+        );
         var expired = new TaskCompletionSource();
         var other = new TaskCompletionSource();
         open.Add("expired", new UserCredential("ada", _clock.GetUtcNow() + Lifetime), expired.SetResult);

@@ -186,16 +186,17 @@ public sealed class OpenIdConnectTests(OidcSites sites) : IClassFixture<OidcSite
         }
     }
 
-    private JsonObject LogoutClaims(OidcSite site) => new()
-    {
-        ["iss"] = site.Provider.Issuer,
-        ["aud"] = "actors",
-        ["sub"] = $"id-{_user}",
-        ["iat"] = site.Api.Now.ToUnixTimeSeconds(),
-        ["exp"] = site.Api.Now.ToUnixTimeSeconds() + 120,
-        ["jti"] = Guid.NewGuid().ToString(),
-        ["events"] = new JsonObject { [LogoutEvent] = new JsonObject() },
-    };
+    private JsonObject LogoutClaims(OidcSite site) =>
+        new()
+        {
+            ["iss"] = site.Provider.Issuer,
+            ["aud"] = "actors",
+            ["sub"] = $"id-{_user}",
+            ["iat"] = site.Api.Now.ToUnixTimeSeconds(),
+            ["exp"] = site.Api.Now.ToUnixTimeSeconds() + 120,
+            ["jti"] = Guid.NewGuid().ToString(),
+            ["events"] = new JsonObject { [LogoutEvent] = new JsonObject() },
+        };
 
     private static async Task<HttpStatusCode> PostLogoutAsync(OidcSite site, string token)
     {

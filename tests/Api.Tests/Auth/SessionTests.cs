@@ -12,8 +12,12 @@ public sealed class SessionTests(SharedApiFactory api)
     [InlineData("POST", "/api/20190501/alerts/sync-all", "same-origin", 401)]
     [InlineData("GET", "/hubs/terminals", "same-origin", 401)]
     [InlineData("GET", "/console/tokens", "cross-site", 200)]
-    public async Task Cookie_OpensPagesAndTheirDownloads_AndChangesNothing(string method, string path, string site, int status) =>
-        Assert.Equal(status, await StatusAsync(await SignInAsync(api), method, path, site));
+    public async Task Cookie_OpensPagesAndTheirDownloads_AndChangesNothing(
+        string method,
+        string path,
+        string site,
+        int status
+    ) => Assert.Equal(status, await StatusAsync(await SignInAsync(api), method, path, site));
 
     [Fact]
     public async Task AnotherSite_NeitherConnects_NorSignsInOrOut()
@@ -57,10 +61,17 @@ public sealed class SessionTests(SharedApiFactory api)
     [InlineData("/console/\r\nX: é", "/console")]
     public async Task SignIn_LeadsToTheConsoleOnly(string next, string location)
     {
-        using var answer = await PostTokenAsync(api, ApiFactory.AdminToken, $"https://localhost/console/sign-in?next={Uri.EscapeDataString(next)}");
+        using var answer = await PostTokenAsync(
+            api,
+            ApiFactory.AdminToken,
+            $"https://localhost/console/sign-in?next={Uri.EscapeDataString(next)}"
+        );
 
         Assert.Equal(location, answer.Headers.Location!.OriginalString);
-        Assert.Matches("^__Host-actors-session=.*; secure; samesite=lax; httponly$", answer.Headers.GetValues("Set-Cookie").Single());
+        Assert.Matches(
+            "^__Host-actors-session=.*; secure; samesite=lax; httponly$",
+            answer.Headers.GetValues("Set-Cookie").Single()
+        );
     }
 
     [Theory]
@@ -80,16 +91,32 @@ public sealed class SessionTests(SharedApiFactory api)
     [Fact]
     public async Task Log_OfATextWithNul_HasItWithout()
     {
-        var (audit, caller) = (api.Services.GetRequiredService<Api.Auth.AuditTrail>(), new Api.Auth.Caller("1", "Ada", ["admin"]));
+        var (audit, caller) = (
+            api.Services.GetRequiredService<Api.Auth.AuditTrail>(),
+            new Api.Auth.Caller("1", "Ada", ["admin"])
+        );
         await audit.AddAsync(caller, 200, "hid\0den");
 
-        Assert.Equal("hidden", Assert.Single((await audit.SearchAsync(caller, new("hidden"), from: null, before: null, refused: false, Stop)).Items).About);
+        Assert.Equal(
+            "hidden",
+            Assert
+                .Single(
+                    (
+                        await audit.SearchAsync(caller, new("hidden"), from: null, before: null, refused: false, Stop)
+                    ).Items
+                )
+                .About
+        );
     }
 
     /// <summary>Signs in with the token of a client, or the administrator's, and returns the cookie.</summary>
     internal static async Task<string> SignInAsync(ApiFactory api, HttpClient? owner = null)
     {
-        using var answer = await PostTokenAsync(api, owner?.DefaultRequestHeaders.Authorization!.Parameter ?? ApiFactory.AdminToken, "http://localhost/console/sign-in");
+        using var answer = await PostTokenAsync(
+            api,
+            owner?.DefaultRequestHeaders.Authorization!.Parameter ?? ApiFactory.AdminToken,
+            "http://localhost/console/sign-in"
+        );
         return answer.Headers.GetValues("Set-Cookie").Single().Split(';')[0];
     }
 
@@ -102,7 +129,8 @@ public sealed class SessionTests(SharedApiFactory api)
             using var socket = await client.ConnectAsync(new Uri("ws://localhost/_blazor"), Stop);
             return true;
         }
-        catch (InvalidOperationException refused) when (refused.Message.Contains("status code: 401", StringComparison.Ordinal))
+        catch (InvalidOperationException refused)
+            when (refused.Message.Contains("status code: 401", StringComparison.Ordinal))
         {
             return false;
         }
@@ -120,7 +148,12 @@ public sealed class SessionTests(SharedApiFactory api)
         using var client = api.CreateDefaultClient();
         using var request = new HttpRequestMessage(new HttpMethod(method), path)
         {
-            Headers = { { "Cookie", cookie }, { "Sec-Fetch-Site", site }, { "Sec-Fetch-Mode", "navigate" } },
+            Headers =
+            {
+                { "Cookie", cookie },
+                { "Sec-Fetch-Site", site },
+                { "Sec-Fetch-Mode", "navigate" },
+            },
         };
         using var answer = await client.SendAsync(request, Stop);
         return (int)answer.StatusCode;

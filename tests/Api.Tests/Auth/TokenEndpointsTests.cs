@@ -26,7 +26,11 @@ public sealed class TokenEndpointsTests(SharedApiFactory api)
     public async Task Create_UnknownScope_IsInvalid()
     {
         using var client = api.CreateClientWith();
-        using var answer = await client.PostAsJsonAsync("/api/tokens", new { name = "gate", scopes = new[] { "tally.raed" } }, Stop);
+        using var answer = await client.PostAsJsonAsync(
+            "/api/tokens",
+            new { name = "gate", scopes = new[] { "tally.raed" } },
+            Stop
+        );
 
         var problem = await answer.ShouldBeProblemAsync(HttpStatusCode.BadRequest, "invalid");
         Assert.Contains("tally.raed", problem["errors"]!["scopes"]![0]!.ToString(), StringComparison.Ordinal);
@@ -38,7 +42,11 @@ public sealed class TokenEndpointsTests(SharedApiFactory api)
     public async Task Create_EmptyMember_IsInvalidAndNamed(string body, string member)
     {
         using var client = api.CreateClientWith();
-        using var answer = await client.PostAsync("/api/tokens".ToUri(), new StringContent(body, null, "application/json"), Stop);
+        using var answer = await client.PostAsync(
+            "/api/tokens".ToUri(),
+            new StringContent(body, null, "application/json"),
+            Stop
+        );
 
         var problem = await answer.ShouldBeProblemAsync(HttpStatusCode.BadRequest, "invalid");
         Assert.NotNull(problem["errors"]![member]);
@@ -89,7 +97,11 @@ public sealed class TokenEndpointsTests(SharedApiFactory api)
     public async Task Revoke_Token_EndsItAtOnce()
     {
         using var admin = api.CreateClientWith();
-        using var created = await admin.PostAsJsonAsync("/api/tokens", new { name = "short-lived", scopes = new[] { "admin" } }, Stop);
+        using var created = await admin.PostAsJsonAsync(
+            "/api/tokens",
+            new { name = "short-lived", scopes = new[] { "admin" } },
+            Stop
+        );
         var token = await created.ReadJsonAsync();
         using var client = api.CreateClientWith((string)token["token"]!);
         Assert.Equal(HttpStatusCode.OK, (await client.GetAsync("/api/tokens".ToUri(), Stop)).StatusCode);

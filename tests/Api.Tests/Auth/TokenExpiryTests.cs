@@ -18,7 +18,8 @@ public sealed class TokenExpiryTests(ClockedApi api) : IClassFixture<ClockedApi>
         await using var hub = await HubClient.ConnectAsync(
             new Uri($"http://localhost/hubs/terminals?access_token={terminal["token"]}"),
             Stop,
-            api.Server.CreateWebSocketClient().ConnectAsync);
+            api.Server.CreateWebSocketClient().ConnectAsync
+        );
         await hub.Events.ReadAsync(Stop);
         Assert.NotNull(await FindAsync(client, token["id"]));
         Assert.True(await SessionTests.ConnectsAsync(api, cookie));
@@ -72,7 +73,12 @@ public sealed class TokenExpiryTests(ClockedApi api) : IClassFixture<ClockedApi>
     public async Task Create_WithAPastExpiry_IsInvalid()
     {
         using var admin = api.CreateClientWith();
-        var body = new { name = "test", scopes = (string[])["admin"], expiresAt = "2020-01-01" };
+        var body = new
+        {
+            name = "test",
+            scopes = (string[])["admin"],
+            expiresAt = "2020-01-01",
+        };
 
         using var response = await admin.PostAsJsonAsync("/api/tokens", body, Stop);
 
@@ -81,7 +87,16 @@ public sealed class TokenExpiryTests(ClockedApi api) : IClassFixture<ClockedApi>
     }
 
     private static Task<JsonNode> CreateAsync(HttpClient client, string scope, DateTimeOffset? expiresAt) =>
-        PostAsync(client, "/api/tokens", new { name = "test", scopes = new[] { scope }, expiresAt });
+        PostAsync(
+            client,
+            "/api/tokens",
+            new
+            {
+                name = "test",
+                scopes = new[] { scope },
+                expiresAt,
+            }
+        );
 
     private static async Task<JsonNode> PostAsync(HttpClient client, string path, object body)
     {

@@ -11,7 +11,12 @@ public sealed class TokenGuessTests
         await using var api = new ClockedApi();
         api.Settings["Limits:Misses"] = "2";
         api.AdvanceToNext(AttemptTable.Window);
-        HttpStatusCode[] expected = [HttpStatusCode.Unauthorized, HttpStatusCode.Unauthorized, HttpStatusCode.TooManyRequests];
+        HttpStatusCode[] expected =
+        [
+            HttpStatusCode.Unauthorized,
+            HttpStatusCode.Unauthorized,
+            HttpStatusCode.TooManyRequests,
+        ];
         using var stranger = api.CreateClientWith("a-wrong-token-of-some-length");
         foreach (var status in expected)
         {

@@ -53,10 +53,12 @@ public sealed class TokenServiceTests
     [Theory]
     [InlineData("")]
     [InlineData("act_unknown")]
-    public async Task Find_UnknownSecret_IsNobody(string secret) => Assert.Null(await Service().FindAsync(secret, Stop));
+    public async Task Find_UnknownSecret_IsNobody(string secret) =>
+        Assert.Null(await Service().FindAsync(secret, Stop));
 
     [Fact]
-    public async Task Find_SecretLongerThanAny_IsNobody() => Assert.Null(await Service().FindAsync(new string('a', 100_000), Stop));
+    public async Task Find_SecretLongerThanAny_IsNobody() =>
+        Assert.Null(await Service().FindAsync(new string('a', 100_000), Stop));
 
     [Fact]
     public async Task CreateFirstAdmin_Twice_MakesOne()

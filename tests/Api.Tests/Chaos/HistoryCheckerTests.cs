@@ -9,7 +9,12 @@ public sealed class HistoryCheckerTests
 
     [Fact]
     public void Check_OneFirstAndADuplicateRepeated_IsFine() =>
-        Assert.Empty(HistoryChecker.Check([Told(One, "first"), Told(Two, "duplicate"), Told(One, "first")], [Kept(One, "first"), Kept(Two, "duplicate")]));
+        Assert.Empty(
+            HistoryChecker.Check(
+                [Told(One, "first"), Told(Two, "duplicate"), Told(One, "first")],
+                [Kept(One, "first"), Kept(Two, "duplicate")]
+            )
+        );
 
     [Fact]
     public void Check_AScanInTheLogThatNobodyWasToldOf_IsFine() =>
@@ -21,30 +26,49 @@ public sealed class HistoryCheckerTests
 
     [Fact]
     public void Check_AnAcknowledgedScanStoredForAnotherCertificate_TellsALostWrite() =>
-        Assert.Equal([ViolationKind.LostWrite], Kinds([Told(One, "first")], [new StoredScan(Guid.NewGuid(), One, "first")]));
+        Assert.Equal(
+            [ViolationKind.LostWrite],
+            Kinds([Told(One, "first")], [new StoredScan(Guid.NewGuid(), One, "first")])
+        );
 
     [Fact]
     public void Check_AScanTwiceInTheLog_TellsIt() =>
-        Assert.Equal([ViolationKind.StoredTwice], Kinds([Told(One, "first")], [Kept(One, "first"), Kept(One, "first")]));
+        Assert.Equal(
+            [ViolationKind.StoredTwice],
+            Kinds([Told(One, "first")], [Kept(One, "first"), Kept(One, "first")])
+        );
 
     [Fact]
     public void Check_TwoScansToldFirst_TellsADoubleFirst() =>
-        Assert.Contains(ViolationKind.DoubleFirst, Kinds([Told(One, "first"), Told(Two, "first")], [Kept(One, "first"), Kept(Two, "duplicate")]));
+        Assert.Contains(
+            ViolationKind.DoubleFirst,
+            Kinds([Told(One, "first"), Told(Two, "first")], [Kept(One, "first"), Kept(Two, "duplicate")])
+        );
 
     [Fact]
     public void Check_TwoScansStoredAsFirst_TellsADoubleFirst() =>
-        Assert.Equal([ViolationKind.DoubleFirst], Kinds([Told(One, "first")], [Kept(One, "first"), Kept(Two, "first")]));
+        Assert.Equal(
+            [ViolationKind.DoubleFirst],
+            Kinds([Told(One, "first")], [Kept(One, "first"), Kept(Two, "first")])
+        );
 
     [Fact]
     public void Check_FirstOfflineAndFirstOnline_IsNotWhatWasAnsweredOnline() =>
-        Assert.Empty(HistoryChecker.Check(
-            [Told(One, "first"), Told(Two, "first") with { IsOnline = false }],
-            [Kept(One, "first"), Kept(Two, "first") with { Certificate = Guid.NewGuid() }])
-            .Where(violation => violation.Kind is ViolationKind.DoubleFirst));
+        Assert.Empty(
+            HistoryChecker
+                .Check(
+                    [Told(One, "first"), Told(Two, "first") with { IsOnline = false }],
+                    [Kept(One, "first"), Kept(Two, "first") with { Certificate = Guid.NewGuid() }]
+                )
+                .Where(violation => violation.Kind is ViolationKind.DoubleFirst)
+        );
 
     [Fact]
     public void Check_AnotherAnswerToTheSameScan_TellsIt() =>
-        Assert.Equal([ViolationKind.OutcomeChanged], Kinds([Told(One, "duplicate"), Told(One, "first")], [Kept(One, "first")]));
+        Assert.Equal(
+            [ViolationKind.OutcomeChanged],
+            Kinds([Told(One, "duplicate"), Told(One, "first")], [Kept(One, "first")])
+        );
 
     [Theory]
     [InlineData("duplicate")]

@@ -52,7 +52,9 @@ public sealed class AdministrationConsoleTests(ConsoleHost host)
 
         await using var list = await host.OpenAsync("/console/webhooks");
         await list.ConfirmAsync("Delete", "Delete Case management?", within: "Case management");
-        Assert.DoesNotContain(await host.ListAsync("/api/webhooks"), hook => (string?)hook["name"] == "Case management");
+        Assert.DoesNotContain(await host.ListAsync("/api/webhooks"), hook =>
+            (string?)hook["name"] == "Case management"
+        );
     }
 
     [Fact]

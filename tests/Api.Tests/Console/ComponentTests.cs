@@ -12,8 +12,13 @@ public sealed class ComponentTests(ConsoleHost host)
     public async Task ActionButton_WithAQuestion_ActsOnlyAfterConfirmation()
     {
         var calls = 0;
-        await using var page = await host.RenderAsync<ActionButton>(button => button
-            .Add(x => x.Label, "Delete").Add(x => x.Confirm, "Really?").Add(x => x.Done, "Deleted.").Add(x => x.OnClick, new Action(() => calls++)));
+        await using var page = await host.RenderAsync<ActionButton>(button =>
+            button
+                .Add(x => x.Label, "Delete")
+                .Add(x => x.Confirm, "Really?")
+                .Add(x => x.Done, "Deleted.")
+                .Add(x => x.OnClick, new Action(() => calls++))
+        );
 
         await page.ClickAsync("Delete");
         await page.ClickAsync("Cancel");
@@ -30,7 +35,9 @@ public sealed class ComponentTests(ConsoleHost host)
     {
         var calls = 0;
         var release = new TaskCompletionSource();
-        await using var page = await host.RenderAsync<ActionButton>(button => button.Add(x => x.Label, "Send").Add(x => x.OnClick, new Func<Task>(SendAsync)));
+        await using var page = await host.RenderAsync<ActionButton>(button =>
+            button.Add(x => x.Label, "Send").Add(x => x.OnClick, new Func<Task>(SendAsync))
+        );
 
         var first = page.ClickAsync("Send");
         await page.WaitUntilAsync(() => page.Texts("[aria-disabled]") is ["Send"]);
@@ -52,9 +59,15 @@ public sealed class ComponentTests(ConsoleHost host)
     [InlineData(typeof(InvalidOperationException), "give your administrator the reference")]
     public async Task FormDialog_WhenItsActionThrows_StaysOpenAndHidesTheException(Type exception, string message)
     {
-        await using var page = await host.RenderAsync<FormDialog>(dialog => dialog
-            .Add(x => x.Label, "Edit").Add(x => x.Done, "Saved.")
-            .Add(x => x.OnSubmit, () => Task.FromException((Exception)Activator.CreateInstance(exception, "internal detail")!)));
+        await using var page = await host.RenderAsync<FormDialog>(dialog =>
+            dialog
+                .Add(x => x.Label, "Edit")
+                .Add(x => x.Done, "Saved.")
+                .Add(
+                    x => x.OnSubmit,
+                    () => Task.FromException((Exception)Activator.CreateInstance(exception, "internal detail")!)
+                )
+        );
 
         await page.ClickAsync("Edit");
         await page.SubmitInvalidAsync(message);
@@ -71,8 +84,17 @@ public sealed class ComponentTests(ConsoleHost host)
     public async Task Field_OfANumber_ParsesWhatABrowserSends(string typed, int? expected)
     {
         int? value = -1;
-        await using var page = await host.RenderAsync<Field<int?>>(field => field
-            .Add(x => x.Label, "Limit").Add(x => x.ValueChanged, changed => { value = changed; }));
+        await using var page = await host.RenderAsync<Field<int?>>(field =>
+            field
+                .Add(x => x.Label, "Limit")
+                .Add(
+                    x => x.ValueChanged,
+                    changed =>
+                    {
+                        value = changed;
+                    }
+                )
+        );
 
         await page.FillAsync("Limit", typed);
 
@@ -119,18 +141,27 @@ public sealed class ComponentTests(ConsoleHost host)
     public async Task BarChart_WithAnEmptyStep_DrawsOnlyTheOthers()
     {
         IReadOnlyList<(string Name, long Value)> bars = [("Mon", 1_200), ("Tue", 0), ("Wed", 3)];
-        await using var page = await host.RenderAsync<BarChart>(chart => chart.Add(x => x.Label, "Entries").Add(x => x.Bars, bars));
+        await using var page = await host.RenderAsync<BarChart>(chart =>
+            chart.Add(x => x.Label, "Entries").Add(x => x.Bars, bars)
+        );
 
         Assert.Equal(["Mon: 1,200"], page.Texts("rect[height='100']"));
         Assert.Equal(["Mon: 1,200", "Wed: 3"], page.Texts("rect"));
         page.ShouldShow("highest: 1,200");
     }
 
-    private Task<ConsolePage> RenderTableAsync() => host.RenderAsync<DataTable<string>>(table => table
-        .Add(x => x.Label, "Rows")
-        .Add(x => x.Search, "Name")
-        .Add(x => x.Empty, "No rows yet.")
-        .Add(x => x.Key, row => row)
-        .Add(x => x.Load, query => Task.FromResult(_rows.Page(query, row => row, ("name", row => row))))
-        .Add<Column<string>>(x => x.Columns, column => column.Add(x => x.Title, "Name").Add(x => x.Sort, "name").Add(x => x.ChildContent, row => row)));
+    private Task<ConsolePage> RenderTableAsync() =>
+        host.RenderAsync<DataTable<string>>(table =>
+            table
+                .Add(x => x.Label, "Rows")
+                .Add(x => x.Search, "Name")
+                .Add(x => x.Empty, "No rows yet.")
+                .Add(x => x.Key, row => row)
+                .Add(x => x.Load, query => Task.FromResult(_rows.Page(query, row => row, ("name", row => row))))
+                .Add<Column<string>>(
+                    x => x.Columns,
+                    column =>
+                        column.Add(x => x.Title, "Name").Add(x => x.Sort, "name").Add(x => x.ChildContent, row => row)
+                )
+        );
 }

@@ -62,13 +62,18 @@ public sealed class ConsoleHost : IAsyncLifetime, ICollectionFixture<ConsoleHost
     /// <summary>Opens a page through the console's router and waits until it has loaded.</summary>
     /// <param name="user">The administrator by default; see <see cref="SignInWithScopesAsync"/>.</param>
     internal Task<ConsolePage> OpenAsync(string path, string language = "en", ClaimsPrincipal? user = null) =>
-        ConsolePage.OpenAsync<ConsoleRoutes>(
-            _api.Services, user ?? _admin, path, language, routes => routes.Add(x => x.Language, language));
+        ConsolePage.OpenAsync<ConsoleRoutes>(_api.Services, user ?? _admin, path, language, routes =>
+            routes.Add(x => x.Language, language)
+        );
 
     /// <summary>Renders one component inside the console's layout.</summary>
-    internal Task<ConsolePage> RenderAsync<TComponent>(Action<ComponentParameterCollectionBuilder<TComponent>> parameters)
+    internal Task<ConsolePage> RenderAsync<TComponent>(
+        Action<ComponentParameterCollectionBuilder<TComponent>> parameters
+    )
         where TComponent : IComponent =>
-        ConsolePage.OpenAsync<Layout>(_api.Services, _admin, "/console", "en", layout => layout.Add(x => x.Body, parameters));
+        ConsolePage.OpenAsync<Layout>(_api.Services, _admin, "/console", "en", layout =>
+            layout.Add(x => x.Body, parameters)
+        );
 
     internal async Task<ClaimsPrincipal> SignInWithScopesAsync(params string[] scopes)
     {
@@ -87,7 +92,9 @@ public sealed class ConsoleHost : IAsyncLifetime, ICollectionFixture<ConsoleHost
         http.Request.Scheme = "http";
         http.Request.Host = new HostString("localhost");
         http.Request.Headers.Cookie = Assert.Single(response.Headers.GetValues("Set-Cookie")).Split(';')[0];
-        http.SetEndpoint(new Endpoint(requestDelegate: null, new EndpointMetadataCollection(new RequiresSession()), "console"));
+        http.SetEndpoint(
+            new Endpoint(requestDelegate: null, new EndpointMetadataCollection(new RequiresSession()), "console")
+        );
         var user = await _api.Services.GetRequiredService<SessionService>().AuthenticateAsync(http);
         Assert.NotNull(user);
         return user;
@@ -98,7 +105,8 @@ public sealed class ConsoleHost : IAsyncLifetime, ICollectionFixture<ConsoleHost
     internal Task<JsonNode> GetAsync(string path) => SendAsync(HttpMethod.Get, path, body: null);
 
     /// <summary>Returns the items of a paged list.</summary>
-    internal async Task<List<JsonNode>> ListAsync(string path) => [.. (await GetAsync(path))["items"]!.AsArray().OfType<JsonNode>()];
+    internal async Task<List<JsonNode>> ListAsync(string path) =>
+        [.. (await GetAsync(path))["items"]!.AsArray().OfType<JsonNode>()];
 
     internal Task<JsonNode> PostAsync(string path, object body) => SendAsync(HttpMethod.Post, path, body);
 

@@ -35,7 +35,12 @@ internal sealed class ConsolePage : IErrorBoundaryLogger, IAsyncDisposable
     private IElement Front => _root.FindAll("dialog") is [.., var dialog] ? dialog : _root.Find("main");
 
     public static async Task<ConsolePage> OpenAsync<TRoot>(
-        IServiceProvider api, ClaimsPrincipal user, string path, string language, Action<ComponentParameterCollectionBuilder<TRoot>> parameters)
+        IServiceProvider api,
+        ClaimsPrincipal user,
+        string path,
+        string language,
+        Action<ComponentParameterCollectionBuilder<TRoot>> parameters
+    )
         where TRoot : IComponent
     {
         var page = new ConsolePage();
@@ -50,9 +55,11 @@ internal sealed class ConsolePage : IErrorBoundaryLogger, IAsyncDisposable
     public string[] Texts(string selector) => [.. _root.FindAll(selector).Select(TextOf)];
 
     /// <summary>Returns the value of a figure or of an entry in a description list.</summary>
-    public string Value(string name) => TextOf(FindOne(_root.FindAll("dt").Where(term => TextOf(term) == name), name).NextElementSibling!);
+    public string Value(string name) =>
+        TextOf(FindOne(_root.FindAll("dt").Where(term => TextOf(term) == name), name).NextElementSibling!);
 
-    public IElement Field(string label) => FindOne(Front.QuerySelectorAll("[name]").Where(field => field.GetAttribute("name") == label), label);
+    public IElement Field(string label) =>
+        FindOne(Front.QuerySelectorAll("[name]").Where(field => field.GetAttribute("name") == label), label);
 
     public void ShouldShow(string text) => Assert.True(Shows(text), $"'{text}' is not in: {TextOf(Front)}");
 
@@ -60,40 +67,52 @@ internal sealed class ConsolePage : IErrorBoundaryLogger, IAsyncDisposable
 
     /// <summary>Asserts that exactly one table row contains all the texts.</summary>
     public void ShouldHaveRow(params string[] texts) =>
-        FindOne(_root.FindAll("tbody tr").Where(row => texts.All(text => Contains(row, text))), string.Join(", ", texts));
+        FindOne(
+            _root.FindAll("tbody tr").Where(row => texts.All(text => Contains(row, text))),
+            string.Join(", ", texts)
+        );
 
-    public void ShouldHaveNoRow(string text) => Assert.DoesNotContain(_root.FindAll("tbody tr"), row => Contains(row, text));
+    public void ShouldHaveNoRow(string text) =>
+        Assert.DoesNotContain(_root.FindAll("tbody tr"), row => Contains(row, text));
 
     /// <summary>Clicks a button or follows a link.</summary>
     /// <param name="within">A text of the table row or of the card that holds it.</param>
-    public Task ClickAsync(string label, string? within = null) => ActAsync(async () =>
-    {
-        var scope = within is null ? Front : FindOne(_root.FindAll("tbody tr, section.card").Where(part => Contains(part, within)), within);
-        var control = FindOne(scope.QuerySelectorAll("a, button").Where(control => TextOf(control) == label), label);
-        if (control.GetAttribute("href") is { } href)
+    public Task ClickAsync(string label, string? within = null) =>
+        ActAsync(async () =>
         {
-            Navigation.NavigateTo(href);
-        }
-        else if (control.HasAttribute("data-close"))
-        {
-            await Front.TriggerEventAsync("onclose", EventArgs.Empty);
-        }
-        else
-        {
-            await control.ClickAsync(new MouseEventArgs());
-        }
-    });
+            var scope = within is null
+                ? Front
+                : FindOne(_root.FindAll("tbody tr, section.card").Where(part => Contains(part, within)), within);
+            var control = FindOne(
+                scope.QuerySelectorAll("a, button").Where(control => TextOf(control) == label),
+                label
+            );
+            if (control.GetAttribute("href") is { } href)
+            {
+                Navigation.NavigateTo(href);
+            }
+            else if (control.HasAttribute("data-close"))
+            {
+                await Front.TriggerEventAsync("onclose", EventArgs.Empty);
+            }
+            else
+            {
+                await control.ClickAsync(new MouseEventArgs());
+            }
+        });
 
-    public Task FillAsync(string label, string text) => ActAsync(() => Field(label).InputAsync(new ChangeEventArgs { Value = text }));
+    public Task FillAsync(string label, string text) =>
+        ActAsync(() => Field(label).InputAsync(new ChangeEventArgs { Value = text }));
 
     public Task CheckAsync(string label, bool isChecked = true) =>
         ActAsync(() => Field(label).ChangeAsync(new ChangeEventArgs { Value = isChecked }));
 
-    public Task SelectAsync(string label, string option) => ActAsync(() =>
-    {
-        var chosen = FindOne(Field(label).Children.Where(child => TextOf(child) == option), option);
-        return Field(label).ChangeAsync(new ChangeEventArgs { Value = chosen.GetAttribute("value") });
-    });
+    public Task SelectAsync(string label, string option) =>
+        ActAsync(() =>
+        {
+            var chosen = FindOne(Field(label).Children.Where(child => TextOf(child) == option), option);
+            return Field(label).ChangeAsync(new ChangeEventArgs { Value = chosen.GetAttribute("value") });
+        });
 
     public async Task ChooseFileAsync(string name, byte[] content)
     {
@@ -141,13 +160,15 @@ internal sealed class ConsolePage : IErrorBoundaryLogger, IAsyncDisposable
         await WaitForTablesAsync();
     }
 
-    public Task RefreshUntilAsync(Func<bool> condition) => Eventually.TrueAsync(
-        async () =>
-        {
-            await RefreshAsync();
-            return condition();
-        },
-        () => $"The page still shows: {TextOf(Front)}");
+    public Task RefreshUntilAsync(Func<bool> condition) =>
+        Eventually.TrueAsync(
+            async () =>
+            {
+                await RefreshAsync();
+                return condition();
+            },
+            () => $"The page still shows: {TextOf(Front)}"
+        );
 
     /// <summary>Lets the console's own polling loop run until the condition is met.</summary>
     public async Task PollUntilAsync(Func<bool> condition)
@@ -176,12 +197,13 @@ internal sealed class ConsolePage : IErrorBoundaryLogger, IAsyncDisposable
         return ValueTask.CompletedTask;
     }
 
-    private static string TextOf(INode node) => node switch
-    {
-        IText text => string.Join(' ', text.Data.Split(default(char[]), StringSplitOptions.RemoveEmptyEntries)),
-        IElement element when element.HasAttribute("hidden") => "",
-        _ => string.Join(' ', node.ChildNodes.Select(TextOf).Where(text => text is not "")),
-    };
+    private static string TextOf(INode node) =>
+        node switch
+        {
+            IText text => string.Join(' ', text.Data.Split(default(char[]), StringSplitOptions.RemoveEmptyEntries)),
+            IElement element when element.HasAttribute("hidden") => "",
+            _ => string.Join(' ', node.ChildNodes.Select(TextOf).Where(text => text is not "")),
+        };
 
     private static bool Contains(INode node, string text) => TextOf(node).Contains(text, StringComparison.Ordinal);
 
@@ -198,7 +220,9 @@ internal sealed class ConsolePage : IErrorBoundaryLogger, IAsyncDisposable
         services.AddSingleton(api.GetRequiredService<IAuthorizationService>());
         services.AddSingleton(api.GetRequiredService<IAuthorizationPolicyProvider>());
         services.AddSingleton<IErrorBoundaryLogger>(this);
-        services.AddSingleton(_ => ActivatorUtilities.CreateInstance<ConsoleState>(api, authentication, Navigation, _pollingClock));
+        services.AddSingleton(_ =>
+            ActivatorUtilities.CreateInstance<ConsoleState>(api, authentication, Navigation, _pollingClock)
+        );
         // bUnit's container would create options with their default values.
         services.AddSingleton(api.GetRequiredService<IOptions<PrintingOptions>>());
 
@@ -220,11 +244,16 @@ internal sealed class ConsolePage : IErrorBoundaryLogger, IAsyncDisposable
         await WaitForTablesAsync();
     }
 
-    private Task SendFormAsync(string? button) => ActAsync(() =>
-    {
-        var buttons = Front.QuerySelectorAll("[type=submit]").Where(submit => button is null || TextOf(submit) == button);
-        return FindOne(buttons, button ?? "submit button").Closest("form")!.TriggerEventAsync("onsubmit", EventArgs.Empty);
-    });
+    private Task SendFormAsync(string? button) =>
+        ActAsync(() =>
+        {
+            var buttons = Front
+                .QuerySelectorAll("[type=submit]")
+                .Where(submit => button is null || TextOf(submit) == button);
+            return FindOne(buttons, button ?? "submit button")
+                .Closest("form")!
+                .TriggerEventAsync("onsubmit", EventArgs.Empty);
+        });
 
     private Task WaitForTablesAsync() => WaitUntilAsync(() => _root.FindAll("[aria-busy]").Count == 0);
 

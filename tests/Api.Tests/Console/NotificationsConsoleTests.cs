@@ -45,6 +45,9 @@ public sealed class NotificationsConsoleTests(ConsoleHost host)
         await page.RefreshUntilAsync(() => page.Value("State") == "sent · 2 people");
         await page.ClickAsync("lina");
         page.ShouldHaveRow("School closed", "No device was registered then.");
-        Assert.Equal("teachers", (string?)Assert.Single(await host.ListAsync("/api/push/messages?search=School"))["group"]);
+        Assert.Equal(
+            "teachers",
+            (string?)Assert.Single(await host.ListAsync("/api/push/messages?search=School"))["group"]
+        );
     }
 }

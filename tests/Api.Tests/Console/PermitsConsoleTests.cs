@@ -35,16 +35,26 @@ public sealed class PermitsConsoleTests(ConsoleHost host)
     {
         await using var page = await host.OpenAsync("/console/permits/schedules");
 
-        await page.ConfirmAsync("Run now", "Delete expired permits from the public check now?", within: "Clearing expired permits");
+        await page.ConfirmAsync(
+            "Run now",
+            "Delete expired permits from the public check now?",
+            within: "Clearing expired permits"
+        );
 
-        await page.RefreshUntilAsync(() => page.Texts("[aria-label='Clearing expired permits'] details dd").Any(run => run.StartsWith("succeeded", StringComparison.Ordinal)));
+        await page.RefreshUntilAsync(() =>
+            page.Texts("[aria-label='Clearing expired permits'] details dd")
+                .Any(run => run.StartsWith("succeeded", StringComparison.Ordinal))
+        );
     }
 
     [Fact]
     public async Task Pages_ForAReadOnlyUser_OfferNoActions()
     {
         var key = await OpenAlertAsync(378402);
-        await using var page = await host.OpenAsync("/console/permits", user: await host.SignInWithScopesAsync(Scopes.PermitsRead));
+        await using var page = await host.OpenAsync(
+            "/console/permits",
+            user: await host.SignInWithScopesAsync(Scopes.PermitsRead)
+        );
 
         page.ShouldHaveRow(key, "first day of the permit missing");
         Assert.Empty(page.Texts("tbody button"));
@@ -57,7 +67,9 @@ public sealed class PermitsConsoleTests(ConsoleHost host)
     {
         var dossier = new SampleDossier().Numbered(number).Lasting(starts: null, new DateOnly(2026, 7, 14));
         await host.PutAsync($"/api/dossiers/{dossier.Key}", dossier.Json);
-        await host.Client.GetUntilAsync($"/api/alerts/search?search={dossier.Key}", alerts => (int?)alerts["total"] == 1);
+        await host.Client.GetUntilAsync($"/api/alerts/search?search={dossier.Key}", alerts =>
+            (int?)alerts["total"] == 1
+        );
         return dossier.Key;
     }
 }

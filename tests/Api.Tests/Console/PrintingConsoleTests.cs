@@ -34,7 +34,10 @@ public sealed class PrintingConsoleTests(ConsoleHost host)
     public async Task MemberImport_OfACyrillicFile_AsksForTheCharacterSet()
     {
         await using var page = await host.OpenAsync("/console/print/members/import", "fr");
-        await page.ChooseFileAsync("members.csv", CodePagesEncodingProvider.Instance.GetEncoding(1251)!.GetBytes("Фамилия;Номер\nЧайковский;7730001\nГлинка;"));
+        await page.ChooseFileAsync(
+            "members.csv",
+            CodePagesEncodingProvider.Instance.GetEncoding(1251)!.GetBytes("Фамилия;Номер\nЧайковский;7730001\nГлинка;")
+        );
         page.ShouldShow("n’a pas été reconnu");
 
         await page.SelectAsync("Jeu de caractères", "Cyrillique");
@@ -49,10 +52,28 @@ public sealed class PrintingConsoleTests(ConsoleHost host)
     public async Task File_AtTheHelpDesk_ShowsItsPinAndIsRemoved()
     {
         await host.PostAsync("/api/print/members", new { surname = "Lefèvre", unionNumber = "8000042" });
-        var pin = (string)(await host.PostAsync("/print/file", new { surname = "Lefèvre", number = "8000042", filename = "thesis.pdf" }))["pin"]!;
-        using var pdf = new ByteArrayContent(PdfBuilder.Pages(3)) { Headers = { ContentType = new("application/pdf") } };
+        var pin = (string)
+            (
+                await host.PostAsync(
+                    "/print/file",
+                    new
+                    {
+                        surname = "Lefèvre",
+                        number = "8000042",
+                        filename = "thesis.pdf",
+                    }
+                )
+            )["pin"]!;
+        using var pdf = new ByteArrayContent(PdfBuilder.Pages(3))
+        {
+            Headers = { ContentType = new("application/pdf") },
+        };
         using var form = new MultipartFormDataContent { { pdf, "file", "thesis.pdf" } };
-        using var uploaded = await host.Client.PostAsync($"/print/file/{pin}".ToUri(), form, TestContext.Current.CancellationToken);
+        using var uploaded = await host.Client.PostAsync(
+            $"/print/file/{pin}".ToUri(),
+            form,
+            TestContext.Current.CancellationToken
+        );
         uploaded.EnsureSuccessStatusCode();
         await using var page = await host.OpenAsync("/console/print/files");
         await page.RefreshUntilAsync(() => page.Shows("thesis.pdf"));
@@ -87,5 +108,9 @@ public sealed class PrintingConsoleTests(ConsoleHost host)
     }
 
     private async Task<List<string?>> ListTerminalsAsync() =>
-        [.. (await host.GetAsync("/api/print/terminals"))["terminals"]!.AsArray().Select(terminal => (string?)terminal!["name"])];
+        [
+            .. (await host.GetAsync("/api/print/terminals"))["terminals"]!
+                .AsArray()
+                .Select(terminal => (string?)terminal!["name"]),
+        ];
 }

@@ -21,16 +21,34 @@ internal sealed class SampleData
         values["{terminalId}"] = (await host.PostAsync("/api/print/terminals", new { name = Name }))["id"]!.ToString();
 
         await host.PostAsync("/bbb/visio/meeting", new { name = Name, idempotent_id = Name });
-        values["{reference:int}"] = Assert.Single(await host.ListAsync($"/api/meetings?search={Name}"))["number"]!.ToString();
+        values["{reference:int}"] = Assert.Single(await host.ListAsync($"/api/meetings?search={Name}"))[
+            "number"
+        ]!.ToString();
 
         await host.PutAsync($"/api/groups/{Name}/members", new { users = new[] { Name } });
-        await host.PostAsync("/api/notifications", new { user = Name, origin = Name, summary = Name });
-        values["{reference}"] = Assert.Single(await host.ListAsync($"/api/push/messages?search={Name}"))["reference"]!.ToString();
+        await host.PostAsync(
+            "/api/notifications",
+            new
+            {
+                user = Name,
+                origin = Name,
+                summary = Name,
+            }
+        );
+        values["{reference}"] = Assert.Single(await host.ListAsync($"/api/push/messages?search={Name}"))[
+            "reference"
+        ]!.ToString();
 
         var dossier = new SampleDossier().Lasting(new DateOnly(2026, 1, 1), ends: null);
         await host.PutAsync($"/api/dossiers/{dossier.Key}", dossier.Json);
 
-        var webhook = new { name = Name, url = "http://127.0.0.1:1/", events = new[] { "alert.opened" }, email = "it@example.org" };
+        var webhook = new
+        {
+            name = Name,
+            url = "http://127.0.0.1:1/",
+            events = new[] { "alert.opened" },
+            email = "it@example.org",
+        };
         values["{id}"] = (await host.PostAsync("/api/webhooks", webhook))["id"]!.ToString();
         await host.PostAsync($"/api/webhooks/{values["{id}"]}/disable", new { });
         return samples;

@@ -10,8 +10,19 @@ internal sealed class SampleEvent(ConsoleHost host, string certificate, string r
         var certificate = Guid.NewGuid().ToString();
         var reader = Guid.NewGuid().ToString();
         await host.PutAsync($"/api/campaigns/{slug}", new { name = slug });
-        await host.PostAsync($"/qrcode/{slug}/save-certificate/{certificate}", new { data = new { name = "Ada Lovelace" } });
-        await host.PostAsync($"/api/campaigns/{slug}/readers?uuid={reader}", new { name = "Marie", gate = "", direction = "entry" });
+        await host.PostAsync(
+            $"/qrcode/{slug}/save-certificate/{certificate}",
+            new { data = new { name = "Ada Lovelace" } }
+        );
+        await host.PostAsync(
+            $"/api/campaigns/{slug}/readers?uuid={reader}",
+            new
+            {
+                name = "Marie",
+                gate = "",
+                direction = "entry",
+            }
+        );
         return new SampleEvent(host, certificate, reader);
     }
 
@@ -20,7 +31,14 @@ internal sealed class SampleEvent(ConsoleHost host, string certificate, string r
     {
         var id = Guid.NewGuid().ToString();
         var timestamp = TimeProvider.System.GetUtcNow().ToUnixTimeMilliseconds() / 1000d;
-        var scan = new { @event = id, certificate, timestamp, type = "seen", offline };
+        var scan = new
+        {
+            @event = id,
+            certificate,
+            timestamp,
+            type = "seen",
+            offline,
+        };
         var response = await host.PostAsync($"/pointage/?uuid={reader}", new { events = new[] { scan } });
         return (string?)response["data"]!["outcomes"]![id]!["outcome"];
     }

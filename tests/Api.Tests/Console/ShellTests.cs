@@ -9,7 +9,12 @@ namespace Actors.Api.Tests.StaffConsole;
 public sealed class ShellTests(ConsoleHost host)
 {
     public static TheoryData<string> Templates =>
-        [.. typeof(ConsoleState).Assembly.GetTypes().SelectMany(type => type.GetCustomAttributes<RouteAttribute>()).Select(route => route.Template)];
+        [
+            .. typeof(ConsoleState)
+                .Assembly.GetTypes()
+                .SelectMany(type => type.GetCustomAttributes<RouteAttribute>())
+                .Select(route => route.Template),
+        ];
 
     [Theory]
     [MemberData(nameof(Templates))]
@@ -55,7 +60,10 @@ public sealed class ShellTests(ConsoleHost host)
     [InlineData("notifications", "Notifications, Status")]
     [InlineData("permits", "Work permits")]
     [InlineData("auditor", "Security log")]
-    [InlineData("admin", "Campaigns, Files, Members, Terminals, Meetings, Notifications, Work permits, Status, Settings, Tokens, Webhooks, Security log")]
+    [InlineData(
+        "admin",
+        "Campaigns, Files, Members, Terminals, Meetings, Notifications, Work permits, Status, Settings, Tokens, Webhooks, Security log"
+    )]
     public async Task Menu_ForARole_OffersOnlyPagesThatItCanOpen(string role, string entries)
     {
         var user = await host.SignInWithScopesAsync(Role.All.Single(known => known.Name == role).Grants);

@@ -30,7 +30,10 @@ public sealed class TallyingConsoleTests(ConsoleHost host)
 
         await page.ConfirmAsync("End", "End “Paul”?");
         page.ShouldHaveRow("Paul", "Ended");
-        Assert.Equal("ended", (string?)Assert.Single(await host.ListAsync("/api/campaigns/fete-d-ete/readers"))["status"]);
+        Assert.Equal(
+            "ended",
+            (string?)Assert.Single(await host.ListAsync("/api/campaigns/fete-d-ete/readers"))["status"]
+        );
     }
 
     [Fact]
@@ -48,7 +51,10 @@ public sealed class TallyingConsoleTests(ConsoleHost host)
 
         await page.ClickAsync("People");
         page.ShouldHaveRow("Grace Hopper", "Expected");
-        Assert.Equal("Grace Hopper", (string?)Assert.Single(await host.ListAsync("/api/campaigns/by-hand/certificates"))["name"]);
+        Assert.Equal(
+            "Grace Hopper",
+            (string?)Assert.Single(await host.ListAsync("/api/campaigns/by-hand/certificates"))["name"]
+        );
     }
 
     [Fact]
@@ -98,7 +104,10 @@ public sealed class TallyingConsoleTests(ConsoleHost host)
     {
         await host.PutAsync("/api/campaigns/gala", new { name = "Gala" });
         await using var page = await host.OpenAsync("/console/campaigns/gala/import");
-        await page.ChooseFileAsync("gala.csv", Encoding.UTF8.GetBytes("Invité;Courriel\nZoé Müller;zoe@example.org\nInès Roy;at home"));
+        await page.ChooseFileAsync(
+            "gala.csv",
+            Encoding.UTF8.GetBytes("Invité;Courriel\nZoé Müller;zoe@example.org\nInès Roy;at home")
+        );
         await page.SelectAsync("Name or last name", "A – Invité");
         page.ShouldHaveRow("Inès Roy", "The mail address is not valid");
         Assert.Empty(await host.ListAsync("/api/campaigns/gala/certificates"));
@@ -110,7 +119,10 @@ public sealed class TallyingConsoleTests(ConsoleHost host)
         await page.ClickAsync("Write the mail");
         await page.SubmitAsync("Send 1 mail");
         page.ShouldHaveRow("Zoé Müller", "Under way");
-        Assert.Equal("zoe@example.org", (string?)Assert.Single(await host.ListAsync("/api/campaigns/gala/mails"))["email"]);
+        Assert.Equal(
+            "zoe@example.org",
+            (string?)Assert.Single(await host.ListAsync("/api/campaigns/gala/mails"))["email"]
+        );
         await page.ClickAsync("Stop sending");
         Assert.Equal("1", page.Value("Not sent yet"));
     }

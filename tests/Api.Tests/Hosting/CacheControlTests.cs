@@ -28,14 +28,16 @@ public sealed class CacheControlTests(TallyApi api) : IClassFixture<TallyApi>
 
         foreach (var route in Routes.Of(api))
         {
-            var path = route.Fill(name => name switch
-            {
-                "campaign" or "slug" => campaign.Slug,
-                "reader" => reader,
-                "uuid" when route.Pattern.Contains("reader", StringComparison.Ordinal) => reader,
-                "uuid" => certificate,
-                _ => "1",
-            });
+            var path = route.Fill(name =>
+                name switch
+                {
+                    "campaign" or "slug" => campaign.Slug,
+                    "reader" => reader,
+                    "uuid" when route.Pattern.Contains("reader", StringComparison.Ordinal) => reader,
+                    "uuid" => certificate,
+                    _ => "1",
+                }
+            );
             foreach (var token in (string?[])[ApiFactory.AdminToken, null])
             {
                 if (!await IsNoStoreAsync(route.Method, $"{path}?uuid={reader}", token))

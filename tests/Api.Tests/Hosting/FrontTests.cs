@@ -21,7 +21,11 @@ public sealed class FrontTests(SharedApiFactory api)
         Assert.DoesNotContain("unsafe-inline", policy, StringComparison.Ordinal);
         Assert.Equal("nosniff", Assert.Single(answer.Headers.GetValues("X-Content-Type-Options")));
         Assert.Equal("no-referrer", Assert.Single(answer.Headers.GetValues("Referrer-Policy")));
-        Assert.Contains("camera=(self)", Assert.Single(answer.Headers.GetValues("Permissions-Policy")), StringComparison.Ordinal);
+        Assert.Contains(
+            "camera=(self)",
+            Assert.Single(answer.Headers.GetValues("Permissions-Policy")),
+            StringComparison.Ordinal
+        );
         Assert.False(answer.Headers.Contains("Server"));
         Assert.False(answer.Headers.Contains("Strict-Transport-Security"));
     }
@@ -45,7 +49,11 @@ public sealed class FrontTests(SharedApiFactory api)
         using var client = api.CreateClient();
         using var answer = await client.GetAsync("https://counter.example.org/healthz".ToUri(), Stop);
 
-        Assert.Contains("max-age=31536000", Assert.Single(answer.Headers.GetValues("Strict-Transport-Security")), StringComparison.Ordinal);
+        Assert.Contains(
+            "max-age=31536000",
+            Assert.Single(answer.Headers.GetValues("Strict-Transport-Security")),
+            StringComparison.Ordinal
+        );
     }
 
     [Fact]
@@ -83,13 +91,19 @@ public sealed class FrontTests(SharedApiFactory api)
         var paths = (await answer.ReadJsonAsync())["paths"]!.AsObject();
         foreach (var (path, operations) in paths.Where(path => path.Key is not ("/healthz" or "/readyz")))
         {
-            var shape = path.StartsWith("/api/", StringComparison.Ordinal) || path.StartsWith("/push/", StringComparison.Ordinal) ? "application/problem+json" : "application/json";
+            var shape =
+                path.StartsWith("/api/", StringComparison.Ordinal)
+                || path.StartsWith("/push/", StringComparison.Ordinal)
+                    ? "application/problem+json"
+                    : "application/json";
             foreach (var (method, operation) in operations!.AsObject())
             {
                 var answers = operation!["responses"]!.AsObject();
                 Assert.True(answers.Any(one => one.Key[0] is '2' or '3'), $"{method} {path} tells no success");
                 Assert.NotNull(answers["503"]);
-                Assert.All(answers.Where(one => one.Key[0] is '4' or '5'), one => Assert.Equal([shape], one.Value!["content"]!.AsObject().Select(content => content.Key)));
+                Assert.All(answers.Where(one => one.Key[0] is '4' or '5'), one =>
+                    Assert.Equal([shape], one.Value!["content"]!.AsObject().Select(content => content.Key))
+                );
             }
         }
 
@@ -99,11 +113,20 @@ public sealed class FrontTests(SharedApiFactory api)
         Assert.Equal("meetings.write", (string?)link["security"]![0]!["Bearer"]![0]);
         Assert.NotNull(link["requestBody"]!["content"]!["application/json"]!["example"]!["invite"]);
         var device = paths["/push/subscriptions/{id}"]!["patch"]!;
-        Assert.Equal(["200", "400", "401", "403", "404", "408", "413", "415", "429", "503"], device["responses"]!.AsObject().Select(one => one.Key).Order(StringComparer.Ordinal));
+        Assert.Equal(
+            ["200", "400", "401", "403", "404", "408", "413", "415", "429", "503"],
+            device["responses"]!.AsObject().Select(one => one.Key).Order(StringComparer.Ordinal)
+        );
         Assert.Equal("UserToken", device["security"]![0]!.AsObject().Single().Key);
         var use = paths["/bbb/{slug}/meeting/{guid}/join/link/{key}"]!["post"]!;
-        Assert.Equal(["200", "302", "403", "404", "410", "429", "503"], use["responses"]!.AsObject().Select(one => one.Key).Order(StringComparer.Ordinal));
-        Assert.Equal(["200", "400", "403", "404", "408", "413", "415", "429", "503"], sync["responses"]!.AsObject().Select(one => one.Key).Order(StringComparer.Ordinal));
+        Assert.Equal(
+            ["200", "302", "403", "404", "410", "429", "503"],
+            use["responses"]!.AsObject().Select(one => one.Key).Order(StringComparer.Ordinal)
+        );
+        Assert.Equal(
+            ["200", "400", "403", "404", "408", "413", "415", "429", "503"],
+            sync["responses"]!.AsObject().Select(one => one.Key).Order(StringComparer.Ordinal)
+        );
     }
 
     [Theory]
@@ -111,7 +134,10 @@ public sealed class FrontTests(SharedApiFactory api)
     [InlineData("javascript", "http://a.example:8443")]
     public void Of_ARequestWithoutPublicUrl_IsHttpOrHttps(string scheme, string expected)
     {
-        var request = new DefaultHttpContext { Request = { Scheme = scheme, Host = new HostString("a.example", 8443) } }.Request;
+        var request = new DefaultHttpContext
+        {
+            Request = { Scheme = scheme, Host = new HostString("a.example", 8443) },
+        }.Request;
 
         Assert.Equal(expected, new Api.Hosting.PublicAddress(new PublicOptions()).Of(request));
     }
@@ -163,7 +189,10 @@ public sealed class FrontTests(SharedApiFactory api)
     [InlineData("/api/print/files/4X6GLP/job", "/api/print/files/…/job")]
     [InlineData("/print/static/2026-11-02-ZMNF5V.pdf", "/print/static/…")]
     [InlineData("/pointage/code/ABCD-1234", "/pointage/code/…")]
-    [InlineData("POST /file/{pin} failed for printfile/print-file:4X6GLP.", "POST /file/{pin} failed for printfile/print-file:…")]
+    [InlineData(
+        "POST /file/{pin} failed for printfile/print-file:4X6GLP.",
+        "POST /file/{pin} failed for printfile/print-file:…"
+    )]
     [InlineData("/healthz", "/healthz")]
     public void Path_WithAKey_IsMasked(string path, string expected) =>
         Assert.Equal(expected, Silo.Telemetry.Masking.Keys(path));
@@ -172,13 +201,20 @@ public sealed class FrontTests(SharedApiFactory api)
     public async Task Demo_ThatNobodyAskedFor_HasNoParts()
     {
         using var staff = api.CreateClientWith();
-        foreach (var path in (string[])["/demo/device/x", "/demo/bbb/room/x", "/demo/bbb/api/join?meetingID=1&fullName=a&checksum=00"])
+        foreach (
+            var path in (string[])
+                ["/demo/device/x", "/demo/bbb/room/x", "/demo/bbb/api/join?meetingID=1&fullName=a&checksum=00"]
+        )
         {
             using var page = await staff.GetAsync(path.ToUri(), Stop);
             Assert.Equal(HttpStatusCode.NotFound, page.StatusCode);
         }
 
-        using var meeting = await staff.PostAsync("/bbb/demo/meeting/".ToUri(), new StringContent("""{"name":"a","idempotent_id":"1"}""", null, "application/json"), Stop);
+        using var meeting = await staff.PostAsync(
+            "/bbb/demo/meeting/".ToUri(),
+            new StringContent("""{"name":"a","idempotent_id":"1"}""", null, "application/json"),
+            Stop
+        );
         Assert.Equal(HttpStatusCode.NotFound, meeting.StatusCode);
     }
 
@@ -187,7 +223,11 @@ public sealed class FrontTests(SharedApiFactory api)
     {
         await using var running = await ApiServer.StartAsync("--Limits:BodyBytes", "2048");
         using var client = running.CreateClient();
-        using var answer = await client.PostAsync("/api/tokens".ToUri(), new StringContent(new string(' ', 5000), null, "application/json"), Stop);
+        using var answer = await client.PostAsync(
+            "/api/tokens".ToUri(),
+            new StringContent(new string(' ', 5000), null, "application/json"),
+            Stop
+        );
 
         await answer.ShouldBeProblemAsync(HttpStatusCode.RequestEntityTooLarge, "too_large");
     }

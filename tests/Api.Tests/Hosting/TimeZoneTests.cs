@@ -18,17 +18,34 @@ public sealed class TimeZoneTests
         (string Route, string Member, string More, string? ShownBy)[] cases =
         [
             ($"POST /qrcode/fair/save-certificate/{certificate}", "validity_end", "\"data\":{}", saved),
-            ($"POST /qrcode/fair/save-reader/{certificate}", "validityEnd", "\"name\":\"A\"", $"GET /qrcode/fair/get-reader/{certificate}"),
+            (
+                $"POST /qrcode/fair/save-reader/{certificate}",
+                "validityEnd",
+                "\"name\":\"A\"",
+                $"GET /qrcode/fair/get-reader/{certificate}"
+            ),
             ($"PATCH /api/alerts/{dossier.Key}/{alert}", "snoozedUntil", "\"comment\":\"a\"", null),
         ];
         foreach (var (route, member, more, shownBy) in cases)
         {
-            Assert.Contains($"{member}. A time is ISO 8601", await SendAsync(route, $$"""{"{{member}}":"01/07/2127 10:00",{{more}}}"""), StringComparison.Ordinal);
+            Assert.Contains(
+                $"{member}. A time is ISO 8601",
+                await SendAsync(route, $$"""{"{{member}}":"01/07/2127 10:00",{{more}}}"""),
+                StringComparison.Ordinal
+            );
             var answer = await SendAsync(route, $$"""{"{{member}}":"2127-07-01 10:00",{{more}}}""");
-            Assert.Contains("2127-07-01T01:00:00", shownBy is null ? answer : await SendAsync(shownBy), StringComparison.Ordinal);
+            Assert.Contains(
+                "2127-07-01T01:00:00",
+                shownBy is null ? answer : await SendAsync(shownBy),
+                StringComparison.Ordinal
+            );
         }
 
-        await SendAsync("POST /api/campaigns/fair/certificates", $"uuid,validity_end\n{certificate},2128-07-01 10:00", "text/csv");
+        await SendAsync(
+            "POST /api/campaigns/fair/certificates",
+            $"uuid,validity_end\n{certificate},2128-07-01 10:00",
+            "text/csv"
+        );
         Assert.Contains("2128-07-01T01:00:00", await SendAsync(saved), StringComparison.Ordinal);
 
         async Task<string> SendAsync(string route, string? body = null, string type = "application/json")

@@ -6,7 +6,10 @@ namespace Actors.Api.Tests.Https;
 
 public sealed class LocalCertificateTests : IDisposable
 {
-    private static readonly MachineNames Names = new(["localhost", "counter"], [IPAddress.Loopback, IPAddress.Parse("192.168.1.7"), IPAddress.Parse("203.0.113.9")]);
+    private static readonly MachineNames Names = new(
+        ["localhost", "counter"],
+        [IPAddress.Loopback, IPAddress.Parse("192.168.1.7"), IPAddress.Parse("203.0.113.9")]
+    );
     private readonly string _folder = Directory.CreateTempSubdirectory("actors-https-").FullName;
     private readonly FakeTimeProvider _time = new(TimeProvider.System.GetUtcNow());
     private MachineNames _names = Names;
@@ -17,7 +20,10 @@ public sealed class LocalCertificateTests : IDisposable
         using var certificate = New();
         using var chain = Chain(certificate);
 
-        Assert.True(chain.Build(certificate.Current), string.Join(',', chain.ChainStatus.Select(status => status.StatusInformation)));
+        Assert.True(
+            chain.Build(certificate.Current),
+            string.Join(',', chain.ChainStatus.Select(status => status.StatusInformation))
+        );
         Assert.True(certificate.Current.MatchesHostname("192.168.1.7"));
         Assert.True(certificate.Current.MatchesHostname("counter"));
         Assert.True((certificate.Current.NotAfter - certificate.Current.NotBefore).TotalDays < 398);
@@ -31,7 +37,10 @@ public sealed class LocalCertificateTests : IDisposable
         using var certificate = New();
 
         Assert.NotNull(certificate.Current);
-        Assert.Equal(UnixFileMode.UserRead | UnixFileMode.UserWrite, File.GetUnixFileMode(Path.Combine(_folder, "ca.key")));
+        Assert.Equal(
+            UnixFileMode.UserRead | UnixFileMode.UserWrite,
+            File.GetUnixFileMode(Path.Combine(_folder, "ca.key"))
+        );
     }
 
     [Fact]
@@ -90,7 +99,15 @@ public sealed class LocalCertificateTests : IDisposable
         var authority = new LocalAuthority(_folder, _time);
         using var root = authority.OpenOrCreate(Names);
         using var stranger = authority.Issue(root, new MachineNames(["bank.example.org"], []));
-        using var chain = new X509Chain { ChainPolicy = { TrustMode = X509ChainTrustMode.CustomRootTrust, RevocationMode = X509RevocationMode.NoCheck, CustomTrustStore = { root } } };
+        using var chain = new X509Chain
+        {
+            ChainPolicy =
+            {
+                TrustMode = X509ChainTrustMode.CustomRootTrust,
+                RevocationMode = X509RevocationMode.NoCheck,
+                CustomTrustStore = { root },
+            },
+        };
 
         Assert.False(chain.Build(stranger));
     }

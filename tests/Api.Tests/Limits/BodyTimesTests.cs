@@ -29,7 +29,14 @@ public sealed class BodyTimesTests
         await using var app = await StartAsync(bound);
         using var client = new TcpClient();
         await client.ConnectAsync(IPAddress.Loopback, new Uri(app.Urls.Single()).Port, Stop);
-        await client.GetStream().WriteAsync(Encoding.ASCII.GetBytes($"POST /things HTTP/1.1\r\nHost: a\r\nContent-Type: application/json\r\n{rest}"), Stop);
+        await client
+            .GetStream()
+            .WriteAsync(
+                Encoding.ASCII.GetBytes(
+                    $"POST /things HTTP/1.1\r\nHost: a\r\nContent-Type: application/json\r\n{rest}"
+                ),
+                Stop
+            );
         await bound.Task.WaitAsync(Stop);
 
         _clock.Advance(BodyTimes.Of(100));
@@ -53,7 +60,11 @@ public sealed class BodyTimesTests
         using var client = new HttpClient { BaseAddress = new Uri(app.Urls.Single()) };
         for (var i = 0; i < 3; i++)
         {
-            using var answer = await client.PostAsync(new Uri("/things", UriKind.Relative), new StringContent("{\"a\":1}", Encoding.UTF8, "application/json"), Stop);
+            using var answer = await client.PostAsync(
+                new Uri("/things", UriKind.Relative),
+                new StringContent("{\"a\":1}", Encoding.UTF8, "application/json"),
+                Stop
+            );
             Assert.Equal(HttpStatusCode.OK, answer.StatusCode);
             _clock.Advance(BodyTimes.Most);
         }
@@ -61,19 +72,24 @@ public sealed class BodyTimesTests
 
     private async Task<WebApplication> StartAsync(TaskCompletionSource? bound = null)
     {
-        var builder = WebApplication.CreateSlimBuilder(["--urls=http://127.0.0.1:0", "--Logging:LogLevel:Default=Warning"]);
+        var builder = WebApplication.CreateSlimBuilder([
+            "--urls=http://127.0.0.1:0",
+            "--Logging:LogLevel:Default=Warning",
+        ]);
         builder.Services.AddSingleton<TimeProvider>(_clock);
         builder.Services.AddProblems();
         var app = builder.Build();
         app.UseProblems();
         app.UseRouting();
         app.UseBodyTimes();
-        app.Use((context, next) =>
-        {
-            // the deadline runs from before this
-            bound?.TrySetResult();
-            return next(context);
-        });
+        app.Use(
+            (context, next) =>
+            {
+                // the deadline runs from before this
+                bound?.TrySetResult();
+                return next(context);
+            }
+        );
         app.MapPost("/things", (Dictionary<string, int> body) => Results.Ok(body));
         await app.StartAsync(Stop);
         return app;

@@ -16,7 +16,9 @@ public sealed class BudgetApi : IAsyncLifetime
     public async ValueTask InitializeAsync()
     {
         // The limiter does not replenish during a test, so reaching it does not depend on the machine's speed.
-        Api = await ApiServer.StartAsync(services => services.AddSingleton(_ => new NegotiationLimiter(TimeSpan.FromDays(1))));
+        Api = await ApiServer.StartAsync(services =>
+            services.AddSingleton(_ => new NegotiationLimiter(TimeSpan.FromDays(1)))
+        );
         using var staff = Api.CreateClient();
         using var answer = await staff.PutAsJsonAsync("/api/campaigns/fair".ToUri(), new { name = "Fair" }, Stop);
         answer.EnsureSuccessStatusCode();
@@ -25,7 +27,12 @@ public sealed class BudgetApi : IAsyncLifetime
     public async Task<string> CreateReaderAsync(string? validityEnd = null)
     {
         using var staff = Api.CreateClient();
-        var reader = new { name = "Door", enable_tallying = true, validity_end = validityEnd };
+        var reader = new
+        {
+            name = "Door",
+            enable_tallying = true,
+            validity_end = validityEnd,
+        };
         var answer = await staff.PostAsJsonAsync("/qrcode/fair/save-reader".ToUri(), reader, Stop);
         return (string)(await TallyCampaign.DataAsync(answer))["uuid"]!;
     }

@@ -11,7 +11,9 @@ internal sealed class GuessClock
     public void Install(IServiceCollection services)
     {
         services.AddSingleton(new AttemptCounter(_clock));
-        services.AddSingleton(provider => ActivatorUtilities.CreateInstance<GuessLimiter>(provider, new NoDelayClock()));
+        services.AddSingleton(provider =>
+            ActivatorUtilities.CreateInstance<GuessLimiter>(provider, new NoDelayClock())
+        );
     }
 
     /// <summary>Lets all wrong guesses so far expire.</summary>

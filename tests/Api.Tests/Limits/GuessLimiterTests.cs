@@ -48,8 +48,16 @@ public sealed class GuessLimiterTests
         await FailAttemptAsync(limiter, From("192.0.2.1", "printer", Scopes.PrintFileSend), 1);
         await FailAttemptAsync(limiter, From("192.0.2.9", "printer", Scopes.PrintFileSend), 1);
 
-        Assert.Null(await limiter.WaitAsync(s_kind, limiter.AskerOf(From("192.0.2.1", "staff", Scopes.TallyRead), s_kind), Stop));
-        Assert.NotNull(await limiter.WaitAsync(s_kind, limiter.AskerOf(From("192.0.2.5", "printer", Scopes.PrintFileSend), s_kind), Stop));
+        Assert.Null(
+            await limiter.WaitAsync(s_kind, limiter.AskerOf(From("192.0.2.1", "staff", Scopes.TallyRead), s_kind), Stop)
+        );
+        Assert.NotNull(
+            await limiter.WaitAsync(
+                s_kind,
+                limiter.AskerOf(From("192.0.2.5", "printer", Scopes.PrintFileSend), s_kind),
+                Stop
+            )
+        );
         Assert.Null(await limiter.WaitAsync(s_kind, limiter.AskerOf(From("192.0.2.1"), s_kind), Stop));
     }
 
@@ -60,15 +68,25 @@ public sealed class GuessLimiterTests
         var asker = limiter.AskerOf(From("192.0.2.1"), s_kind);
         var judged = 0;
 
-        await Task.WhenAll(Enumerable.Range(0, 500).Select(_ => limiter.JudgeAsync(
-            s_kind, asker, about: null,
-            async () =>
-            {
-                Interlocked.Increment(ref judged);
-                await Task.Yield();
-                return false;
-            },
-            static found => !found, Stop)));
+        await Task.WhenAll(
+            Enumerable
+                .Range(0, 500)
+                .Select(_ =>
+                    limiter.JudgeAsync(
+                        s_kind,
+                        asker,
+                        about: null,
+                        async () =>
+                        {
+                            Interlocked.Increment(ref judged);
+                            await Task.Yield();
+                            return false;
+                        },
+                        static found => !found,
+                        Stop
+                    )
+                )
+        );
 
         Assert.InRange(judged, 10, 30);
     }
@@ -98,7 +116,14 @@ public sealed class GuessLimiterTests
     private GuessLimiter Limiter(LimitsOptions limits) => new(new AttemptCounter(_time), limits, _time);
 
     private static Task<Guess<bool>> JudgeAsync(GuessLimiter limiter, string address) =>
-        limiter.JudgeAsync(s_kind, limiter.AskerOf(From(address), s_kind), about: "4711", () => Task.FromResult(false), static found => !found, Stop);
+        limiter.JudgeAsync(
+            s_kind,
+            limiter.AskerOf(From(address), s_kind),
+            about: "4711",
+            () => Task.FromResult(false),
+            static found => !found,
+            Stop
+        );
 
     private static async Task FailAttemptAsync(GuessLimiter limiter, HttpContext context, int times)
     {
@@ -113,7 +138,9 @@ public sealed class GuessLimiterTests
         var context = new DefaultHttpContext { Connection = { RemoteIpAddress = IPAddress.Parse(address) } };
         if (token is not null)
         {
-            context.User = new ClaimsPrincipal(new ClaimsIdentity([new Claim(ClaimTypes.NameIdentifier, token), new Claim("scope", scope)], "Bearer"));
+            context.User = new ClaimsPrincipal(
+                new ClaimsIdentity([new Claim(ClaimTypes.NameIdentifier, token), new Claim("scope", scope)], "Bearer")
+            );
         }
 
         return context;

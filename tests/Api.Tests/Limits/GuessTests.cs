@@ -27,16 +27,28 @@ public sealed class GuessTests : IClassFixture<GuessTests.GuessApi>, IDisposable
     public async Task UnionNumbers_CannotBeTriedOneAfterTheOther_OnWhateverRoute()
     {
         using var stranger = _api.CreateClientFrom("192.0.2.2");
-        await UntilRefusedAsync(i => stranger.GetAsync($"/print/is_union_member?surname={Surname}&number={i}".ToUri(), Stop), HttpStatusCode.NotFound);
+        await UntilRefusedAsync(
+            i => stranger.GetAsync($"/print/is_union_member?surname={Surname}&number={i}".ToUri(), Stop),
+            HttpStatusCode.NotFound
+        );
 
         // the right one is refused as well, or trying on would tell it
-        using var right = await stranger.GetAsync($"/print/is_union_member?surname={Surname}&number={Number}".ToUri(), Stop);
+        using var right = await stranger.GetAsync(
+            $"/print/is_union_member?surname={Surname}&number={Number}".ToUri(),
+            Stop
+        );
         await ShouldWaitAsync(right);
         using var file = await RegisterAsync(stranger);
         await ShouldWaitAsync(file);
         // bots take any object for a yes
-        using var bot = await stranger.GetAsync($"/print/is_union_member?surname={Surname}&number={Number}&v=1".ToUri(), Stop);
-        Assert.Equal((HttpStatusCode.TooManyRequests, "false"), (bot.StatusCode, await bot.Content.ReadAsStringAsync(Stop)));
+        using var bot = await stranger.GetAsync(
+            $"/print/is_union_member?surname={Surname}&number={Number}&v=1".ToUri(),
+            Stop
+        );
+        Assert.Equal(
+            (HttpStatusCode.TooManyRequests, "false"),
+            (bot.StatusCode, await bot.Content.ReadAsStringAsync(Stop))
+        );
         Assert.NotNull(bot.Headers.RetryAfter);
 
         // nobody has locked the member out
@@ -56,7 +68,8 @@ public sealed class GuessTests : IClassFixture<GuessTests.GuessApi>, IDisposable
                 using var right = await stranger.GetAsync($"/print/file/{pin}".ToUri(), Stop);
                 return await stranger.GetAsync($"/print/file/GUES{i:00}".ToUri(), Stop);
             },
-            HttpStatusCode.NotFound);
+            HttpStatusCode.NotFound
+        );
         using var after = await stranger.GetAsync($"/print/file/{pin}".ToUri(), Stop);
         await ShouldWaitAsync(after);
     }
@@ -69,7 +82,10 @@ public sealed class GuessTests : IClassFixture<GuessTests.GuessApi>, IDisposable
         foreach (var address in (string[])["192.0.2.6", "192.0.2.7", "192.0.2.8"])
         {
             using var stranger = _api.CreateClientFrom(address);
-            await UntilRefusedAsync(i => stranger.GetAsync($"/print/file/GUES{i:00}".ToUri(), Stop), HttpStatusCode.NotFound);
+            await UntilRefusedAsync(
+                i => stranger.GetAsync($"/print/file/GUES{i:00}".ToUri(), Stop),
+                HttpStatusCode.NotFound
+            );
         }
 
         using var phone = _api.CreateClientFrom("192.0.2.9");
@@ -83,11 +99,28 @@ public sealed class GuessTests : IClassFixture<GuessTests.GuessApi>, IDisposable
         Assert.Equal(HttpStatusCode.OK, page.StatusCode);
 
         using var made = await _staff.PostAsJsonAsync("/api/print/terminals", new { name = "Hall" }, Stop);
-        await using var terminal = await WindowsTerminal.ConnectAsync(_api.BaseAddress, (string)(await made.ReadJsonAsync())["token"]!, Stop);
+        await using var terminal = await WindowsTerminal.ConnectAsync(
+            _api.BaseAddress,
+            (string)(await made.ReadJsonAsync())["token"]!,
+            Stop
+        );
         var qrToken = (string)(await terminal.ReadUntilAsync("qr_token", Stop))["qr_token"]!;
-        using var unnamed = await phone.PostAsJsonAsync("/print/qr", new { qr_token = qrToken, files = new[] { pin } }, Stop);
+        using var unnamed = await phone.PostAsJsonAsync(
+            "/print/qr",
+            new { qr_token = qrToken, files = new[] { pin } },
+            Stop
+        );
         await ShouldWaitAsync(unnamed);
-        using var printed = await phone.PostAsJsonAsync("/print/qr", new { qr_token = qrToken, files = new[] { pin }, surname = "Lovelace" }, Stop);
+        using var printed = await phone.PostAsJsonAsync(
+            "/print/qr",
+            new
+            {
+                qr_token = qrToken,
+                files = new[] { pin },
+                surname = "Lovelace",
+            },
+            Stop
+        );
         Assert.Equal(HttpStatusCode.OK, printed.StatusCode);
     }
 
@@ -99,7 +132,10 @@ public sealed class GuessTests : IClassFixture<GuessTests.GuessApi>, IDisposable
         using var terminal = _api.CreateClient(admin: false);
         terminal.DefaultRequestHeaders.Authorization = new("Bearer", (string)(await made.ReadJsonAsync())["token"]!);
 
-        var answered = await UntilRefusedAsync(i => anyone.GetAsync($"/print/file/GUESS{i % 10}", Stop), HttpStatusCode.NotFound);
+        var answered = await UntilRefusedAsync(
+            i => anyone.GetAsync($"/print/file/GUESS{i % 10}", Stop),
+            HttpStatusCode.NotFound
+        );
 
         Assert.Equal(s_pinMisses, answered);
         using var atTerminal = await terminal.GetAsync("/print/file/GUESSX", Stop);
@@ -125,10 +161,17 @@ public sealed class GuessTests : IClassFixture<GuessTests.GuessApi>, IDisposable
     [Fact]
     public async Task Strangers_WhoTryBirthDates_LockNobodyElseOutOfThePermit()
     {
-        using var put = await _staff.PutAsJsonAsync("/api/dossiers/123-456789", new SampleDossier().Lasting(new DateOnly(2026, 1, 1), new DateOnly(2100, 1, 1)).Json, Stop);
+        using var put = await _staff.PutAsJsonAsync(
+            "/api/dossiers/123-456789",
+            new SampleDossier().Lasting(new DateOnly(2026, 1, 1), new DateOnly(2100, 1, 1)).Json,
+            Stop
+        );
         put.EnsureSuccessStatusCode();
         using var stranger = _api.CreateClientFrom("192.0.2.10");
-        await UntilRefusedAsync(i => CheckAsync(stranger, $"1980-{1 + (i / 28):00}-{1 + (i % 28):00}"), HttpStatusCode.OK);
+        await UntilRefusedAsync(
+            i => CheckAsync(stranger, $"1980-{1 + (i / 28):00}-{1 + (i % 28):00}"),
+            HttpStatusCode.OK
+        );
 
         // another permit is refused as well: he is locked out of the kind
         using var another = await stranger.GetAsync("/api/v1/apt_validity_check/456790/1990-12-10".ToUri(), Stop);
@@ -143,11 +186,17 @@ public sealed class GuessTests : IClassFixture<GuessTests.GuessApi>, IDisposable
     {
         for (var i = 0; i < 400; i++)
         {
-            using var permit = await _staff.GetAsync($"/api/v1/apt_validity_check/{700_000 + i}/1990-12-10".ToUri(), Stop);
+            using var permit = await _staff.GetAsync(
+                $"/api/v1/apt_validity_check/{700_000 + i}/1990-12-10".ToUri(),
+                Stop
+            );
             Assert.Equal(HttpStatusCode.OK, permit.StatusCode);
             using var pin = await _staff.GetAsync($"/print/file/GU{i:0000}".ToUri(), Stop);
             Assert.Equal(HttpStatusCode.NotFound, pin.StatusCode);
-            using var member = await _staff.GetAsync($"/print/is_union_member?surname=Nobody{i}&number={i}".ToUri(), Stop);
+            using var member = await _staff.GetAsync(
+                $"/print/is_union_member?surname=Nobody{i}&number={i}".ToUri(),
+                Stop
+            );
             Assert.Equal(HttpStatusCode.NotFound, member.StatusCode);
         }
     }
@@ -171,7 +220,10 @@ public sealed class GuessTests : IClassFixture<GuessTests.GuessApi>, IDisposable
 
     private static async Task ShouldWaitAsync(HttpResponseMessage answer)
     {
-        Assert.True(answer.StatusCode == HttpStatusCode.TooManyRequests, $"{answer.StatusCode}: {await answer.Content.ReadAsStringAsync(Stop)}");
+        Assert.True(
+            answer.StatusCode == HttpStatusCode.TooManyRequests,
+            $"{answer.StatusCode}: {await answer.Content.ReadAsStringAsync(Stop)}"
+        );
         Assert.True(answer.Headers.RetryAfter?.Delta > TimeSpan.Zero);
     }
 
@@ -179,13 +231,26 @@ public sealed class GuessTests : IClassFixture<GuessTests.GuessApi>, IDisposable
         client.GetAsync($"/api/v1/apt_validity_check/456789/{birthDate}".ToUri(), Stop);
 
     private static Task<HttpResponseMessage> RegisterAsync(HttpClient client) =>
-        client.PostAsJsonAsync("/print/file", new { surname = Surname, number = Number, filename = "a.pdf", options = new { } }, Stop);
+        client.PostAsJsonAsync(
+            "/print/file",
+            new
+            {
+                surname = Surname,
+                number = Number,
+                filename = "a.pdf",
+                options = new { },
+            },
+            Stop
+        );
 
     private static async Task<string> UploadAsync(HttpClient client)
     {
         using var registered = await RegisterAsync(client);
         var pin = (string)(await registered.ReadJsonAsync())["pin"]!;
-        using var part = new ByteArrayContent(PdfBuilder.Pages(1)) { Headers = { ContentType = new("application/pdf") } };
+        using var part = new ByteArrayContent(PdfBuilder.Pages(1))
+        {
+            Headers = { ContentType = new("application/pdf") },
+        };
         using var body = new MultipartFormDataContent { { part, "file", "a.pdf" } };
         using var uploaded = await client.PostAsync($"/print/file/{pin}".ToUri(), body, Stop);
         Assert.Equal(HttpStatusCode.OK, uploaded.StatusCode);
@@ -202,7 +267,11 @@ public sealed class GuessTests : IClassFixture<GuessTests.GuessApi>, IDisposable
         {
             Server = await ApiServer.StartAsync(Clock.Install, "--Limits:Misses=8");
             using var staff = Server.CreateClient();
-            using var added = await staff.PostAsJsonAsync("/api/print/members", new { surname = Surname, unionNumber = Number }, Stop);
+            using var added = await staff.PostAsJsonAsync(
+                "/api/print/members",
+                new { surname = Surname, unionNumber = Number },
+                Stop
+            );
             added.EnsureSuccessStatusCode();
         }
 

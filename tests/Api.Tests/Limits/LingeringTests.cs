@@ -27,8 +27,12 @@ public sealed class LingeringTests(BudgetApi server)
         using var client = new TcpClient();
         await client.ConnectAsync(api.BaseAddress.Host, api.BaseAddress.Port, Stop);
         var stream = client.GetStream();
-        var length = isChunked ? "Transfer-Encoding: chunked" : string.Create(CultureInfo.InvariantCulture, $"Content-Length: {Part * Parts}");
-        await WriteAsync($"POST {path} HTTP/1.1\r\nHost: a\r\nAuthorization: Bearer {ApiFactory.AdminToken}\r\nContent-Type: {type}\r\n{length}\r\n\r\n");
+        var length = isChunked
+            ? "Transfer-Encoding: chunked"
+            : string.Create(CultureInfo.InvariantCulture, $"Content-Length: {Part * Parts}");
+        await WriteAsync(
+            $"POST {path} HTTP/1.1\r\nHost: a\r\nAuthorization: Bearer {ApiFactory.AdminToken}\r\nContent-Type: {type}\r\n{length}\r\n\r\n"
+        );
 
         // the refusal is there before the body, and nobody looks at it yet
         var peeking = client.Client.ReceiveAsync(new byte[1], SocketFlags.Peek, Stop).AsTask();

@@ -30,7 +30,10 @@ public sealed class SharedAddressTests : IClassFixture<SharedAddressTests.Fixtur
         Assert.Equal(HttpStatusCode.OK, await StatusAsync(campaign, $"/pointage/configuration?uuid={reader}"));
         Assert.Equal(HttpStatusCode.OK, await StatusAsync(campaign, $"/pointage/certificates?uuid={reader}"));
         Assert.Equal(HttpStatusCode.OK, await StatusAsync(campaign, $"/qrcode/{campaign.Slug}/open-reader/{reader}"));
-        Assert.Equal(HttpStatusCode.OK, await StatusAsync(campaign, (await campaign.LinksAsync(certificate)).Picture.PathAndQuery));
+        Assert.Equal(
+            HttpStatusCode.OK,
+            await StatusAsync(campaign, (await campaign.LinksAsync(certificate)).Picture.PathAndQuery)
+        );
         await campaign.SyncAsync(reader, new { events = new[] { TallyCampaign.Scan(certificate) }, since = 0 });
     }
 
@@ -47,7 +50,10 @@ public sealed class SharedAddressTests : IClassFixture<SharedAddressTests.Fixtur
         }
 
         // a right code is refused as well: else trying on would tell which one is right
-        Assert.Equal(HttpStatusCode.TooManyRequests, await StatusAsync(campaign, $"/pointage/code/{code}?uuid={clumsy}"));
+        Assert.Equal(
+            HttpStatusCode.TooManyRequests,
+            await StatusAsync(campaign, $"/pointage/code/{code}?uuid={clumsy}")
+        );
         Assert.Equal(HttpStatusCode.OK, await StatusAsync(campaign, $"/pointage/code/{code}?uuid={other}"));
         Assert.Equal(HttpStatusCode.OK, await StatusAsync(campaign, $"/pointage/configuration?uuid={clumsy}"));
     }
@@ -89,7 +95,8 @@ public sealed class SharedAddressTests : IClassFixture<SharedAddressTests.Fixtur
 
     public sealed class Fixture : IAsyncLifetime
     {
-        public Fixture() => Api = new TallyApi { ConfigureServices = Clock.Install, Settings = { ["Limits:Misses"] = "2" } };
+        public Fixture() =>
+            Api = new TallyApi { ConfigureServices = Clock.Install, Settings = { ["Limits:Misses"] = "2" } };
 
         public TallyApi Api { get; }
 

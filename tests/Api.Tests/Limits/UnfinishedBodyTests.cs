@@ -202,7 +202,10 @@ public sealed class UnfinishedBodyTests(BudgetApi server) : IAsyncLifetime
         {
             var received = await socket.ReceiveAsync(buffer, Stop);
             var text = Encoding.UTF8.GetString(buffer, 0, received.Count);
-            if (received.MessageType == WebSocketMessageType.Close || text.Contains("\"error\"", StringComparison.Ordinal))
+            if (
+                received.MessageType == WebSocketMessageType.Close
+                || text.Contains("\"error\"", StringComparison.Ordinal)
+            )
             {
                 return text;
             }
@@ -224,8 +227,10 @@ public sealed class UnfinishedBodyTests(BudgetApi server) : IAsyncLifetime
         return socket;
     }
 
-    private async Task StartAsync(string path, int? declaredBytes, int sentBytes, string? token = null) => _requests.Add(
-        await UnfinishedRequest.StartAsync(new Uri(server.Api.BaseAddress, path), declaredBytes, sentBytes, token));
+    private async Task StartAsync(string path, int? declaredBytes, int sentBytes, string? token = null) =>
+        _requests.Add(
+            await UnfinishedRequest.StartAsync(new Uri(server.Api.BaseAddress, path), declaredBytes, sentBytes, token)
+        );
 
     private async Task<List<HttpStatusCode>> FirstAnswersAsync(int count) =>
         await Task.WhenEach(_requests.Select(request => request.Status))

@@ -14,7 +14,11 @@ public sealed class MailPreviewTests(SharedApiFactory api)
 
         Assert.Equal((HttpStatusCode.OK, type), (answer.StatusCode, answer.Content.Headers.ContentType?.MediaType));
         Assert.Contains(expected, await answer.Content.ReadAsStringAsync(Stop), StringComparison.Ordinal);
-        Assert.Contains("sandbox", Assert.Single(answer.Headers.GetValues("Content-Security-Policy")), StringComparison.Ordinal);
+        Assert.Contains(
+            "sandbox",
+            Assert.Single(answer.Headers.GetValues("Content-Security-Policy")),
+            StringComparison.Ordinal
+        );
     }
 
     [Theory]
@@ -42,7 +46,11 @@ public sealed class MailPreviewTests(SharedApiFactory api)
     private async Task<string> TokenAsync(string scope)
     {
         using var admin = api.CreateClientWith();
-        using var answer = await admin.PostAsJsonAsync("/api/tokens".ToUri(), new { name = scope, scopes = new[] { scope } }, Stop);
+        using var answer = await admin.PostAsJsonAsync(
+            "/api/tokens".ToUri(),
+            new { name = scope, scopes = new[] { scope } },
+            Stop
+        );
         return (string)(await answer.Content.ReadFromJsonAsync<JsonNode>(Stop))!["token"]!;
     }
 }

@@ -25,14 +25,24 @@ public sealed class TicketMailTests(TicketMailTests.Servers shared) : IClassFixt
     {
         string[] deliverable =
         [
-            "a@MÜLLER.example", "b@xn--mller-kva.example", "c@пример.example", "Dora <d@example.org>",
+            "a@MÜLLER.example",
+            "b@xn--mller-kva.example",
+            "c@пример.example",
+            "Dora <d@example.org>",
             "e'e@example.org",
         ];
         string[] invalid =
         [
-            "zoé@example.org", "\"a b\"@example.org", "a@example.org\r\nBcc: b@example.org", "a@mu\u0308ller.example",
-            $"a@{new string('a', 64)}.example", $"a@{new string('ü', 60)}.example", "a@ｅxample.org", "a@b..example",
-            "a@b\u200D.example", "a@\uFFFD.example",
+            "zoé@example.org",
+            "\"a b\"@example.org",
+            "a@example.org\r\nBcc: b@example.org",
+            "a@mu\u0308ller.example",
+            $"a@{new string('a', 64)}.example",
+            $"a@{new string('ü', 60)}.example",
+            "a@ｅxample.org",
+            "a@b..example",
+            "a@b\u200D.example",
+            "a@\uFFFD.example",
         ];
         var api = shared.Api;
         using var campaign = await api.NewCampaignAsync();
@@ -46,7 +56,8 @@ public sealed class TicketMailTests(TicketMailTests.Servers shared) : IClassFixt
 
         Assert.Equal(
             ["a@müller.example", "b@müller.example", "c@пример.example", "d@example.org", "e'e@example.org"],
-            await ReadRecipientsAsync(shared.Smtp, deliverable.Length));
+            await ReadRecipientsAsync(shared.Smtp, deliverable.Length)
+        );
         var failures = await campaign.Staff.GetFromJsonAsync<JsonNode>(Route(campaign, "mails?failed=true"), Stop);
         Assert.Equal(invalid.Length, (int)failures!["total"]!);
     }
@@ -112,16 +123,17 @@ public sealed class TicketMailTests(TicketMailTests.Servers shared) : IClassFixt
         Assert.Contains("jo@müller.example", await ReadRecipientsAsync(smtp, 30));
     }
 
-    private static TallyApi CreateApi(int port) => new()
-    {
-        Settings =
+    private static TallyApi CreateApi(int port) =>
+        new()
         {
-            ["Mail:Host"] = "127.0.0.1",
-            ["Mail:Port"] = $"{port}",
-            ["Mail:Security"] = "none",
-            ["Mail:From"] = "desk@example.org",
-        },
-    };
+            Settings =
+            {
+                ["Mail:Host"] = "127.0.0.1",
+                ["Mail:Port"] = $"{port}",
+                ["Mail:Security"] = "none",
+                ["Mail:From"] = "desk@example.org",
+            },
+        };
 
     private static string Route(TallyCampaign campaign, string path) => $"/api/campaigns/{campaign.Slug}/{path}";
 
@@ -143,8 +155,9 @@ public sealed class TicketMailTests(TicketMailTests.Servers shared) : IClassFixt
     private static async Task<(int Sent, int Failed)> SendAsync(TallyCampaign campaign)
     {
         await OrderAsync(campaign);
-        var mailing = await campaign.Staff.GetUntilAsync(
-            Route(campaign, "mailing"), response => (int)response["counts"]!["queued"]! == 0);
+        var mailing = await campaign.Staff.GetUntilAsync(Route(campaign, "mailing"), response =>
+            (int)response["counts"]!["queued"]! == 0
+        );
         return ((int)mailing["counts"]!["sent"]!, (int)mailing["counts"]!["failed"]!);
     }
 

@@ -12,9 +12,10 @@ public sealed class BbbTimeouts
     public void Expire() => _clock.Advance(new MeetingOptions().Timeout);
 
     /// <summary>Times out all calls until the condition holds.</summary>
-    public Task ExpireUntilAsync(Func<bool> condition) => Eventually.TrueAsync(() =>
-    {
-        Expire();
-        return condition();
-    });
+    public Task ExpireUntilAsync(Func<bool> condition) =>
+        Eventually.TrueAsync(() =>
+        {
+            Expire();
+            return condition();
+        });
 }

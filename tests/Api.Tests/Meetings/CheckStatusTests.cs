@@ -22,15 +22,18 @@ public sealed class CheckStatusTests(SharedApiFactory shared)
         await using var api = await ApiServer.StartAsync(
             timeouts.Configure,
             [
-                .. Server("a-good", good, good.Secret), "--Bbb:Servers:a-good:Weight=0",
+                .. Server("a-good", good, good.Secret),
+                "--Bbb:Servers:a-good:Weight=0",
                 .. Server("b-wrong", good, "another"),
-                .. Server("c-rolling", good, "the-next"), $"--Bbb:Servers:c-rolling:PreviousSecret={good.Secret}",
+                .. Server("c-rolling", good, "the-next"),
+                $"--Bbb:Servers:c-rolling:PreviousSecret={good.Secret}",
                 .. Server("d-old", old, old.Secret),
                 .. Server("e-slow", slow, slow.Secret),
                 .. Server("f-late", late, late.Secret),
                 .. Server("g-page", page, page.Secret),
                 .. Server("h-gone", gone, gone.Secret),
-            ]);
+            ]
+        );
         using var admin = api.CreateClient();
 
         using var answer = await admin.GetAsync("/api/meetings/servers".ToUri(), Cancel);
@@ -38,9 +41,26 @@ public sealed class CheckStatusTests(SharedApiFactory shared)
         Assert.Equal(HttpStatusCode.OK, answer.StatusCode);
         var servers = await ReadServersAsync(answer);
         Assert.Equal(
-            [("a-good", true), ("b-wrong", false), ("c-rolling", true), ("d-old", false), ("e-slow", true), ("f-late", false), ("g-page", false), ("h-gone", false)],
-            servers.Values.Select(server => ((string)server["name"]!, (bool)server["good"]!)));
-        Assert.Equal(("3.0.4", true, "current"), ((string)servers["a-good"]["version"]!, (bool)servers["a-good"]["drained"]!, (string)servers["a-good"]["secret"]!));
+            [
+                ("a-good", true),
+                ("b-wrong", false),
+                ("c-rolling", true),
+                ("d-old", false),
+                ("e-slow", true),
+                ("f-late", false),
+                ("g-page", false),
+                ("h-gone", false),
+            ],
+            servers.Values.Select(server => ((string)server["name"]!, (bool)server["good"]!))
+        );
+        Assert.Equal(
+            ("3.0.4", true, "current"),
+            (
+                (string)servers["a-good"]["version"]!,
+                (bool)servers["a-good"]["drained"]!,
+                (string)servers["a-good"]["secret"]!
+            )
+        );
         Assert.Equal("previous", (string)servers["c-rolling"]["secret"]!);
         Says("b-wrong", "secret is wrong", "bbb-conf --secret");
         Says("d-old", "does not take sha256", "Algorithm to sha1");
@@ -82,7 +102,9 @@ public sealed class CheckStatusTests(SharedApiFactory shared)
     }
 
     private static async Task<Dictionary<string, JsonNode>> ReadServersAsync(HttpResponseMessage answer) =>
-        (await answer.ReadJsonAsync()).AsArray().ToDictionary(server => (string)server!["name"]!, server => server!, StringComparer.Ordinal);
+        (await answer.ReadJsonAsync())
+            .AsArray()
+            .ToDictionary(server => (string)server!["name"]!, server => server!, StringComparer.Ordinal);
 
     private static IEnumerable<string> Server(string name, BbbDouble server, string secret) =>
         [$"--Bbb:Servers:{name}:Url={server.Address}", $"--Bbb:Servers:{name}:Secret={secret}"];

@@ -13,17 +13,40 @@ public sealed class ClientLibraryTests(MeetingApi api)
         var visitor = api.Anyone;
         using var made = await api.Admin.PostAsJsonAsync(
             "/bbb/sha1/meeting/".ToUri(),
-            new { name = "Rendez-vous d'été", idempotent_id = MeetingApi.NewId(), join_user_parameters = new Dictionary<string, string> { ["userdata-bbb_custom_style_url"] = "https://example.org/a?b=c&d=é", ["avatarURL"] = "x y" } },
-            Cancel);
+            new
+            {
+                name = "Rendez-vous d'été",
+                idempotent_id = MeetingApi.NewId(),
+                join_user_parameters = new Dictionary<string, string>
+                {
+                    ["userdata-bbb_custom_style_url"] = "https://example.org/a?b=c&d=é",
+                    ["avatarURL"] = "x y",
+                },
+            },
+            Cancel
+        );
         var meeting = (await made.ReadJsonAsync())["data"]!;
         var ours = new List<string>();
-        foreach (var link in (string[])[(string)meeting["join_agent_url"]!, (string)meeting["join_user_url"]! + "?fullName=Zo%C3%A9%20%26%20%3Cb%3E%20%2B%20100%25"])
+        foreach (
+            var link in (string[])
+                [
+                    (string)meeting["join_agent_url"]!,
+                    (string)meeting["join_user_url"]! + "?fullName=Zo%C3%A9%20%26%20%3Cb%3E%20%2B%20100%25",
+                ]
+        )
         {
             using var redirect = await visitor.GetAsync(link, Cancel);
             ours.Add(redirect.Headers.Location!.AbsoluteUri);
         }
 
-        var theirs = await AskAsync(new { host = bbb.Address, secret = bbb.Secret, urls = ours });
+        var theirs = await AskAsync(
+            new
+            {
+                host = bbb.Address,
+                secret = bbb.Secret,
+                urls = ours,
+            }
+        );
 
         for (var i = 0; i < ours.Count; i++)
         {
@@ -36,14 +59,21 @@ public sealed class ClientLibraryTests(MeetingApi api)
         }
 
         Assert.Equal(
-            ["Agent", "Agent", "Zoé & <b> + 100%", "Zoé & <b> + 100%"], bbb.Conferences[(string)meeting["guid"]!].People.Select(person => person.Name));
+            ["Agent", "Agent", "Zoé & <b> + 100%", "Zoé & <b> + 100%"],
+            bbb.Conferences[(string)meeting["guid"]!].People.Select(person => person.Name)
+        );
     }
 
-    private static string ChecksumOf(string url) => System.Web.HttpUtility.ParseQueryString(new Uri(url).Query)["checksum"]!;
+    private static string ChecksumOf(string url) =>
+        System.Web.HttpUtility.ParseQueryString(new Uri(url).Query)["checksum"]!;
 
     private static async Task<JsonArray> AskAsync(object question)
     {
-        var (code, output) = await Node.RunAsync("tests/node/bbb-client.mjs", [JsonSerializer.Serialize(question)], Cancel);
+        var (code, output) = await Node.RunAsync(
+            "tests/node/bbb-client.mjs",
+            [JsonSerializer.Serialize(question)],
+            Cancel
+        );
         Assert.True(code == 0, output);
         return JsonNode.Parse(output)!.AsArray();
     }

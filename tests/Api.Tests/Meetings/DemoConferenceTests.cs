@@ -11,7 +11,11 @@ public sealed class DemoConferenceTests(DemoConferenceTests.Server server) : ICl
         using var admin = server.Api.CreateClient();
         using var visitor = new HttpClient { BaseAddress = server.Api.BaseAddress };
         visitor.DefaultRequestHeaders.AcceptLanguage.ParseAdd("en");
-        using var made = await admin.PostAsJsonAsync("/bbb/demo/meeting/".ToUri(), new { name = "Demo", idempotent_id = "1" }, Cancel);
+        using var made = await admin.PostAsJsonAsync(
+            "/bbb/demo/meeting/".ToUri(),
+            new { name = "Demo", idempotent_id = "1" },
+            Cancel
+        );
         var meeting = (await made.ReadJsonAsync())["data"]!;
 
         var agent = await OpenAsync(visitor, (string)meeting["join_agent_url"]!);
@@ -29,7 +33,11 @@ public sealed class DemoConferenceTests(DemoConferenceTests.Server server) : ICl
         Assert.Contains("Ada", await visitor.GetStringAsync(user.Address, Cancel), StringComparison.Ordinal);
 
         using var ended = await visitor.PostAsync(agent.Address.AbsolutePath + "/end", content: null, Cancel);
-        Assert.Contains("not in the room", await visitor.GetStringAsync(user.Address, Cancel), StringComparison.Ordinal);
+        Assert.Contains(
+            "not in the room",
+            await visitor.GetStringAsync(user.Address, Cancel),
+            StringComparison.Ordinal
+        );
         await UntilRunningAsync(visitor, meeting, running: false);
     }
 
@@ -51,7 +59,11 @@ public sealed class DemoConferenceTests(DemoConferenceTests.Server server) : ICl
         await using var api = await ApiServer.StartAsync("--Bbb:Demo=false");
         using var admin = api.CreateClient();
 
-        using var made = await admin.PostAsJsonAsync("/bbb/demo/meeting/".ToUri(), new { name = "Demo", idempotent_id = "1" }, Cancel);
+        using var made = await admin.PostAsJsonAsync(
+            "/bbb/demo/meeting/".ToUri(),
+            new { name = "Demo", idempotent_id = "1" },
+            Cancel
+        );
         using var room = await admin.GetAsync("/demo/bbb/room/x".ToUri(), Cancel);
 
         Assert.Equal((HttpStatusCode.NotFound, HttpStatusCode.NotFound), (made.StatusCode, room.StatusCode));
@@ -72,7 +84,8 @@ public sealed class DemoConferenceTests(DemoConferenceTests.Server server) : ICl
     {
         public ApiServer Api { get; private set; } = null!;
 
-        public async ValueTask InitializeAsync() => Api = await ApiServer.StartAsync("--Bbb:Demo=true", "--Bbb:PollInterval=00:00:00.2");
+        public async ValueTask InitializeAsync() =>
+            Api = await ApiServer.StartAsync("--Bbb:Demo=true", "--Bbb:PollInterval=00:00:00.2");
 
         public ValueTask DisposeAsync() => Api.DisposeAsync();
     }

@@ -12,7 +12,13 @@ public sealed class InvitationAddressTests(MeetingApi api)
     {
         var meeting = await api.CreateAsync();
 
-        var link = new { id = "jo", name = "Jo", email, invite = true };
+        var link = new
+        {
+            id = "jo",
+            name = "Jo",
+            email,
+            invite = true,
+        };
         using var response = await api.Admin.PostAsJsonAsync($"{meeting["url"]}links", link, Stop);
 
         Assert.Equal(HttpStatusCode.OK, response.StatusCode);

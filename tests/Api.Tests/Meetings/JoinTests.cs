@@ -20,7 +20,15 @@ public sealed class JoinTests(MeetingApi api)
     [Fact]
     public async Task Join_WithNamesOfTheMeeting_HasThose()
     {
-        var meeting = await api.CreateAsync(new { name = "RDV", idempotent_id = MeetingApi.NewId(), user_full_name = "Zoé", agent_full_name = "Guichet 4" });
+        var meeting = await api.CreateAsync(
+            new
+            {
+                name = "RDV",
+                idempotent_id = MeetingApi.NewId(),
+                user_full_name = "Zoé",
+                agent_full_name = "Guichet 4",
+            }
+        );
         await api.EnterAsync(meeting["join_user_url"]!, "?fullName=Ada");
         await api.EnterAsync(meeting["join_agent_url"]!, "?fullName=Ada");
 
@@ -35,7 +43,10 @@ public sealed class JoinTests(MeetingApi api)
         await api.EnterAsync(meeting["join_agent_url"]!);
 
         await api.UntilRunningAsync(meeting, running: true);
-        using var request = new HttpRequestMessage(HttpMethod.Get, (string)meeting["is_running_url"]!) { Headers = { { "Origin", "https://portal.example.org" } } };
+        using var request = new HttpRequestMessage(HttpMethod.Get, (string)meeting["is_running_url"]!)
+        {
+            Headers = { { "Origin", "https://portal.example.org" } },
+        };
         using var answer = await api.Anyone.SendAsync(request, Cancel);
         Assert.Equal("*", answer.Headers.GetValues("Access-Control-Allow-Origin").Single());
         Assert.NotNull((string?)(await api.ReadAsync(meeting["url"]!))["last_time_running"]);
@@ -56,21 +67,51 @@ public sealed class JoinTests(MeetingApi api)
 
         Assert.NotEqual(CreateTime(first), CreateTime(second));
         using var old = await api.Anyone.GetAsync(first, Cancel);
-        Assert.Contains("mismatchCreateTimeParam", await old.Content.ReadAsStringAsync(Cancel), StringComparison.Ordinal);
+        Assert.Contains(
+            "mismatchCreateTimeParam",
+            await old.Content.ReadAsStringAsync(Cancel),
+            StringComparison.Ordinal
+        );
     }
 
     [Fact]
     public async Task Join_TooEarly_ShowsTheOrganisationsTime()
     {
-        using var guessed = await api.PostAsync(new { name = "RDV", idempotent_id = MeetingApi.NewId(), not_before = "01/07/2127 10:00" });
-        var meeting = await api.CreateAsync(new { name = "RDV", idempotent_id = MeetingApi.NewId(), not_before = "2127-07-01T10:00" });
+        using var guessed = await api.PostAsync(
+            new
+            {
+                name = "RDV",
+                idempotent_id = MeetingApi.NewId(),
+                not_before = "01/07/2127 10:00",
+            }
+        );
+        var meeting = await api.CreateAsync(
+            new
+            {
+                name = "RDV",
+                idempotent_id = MeetingApi.NewId(),
+                not_before = "2127-07-01T10:00",
+            }
+        );
 
         using var program = await api.OpenAsync(meeting["join_user_url"]!, "*/*");
         using var browser = await api.OpenAsync(meeting["join_user_url"]!);
 
-        Assert.Contains("not_before. A time is ISO 8601", await guessed.Content.ReadAsStringAsync(Cancel), StringComparison.Ordinal);
-        Assert.Contains("2127-07-01T08:00:00Z", await program.Content.ReadAsStringAsync(Cancel), StringComparison.Ordinal);
-        Assert.Contains("1 juillet 2127 à 10:00 (Europe/Paris)", await browser.Content.ReadAsStringAsync(Cancel), StringComparison.Ordinal);
+        Assert.Contains(
+            "not_before. A time is ISO 8601",
+            await guessed.Content.ReadAsStringAsync(Cancel),
+            StringComparison.Ordinal
+        );
+        Assert.Contains(
+            "2127-07-01T08:00:00Z",
+            await program.Content.ReadAsStringAsync(Cancel),
+            StringComparison.Ordinal
+        );
+        Assert.Contains(
+            "1 juillet 2127 à 10:00 (Europe/Paris)",
+            await browser.Content.ReadAsStringAsync(Cancel),
+            StringComparison.Ordinal
+        );
     }
 
     [Theory]
@@ -78,7 +119,15 @@ public sealed class JoinTests(MeetingApi api)
     [InlineData("1", "2", HttpStatusCode.Forbidden, "TooEarly")]
     public async Task Join_OutsideOfTheWindow_IsTold(string opens, string closes, HttpStatusCode status, string kind)
     {
-        var meeting = await api.CreateAsync(new { name = "RDV", idempotent_id = MeetingApi.NewId(), not_before = In(opens), not_after = In(closes) });
+        var meeting = await api.CreateAsync(
+            new
+            {
+                name = "RDV",
+                idempotent_id = MeetingApi.NewId(),
+                not_before = In(opens),
+                not_after = In(closes),
+            }
+        );
 
         using var program = await api.OpenAsync(meeting["join_user_url"]!, "*/*");
         using var browser = await api.OpenAsync(meeting["join_user_url"]!);
@@ -115,8 +164,15 @@ public sealed class JoinTests(MeetingApi api)
 
             await MeetingApi.IsErrorAsync(created, HttpStatusCode.ServiceUnavailable, "Unavailable");
             Assert.NotNull(created.Headers.RetryAfter);
-            Assert.Equal((HttpStatusCode.ServiceUnavailable, "text/html"), (browser.StatusCode, browser.Content.Headers.ContentType!.MediaType));
-            Assert.Contains("http-equiv=\"refresh\"", await browser.Content.ReadAsStringAsync(Cancel), StringComparison.Ordinal);
+            Assert.Equal(
+                (HttpStatusCode.ServiceUnavailable, "text/html"),
+                (browser.StatusCode, browser.Content.Headers.ContentType!.MediaType)
+            );
+            Assert.Contains(
+                "http-equiv=\"refresh\"",
+                await browser.Content.ReadAsStringAsync(Cancel),
+                StringComparison.Ordinal
+            );
             Assert.False((bool)(await running.ReadJsonAsync())["data"]!);
         }
         finally
@@ -146,7 +202,10 @@ public sealed class JoinTests(MeetingApi api)
             Assert.NotEqual(first.Port, agent.Port);
             Assert.Equal(agent.Port, user.Port);
             var other = api.Pool.Single(server => server != dead);
-            Assert.Equal(["MODERATOR", "VIEWER"], other.Conferences[(string)meeting["guid"]!].People.Select(person => person.Role));
+            Assert.Equal(
+                ["MODERATOR", "VIEWER"],
+                other.Conferences[(string)meeting["guid"]!].People.Select(person => person.Role)
+            );
             await api.UntilRunningAsync(meeting, running: true);
         }
         finally
@@ -155,24 +214,31 @@ public sealed class JoinTests(MeetingApi api)
         }
     }
 
-    private static string In(string hours) => TimeProvider.System.GetUtcNow().AddHours(int.Parse(hours, System.Globalization.CultureInfo.InvariantCulture)).ToString("O", System.Globalization.CultureInfo.InvariantCulture);
+    private static string In(string hours) =>
+        TimeProvider
+            .System.GetUtcNow()
+            .AddHours(int.Parse(hours, System.Globalization.CultureInfo.InvariantCulture))
+            .ToString("O", System.Globalization.CultureInfo.InvariantCulture);
 
-    private static string CreateTime(Uri joined) => joined.Query.Split('&').Single(part => part.StartsWith("createTime=", StringComparison.Ordinal));
+    private static string CreateTime(Uri joined) =>
+        joined.Query.Split('&').Single(part => part.StartsWith("createTime=", StringComparison.Ordinal));
 
-    private (string Name, string Role)[] People(JsonNode meeting) => [.. api.Alone.Conferences[(string)meeting["guid"]!].People];
+    private (string Name, string Role)[] People(JsonNode meeting) =>
+        [.. api.Alone.Conferences[(string)meeting["guid"]!].People];
 
     /// <summary>The API keeps answering 503 for a second after a server has failed.</summary>
-    private Task UntilTakenAsync(object body) => Eventually.TrueAsync(async () =>
-    {
-        using var answer = await api.PostAsync(body);
-        if (answer.StatusCode is HttpStatusCode.ServiceUnavailable)
+    private Task UntilTakenAsync(object body) =>
+        Eventually.TrueAsync(async () =>
         {
-            return false;
-        }
+            using var answer = await api.PostAsync(body);
+            if (answer.StatusCode is HttpStatusCode.ServiceUnavailable)
+            {
+                return false;
+            }
 
-        Assert.Equal((HttpStatusCode.OK, 0), (answer.StatusCode, (int)(await answer.ReadJsonAsync())["err"]!));
-        return true;
-    });
+            Assert.Equal((HttpStatusCode.OK, 0), (answer.StatusCode, (int)(await answer.ReadJsonAsync())["err"]!));
+            return true;
+        });
 
     /// <summary>Opens a link until it leads to a live server, and enters the conference there.</summary>
     /// <param name="deadPort">The API may still redirect to this server for a second after its last answer.</param>
@@ -182,7 +248,10 @@ public sealed class JoinTests(MeetingApi api)
         await Eventually.TrueAsync(async () =>
         {
             using var answer = await api.OpenAsync(link);
-            Assert.Contains(answer.StatusCode, (HttpStatusCode[])[HttpStatusCode.Redirect, HttpStatusCode.ServiceUnavailable]);
+            Assert.Contains(
+                answer.StatusCode,
+                (HttpStatusCode[])[HttpStatusCode.Redirect, HttpStatusCode.ServiceUnavailable]
+            );
             conference = answer.Headers.Location;
             return conference is not null && conference.Port != deadPort;
         });

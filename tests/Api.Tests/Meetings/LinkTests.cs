@@ -12,7 +12,14 @@ public sealed class LinkTests(MeetingApi api) : IDisposable
     [Fact]
     public async Task Link_OfManyUses_LeadsItsPersonInUnderHisName()
     {
-        var meeting = await api.CreateAsync(new { name = "RDV", idempotent_id = MeetingApi.NewId(), user_full_name = "Usager n° 7" });
+        var meeting = await api.CreateAsync(
+            new
+            {
+                name = "RDV",
+                idempotent_id = MeetingApi.NewId(),
+                user_full_name = "Usager n° 7",
+            }
+        );
         var link = await AddAsync(meeting, new { id = "marie", name = "Marie <Dupont>" });
 
         var first = await api.EnterAsync(link["url"]!, "?fullName=Somebody");
@@ -22,14 +29,28 @@ public sealed class LinkTests(MeetingApi api) : IDisposable
         Assert.Equal(UserOf(first), UserOf(second));
         var listed = Assert.Single(await LinksAsync(meeting))!;
         Assert.NotNull((string?)listed["first_used"]);
-        Assert.Equal((2, "user", "multi", (string)link["url"]!), ((int)listed["joined"]!, (string)listed["role"]!, (string)listed["use"]!, (string)listed["url"]!));
+        Assert.Equal(
+            (2, "user", "multi", (string)link["url"]!),
+            ((int)listed["joined"]!, (string)listed["role"]!, (string)listed["use"]!, (string)listed["url"]!)
+        );
     }
 
     [Fact]
     public async Task Link_OfAnAgent_IsAModerator()
     {
         var meeting = await api.CreateAsync();
-        var (one, other) = (await AddAsync(meeting, new { id = "a", name = "Guichet 4", role = "agent" }), await AddAsync(meeting, new { id = "b", name = "Ada" }));
+        var (one, other) = (
+            await AddAsync(
+                meeting,
+                new
+                {
+                    id = "a",
+                    name = "Guichet 4",
+                    role = "agent",
+                }
+            ),
+            await AddAsync(meeting, new { id = "b", name = "Ada" })
+        );
 
         var (agent, user) = (await api.EnterAsync(one["url"]!), await api.EnterAsync(other["url"]!));
 
@@ -41,12 +62,23 @@ public sealed class LinkTests(MeetingApi api) : IDisposable
     public async Task Link_OfOneUse_IsNotUsedUpByLooking()
     {
         var meeting = await api.CreateAsync();
-        var link = await AddAsync(meeting, new { id = "m", name = "Marie", use = "single" });
+        var link = await AddAsync(
+            meeting,
+            new
+            {
+                id = "m",
+                name = "Marie",
+                use = "single",
+            }
+        );
 
         using var looked = await api.OpenAsync(link["url"]!);
         using var program = await api.OpenAsync(link["url"]!, "*/*");
 
-        Assert.Equal((HttpStatusCode.OK, "text/html"), (looked.StatusCode, looked.Content.Headers.ContentType!.MediaType));
+        Assert.Equal(
+            (HttpStatusCode.OK, "text/html"),
+            (looked.StatusCode, looked.Content.Headers.ContentType!.MediaType)
+        );
         Assert.Contains("Marie", await looked.Content.ReadAsStringAsync(Cancel), StringComparison.Ordinal);
         await MeetingApi.IsErrorAsync(program, HttpStatusCode.Conflict, "NeedsConfirmation");
         Assert.Empty(People(meeting));
@@ -57,7 +89,15 @@ public sealed class LinkTests(MeetingApi api) : IDisposable
     public async Task Link_OfOneUse_LeadsInOnce_AndTheSameBrowserAgain()
     {
         var meeting = await api.CreateAsync();
-        var link = await AddAsync(meeting, new { id = "m", name = "Marie", use = "single" });
+        var link = await AddAsync(
+            meeting,
+            new
+            {
+                id = "m",
+                name = "Marie",
+                use = "single",
+            }
+        );
 
         using var first = await PressAsync(link, cookie: null);
         using var again = await PressAsync(link, first.Headers.GetValues("Set-Cookie").Single().Split(';')[0]);
@@ -66,39 +106,80 @@ public sealed class LinkTests(MeetingApi api) : IDisposable
 
         Assert.Equal((HttpStatusCode.Redirect, HttpStatusCode.Redirect), (first.StatusCode, again.StatusCode));
         await MeetingApi.IsErrorAsync(other, HttpStatusCode.Gone, "Used");
-        Assert.Equal((HttpStatusCode.Gone, "text/html"), (browser.StatusCode, browser.Content.Headers.ContentType!.MediaType));
+        Assert.Equal(
+            (HttpStatusCode.Gone, "text/html"),
+            (browser.StatusCode, browser.Content.Headers.ContentType!.MediaType)
+        );
     }
 
     [Fact]
     public async Task Link_Opened_LeavesItsKeyInNoOtherPlace()
     {
         var meeting = await api.CreateAsync();
-        var link = await AddAsync(meeting, new { id = "m", name = "Marie <script>", use = "single" });
+        var link = await AddAsync(
+            meeting,
+            new
+            {
+                id = "m",
+                name = "Marie <script>",
+                use = "single",
+            }
+        );
         var url = new Uri((string)link["url"]!);
 
         using var page = await api.OpenAsync(link["url"]!);
         using var pressed = await PressAsync(link, cookie: null, "text/html");
 
         var cookie = page.Headers.GetValues("Set-Cookie").Single();
-        Assert.All(["httponly", "samesite=lax", "path=/"], part => Assert.Contains(part, cookie, StringComparison.OrdinalIgnoreCase));
+        Assert.All(["httponly", "samesite=lax", "path=/"], part =>
+            Assert.Contains(part, cookie, StringComparison.OrdinalIgnoreCase)
+        );
         Assert.DoesNotContain(url.Segments[^1], cookie, StringComparison.Ordinal);
         Assert.All([page, pressed], answer =>
         {
             Assert.Equal("no-referrer", answer.Headers.GetValues("Referrer-Policy").Single());
-            Assert.Contains("frame-ancestors 'none'", answer.Headers.GetValues("Content-Security-Policy").Single(), StringComparison.Ordinal);
+            Assert.Contains(
+                "frame-ancestors 'none'",
+                answer.Headers.GetValues("Content-Security-Policy").Single(),
+                StringComparison.Ordinal
+            );
             Assert.True(answer.Headers.CacheControl!.NoStore);
         });
         Assert.Contains("Marie &lt;script&gt;", await page.Content.ReadAsStringAsync(Cancel), StringComparison.Ordinal);
-        Assert.StartsWith($"0;url={api.Alone.Address}api/join?", pressed.Headers.GetValues("Refresh").Single(), StringComparison.Ordinal);
-        await Eventually.TrueAsync(() => api.Server.Log.Contains($"{url.Segments[4][..8]}…/join/link/", StringComparison.Ordinal));
+        Assert.StartsWith(
+            $"0;url={api.Alone.Address}api/join?",
+            pressed.Headers.GetValues("Refresh").Single(),
+            StringComparison.Ordinal
+        );
+        await Eventually.TrueAsync(() =>
+            api.Server.Log.Contains($"{url.Segments[4][..8]}…/join/link/", StringComparison.Ordinal)
+        );
         Assert.DoesNotContain(url.Segments[^1].TrimEnd('/'), api.Server.Log, StringComparison.Ordinal);
     }
 
     [Fact]
     public async Task Link_OfAnAgent_IsNotBoundByTheMeetingsOpening()
     {
-        var meeting = await api.CreateAsync(new { name = "RDV", idempotent_id = MeetingApi.NewId(), not_before = In("1") });
-        var (agent, user) = (await AddAsync(meeting, new { id = "a", name = "Guichet 4", role = "agent" }), await AddAsync(meeting, new { id = "b", name = "Ada" }));
+        var meeting = await api.CreateAsync(
+            new
+            {
+                name = "RDV",
+                idempotent_id = MeetingApi.NewId(),
+                not_before = In("1"),
+            }
+        );
+        var (agent, user) = (
+            await AddAsync(
+                meeting,
+                new
+                {
+                    id = "a",
+                    name = "Guichet 4",
+                    role = "agent",
+                }
+            ),
+            await AddAsync(meeting, new { id = "b", name = "Ada" })
+        );
 
         using var early = await api.OpenAsync(user["url"]!, "*/*");
         await MeetingApi.IsErrorAsync(early, HttpStatusCode.Forbidden, "TooEarly");
@@ -111,25 +192,59 @@ public sealed class LinkTests(MeetingApi api) : IDisposable
     [Fact]
     public async Task Lobby_OfALinkWithItsOwnTime_OpensThen_AndNotALittleEarly()
     {
-        var meeting = await api.CreateAsync(new { name = "RDV", idempotent_id = MeetingApi.NewId(), metadata = new { start = In("5") } });
+        var meeting = await api.CreateAsync(
+            new
+            {
+                name = "RDV",
+                idempotent_id = MeetingApi.NewId(),
+                metadata = new { start = In("5") },
+            }
+        );
         var own = In("1");
 
-        var lobby = await LobbyAsync(meeting, await AddAsync(meeting, new { id = "m", name = "Marie", not_before = own }));
+        var lobby = await LobbyAsync(
+            meeting,
+            await AddAsync(
+                meeting,
+                new
+                {
+                    id = "m",
+                    name = "Marie",
+                    not_before = own,
+                }
+            )
+        );
 
-        Assert.Equal(DateTimeOffset.Parse(own!, System.Globalization.CultureInfo.InvariantCulture), DateTimeOffset.Parse((string)lobby["opens"]!, System.Globalization.CultureInfo.InvariantCulture));
-        Assert.Equal(("Marie", true, false), ((string)lobby["person"]!, (bool)lobby["opensStrictly"]!, (bool)lobby["asksName"]!));
+        Assert.Equal(
+            DateTimeOffset.Parse(own!, System.Globalization.CultureInfo.InvariantCulture),
+            DateTimeOffset.Parse((string)lobby["opens"]!, System.Globalization.CultureInfo.InvariantCulture)
+        );
+        Assert.Equal(
+            ("Marie", true, false),
+            ((string)lobby["person"]!, (bool)lobby["opensStrictly"]!, (bool)lobby["asksName"]!)
+        );
     }
 
     [Fact]
     public async Task Link_OfOneUse_Raced_LeadsOneIn()
     {
         var meeting = await api.CreateAsync();
-        var link = await AddAsync(meeting, new { id = "m", name = "Marie", use = "single" });
+        var link = await AddAsync(
+            meeting,
+            new
+            {
+                id = "m",
+                name = "Marie",
+                use = "single",
+            }
+        );
 
         var answers = await Task.WhenAll(Enumerable.Range(0, 30).Select(_ => PressAsync(link, cookie: null)));
 
         Assert.Single(answers, answer => answer.StatusCode is HttpStatusCode.Redirect);
-        Assert.All(answers.Where(answer => answer.StatusCode is not HttpStatusCode.Redirect), answer => Assert.Equal(HttpStatusCode.Gone, answer.StatusCode));
+        Assert.All(answers.Where(answer => answer.StatusCode is not HttpStatusCode.Redirect), answer =>
+            Assert.Equal(HttpStatusCode.Gone, answer.StatusCode)
+        );
     }
 
     [Fact]
@@ -144,7 +259,10 @@ public sealed class LinkTests(MeetingApi api) : IDisposable
         Assert.Equal((HttpStatusCode.OK, HttpStatusCode.OK), (gone.StatusCode, goneAgain.StatusCode));
         Assert.NotEqual((string)first["url"]!, (string)second["url"]!);
         using var page = await api.OpenAsync(first["url"]!);
-        Assert.Equal((HttpStatusCode.Gone, "text/html"), (page.StatusCode, page.Content.Headers.ContentType!.MediaType));
+        Assert.Equal(
+            (HttpStatusCode.Gone, "text/html"),
+            (page.StatusCode, page.Content.Headers.ContentType!.MediaType)
+        );
         await api.EnterAsync(second["url"]!);
         Assert.Equal(2, (await LinksAsync(meeting)).Count);
     }
@@ -153,7 +271,21 @@ public sealed class LinkTests(MeetingApi api) : IDisposable
     public async Task Add_Repeated_IsTheSameLink_AndOtherContentIsRefused()
     {
         var meeting = await api.CreateAsync();
-        var links = await Task.WhenAll(Enumerable.Range(0, 20).Select(_ => AddAsync(meeting, new { id = "m", name = "Marie", use = "multi" })));
+        var links = await Task.WhenAll(
+            Enumerable
+                .Range(0, 20)
+                .Select(_ =>
+                    AddAsync(
+                        meeting,
+                        new
+                        {
+                            id = "m",
+                            name = "Marie",
+                            use = "multi",
+                        }
+                    )
+                )
+        );
 
         Assert.Single(links.Select(link => (string)link["url"]!).Distinct());
         using var other = await PostAsync(meeting, new { id = "m", name = "Nora" });
@@ -213,7 +345,15 @@ public sealed class LinkTests(MeetingApi api) : IDisposable
     {
         var meeting = await api.CreateAsync();
         using var longName = await PostAsync(meeting, new { id = "a", name = new string('x', 251) });
-        using var longBody = await PostAsync(meeting, new { id = "a", name = "b", user = new string('x', 20_000) });
+        using var longBody = await PostAsync(
+            meeting,
+            new
+            {
+                id = "a",
+                name = "b",
+                user = new string('x', 20_000),
+            }
+        );
 
         await MeetingApi.IsErrorAsync(longName, HttpStatusCode.OK, "Invalid");
         Assert.Equal(HttpStatusCode.RequestEntityTooLarge, longBody.StatusCode);
@@ -225,7 +365,17 @@ public sealed class LinkTests(MeetingApi api) : IDisposable
     public async Task Link_OutsideOfItsWindow_IsTold(string? opens, string? closes, string kind)
     {
         var meeting = await api.CreateAsync();
-        var link = await AddAsync(meeting, new { id = "m", name = "Marie", role = "agent", not_before = In(opens), not_after = In(closes) });
+        var link = await AddAsync(
+            meeting,
+            new
+            {
+                id = "m",
+                name = "Marie",
+                role = "agent",
+                not_before = In(opens),
+                not_after = In(closes),
+            }
+        );
 
         using var program = await api.OpenAsync(link["url"]!, "*/*");
         using var browser = await api.OpenAsync(link["url"]!);
@@ -234,11 +384,18 @@ public sealed class LinkTests(MeetingApi api) : IDisposable
         if (kind == "TooEarly")
         {
             Assert.Equal(HttpStatusCode.Redirect, browser.StatusCode);
-            Assert.StartsWith($"/meeting/{meeting["guid"]}#link=", browser.Headers.Location!.ToString(), StringComparison.Ordinal);
+            Assert.StartsWith(
+                $"/meeting/{meeting["guid"]}#link=",
+                browser.Headers.Location!.ToString(),
+                StringComparison.Ordinal
+            );
         }
         else
         {
-            Assert.Equal((HttpStatusCode.Forbidden, "text/html"), (browser.StatusCode, browser.Content.Headers.ContentType!.MediaType));
+            Assert.Equal(
+                (HttpStatusCode.Forbidden, "text/html"),
+                (browser.StatusCode, browser.Content.Headers.ContentType!.MediaType)
+            );
         }
     }
 
@@ -249,7 +406,11 @@ public sealed class LinkTests(MeetingApi api) : IDisposable
         var link = await AddAsync(meeting, new { id = "m", name = "Marie" });
         var anonymous = (await api.ReadAsync(meeting["url"]!)).ToJsonString();
         using var list = await api.Anyone.GetAsync($"{meeting["url"]}links/", Cancel);
-        using var add = await api.Anyone.PostAsJsonAsync($"{meeting["url"]}links/", new { id = "n", name = "n" }, Cancel);
+        using var add = await api.Anyone.PostAsJsonAsync(
+            $"{meeting["url"]}links/",
+            new { id = "n", name = "n" },
+            Cancel
+        );
         using var revoke = await api.Anyone.DeleteAsync($"{meeting["url"]}links/m/", Cancel);
         using var invite = await api.Anyone.PostAsync($"{meeting["url"]}links/m/invitation/", content: null, Cancel);
 
@@ -278,11 +439,23 @@ public sealed class LinkTests(MeetingApi api) : IDisposable
     public async Task Links_OfWhatIsNotThere_AreUnknown()
     {
         var meeting = await api.CreateAsync();
-        var nowhere = ((string)meeting["url"]!).Replace((string)meeting["guid"]!, Guid.NewGuid().ToString("D"), StringComparison.Ordinal);
-        using var add = await api.Admin.PostAsJsonAsync($"{nowhere}links/".ToUri(), new { id = "m", name = "M" }, Cancel);
+        var nowhere = ((string)meeting["url"]!).Replace(
+            (string)meeting["guid"]!,
+            Guid.NewGuid().ToString("D"),
+            StringComparison.Ordinal
+        );
+        using var add = await api.Admin.PostAsJsonAsync(
+            $"{nowhere}links/".ToUri(),
+            new { id = "m", name = "M" },
+            Cancel
+        );
         using var list = await api.Admin.GetAsync($"{nowhere}links/".ToUri(), Cancel);
         using var revoke = await api.Admin.DeleteAsync($"{meeting["url"]}links/m/".ToUri(), Cancel);
-        using var invite = await api.Admin.PostAsync($"{meeting["url"]}links/m/invitation/".ToUri(), content: null, Cancel);
+        using var invite = await api.Admin.PostAsync(
+            $"{meeting["url"]}links/m/invitation/".ToUri(),
+            content: null,
+            Cancel
+        );
 
         await MeetingApi.IsErrorAsync(add, HttpStatusCode.NotFound, "UnknownMeeting");
         await MeetingApi.IsErrorAsync(list, HttpStatusCode.NotFound, "UnknownMeeting");
@@ -298,7 +471,8 @@ public sealed class LinkTests(MeetingApi api) : IDisposable
         return json["data"]!;
     }
 
-    private Task<HttpResponseMessage> PostAsync(JsonNode meeting, object body) => api.Admin.PostAsJsonAsync($"{meeting["url"]}links/".ToUri(), body, Cancel);
+    private Task<HttpResponseMessage> PostAsync(JsonNode meeting, object body) =>
+        api.Admin.PostAsJsonAsync($"{meeting["url"]}links/".ToUri(), body, Cancel);
 
     private async Task<JsonArray> LinksAsync(JsonNode meeting)
     {
@@ -334,5 +508,10 @@ public sealed class LinkTests(MeetingApi api) : IDisposable
     private static string UserOf(Uri join) => System.Web.HttpUtility.ParseQueryString(join.Query)["userID"]!;
 
     private static string? In(string? hours) =>
-        hours is null ? null : TimeProvider.System.GetUtcNow().AddHours(int.Parse(hours, System.Globalization.CultureInfo.InvariantCulture)).ToString("yyyy-MM-dd'T'HH:mm:ss'Z'", System.Globalization.CultureInfo.InvariantCulture);
+        hours is null
+            ? null
+            : TimeProvider
+                .System.GetUtcNow()
+                .AddHours(int.Parse(hours, System.Globalization.CultureInfo.InvariantCulture))
+                .ToString("yyyy-MM-dd'T'HH:mm:ss'Z'", System.Globalization.CultureInfo.InvariantCulture);
 }

@@ -16,18 +16,37 @@ public sealed class LobbyTests(MeetingApi api) : IDisposable
     [InlineData("2031-05-06 10:00:00 +0200")]
     public async Task Lobby_HasWhatItsMetadataSay(string start)
     {
-        var meeting = await api.CreateAsync(new
-        {
-            name = "RDV",
-            idempotent_id = MeetingApi.NewId(),
-            metadata = new { start, duration = 45, place = "Bureau 4", prepare = (string[])["CNI", "Photo"], other = new { } },
-        });
+        var meeting = await api.CreateAsync(
+            new
+            {
+                name = "RDV",
+                idempotent_id = MeetingApi.NewId(),
+                metadata = new
+                {
+                    start,
+                    duration = 45,
+                    place = "Bureau 4",
+                    prepare = (string[])["CNI", "Photo"],
+                    other = new { },
+                },
+            }
+        );
 
         var lobby = await LobbyAsync(meeting);
 
         Assert.Equal(
             ("RDV", "2031-05-06T08:00:00+00:00", 45.0, "Bureau 4", "2031-05-06T07:50:00+00:00", false, false, true),
-            ((string)lobby["name"]!, (string)lobby["start"]!, (double)lobby["duration"]!, (string)lobby["place"]!, (string)lobby["opens"]!, (bool)lobby["running"]!, (bool)lobby["over"]!, (bool)lobby["asksName"]!));
+            (
+                (string)lobby["name"]!,
+                (string)lobby["start"]!,
+                (double)lobby["duration"]!,
+                (string)lobby["place"]!,
+                (string)lobby["opens"]!,
+                (bool)lobby["running"]!,
+                (bool)lobby["over"]!,
+                (bool)lobby["asksName"]!
+            )
+        );
         Assert.Equal(["CNI", "Photo"], lobby["prepare"]!.AsArray().Select(item => (string)item!));
         Assert.Equal((string)meeting["join_user_url"]!, (string)lobby["joinUrl"]!);
     }
@@ -38,11 +57,21 @@ public sealed class LobbyTests(MeetingApi api) : IDisposable
     [InlineData("{}", null)]
     public async Task Lobby_OfMetadataThatMeanOtherThings_IsShownWithoutThem(string metadata, string? place)
     {
-        var meeting = await api.CreateAsync(new { name = "RDV", idempotent_id = MeetingApi.NewId(), metadata = JsonNode.Parse(metadata) });
+        var meeting = await api.CreateAsync(
+            new
+            {
+                name = "RDV",
+                idempotent_id = MeetingApi.NewId(),
+                metadata = JsonNode.Parse(metadata),
+            }
+        );
 
         var lobby = await LobbyAsync(meeting);
 
-        Assert.Equal((null, null, place), ((string?)lobby["start"], (double?)lobby["duration"], (string?)lobby["place"]));
+        Assert.Equal(
+            (null, null, place),
+            ((string?)lobby["start"], (double?)lobby["duration"], (string?)lobby["place"])
+        );
     }
 
     [Theory]
@@ -58,12 +87,18 @@ public sealed class LobbyTests(MeetingApi api) : IDisposable
     public async Task Page_IsToldWhenSomebodyComesAndWhenTheyHaveGone()
     {
         var meeting = await api.CreateAsync();
-        await using var page = await HubClient.ConnectAsync(new Uri(api.Server.BaseAddress, $"/hubs/meetings?guid={meeting["guid"]}"), Cancel);
+        await using var page = await HubClient.ConnectAsync(
+            new Uri(api.Server.BaseAddress, $"/hubs/meetings?guid={meeting["guid"]}"),
+            Cancel
+        );
         Assert.False((await StateAsync(page, _ => true)).GetProperty("running").GetBoolean());
 
         await api.EnterAsync(meeting["join_agent_url"]!);
         var running = await StateAsync(page, state => state.GetProperty("running").GetBoolean());
-        Assert.Equal((1, false), (running.GetProperty("participants").GetInt32(), running.GetProperty("over").GetBoolean()));
+        Assert.Equal(
+            (1, false),
+            (running.GetProperty("participants").GetInt32(), running.GetProperty("over").GetBoolean())
+        );
 
         await api.Alone.EndAsync((string)meeting["guid"]!);
         await StateAsync(page, state => !state.GetProperty("running").GetBoolean());
@@ -72,8 +107,18 @@ public sealed class LobbyTests(MeetingApi api) : IDisposable
     [Fact]
     public async Task User_BeforeTheWindow_ComesInOnceTheAgentIsThere()
     {
-        var opens = TimeProvider.System.GetUtcNow().AddHours(3).ToString("O", System.Globalization.CultureInfo.InvariantCulture);
-        var meeting = await api.CreateAsync(new { name = "RDV", idempotent_id = MeetingApi.NewId(), not_before = opens });
+        var opens = TimeProvider
+            .System.GetUtcNow()
+            .AddHours(3)
+            .ToString("O", System.Globalization.CultureInfo.InvariantCulture);
+        var meeting = await api.CreateAsync(
+            new
+            {
+                name = "RDV",
+                idempotent_id = MeetingApi.NewId(),
+                not_before = opens,
+            }
+        );
         using var early = await api.OpenAsync(meeting["join_user_url"]!, "*/*");
         await MeetingApi.IsErrorAsync(early, HttpStatusCode.Forbidden, "TooEarly");
 

@@ -28,7 +28,10 @@ public sealed class MeetingApi : IAsyncLifetime
         Alone = await BbbDouble.StartAsync();
         Pool = [await BbbDouble.StartAsync(), await BbbDouble.StartAsync()];
         Server = await ApiServer.StartAsync(Timeouts.Configure, [.. Settings()]);
-        Anyone = new HttpClient(new SocketsHttpHandler { AllowAutoRedirect = false, UseCookies = false }) { BaseAddress = Server.BaseAddress };
+        Anyone = new HttpClient(new SocketsHttpHandler { AllowAutoRedirect = false, UseCookies = false })
+        {
+            BaseAddress = Server.BaseAddress,
+        };
         Admin = Server.CreateClient();
     }
 
@@ -46,7 +49,8 @@ public sealed class MeetingApi : IAsyncLifetime
 
     public static string NewId() => $"form-{Interlocked.Increment(ref s_ids)}";
 
-    public Task<HttpResponseMessage> PostAsync(object body, string slug = "sha256") => Admin.PostAsJsonAsync($"/bbb/{slug}/meeting/".ToUri(), body, Cancel);
+    public Task<HttpResponseMessage> PostAsync(object body, string slug = "sha256") =>
+        Admin.PostAsJsonAsync($"/bbb/{slug}/meeting/".ToUri(), body, Cancel);
 
     /// <summary>A meeting that is made; its data.</summary>
     public async Task<JsonNode> CreateAsync(object body, string slug = "sha256")
@@ -57,7 +61,8 @@ public sealed class MeetingApi : IAsyncLifetime
         return json["data"]!;
     }
 
-    public Task<JsonNode> CreateAsync(string slug = "sha256") => CreateAsync(new { name = "Rendez-vous", idempotent_id = NewId() }, slug);
+    public Task<JsonNode> CreateAsync(string slug = "sha256") =>
+        CreateAsync(new { name = "Rendez-vous", idempotent_id = NewId() }, slug);
 
     /// <summary>What a link answers to a browser.</summary>
     public Task<HttpResponseMessage> OpenAsync(JsonNode link, string accept = "text/html", string query = "")
@@ -89,7 +94,10 @@ public sealed class MeetingApi : IAsyncLifetime
     public static async Task IsErrorAsync(HttpResponseMessage answer, HttpStatusCode status, string kind)
     {
         var json = await answer.ReadJsonAsync();
-        Assert.Equal((status, 1, kind, (JsonNode?)null), (answer.StatusCode, (int)json["err"]!, (string)json["err_class"]!, json["data"]));
+        Assert.Equal(
+            (status, 1, kind, (JsonNode?)null),
+            (answer.StatusCode, (int)json["err"]!, (string)json["err_class"]!, json["data"])
+        );
         Assert.NotEqual("", (string)json["err_desc"]!);
     }
 

@@ -12,8 +12,14 @@ public sealed class MeetingStaffTests(MeetingApi api)
         var meeting = await api.CreateAsync(new { name = "Réunion de clôture", idempotent_id = MeetingApi.NewId() });
         await api.EnterAsync(meeting["join_user_url"]!, "?fullName=Ada");
         await api.UntilRunningAsync(meeting, running: true);
-        Assert.Equal(1, (int)(await GetAsync("/api/meetings?search=cloture&running=true"))["items"]![0]!["participants"]!);
-        Assert.Equal("Ada", (string?)(await GetAsync($"{meeting["url"]}attendance"))["data"]!["attendees"]![0]!["name"]);
+        Assert.Equal(
+            1,
+            (int)(await GetAsync("/api/meetings?search=cloture&running=true"))["items"]![0]!["participants"]!
+        );
+        Assert.Equal(
+            "Ada",
+            (string?)(await GetAsync($"{meeting["url"]}attendance"))["data"]!["attendees"]![0]!["name"]
+        );
 
         Assert.Equal(200, await SendAsync("POST", $"{meeting["url"]}end"));
         Assert.False(api.Alone.Conferences.ContainsKey((string)meeting["guid"]!));
@@ -23,7 +29,11 @@ public sealed class MeetingStaffTests(MeetingApi api)
 
         using var join = await api.OpenAsync(meeting["join_agent_url"]!, "application/json");
         await MeetingApi.IsErrorAsync(join, HttpStatusCode.Forbidden, "TooLate");
-        using var link = await api.Admin.PostAsJsonAsync($"{meeting["url"]}links", new { id = "late", name = "Late" }, Cancel);
+        using var link = await api.Admin.PostAsJsonAsync(
+            $"{meeting["url"]}links",
+            new { id = "late", name = "Late" },
+            Cancel
+        );
         await MeetingApi.IsErrorAsync(link, HttpStatusCode.OK, "Closed");
         Assert.Equal("400", (string?)(await GetAsync("/api/audit/search?search=links+late"))["items"]![0]!["outcome"]);
         Assert.True((bool)(await GetAsync($"/api/meetings/{meeting["guid"]}"))["over"]!);
@@ -33,16 +43,42 @@ public sealed class MeetingStaffTests(MeetingApi api)
     [Fact]
     public async Task AddedServer_IsDrainedAndRemoved_AndItsMeetingsMoveWithinThePool()
     {
-        const string Old = "/api/meetings/servers/old", Next = "/api/meetings/servers/next";
+        const string Old = "/api/meetings/servers/old",
+            Next = "/api/meetings/servers/next";
         await using var old = await BbbDouble.StartAsync();
         await using var next = await BbbDouble.StartAsync();
         old.Secret = "never-shown-again";
-        Assert.Equal(204, await SendAsync("PUT", Old, new { url = old.Address, old.Secret, pool = "added" }));
+        Assert.Equal(
+            204,
+            await SendAsync(
+                "PUT",
+                Old,
+                new
+                {
+                    url = old.Address,
+                    old.Secret,
+                    pool = "added",
+                }
+            )
+        );
         var meeting = await api.CreateAsync("added");
         Assert.Equal(old.Address.Port, (await api.EnterAsync(meeting["join_user_url"]!)).Port);
         await api.UntilRunningAsync(meeting, running: true);
 
-        Assert.Equal(204, await SendAsync("PUT", Next, new { url = next.Address, next.Secret, pool = "added", weight = 0.001 }));
+        Assert.Equal(
+            204,
+            await SendAsync(
+                "PUT",
+                Next,
+                new
+                {
+                    url = next.Address,
+                    next.Secret,
+                    pool = "added",
+                    weight = 0.001,
+                }
+            )
+        );
         Assert.Equal(204, await SendAsync("PATCH", Old, new { weight = 0 }));
         Assert.True(next.Conferences.ContainsKey((string)(await api.CreateAsync("added"))["guid"]!));
         foreach (var path in (string[])["/api/meetings/servers", "/api/meetings/servers/status", "/api/audit/search"])
@@ -75,7 +111,10 @@ public sealed class MeetingStaffTests(MeetingApi api)
 
     private async Task<int> SendAsync(string method, string path, object? body = null)
     {
-        using var request = new HttpRequestMessage(new HttpMethod(method), path) { Content = body is null ? null : JsonContent.Create(body) };
+        using var request = new HttpRequestMessage(new HttpMethod(method), path)
+        {
+            Content = body is null ? null : JsonContent.Create(body),
+        };
         using var answer = await api.Admin.SendAsync(request, Cancel);
         return (int)answer.StatusCode;
     }

@@ -15,18 +15,43 @@ public sealed partial class MeetingTests(MeetingApi api) : IDisposable
     public async Task Create_AnswersWithTheSeedsBody()
     {
         var id = MeetingApi.NewId();
-        var data = await api.CreateAsync(new
-        {
-            name = "RDV",
-            idempotent_id = id,
-            create_parameters = new { logoutURL = "https://portal/", muteOnStart = true, maxParticipants = 3 },
-            metadata = new { start = "2026-11-23T10:00:00Z", place = new { room = "B" } },
-        });
+        var data = await api.CreateAsync(
+            new
+            {
+                name = "RDV",
+                idempotent_id = id,
+                create_parameters = new
+                {
+                    logoutURL = "https://portal/",
+                    muteOnStart = true,
+                    maxParticipants = 3,
+                },
+                metadata = new { start = "2026-11-23T10:00:00Z", place = new { room = "B" } },
+            }
+        );
 
         Assert.Equal(
-            ["guid", "idempotent_id", "name", "created", "updated", "running", "last_time_running", "url", "is_running_url", "join_user_url", "join_agent_url", "metadata", "bbb_meeting_info"],
-            data.AsObject().Select(member => member.Key));
-        Assert.Equal((id, "RDV", false, (JsonNode?)null), ((string)data["idempotent_id"]!, (string)data["name"]!, (bool)data["running"]!, data["last_time_running"]));
+            [
+                "guid",
+                "idempotent_id",
+                "name",
+                "created",
+                "updated",
+                "running",
+                "last_time_running",
+                "url",
+                "is_running_url",
+                "join_user_url",
+                "join_agent_url",
+                "metadata",
+                "bbb_meeting_info",
+            ],
+            data.AsObject().Select(member => member.Key)
+        );
+        Assert.Equal(
+            (id, "RDV", false, (JsonNode?)null),
+            ((string)data["idempotent_id"]!, (string)data["name"]!, (bool)data["running"]!, data["last_time_running"])
+        );
         Assert.Matches(Time(), (string)data["created"]!);
         var url = $"{api.Server.BaseAddress}bbb/sha256/meeting/{data["guid"]}/";
         Assert.Equal((url, url + "is-running/"), ((string)data["url"]!, (string)data["is_running_url"]!));
@@ -35,8 +60,14 @@ public sealed partial class MeetingTests(MeetingApi api) : IDisposable
         Assert.Equal("""{"place":{"room":"B"},"start":"2026-11-23T10:00:00Z"}""", data["metadata"]!.ToJsonString());
         var conference = api.Alone.Conferences[(string)data["guid"]!];
         var info = data["bbb_meeting_info"]!;
-        Assert.Equal((conference.CreateTime, "https://portal/", conference.InternalId), ((long)info["create_time"]!, (string)info["logout_url"]!, (string)info["internal_meeting_id"]!));
-        Assert.Equal(("true", "3", "RDV"), (conference.Parameters["muteOnStart"], conference.Parameters["maxParticipants"], conference.Name));
+        Assert.Equal(
+            (conference.CreateTime, "https://portal/", conference.InternalId),
+            ((long)info["create_time"]!, (string)info["logout_url"]!, (string)info["internal_meeting_id"]!)
+        );
+        Assert.Equal(
+            ("true", "3", "RDV"),
+            (conference.Parameters["muteOnStart"], conference.Parameters["maxParticipants"], conference.Name)
+        );
     }
 
     [Theory]
@@ -56,17 +87,27 @@ public sealed partial class MeetingTests(MeetingApi api) : IDisposable
     public async Task Create_AgainNestedOrFlattened_IsTheSameMeetingAndAsksNobody()
     {
         var id = MeetingApi.NewId();
-        var first = await api.CreateAsync(new { name = "RDV", idempotent_id = id, create_parameters = new { logoutURL = "https://portal/", a = "1" }, user_full_name = "Ada" });
+        var first = await api.CreateAsync(
+            new
+            {
+                name = "RDV",
+                idempotent_id = id,
+                create_parameters = new { logoutURL = "https://portal/", a = "1" },
+                user_full_name = "Ada",
+            }
+        );
         var calls = api.Alone.CallsOf("create");
 
-        var second = await api.CreateAsync(new Dictionary<string, string>(StringComparer.Ordinal)
-        {
-            ["name"] = "RDV",
-            ["idempotent_id"] = id,
-            ["create_parameters/a"] = "1",
-            ["create_parameters/logoutURL"] = "https://portal/",
-            ["user_full_name"] = "Ada",
-        });
+        var second = await api.CreateAsync(
+            new Dictionary<string, string>(StringComparer.Ordinal)
+            {
+                ["name"] = "RDV",
+                ["idempotent_id"] = id,
+                ["create_parameters/a"] = "1",
+                ["create_parameters/logoutURL"] = "https://portal/",
+                ["user_full_name"] = "Ada",
+            }
+        );
 
         Assert.Equal(first.ToJsonString(), second.ToJsonString());
         Assert.Equal(calls, api.Alone.CallsOf("create"));
@@ -79,7 +120,14 @@ public sealed partial class MeetingTests(MeetingApi api) : IDisposable
         await api.CreateAsync(new { name = "RDV", idempotent_id = id });
 
         using var name = await api.PostAsync(new { name = "Autre", idempotent_id = id });
-        using var parameters = await api.PostAsync(new { name = "RDV", idempotent_id = id, create_parameters = new { record = true } });
+        using var parameters = await api.PostAsync(
+            new
+            {
+                name = "RDV",
+                idempotent_id = id,
+                create_parameters = new { record = true },
+            }
+        );
 
         await MeetingApi.IsErrorAsync(name, HttpStatusCode.OK, "IdNotUnique");
         await MeetingApi.IsErrorAsync(parameters, HttpStatusCode.OK, "IdNotUnique");
@@ -90,7 +138,9 @@ public sealed partial class MeetingTests(MeetingApi api) : IDisposable
     {
         var (id, calls) = (MeetingApi.NewId(), api.Alone.CallsOf("create"));
 
-        var meetings = await Task.WhenAll(Enumerable.Range(0, 50).Select(_ => api.CreateAsync(new { name = "RDV", idempotent_id = id })));
+        var meetings = await Task.WhenAll(
+            Enumerable.Range(0, 50).Select(_ => api.CreateAsync(new { name = "RDV", idempotent_id = id }))
+        );
 
         Assert.Single(meetings.Select(meeting => meeting.ToJsonString()).Distinct());
         Assert.Equal(1, api.Alone.CallsOf("create") - calls);
@@ -99,13 +149,29 @@ public sealed partial class MeetingTests(MeetingApi api) : IDisposable
     [Fact]
     public async Task Create_WithParametersThatAreOurs_KeepsOurs()
     {
-        var data = await api.CreateAsync(new
-        {
-            name = "RDV",
-            idempotent_id = MeetingApi.NewId(),
-            create_parameters = new { meetingID = "mine", name = "mine", checksum = "mine", attendeePW = "mine", MODERATORPW = "mine", role = "mine" },
-            join_user_parameters = new { role = "MODERATOR", meetingID = "mine", password = "mine", avatarURL = "https://a/" },
-        });
+        var data = await api.CreateAsync(
+            new
+            {
+                name = "RDV",
+                idempotent_id = MeetingApi.NewId(),
+                create_parameters = new
+                {
+                    meetingID = "mine",
+                    name = "mine",
+                    checksum = "mine",
+                    attendeePW = "mine",
+                    MODERATORPW = "mine",
+                    role = "mine",
+                },
+                join_user_parameters = new
+                {
+                    role = "MODERATOR",
+                    meetingID = "mine",
+                    password = "mine",
+                    avatarURL = "https://a/",
+                },
+            }
+        );
 
         var conference = api.Alone.Conferences[(string)data["guid"]!];
         Assert.DoesNotContain("mine", conference.Parameters.Values);
@@ -161,7 +227,9 @@ public sealed partial class MeetingTests(MeetingApi api) : IDisposable
     [InlineData("""{"name":5,"idempotent_id":"1"}""")]
     [InlineData("""{"name":"RDV","idempotent_id":"1","metadata":"x"}""")]
     [InlineData("""{"name":"RDV","idempotent_id":"1","not_before":"soon"}""")]
-    [InlineData("""{"name":"RDV","idempotent_id":"1","not_before":"2026-01-02T00:00:00Z","not_after":"2026-01-01T00:00:00Z"}""")]
+    [InlineData(
+        """{"name":"RDV","idempotent_id":"1","not_before":"2026-01-02T00:00:00Z","not_after":"2026-01-01T00:00:00Z"}"""
+    )]
     [InlineData("""{"name":"\u0007","idempotent_id":"1"}""")]
     [InlineData("[]")]
     [InlineData("{")]
@@ -182,8 +250,15 @@ public sealed partial class MeetingTests(MeetingApi api) : IDisposable
         var welcome = string.Concat(Enumerable.Repeat(text, times));
 
         var meeting = await api.CreateAsync(
-            new { name = new string('会', 64), idempotent_id = MeetingApi.NewId(), create_parameters = new { welcome }, join_user_parameters = new { welcome } },
-            "sha512");
+            new
+            {
+                name = new string('会', 64),
+                idempotent_id = MeetingApi.NewId(),
+                create_parameters = new { welcome },
+                join_user_parameters = new { welcome },
+            },
+            "sha512"
+        );
 
         Assert.Equal(welcome, api.Alone.Conferences[(string)meeting["guid"]!].Parameters["welcome"]);
         await api.EnterAsync(meeting["join_user_url"]!);
@@ -196,9 +271,21 @@ public sealed partial class MeetingTests(MeetingApi api) : IDisposable
     [InlineData("create_parameters/meta/a", 'a', 1, "create_parameters.meta must be a text")]
     [InlineData("create_parameters/", 'a', 1, "a name that is empty")]
     [InlineData("idempotent_id", '\n', 1, "in one line")]
-    public async Task Create_WithAWrongMember_NamesItAndTheReason(string member, char character, int times, string reason)
+    public async Task Create_WithAWrongMember_NamesItAndTheReason(
+        string member,
+        char character,
+        int times,
+        string reason
+    )
     {
-        using var answer = await api.PostAsync(new JsonObject { ["name"] = "RDV", ["idempotent_id"] = "1", [member] = new string(character, times) });
+        using var answer = await api.PostAsync(
+            new JsonObject
+            {
+                ["name"] = "RDV",
+                ["idempotent_id"] = "1",
+                [member] = new string(character, times),
+            }
+        );
 
         Assert.Contains(reason, await answer.Content.ReadAsStringAsync(Cancel), StringComparison.Ordinal);
         await MeetingApi.IsErrorAsync(answer, HttpStatusCode.OK, "Invalid");
@@ -207,7 +294,12 @@ public sealed partial class MeetingTests(MeetingApi api) : IDisposable
     [Fact]
     public async Task Create_WithTheDeepestMetadataThatIsTaken_IsAnswered()
     {
-        var body = new Dictionary<string, object> { ["name"] = "RDV", ["idempotent_id"] = MeetingApi.NewId(), ["metadata/" + string.Join('/', Enumerable.Repeat("a", 61))] = 1 };
+        var body = new Dictionary<string, object>
+        {
+            ["name"] = "RDV",
+            ["idempotent_id"] = MeetingApi.NewId(),
+            ["metadata/" + string.Join('/', Enumerable.Repeat("a", 61))] = 1,
+        };
 
         var meeting = await api.CreateAsync(body);
 
@@ -219,10 +311,15 @@ public sealed partial class MeetingTests(MeetingApi api) : IDisposable
     {
         var markup = await api.CreateAsync(new { name = "<b>RDV</b> & \"co\"", idempotent_id = MeetingApi.NewId() });
         var @long = await api.CreateAsync(new { name = new string('é', 250), idempotent_id = MeetingApi.NewId() });
-        using var tooLong = await api.PostAsync(new { name = new string('é', 300), idempotent_id = MeetingApi.NewId() });
+        using var tooLong = await api.PostAsync(
+            new { name = new string('é', 300), idempotent_id = MeetingApi.NewId() }
+        );
 
         Assert.Equal("<b>RDV</b> & \"co\"", api.Alone.Conferences[(string)markup["guid"]!].Name);
-        Assert.Equal((250, 64), (((string)@long["name"]!).Length, api.Alone.Conferences[(string)@long["guid"]!].Name.Length));
+        Assert.Equal(
+            (250, 64),
+            (((string)@long["name"]!).Length, api.Alone.Conferences[(string)@long["guid"]!].Name.Length)
+        );
         await MeetingApi.IsErrorAsync(tooLong, HttpStatusCode.OK, "Invalid");
     }
 
@@ -242,12 +339,19 @@ public sealed partial class MeetingTests(MeetingApi api) : IDisposable
         var url = (string)meeting["url"]!;
         using var slug = await api.PostAsync(new { name = "RDV", idempotent_id = "1" }, "nowhere");
         await MeetingApi.IsErrorAsync(slug, HttpStatusCode.NotFound, "UnknownServer");
-        foreach (var path in (string[])
-            [
-                $"/bbb/sha256/meeting/{Guid.NewGuid()}/", "/bbb/sha256/meeting/1999/", $"/bbb/sha256/meeting/{Guid.NewGuid()}/is-running/",
-                $"/bbb/sha1/meeting/{meeting["guid"]}/", $"{url}join/user/2b2111/", $"{url}join/agent/{((string)meeting["join_user_url"]!).Split('/')[^2]}/",
-                $"{url}ended/2b2111/", $"/bbb/sha256/meeting/{Guid.NewGuid()}/join/user/2b2111/",
-            ])
+        foreach (
+            var path in (string[])
+                [
+                    $"/bbb/sha256/meeting/{Guid.NewGuid()}/",
+                    "/bbb/sha256/meeting/1999/",
+                    $"/bbb/sha256/meeting/{Guid.NewGuid()}/is-running/",
+                    $"/bbb/sha1/meeting/{meeting["guid"]}/",
+                    $"{url}join/user/2b2111/",
+                    $"{url}join/agent/{((string)meeting["join_user_url"]!).Split('/')[^2]}/",
+                    $"{url}ended/2b2111/",
+                    $"/bbb/sha256/meeting/{Guid.NewGuid()}/join/user/2b2111/",
+                ]
+        )
         {
             using var answer = await api.Anyone.GetAsync(path.ToUri(), Cancel);
             await MeetingApi.IsErrorAsync(answer, HttpStatusCode.NotFound, "UnknownMeeting");
@@ -257,7 +361,14 @@ public sealed partial class MeetingTests(MeetingApi api) : IDisposable
     [Fact]
     public async Task Get_WithoutAToken_LeavesOutWhatParticipantsMayNotKnow()
     {
-        var meeting = await api.CreateAsync(new { name = "RDV", idempotent_id = MeetingApi.NewId(), create_parameters = new { logoutURL = "https://portal/secret" } });
+        var meeting = await api.CreateAsync(
+            new
+            {
+                name = "RDV",
+                idempotent_id = MeetingApi.NewId(),
+                create_parameters = new { logoutURL = "https://portal/secret" },
+            }
+        );
         var conference = api.Alone.Conferences[(string)meeting["guid"]!];
 
         using var anyone = await api.Anyone.GetAsync((string)meeting["url"]!, Cancel);
@@ -266,7 +377,17 @@ public sealed partial class MeetingTests(MeetingApi api) : IDisposable
 
         Assert.Equal(meeting.ToJsonString(), (await admin.ReadJsonAsync())["data"]!.ToJsonString());
         Assert.Contains((string)meeting["join_user_url"]!, body, StringComparison.Ordinal);
-        foreach (var secret in (string[])["join_agent_url", "agent/", conference.AttendeePassword, conference.ModeratorPassword, "https://portal/secret", "create_parameters"])
+        foreach (
+            var secret in (string[])
+                [
+                    "join_agent_url",
+                    "agent/",
+                    conference.AttendeePassword,
+                    conference.ModeratorPassword,
+                    "https://portal/secret",
+                    "create_parameters",
+                ]
+        )
         {
             Assert.DoesNotContain(secret, body, StringComparison.Ordinal);
         }

@@ -10,7 +10,10 @@ public sealed class PoolTests
     {
         await using var one = await BbbDouble.StartAsync();
         await using var other = await BbbDouble.StartAsync();
-        await using var api = await ApiServer.StartAsync(new BbbTimeouts().Configure, [.. Settings(one, other, weightOfOne: 1, weightOfOther: 0)]);
+        await using var api = await ApiServer.StartAsync(
+            new BbbTimeouts().Configure,
+            [.. Settings(one, other, weightOfOne: 1, weightOfOther: 0)]
+        );
         using var visitor = new HttpClient();
         var old = await CreateAsync(api, "old");
         await EnterAsync(visitor, old);
@@ -35,7 +38,11 @@ public sealed class PoolTests
         Assert.Single(other.Conferences[(string)old["guid"]!].People);
 
         using var admin = api.CreateClient();
-        using var drained = await admin.PostAsJsonAsync("/bbb/one/meeting/".ToUri(), new { name = "RDV", idempotent_id = "1" }, Cancel);
+        using var drained = await admin.PostAsJsonAsync(
+            "/bbb/one/meeting/".ToUri(),
+            new { name = "RDV", idempotent_id = "1" },
+            Cancel
+        );
         Assert.Equal(HttpStatusCode.ServiceUnavailable, drained.StatusCode);
         Assert.Contains("weight 0", await drained.Content.ReadAsStringAsync(Cancel), StringComparison.Ordinal);
     }
@@ -45,7 +52,10 @@ public sealed class PoolTests
     {
         await using var one = await BbbDouble.StartAsync();
         await using var other = await BbbDouble.StartAsync();
-        await using var api = await ApiServer.StartAsync(new BbbTimeouts().Configure, [.. Settings(one, other, weightOfOne: 1, weightOfOther: 3)]);
+        await using var api = await ApiServer.StartAsync(
+            new BbbTimeouts().Configure,
+            [.. Settings(one, other, weightOfOne: 1, weightOfOther: 3)]
+        );
 
         for (var i = 0; i < 12; i++)
         {
@@ -63,17 +73,30 @@ public sealed class PoolTests
         Assert.Equal((3, 10), (one.Conferences.Count, other.Conferences.Count));
     }
 
-    private static IEnumerable<string> Settings(BbbDouble one, BbbDouble other, double weightOfOne, double weightOfOther) =>
-    [
-        $"--Bbb:Servers:one:Url={one.Address}", $"--Bbb:Servers:one:Secret={one.Secret}", $"--Bbb:Servers:one:Weight={weightOfOne}",
-        $"--Bbb:Servers:other:Url={other.Address}", $"--Bbb:Servers:other:Secret={other.Secret}", $"--Bbb:Servers:other:Weight={weightOfOther}",
-        "--Bbb:Pools:pool=one,other",
-    ];
+    private static IEnumerable<string> Settings(
+        BbbDouble one,
+        BbbDouble other,
+        double weightOfOne,
+        double weightOfOther
+    ) =>
+        [
+            $"--Bbb:Servers:one:Url={one.Address}",
+            $"--Bbb:Servers:one:Secret={one.Secret}",
+            $"--Bbb:Servers:one:Weight={weightOfOne}",
+            $"--Bbb:Servers:other:Url={other.Address}",
+            $"--Bbb:Servers:other:Secret={other.Secret}",
+            $"--Bbb:Servers:other:Weight={weightOfOther}",
+            "--Bbb:Pools:pool=one,other",
+        ];
 
     private static async Task<JsonNode> CreateAsync(ApiServer api, string id)
     {
         using var admin = api.CreateClient();
-        using var made = await admin.PostAsJsonAsync("/bbb/pool/meeting/".ToUri(), new { name = "RDV", idempotent_id = id }, Cancel);
+        using var made = await admin.PostAsJsonAsync(
+            "/bbb/pool/meeting/".ToUri(),
+            new { name = "RDV", idempotent_id = id },
+            Cancel
+        );
         return (await made.ReadJsonAsync())["data"]!;
     }
 

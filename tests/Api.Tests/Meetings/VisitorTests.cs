@@ -24,6 +24,15 @@ public sealed class VisitorTests
         Assert.Equal(visitor, Visitor.Of(Again("/bbb/x/meeting/1/join/link/a")));
         Assert.NotEqual(visitor, Visitor.Of(Again("/bbb/x/meeting/1/join/link/b")));
 
-        DefaultHttpContext Again(string path) => new() { Request = { Scheme = scheme, Path = path, Headers = { Cookie = cookie.Split(';')[0] } } };
+        DefaultHttpContext Again(string path) =>
+            new()
+            {
+                Request =
+                {
+                    Scheme = scheme,
+                    Path = path,
+                    Headers = { Cookie = cookie.Split(';')[0] },
+                },
+            };
     }
 }

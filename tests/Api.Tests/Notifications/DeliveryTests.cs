@@ -14,28 +14,34 @@ public sealed class DeliveryTests(PushApi api)
         using var page = await api.PageOfAsync(user);
         var device = await api.SubscribeAsync(page, service);
 
-        var id = await api.SendAsync(new
-        {
-            user,
-            origin = "permits",
-            summary = "Ready",
-            body = "Bring your passport.",
-            url = "https://portal.example.org/4711",
-            icon = "/icon.png",
-            actions = new[] { new { action = "ack", title = "OK" } },
-            urgency = "high",
-            ttl = 3600,
-            locale = "en",
-        });
+        var id = await api.SendAsync(
+            new
+            {
+                user,
+                origin = "permits",
+                summary = "Ready",
+                body = "Bring your passport.",
+                url = "https://portal.example.org/4711",
+                icon = "/icon.png",
+                actions = new[] { new { action = "ack", title = "OK" } },
+                urgency = "high",
+                ttl = 3600,
+                locale = "en",
+            }
+        );
 
         var message = await api.NextAsync(service);
-        var expected = $$"""{"id":"{{id}}","tag":"{{id}}","origin":"permits","summary":"Ready","body":"Bring your passport.","url":"https://portal.example.org/4711","icon":"/icon.png","locale":"en","actions":[{"action":"ack","title":"OK"}]}""";
+        var expected =
+            $$"""{"id":"{{id}}","tag":"{{id}}","origin":"permits","summary":"Ready","body":"Bring your passport.","url":"https://portal.example.org/4711","icon":"/icon.png","locale":"en","actions":[{"action":"ack","title":"OK"}]}""";
         Assert.True(JsonNode.DeepEquals(JsonNode.Parse(expected), message.Json), message.Text);
         Assert.Equal((device.Device.Endpoint.AbsolutePath, "high"), (message.Endpoint, message.Headers["urgency"]));
         Assert.InRange(int.Parse(message.Headers["ttl"], CultureInfo.InvariantCulture), 3_500, 3_600);
         Assert.Equal(32, message.Headers["topic"].Length);
         var delivery = await api.DeliveredAsync(id, "sent");
-        Assert.Equal((device.Id, 1, 201), ((string?)delivery["device"], (int)delivery["attempts"]!, (int)delivery["lastStatus"]!));
+        Assert.Equal(
+            (device.Id, 1, 201),
+            ((string?)delivery["device"], (int)delivery["attempts"]!, (int)delivery["lastStatus"]!)
+        );
         Assert.Empty(service.Wrong);
     }
 
@@ -50,7 +56,15 @@ public sealed class DeliveryTests(PushApi api)
 
         foreach (var topic in (string[])["dossier-12345", "dossier-12345", "a", "ab"])
         {
-            await api.SendAsync(new { user, origin = "permits", summary = "Ready", topic });
+            await api.SendAsync(
+                new
+                {
+                    user,
+                    origin = "permits",
+                    summary = "Ready",
+                    topic,
+                }
+            );
             sent.Add((await api.NextAsync(service)).Headers["topic"]);
         }
 
@@ -126,7 +140,9 @@ public sealed class DeliveryTests(PushApi api)
         var id = await api.SendAsync(user);
 
         Assert.Equal(status, (int)(await api.DeliveredAsync(id, "retrying"))["lastStatus"]!);
-        var devices = await api.UntilAsync(page, "/push/subscriptions", body => (int?)body["items"]?[0]?["strikes"] >= 1);
+        var devices = await api.UntilAsync(page, "/push/subscriptions", body =>
+            (int?)body["items"]?[0]?["strikes"] >= 1
+        );
         Assert.Equal(status, (int)devices["items"]![0]!["lastStatus"]!);
     }
 
@@ -208,12 +224,22 @@ public sealed class DeliveryTests(PushApi api)
         }
 
         await service.KillAsync();
-        var id = await api.SendAsync(new { users, origin = "permits", summary = "Closed on Monday" });
+        var id = await api.SendAsync(
+            new
+            {
+                users,
+                origin = "permits",
+                summary = "Closed on Monday",
+            }
+        );
         await api.UntilAsync(id, body => (long?)body["counts"]!["retrying"] > 0);
         await service.StartAgainAsync();
 
         var message = await api.UntilAsync(id, body => (long?)body["counts"]!["sent"] == users.Count);
-        Assert.Equal((users.Count, users.Count, true), ((int)message["total"]!, (int)message["told"]!, (bool)message["done"]!));
+        Assert.Equal(
+            (users.Count, users.Count, true),
+            ((int)message["total"]!, (int)message["told"]!, (bool)message["done"]!)
+        );
     }
 
     [Fact]
@@ -242,7 +268,9 @@ public sealed class DeliveryTests(PushApi api)
         await api.SubscribeAsync(page, quick);
         var third = await api.SendAsync(one);
         await api.NextAsync(quick);
-        await api.UntilAsync(third, body => body["deliveries"]!.AsArray().Any(delivery => (string?)delivery!["state"] == "sent"));
+        await api.UntilAsync(third, body =>
+            body["deliveries"]!.AsArray().Any(delivery => (string?)delivery!["state"] == "sent")
+        );
         Assert.Equal(before, service.Requests);
     }
 
@@ -261,15 +289,26 @@ public sealed class DeliveryTests(PushApi api)
         await api.SubscribeAsync(page, service);
         await api.DeliveredAsync(await api.SendAsync(user), "sent");
 
-        var services = await api.UntilAsync(api.Portal, "/api/push/services?hours=1", body => (long?)Find(body)?["sent"] == 1 && (long?)Find(body)?["waiting"] == 0);
+        var services = await api.UntilAsync(api.Portal, "/api/push/services?hours=1", body =>
+            (long?)Find(body)?["sent"] == 1 && (long?)Find(body)?["waiting"] == 0
+        );
 
         var found = Find(services)!;
         Assert.Equal((1, null), ((long)found["failed"]!, (string?)found["oldest"]));
-        Assert.Equal([(201, 1), (503, 1)], found["answers"]!.AsArray().Select(answer => ((int)answer!["status"]!, (int)answer["count"]!)));
-        Assert.All(found["answers"]!.AsArray(), answer => Assert.True((double)answer!["average"]! <= (double)answer["longest"]!));
-        using var refused = await api.Portal.GetAsync("/api/push/services?hours=25".ToUri(), TestContext.Current.CancellationToken);
+        Assert.Equal(
+            [(201, 1), (503, 1)],
+            found["answers"]!.AsArray().Select(answer => ((int)answer!["status"]!, (int)answer["count"]!))
+        );
+        Assert.All(found["answers"]!.AsArray(), answer =>
+            Assert.True((double)answer!["average"]! <= (double)answer["longest"]!)
+        );
+        using var refused = await api.Portal.GetAsync(
+            "/api/push/services?hours=25".ToUri(),
+            TestContext.Current.CancellationToken
+        );
         Assert.Equal(System.Net.HttpStatusCode.BadRequest, refused.StatusCode);
 
-        JsonNode? Find(JsonNode body) => body.AsArray().FirstOrDefault(item => (string?)item!["service"] == service.Origin);
+        JsonNode? Find(JsonNode body) =>
+            body.AsArray().FirstOrDefault(item => (string?)item!["service"] == service.Origin);
     }
 }

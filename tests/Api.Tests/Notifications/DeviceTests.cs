@@ -4,7 +4,8 @@ namespace Actors.Api.Tests.Notifications;
 [Collection(PushCollection.Name)]
 public sealed class DeviceTests(PushApi api)
 {
-    private const string Point = "BCVxsr7N_eNgVRqvHtD0zTZsEc6-VV-JvLexhqUzORcxaOzi6-AYWXvTBHm4bjyPjs7Vd8pZGH6SRpkNtoIAiw4";
+    private const string Point =
+        "BCVxsr7N_eNgVRqvHtD0zTZsEc6-VV-JvLexhqUzORcxaOzi6-AYWXvTBHm4bjyPjs7Vd8pZGH6SRpkNtoIAiw4";
 
     private static CancellationToken Cancel => TestContext.Current.CancellationToken;
 
@@ -12,14 +13,19 @@ public sealed class DeviceTests(PushApi api)
     public async Task Subscribe_Twice_IsOneDevice()
     {
         using var page = await api.PageOfAsync(PushApi.NewUser());
-        page.DefaultRequestHeaders.UserAgent.ParseAdd("Mozilla/5.0 (X11; Linux x86_64; rv:140.0) Gecko/20100101 Firefox/140.0");
+        page.DefaultRequestHeaders.UserAgent.ParseAdd(
+            "Mozilla/5.0 (X11; Linux x86_64; rv:140.0) Gecko/20100101 Firefox/140.0"
+        );
         var device = await api.SubscribeAsync(page);
 
         using var again = await page.PostAsJsonAsync("/push/subscriptions".ToUri(), device.Device.ToJson(), Cancel);
 
         Assert.Equal(device.Id, (string?)(await again.ReadJsonAsync())["device"]!["id"]);
         var listed = Assert.Single((await api.GetAsync(page, "/push/subscriptions"))["items"]!.AsArray())!;
-        Assert.Equal(("Firefox, Linux", api.Service.Origin, true), ((string?)listed["label"], (string?)listed["origin"], (bool)listed["on"]!));
+        Assert.Equal(
+            ("Firefox, Linux", api.Service.Origin, true),
+            ((string?)listed["label"], (string?)listed["origin"], (bool)listed["on"]!)
+        );
         Assert.Null(listed["endpoint"]);
     }
 
@@ -43,11 +49,16 @@ public sealed class DeviceTests(PushApi api)
         await SubscribeAsync(ann);
         Assert.Equal((1, 0), (await CountAsync(ann), await CountAsync(bob)));
 
-        async Task<int> CountAsync(HttpClient page) => (await api.GetAsync(page, "/push/subscriptions"))["items"]!.AsArray().Count;
+        async Task<int> CountAsync(HttpClient page) =>
+            (await api.GetAsync(page, "/push/subscriptions"))["items"]!.AsArray().Count;
 
         async Task<HttpStatusCode> SubscribeAsync(HttpClient page)
         {
-            using var answer = await page.PostAsJsonAsync("/push/subscriptions".ToUri(), browser.Device.ToJson(), Cancel);
+            using var answer = await page.PostAsJsonAsync(
+                "/push/subscriptions".ToUri(),
+                browser.Device.ToJson(),
+                Cancel
+            );
             return answer.StatusCode;
         }
     }
@@ -62,7 +73,9 @@ public sealed class DeviceTests(PushApi api)
             devices.Add((await api.SubscribeAsync(page)).Id);
         }
 
-        var listed = (await api.GetAsync(page, "/push/subscriptions"))["items"]!.AsArray().Select(device => (string)device!["id"]!);
+        var listed = (await api.GetAsync(page, "/push/subscriptions"))["items"]!
+            .AsArray()
+            .Select(device => (string)device!["id"]!);
         Assert.Equal(devices.Skip(2), listed);
     }
 
@@ -83,7 +96,10 @@ public sealed class DeviceTests(PushApi api)
 
         await api.SendAsync(user);
         Assert.Equal(renewed.Endpoint.AbsolutePath, (await api.NextAsync(service)).Endpoint);
-        foreach (var path in (string[])["/push/subscriptions", "/push/notifications", "/push/preferences", "/hubs/notifications"])
+        foreach (
+            var path in (string[])
+                ["/push/subscriptions", "/push/notifications", "/push/preferences", "/hubs/notifications"]
+        )
         {
             using var refused = await worker.GetAsync(path.ToUri(), Cancel);
             await refused.ShouldBeProblemAsync(HttpStatusCode.Forbidden, "device_token_only");
@@ -109,8 +125,23 @@ public sealed class DeviceTests(PushApi api)
         var changed = await ChangeAsync(page, off.Id, """{"on":false}""");
         Assert.False((bool)changed["on"]!);
 
-        var quiet = await api.SendAsync(new { user, origin = "library", summary = "New books" });
-        var urgent = await api.SendAsync(new { user, origin = "library", summary = "Fire", urgency = "high" });
+        var quiet = await api.SendAsync(
+            new
+            {
+                user,
+                origin = "library",
+                summary = "New books",
+            }
+        );
+        var urgent = await api.SendAsync(
+            new
+            {
+                user,
+                origin = "library",
+                summary = "Fire",
+                urgency = "high",
+            }
+        );
 
         Assert.Equal(urgent, (string?)(await api.NextAsync(service)).Json["id"]);
         Assert.Empty((await api.UntilAsync(quiet, body => (bool)body["done"]!))["deliveries"]!.AsArray());
@@ -122,14 +153,21 @@ public sealed class DeviceTests(PushApi api)
     {
         using var page = await api.PageOfAsync(PushApi.NewUser());
         var device = await api.SubscribeAsync(page);
-        await ChangeAsync(page, device.Id, """{"mutedOrigins":["library"],"quiet":{"from":"22:00","to":"07:00","timeZone":"Europe/Paris"}}""");
+        await ChangeAsync(
+            page,
+            device.Id,
+            """{"mutedOrigins":["library"],"quiet":{"from":"22:00","to":"07:00","timeZone":"Europe/Paris"}}"""
+        );
 
         var louder = await ChangeAsync(page, device.Id, """{"quiet":null,"name":"Phone"}""");
         Assert.Equal(("library", null), ((string?)louder["mutedOrigins"]![0], louder["quiet"]));
         await ChangeAsync(page, device.Id, """{"quiet":{"from":"12:00","to":"13:00","timeZone":"Europe/Paris"}}""");
         var open = await ChangeAsync(page, device.Id, """{"mutedOrigins":[]}""");
 
-        Assert.Equal(("12:00", 0, "Phone"), ((string?)open["quiet"]!["from"], open["mutedOrigins"]!.AsArray().Count, (string?)open["name"]));
+        Assert.Equal(
+            ("12:00", 0, "Phone"),
+            ((string?)open["quiet"]!["from"], open["mutedOrigins"]!.AsArray().Count, (string?)open["name"])
+        );
     }
 
     [Fact]
@@ -140,14 +178,33 @@ public sealed class DeviceTests(PushApi api)
         using var page = await api.PageOfAsync(user);
         await api.SubscribeAsync(page, service);
         var now = TimeProvider.System.GetUtcNow();
-        var hours = new { from = now.AddHours(-1).ToString("HH:mm", null), to = now.AddHours(2).ToString("HH:mm", null), timeZone = "Etc/UTC" };
-        using (var set = await page.PutAsJsonAsync("/push/preferences".ToUri(), new { mutedOrigins = Array.Empty<string>(), quiet = hours }, Cancel))
+        var hours = new
+        {
+            from = now.AddHours(-1).ToString("HH:mm", null),
+            to = now.AddHours(2).ToString("HH:mm", null),
+            timeZone = "Etc/UTC",
+        };
+        using (
+            var set = await page.PutAsJsonAsync(
+                "/push/preferences".ToUri(),
+                new { mutedOrigins = Array.Empty<string>(), quiet = hours },
+                Cancel
+            )
+        )
         {
             Assert.Equal(HttpStatusCode.OK, set.StatusCode);
         }
 
         var calm = await api.SendAsync(user);
-        var urgent = await api.SendAsync(new { user, origin = "permits", summary = "Now", urgency = "high" });
+        var urgent = await api.SendAsync(
+            new
+            {
+                user,
+                origin = "permits",
+                summary = "Now",
+                urgency = "high",
+            }
+        );
 
         Assert.Equal(urgent, (string?)(await api.NextAsync(service)).Json["id"]);
         Assert.Equal(0, (int)(await api.DeliveredAsync(calm, "pending"))["attempts"]!);
@@ -163,10 +220,17 @@ public sealed class DeviceTests(PushApi api)
         var (one, other) = (await api.SubscribeAsync(page, service), await api.SubscribeAsync(page, service));
         for (var i = 0; i < 5; i++)
         {
-            using var answer = await page.PostAsync($"/push/subscriptions/{one.Id}/test".ToUri(), content: null, Cancel);
+            using var answer = await page.PostAsync(
+                $"/push/subscriptions/{one.Id}/test".ToUri(),
+                content: null,
+                Cancel
+            );
             Assert.Equal(HttpStatusCode.Accepted, answer.StatusCode);
             var message = await api.NextAsync(service);
-            Assert.Equal((one.Device.Endpoint.AbsolutePath, "Essai"), (message.Endpoint, (string?)message.Json["summary"]));
+            Assert.Equal(
+                (one.Device.Endpoint.AbsolutePath, "Essai"),
+                (message.Endpoint, (string?)message.Json["summary"])
+            );
             var path = answer.Headers.Location!.OriginalString;
             await api.UntilAsync(page, path, body => (string?)body["items"]?[0]?["state"] == "sent");
         }
@@ -195,18 +259,36 @@ public sealed class DeviceTests(PushApi api)
     [InlineData("{}")]
     [InlineData("""{"endpoint":7}""")]
     [InlineData("""{"endpoint":"ftp://push.example.org/x","keys":{"p256dh":"P","auth":"BTBZMqHH6r4Tts7J_aSIgg"}}""")]
-    [InlineData("""{"endpoint":"https://user@push.example.org/x","keys":{"p256dh":"P","auth":"BTBZMqHH6r4Tts7J_aSIgg"}}""")]
+    [InlineData(
+        """{"endpoint":"https://user@push.example.org/x","keys":{"p256dh":"P","auth":"BTBZMqHH6r4Tts7J_aSIgg"}}"""
+    )]
     [InlineData("""{"endpoint":"https://push.example.org/x"}""")]
-    [InlineData("""{"endpoint":"https://push.example.org/x","keys":{"p256dh":"AAAA","auth":"BTBZMqHH6r4Tts7J_aSIgg"}}""")]
-    [InlineData("""{"endpoint":"https://push.example.org/x","keys":{"p256dh":"BAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAA","auth":"BTBZMqHH6r4Tts7J_aSIgg"}}""")]
+    [InlineData(
+        """{"endpoint":"https://push.example.org/x","keys":{"p256dh":"AAAA","auth":"BTBZMqHH6r4Tts7J_aSIgg"}}"""
+    )]
+    [InlineData(
+        """{"endpoint":"https://push.example.org/x","keys":{"p256dh":"BAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAA","auth":"BTBZMqHH6r4Tts7J_aSIgg"}}"""
+    )]
     [InlineData("""{"endpoint":"https://push.example.org/x","keys":{"p256dh":"P","auth":"AAAA"}}""")]
-    [InlineData("""{"endpoint":"https://push.example.org/x","expirationTime":"soon","keys":{"p256dh":"P","auth":"BTBZMqHH6r4Tts7J_aSIgg"}}""")]
-    [InlineData("""{"endpoint":"https://push.example.org/x","replaces":7,"keys":{"p256dh":"P","auth":"BTBZMqHH6r4Tts7J_aSIgg"}}""")]
+    [InlineData(
+        """{"endpoint":"https://push.example.org/x","expirationTime":"soon","keys":{"p256dh":"P","auth":"BTBZMqHH6r4Tts7J_aSIgg"}}"""
+    )]
+    [InlineData(
+        """{"endpoint":"https://push.example.org/x","replaces":7,"keys":{"p256dh":"P","auth":"BTBZMqHH6r4Tts7J_aSIgg"}}"""
+    )]
     public async Task Subscribe_WithNonsense_IsRefused(string body)
     {
         using var page = await api.PageOfAsync(PushApi.NewUser());
 
-        using var answer = await page.PostAsync("/push/subscriptions".ToUri(), new StringContent(body.Replace("\"P\"", $"\"{Point}\"", StringComparison.Ordinal), Encoding.UTF8, "application/json"), Cancel);
+        using var answer = await page.PostAsync(
+            "/push/subscriptions".ToUri(),
+            new StringContent(
+                body.Replace("\"P\"", $"\"{Point}\"", StringComparison.Ordinal),
+                Encoding.UTF8,
+                "application/json"
+            ),
+            Cancel
+        );
 
         await answer.ShouldBeProblemAsync(HttpStatusCode.BadRequest, "invalid");
     }
@@ -226,7 +308,11 @@ public sealed class DeviceTests(PushApi api)
         using var page = await api.PageOfAsync(PushApi.NewUser());
         var device = await api.SubscribeAsync(page);
 
-        using var answer = await page.PatchAsync($"/push/subscriptions/{device.Id}".ToUri(), new StringContent(body, Encoding.UTF8, "application/json"), Cancel);
+        using var answer = await page.PatchAsync(
+            $"/push/subscriptions/{device.Id}".ToUri(),
+            new StringContent(body, Encoding.UTF8, "application/json"),
+            Cancel
+        );
 
         await answer.ShouldBeProblemAsync(HttpStatusCode.BadRequest, "invalid");
     }
@@ -238,8 +324,16 @@ public sealed class DeviceTests(PushApi api)
         var device = await api.SubscribeAsync(page);
         using var stranger = await api.PageOfAsync(PushApi.NewUser());
 
-        using var changed = await stranger.PatchAsJsonAsync($"/push/subscriptions/{device.Id}".ToUri(), new { on = false }, Cancel);
-        using var tested = await stranger.PostAsync($"/push/subscriptions/{device.Id}/test".ToUri(), content: null, Cancel);
+        using var changed = await stranger.PatchAsJsonAsync(
+            $"/push/subscriptions/{device.Id}".ToUri(),
+            new { on = false },
+            Cancel
+        );
+        using var tested = await stranger.PostAsync(
+            $"/push/subscriptions/{device.Id}/test".ToUri(),
+            content: null,
+            Cancel
+        );
         using var removed = await stranger.DeleteAsync($"/push/subscriptions/{device.Id}".ToUri(), Cancel);
 
         await changed.ShouldBeProblemAsync(HttpStatusCode.NotFound, "device_unknown");
@@ -247,9 +341,17 @@ public sealed class DeviceTests(PushApi api)
         await removed.ShouldBeProblemAsync(HttpStatusCode.NotFound, "device_unknown");
     }
 
-    private static async Task<System.Text.Json.Nodes.JsonNode> ChangeAsync(HttpClient page, string device, string change)
+    private static async Task<System.Text.Json.Nodes.JsonNode> ChangeAsync(
+        HttpClient page,
+        string device,
+        string change
+    )
     {
-        using var answer = await page.PatchAsync($"/push/subscriptions/{device}".ToUri(), new StringContent(change, Encoding.UTF8, "application/json"), Cancel);
+        using var answer = await page.PatchAsync(
+            $"/push/subscriptions/{device}".ToUri(),
+            new StringContent(change, Encoding.UTF8, "application/json"),
+            Cancel
+        );
         Assert.Equal(HttpStatusCode.OK, answer.StatusCode);
         return await answer.ReadJsonAsync();
     }

@@ -36,7 +36,10 @@ public sealed class ListTests(PushApi api)
         }
 
         var removal = await api.NextAsync(service);
-        Assert.Equal((desk.Device.Endpoint.AbsolutePath, id, true), (removal.Endpoint, (string?)removal.Json["id"], (bool)removal.Json["remove"]!));
+        Assert.Equal(
+            (desk.Device.Endpoint.AbsolutePath, id, true),
+            (removal.Endpoint, (string?)removal.Json["id"], (bool)removal.Json["remove"]!)
+        );
         Assert.Equal(id, (await NextAsync(open, "Removed")).GetString());
         Assert.Equal(0, (await NextAsync(open, "Unread")).GetInt32());
         Assert.Empty((await api.GetAsync(page, "/push/notifications?new=true"))["items"]!.AsArray());
@@ -104,16 +107,21 @@ public sealed class ListTests(PushApi api)
             var part = await api.GetAsync(page, $"/push/notifications?limit=3&cursor={cursor}");
             listed.AddRange(part["items"]!.AsArray().Select(item => (string)item!["id"]!));
             cursor = (string?)part["cursor"];
-        }
-        while (cursor is not null);
+        } while (cursor is not null);
 
         sent.Reverse();
         Assert.Equal(sent, listed);
-        foreach (var query in (string[])["cursor=%21", "cursor=AAAA", "limit=0", "limit=101", "limit=many", "new=perhaps"])
+        foreach (
+            var query in (string[])["cursor=%21", "cursor=AAAA", "limit=0", "limit=101", "limit=many", "new=perhaps"]
+        )
         {
             using var refused = await page.GetAsync($"/push/notifications?{query}".ToUri(), Cancel);
             Assert.Equal(HttpStatusCode.BadRequest, refused.StatusCode);
-            Assert.StartsWith(query.Split('=')[0] + " must be ", (string?)(await refused.ReadJsonAsync())["detail"], StringComparison.Ordinal);
+            Assert.StartsWith(
+                query.Split('=')[0] + " must be ",
+                (string?)(await refused.ReadJsonAsync())["detail"],
+                StringComparison.Ordinal
+            );
         }
     }
 
@@ -128,7 +136,11 @@ public sealed class ListTests(PushApi api)
 
         foreach (var verb in (string[])["ack", "forget", "shown"])
         {
-            using var answer = await stranger.PostAsync($"/push/notifications/{id}/{verb}".ToUri(), content: null, Cancel);
+            using var answer = await stranger.PostAsync(
+                $"/push/notifications/{id}/{verb}".ToUri(),
+                content: null,
+                Cancel
+            );
             await answer.ShouldBeProblemAsync(HttpStatusCode.NotFound, "notification_unknown");
         }
 
@@ -136,8 +148,16 @@ public sealed class ListTests(PushApi api)
         Assert.Equal(1, (int)(await api.GetAsync(page, "/push/notifications"))["unread"]!);
     }
 
-    private Task<HubClient> OpenAsync(HttpClient page) => HubClient.ConnectAsync(
-        new UriBuilder(api.BaseAddress) { Scheme = "ws", Path = "/hubs/notifications", Query = "access_token=" + page.DefaultRequestHeaders.Authorization!.Parameter }.Uri, Cancel);
+    private Task<HubClient> OpenAsync(HttpClient page) =>
+        HubClient.ConnectAsync(
+            new UriBuilder(api.BaseAddress)
+            {
+                Scheme = "ws",
+                Path = "/hubs/notifications",
+                Query = "access_token=" + page.DefaultRequestHeaders.Authorization!.Parameter,
+            }.Uri,
+            Cancel
+        );
 
     private static async Task<JsonElement> NextAsync(HubClient open, string method)
     {

@@ -11,14 +11,30 @@ public sealed class PortalTests(PushApi api)
     {
         var user = PushApi.NewUser();
         using var page = await api.PageOfAsync(user);
-        var message = new { id = $"ready-{user}", user, origin = "permits", summary = "Ready" };
+        var message = new
+        {
+            id = $"ready-{user}",
+            user,
+            origin = "permits",
+            summary = "Ready",
+        };
 
         var ids = await Task.WhenAll(Enumerable.Range(0, 20).Select(_ => api.SendAsync(message)));
 
         Assert.Equal([message.id], ids.Distinct());
         await api.UntilAsync(page, "/push/notifications", body => (int)body["unread"]! == 1);
         Assert.Single((await api.GetAsync(page, "/push/notifications"))["items"]!.AsArray());
-        using var other = await api.Portal.PostAsJsonAsync("/api/notifications".ToUri(), new { message.id, user, origin = "permits", summary = "Other" }, Cancel);
+        using var other = await api.Portal.PostAsJsonAsync(
+            "/api/notifications".ToUri(),
+            new
+            {
+                message.id,
+                user,
+                origin = "permits",
+                summary = "Other",
+            },
+            Cancel
+        );
         await other.ShouldBeProblemAsync(HttpStatusCode.Conflict, "not_unique");
     }
 
@@ -29,7 +45,17 @@ public sealed class PortalTests(PushApi api)
         var ids = new List<string>();
         foreach (var key in (string[])["a", "a", "b"])
         {
-            using var request = new HttpRequestMessage(HttpMethod.Post, "/api/notifications") { Content = JsonContent.Create(new { user, origin = "permits", summary = "Ready" }) };
+            using var request = new HttpRequestMessage(HttpMethod.Post, "/api/notifications")
+            {
+                Content = JsonContent.Create(
+                    new
+                    {
+                        user,
+                        origin = "permits",
+                        summary = "Ready",
+                    }
+                ),
+            };
             request.Headers.Add("Idempotency-Key", $"{user}-{key}");
             using var answer = await api.Portal.SendAsync(request, Cancel);
             Assert.Equal(HttpStatusCode.Accepted, answer.StatusCode);
@@ -44,13 +70,24 @@ public sealed class PortalTests(PushApi api)
     public async Task Send_ToAList_NamesEachNotification()
     {
         string[] users = [PushApi.NewUser(), PushApi.NewUser(), "Žofie / 漢字"];
-        using var answer = await api.Portal.PostAsJsonAsync("/api/notifications".ToUri(), new { users = users.Append(users[0]), origin = "permits", summary = "Ready" }, Cancel);
+        using var answer = await api.Portal.PostAsJsonAsync(
+            "/api/notifications".ToUri(),
+            new
+            {
+                users = users.Append(users[0]),
+                origin = "permits",
+                summary = "Ready",
+            },
+            Cancel
+        );
 
         var body = await answer.ReadJsonAsync();
 
         var ids = body["ids"]!.AsArray().Select(id => (string)id!).ToList();
         Assert.Equal(users.Length, ids.Distinct().Count());
-        await api.UntilAsync((string)body["id"]!, message => (bool)message["done"]! && (int)message["told"]! == users.Length);
+        await api.UntilAsync((string)body["id"]!, message =>
+            (bool)message["done"]! && (int)message["told"]! == users.Length
+        );
         for (var i = 0; i < users.Length; i++)
         {
             using var page = await api.PageOfAsync(users[i]);
@@ -65,17 +102,40 @@ public sealed class PortalTests(PushApi api)
         var group = $"/api/groups/staff-{users[0]}/members".ToUri();
         await api.Portal.PutAsJsonAsync(group, new { users = users.Take(2) }, Cancel);
         // no body empties a group, one that says nothing does not
-        using (var nothing = await api.Portal.SendAsync(new HttpRequestMessage(HttpMethod.Delete, group) { Content = new StringContent("null", Encoding.UTF8, "application/json") }, Cancel))
+        using (
+            var nothing = await api.Portal.SendAsync(
+                new HttpRequestMessage(HttpMethod.Delete, group)
+                {
+                    Content = new StringContent("null", Encoding.UTF8, "application/json"),
+                },
+                Cancel
+            )
+        )
         {
             await nothing.ShouldBeProblemAsync(HttpStatusCode.BadRequest, "invalid");
         }
 
-        using (var removed = await api.Portal.SendAsync(new HttpRequestMessage(HttpMethod.Delete, group) { Content = JsonContent.Create(new { users = new[] { users[1] } }) }, Cancel))
+        using (
+            var removed = await api.Portal.SendAsync(
+                new HttpRequestMessage(HttpMethod.Delete, group)
+                {
+                    Content = JsonContent.Create(new { users = new[] { users[1] } }),
+                },
+                Cancel
+            )
+        )
         {
             Assert.Equal(1, (int)(await removed.ReadJsonAsync())["count"]!);
         }
 
-        var id = await api.SendAsync(new { group = $"staff-{users[0]}", origin = "staff", summary = "Meeting" });
+        var id = await api.SendAsync(
+            new
+            {
+                group = $"staff-{users[0]}",
+                origin = "staff",
+                summary = "Meeting",
+            }
+        );
         await api.UntilAsync(id, message => (bool)message["done"]!);
         await api.Portal.PostAsJsonAsync(group, new { users = new[] { users[2] } }, Cancel);
 
@@ -88,7 +148,10 @@ public sealed class PortalTests(PushApi api)
 
         Assert.Equal([1, 0, 0], told);
         var listed = await api.GetAsync(api.Portal, group.OriginalString);
-        Assert.Equal(users.Where((_, i) => i != 1).Order(StringComparer.Ordinal), listed["users"]!.AsArray().Select(user => (string)user!));
+        Assert.Equal(
+            users.Where((_, i) => i != 1).Order(StringComparer.Ordinal),
+            listed["users"]!.AsArray().Select(user => (string)user!)
+        );
         Assert.Equal(2, (int)listed["count"]!);
     }
 
@@ -101,8 +164,24 @@ public sealed class PortalTests(PushApi api)
         await api.SubscribeAsync(page, service);
         var from = TimeProvider.System.GetUtcNow().AddSeconds(0.5);
 
-        await api.SendAsync(new { user, origin = "permits", summary = "Tomorrow", validFrom = from.AddDays(1) });
-        await api.SendAsync(new { user, origin = "permits", summary = "Soon", validFrom = from });
+        await api.SendAsync(
+            new
+            {
+                user,
+                origin = "permits",
+                summary = "Tomorrow",
+                validFrom = from.AddDays(1),
+            }
+        );
+        await api.SendAsync(
+            new
+            {
+                user,
+                origin = "permits",
+                summary = "Soon",
+                validFrom = from,
+            }
+        );
 
         Assert.Equal("Soon", (string?)(await api.NextAsync(service)).Json["summary"]);
         Assert.True(TimeProvider.System.GetUtcNow() >= from);
@@ -118,7 +197,17 @@ public sealed class PortalTests(PushApi api)
         await api.SubscribeAsync(page, service);
         var body = string.Concat(Enumerable.Repeat("😀 Привет\n", 180));
 
-        await api.SendAsync(new { user, origin = "permits", summary = new string('é', 200), body, url = "https://example.org/" + new string('u', 900), image = "https://example.org/" + new string('i', 900) });
+        await api.SendAsync(
+            new
+            {
+                user,
+                origin = "permits",
+                summary = new string('é', 200),
+                body,
+                url = "https://example.org/" + new string('u', 900),
+                image = "https://example.org/" + new string('i', 900),
+            }
+        );
 
         var message = await api.NextAsync(service);
         Assert.True(Encoding.UTF8.GetByteCount(message.Text) <= 2_700, "for bridges to old Androids");
@@ -155,7 +244,11 @@ public sealed class PortalTests(PushApi api)
     [InlineData("7")]
     public async Task Send_Nonsense_IsRefused(string body)
     {
-        using var answer = await api.Portal.PostAsync("/api/notifications".ToUri(), new StringContent(body, Encoding.UTF8, "application/json"), Cancel);
+        using var answer = await api.Portal.PostAsync(
+            "/api/notifications".ToUri(),
+            new StringContent(body, Encoding.UTF8, "application/json"),
+            Cancel
+        );
 
         var problem = await answer.ShouldBeProblemAsync(HttpStatusCode.BadRequest, "invalid");
         Assert.NotNull((string?)problem["detail"]);
@@ -179,7 +272,16 @@ public sealed class PortalTests(PushApi api)
     {
         var user = PushApi.NewUser();
         using var page = await api.PageOfAsync(user);
-        using var refused = await page.PostAsJsonAsync("/api/notifications".ToUri(), new { user, origin = "o", summary = "s" }, Cancel);
+        using var refused = await page.PostAsJsonAsync(
+            "/api/notifications".ToUri(),
+            new
+            {
+                user,
+                origin = "o",
+                summary = "s",
+            },
+            Cancel
+        );
         await refused.ShouldBeProblemAsync(HttpStatusCode.Unauthorized, "unauthenticated");
 
         var token = page.DefaultRequestHeaders.Authorization!.Parameter!;

@@ -37,7 +37,11 @@ public abstract class PushFixture : IAsyncLifetime
     /// <summary>A page of a user.</summary>
     public async Task<HttpClient> PageOfAsync(string user)
     {
-        using var answer = await Portal.PostAsync($"/api/users/{Uri.EscapeDataString(user)}/tokens".ToUri(), content: null, Cancel);
+        using var answer = await Portal.PostAsync(
+            $"/api/users/{Uri.EscapeDataString(user)}/tokens".ToUri(),
+            content: null,
+            Cancel
+        );
         Assert.Equal(HttpStatusCode.OK, answer.StatusCode);
         return ClientWith((string)(await answer.ReadJsonAsync())["token"]!);
     }
@@ -67,7 +71,15 @@ public abstract class PushFixture : IAsyncLifetime
         return (string)(await answer.ReadJsonAsync())["id"]!;
     }
 
-    public Task<string> SendAsync(string user) => SendAsync(new { user, origin = "permits", summary = "Ready" });
+    public Task<string> SendAsync(string user) =>
+        SendAsync(
+            new
+            {
+                user,
+                origin = "permits",
+                summary = "Ready",
+            }
+        );
 
     public async Task<JsonNode> GetAsync(HttpClient client, string path)
     {
@@ -77,13 +89,19 @@ public abstract class PushFixture : IAsyncLifetime
     }
 
     /// <summary>What the portal is told of a notification, once that holds.</summary>
-    public Task<JsonNode> UntilAsync(string notification, Func<JsonNode, bool> holds) => UntilAsync(Portal, $"/api/notifications/{notification}", holds);
+    public Task<JsonNode> UntilAsync(string notification, Func<JsonNode, bool> holds) =>
+        UntilAsync(Portal, $"/api/notifications/{notification}", holds);
 
-    public Task<JsonNode> UntilAsync(HttpClient client, string path, Func<JsonNode, bool> holds) => client.GetUntilAsync(path, holds);
+    public Task<JsonNode> UntilAsync(HttpClient client, string path, Func<JsonNode, bool> holds) =>
+        client.GetUntilAsync(path, holds);
 
     /// <summary>Until the only delivery of a notification stands so.</summary>
     public async Task<JsonNode> DeliveredAsync(string notification, string state) =>
-        (await UntilAsync(notification, body => body["deliveries"]!.AsArray() is [var delivery] && (string?)delivery!["state"] == state))["deliveries"]![0]!;
+        (
+            await UntilAsync(notification, body =>
+                body["deliveries"]!.AsArray() is [var delivery] && (string?)delivery!["state"] == state
+            )
+        )["deliveries"]![0]!;
 
     public async Task<PushedMessage> NextAsync(PushServiceDouble? service = null)
     {

@@ -7,13 +7,27 @@ public sealed class PushHistoryTests(PushApi api)
     [Fact]
     public async Task Message_ShowsItsFate_ButNeitherItsIdNorItsLink()
     {
-        await api.SendAsync(new { id = "hidden-id", user = "town/zoe", origin = "meetings", summary = "Médiation", url = "/meeting#link=hidden-key" });
+        await api.SendAsync(
+            new
+            {
+                id = "hidden-id",
+                user = "town/zoe",
+                origin = "meetings",
+                summary = "Médiation",
+                url = "/meeting#link=hidden-key",
+            }
+        );
 
-        var received = await api.UntilAsync(api.Portal, "/api/push/users/town%2Fzoe/messages", page => (int)page["total"]! == 1);
+        var received = await api.UntilAsync(api.Portal, "/api/push/users/town%2Fzoe/messages", page =>
+            (int)page["total"]! == 1
+        );
 
         Assert.Equal("noDevice", (string?)received["items"]![0]!["devices"]![0]!["fate"]);
         var reference = (string)received["items"]![0]!["message"]!["reference"]!;
-        foreach (var path in (string[])["messages?search=mediation+ZOE", $"messages/{reference}", $"messages/{reference}/recipients"])
+        foreach (
+            var path in (string[])
+                ["messages?search=mediation+ZOE", $"messages/{reference}", $"messages/{reference}/recipients"]
+        )
         {
             var text = (await api.GetAsync(api.Portal, $"/api/push/{path}")).ToJsonString();
             Assert.Contains(reference, text, StringComparison.Ordinal);
@@ -29,7 +43,10 @@ public sealed class PushHistoryTests(PushApi api)
     [InlineData(400, "groups/a?sort=none")]
     public async Task BadRequest_IsRefused(int status, string path)
     {
-        using var answer = await api.Portal.GetAsync($"/api/push/{path}".ToUri(), TestContext.Current.CancellationToken);
+        using var answer = await api.Portal.GetAsync(
+            $"/api/push/{path}".ToUri(),
+            TestContext.Current.CancellationToken
+        );
 
         Assert.Equal(status, (int)answer.StatusCode);
     }

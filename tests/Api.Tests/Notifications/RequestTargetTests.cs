@@ -37,9 +37,15 @@ public sealed partial class RequestTargetTests(PushApi api)
         using var connection = new TcpClient();
         await connection.ConnectAsync(api.BaseAddress.Host, api.BaseAddress.Port, Stop);
         await using var stream = connection.GetStream();
-        var host = target.StartsWith("http://", StringComparison.Ordinal) ? target.Split('/')[2] : api.BaseAddress.Authority;
-        await stream.WriteAsync(Encoding.ASCII.GetBytes(
-            $"POST {target} HTTP/1.1\r\nHost: {host}\r\nAuthorization: Bearer {ApiFactory.AdminToken}\r\nContent-Length: 0\r\nConnection: close\r\n\r\n"), Stop);
+        var host = target.StartsWith("http://", StringComparison.Ordinal)
+            ? target.Split('/')[2]
+            : api.BaseAddress.Authority;
+        await stream.WriteAsync(
+            Encoding.ASCII.GetBytes(
+                $"POST {target} HTTP/1.1\r\nHost: {host}\r\nAuthorization: Bearer {ApiFactory.AdminToken}\r\nContent-Length: 0\r\nConnection: close\r\n\r\n"
+            ),
+            Stop
+        );
         using var reader = new StreamReader(stream);
         return await reader.ReadToEndAsync(Stop);
     }

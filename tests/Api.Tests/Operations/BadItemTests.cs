@@ -15,7 +15,13 @@ public sealed class BadItemTests
         await api.RejectRowsAsync("notification", "NEW.user_id = 'u001'");
         var users = Enumerable.Range(0, 520).Select(number => $"u{number:000}");
 
-        var message = new { id = "news", users, origin = "news", summary = "Hello" };
+        var message = new
+        {
+            id = "news",
+            users,
+            origin = "news",
+            summary = "Hello",
+        };
         using var sent = await client.PostAsJsonAsync("/api/notifications", message, Stop);
 
         await client.GetUntilAsync($"{sent.Headers.Location}", state => (bool)state["done"]!);
@@ -40,8 +46,9 @@ public sealed class BadItemTests
 
         using var run = await client.PostAsync($"/api/schedules/{PermitJobs.Checks}/run".ToUri(), content: null, Stop);
 
-        await client.GetUntilAsync(
-            "/api/schedules", schedules => schedules.ToJsonString().Contains("\"done\":500", StringComparison.Ordinal));
+        await client.GetUntilAsync("/api/schedules", schedules =>
+            schedules.ToJsonString().Contains("\"done\":500", StringComparison.Ordinal)
+        );
         await client.WaitForFindingAsync("KintoSource");
     }
 
@@ -54,11 +61,13 @@ public sealed class BadItemTests
         await api.RejectRowsAsync("mail");
 
         // The last attempt is due, to an address that is refused without a connection.
-        await api.ExecuteSqlAsync("""
+        await api.ExecuteSqlAsync(
+            """
             UPDATE webhook SET failures = 11, url = 'https://10.0.0.1/';
             INSERT INTO webhook_delivery (hook, id, type, at, body)
             SELECT id, 'event', 'alert.opened', 0, '{}' FROM webhook
-            """);
+            """
+        );
 
         await client.GetUntilAsync(path, hook => !(bool)hook["enabled"]!);
         await client.WaitForFindingAsync("WebhookGrain");
@@ -77,10 +86,13 @@ public sealed class BadItemTests
 
         await campaign.SyncAsync(reader, new { events = new[] { TallyCampaign.Scan(bad), TallyCampaign.Scan(good) } });
 
-        await campaign.Staff.GetUntilAsync(
-            $"{path}/deliveries", deliveries => deliveries.ToJsonString().Contains(good, StringComparison.Ordinal));
+        await campaign.Staff.GetUntilAsync($"{path}/deliveries", deliveries =>
+            deliveries.ToJsonString().Contains(good, StringComparison.Ordinal)
+        );
         var list = await campaign.Staff.GetFromJsonAsync<JsonNode>(
-            $"/api/campaigns/{campaign.Slug}/certificates", Stop);
+            $"/api/campaigns/{campaign.Slug}/certificates",
+            Stop
+        );
         Assert.Equal(good, (string?)Assert.Single(list!["items"]!.AsArray())!["uuid"]);
         await campaign.Staff.WaitForFindingAsync("TallyEvents");
         await campaign.Staff.WaitForFindingAsync("AttendanceIndex");
@@ -89,7 +101,13 @@ public sealed class BadItemTests
     private static async Task<string> CreateWebhookAsync(HttpClient client, string type)
     {
         string[] events = [type];
-        var hook = new { name = "CRM", url = "https://crm.invalid/", events, email = "it@example.org" };
+        var hook = new
+        {
+            name = "CRM",
+            url = "https://crm.invalid/",
+            events,
+            email = "it@example.org",
+        };
         using var created = await client.PostAsJsonAsync("/api/webhooks", hook, Stop);
         return $"/api/webhooks/{(await created.EnsureSuccessStatusCode().ReadJsonAsync())["id"]}";
     }

@@ -8,40 +8,97 @@ namespace Actors.Api.Tests.Operations;
 public sealed class OperationsTests
 {
     private static readonly DateTimeOffset s_now = new(2026, 3, 1, 12, 0, 0, TimeSpan.Zero);
-    private static readonly ProcessInfo s_process = new("a-1", ProcessRole.Standalone, "a", "/data", "1.0", s_now, s_now, 1, 5_000_000_000, SendsMail: true);
+    private static readonly ProcessInfo s_process = new(
+        "a-1",
+        ProcessRole.Standalone,
+        "a",
+        "/data",
+        "1.0",
+        s_now,
+        s_now,
+        1,
+        5_000_000_000,
+        SendsMail: true
+    );
 
     [Fact]
     public void Settings_WithPlantedSecrets_ShowNone()
     {
         string[] secrets =
         [
-            "Admin:Token", "Oidc:ClientSecret", "ConnectionStrings:Redis", "MAIL_USERNAME", "MAIL_PASSWORD", "Otlp:Headers", "Push:PrivateKey",
-            "DS_API_LOGIN", "DS_API_PASSWORD", "Bbb:Servers:one:Secret", "Bbb:Servers:one:PreviousSecret", "Kestrel:Certificates:Default:Password",
+            "Admin:Token",
+            "Oidc:ClientSecret",
+            "ConnectionStrings:Redis",
+            "MAIL_USERNAME",
+            "MAIL_PASSWORD",
+            "Otlp:Headers",
+            "Push:PrivateKey",
+            "DS_API_LOGIN",
+            "DS_API_PASSWORD",
+            "Bbb:Servers:one:Secret",
+            "Bbb:Servers:one:PreviousSecret",
+            "Kestrel:Certificates:Default:Password",
         ];
-        string[] addresses = ["Oidc:Authority", "Otlp:Endpoint", "DS_API", "Bbb:Servers:one:Url", "Push:Subject", "QR_TOKEN_PREFIX", "Cors:Origins:0"];
-        var services = new ServiceCollection();
-        KnownSettings.Catalog.Read(new ConfigurationBuilder().AddCommandLine(
+        string[] addresses =
         [
-            "--ConnectionStrings:Actors=Host=db;Password=hush", .. secrets.Select(name => $"--{name}=hush"),
-            .. addresses.Select(name => $"--{name}=https://hush:hush@example.org/?key=hush"),
-        ]).Build(), services);
+            "Oidc:Authority",
+            "Otlp:Endpoint",
+            "DS_API",
+            "Bbb:Servers:one:Url",
+            "Push:Subject",
+            "QR_TOKEN_PREFIX",
+            "Cors:Origins:0",
+        ];
+        var services = new ServiceCollection();
+        KnownSettings.Catalog.Read(
+            new ConfigurationBuilder()
+                .AddCommandLine([
+                    "--ConnectionStrings:Actors=Host=db;Password=hush",
+                    .. secrets.Select(name => $"--{name}=hush"),
+                    .. addresses.Select(name => $"--{name}=https://hush:hush@example.org/?key=hush"),
+                ])
+                .Build(),
+            services
+        );
 
         var shown = services.Find<SettingsInForce>().All.ToList();
 
         Assert.DoesNotContain("hush", JsonSerializer.Serialize(shown), StringComparison.Ordinal);
-        Assert.Equal(1 + secrets.Length + addresses.Length, shown.Count(setting => setting is { Value: not null, Sources.Count: 1 }));
+        Assert.Equal(
+            1 + secrets.Length + addresses.Length,
+            shown.Count(setting => setting is { Value: not null, Sources.Count: 1 })
+        );
     }
 
     [Fact]
     public void Status_NamesWhatIsWrong_WithARemedy()
     {
-        var stored = new StoredStatus(1_000, new(5, 0, 0, 0), new(5, 0, 0, null), new(5, 0, 0, null), [], new(s_now.AddDays(-1), "ada"));
+        var stored = new StoredStatus(
+            1_000,
+            new(5, 0, 0, 0),
+            new(5, 0, 0, null),
+            new(5, 0, 0, null),
+            [],
+            new(s_now.AddDays(-1), "ada")
+        );
         var well = new StatusReport(s_now, [s_process], GrainsAnswer: true, WriteProblem: null, stored);
         (string Words, StatusReport Status)[] cases =
         [
             ("silo does not answer", well with { GrainsAnswer = false }),
-            ("gone silent", well with { Processes = [s_process, s_process with { SeenAt = s_now.AddMinutes(-1), FreeBytes = 0 }] }),
-            ("9 s ahead of", well with { Processes = [s_process with { ClockAheadSeconds = 9 }, s_process with { ClockAheadSeconds = 1 }] }),
+            (
+                "gone silent",
+                well with
+                {
+                    Processes = [s_process, s_process with { SeenAt = s_now.AddMinutes(-1), FreeBytes = 0 }],
+                }
+            ),
+            (
+                "9 s ahead of",
+                well with
+                {
+                    Processes = [s_process with { ClockAheadSeconds = 9 }, s_process with { ClockAheadSeconds = 1 }],
+                }
+            ),
             ("9 s behind", well with { Processes = [s_process with { ClockAheadSeconds = -9 }] }),
             ("different versions", well with { Processes = [s_process, s_process with { Version = "1.1" }] }),
             ("no process sends", well with { Processes = [s_process with { SendsMail = false }] }),
@@ -57,7 +114,9 @@ public sealed class OperationsTests
         ];
 
         Assert.Empty(well.Findings);
-        Assert.All(cases, wrong => Assert.Contains(wrong.Words, Assert.Single(wrong.Status.Findings).Message.En, StringComparison.Ordinal));
+        Assert.All(cases, wrong =>
+            Assert.Contains(wrong.Words, Assert.Single(wrong.Status.Findings).Message.En, StringComparison.Ordinal)
+        );
         Assert.All(cases, wrong => Assert.NotNull(wrong.Status.Findings[0].Remedy));
     }
 

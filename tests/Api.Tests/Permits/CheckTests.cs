@@ -16,7 +16,8 @@ public sealed class CheckTests(PermitApi api)
 
         Assert.Equal(
             $$$"""{"status":"valid","data":[{"type":"autorisation","ds_id":200001,"siret":"12345678900011","prenom":"*d*","nom":"*o******","date_de_naissance":"1990-12-10","has_expired":false,"date_de_debut_apt":"{{{first:yyyy-MM-dd}}}","date_de_fin_apt":"{{{last:yyyy-MM-dd}}}","champs":[{"value":"Britannique","type_de_champ":{"libelle":"Nationalité"}}]}]}""",
-            answer);
+            answer
+        );
     }
 
     [Theory]
@@ -25,7 +26,12 @@ public sealed class CheckTests(PermitApi api)
     public async Task Check_OfAPermitThatIsNotYetOrNoMore_IsInvalid(int first, int last)
     {
         var number = 200_100 + last;
-        await api.PutAsync(new SampleDossier().Numbered(number).In("closed", s_decided).Lasting(api.Today.AddDays(first), api.Today.AddDays(last)));
+        await api.PutAsync(
+            new SampleDossier()
+                .Numbered(number)
+                .In("closed", s_decided)
+                .Lasting(api.Today.AddDays(first), api.Today.AddDays(last))
+        );
 
         Assert.Equal("""{"status":"invalid","data":[]}""", await CheckAsync($"{number}", "1990-12-10"));
     }
@@ -37,7 +43,8 @@ public sealed class CheckTests(PermitApi api)
     [InlineData("99999999999999999999999", "1990-12-10")]
     [InlineData("200001", "1990-13-10")]
     [InlineData("200001", "10-12-1990")]
-    public async Task Check_OfWhatIsNone_IsInvalid(string number, string birthDate) => Assert.Equal("""{"status":"invalid","data":[]}""", await CheckAsync(number, birthDate));
+    public async Task Check_OfWhatIsNone_IsInvalid(string number, string birthDate) =>
+        Assert.Equal("""{"status":"invalid","data":[]}""", await CheckAsync(number, birthDate));
 
     [Fact]
     public async Task Check_IsNoted()
@@ -53,7 +60,10 @@ public sealed class CheckTests(PermitApi api)
     [Fact]
     public async Task Check_FromAnotherSite_MayBeRead()
     {
-        using var request = new HttpRequestMessage(HttpMethod.Get, "/api/v1/apt_validity_check/200001/1990-12-10") { Headers = { { "Origin", "https://workinfrance.example.org" } } };
+        using var request = new HttpRequestMessage(HttpMethod.Get, "/api/v1/apt_validity_check/200001/1990-12-10")
+        {
+            Headers = { { "Origin", "https://workinfrance.example.org" } },
+        };
         using var answer = await api.CreateClient().SendAsync(request, TestContext.Current.CancellationToken);
 
         Assert.Equal("*", Assert.Single(answer.Headers.GetValues("Access-Control-Allow-Origin")));
@@ -61,7 +71,10 @@ public sealed class CheckTests(PermitApi api)
 
     private async Task<string> CheckAsync(string number, string birthDate)
     {
-        using var answer = await api.Staff.GetAsync($"/api/v1/apt_validity_check/{number}/{birthDate}".ToUri(), TestContext.Current.CancellationToken);
+        using var answer = await api.Staff.GetAsync(
+            $"/api/v1/apt_validity_check/{number}/{birthDate}".ToUri(),
+            TestContext.Current.CancellationToken
+        );
         Assert.Equal(HttpStatusCode.OK, answer.StatusCode);
         return await answer.Content.ReadAsStringAsync(TestContext.Current.CancellationToken);
     }

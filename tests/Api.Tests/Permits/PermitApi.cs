@@ -30,7 +30,12 @@ public sealed class PermitApi : ClockedApi
         return await answer.ReadJsonAsync();
     }
 
-    public async Task<HttpResponseMessage> SendAsync(HttpMethod method, string path, string? body = null, string type = "application/json")
+    public async Task<HttpResponseMessage> SendAsync(
+        HttpMethod method,
+        string path,
+        string? body = null,
+        string type = "application/json"
+    )
     {
         using var request = new HttpRequestMessage(method, path);
         if (body is not null)

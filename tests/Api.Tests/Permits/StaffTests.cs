@@ -16,8 +16,17 @@ public sealed class StaffTests(PermitApi api)
         var saved = await api.PutAsync(dossier);
 
         Assert.True((bool)saved["changed"]!);
-        Assert.Contains("n'est pas une date", (string?)Assert.Single(saved["faults"]!.AsArray()), StringComparison.Ordinal);
-        Assert.Contains("123-400001", (await api.GetAsync("/api/dossiers?faulty=true&limit=1000"))["items"]!.AsArray().Select(item => (string?)item!["dossier"]));
+        Assert.Contains(
+            "n'est pas une date",
+            (string?)Assert.Single(saved["faults"]!.AsArray()),
+            StringComparison.Ordinal
+        );
+        Assert.Contains(
+            "123-400001",
+            (await api.GetAsync("/api/dossiers?faulty=true&limit=1000"))["items"]!
+                .AsArray()
+                .Select(item => (string?)item!["dossier"])
+        );
         Assert.Equal(1, (int)(await api.GetAsync("/api/dossiers/problems?search=400001"))["total"]!);
         Assert.Equal(100, (int)(await api.GetAsync("/api/dossiers/123-400001"))["alerts"]![0]!["code"]!);
     }
@@ -27,23 +36,41 @@ public sealed class StaffTests(PermitApi api)
     {
         foreach (var number in Enumerable.Range(400_100, 5))
         {
-            var dossier = new SampleDossier().Numbered(number).In("closed", s_decided).Lasting(s_first, s_first.AddDays(-1));
+            var dossier = new SampleDossier()
+                .Numbered(number)
+                .In("closed", s_decided)
+                .Lasting(s_first, s_first.AddDays(-1));
             dossier.Json["metadata"]!["group"]!["id"] = "13";
             await api.PutAsync(dossier);
         }
 
         var found = new List<string?>();
-        for (var next = ""; next is not null;)
+        for (var next = ""; next is not null; )
         {
             var page = await api.GetAsync($"/api/alerts?group=13&code=102&open=true&limit=2{next}");
             found.AddRange(page["items"]!.AsArray().Select(item => (string?)item!["dossier"]));
             next = page["cursor"] is { } cursor ? $"&after={cursor}" : null;
         }
 
-        Assert.Equal(["123-400100", "123-400101", "123-400102", "123-400103", "123-400104"], found.Order(StringComparer.Ordinal));
-        using var noted = await api.SendAsync(HttpMethod.Patch, "/api/alerts/123-400100/102", """{"handled":true,"comment":"Relancé"}""");
-        Assert.Equal(("Relancé", true), ((string?)(await noted.ReadJsonAsync())["comment"], (await api.GetAsync("/api/dossiers/123-400100"))["alerts"]![0]!["handledAt"] is not null));
-        var left = await api.GetAsync("/api/alerts/search?group=13&code=102&open=true&handled=false&snoozed=false&sort=dossier&limit=1");
+        Assert.Equal(
+            ["123-400100", "123-400101", "123-400102", "123-400103", "123-400104"],
+            found.Order(StringComparer.Ordinal)
+        );
+        using var noted = await api.SendAsync(
+            HttpMethod.Patch,
+            "/api/alerts/123-400100/102",
+            """{"handled":true,"comment":"Relancé"}"""
+        );
+        Assert.Equal(
+            ("Relancé", true),
+            (
+                (string?)(await noted.ReadJsonAsync())["comment"],
+                (await api.GetAsync("/api/dossiers/123-400100"))["alerts"]![0]!["handledAt"] is not null
+            )
+        );
+        var left = await api.GetAsync(
+            "/api/alerts/search?group=13&code=102&open=true&handled=false&snoozed=false&sort=dossier&limit=1"
+        );
         Assert.Equal((4, "123-400101"), ((int)left["total"]!, (string?)left["items"]![0]!["dossier"]));
     }
 
@@ -60,7 +87,15 @@ public sealed class StaffTests(PermitApi api)
     [Fact]
     public async Task Import_TellsWhatBecameOfEachLine()
     {
-        var lines = string.Join('\n', new SampleDossier().Numbered(400_201), "", "{", """{"ds_key":7}""", new SampleDossier().Numbered(400_202), new SampleDossier().Numbered(400_201));
+        var lines = string.Join(
+            '\n',
+            new SampleDossier().Numbered(400_201),
+            "",
+            "{",
+            """{"ds_key":7}""",
+            new SampleDossier().Numbered(400_202),
+            new SampleDossier().Numbered(400_201)
+        );
 
         using var answer = await api.SendAsync(HttpMethod.Post, "/api/dossiers/import", lines, "application/x-ndjson");
 
@@ -74,10 +109,19 @@ public sealed class StaffTests(PermitApi api)
     [InlineData(400_211, "POST", "import", "windows-1252")]
     [InlineData(400_212, "POST", "import", "utf-16")]
     [InlineData(400_213, "PUT", "123-400213", "windows-1252")]
-    public async Task Dossier_InAnotherCharset_KeepsItsAccentedFields(int number, string method, string path, string charset)
+    public async Task Dossier_InAnotherCharset_KeepsItsAccentedFields(
+        int number,
+        string method,
+        string path,
+        string charset
+    )
     {
         using var request = new HttpRequestMessage(HttpMethod.Parse(method), $"/api/dossiers/{path}");
-        request.Content = Answers.Encode(System.Text.RegularExpressions.Regex.Unescape(new SampleDossier().Numbered(number).ToString()), "application/json", charset);
+        request.Content = Answers.Encode(
+            System.Text.RegularExpressions.Regex.Unescape(new SampleDossier().Numbered(number).ToString()),
+            "application/json",
+            charset
+        );
 
         using var answer = await api.Staff.SendAsync(request, TestContext.Current.CancellationToken);
 
@@ -88,16 +132,32 @@ public sealed class StaffTests(PermitApi api)
     public async Task Downloads_TakeTheTokenAsAPassword_AndNobodyWithoutOne()
     {
         using var browser = api.CreateClient();
-        using var asked = await browser.GetAsync($"{PermitApi.Prefix}/alerts/download".ToUri(), TestContext.Current.CancellationToken);
+        using var asked = await browser.GetAsync(
+            $"{PermitApi.Prefix}/alerts/download".ToUri(),
+            TestContext.Current.CancellationToken
+        );
         Assert.Equal(HttpStatusCode.Unauthorized, asked.StatusCode);
         Assert.Contains(asked.Headers.WwwAuthenticate, challenge => challenge.Scheme == "Basic");
 
-        browser.DefaultRequestHeaders.Authorization = new AuthenticationHeaderValue("Basic", Convert.ToBase64String(Encoding.UTF8.GetBytes($"anybody:{ApiFactory.AdminToken}")));
-        using var workbook = await browser.GetAsync($"{PermitApi.Prefix}/alerts/download".ToUri(), TestContext.Current.CancellationToken);
+        browser.DefaultRequestHeaders.Authorization = new AuthenticationHeaderValue(
+            "Basic",
+            Convert.ToBase64String(Encoding.UTF8.GetBytes($"anybody:{ApiFactory.AdminToken}"))
+        );
+        using var workbook = await browser.GetAsync(
+            $"{PermitApi.Prefix}/alerts/download".ToUri(),
+            TestContext.Current.CancellationToken
+        );
 
         Assert.Equal(HttpStatusCode.OK, workbook.StatusCode);
-        Assert.Equal("WIF_dossiers-en-souffrance.xlsx", workbook.Content.Headers.ContentDisposition?.FileNameStar ?? workbook.Content.Headers.ContentDisposition?.FileName);
-        Assert.Equal("PK"u8.ToArray(), (await workbook.Content.ReadAsByteArrayAsync(TestContext.Current.CancellationToken))[..2]);
+        Assert.Equal(
+            "WIF_dossiers-en-souffrance.xlsx",
+            workbook.Content.Headers.ContentDisposition?.FileNameStar
+                ?? workbook.Content.Headers.ContentDisposition?.FileName
+        );
+        Assert.Equal(
+            "PK"u8.ToArray(),
+            (await workbook.Content.ReadAsByteArrayAsync(TestContext.Current.CancellationToken))[..2]
+        );
     }
 
     [Fact]
@@ -107,7 +167,9 @@ public sealed class StaffTests(PermitApi api)
 
         using var empty = await api.SendAsync(HttpMethod.Get, $"{PermitApi.Prefix}/monthly-reports/2020/2/75/download");
         Assert.Equal("WIF_2020-02_ud75.xlsx", empty.Content.Headers.ContentDisposition?.FileNameStar);
-        foreach (var path in (string[])["2020/13/75", "2020/0/75", "x/1/75", "2020/1/999", "2199/1/75", "2020/1/%2e%2e"])
+        foreach (
+            var path in (string[])["2020/13/75", "2020/0/75", "x/1/75", "2020/1/999", "2199/1/75", "2020/1/%2e%2e"]
+        )
         {
             using var none = await api.SendAsync(HttpMethod.Get, $"{PermitApi.Prefix}/monthly-reports/{path}/download");
             Assert.Equal(HttpStatusCode.NotFound, none.StatusCode);
@@ -138,15 +200,33 @@ public sealed class StaffTests(PermitApi api)
     [InlineData("GET", "/api/dossiers/123-999999", null, HttpStatusCode.NotFound, "dossier_unknown")]
     [InlineData("GET", "/api/dossiers/%2e%2e%2fx", null, HttpStatusCode.NotFound, "dossier_unknown")]
     [InlineData("DELETE", "/api/dossiers/123-999999", null, HttpStatusCode.NotFound, "dossier_unknown")]
-    [InlineData("POST", "/api/dossiers/123-999999/certificate", """{"campaign":"x"}""", HttpStatusCode.NotFound, "dossier_unknown")]
+    [InlineData(
+        "POST",
+        "/api/dossiers/123-999999/certificate",
+        """{"campaign":"x"}""",
+        HttpStatusCode.NotFound,
+        "dossier_unknown"
+    )]
     [InlineData("GET", "/api/alerts?code=7", null, HttpStatusCode.BadRequest, "invalid")]
     [InlineData("GET", "/api/alerts?after=%00", null, HttpStatusCode.BadRequest, "invalid")]
     [InlineData("GET", "/api/alerts?after=AAAA", null, HttpStatusCode.BadRequest, "invalid")]
-    [InlineData("PATCH", "/api/alerts/123-999999/100", """{"handled":true}""", HttpStatusCode.NotFound, "alert_unknown")]
+    [InlineData(
+        "PATCH",
+        "/api/alerts/123-999999/100",
+        """{"handled":true}""",
+        HttpStatusCode.NotFound,
+        "alert_unknown"
+    )]
     [InlineData("PATCH", "/api/alerts/123-999999/7", """{"handled":true}""", HttpStatusCode.NotFound, "alert_unknown")]
     [InlineData("GET", "/api/permits/reports?from=2026-13", null, HttpStatusCode.BadRequest, "invalid")]
     [InlineData("GET", "/api/permits/reports?from=2000-01&until=2026-01", null, HttpStatusCode.BadRequest, "invalid")]
-    public async Task WhatCannotBe_IsRefusedWithAReason(string method, string path, string? body, HttpStatusCode status, string code)
+    public async Task WhatCannotBe_IsRefusedWithAReason(
+        string method,
+        string path,
+        string? body,
+        HttpStatusCode status,
+        string code
+    )
     {
         using var answer = await api.SendAsync(new HttpMethod(method), path, body);
 

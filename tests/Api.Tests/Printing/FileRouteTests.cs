@@ -11,7 +11,14 @@ public sealed partial class FileRouteTests(PrintApi api)
     [Fact]
     public async Task File_RegisteredUploadedAndLookedAt_IsAsItWasSent()
     {
-        var pin = await api.RegisterAsync(new { pages = " 2, 1 ", copies = 2, two_sided = true });
+        var pin = await api.RegisterAsync(
+            new
+            {
+                pages = " 2, 1 ",
+                copies = 2,
+                two_sided = true,
+            }
+        );
         using (var early = await api.Anyone.GetAsync($"/print/file/{pin}".ToUri(), Cancel))
         {
             await PrintApi.IsErrorAsync(early, HttpStatusCode.UnsupportedMediaType, "File has not been uploaded yet");
@@ -19,7 +26,10 @@ public sealed partial class FileRouteTests(PrintApi api)
 
         var content = PdfBuilder.Pages(2);
         using var uploaded = await api.UploadAsync(pin.ToLowerInvariant(), content);
-        Assert.Equal($$$"""{"pin":"{{{pin}}}","options":{"pages":"2,1","copies":2,"two_sided":true}}""", await uploaded.Content.ReadAsStringAsync(Cancel));
+        Assert.Equal(
+            $$$"""{"pin":"{{{pin}}}","options":{"pages":"2,1","copies":2,"two_sided":true}}""",
+            await uploaded.Content.ReadAsStringAsync(Cancel)
+        );
 
         var file = (await api.Anyone.GetFromJsonAsync<JsonNode>($"/print/file/{pin}".ToUri(), Cancel))!;
         var name = (string)file["filename"]!;
@@ -41,7 +51,16 @@ public sealed partial class FileRouteTests(PrintApi api)
     [InlineData(null, PrintClient.Number)]
     public async Task Register_NobodysFile_IsRefused(string? surname, string? number)
     {
-        using var answer = await api.Anyone.PostAsJsonAsync("/print/file".ToUri(), new { surname, number, filename = "a.pdf" }, Cancel);
+        using var answer = await api.Anyone.PostAsJsonAsync(
+            "/print/file".ToUri(),
+            new
+            {
+                surname,
+                number,
+                filename = "a.pdf",
+            },
+            Cancel
+        );
 
         await PrintApi.IsErrorAsync(answer, HttpStatusCode.Forbidden, "User is not found in trade union list");
     }
@@ -75,13 +94,23 @@ public sealed partial class FileRouteTests(PrintApi api)
     [InlineData("")]
     public async Task Register_ANameWithoutAnEnd_IsUnprocessable(string filename)
     {
-        using var answer = await api.Anyone.PostAsJsonAsync("/print/file".ToUri(), new { surname = PrintClient.Surname, number = PrintClient.Number, filename }, Cancel);
+        using var answer = await api.Anyone.PostAsJsonAsync(
+            "/print/file".ToUri(),
+            new
+            {
+                surname = PrintClient.Surname,
+                number = PrintClient.Number,
+                filename,
+            },
+            Cancel
+        );
 
         await PrintApi.IsErrorAsync(answer, HttpStatusCode.UnprocessableEntity, "Unprocessable file instance");
     }
 
     [Fact]
-    public async Task Register_FourKilobytesOfUnicode_AreCutAndTaken() => await api.RegisterAsync(filename: string.Concat(Enumerable.Repeat("😀", 1_100)) + ".pdf");
+    public async Task Register_FourKilobytesOfUnicode_AreCutAndTaken() =>
+        await api.RegisterAsync(filename: string.Concat(Enumerable.Repeat("😀", 1_100)) + ".pdf");
 
     [Theory]
     [InlineData("""{"filename":1}""", "body.filename")]
@@ -108,7 +137,14 @@ public sealed partial class FileRouteTests(PrintApi api)
     [Fact]
     public async Task Change_WhatMayBe_IsChangedAndTheRestStays()
     {
-        var pin = await api.NewFileAsync(new { pages = "1", copies = 2, two_sided = true });
+        var pin = await api.NewFileAsync(
+            new
+            {
+                pages = "1",
+                copies = 2,
+                two_sided = true,
+            }
+        );
 
         await ChangesAsync(pin, new { copies = 3 }, """{"pages":"1","copies":3,"two_sided":true}""");
         await ChangesAsync(pin, new { two_sided = false }, """{"pages":"1","copies":3,"two_sided":false}""");
@@ -125,7 +161,11 @@ public sealed partial class FileRouteTests(PrintApi api)
         using var unknown = await ChangeAsync("NOSUCH", new { copies = 1 });
 
         await PrintApi.IsErrorAsync(beyond, HttpStatusCode.RequestedRangeNotSatisfiable, "Invalid format");
-        await PrintApi.IsErrorAsync(tooMany, HttpStatusCode.RequestEntityTooLarge, "Content too large, count of page: 50 is allowed");
+        await PrintApi.IsErrorAsync(
+            tooMany,
+            HttpStatusCode.RequestEntityTooLarge,
+            "Content too large, count of page: 50 is allowed"
+        );
         await PrintApi.IsErrorAsync(unknown, HttpStatusCode.NotFound, "Pin NOSUCH not found");
         await ChangesAsync(pin, new { }, """{"pages":"1","copies":1,"two_sided":false}""");
     }
@@ -147,11 +187,15 @@ public sealed partial class FileRouteTests(PrintApi api)
     public async Task Delete_ByItsOwnerOnly_FreesThePinAndTheContent()
     {
         var pin = await api.NewFileAsync();
-        var name = (string)(await api.Anyone.GetFromJsonAsync<JsonNode>($"/print/file/{pin}".ToUri(), Cancel))!["filename"]!;
+        var name = (string)
+            (await api.Anyone.GetFromJsonAsync<JsonNode>($"/print/file/{pin}".ToUri(), Cancel))!["filename"]!;
 
         using var stranger = await api.Anyone.DeleteAsync($"/print/file/{pin}".ToUri(), Cancel);
         await PrintApi.IsErrorAsync(stranger, HttpStatusCode.Forbidden);
-        using var owner = await api.Anyone.DeleteAsync($"/print/file/{pin}?surname={PrintClient.Surname}&number={PrintClient.Number}".ToUri(), Cancel);
+        using var owner = await api.Anyone.DeleteAsync(
+            $"/print/file/{pin}?surname={PrintClient.Surname}&number={PrintClient.Number}".ToUri(),
+            Cancel
+        );
         Assert.Equal("""{"status":"ok"}""", await owner.Content.ReadAsStringAsync(Cancel));
 
         using var gone = await api.Anyone.GetAsync($"/print/file/{pin}".ToUri(), Cancel);
@@ -210,7 +254,11 @@ public sealed partial class FileRouteTests(PrintApi api)
         using var answer = await api.Anyone.SendAsync(request, Cancel);
 
         Assert.Equal("*", answer.Headers.GetValues("Access-Control-Allow-Origin").Single());
-        Assert.Contains("PATCH", answer.Headers.GetValues("Access-Control-Allow-Methods").Single(), StringComparison.Ordinal);
+        Assert.Contains(
+            "PATCH",
+            answer.Headers.GetValues("Access-Control-Allow-Methods").Single(),
+            StringComparison.Ordinal
+        );
     }
 
     private Task<HttpResponseMessage> ChangeAsync(string pin, object options) =>

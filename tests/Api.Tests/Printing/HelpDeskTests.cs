@@ -15,7 +15,11 @@ public sealed class HelpDeskTests(PrintApi api)
         var (member, file, pin) = await NewMemberWithFileAsync("Refunded");
         await SendAsync(Conflict, "POST", $"{member}/grants", new { sheets = 1 });
         await SendAsync(NoContent, "PUT", $"{member}/limit", new { monthlySheets = 3 });
-        await using var terminal = await WindowsTerminal.ConnectAsync(api.BaseAddress, (await api.NewTerminalAsync()).Token, Cancel);
+        await using var terminal = await WindowsTerminal.ConnectAsync(
+            api.BaseAddress,
+            (await api.NewTerminalAsync()).Token,
+            Cancel
+        );
         using var taken = await terminal.AskAsync(pin, Cancel);
         var print = (await FindAsync("desk/files?stage=printed&search=refunded"))["charges"]![0]!["id"];
         var grant = new { sheets = -2, id = Guid.NewGuid() };
@@ -27,9 +31,18 @@ public sealed class HelpDeskTests(PrintApi api)
             await SendAsync(NoContent, "POST", $"{member}/grants", grant);
         }
 
-        await SendAsync(OK, "POST", "/print/is_union_member", new { users = new[] { new { username = "Married", union_number = "Refunded-1" } } });
+        await SendAsync(
+            OK,
+            "POST",
+            "/print/is_union_member",
+            new { users = new[] { new { username = "Married", union_number = "Refunded-1" } } }
+        );
         Assert.Equal(1, (int)(await FindAsync("members/search?search=married"))["left"]!);
-        await using var other = await WindowsTerminal.ConnectAsync(api.BaseAddress, (await api.NewTerminalAsync()).Token, Cancel);
+        await using var other = await WindowsTerminal.ConnectAsync(
+            api.BaseAddress,
+            (await api.NewTerminalAsync()).Token,
+            Cancel
+        );
         using var refused = await other.AskAsync(pin, Cancel);
         await PrintApi.IsErrorAsync(refused, Forbidden, "3 sheets a month are allowed");
         await SendAsync(NoContent, "PUT", $"{member}/limit", new { monthlySheets = (int?)null });
@@ -70,7 +83,11 @@ public sealed class HelpDeskTests(PrintApi api)
         await using var jammed = await KioskPage.OpenAsync(api.BaseAddress, token);
         var job = (string)(await jammed.PrintAsync(pin))["id"]!;
         await jammed.AcknowledgeAsync(job);
-        await using var other = await WindowsTerminal.ConnectAsync(api.BaseAddress, (await api.NewTerminalAsync()).Token, Cancel);
+        await using var other = await WindowsTerminal.ConnectAsync(
+            api.BaseAddress,
+            (await api.NewTerminalAsync()).Token,
+            Cancel
+        );
         using var taken = await other.AskAsync(pin, Cancel);
         Assert.True((bool)(await SendAsync(OK, "GET", $"terminals/{id}"))["jobs"]![0]!["isOpen"]!);
 
@@ -89,7 +106,8 @@ public sealed class HelpDeskTests(PrintApi api)
 
         Assert.Equal(pin, (string?)(await SendAsync(OK, "POST", $"{file}/pin"))["pin"]);
 
-        var told = $"{await FindAsync("/api/audit/search?search=forgetful+/pin")} {await FindAsync("desk/files?search=forgetful")}";
+        var told =
+            $"{await FindAsync("/api/audit/search?search=forgetful+/pin")} {await FindAsync("desk/files?search=forgetful")}";
         Assert.DoesNotMatch($"{pin}|FORGETFUL-1", told);
         await SendAsync(NoContent, "DELETE", file);
         await SendAsync(NotFound, "POST", $"{file}/pin");
@@ -98,8 +116,18 @@ public sealed class HelpDeskTests(PrintApi api)
     [Fact]
     public async Task Token_ThatIsMoreThanATerminal_IsNotRemovedByTheTerminalsStaff()
     {
-        var staff = await SendAsync(Created, "POST", "/api/tokens", new { name = "staff", scopes = new[] { "print.terminal.service" } });
-        var mixed = await SendAsync(Created, "POST", "/api/tokens", new { name = "mixed", scopes = new[] { "print.qr_task.get", "tally.read" } });
+        var staff = await SendAsync(
+            Created,
+            "POST",
+            "/api/tokens",
+            new { name = "staff", scopes = new[] { "print.terminal.service" } }
+        );
+        var mixed = await SendAsync(
+            Created,
+            "POST",
+            "/api/tokens",
+            new { name = "mixed", scopes = new[] { "print.qr_task.get", "tally.read" } }
+        );
         using var client = api.Server.CreateClient(admin: false);
         client.DefaultRequestHeaders.Authorization = new("Bearer", (string)staff["token"]!);
 
@@ -124,7 +152,12 @@ public sealed class HelpDeskTests(PrintApi api)
         await SendAsync(NotFound, "DELETE", "members/by-id/0");
         await SendAsync(BadRequest, "POST", "members", new { surname = (string?)null, unionNumber = "1" });
         await SendAsync(BadRequest, "PATCH", "terminals/unknown", new { name = (string?)null });
-        await SendAsync(BadRequest, "PATCH", $"terminals/{(await api.NewTerminalAsync()).Id}", new { name = "two\nlines" });
+        await SendAsync(
+            BadRequest,
+            "PATCH",
+            $"terminals/{(await api.NewTerminalAsync()).Id}",
+            new { name = "two\nlines" }
+        );
     }
 
     /// <summary>The paths of a member and of a file of two sheets, and its pin.</summary>
@@ -133,14 +166,28 @@ public sealed class HelpDeskTests(PrintApi api)
         var member = await SendAsync(Created, "POST", "members", new { surname, unionNumber = $"{surname}-1" });
         var pin = await api.RegisterAsync(surname: surname, number: $"{surname}-1");
         using var uploaded = await api.UploadAsync(pin, PdfBuilder.Pages(2));
-        return ($"members/by-id/{member["id"]}", $"desk/files/{(await FindAsync($"desk/files?search={surname}"))["id"]}", pin);
+        return (
+            $"members/by-id/{member["id"]}",
+            $"desk/files/{(await FindAsync($"desk/files?search={surname}"))["id"]}",
+            pin
+        );
     }
 
-    private async Task<JsonNode> FindAsync(string path) => Assert.Single((await SendAsync(OK, "GET", path))["items"]!.AsArray())!;
+    private async Task<JsonNode> FindAsync(string path) =>
+        Assert.Single((await SendAsync(OK, "GET", path))["items"]!.AsArray())!;
 
-    private async Task<JsonNode> SendAsync(HttpStatusCode status, string method, string path, object? body = null, HttpClient? client = null)
+    private async Task<JsonNode> SendAsync(
+        HttpStatusCode status,
+        string method,
+        string path,
+        object? body = null,
+        HttpClient? client = null
+    )
     {
-        using var request = new HttpRequestMessage(new HttpMethod(method), path.StartsWith('/') ? path : $"/api/print/{path}");
+        using var request = new HttpRequestMessage(
+            new HttpMethod(method),
+            path.StartsWith('/') ? path : $"/api/print/{path}"
+        );
         request.Content = body is null ? null : JsonContent.Create(body);
         using var answer = await (client ?? api.Admin).SendAsync(request, Cancel);
         Assert.Equal(status, answer.StatusCode);

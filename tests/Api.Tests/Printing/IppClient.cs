@@ -13,7 +13,12 @@ internal sealed class IppClient(PrintClient api)
     public static byte[] Request(TestPrinter printer, IppPrinter.Operation operation, IppValues[] attributes)
     {
         List<IppValues> all =
-            [new(IppTag.Charset, "attributes-charset", "utf-8"), new(IppTag.Language, "attributes-natural-language", "en"), new(IppTag.Uri, "printer-uri", printer.Address), .. attributes];
+        [
+            new(IppTag.Charset, "attributes-charset", "utf-8"),
+            new(IppTag.Language, "attributes-natural-language", "en"),
+            new(IppTag.Uri, "printer-uri", printer.Address),
+            .. attributes,
+        ];
         return [.. new IppMessage(0x0200, (ushort)operation, 1, [(IppTag.Operation, all)]).Write()];
     }
 
@@ -23,16 +28,34 @@ internal sealed class IppClient(PrintClient api)
         if (member is null)
         {
             var number = $"{Random.Shared.NextInt64()}";
-            using var added = await api.Admin.PostAsJsonAsync("/api/print/members", new { surname = Surname, unionNumber = number }, Cancel);
+            using var added = await api.Admin.PostAsJsonAsync(
+                "/api/print/members",
+                new { surname = Surname, unionNumber = number },
+                Cancel
+            );
             member = ((long)(await added.ReadJsonAsync())["id"]!, number);
         }
 
-        using var made = await api.Anyone.PostAsJsonAsync("/api/print/printers", new { surname = "ann", number = member.Value.Number, language }, Cancel);
+        using var made = await api.Anyone.PostAsJsonAsync(
+            "/api/print/printers",
+            new
+            {
+                surname = "ann",
+                number = member.Value.Number,
+                language,
+            },
+            Cancel
+        );
         var page = $"/api/print/printers/{(await made.ReadJsonAsync())["secret"]}";
-        return new(page, (string)(await api.Anyone.GetFromJsonAsync<JsonNode>(page, Cancel))!["address"]!, member.Value);
+        return new(
+            page,
+            (string)(await api.Anyone.GetFromJsonAsync<JsonNode>(page, Cancel))!["address"]!,
+            member.Value
+        );
     }
 
-    public async Task<JsonArray> JobsAsync(TestPrinter printer) => (await api.Anyone.GetFromJsonAsync<JsonNode>(printer.Page, Cancel))!["jobs"]!.AsArray();
+    public async Task<JsonArray> JobsAsync(TestPrinter printer) =>
+        (await api.Anyone.GetFromJsonAsync<JsonNode>(printer.Page, Cancel))!["jobs"]!.AsArray();
 
     public async Task<IppMessage> PrintAsync(TestPrinter printer, byte[] document, params IppValues[] attributes)
     {
@@ -41,11 +64,19 @@ internal sealed class IppClient(PrintClient api)
         return answer;
     }
 
-    public async Task<IppMessage> AskAsync(TestPrinter printer, IppPrinter.Operation operation, byte[] document, params IppValues[] attributes)
+    public async Task<IppMessage> AskAsync(
+        TestPrinter printer,
+        IppPrinter.Operation operation,
+        byte[] document,
+        params IppValues[] attributes
+    )
     {
         using var request = new ByteArrayContent([.. Request(printer, operation, attributes), .. document]);
         using var answer = await api.Anyone.PostAsync(new Uri(printer.Address).AbsolutePath.ToUri(), request, Cancel);
-        return await IppMessage.ReadAsync(await answer.EnsureSuccessStatusCode().Content.ReadAsStreamAsync(Cancel), Cancel);
+        return await IppMessage.ReadAsync(
+            await answer.EnsureSuccessStatusCode().Content.ReadAsStreamAsync(Cancel),
+            Cancel
+        );
     }
 }
 

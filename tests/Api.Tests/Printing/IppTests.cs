@@ -16,7 +16,12 @@ public sealed class IppTests(PrintApi api)
     {
         var printer = await _ipp.NewPrinterAsync("fr");
 
-        var answer = await _ipp.PrintAsync(printer, PdfBuilder.Pages(5), new(IppTag.Name, "job-name", "Bail"), new(IppTag.Range, "page-ranges", (1, 1), (4, int.MaxValue)));
+        var answer = await _ipp.PrintAsync(
+            printer,
+            PdfBuilder.Pages(5),
+            new(IppTag.Name, "job-name", "Bail"),
+            new(IppTag.Range, "page-ranges", (1, 1), (4, int.MaxValue))
+        );
 
         var pin = (string)Assert.Single(await _ipp.JobsAsync(printer))!["pin"]!;
         Assert.Equal("1,4-5", (string?)(await api.FetchAsync(pin)).File["options"]!["pages"]);
@@ -28,34 +33,93 @@ public sealed class IppTests(PrintApi api)
         Assert.Equal($"PIN {pin} : Bail", (string?)inbox["items"]![0]!["body"]);
         var history = await api.Admin.GetStringAsync("/api/push/messages", Cancel);
         Assert.DoesNotContain(pin, history, StringComparison.Ordinal);
-        using var impersonation = await api.Admin.PostAsync($"/api/users/{JsonNode.Parse(history)!["items"]![0]!["user"]}/tokens".ToUri(), content: null, Cancel);
-        Assert.Contains("personal printers", (string?)(await impersonation.ShouldBeProblemAsync(HttpStatusCode.BadRequest, "invalid"))["detail"], StringComparison.Ordinal);
+        using var impersonation = await api.Admin.PostAsync(
+            $"/api/users/{JsonNode.Parse(history)!["items"]![0]!["user"]}/tokens".ToUri(),
+            content: null,
+            Cancel
+        );
+        Assert.Contains(
+            "personal printers",
+            (string?)(await impersonation.ShouldBeProblemAsync(HttpStatusCode.BadRequest, "invalid"))["detail"],
+            StringComparison.Ordinal
+        );
     }
 
     [Fact]
     public async Task Job_OfOneAddress_IsNeitherSeenNorCancelledNorFilledByAnother()
     {
         var ann = await _ipp.NewPrinterAsync();
-        var waiting = new IppValues(IppTag.Integer, "job-id", (await _ipp.AskAsync(ann, IppPrinter.Operation.CreateJob, [])).Number("job-id")!.Value);
+        var waiting = new IppValues(
+            IppTag.Integer,
+            "job-id",
+            (await _ipp.AskAsync(ann, IppPrinter.Operation.CreateJob, [])).Number("job-id")!.Value
+        );
         await _ipp.PrintAsync(ann, PdfBuilder.Pages(1));
 
         // another member, and somebody who knows Ann's surname and number
-        foreach (var other in (TestPrinter[])[await _ipp.NewPrinterAsync(), await _ipp.NewPrinterAsync(member: ann.Member)])
+        foreach (
+            var other in (TestPrinter[])[await _ipp.NewPrinterAsync(), await _ipp.NewPrinterAsync(member: ann.Member)]
+        )
         {
-            foreach (var operation in (IppPrinter.Operation[])[IppPrinter.Operation.GetJobAttributes, IppPrinter.Operation.CancelJob, IppPrinter.Operation.SendDocument, IppPrinter.Operation.CloseJob])
+            foreach (
+                var operation in (IppPrinter.Operation[])
+                    [
+                        IppPrinter.Operation.GetJobAttributes,
+                        IppPrinter.Operation.CancelJob,
+                        IppPrinter.Operation.SendDocument,
+                        IppPrinter.Operation.CloseJob,
+                    ]
+            )
             {
-                Assert.Equal(0x406, (await _ipp.AskAsync(other, operation, PdfBuilder.Pages(1), waiting, new(IppTag.Boolean, "last-document", true))).Code);
+                Assert.Equal(
+                    0x406,
+                    (
+                        await _ipp.AskAsync(
+                            other,
+                            operation,
+                            PdfBuilder.Pages(1),
+                            waiting,
+                            new(IppTag.Boolean, "last-document", true)
+                        )
+                    ).Code
+                );
             }
 
             await _ipp.AskAsync(other, IppPrinter.Operation.CancelMyJobs, [], waiting with { Name = "job-ids" });
-            Assert.Null((await _ipp.AskAsync(other, IppPrinter.Operation.GetJobs, [], new IppValues(IppTag.Keyword, "which-jobs", "all"))).Number("job-id"));
+            Assert.Null(
+                (
+                    await _ipp.AskAsync(
+                        other,
+                        IppPrinter.Operation.GetJobs,
+                        [],
+                        new IppValues(IppTag.Keyword, "which-jobs", "all")
+                    )
+                ).Number("job-id")
+            );
             Assert.Empty(await _ipp.JobsAsync(other));
         }
 
-        Assert.Equal(3, (await _ipp.AskAsync(ann, IppPrinter.Operation.GetJobAttributes, [], waiting)).Number("job-state"));
+        Assert.Equal(
+            3,
+            (await _ipp.AskAsync(ann, IppPrinter.Operation.GetJobAttributes, [], waiting)).Number("job-state")
+        );
         Assert.Equal(0, (await _ipp.AskAsync(ann, IppPrinter.Operation.CancelJob, [], waiting)).Code);
-        Assert.Equal(0x404, (await _ipp.AskAsync(ann, IppPrinter.Operation.SendDocument, PdfBuilder.Pages(1), waiting, new(IppTag.Boolean, "last-document", true))).Code);
-        using var byKey = await api.Anyone.GetAsync($"/api/print/printers/{ann.Address.Split('/')[^1]}".ToUri(), Cancel);
+        Assert.Equal(
+            0x404,
+            (
+                await _ipp.AskAsync(
+                    ann,
+                    IppPrinter.Operation.SendDocument,
+                    PdfBuilder.Pages(1),
+                    waiting,
+                    new(IppTag.Boolean, "last-document", true)
+                )
+            ).Code
+        );
+        using var byKey = await api.Anyone.GetAsync(
+            $"/api/print/printers/{ann.Address.Split('/')[^1]}".ToUri(),
+            Cancel
+        );
         await byKey.ShouldBeProblemAsync(HttpStatusCode.NotFound, "printer_unknown");
     }
 
@@ -70,24 +134,47 @@ public sealed class IppTests(PrintApi api)
         }
 
         var packed = new IppValues(IppTag.Keyword, "compression", "gzip");
-        foreach (var (document, attribute, problem) in ((byte[], IppValues, string)[])
-        [
-            (bomb.ToArray(), packed, "file_too_large"),
-            ("no gzip"u8.ToArray(), packed, "file_corrupted"),
-            ("%!PS"u8.ToArray(), new(IppTag.Name, "job-name", new string('é', 500)), "file_format"),
-            (PdfBuilder.Encrypted(), new(IppTag.Keyword, "print-color-mode", "monochrome"), "file_corrupted"),
-            (PdfBuilder.Pages(2), new(IppTag.Integer, "copies", 26), "file_too_long"),
-            (PdfBuilder.Pages(2), new(IppTag.Range, "page-ranges", (3, 4)), "page_unknown"),
-        ])
+        foreach (
+            var (document, attribute, problem) in ((byte[], IppValues, string)[])
+                [
+                    (bomb.ToArray(), packed, "file_too_large"),
+                    ("no gzip"u8.ToArray(), packed, "file_corrupted"),
+                    ("%!PS"u8.ToArray(), new(IppTag.Name, "job-name", new string('é', 500)), "file_format"),
+                    (PdfBuilder.Encrypted(), new(IppTag.Keyword, "print-color-mode", "monochrome"), "file_corrupted"),
+                    (PdfBuilder.Pages(2), new(IppTag.Integer, "copies", 26), "file_too_long"),
+                    (PdfBuilder.Pages(2), new(IppTag.Range, "page-ranges", (3, 4)), "page_unknown"),
+                ]
+        )
         {
             Assert.Equal(8, (await _ipp.PrintAsync(printer, document, attribute)).Number("job-state"));
             Assert.Equal(problem, (string?)(await _ipp.JobsAsync(printer))[0]!["problem"]);
         }
 
-        Assert.Equal(0x40b, (await _ipp.AskAsync(printer, IppPrinter.Operation.PrintJob, [], new IppValues(IppTag.Range, "page-ranges", (-1, 0)))).Code);
-        foreach (var garbage in (byte[][])[[], [2, 0, 0, 2, 0, 0, 0, 1, 0x44, 0, 1, 97, 0, 0, 3], new byte[100_000]])
+        Assert.Equal(
+            0x40b,
+            (
+                await _ipp.AskAsync(
+                    printer,
+                    IppPrinter.Operation.PrintJob,
+                    [],
+                    new IppValues(IppTag.Range, "page-ranges", (-1, 0))
+                )
+            ).Code
+        );
+        foreach (
+            var garbage in (byte[][])
+                [
+                    [],
+                    [2, 0, 0, 2, 0, 0, 0, 1, 0x44, 0, 1, 97, 0, 0, 3],
+                    new byte[100_000],
+                ]
+        )
         {
-            using var answer = await api.Anyone.PostAsync(new Uri(printer.Address).AbsolutePath.ToUri(), new ByteArrayContent(garbage), Cancel);
+            using var answer = await api.Anyone.PostAsync(
+                new Uri(printer.Address).AbsolutePath.ToUri(),
+                new ByteArrayContent(garbage),
+                Cancel
+            );
             Assert.Equal(HttpStatusCode.BadRequest, answer.StatusCode);
         }
     }
@@ -98,7 +185,10 @@ public sealed class IppTests(PrintApi api)
         var printer = await _ipp.NewPrinterAsync();
         await _ipp.PrintAsync(printer, PdfBuilder.Pages(1));
 
-        using var deleted = await api.Admin.DeleteAsync($"/print/file/{(await _ipp.JobsAsync(printer))[0]!["pin"]}".ToUri(), Cancel);
+        using var deleted = await api.Admin.DeleteAsync(
+            $"/print/file/{(await _ipp.JobsAsync(printer))[0]!["pin"]}".ToUri(),
+            Cancel
+        );
 
         Assert.Empty(await _ipp.JobsAsync(printer));
     }
@@ -106,18 +196,34 @@ public sealed class IppTests(PrintApi api)
     [Fact]
     public async Task Address_EndedByItsMemberOrTheStaff_OrWhoseNumberWentToAnother_OpensNothing()
     {
-        TestPrinter[] printers = [await _ipp.NewPrinterAsync(), await _ipp.NewPrinterAsync(), await _ipp.NewPrinterAsync()];
-        Assert.Contains(new Uri(printers[0].Address).AbsolutePath, await api.Anyone.GetStringAsync($"{printers[0].Page}/printer.mobileconfig", Cancel), StringComparison.Ordinal);
+        TestPrinter[] printers =
+        [
+            await _ipp.NewPrinterAsync(),
+            await _ipp.NewPrinterAsync(),
+            await _ipp.NewPrinterAsync(),
+        ];
+        Assert.Contains(
+            new Uri(printers[0].Address).AbsolutePath,
+            await api.Anyone.GetStringAsync($"{printers[0].Page}/printer.mobileconfig", Cancel),
+            StringComparison.Ordinal
+        );
 
         (await api.Anyone.DeleteAsync(printers[0].Page.ToUri(), Cancel)).EnsureSuccessStatusCode();
-        (await api.Admin.DeleteAsync($"/api/print/members/by-id/{printers[1].Member.Id}/printers".ToUri(), Cancel)).EnsureSuccessStatusCode();
+        (
+            await api.Admin.DeleteAsync($"/api/print/members/by-id/{printers[1].Member.Id}/printers".ToUri(), Cancel)
+        ).EnsureSuccessStatusCode();
         var successor = new { users = new[] { new { username = "Other", union_number = printers[2].Member.Number } } };
         (await api.Admin.PostAsJsonAsync("/print/is_union_member", successor, Cancel)).EnsureSuccessStatusCode();
 
         foreach (var printer in printers)
         {
             Assert.Equal(HttpStatusCode.NotFound, (await api.Anyone.GetAsync(printer.Page.ToUri(), Cancel)).StatusCode);
-            Assert.Equal(HttpStatusCode.NotFound, (await api.Anyone.PostAsync(new Uri(printer.Address).AbsolutePath.ToUri(), content: null, Cancel)).StatusCode);
+            Assert.Equal(
+                HttpStatusCode.NotFound,
+                (
+                    await api.Anyone.PostAsync(new Uri(printer.Address).AbsolutePath.ToUri(), content: null, Cancel)
+                ).StatusCode
+            );
         }
     }
 
@@ -136,7 +242,11 @@ public sealed class IppTests(PrintApi api)
 
         await _ipp.PrintAsync(unused, PdfBuilder.Pages(1));
         await excess.ShouldBeProblemAsync(HttpStatusCode.Conflict, "printers_too_many");
-        using var stranger = await api.Anyone.PostAsJsonAsync("/api/print/printers", new { surname = IppClient.Surname, number = "0" }, Cancel);
+        using var stranger = await api.Anyone.PostAsJsonAsync(
+            "/api/print/printers",
+            new { surname = IppClient.Surname, number = "0" },
+            Cancel
+        );
         await stranger.ShouldBeProblemAsync(HttpStatusCode.Forbidden, "member_none");
     }
 
@@ -145,18 +255,25 @@ public sealed class IppTests(PrintApi api)
     {
         var printer = await _ipp.NewPrinterAsync();
         var address = new Uri(printer.Address);
-        using System.Net.Sockets.TcpClient one = new(address.Host, address.Port), two = new(address.Host, address.Port), three = new(address.Host, address.Port);
+        using System.Net.Sockets.TcpClient one = new(address.Host, address.Port),
+            two = new(address.Host, address.Port),
+            three = new(address.Host, address.Port);
         byte[] begun =
         [
-            .. Encoding.ASCII.GetBytes($"POST {address.AbsolutePath} HTTP/1.1\r\nHost: {address.Authority}\r\nContent-Length: 900000\r\n\r\n"),
-            .. IppClient.Request(printer, IppPrinter.Operation.PrintJob, []), .. new byte[50_000],
+            .. Encoding.ASCII.GetBytes(
+                $"POST {address.AbsolutePath} HTTP/1.1\r\nHost: {address.Authority}\r\nContent-Length: 900000\r\n\r\n"
+            ),
+            .. IppClient.Request(printer, IppPrinter.Operation.PrintJob, []),
+            .. new byte[50_000],
         ];
 
-        await await Task.WhenAny(((System.Net.Sockets.TcpClient[])[one, two, three]).Select(async client =>
-        {
-            await client.GetStream().WriteAsync(begun, Cancel);
-            await client.GetStream().ReadExactlyAsync(new byte[1], Cancel);
-        }));
+        await await Task.WhenAny(
+            ((System.Net.Sockets.TcpClient[])[one, two, three]).Select(async client =>
+            {
+                await client.GetStream().WriteAsync(begun, Cancel);
+                await client.GetStream().ReadExactlyAsync(new byte[1], Cancel);
+            })
+        );
 
         Assert.Equal(0x507, (await _ipp.AskAsync(printer, IppPrinter.Operation.PrintJob, PdfBuilder.Pages(1))).Code);
         await _ipp.PrintAsync(await _ipp.NewPrinterAsync(), PdfBuilder.Pages(1));

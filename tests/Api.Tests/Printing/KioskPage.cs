@@ -38,12 +38,25 @@ internal sealed class KioskPage : IAsyncDisposable
         return _hub.Reason;
     }
 
-    public async Task<bool> AcknowledgeAsync(string id) => (await _hub.InvokeAsync("Acknowledge", Cancel, id)).GetBoolean();
+    public async Task<bool> AcknowledgeAsync(string id) =>
+        (await _hub.InvokeAsync("Acknowledge", Cancel, id)).GetBoolean();
 
     public Task ProgressAsync(string id, string state, int? sheet = null, int? of = null, string? reason = null) =>
-        _hub.InvokeAsync("Progress", Cancel, new { id, state, sheet, of, reason });
+        _hub.InvokeAsync(
+            "Progress",
+            Cancel,
+            new
+            {
+                id,
+                state,
+                sheet,
+                of,
+                reason,
+            }
+        );
 
-    public async Task<JsonNode> PrintAsync(string pin) => JsonNode.Parse((await _hub.InvokeAsync("Print", Cancel, pin)).GetRawText())!;
+    public async Task<JsonNode> PrintAsync(string pin) =>
+        JsonNode.Parse((await _hub.InvokeAsync("Print", Cancel, pin)).GetRawText())!;
 
     public Task SendGarbageAsync() => _hub.InvokeAsync("Progress", Cancel, new { state = "on fire" });
 

@@ -13,20 +13,39 @@ public sealed class KioskTests(PrintApi api)
     {
         var (id, token) = await api.NewTerminalAsync();
         await using var kiosk = await KioskPage.OpenAsync(api.BaseAddress, token);
-        var pin = await api.NewFileAsync(new { pages = "1,2,1", copies = 2, two_sided = true });
+        var pin = await api.NewFileAsync(
+            new
+            {
+                pages = "1,2,1",
+                copies = 2,
+                two_sided = true,
+            }
+        );
         using var printed = await api.PrintAsync((string)(await kiosk.NextAsync("Token"))["qrToken"]!, pin);
         Assert.Equal(HttpStatusCode.OK, printed.StatusCode);
 
         var job = await kiosk.NextAsync("Job");
         var file = Assert.Single(job["files"]!.AsArray())!;
-        Assert.Equal(("1,2,1", 2, true), ((string)file["options"]!["pages"]!, (int)file["options"]!["copies"]!, (bool)file["options"]!["twoSided"]!));
+        Assert.Equal(
+            ("1,2,1", 2, true),
+            ((string)file["options"]!["pages"]!, (int)file["options"]!["copies"]!, (bool)file["options"]!["twoSided"]!)
+        );
         Assert.Equal("queued", (string)(await FileAsync(pin))["job"]!["state"]!);
         Assert.True(await kiosk.AcknowledgeAsync((string)job["id"]!));
         Assert.Equal("taken", (string)(await FileAsync(pin))["job"]!["state"]!);
         await kiosk.ProgressAsync((string)job["id"]!, "printing", 3, 4);
         await kiosk.ProgressAsync((string)job["id"]!, "stopped", 3, 4, "paper-out");
         var stopped = (await FileAsync(pin))["job"]!;
-        Assert.Equal(("stopped", 3, 4, "paper-out", "Corridor"), ((string)stopped["state"]!, (int)stopped["sheet"]!, (int)stopped["of"]!, (string)stopped["reason"]!, (string)stopped["terminal"]!));
+        Assert.Equal(
+            ("stopped", 3, 4, "paper-out", "Corridor"),
+            (
+                (string)stopped["state"]!,
+                (int)stopped["sheet"]!,
+                (int)stopped["of"]!,
+                (string)stopped["reason"]!,
+                (string)stopped["terminal"]!
+            )
+        );
         await kiosk.ProgressAsync((string)job["id"]!, "done", 4, 4);
         await kiosk.ProgressAsync((string)job["id"]!, "done", 4, 4);
 
@@ -34,7 +53,10 @@ public sealed class KioskTests(PrintApi api)
         var sums = await StatisticsAsync("terminal");
         var row = sums["rows"]!.AsArray().Single(part => (string)part!["key"]! == id)!;
         Assert.Equal(("Corridor", 1, 4), ((string)row["label"]!, (int)row["prints"]!, (int)row["sheets"]!));
-        Assert.Contains($"{PrintClient.Surname.ToUpperInvariant()} …00", (await StatisticsAsync("member"))["rows"]!.AsArray().Select(part => (string)part!["label"]!));
+        Assert.Contains(
+            $"{PrintClient.Surname.ToUpperInvariant()} …00",
+            (await StatisticsAsync("member"))["rows"]!.AsArray().Select(part => (string)part!["label"]!)
+        );
     }
 
     [Fact]
@@ -63,7 +85,8 @@ public sealed class KioskTests(PrintApi api)
     {
         var (id, token) = await api.NewTerminalAsync();
         var pin = await api.NewFileAsync();
-        string taken, left;
+        string taken,
+            left;
         await using (var kiosk = await KioskPage.OpenAsync(api.BaseAddress, token))
         {
             taken = (string)(await kiosk.PrintAsync(pin))["id"]!;
@@ -99,7 +122,10 @@ public sealed class KioskTests(PrintApi api)
         var next = (string)(await kiosk.PrintAsync(pin))["id"]!;
         Assert.True(await kiosk.AcknowledgeAsync(next));
         using var late = await api.Anyone.DeleteAsync($"/api/print/files/{pin}/job".ToUri(), Cancel);
-        Assert.Equal((HttpStatusCode.Conflict, "job_taken"), (late.StatusCode, (string)(await late.ReadJsonAsync())["code"]!));
+        Assert.Equal(
+            (HttpStatusCode.Conflict, "job_taken"),
+            (late.StatusCode, (string)(await late.ReadJsonAsync())["code"]!)
+        );
     }
 
     [Fact]
@@ -110,7 +136,10 @@ public sealed class KioskTests(PrintApi api)
         var pin = await api.NewFileAsync();
         var job = (string)(await kiosk.PrintAsync(pin))["id"]!;
 
-        using var deleted = await api.Anyone.DeleteAsync($"/print/file/{pin}?surname={PrintClient.Surname}&number={PrintClient.Number}".ToUri(), Cancel);
+        using var deleted = await api.Anyone.DeleteAsync(
+            $"/print/file/{pin}?surname={PrintClient.Surname}&number={PrintClient.Number}".ToUri(),
+            Cancel
+        );
 
         Assert.Equal(HttpStatusCode.OK, deleted.StatusCode);
         Assert.Equal(job, (string)(await kiosk.NextAsync("Cancelled"))!);
@@ -121,7 +150,11 @@ public sealed class KioskTests(PrintApi api)
     public async Task Command_ToAKiosk_ComesUntilItIsAcknowledged()
     {
         var (id, token) = await api.NewTerminalAsync();
-        using var sent = await api.Admin.PostAsJsonAsync($"/api/print/terminals/{id}/commands".ToUri(), new { command = "reboot" }, Cancel);
+        using var sent = await api.Admin.PostAsJsonAsync(
+            $"/api/print/terminals/{id}/commands".ToUri(),
+            new { command = "reboot" },
+            Cancel
+        );
         Assert.Equal(HttpStatusCode.Accepted, sent.StatusCode);
 
         await using (var kiosk = await KioskPage.OpenAsync(api.BaseAddress, token))
@@ -168,14 +201,25 @@ public sealed class KioskTests(PrintApi api)
         var claim = $"/api/print/pairings/{(string)pairing["id"]!}".ToUri();
         Assert.Equal("waiting", (string)(await api.Anyone.GetFromJsonAsync<JsonNode>(claim, Cancel))!["state"]!);
 
-        using var anyone = await api.Anyone.PostAsJsonAsync("/api/print/terminals/pair".ToUri(), new { code = pairing["code"], name = "Hall" }, Cancel);
+        using var anyone = await api.Anyone.PostAsJsonAsync(
+            "/api/print/terminals/pair".ToUri(),
+            new { code = pairing["code"], name = "Hall" },
+            Cancel
+        );
         Assert.Equal(HttpStatusCode.Unauthorized, anyone.StatusCode);
-        using var confirmed = await api.Admin.PostAsJsonAsync("/api/print/terminals/pair".ToUri(), new { code = ((string)pairing["code"]!).ToLowerInvariant(), name = "Hall" }, Cancel);
+        using var confirmed = await api.Admin.PostAsJsonAsync(
+            "/api/print/terminals/pair".ToUri(),
+            new { code = ((string)pairing["code"]!).ToLowerInvariant(), name = "Hall" },
+            Cancel
+        );
         Assert.Equal(HttpStatusCode.Accepted, confirmed.StatusCode);
         var given = await api.Anyone.GetFromJsonAsync<JsonNode>(claim, Cancel);
 
         Assert.Equal("Hall", (string)given!["name"]!);
-        using var me = new HttpRequestMessage(HttpMethod.Get, "/auth/me".ToUri()) { Headers = { Authorization = new AuthenticationHeaderValue("Bearer", (string)given["token"]!) } };
+        using var me = new HttpRequestMessage(HttpMethod.Get, "/auth/me".ToUri())
+        {
+            Headers = { Authorization = new AuthenticationHeaderValue("Bearer", (string)given["token"]!) },
+        };
         using var known = await api.Anyone.SendAsync(me, Cancel);
         Assert.Equal((string)given["terminal"]!, (string)(await known.ReadJsonAsync())["id"]!);
         using var again = await api.Anyone.GetAsync(claim, Cancel);
@@ -203,7 +247,11 @@ public sealed class KioskTests(PrintApi api)
     {
         using var csv = await api.Admin.GetAsync("/api/print/statistics?by=member&format=csv".ToUri(), Cancel);
         Assert.Equal("text/csv", csv.Content.Headers.ContentType!.MediaType);
-        Assert.StartsWith("key,label,prints,sheets\r\n", await csv.Content.ReadAsStringAsync(Cancel), StringComparison.Ordinal);
+        Assert.StartsWith(
+            "key,label,prints,sheets\r\n",
+            await csv.Content.ReadAsStringAsync(Cancel),
+            StringComparison.Ordinal
+        );
         using var stranger = await api.Anyone.GetAsync("/api/print/statistics".ToUri(), Cancel);
         Assert.Equal(HttpStatusCode.Unauthorized, stranger.StatusCode);
     }
@@ -222,7 +270,9 @@ public sealed class KioskTests(PrintApi api)
         Assert.NotNull((await answer.ReadJsonAsync())["errors"]![at]);
     }
 
-    private async Task<JsonNode> FileAsync(string pin) => (await api.Anyone.GetFromJsonAsync<JsonNode>($"/api/print/files/{pin}".ToUri(), Cancel))!;
+    private async Task<JsonNode> FileAsync(string pin) =>
+        (await api.Anyone.GetFromJsonAsync<JsonNode>($"/api/print/files/{pin}".ToUri(), Cancel))!;
 
-    private async Task<JsonNode> StatisticsAsync(string by) => (await api.Admin.GetFromJsonAsync<JsonNode>($"/api/print/statistics?by={by}".ToUri(), Cancel))!;
+    private async Task<JsonNode> StatisticsAsync(string by) =>
+        (await api.Admin.GetFromJsonAsync<JsonNode>($"/api/print/statistics?by={by}".ToUri(), Cancel))!;
 }

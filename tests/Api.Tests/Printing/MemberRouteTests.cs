@@ -9,14 +9,36 @@ public sealed class MemberRouteTests(PrintApi api)
     [Fact]
     public async Task Put_AList_IsFoundByEitherNumberWhateverTheCase()
     {
-        using var put = await PutAsync(new { users = new[] { new { username = " Сидоров ", union_number = "u-9", student_number = "st-9" } } });
+        using var put = await PutAsync(
+            new
+            {
+                users = new[]
+                {
+                    new
+                    {
+                        username = " Сидоров ",
+                        union_number = "u-9",
+                        student_number = "st-9",
+                    },
+                },
+            }
+        );
         var answer = await put.ReadJsonAsync();
         Assert.Equal(("ok", 1), ((string)answer["status"]!, (int)answer["count"]!));
 
-        using var found = await api.Anyone.GetAsync("/print/is_union_member?surname=сидоРОВ&number=U-9".ToUri(), Cancel);
+        using var found = await api.Anyone.GetAsync(
+            "/print/is_union_member?surname=сидоРОВ&number=U-9".ToUri(),
+            Cancel
+        );
         Assert.Equal(HttpStatusCode.Accepted, found.StatusCode);
-        Assert.Equal("""{"surname":"СИДОРОВ","number":"U-9","student_number":"ST-9","union_number":"U-9"}""", await found.Content.ReadAsStringAsync(Cancel));
-        Assert.Equal("true", await api.Anyone.GetStringAsync("/print/is_union_member?surname=СИДОРОВ&number=st-9&v=1".ToUri(), Cancel));
+        Assert.Equal(
+            """{"surname":"СИДОРОВ","number":"U-9","student_number":"ST-9","union_number":"U-9"}""",
+            await found.Content.ReadAsStringAsync(Cancel)
+        );
+        Assert.Equal(
+            "true",
+            await api.Anyone.GetStringAsync("/print/is_union_member?surname=СИДОРОВ&number=st-9&v=1".ToUri(), Cancel)
+        );
     }
 
     [Fact]
@@ -24,7 +46,10 @@ public sealed class MemberRouteTests(PrintApi api)
     {
         using var nobody = await api.Anyone.GetAsync("/print/is_union_member?surname=Nobody&number=1".ToUri(), Cancel);
         await PrintApi.IsErrorAsync(nobody, HttpStatusCode.NotFound, "User not found");
-        Assert.Equal("false", await api.Anyone.GetStringAsync("/print/is_union_member?surname=Student&number=S-2&v=1".ToUri(), Cancel));
+        Assert.Equal(
+            "false",
+            await api.Anyone.GetStringAsync("/print/is_union_member?surname=Student&number=S-2&v=1".ToUri(), Cancel)
+        );
         using var nul = await api.Anyone.GetAsync("/print/is_union_member?surname=%00x&number=%00".ToUri(), Cancel);
         Assert.Equal(HttpStatusCode.NotFound, nul.StatusCode);
         using var without = await api.Anyone.GetAsync("/print/is_union_member?surname=Nobody".ToUri(), Cancel);
@@ -40,15 +65,25 @@ public sealed class MemberRouteTests(PrintApi api)
     {
         using var put = await PutAsync(new { users = new[] { new { username, union_number = number } } });
 
-        Assert.Equal("true", await api.Anyone.GetStringAsync($"/print/is_union_member?surname={typedName}&number={typedNumber}&v=1".ToUri(), Cancel));
+        Assert.Equal(
+            "true",
+            await api.Anyone.GetStringAsync(
+                $"/print/is_union_member?surname={typedName}&number={typedNumber}&v=1".ToUri(),
+                Cancel
+            )
+        );
     }
 
     [Fact]
     public async Task Delete_ByAnotherSpelling_NeedsASingleMatch()
     {
-        using var put = await PutTextAsync("""{"users":[{"username":"A","union_number":"05301"},{"username":"B","union_number":"0053-01"}]}""");
+        using var put = await PutTextAsync(
+            """{"users":[{"username":"A","union_number":"05301"},{"username":"B","union_number":"0053-01"}]}"""
+        );
 
-        foreach (var (number, status) in ((string, int)[])[("5301", 404), ("05301", 204), ("53 01", 204), ("0053-01", 404)])
+        foreach (
+            var (number, status) in ((string, int)[])[("5301", 404), ("05301", 204), ("53 01", 204), ("0053-01", 404)]
+        )
         {
             using var answer = await api.Admin.DeleteAsync($"/api/print/members/{number}".ToUri(), Cancel);
             Assert.Equal((number, status), (number, (int)answer.StatusCode));
@@ -58,23 +93,38 @@ public sealed class MemberRouteTests(PrintApi api)
     [Fact]
     public async Task Put_AgainWithoutLeadingZeros_ReplacesTheNamesakeAlone()
     {
-        using var first = await PutTextAsync("""{"users":[{"username":"Ёлкин","union_number":"05201"},{"username":"Other","union_number":"005201","student_number":"5201"}]}""");
+        using var first = await PutTextAsync(
+            """{"users":[{"username":"Ёлкин","union_number":"05201"},{"username":"Other","union_number":"005201","student_number":"5201"}]}"""
+        );
         using var again = await PutTextAsync("""{"users":[{"username":"Елкин","union_number":"5201"}]}""");
 
-        var found = await api.Anyone.GetFromJsonAsync<JsonNode>("/print/is_union_member?surname=Ёлкин&number=05201".ToUri(), Cancel);
+        var found = await api.Anyone.GetFromJsonAsync<JsonNode>(
+            "/print/is_union_member?surname=Ёлкин&number=05201".ToUri(),
+            Cancel
+        );
         Assert.Equal("5201", (string?)found!["union_number"]);
-        Assert.Equal("true", await api.Anyone.GetStringAsync("/print/is_union_member?surname=Other&number=005201&v=1".ToUri(), Cancel));
+        Assert.Equal(
+            "true",
+            await api.Anyone.GetStringAsync("/print/is_union_member?surname=Other&number=005201&v=1".ToUri(), Cancel)
+        );
     }
 
     [Theory]
-    [InlineData("""{"users":[{"username":"A","union_number":"77","student_number":null},{"username":"B","union_number":" 77 ","student_number":null}]}""")]
-    [InlineData("""{"users":[{"username":"A","union_number":"77","student_number":"x"},{"username":"B","union_number":"78","student_number":"X"}]}""")]
+    [InlineData(
+        """{"users":[{"username":"A","union_number":"77","student_number":null},{"username":"B","union_number":" 77 ","student_number":null}]}"""
+    )]
+    [InlineData(
+        """{"users":[{"username":"A","union_number":"77","student_number":"x"},{"username":"B","union_number":"78","student_number":"X"}]}"""
+    )]
     public async Task Put_ANumberTwice_ChangesNothing(string body)
     {
         using var put = await PutTextAsync(body);
 
         await PrintApi.IsErrorAsync(put, HttpStatusCode.BadRequest, "Duplicates by union_numbers or student_numbers");
-        Assert.Equal("false", await api.Anyone.GetStringAsync("/print/is_union_member?surname=A&number=77&v=1".ToUri(), Cancel));
+        Assert.Equal(
+            "false",
+            await api.Anyone.GetStringAsync("/print/is_union_member?surname=A&number=77&v=1".ToUri(), Cancel)
+        );
     }
 
     [Theory]
@@ -99,12 +149,27 @@ public sealed class MemberRouteTests(PrintApi api)
     [Fact]
     public async Task Put_WithoutItsScopes_IsRefused()
     {
-        using var made = await api.Admin.PostAsJsonAsync("/api/tokens".ToUri(), new { name = "half", scopes = new[] { "print.user.create", "print.user.update" } }, Cancel);
+        using var made = await api.Admin.PostAsJsonAsync(
+            "/api/tokens".ToUri(),
+            new { name = "half", scopes = new[] { "print.user.create", "print.user.update" } },
+            Cancel
+        );
         using var half = new HttpClient { BaseAddress = api.BaseAddress };
-        half.DefaultRequestHeaders.TryAddWithoutValidation("Authorization", $"token {(string)(await made.ReadJsonAsync())["token"]!}");
+        half.DefaultRequestHeaders.TryAddWithoutValidation(
+            "Authorization",
+            $"token {(string)(await made.ReadJsonAsync())["token"]!}"
+        );
 
-        using var refused = await half.PostAsJsonAsync("/print/is_union_member".ToUri(), new { users = Array.Empty<object>() }, Cancel);
-        using var nobody = await api.Anyone.PostAsJsonAsync("/print/is_union_member".ToUri(), new { users = Array.Empty<object>() }, Cancel);
+        using var refused = await half.PostAsJsonAsync(
+            "/print/is_union_member".ToUri(),
+            new { users = Array.Empty<object>() },
+            Cancel
+        );
+        using var nobody = await api.Anyone.PostAsJsonAsync(
+            "/print/is_union_member".ToUri(),
+            new { users = Array.Empty<object>() },
+            Cancel
+        );
 
         await PrintApi.IsErrorAsync(refused, HttpStatusCode.Forbidden);
         await PrintApi.IsErrorAsync(nobody, HttpStatusCode.Unauthorized);
@@ -113,16 +178,29 @@ public sealed class MemberRouteTests(PrintApi api)
     [Fact]
     public async Task Members_ListedInPagesAndDeleted_AreGone()
     {
-        using var put = await PutAsync(new { users = Enumerable.Range(0, 5).Select(i => new { username = "Paged", union_number = $"page-{i}", student_number = (string?)null }) });
+        using var put = await PutAsync(
+            new
+            {
+                users = Enumerable
+                    .Range(0, 5)
+                    .Select(i => new
+                    {
+                        username = "Paged",
+                        union_number = $"page-{i}",
+                        student_number = (string?)null,
+                    }),
+            }
+        );
         var numbers = new List<string>();
         var after = 0L;
         do
         {
-            var page = (await api.Admin.GetFromJsonAsync<JsonNode>($"/api/print/members?after={after}&limit=2".ToUri(), Cancel))!;
+            var page = (
+                await api.Admin.GetFromJsonAsync<JsonNode>($"/api/print/members?after={after}&limit=2".ToUri(), Cancel)
+            )!;
             numbers.AddRange(page["members"]!.AsArray().Select(member => (string?)member!["unionNumber"] ?? ""));
             after = (long?)page["next"] ?? 0;
-        }
-        while (after > 0);
+        } while (after > 0);
 
         Assert.Equal(5, numbers.Count(number => number.StartsWith("PAGE-", StringComparison.Ordinal)));
         using var deleted = await api.Admin.DeleteAsync("/api/print/members/page-3".ToUri(), Cancel);
@@ -131,7 +209,8 @@ public sealed class MemberRouteTests(PrintApi api)
         await again.ShouldBeProblemAsync(HttpStatusCode.NotFound, "not_found");
     }
 
-    private Task<HttpResponseMessage> PutAsync(object list) => api.Admin.PostAsJsonAsync("/print/is_union_member".ToUri(), list, Cancel);
+    private Task<HttpResponseMessage> PutAsync(object list) =>
+        api.Admin.PostAsJsonAsync("/print/is_union_member".ToUri(), list, Cancel);
 
     private async Task<HttpResponseMessage> PutTextAsync(string body)
     {

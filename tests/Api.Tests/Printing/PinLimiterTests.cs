@@ -22,7 +22,9 @@ public sealed class PinLimiterTests
     {
         Assert.Equal("ABCDEFGHJKLMNPQRSTUVWXYZ23456789", _options.PinSymbols);
         Assert.Equal(_options.PinSymbols, _options.QrTokenSymbols);
-        Assert.True(_options.PinMisses < _options.TotalPinMisses && _options.TerminalPinMisses < _options.TotalTerminalPinMisses);
+        Assert.True(
+            _options.PinMisses < _options.TotalPinMisses && _options.TerminalPinMisses < _options.TotalTerminalPinMisses
+        );
     }
 
     [Theory]
@@ -54,7 +56,10 @@ public sealed class PinLimiterTests
         var pins = Math.Pow(_options.PinSymbols.Length, _options.PinLength);
         var guessesUntilOneIsRight = pins / LivePins;
         var expected = time * (guessesUntilOneIsRight / answered);
-        Assert.True(expected > TimeSpan.FromDays(days), $"{answered} guesses a day are answered: one is right after {expected.TotalDays:F0} days");
+        Assert.True(
+            expected > TimeSpan.FromDays(days),
+            $"{answered} guesses a day are answered: one is right after {expected.TotalDays:F0} days"
+        );
         Assert.True(answered > 1_000, "who mistypes now and then is answered");
     }
 
@@ -69,10 +74,26 @@ public sealed class PinLimiterTests
             Assert.Equal(1, await GuessAsync(limiter, client));
         }
 
-        var right = await limiter.JudgeAsync(client, surname: null, _ => Task.FromResult(true), static found => !found, Cancel);
+        var right = await limiter.JudgeAsync(
+            client,
+            surname: null,
+            _ => Task.FromResult(true),
+            static found => !found,
+            Cancel
+        );
         Assert.InRange(right.Wait!.Value, TimeSpan.FromSeconds(1), TimeSpan.FromMinutes(20));
         _clock.Advance(right.Wait.Value);
-        Assert.True((await limiter.JudgeAsync(client, surname: null, _ => Task.FromResult(true), static found => !found, Cancel)).Value);
+        Assert.True(
+            (
+                await limiter.JudgeAsync(
+                    client,
+                    surname: null,
+                    _ => Task.FromResult(true),
+                    static found => !found,
+                    Cancel
+                )
+            ).Value
+        );
     }
 
     [Fact]
@@ -100,15 +121,41 @@ public sealed class PinLimiterTests
 
         var owner = Stranger("owner", _options.PinMisses);
         Assert.Equal(0, await GuessAsync(limiter, owner));
-        Assert.True((await limiter.JudgeAsync(owner, " lovelace ", surname => Task.FromResult(surname == "LOVELACE"), static found => !found, Cancel)).Value);
-        Assert.NotNull((await limiter.JudgeAsync(owner, "byron", surname => Task.FromResult(surname == "LOVELACE"), static found => !found, Cancel)).Wait);
+        Assert.True(
+            (
+                await limiter.JudgeAsync(
+                    owner,
+                    " lovelace ",
+                    surname => Task.FromResult(surname == "LOVELACE"),
+                    static found => !found,
+                    Cancel
+                )
+            ).Value
+        );
+        Assert.NotNull(
+            (
+                await limiter.JudgeAsync(
+                    owner,
+                    "byron",
+                    surname => Task.FromResult(surname == "LOVELACE"),
+                    static found => !found,
+                    Cancel
+                )
+            ).Wait
+        );
         Assert.Equal(1, await GuessAsync(limiter, limiter.TerminalOf("hall")));
     }
 
-    private static (GuessKind, Asker) Stranger(string address, int limit) => (GuessKind.Pins, new Asker(address, limit));
+    private static (GuessKind, Asker) Stranger(string address, int limit) =>
+        (GuessKind.Pins, new Asker(address, limit));
 
     private static async Task<long> GuessAsync(PinLimiter limiter, (GuessKind, Asker) asker) =>
-        (await limiter.JudgeAsync(asker, surname: null, _ => Task.FromResult(false), static found => !found, Cancel)).Wait is null ? 1 : 0;
+        (
+            await limiter.JudgeAsync(asker, surname: null, _ => Task.FromResult(false), static found => !found, Cancel)
+        ).Wait
+            is null
+            ? 1
+            : 0;
 
     private GuessLimiter NewLimiter() => new(_counter, new LimitsOptions(), _clock);
 

@@ -14,9 +14,7 @@ public class PrintApi : PrintClient, IAsyncLifetime
     private readonly string[] _settings;
 
     public PrintApi()
-        : this(["--MAX_SIZE=1000000"])
-    {
-    }
+        : this(["--MAX_SIZE=1000000"]) { }
 
     protected PrintApi(string[] settings) => _settings = settings;
 
@@ -57,7 +55,12 @@ public class PrintApi : PrintClient, IAsyncLifetime
         Assert.Equal(HttpStatusCode.UnprocessableEntity, answer.StatusCode);
         var fault = (await answer.ReadJsonAsync())["detail"]![0]!;
         Assert.Equal(at, string.Join('.', fault["loc"]!.AsArray().Select(step => step!.ToString())));
-        Assert.All(fault["loc"]!.AsArray(), step => Assert.Equal(char.IsAsciiDigit(step!.ToString()[0]), step.GetValueKind() is System.Text.Json.JsonValueKind.Number));
+        Assert.All(fault["loc"]!.AsArray(), step =>
+            Assert.Equal(
+                char.IsAsciiDigit(step!.ToString()[0]),
+                step.GetValueKind() is System.Text.Json.JsonValueKind.Number
+            )
+        );
         Assert.NotEqual("", (string)fault["msg"]!);
         Assert.NotEqual("", (string)fault["type"]!);
     }
@@ -68,12 +71,19 @@ public class PrintApi : PrintClient, IAsyncLifetime
         Server = await ApiServer.StartAsync(
             services => services.AddSingleton<TimeProvider>(_clock).AddSingleton<IIncomingGrainCallFilter>(_calls),
             [
-                $"--Print:QR_TOKEN_TTL={s_codeLifetime.TotalSeconds}", "--QR_TOKEN_DELAY=300", $"--Print:ProbeTime={s_probeTime}",
+                $"--Print:QR_TOKEN_TTL={s_codeLifetime.TotalSeconds}",
+                "--QR_TOKEN_DELAY=300",
+                $"--Print:ProbeTime={s_probeTime}",
                 // The tests share one address, so their wrong PINs must not add up to a limit.
-                "--Limits:Misses=100000", "--Print:PinMisses=100000", "--Print:TotalPinMisses=1000000",
-                "--Print:TerminalPinMisses=100000", "--Print:TotalTerminalPinMisses=1000000",
-                .. converter, .. _settings,
-            ]);
+                "--Limits:Misses=100000",
+                "--Print:PinMisses=100000",
+                "--Print:TotalPinMisses=1000000",
+                "--Print:TerminalPinMisses=100000",
+                "--Print:TotalTerminalPinMisses=1000000",
+                .. converter,
+                .. _settings,
+            ]
+        );
         await ConnectAsync(Server.BaseAddress, ApiFactory.AdminToken);
 
         // Printer descriptions wait only two seconds for the converter's first list of formats.
@@ -95,12 +105,14 @@ public class PrintApi : PrintClient, IAsyncLifetime
     public Task EndProbeAsync() => _clock.FireAsync(s_probeTime);
 
     /// <summary>Waits until the terminal's old connection has answered the probe.</summary>
-    public Task WaitForProbeAnswerAsync(string terminal) => WaitForCallAsync(terminal, nameof(ITerminalGrain.MarkSeenAsync));
+    public Task WaitForProbeAnswerAsync(string terminal) =>
+        WaitForCallAsync(terminal, nameof(ITerminalGrain.MarkSeenAsync));
 
     public Task WaitForHelloAsync(string terminal) => WaitForCallAsync(terminal, nameof(ITerminalGrain.HelloAsync));
 
     /// <summary>Waits until the API has noticed a closed connection, so that the next one needs no probe.</summary>
-    public Task WaitForDisconnectAsync(string terminal) => WaitForCallAsync(terminal, nameof(ITerminalGrain.DisconnectAsync));
+    public Task WaitForDisconnectAsync(string terminal) =>
+        WaitForCallAsync(terminal, nameof(ITerminalGrain.DisconnectAsync));
 
     private Task WaitForCallAsync(string terminal, string method) =>
         _calls.WaitAsync(Server.Services.GetRequiredService<IGrainFactory>().GetTerminalGrain(terminal), method);

@@ -20,15 +20,34 @@ public abstract class PrintClient
     public async Task<string> NewMemberAsync()
     {
         var number = $"{Random.Shared.NextInt64()}";
-        using var added = await Admin.PostAsJsonAsync("/api/print/members", new { surname = Surname, unionNumber = number }, Cancel);
+        using var added = await Admin.PostAsJsonAsync(
+            "/api/print/members",
+            new { surname = Surname, unionNumber = number },
+            Cancel
+        );
         added.EnsureSuccessStatusCode();
         return number;
     }
 
     /// <summary>A pin for a file.</summary>
-    public async Task<string> RegisterAsync(object? options = null, string filename = "file.pdf", string surname = Surname, string number = Number)
+    public async Task<string> RegisterAsync(
+        object? options = null,
+        string filename = "file.pdf",
+        string surname = Surname,
+        string number = Number
+    )
     {
-        using var answer = await Anyone.PostAsJsonAsync("/print/file".ToUri(), new { surname, number, filename, options = options ?? new { } }, Cancel);
+        using var answer = await Anyone.PostAsJsonAsync(
+            "/print/file".ToUri(),
+            new
+            {
+                surname,
+                number,
+                filename,
+                options = options ?? new { },
+            },
+            Cancel
+        );
         Assert.Equal(HttpStatusCode.OK, answer.StatusCode);
         return (string)(await answer.ReadJsonAsync())["pin"]!;
     }
@@ -79,7 +98,11 @@ public abstract class PrintClient
         Anyone.PostAsJsonAsync("/print/qr".ToUri(), new { qr_token = qrToken, files = pins }, Cancel);
 
     /// <summary>Sends a document to the route that also takes photos and office files.</summary>
-    public async Task<HttpResponseMessage> PutDocumentAsync(string pin, byte[] document, CancellationToken cancellationToken)
+    public async Task<HttpResponseMessage> PutDocumentAsync(
+        string pin,
+        byte[] document,
+        CancellationToken cancellationToken
+    )
     {
         using var content = new ByteArrayContent(document);
         return await Anyone.PutAsync($"/api/print/files/{pin}/document", content, cancellationToken);
@@ -99,9 +122,23 @@ public abstract class PrintClient
         Anyone = new HttpClient { BaseAddress = address };
         Admin = new HttpClient { BaseAddress = address };
         Admin.DefaultRequestHeaders.Authorization = new AuthenticationHeaderValue("Bearer", adminToken);
-        var member = new { username = Surname, union_number = (string?)Number, student_number = "s-1" };
-        var student = new { username = "Student", union_number = (string?)null, student_number = "s-2" };
-        using var put = await Admin.PostAsJsonAsync("/print/is_union_member", new { users = new[] { member, student } }, Cancel);
+        var member = new
+        {
+            username = Surname,
+            union_number = (string?)Number,
+            student_number = "s-1",
+        };
+        var student = new
+        {
+            username = "Student",
+            union_number = (string?)null,
+            student_number = "s-2",
+        };
+        using var put = await Admin.PostAsJsonAsync(
+            "/print/is_union_member",
+            new { users = new[] { member, student } },
+            Cancel
+        );
         put.EnsureSuccessStatusCode();
     }
 

@@ -22,11 +22,19 @@ internal partial class PrinterMailApi : IAsyncDisposable
         _server = await ApiServer.StartAsync(
             services => services.AddSingleton(clock),
             [
-                "--Mailbox:Host=127.0.0.1", "--Mailbox:Address=print@counter.test", "--Mailbox:Password=right",
-                "--Mailbox:AuthServId=mx.test", "--Mailbox:Trust=AboveReceived", "--Mailbox:Interval=01:00:00",
-                "--Mail:Host=127.0.0.1", $"--Mail:Port={_smtp.Port}", "--Mail:Security=none",
-                "--Mail:From=counter@counter.test", .. settings,
-            ]);
+                "--Mailbox:Host=127.0.0.1",
+                "--Mailbox:Address=print@counter.test",
+                "--Mailbox:Password=right",
+                "--Mailbox:AuthServId=mx.test",
+                "--Mailbox:Trust=AboveReceived",
+                "--Mailbox:Interval=01:00:00",
+                "--Mail:Host=127.0.0.1",
+                $"--Mail:Port={_smtp.Port}",
+                "--Mail:Security=none",
+                "--Mail:From=counter@counter.test",
+                .. settings,
+            ]
+        );
         Client = _server.CreateClient();
         var member = new { surname = "Ann", unionNumber = "7" };
         using var added = await Client.PostAsJsonAsync("/api/print/members", member, Cancel);

@@ -52,12 +52,24 @@ public sealed class QuotaTests(QuotaTests.QuotaApi api) : IClassFixture<QuotaTes
             pins.Add(await api.NewFileAsync(pages: 1, number: number));
         }
 
-        var file = new { surname = PrintClient.Surname, number, filename = "a.pdf" };
+        var file = new
+        {
+            surname = PrintClient.Surname,
+            number,
+            filename = "a.pdf",
+        };
         using var refused = await api.Anyone.PostAsJsonAsync("/print/file", file, Cancel);
         Assert.Equal(HttpStatusCode.RequestEntityTooLarge, refused.StatusCode);
-        Assert.StartsWith("You have too many files here already", (string)(await refused.ReadJsonAsync())["message"]!, StringComparison.Ordinal);
+        Assert.StartsWith(
+            "You have too many files here already",
+            (string)(await refused.ReadJsonAsync())["message"]!,
+            StringComparison.Ordinal
+        );
 
-        using var deleted = await api.Anyone.DeleteAsync($"/print/file/{pins[0]}?surname={PrintClient.Surname}&number={number}".ToUri(), Cancel);
+        using var deleted = await api.Anyone.DeleteAsync(
+            $"/print/file/{pins[0]}?surname={PrintClient.Surname}&number={number}".ToUri(),
+            Cancel
+        );
         deleted.EnsureSuccessStatusCode();
         var pin = await api.RegisterAsync(number: number);
 
@@ -65,5 +77,6 @@ public sealed class QuotaTests(QuotaTests.QuotaApi api) : IClassFixture<QuotaTes
         Assert.Equal(HttpStatusCode.RequestEntityTooLarge, large.StatusCode);
     }
 
-    public sealed class QuotaApi() : PrintApi(["--Print:MonthlySheets=5", "--Print:MemberFiles=6", "--Print:AddressBytes=40000"]);
+    public sealed class QuotaApi()
+        : PrintApi(["--Print:MonthlySheets=5", "--Print:MemberFiles=6", "--Print:AddressBytes=40000"]);
 }

@@ -56,13 +56,22 @@ public sealed class SenderAuthenticationTests
     [InlineData("xn--universit-j4a.example", "xn--universit-j4a.example")]
     [InlineData("xn--universit-j4a.example", "Université.example")]
     [InlineData("université.example", "xn--universit-j4a.example")]
-    public void Sender_WithAnAccentedDomain_MatchesInBothForms(string passed, string from) => Assert.Equal(
-        "ann@université.example", SenderOf($"{Results}dmarc=pass header.from={passed}\nFrom: ann@{from}\n"));
+    public void Sender_WithAnAccentedDomain_MatchesInBothForms(string passed, string from) =>
+        Assert.Equal(
+            "ann@université.example",
+            SenderOf($"{Results}dmarc=pass header.from={passed}\nFrom: ann@{from}\n")
+        );
 
     [Fact]
     public void Settings_WithAMailboxButNoTrust_SayWhatToSet()
     {
-        var mailbox = new MailboxOptions { Host = "imap", Address = "a@b.org", Password = "a", AuthServId = "mx.test" };
+        var mailbox = new MailboxOptions
+        {
+            Host = "imap",
+            Address = "a@b.org",
+            Password = "a",
+            AuthServId = "mx.test",
+        };
 
         Assert.Contains("set Mailbox:Trust", Assert.Single(mailbox.Problems()), StringComparison.Ordinal);
     }

@@ -27,21 +27,27 @@ internal sealed class StalledUploads(Uri server, string dataPath, int sentBytes)
     public Task BeginDocumentAsync(string pin, string? token = null) =>
         BeginAsync($"PUT /api/print/files/{pin}/document", [], token: token);
 
-    public Task BeginMultipartAsync(string pin) => BeginAsync(
-        $"POST /print/file/{pin}",
-        [.. "--x\r\nContent-Disposition: form-data; name=\"file\"\r\nContent-Type: application/pdf\r\n\r\n"u8],
-        "multipart/form-data; boundary=x");
+    public Task BeginMultipartAsync(string pin) =>
+        BeginAsync(
+            $"POST /print/file/{pin}",
+            [.. "--x\r\nContent-Disposition: form-data; name=\"file\"\r\nContent-Type: application/pdf\r\n\r\n"u8],
+            "multipart/form-data; boundary=x"
+        );
 
-    public Task BeginPrintJobAsync(TestPrinter printer) => BeginAsync(
-        $"POST {new Uri(printer.Address).AbsolutePath}", IppClient.Request(printer, IppPrinter.Operation.PrintJob, []));
+    public Task BeginPrintJobAsync(TestPrinter printer) =>
+        BeginAsync(
+            $"POST {new Uri(printer.Address).AbsolutePath}",
+            IppClient.Request(printer, IppPrinter.Operation.PrintJob, [])
+        );
 
     public List<long> SpoolSizes() =>
-    [
-        .. Directory.GetFiles(Path.Combine(dataPath, "files", ".spool"))
-            .Select(path => new FileInfo(path))
-            .Where(file => file.Exists)
-            .Select(file => file.Length),
-    ];
+        [
+            .. Directory
+                .GetFiles(Path.Combine(dataPath, "files", ".spool"))
+                .Select(path => new FileInfo(path))
+                .Where(file => file.Exists)
+                .Select(file => file.Length),
+        ];
 
     /// <summary>Closes the connections, and waits until the API has removed their files.</summary>
     public Task AbortAsync()
@@ -67,12 +73,17 @@ internal sealed class StalledUploads(Uri server, string dataPath, int sentBytes)
 
     /// <summary>Sends a body without its end, and waits until every request has either ended or been stored.</summary>
     private async Task BeginAsync(
-        string route, byte[] prefix, string type = "application/octet-stream", string? token = null)
+        string route,
+        byte[] prefix,
+        string type = "application/octet-stream",
+        string? token = null
+    )
     {
         var connection = new TcpClient();
         _connections.Add(connection);
         await connection.ConnectAsync(server.Host, server.Port, Cancel);
-        var head = $"{route} HTTP/1.1\r\nHost: localhost\r\nContent-Type: {type}\r\nTransfer-Encoding: chunked\r\n"
+        var head =
+            $"{route} HTTP/1.1\r\nHost: localhost\r\nContent-Type: {type}\r\nTransfer-Encoding: chunked\r\n"
             + (token is null ? "\r\n" : $"Authorization: Bearer {token}\r\n\r\n")
             + $"{prefix.Length + sentBytes:x}\r\n";
         byte[] request = [.. Encoding.ASCII.GetBytes(head), .. prefix, .. new byte[sentBytes], .. "\r\n"u8];

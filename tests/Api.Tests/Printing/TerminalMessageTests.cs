@@ -11,11 +11,20 @@ public sealed class TerminalMessageTests
     [Fact]
     public void Parse_WhatIsKnown_IsRead()
     {
-        Assert.Equal(new TerminalAbilities(Acknowledges: true, Reports: false), Parse("""{"hello":{"ack":true,"more":1}}""")!.Abilities);
+        Assert.Equal(
+            new TerminalAbilities(Acknowledges: true, Reports: false),
+            Parse("""{"hello":{"ack":true,"more":1}}""")!.Abilities
+        );
         Assert.Equal(s_id, Parse($$"""{"ack":"{{s_id:N}}"}""")!.Acknowledged);
         var report = Parse($$"""{"id":"{{s_id}}","state":"stopped","sheet":7,"of":12,"reason":"paper-out"}""")!;
-        Assert.Equal((s_id, new PrintProgress(PrintState.Stopped, 7, 12, "paper-out")), (report.Reported, report.Progress));
-        Assert.Equal(new PrintProgress(PrintState.Done, null, null, null), Parse($$"""{"id":"{{s_id}}","state":"done","sheet":-1,"of":null}""")!.Progress);
+        Assert.Equal(
+            (s_id, new PrintProgress(PrintState.Stopped, 7, 12, "paper-out")),
+            (report.Reported, report.Progress)
+        );
+        Assert.Equal(
+            new PrintProgress(PrintState.Done, null, null, null),
+            Parse($$"""{"id":"{{s_id}}","state":"done","sheet":-1,"of":null}""")!.Progress
+        );
         Assert.Null(Parse($$"""{"id":"{{s_id}}","state":"queued"}""")!.Reported);
         Assert.Null(Parse($$"""{"id":"{{s_id}}","state":"done","of":[]}"""));
     }
@@ -23,7 +32,12 @@ public sealed class TerminalMessageTests
     [Fact]
     public void Parse_ManyInputs_NeverThrows()
     {
-        string[] seeds = ["""{"hello":{"ack":true,"progress":true}}""", $$"""{"ack":"{{s_id:N}}"}""", $$"""{"id":"{{s_id:N}}","state":"printing","sheet":1,"of":2,"reason":"x"}"""];
+        string[] seeds =
+        [
+            """{"hello":{"ack":true,"progress":true}}""",
+            $$"""{"ack":"{{s_id:N}}"}""",
+            $$"""{"id":"{{s_id:N}}","state":"printing","sheet":1,"of":2,"reason":"x"}""",
+        ];
         var random = new Random(7);
         var read = 0;
         for (var i = 0; i < Inputs; i++)
@@ -34,7 +48,10 @@ public sealed class TerminalMessageTests
                 text[random.Next(text.Length)] = (byte)random.Next(256);
             }
 
-            read += TerminalMessage.Parse(text.AsSpan(0, random.Next(2) == 0 ? text.Length : random.Next(text.Length))) is null ? 0 : 1;
+            read += TerminalMessage.Parse(text.AsSpan(0, random.Next(2) == 0 ? text.Length : random.Next(text.Length)))
+                is null
+                ? 0
+                : 1;
         }
 
         Assert.InRange(read, Inputs / 100, Inputs);

@@ -13,7 +13,12 @@ public sealed class TerminalSocketTests
     [Fact]
     public async Task Receive_AMessageInPartsWithAPingBetween_TakesItWhole()
     {
-        var (taken, _) = await ReceiveAsync([.. Frame(0x01, Hello[..9]), .. Frame(0x89, ""), .. Frame(0x80, Hello[9..]), .. Frame(0x81, Hello)]);
+        var (taken, _) = await ReceiveAsync([
+            .. Frame(0x01, Hello[..9]),
+            .. Frame(0x89, ""),
+            .. Frame(0x80, Hello[9..]),
+            .. Frame(0x81, Hello),
+        ]);
 
         Assert.Equal(2, taken);
     }
@@ -23,34 +28,56 @@ public sealed class TerminalSocketTests
     {
         byte[][] seeds =
         [
-            Frame(0x81, Hello), Frame(0x81, Hello), Frame(0x81, new string(' ', 200) + Hello), Frame(0x8A, "pong"), Frame(0x89, ""),
-            [.. Frame(0x01, Hello[..9]), .. Frame(0x80, Hello[9..])], Frame(0x82, "binary"), Frame(0x88, ""),
+            Frame(0x81, Hello),
+            Frame(0x81, Hello),
+            Frame(0x81, new string(' ', 200) + Hello),
+            Frame(0x8A, "pong"),
+            Frame(0x89, ""),
+            [.. Frame(0x01, Hello[..9]), .. Frame(0x80, Hello[9..])],
+            Frame(0x82, "binary"),
+            Frame(0x88, ""),
         ];
         var messages = 0L;
-        await Parallel.ForAsync(0, Environment.ProcessorCount, TestContext.Current.CancellationToken, async (worker, _) =>
-        {
-            var random = new Random(worker);
-            for (var i = worker; i < Connections; i += Environment.ProcessorCount)
+        await Parallel.ForAsync(
+            0,
+            Environment.ProcessorCount,
+            TestContext.Current.CancellationToken,
+            async (worker, _) =>
             {
-                // the last two kinds end a connection: they come seldom
-                var bytes = Enumerable.Range(0, FramesEach).SelectMany(_ => seeds[random.Next(random.Next(10) == 0 ? seeds.Length : seeds.Length - 2)]).ToArray();
-                for (var change = random.Next(4); change > 0; change--)
+                var random = new Random(worker);
+                for (var i = worker; i < Connections; i += Environment.ProcessorCount)
                 {
-                    bytes[random.Next(bytes.Length)] = (byte)random.Next(256);
-                }
+                    // the last two kinds end a connection: they come seldom
+                    var bytes = Enumerable
+                        .Range(0, FramesEach)
+                        .SelectMany(_ => seeds[random.Next(random.Next(10) == 0 ? seeds.Length : seeds.Length - 2)])
+                        .ToArray();
+                    for (var change = random.Next(4); change > 0; change--)
+                    {
+                        bytes[random.Next(bytes.Length)] = (byte)random.Next(256);
+                    }
 
-                var (taken, end) = await ReceiveAsync(bytes[..(random.Next(4) == 0 ? random.Next(bytes.Length) : bytes.Length)]);
-                Assert.True(end is null or WebSocketException or OperationCanceledException, end?.ToString());
-                Interlocked.Add(ref messages, taken);
+                    var (taken, end) = await ReceiveAsync(
+                        bytes[..(random.Next(4) == 0 ? random.Next(bytes.Length) : bytes.Length)]
+                    );
+                    Assert.True(end is null or WebSocketException or OperationCanceledException, end?.ToString());
+                    Interlocked.Add(ref messages, taken);
+                }
             }
-        });
+        );
 
         Assert.InRange(messages, Connections, Connections * FramesEach);
     }
 
     private static async Task<(int Taken, Exception? End)> ReceiveAsync(byte[] bytes)
     {
-        using var socket = new TerminalSocket("hall", grain: null!, new LastSeenStream(new Wire(bytes), TimeProvider.System), prefix: "", TimeProvider.System);
+        using var socket = new TerminalSocket(
+            "hall",
+            grain: null!,
+            new LastSeenStream(new Wire(bytes), TimeProvider.System),
+            prefix: "",
+            TimeProvider.System
+        );
         var taken = 0;
         try
         {
@@ -71,7 +98,10 @@ public sealed class TerminalSocketTests
     private static byte[] Frame(byte head, string text)
     {
         var content = Encoding.UTF8.GetBytes(text);
-        byte[] length = content.Length < 126 ? [(byte)(0x80 | content.Length)] : [0x80 | 126, (byte)(content.Length >> 8), (byte)content.Length];
+        byte[] length =
+            content.Length < 126
+                ? [(byte)(0x80 | content.Length)]
+                : [0x80 | 126, (byte)(content.Length >> 8), (byte)content.Length];
         return [head, .. length, 0, 0, 0, 0, .. content];
     }
 
@@ -80,7 +110,10 @@ public sealed class TerminalSocketTests
     {
         public override bool CanWrite => true;
 
-        public override ValueTask WriteAsync(ReadOnlyMemory<byte> buffer, CancellationToken cancellationToken = default) => ValueTask.CompletedTask;
+        public override ValueTask WriteAsync(
+            ReadOnlyMemory<byte> buffer,
+            CancellationToken cancellationToken = default
+        ) => ValueTask.CompletedTask;
 
         public override Task FlushAsync(CancellationToken cancellationToken) => Task.CompletedTask;
     }

@@ -26,7 +26,10 @@ public sealed class TerminalTests(PrintApi api)
             var job = await terminal.ReadUntilAsync("files", Cancel);
             Assert.NotEqual(shown, (string)job["qr_token"]!);
             Assert.Null(job["id"]);
-            Assert.Equal("""{"pages":"1-2","copies":2,"two_sided":false}""", job["files"]![0]!["options"]!.ToJsonString());
+            Assert.Equal(
+                """{"pages":"1-2","copies":2,"two_sided":false}""",
+                job["files"]![0]!["options"]!.ToJsonString()
+            );
             Assert.Equal([PdfBuilder.Pages(2), PdfBuilder.Pages(3)], await terminal.FetchAsync(job, Cancel));
             using var again = await api.PrintAsync(shown, pins[0]);
             await PrintApi.IsErrorAsync(again, HttpStatusCode.BadRequest, "Terminal not found by QR");
@@ -64,8 +67,7 @@ public sealed class TerminalTests(PrintApi api)
             {
                 frame = (await terminal.ReadAsync(Cancel))!;
                 codes.Add((string)frame["qr_token"]!);
-            }
-            while (frame[member] is null);
+            } while (frame[member] is null);
         }
     }
 
@@ -99,9 +101,15 @@ public sealed class TerminalTests(PrintApi api)
         {
             using var printed = await api.PrintAsync(await ShownAsync(terminal), pin);
             var name = (string)(await terminal.ReadUntilAsync("files", Cancel))["files"]![0]!["filename"]!;
-            using var look = new HttpRequestMessage(HttpMethod.Head, $"/print/static/{name}".ToUri()) { Headers = { Authorization = new AuthenticationHeaderValue("Bearer", token) } };
+            using var look = new HttpRequestMessage(HttpMethod.Head, $"/print/static/{name}".ToUri())
+            {
+                Headers = { Authorization = new AuthenticationHeaderValue("Bearer", token) },
+            };
             using var headers = await api.Anyone.SendAsync(look, Cancel);
-            Assert.Equal((HttpStatusCode.OK, PdfBuilder.Pages(2).Length), (headers.StatusCode, (int)headers.Content.Headers.ContentLength!));
+            Assert.Equal(
+                (HttpStatusCode.OK, PdfBuilder.Pages(2).Length),
+                (headers.StatusCode, (int)headers.Content.Headers.ContentLength!)
+            );
             terminal.Abort();
         }
 
@@ -149,7 +157,11 @@ public sealed class TerminalTests(PrintApi api)
             shown = (string)(await terminal.ReadUntilAsync("files", Cancel))["qr_token"]!;
         }
 
-        using var claimed = await api.Anyone.PostAsJsonAsync("/api/print/claims".ToUri(), new { qrToken = shown }, Cancel);
+        using var claimed = await api.Anyone.PostAsJsonAsync(
+            "/api/print/claims".ToUri(),
+            new { qrToken = shown },
+            Cancel
+        );
         var claim = await claimed.ReadJsonAsync();
         Assert.Equal(("Corridor", 600), ((string)claim["terminal"]!, (int)claim["expiresIn"]!));
         using var byCode = await api.PrintAsync(shown, pin);
@@ -183,8 +195,19 @@ public sealed class TerminalTests(PrintApi api)
     [Fact]
     public async Task Connect_WithoutTheScopeOrAToken_IsToldSoAndClosed()
     {
-        using var made = await api.Admin.PostAsJsonAsync("/api/tokens".ToUri(), new { name = "other", scopes = new[] { "print.file.send" } }, Cancel);
-        foreach (var (token, error) in ((string?, string)[])[(null, "Not authenticated"), ("act_unknown", "Not authenticated"), ((string)(await made.ReadJsonAsync())["token"]!, "Unauthorized")])
+        using var made = await api.Admin.PostAsJsonAsync(
+            "/api/tokens".ToUri(),
+            new { name = "other", scopes = new[] { "print.file.send" } },
+            Cancel
+        );
+        foreach (
+            var (token, error) in ((string?, string)[])
+                [
+                    (null, "Not authenticated"),
+                    ("act_unknown", "Not authenticated"),
+                    ((string)(await made.ReadJsonAsync())["token"]!, "Unauthorized"),
+                ]
+        )
         {
             await using var terminal = await ConnectAsync(token);
             Assert.Equal($$"""{"error":"{{error}}"}""", (await terminal.ReadAsync(Cancel))!.ToJsonString());
@@ -208,7 +231,11 @@ public sealed class TerminalTests(PrintApi api)
         Assert.Equal("""{"error":"Token already used"}""", (await second.ReadAsync(Cancel))!.ToJsonString());
         Assert.Null(await second.ReadAsync(Cancel));
 
-        using var rebooted = await api.Admin.PostAsJsonAsync($"/api/print/terminals/{id}/commands".ToUri(), new { command = "reboot" }, Cancel);
+        using var rebooted = await api.Admin.PostAsJsonAsync(
+            $"/api/print/terminals/{id}/commands".ToUri(),
+            new { command = "reboot" },
+            Cancel
+        );
         Assert.True((bool)(await reading)["reboot"]!);
         Assert.True((bool)(await api.SeeAsync(id))["connected"]!);
     }
@@ -244,9 +271,17 @@ public sealed class TerminalTests(PrintApi api)
         }
 
         await ReconnectsToNothingAsync(id, token);
-        using var unknown = await api.Admin.PostAsJsonAsync("/admin/reboot".ToUri(), new { terminal_token = "act_nobody" }, Cancel);
+        using var unknown = await api.Admin.PostAsJsonAsync(
+            "/admin/reboot".ToUri(),
+            new { terminal_token = "act_nobody" },
+            Cancel
+        );
         await PrintApi.IsErrorAsync(unknown, HttpStatusCode.BadRequest, "Terminal not found by token");
-        using var stranger = await api.Anyone.PostAsJsonAsync("/print/admin/update".ToUri(), new { terminal_token = token }, Cancel);
+        using var stranger = await api.Anyone.PostAsJsonAsync(
+            "/print/admin/update".ToUri(),
+            new { terminal_token = token },
+            Cancel
+        );
         await PrintApi.IsErrorAsync(stranger, HttpStatusCode.Unauthorized);
     }
 
@@ -255,7 +290,8 @@ public sealed class TerminalTests(PrintApi api)
     {
         var (id, token) = await api.NewTerminalAsync();
         var (first, second) = (await api.NewFileAsync(), await api.NewFileAsync());
-        string taken, other;
+        string taken,
+            other;
         await using (var terminal = await ConnectAsync(token))
         {
             await terminal.SendAsync("""{"hello":{"ack":true,"progress":true}}""", Cancel);
@@ -266,7 +302,10 @@ public sealed class TerminalTests(PrintApi api)
             using var two = await api.PrintAsync((string)job["qr_token"]!, second);
             other = ContentOf(await terminal.ReadUntilAsync("id", Cancel));
             await terminal.SendAsync($$"""{"ack":"{{taken}}"}""", Cancel);
-            await terminal.SendAsync($$"""{"id":"{{taken}}","state":"stopped","sheet":1,"of":2,"reason":"paper-out"}""", Cancel);
+            await terminal.SendAsync(
+                $$"""{"id":"{{taken}}","state":"stopped","sheet":1,"of":2,"reason":"paper-out"}""",
+                Cancel
+            );
             await Eventually.TrueAsync(async () => (string?)(await JobAsync(id, taken))?["reason"] == "paper-out");
             terminal.Abort();
         }
@@ -358,7 +397,11 @@ public sealed class TerminalTests(PrintApi api)
         using var retried = await terminal.AskAsync(pin, Cancel);
 
         // a terminal is told all pages by their numbers, so that it prints no more than were counted
-        var expected = (await bot.Content.ReadAsStringAsync(Cancel)).Replace("\"pages\":\"\"", "\"pages\":\"1-2\"", StringComparison.Ordinal);
+        var expected = (await bot.Content.ReadAsStringAsync(Cancel)).Replace(
+            "\"pages\":\"\"",
+            "\"pages\":\"1-2\"",
+            StringComparison.Ordinal
+        );
         Assert.Equal(expected, await typed.Content.ReadAsStringAsync(Cancel));
         Assert.Equal(expected, await retried.Content.ReadAsStringAsync(Cancel));
         var statistics = (await api.Admin.GetFromJsonAsync<JsonNode>("/api/print/statistics?by=terminal", Cancel))!;
@@ -374,7 +417,8 @@ public sealed class TerminalTests(PrintApi api)
         await PrintApi.IsErrorAsync(answer, HttpStatusCode.UpgradeRequired);
     }
 
-    private static async Task<string> ShownAsync(WindowsTerminal terminal) => (string)(await terminal.ReadUntilAsync("qr_token", Cancel))["qr_token"]!;
+    private static async Task<string> ShownAsync(WindowsTerminal terminal) =>
+        (string)(await terminal.ReadUntilAsync("qr_token", Cancel))["qr_token"]!;
 
     private static async Task<string> ReadCodeOnlyAsync(WindowsTerminal terminal)
     {
@@ -401,14 +445,21 @@ public sealed class TerminalTests(PrintApi api)
         await NextCodeAsync(terminal);
     }
 
-    private Task<WindowsTerminal> ConnectAsync(string? token) => WindowsTerminal.ConnectAsync(api.BaseAddress, token, Cancel);
+    private Task<WindowsTerminal> ConnectAsync(string? token) =>
+        WindowsTerminal.ConnectAsync(api.BaseAddress, token, Cancel);
 
     private async Task CommandAsync(string command, string token)
     {
-        using var answer = await api.Admin.PostAsJsonAsync($"/admin/{command}".ToUri(), new { terminal_token = token }, Cancel);
+        using var answer = await api.Admin.PostAsJsonAsync(
+            $"/admin/{command}".ToUri(),
+            new { terminal_token = token },
+            Cancel
+        );
         Assert.Equal("""{"status":"ok"}""", await answer.Content.ReadAsStringAsync(Cancel));
     }
 
     private async Task<JsonNode?> JobAsync(string terminal, string job) =>
-        (await api.SeeAsync(terminal))["jobs"]!.AsArray().FirstOrDefault(known => Guid.Parse((string)known!["id"]!) == Guid.Parse(job));
+        (await api.SeeAsync(terminal))["jobs"]!
+            .AsArray()
+            .FirstOrDefault(known => Guid.Parse((string)known!["id"]!) == Guid.Parse(job));
 }

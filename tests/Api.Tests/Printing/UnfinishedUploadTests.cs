@@ -38,7 +38,11 @@ public sealed class UnfinishedUploadTests(UnfinishedUploadTests.MemberQuotaApi a
 
         using var other = limited.Server.CreateClientFrom("192.0.2.2");
         using var document = new ByteArrayContent(StalledUploads.PaddedPdf(SentBytes));
-        using var response = await other.PutAsync($"/api/print/files/{await limited.RegisterAsync()}/document", document, Cancel);
+        using var response = await other.PutAsync(
+            $"/api/print/files/{await limited.RegisterAsync()}/document",
+            document,
+            Cancel
+        );
 
         Assert.Equal(HttpStatusCode.NoContent, response.StatusCode);
     }
@@ -53,8 +57,15 @@ public sealed class UnfinishedUploadTests(UnfinishedUploadTests.MemberQuotaApi a
 
         using var retried = await api.PutDocumentAsync(pin, StalledUploads.PaddedPdf(SentBytes), Cancel);
         using var filled = await api.PutDocumentAsync(
-            await api.RegisterAsync(number: number), StalledUploads.PaddedPdf(Quota - SentBytes), Cancel);
-        using var excess = await api.PutDocumentAsync(await api.RegisterAsync(number: number), PdfBuilder.Pages(1), Cancel);
+            await api.RegisterAsync(number: number),
+            StalledUploads.PaddedPdf(Quota - SentBytes),
+            Cancel
+        );
+        using var excess = await api.PutDocumentAsync(
+            await api.RegisterAsync(number: number),
+            PdfBuilder.Pages(1),
+            Cancel
+        );
 
         Assert.Equal(HttpStatusCode.NoContent, retried.StatusCode);
         Assert.Equal(HttpStatusCode.NoContent, filled.StatusCode);
@@ -122,19 +133,23 @@ public sealed class UnfinishedUploadTests(UnfinishedUploadTests.MemberQuotaApi a
         for (var i = 0; i < 6; i++)
         {
             var pin = await server.RegisterAsync(surname: IppClient.Surname, number: member.Number);
-            await (target switch
-            {
-                "one PIN" => uploads.BeginMultipartAsync(firstPin),
-                "printers" => uploads.BeginPrintJobAsync(await ipp.NewPrinterAsync(member: member)),
-                "a program" => uploads.BeginDocumentAsync(pin, ApiFactory.AdminToken),
-                _ => uploads.BeginDocumentAsync(pin),
-            });
+            await (
+                target switch
+                {
+                    "one PIN" => uploads.BeginMultipartAsync(firstPin),
+                    "printers" => uploads.BeginPrintJobAsync(await ipp.NewPrinterAsync(member: member)),
+                    "a program" => uploads.BeginDocumentAsync(pin, ApiFactory.AdminToken),
+                    _ => uploads.BeginDocumentAsync(pin),
+                }
+            );
 
             Assert.InRange(uploads.SpoolSizes().Sum(), uploads.StoredBytes, Quota);
             if (target is "deleted PINs")
             {
                 using var deleted = await server.Anyone.DeleteAsync(
-                    $"/print/file/{pin}?surname={IppClient.Surname}&number={member.Number}", Cancel);
+                    $"/print/file/{pin}?surname={IppClient.Surname}&number={member.Number}",
+                    Cancel
+                );
                 deleted.EnsureSuccessStatusCode();
             }
         }

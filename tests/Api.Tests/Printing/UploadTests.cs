@@ -25,25 +25,32 @@ public sealed class UploadTests(PrintApi api)
 
     public static TheoryData<string> Hostile => new(s_hostile.Keys);
 
-    public static TheoryData<string, byte[], int> Printable => new()
-    {
-        { "an unused unreadable object", PdfBuilder.UnreadableObject(), 1 },
-        { "unreadable metadata", PdfBuilder.UnreadableObject(trailer: "/Info 6 0 R"), 1 },
-        { "unreadable link targets", PdfBuilder.UnreadableObject(catalog: "/Names << /Dests << /Names [(a)] >> >>"), 1 },
-        { "an empty first page", PdfBuilder.FirstPageEmpty(), 2 },
-        { "a damaged first page", PdfBuilder.FirstPageDamaged(), 2 },
-        { "a wrong checksum", PdfBuilder.WrongChecksum(), 1 },
-        { "encrypted without a password", PdfBuilder.Encrypted(password: ""), 1 },
-        { "updated", PdfBuilder.Updated(), 1 },
-        { "no end-of-file marker", PdfBuilder.Pages(2)[..^6], 2 },
-        { "padded", [.. PdfBuilder.Pages(2), .. new byte[5_000], .. "<p>1 0 objects</p>"u8], 2 },
-    };
+    public static TheoryData<string, byte[], int> Printable =>
+        new()
+        {
+            { "an unused unreadable object", PdfBuilder.UnreadableObject(), 1 },
+            { "unreadable metadata", PdfBuilder.UnreadableObject(trailer: "/Info 6 0 R"), 1 },
+            {
+                "unreadable link targets",
+                PdfBuilder.UnreadableObject(catalog: "/Names << /Dests << /Names [(a)] >> >>"),
+                1
+            },
+            { "an empty first page", PdfBuilder.FirstPageEmpty(), 2 },
+            { "a damaged first page", PdfBuilder.FirstPageDamaged(), 2 },
+            { "a wrong checksum", PdfBuilder.WrongChecksum(), 1 },
+            { "encrypted without a password", PdfBuilder.Encrypted(password: ""), 1 },
+            { "updated", PdfBuilder.Updated(), 1 },
+            { "no end-of-file marker", PdfBuilder.Pages(2)[..^6], 2 },
+            { "padded", [.. PdfBuilder.Pages(2), .. new byte[5_000], .. "<p>1 0 objects</p>"u8], 2 },
+        };
 
-    public static TheoryData<byte[]> Truncated => new(
-        PdfBuilder.Pages(3)[..200],
-        PdfBuilder.OfLength(5_000)[..2_500],
-        PdfBuilder.Updated()[..^2_000],
-        [.. PdfBuilder.Updated()[..^2_000], .. new byte[2_000]]);
+    public static TheoryData<byte[]> Truncated =>
+        new(
+            PdfBuilder.Pages(3)[..200],
+            PdfBuilder.OfLength(5_000)[..2_500],
+            PdfBuilder.Updated()[..^2_000],
+            [.. PdfBuilder.Updated()[..^2_000], .. new byte[2_000]]
+        );
 
     [Theory]
     [MemberData(nameof(Printable))]
@@ -62,7 +69,11 @@ public sealed class UploadTests(PrintApi api)
     {
         using var refused = await api.UploadAsync(await api.RegisterAsync(), content);
 
-        await PrintApi.IsErrorAsync(refused, HttpStatusCode.UnsupportedMediaType, "File is corrupted: its end is missing, download it again");
+        await PrintApi.IsErrorAsync(
+            refused,
+            HttpStatusCode.UnsupportedMediaType,
+            "File is corrupted: its end is missing, download it again"
+        );
     }
 
     [Theory]
@@ -90,10 +101,26 @@ public sealed class UploadTests(PrintApi api)
         using var manyBytes = await api.UploadAsync(pin, PdfBuilder.OfLength(20_000_000));
         using var type = await api.UploadAsync(pin, PdfBuilder.Pages(1), "image/png");
 
-        await PrintApi.IsErrorAsync(pages, HttpStatusCode.RequestEntityTooLarge, "Content too large, count of page: 50 is allowed");
-        await PrintApi.IsErrorAsync(bytes, HttpStatusCode.RequestEntityTooLarge, "Content too large, 1000000 bytes allowed");
-        await PrintApi.IsErrorAsync(manyBytes, HttpStatusCode.RequestEntityTooLarge, "Content too large, 1000000 bytes allowed");
-        await PrintApi.IsErrorAsync(type, HttpStatusCode.UnsupportedMediaType, "Only application/pdf files allowed, but image/png was recieved");
+        await PrintApi.IsErrorAsync(
+            pages,
+            HttpStatusCode.RequestEntityTooLarge,
+            "Content too large, count of page: 50 is allowed"
+        );
+        await PrintApi.IsErrorAsync(
+            bytes,
+            HttpStatusCode.RequestEntityTooLarge,
+            "Content too large, 1000000 bytes allowed"
+        );
+        await PrintApi.IsErrorAsync(
+            manyBytes,
+            HttpStatusCode.RequestEntityTooLarge,
+            "Content too large, 1000000 bytes allowed"
+        );
+        await PrintApi.IsErrorAsync(
+            type,
+            HttpStatusCode.UnsupportedMediaType,
+            "Only application/pdf files allowed, but image/png was recieved"
+        );
         using var taken = await api.UploadAsync(pin, PdfBuilder.Pages(1), "Application/PDF; name=x");
         Assert.Equal(HttpStatusCode.OK, taken.StatusCode);
     }
@@ -115,18 +142,27 @@ public sealed class UploadTests(PrintApi api)
     }
 
     [Theory]
-    [InlineData("multipart/form-data; boundary=x", "--x\r\nContent-Disposition: form-data; name=\"other\"\r\n\r\n1\r\n--x--\r\n")]
+    [InlineData(
+        "multipart/form-data; boundary=x",
+        "--x\r\nContent-Disposition: form-data; name=\"other\"\r\n\r\n1\r\n--x--\r\n"
+    )]
     [InlineData("multipart/form-data; boundary=x", "--x--\r\n")]
     [InlineData("multipart/form-data; boundary=x", "")]
     [InlineData("multipart/form-data; boundary=x", "no part at all")]
-    [InlineData("multipart/form-data; boundary=x", "--x\r\nContent-Disposition: form-data; name=\"file\"; filename=\"a.pdf\"\r\nContent-Type: application/pdf\r\n\r\n%PDF-1.4 and no end")]
+    [InlineData(
+        "multipart/form-data; boundary=x",
+        "--x\r\nContent-Disposition: form-data; name=\"file\"; filename=\"a.pdf\"\r\nContent-Type: application/pdf\r\n\r\n%PDF-1.4 and no end"
+    )]
     [InlineData("multipart/form-data; boundary=x", "--x\r\nContent-Dispo")]
     [InlineData("multipart/form-data", "--x--\r\n")]
     [InlineData("application/pdf", "%PDF-1.4")]
     public async Task Upload_WithoutAWholeFile_IsNothingReceived(string type, string body)
     {
         var pin = await api.RegisterAsync();
-        using var content = new ByteArrayContent(Encoding.Latin1.GetBytes(body)) { Headers = { ContentType = MediaTypeHeaderValue.Parse(type) } };
+        using var content = new ByteArrayContent(Encoding.Latin1.GetBytes(body))
+        {
+            Headers = { ContentType = MediaTypeHeaderValue.Parse(type) },
+        };
 
         using var answer = await api.Anyone.PostAsync($"/print/file/{pin}".ToUri(), content, Cancel);
 
@@ -137,8 +173,14 @@ public sealed class UploadTests(PrintApi api)
     public async Task Upload_TwoFiles_IsRefused()
     {
         var pin = await api.RegisterAsync();
-        using var first = new ByteArrayContent(PdfBuilder.Pages(1)) { Headers = { ContentType = new("application/pdf") } };
-        using var second = new ByteArrayContent(PdfBuilder.Pages(2)) { Headers = { ContentType = new("application/pdf") } };
+        using var first = new ByteArrayContent(PdfBuilder.Pages(1))
+        {
+            Headers = { ContentType = new("application/pdf") },
+        };
+        using var second = new ByteArrayContent(PdfBuilder.Pages(2))
+        {
+            Headers = { ContentType = new("application/pdf") },
+        };
         using var body = new MultipartFormDataContent { { first, "file", "1.pdf" }, { second, "file", "2.pdf" } };
 
         using var answer = await api.Anyone.PostAsync($"/print/file/{pin}".ToUri(), body, Cancel);
@@ -151,10 +193,14 @@ public sealed class UploadTests(PrintApi api)
     {
         var pin = await api.RegisterAsync();
 
-        var answers = await Task.WhenAll(Enumerable.Range(1, 4).Select(pages => api.UploadAsync(pin, PdfBuilder.Pages(pages))));
+        var answers = await Task.WhenAll(
+            Enumerable.Range(1, 4).Select(pages => api.UploadAsync(pin, PdfBuilder.Pages(pages)))
+        );
 
         Assert.Single(answers, answer => answer.StatusCode == HttpStatusCode.OK);
-        Assert.All(answers.Where(answer => answer.StatusCode != HttpStatusCode.OK), answer => Assert.Equal(HttpStatusCode.UnsupportedMediaType, answer.StatusCode));
+        Assert.All(answers.Where(answer => answer.StatusCode != HttpStatusCode.OK), answer =>
+            Assert.Equal(HttpStatusCode.UnsupportedMediaType, answer.StatusCode)
+        );
         Array.ForEach(answers, answer => answer.Dispose());
     }
 
@@ -165,7 +211,8 @@ public sealed class UploadTests(PrintApi api)
         using (var socket = new TcpClient())
         {
             await socket.ConnectAsync(api.BaseAddress.Host, api.BaseAddress.Port, Cancel);
-            var head = $"POST /print/file/{pin} HTTP/1.1\r\nHost: x\r\nContent-Type: multipart/form-data; boundary=x\r\nContent-Length: 900000\r\n\r\n"
+            var head =
+                $"POST /print/file/{pin} HTTP/1.1\r\nHost: x\r\nContent-Type: multipart/form-data; boundary=x\r\nContent-Length: 900000\r\n\r\n"
                 + "--x\r\nContent-Disposition: form-data; name=\"file\"; filename=\"a.pdf\"\r\nContent-Type: application/pdf\r\n\r\n%PDF-1.4";
             await socket.GetStream().WriteAsync(Encoding.Latin1.GetBytes(head), Cancel);
             await socket.GetStream().WriteAsync(new byte[200_000], Cancel);

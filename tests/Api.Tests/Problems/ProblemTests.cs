@@ -35,7 +35,11 @@ public sealed class ProblemTests(SharedApiFactory api)
     public async Task Post_WrongMember_IsMalformedAndSaysWhere(string body, string path)
     {
         using var client = api.CreateClientWith();
-        using var answer = await client.PostAsync("/api/tokens".ToUri(), new StringContent(body, null, "application/json"), Stop);
+        using var answer = await client.PostAsync(
+            "/api/tokens".ToUri(),
+            new StringContent(body, null, "application/json"),
+            Stop
+        );
 
         var problem = await answer.ShouldBeProblemAsync(HttpStatusCode.BadRequest, "malformed");
         Assert.Contains(path, (string?)problem["detail"], StringComparison.Ordinal);
@@ -51,7 +55,11 @@ public sealed class ProblemTests(SharedApiFactory api)
     public async Task Post_NoJson_IsMalformed(string body)
     {
         using var client = api.CreateClientWith();
-        using var answer = await client.PostAsync("/api/tokens".ToUri(), new StringContent(body, null, "application/json"), Stop);
+        using var answer = await client.PostAsync(
+            "/api/tokens".ToUri(),
+            new StringContent(body, null, "application/json"),
+            Stop
+        );
 
         await answer.ShouldBeProblemAsync(HttpStatusCode.BadRequest, "malformed");
     }
@@ -67,25 +75,31 @@ public sealed class ProblemTests(SharedApiFactory api)
         await answer.ShouldBeProblemAsync(HttpStatusCode.UnsupportedMediaType, "unsupported_type");
     }
 
-    public static TheoryData<Exception, int> Failures => new()
-    {
-        { new IOException("Nothing was written."), 503 },
-        { new TimeoutException(), 503 },
-        { new OrleansException("stopping"), 503 },
-        { new SiloUnavailableException("gone"), 503 },
-        { new BadHttpRequestException("too large", 413), 413 },
-        { new InvalidOperationException(), 500 },
-    };
+    public static TheoryData<Exception, int> Failures =>
+        new()
+        {
+            { new IOException("Nothing was written."), 503 },
+            { new TimeoutException(), 503 },
+            { new OrleansException("stopping"), 503 },
+            { new SiloUnavailableException("gone"), 503 },
+            { new BadHttpRequestException("too large", 413), 413 },
+            { new InvalidOperationException(), 500 },
+        };
 
     [Theory]
     [MemberData(nameof(Failures))]
-    public void Status_OfAnOutage_IsUnavailable(Exception failure, int status) => Assert.Equal(status, Api.Problems.ProblemServices.Status(failure));
+    public void Status_OfAnOutage_IsUnavailable(Exception failure, int status) =>
+        Assert.Equal(status, Api.Problems.ProblemServices.Status(failure));
 
     [Fact]
     public async Task Post_OtherType_IsUnsupported()
     {
         using var client = api.CreateClientWith();
-        using var answer = await client.PostAsync("/api/tokens".ToUri(), new StringContent("a=b", null, "text/plain"), Stop);
+        using var answer = await client.PostAsync(
+            "/api/tokens".ToUri(),
+            new StringContent("a=b", null, "text/plain"),
+            Stop
+        );
 
         await answer.ShouldBeProblemAsync(HttpStatusCode.UnsupportedMediaType, "unsupported_type");
     }

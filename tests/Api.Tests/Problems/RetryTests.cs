@@ -12,20 +12,37 @@ public sealed class RetryTests
     [Fact]
     public async Task UntilAnswered_NoAnswerInTime_GivesTheLastFailure()
     {
-        await Assert.ThrowsAsync<TimeoutException>(() => RunAsync(() => { _calls++; throw new TimeoutException(); }));
+        await Assert.ThrowsAsync<TimeoutException>(() =>
+            RunAsync(() =>
+            {
+                _calls++;
+                throw new TimeoutException();
+            })
+        );
         Assert.True(_calls > 3);
     }
 
     [Fact]
     public async Task UntilAnswered_OtherFailure_IsNotRepeated()
     {
-        await Assert.ThrowsAsync<InvalidOperationException>(() => RunAsync(() => { _calls++; throw new InvalidOperationException(); }));
+        await Assert.ThrowsAsync<InvalidOperationException>(() =>
+            RunAsync(() =>
+            {
+                _calls++;
+                throw new InvalidOperationException();
+            })
+        );
         Assert.Equal(1, _calls);
     }
 
     private async Task<int> RunAsync(Func<int> command)
     {
-        var answer = Retry.UntilAnsweredAsync(_ => Task.FromResult(command()), TimeSpan.FromSeconds(5), _time, TestContext.Current.CancellationToken);
+        var answer = Retry.UntilAnsweredAsync(
+            _ => Task.FromResult(command()),
+            TimeSpan.FromSeconds(5),
+            _time,
+            TestContext.Current.CancellationToken
+        );
         while (!answer.IsCompleted)
         {
             _time.Advance(TimeSpan.FromMilliseconds(100));

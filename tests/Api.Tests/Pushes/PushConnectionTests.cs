@@ -53,17 +53,22 @@ public sealed class PushConnectionTests
         }
     }
 
-    private static SerializedHubMessage Message(int number) => HubRecords.Call("Told", json => json.WriteNumberValue(number));
+    private static SerializedHubMessage Message(int number) =>
+        HubRecords.Call("Told", json => json.WriteNumberValue(number));
 
     private async Task<SerializedHubMessage> NextAsync() => await _sent.Reader.ReadAsync(Cancel);
 
     private PushConnection Open(SerializedHubMessage? missed)
     {
-        var page = new PushConnection("page", async (message, _) =>
-        {
-            await _sent.Writer.WriteAsync(message, Cancel);
-            await _slow.Task;
-        }, missed);
+        var page = new PushConnection(
+            "page",
+            async (message, _) =>
+            {
+                await _sent.Writer.WriteAsync(message, Cancel);
+                await _slow.Task;
+            },
+            missed
+        );
         _ = page.PumpAsync(Cancel);
         return page;
     }

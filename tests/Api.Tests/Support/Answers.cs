@@ -8,7 +8,11 @@ internal static class Answers
         (await answer.Content.ReadFromJsonAsync<JsonNode>(TestContext.Current.CancellationToken))!;
 
     /// <summary>The answer is a problem of this code; the problem.</summary>
-    public static async Task<JsonNode> ShouldBeProblemAsync(this HttpResponseMessage answer, HttpStatusCode status, string code)
+    public static async Task<JsonNode> ShouldBeProblemAsync(
+        this HttpResponseMessage answer,
+        HttpStatusCode status,
+        string code
+    )
     {
         Assert.Equal(status, answer.StatusCode);
         Assert.Equal("application/problem+json", answer.Content.Headers.ContentType?.MediaType);
@@ -25,6 +29,9 @@ internal static class Answers
     public static ByteArrayContent Encode(string text, string type, string charset)
     {
         var encoding = CodePagesEncodingProvider.Instance.GetEncoding(charset) ?? Encoding.GetEncoding(charset);
-        return new([.. encoding.GetPreamble(), .. encoding.GetBytes(text)]) { Headers = { ContentType = MediaTypeHeaderValue.Parse(type) } };
+        return new([.. encoding.GetPreamble(), .. encoding.GetBytes(text)])
+        {
+            Headers = { ContentType = MediaTypeHeaderValue.Parse(type) },
+        };
     }
 }

@@ -24,14 +24,20 @@ public class ApiFactory : WebApplicationFactory<NewToken>
     public string DataPath { get; }
 
     /// <summary>Settings beside those that every test needs.</summary>
-    public IDictionary<string, string> Settings { get; } = new Dictionary<string, string>(StringComparer.OrdinalIgnoreCase);
+    public IDictionary<string, string> Settings { get; } =
+        new Dictionary<string, string>(StringComparer.OrdinalIgnoreCase);
 
     /// <summary>Replaces services of the API.</summary>
     public Action<IServiceCollection> ConfigureServices { get; init; } = _ => { };
 
     /// <summary>Starts the API now instead of at its first use. The base class blocks until then, so this takes a thread of its own.</summary>
     public Task StartAsync() =>
-        Task.Factory.StartNew(StartServer, CancellationToken.None, TaskCreationOptions.LongRunning, TaskScheduler.Default);
+        Task.Factory.StartNew(
+            StartServer,
+            CancellationToken.None,
+            TaskCreationOptions.LongRunning,
+            TaskScheduler.Default
+        );
 
     /// <summary>A client that sends a token, the admin's unless told otherwise.</summary>
     public HttpClient CreateClientWith(string token = AdminToken)

@@ -111,19 +111,22 @@ public sealed class ApiServer : IAsyncDisposable
 
     private sealed class ClientAddressFilter : IStartupFilter
     {
-        public Action<IApplicationBuilder> Configure(Action<IApplicationBuilder> next) => app =>
-        {
-            app.Use((http, rest) =>
+        public Action<IApplicationBuilder> Configure(Action<IApplicationBuilder> next) =>
+            app =>
             {
-                if (IPAddress.TryParse(http.Request.Headers[ClientAddressHeader].ToString(), out var address))
-                {
-                    http.Connection.RemoteIpAddress = address;
-                }
+                app.Use(
+                    (http, rest) =>
+                    {
+                        if (IPAddress.TryParse(http.Request.Headers[ClientAddressHeader].ToString(), out var address))
+                        {
+                            http.Connection.RemoteIpAddress = address;
+                        }
 
-                return rest(http);
-            });
-            next(app);
-        };
+                        return rest(http);
+                    }
+                );
+                next(app);
+            };
     }
 
     private sealed class LogRecorder(ConcurrentQueue<string> lines) : ILoggerProvider, ILogger
@@ -135,8 +138,13 @@ public sealed class ApiServer : IAsyncDisposable
 
         public bool IsEnabled(LogLevel logLevel) => true;
 
-        public void Log<TState>(LogLevel logLevel, EventId eventId, TState state, Exception? exception, Func<TState, Exception?, string> formatter) =>
-            lines.Enqueue($"{logLevel}: {formatter(state, exception)} {exception}");
+        public void Log<TState>(
+            LogLevel logLevel,
+            EventId eventId,
+            TState state,
+            Exception? exception,
+            Func<TState, Exception?, string> formatter
+        ) => lines.Enqueue($"{logLevel}: {formatter(state, exception)} {exception}");
 
         public void Dispose()
         {

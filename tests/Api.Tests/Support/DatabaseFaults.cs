@@ -3,15 +3,19 @@ namespace Actors.Api.Tests.Support;
 /// <summary>Injects faults into the database of a running API.</summary>
 internal static class DatabaseFaults
 {
-    public static async Task ExecuteSqlAsync(this ApiFactory api, string sql) => await api.Services
-        .GetRequiredService<Tables>().WriteAsync(sql, parameters: null, TestContext.Current.CancellationToken);
+    public static async Task ExecuteSqlAsync(this ApiFactory api, string sql) =>
+        await api
+            .Services.GetRequiredService<Tables>()
+            .WriteAsync(sql, parameters: null, TestContext.Current.CancellationToken);
 
     /// <summary>Makes SQLite reject the new rows of a table that meet a condition.</summary>
     public static Task RejectRowsAsync(this ApiFactory api, string table, string condition = "true") =>
-        api.ExecuteSqlAsync($"""
+        api.ExecuteSqlAsync(
+            $"""
             CREATE TRIGGER reject_{table} BEFORE INSERT ON {table} WHEN {condition}
             BEGIN SELECT RAISE(ABORT, 'rejected'); END
-            """);
+            """
+        );
 
     public static Task AcceptRowsAsync(this ApiFactory api, string table) =>
         api.ExecuteSqlAsync($"DROP TRIGGER reject_{table}");

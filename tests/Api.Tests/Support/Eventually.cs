@@ -7,11 +7,19 @@ internal static class Eventually
 
     /// <param name="describe">Returns the failure message.</param>
     public static Task TrueAsync(Func<Task<bool>> condition, Func<string>? describe = null) =>
-        Poll.UntilAsync(condition, describe ?? (() => "the condition"), TimeSpan.FromMilliseconds(100), TestContext.Current.CancellationToken);
+        Poll.UntilAsync(
+            condition,
+            describe ?? (() => "the condition"),
+            TimeSpan.FromMilliseconds(100),
+            TestContext.Current.CancellationToken
+        );
 
     /// <summary>Reads a route until its response meets the condition, and fails with the last response.</summary>
     public static async Task<JsonNode> GetUntilAsync(
-        this HttpClient client, string path, Func<JsonNode, bool> condition)
+        this HttpClient client,
+        string path,
+        Func<JsonNode, bool> condition
+    )
     {
         JsonNode response = null!;
         await TrueAsync(
@@ -20,11 +28,14 @@ internal static class Eventually
                 response = (await client.GetFromJsonAsync<JsonNode>(path, TestContext.Current.CancellationToken))!;
                 return condition(response);
             },
-            () => $"{path} still returns {response.ToJsonString()}");
+            () => $"{path} still returns {response.ToJsonString()}"
+        );
         return response;
     }
 
     /// <summary>Waits until a finding on the status page contains the text.</summary>
-    public static Task<JsonNode> WaitForFindingAsync(this HttpClient client, string text) => client.GetUntilAsync(
-        "/api/status", status => status["findings"]!.ToJsonString().Contains(text, StringComparison.Ordinal));
+    public static Task<JsonNode> WaitForFindingAsync(this HttpClient client, string text) =>
+        client.GetUntilAsync("/api/status", status =>
+            status["findings"]!.ToJsonString().Contains(text, StringComparison.Ordinal)
+        );
 }

@@ -9,10 +9,21 @@ internal static class Routes
     public static IReadOnlyList<Route> Of(ApiFactory api)
     {
         using var started = api.CreateClient();
-        return [.. api.Services.GetRequiredService<EndpointDataSource>().Endpoints.OfType<RouteEndpoint>()
-            .SelectMany(endpoint => (endpoint.Metadata.GetMetadata<HttpMethodMetadata>()?.HttpMethods ?? []).Select(method => new Route(method, endpoint.RoutePattern.RawText!)))
-            .Distinct()
-            .OrderBy(route => route.Pattern, StringComparer.Ordinal).ThenBy(route => route.Method, StringComparer.Ordinal)];
+        return
+        [
+            .. api
+                .Services.GetRequiredService<EndpointDataSource>()
+                .Endpoints.OfType<RouteEndpoint>()
+                .SelectMany(endpoint =>
+                    (endpoint.Metadata.GetMetadata<HttpMethodMetadata>()?.HttpMethods ?? []).Select(method => new Route(
+                        method,
+                        endpoint.RoutePattern.RawText!
+                    ))
+                )
+                .Distinct()
+                .OrderBy(route => route.Pattern, StringComparer.Ordinal)
+                .ThenBy(route => route.Method, StringComparer.Ordinal),
+        ];
     }
 }
 
@@ -26,7 +37,10 @@ internal sealed record Route(string Method, string Pattern)
 
     /// <summary>The path with a value for each parameter.</summary>
     public string Fill(Func<string, string> value) =>
-        Parameters.Aggregate(Pattern, (path, name) => path.Replace($"{{{name}}}", value(name), StringComparison.Ordinal).Replace($"{{{name}:int}}", value(name), StringComparison.Ordinal));
+        Parameters.Aggregate(Pattern, (path, name) =>
+            path.Replace($"{{{name}}}", value(name), StringComparison.Ordinal)
+                .Replace($"{{{name}:int}}", value(name), StringComparison.Ordinal)
+        );
 
     public override string ToString() => $"{Method} {Pattern}";
 }

@@ -7,9 +7,7 @@ internal sealed class UnfinishedRequest : IDisposable
 {
     private readonly TcpClient _client = new();
 
-    private UnfinishedRequest()
-    {
-    }
+    private UnfinishedRequest() { }
 
     /// <summary>The status code, once the server answers.</summary>
     public Task<HttpStatusCode> Status { get; private set; } = null!;
@@ -17,15 +15,21 @@ internal sealed class UnfinishedRequest : IDisposable
     /// <summary>Sends the headers and the first <paramref name="sentBytes"/> bytes of the body.</summary>
     /// <param name="declaredBytes">The Content-Length, or null for a chunked body.</param>
     public static async Task<UnfinishedRequest> StartAsync(
-        Uri address, int? declaredBytes, int sentBytes, string? token = null)
+        Uri address,
+        int? declaredBytes,
+        int sentBytes,
+        string? token = null
+    )
     {
         var cancellationToken = TestContext.Current.CancellationToken;
         var head = new StringBuilder($"POST {address.PathAndQuery} HTTP/1.1\r\nHost: a\r\n");
         head.Append("Content-Type: application/json\r\n");
         head.Append(token is null ? "" : $"Authorization: Bearer {token}\r\n");
-        head.Append(declaredBytes is null
-            ? $"Transfer-Encoding: chunked\r\n\r\n{sentBytes:x}\r\n"
-            : $"Content-Length: {declaredBytes}\r\n\r\n");
+        head.Append(
+            declaredBytes is null
+                ? $"Transfer-Encoding: chunked\r\n\r\n{sentBytes:x}\r\n"
+                : $"Content-Length: {declaredBytes}\r\n\r\n"
+        );
         head.Append(' ', sentBytes);
 
         var request = new UnfinishedRequest();

@@ -11,17 +11,24 @@ public sealed class BatchTests(SharedApiFactory api)
         using var campaign = await api.NewCampaignAsync();
         var own = Guid.NewGuid().ToString();
 
-        var report = await PostAsync(campaign, "application/json; charset=utf-8", $$$"""
+        var report = await PostAsync(
+            campaign,
+            "application/json; charset=utf-8",
+            $$$"""
             [{"uuid":"{{{own}}}","data":{"name":"Ada"},"validity_end":"2200-01-01"},
              {"data":{"name":7}}, {"uuid":"x"}, 5, {"data":[]}, {"validity_start":"soon"}]
-            """);
+            """
+        );
 
         Assert.Equal((2, 4, true), ((int)report["saved"]!, (int)report["refusedCount"]!, (bool)report["complete"]!));
         Assert.Equal([1, 2], report["certificates"]!.AsArray().Select(line => (int)line!["line"]!));
         Assert.Equal(own, (string?)report["certificates"]![0]!["uuid"]);
         Assert.Equal([3, 4, 5, 6], report["refused"]!.AsArray().Select(line => (int)line!["line"]!));
         Assert.All(report["refused"]!.AsArray(), line => Assert.False(string.IsNullOrEmpty((string?)line!["reason"])));
-        using var saved = await campaign.Staff.GetAsync($"/api/campaigns/{campaign.Slug}/certificates/{own}".ToUri(), TestContext.Current.CancellationToken);
+        using var saved = await campaign.Staff.GetAsync(
+            $"/api/campaigns/{campaign.Slug}/certificates/{own}".ToUri(),
+            TestContext.Current.CancellationToken
+        );
         Assert.Equal("Ada", (string?)(await saved.ReadJsonAsync())["data"]!["name"]);
     }
 
@@ -30,7 +37,11 @@ public sealed class BatchTests(SharedApiFactory api)
     {
         using var campaign = await api.NewCampaignAsync();
 
-        var report = await PostAsync(campaign, "application/x-ndjson", "{\"data\":{\"a\":\"1\"}}\n{\"data\":{\"a\":\"2\"}}\n{oops\n{\"data\":{}}\n \r\n" + new string('x', 200_000));
+        var report = await PostAsync(
+            campaign,
+            "application/x-ndjson",
+            "{\"data\":{\"a\":\"1\"}}\n{\"data\":{\"a\":\"2\"}}\n{oops\n{\"data\":{}}\n \r\n" + new string('x', 200_000)
+        );
 
         Assert.Equal([1, 2, 4], report["certificates"]!.AsArray().Select(line => (int)line!["line"]!));
         Assert.Equal([3, 6], report["refused"]!.AsArray().Select(line => (int)line!["line"]!));
@@ -40,7 +51,8 @@ public sealed class BatchTests(SharedApiFactory api)
     public async Task Csv_WithQuotesAndEmptyFields_IsRead()
     {
         using var campaign = await api.NewCampaignAsync();
-        var csv = "\uFEFFuuid,data.name,data.note,metadata.seat,validity_end\r\n"
+        var csv =
+            "\uFEFFuuid,data.name,data.note,metadata.seat,validity_end\r\n"
             + $"{Uuid},\"Lovelace, Ada\",\"two\r\nlines \"\"quoted\"\"\",12,2200-01-01\r\n"
             + ",Grace,,,\r\n"
             + "\r\n"
@@ -51,16 +63,27 @@ public sealed class BatchTests(SharedApiFactory api)
 
         Assert.Equal([2, 4], report["certificates"]!.AsArray().Select(line => (int)line!["line"]!));
         Assert.Equal([6, 7], report["refused"]!.AsArray().Select(line => (int)line!["line"]!));
-        using var saved = await campaign.Staff.GetAsync($"/api/campaigns/{campaign.Slug}/certificates/{Uuid}".ToUri(), TestContext.Current.CancellationToken);
+        using var saved = await campaign.Staff.GetAsync(
+            $"/api/campaigns/{campaign.Slug}/certificates/{Uuid}".ToUri(),
+            TestContext.Current.CancellationToken
+        );
         var certificate = await saved.ReadJsonAsync();
-        Assert.Equal(("Lovelace, Ada", "two\r\nlines \"quoted\"", "12"), ((string)certificate["data"]!["name"]!, (string)certificate["data"]!["note"]!, (string)certificate["metadata"]!["seat"]!));
+        Assert.Equal(
+            ("Lovelace, Ada", "two\r\nlines \"quoted\"", "12"),
+            (
+                (string)certificate["data"]!["name"]!,
+                (string)certificate["data"]!["note"]!,
+                (string)certificate["metadata"]!["seat"]!
+            )
+        );
     }
 
     [Fact]
     public async Task Csv_WithUuids_CanBeRepeated()
     {
         using var campaign = await api.NewCampaignAsync();
-        var csv = "uuid;data.name\n" + string.Join('\n', Enumerable.Range(0, 500).Select(i => $"{Guid.NewGuid()};Guest {i}"));
+        var csv =
+            "uuid;data.name\n" + string.Join('\n', Enumerable.Range(0, 500).Select(i => $"{Guid.NewGuid()};Guest {i}"));
 
         var first = await PostAsync(campaign, "text/csv", csv);
         var again = await PostAsync(campaign, "text/csv", csv);
@@ -75,10 +98,17 @@ public sealed class BatchTests(SharedApiFactory api)
         using var campaign = await api.NewCampaignAsync();
         var id = Guid.NewGuid();
 
-        var report = await PostAsync(campaign, "text/csv", "uuid,data.name\n" + string.Join('\n', Enumerable.Range(2, 99).Select(line => $"{id},Line {line}")));
+        var report = await PostAsync(
+            campaign,
+            "text/csv",
+            "uuid,data.name\n" + string.Join('\n', Enumerable.Range(2, 99).Select(line => $"{id},Line {line}"))
+        );
 
         Assert.Equal((1, "Line 100"), ((int)report["saved"]!, await NameOfAsync(campaign, id)));
-        Assert.Equal(Enumerable.Range(2, 98).Select(line => (line, 100)), report["replaced"]!.AsArray().Select(line => ((int)line!["line"]!, (int)line["byLine"]!)));
+        Assert.Equal(
+            Enumerable.Range(2, 98).Select(line => (line, 100)),
+            report["replaced"]!.AsArray().Select(line => ((int)line!["line"]!, (int)line["byLine"]!))
+        );
     }
 
     [Theory]
@@ -98,7 +128,17 @@ public sealed class BatchTests(SharedApiFactory api)
         var id = Guid.NewGuid();
         var row = $$$"""{"uuid":"{{{id}}}","data":{"name":"{{{name}}}"}}""";
 
-        await PostAsync(campaign, type, type switch { "application/json" => $"[{row}]", "application/x-ndjson" => row, _ => $"UUID \tData.name\r\n{id}\t{name}" }, charset);
+        await PostAsync(
+            campaign,
+            type,
+            type switch
+            {
+                "application/json" => $"[{row}]",
+                "application/x-ndjson" => row,
+                _ => $"UUID \tData.name\r\n{id}\t{name}",
+            },
+            charset
+        );
 
         Assert.Equal(name, await NameOfAsync(campaign, id));
     }
@@ -119,7 +159,10 @@ public sealed class BatchTests(SharedApiFactory api)
 
         var report = await PostAsync(campaign, type, $"data.name\nAda\n{name}\nGrace", charset);
 
-        Assert.Equal((2, 3, Charset.Unreadable), ((int)report["saved"]!, (int)report["refused"]![0]!["line"]!, (string?)report["refused"]![0]!["reason"]));
+        Assert.Equal(
+            (2, 3, Charset.Unreadable),
+            ((int)report["saved"]!, (int)report["refused"]![0]!["line"]!, (string?)report["refused"]![0]!["reason"])
+        );
     }
 
     [Theory]
@@ -141,7 +184,11 @@ public sealed class BatchTests(SharedApiFactory api)
     public async Task UnknownCampaign_IsAProblem()
     {
         using var client = api.CreateClientWith();
-        using var answer = await client.PostAsync("/api/campaigns/none/certificates".ToUri(), TallyCampaign.Json("[]"), TestContext.Current.CancellationToken);
+        using var answer = await client.PostAsync(
+            "/api/campaigns/none/certificates".ToUri(),
+            TallyCampaign.Json("[]"),
+            TestContext.Current.CancellationToken
+        );
         await answer.ShouldBeProblemAsync(HttpStatusCode.NotFound, "campaign_unknown");
     }
 
@@ -153,18 +200,29 @@ public sealed class BatchTests(SharedApiFactory api)
     }
 
     private static Task<HttpResponseMessage> SendAsync(TallyCampaign campaign, string type, string body) =>
-        campaign.Staff.PostAsync($"/api/campaigns/{campaign.Slug}/certificates".ToUri(), TallyCampaign.Json(body, type), TestContext.Current.CancellationToken);
+        campaign.Staff.PostAsync(
+            $"/api/campaigns/{campaign.Slug}/certificates".ToUri(),
+            TallyCampaign.Json(body, type),
+            TestContext.Current.CancellationToken
+        );
 
     private static async Task<JsonNode> PostAsync(TallyCampaign campaign, string type, string body, string charset)
     {
         using var content = Answers.Encode(body, type, charset);
-        using var answer = await campaign.Staff.PostAsync($"/api/campaigns/{campaign.Slug}/certificates".ToUri(), content, TestContext.Current.CancellationToken);
+        using var answer = await campaign.Staff.PostAsync(
+            $"/api/campaigns/{campaign.Slug}/certificates".ToUri(),
+            content,
+            TestContext.Current.CancellationToken
+        );
         return await answer.EnsureSuccessStatusCode().ReadJsonAsync();
     }
 
     private static async Task<string?> NameOfAsync(TallyCampaign campaign, Guid id)
     {
-        using var saved = await campaign.Staff.GetAsync($"/api/campaigns/{campaign.Slug}/certificates/{id}".ToUri(), TestContext.Current.CancellationToken);
+        using var saved = await campaign.Staff.GetAsync(
+            $"/api/campaigns/{campaign.Slug}/certificates/{id}".ToUri(),
+            TestContext.Current.CancellationToken
+        );
         return (string?)(await saved.ReadJsonAsync())["data"]?["name"];
     }
 }

@@ -10,6 +10,7 @@ namespace Actors.Api.Tests.Tallying;
 public sealed class BodiesTests
 {
     private readonly FakeTimeProvider _clock = new();
+
     /// <summary>Takes whatever comes, as a network does that is quicker than its reader.</summary>
     private readonly Pipe _pipe = new(new PipeOptions(pauseWriterThreshold: 0));
     private readonly DefaultHttpContext _http = new();
@@ -42,7 +43,10 @@ public sealed class BodiesTests
     {
         await _pipe.Writer.CompleteAsync(new BadHttpRequestException("Unexpected end of request content."));
 
-        Assert.Equal(StatusCodes.Status400BadRequest, ProblemServices.Status(await Assert.ThrowsAsync<BadHttpRequestException>(ReadAsync)));
+        Assert.Equal(
+            StatusCodes.Status400BadRequest,
+            ProblemServices.Status(await Assert.ThrowsAsync<BadHttpRequestException>(ReadAsync))
+        );
     }
 
     private Task<string> ReadAsync()

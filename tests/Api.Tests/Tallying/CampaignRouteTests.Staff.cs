@@ -15,7 +15,10 @@ public sealed partial class CampaignRouteTests
 
         Assert.Equal(HttpStatusCode.BadRequest, nameless.StatusCode);
         await again.ShouldBeProblemAsync(HttpStatusCode.Conflict, "campaign_exists");
-        Assert.Equal(["noel-a-l-ecole"], Column((await staff.GetFromJsonAsync<JsonNode>("/api/campaigns?search=ecole", Stop))!, "slug"));
+        Assert.Equal(
+            ["noel-a-l-ecole"],
+            Column((await staff.GetFromJsonAsync<JsonNode>("/api/campaigns?search=ecole", Stop))!, "slug")
+        );
     }
 
     [Theory]
@@ -29,10 +32,19 @@ public sealed partial class CampaignRouteTests
     [InlineData("POST", "/readers", """{"name":"a","direction":"up"}""", 400, "invalid")]
     [InlineData("POST", "/readers", """{"name":"a\u0000"}""", 400, "invalid")]
     [InlineData("POST", "/readers/x/end", "", 404, "reader_unknown")]
-    public async Task Request_WithAWrongValue_IsRefused(string method, string path, string body, int status, string code)
+    public async Task Request_WithAWrongValue_IsRefused(
+        string method,
+        string path,
+        string body,
+        int status,
+        string code
+    )
     {
         using var campaign = await api.NewCampaignAsync();
-        using var request = new HttpRequestMessage(new HttpMethod(method), $"/api/campaigns/{campaign.Slug}{path}") { Content = TallyCampaign.Json(body) };
+        using var request = new HttpRequestMessage(new HttpMethod(method), $"/api/campaigns/{campaign.Slug}{path}")
+        {
+            Content = TallyCampaign.Json(body),
+        };
         using var answer = await campaign.Staff.SendAsync(request, Stop);
 
         await answer.ShouldBeProblemAsync((HttpStatusCode)status, code);
@@ -49,15 +61,29 @@ public sealed partial class CampaignRouteTests
         Assert.Null(before["certificates"]![0]!["data"]);
 
         await SetAsync("""{"name":"a","readableMetadata":["diet"],"offlineRoster":true}""");
-        Assert.NotNull((await AsReaderAsync($"/pointage/certificates?uuid={following}&cursor={before["cursor"]}"))["certificates"]![0]!["data"]);
+        Assert.NotNull(
+            (await AsReaderAsync($"/pointage/certificates?uuid={following}&cursor={before["cursor"]}"))[
+                "certificates"
+            ]![0]!["data"]
+        );
 
         await SetAsync("""{"name":"a","offlineRoster":false}""");
         Assert.Null((await AsReaderAsync($"/pointage/certificates?uuid={own}"))["certificates"]![0]!["data"]);
-        Assert.Equal("{}", (await AsReaderAsync($"/qrcode/{campaign.Slug}/read-metadata/{own}?certificate={ada}")).ToJsonString());
-        Assert.Equal("""{"diet":"none"}""", (await AsReaderAsync($"/qrcode/{campaign.Slug}/read-metadata/{following}?certificate={ada}")).ToJsonString());
+        Assert.Equal(
+            "{}",
+            (await AsReaderAsync($"/qrcode/{campaign.Slug}/read-metadata/{own}?certificate={ada}")).ToJsonString()
+        );
+        Assert.Equal(
+            """{"diet":"none"}""",
+            (await AsReaderAsync($"/qrcode/{campaign.Slug}/read-metadata/{following}?certificate={ada}")).ToJsonString()
+        );
 
-        async Task<JsonNode> AsReaderAsync(string path) => await TallyCampaign.DataAsync(await campaign.Page.GetAsync(path.ToUri(), Stop));
-        async Task SetAsync(string json) => (await campaign.Staff.PutAsync($"/api/campaigns/{campaign.Slug}".ToUri(), TallyCampaign.Json(json), Stop)).Dispose();
+        async Task<JsonNode> AsReaderAsync(string path) =>
+            await TallyCampaign.DataAsync(await campaign.Page.GetAsync(path.ToUri(), Stop));
+        async Task SetAsync(string json) =>
+            (
+                await campaign.Staff.PutAsync($"/api/campaigns/{campaign.Slug}".ToUri(), TallyCampaign.Json(json), Stop)
+            ).Dispose();
     }
 
     [Fact]
@@ -68,20 +94,45 @@ public sealed partial class CampaignRouteTests
         await campaign.SyncAsync(reader, new { events = new[] { TallyCampaign.Scan(lost) } });
         var entered = Column(await GetAsync(campaign, "certificates"), "firstEntry");
 
-        var second = (await Task.WhenAll(Enumerable.Range(0, 4).Select(_ => PostAsync(campaign, $"certificates/{lost}/replace"))))[0];
+        var second = (
+            await Task.WhenAll(Enumerable.Range(0, 4).Select(_ => PostAsync(campaign, $"certificates/{lost}/replace")))
+        )[0];
         Assert.Equal(second.ToJsonString(), (await PostAsync(campaign, $"certificates/{lost}/replace")).ToJsonString());
         var third = await PostAsync(campaign, $"certificates/{second["uuid"]}/replace");
 
         Assert.Equal("12", (string?)third["metadata"]!["seat"]);
         Assert.Equal(entered, Column(await GetAsync(campaign, "certificates"), "firstEntry"));
         var (code, _) = await campaign.LinksAsync(lost);
-        Assert.Equal([$"{third["uuid"]}"], Column(await GetAsync(campaign, $"certificates?status=inside&search={code}"), "uuid"));
+        Assert.Equal(
+            [$"{third["uuid"]}"],
+            Column(await GetAsync(campaign, $"certificates?status=inside&search={code}"), "uuid")
+        );
         var counts = await GetAsync(campaign, "statistics");
-        JsonNode?[] figures = [counts["inside"], counts["entries"], counts["seen"], counts["certificates"], counts["readers"]![0]!["first"]];
+        JsonNode?[] figures =
+        [
+            counts["inside"],
+            counts["entries"],
+            counts["seen"],
+            counts["certificates"],
+            counts["readers"]![0]!["first"],
+        ];
         Assert.All(figures.Append(counts["quarters"]![0]!["seen"]), figure => Assert.Equal(1, (int)figure!));
-        Assert.Equal(["moved", "revoked", "moved", "revoked", "seen"], Column(await GetAsync(campaign, $"certificates/{lost}/scans"), "type"));
+        Assert.Equal(
+            ["moved", "revoked", "moved", "revoked", "seen"],
+            Column(await GetAsync(campaign, $"certificates/{lost}/scans"), "type")
+        );
         using var onlooker = await api.CreateClientWithScopesAsync("tally.read");
-        Assert.Empty(Column((await onlooker.GetFromJsonAsync<JsonNode>($"/api/campaigns/{campaign.Slug}/certificates?search={code}", Stop))!, "uuid"));
+        Assert.Empty(
+            Column(
+                (
+                    await onlooker.GetFromJsonAsync<JsonNode>(
+                        $"/api/campaigns/{campaign.Slug}/certificates?search={code}",
+                        Stop
+                    )
+                )!,
+                "uuid"
+            )
+        );
     }
 
     [Fact]
@@ -89,19 +140,46 @@ public sealed partial class CampaignRouteTests
     {
         using var campaign = await api.NewCampaignAsync();
         var certificate = await campaign.NewCertificateAsync();
-        var reader = await campaign.NewReaderAsync(new { tally = true, gate = "North", direction = "both" });
+        var reader = await campaign.NewReaderAsync(
+            new
+            {
+                tally = true,
+                gate = "North",
+                direction = "both",
+            }
+        );
         var (entry, exit) = (Guid.NewGuid().ToString(), Guid.NewGuid().ToString());
-        var events = new[] { TallyCampaign.Scan(certificate, entry), new { certificate, @event = exit, timestamp = TallyCampaign.Now, type = "exit" } };
+        var events = new[]
+        {
+            TallyCampaign.Scan(certificate, entry),
+            new
+            {
+                certificate,
+                @event = exit,
+                timestamp = TallyCampaign.Now,
+                type = "exit",
+            },
+        };
         await campaign.SyncAsync(reader, new { events });
 
         foreach (var (scan, status) in new[] { ("x", 404), (entry, 409), (exit, 204), (exit, 204), (entry, 204) })
         {
-            using var answer = await campaign.Staff.PostAsync($"/api/campaigns/{campaign.Slug}/certificates/{certificate}/scans/{scan}/undo".ToUri(), content: null, Stop);
+            using var answer = await campaign.Staff.PostAsync(
+                $"/api/campaigns/{campaign.Slug}/certificates/{certificate}/scans/{scan}/undo".ToUri(),
+                content: null,
+                Stop
+            );
             Assert.Equal(status, (int)answer.StatusCode);
         }
 
-        Assert.Equal(["undone", "reinstated", "left", "first"], Column(await GetAsync(campaign, $"certificates/{certificate}/scans"), "outcome"));
-        Assert.Equal("""[{"gate":"North","entries":0,"exits":0}]""", (await GetAsync(campaign, "statistics"))["gates"]!.ToJsonString());
+        Assert.Equal(
+            ["undone", "reinstated", "left", "first"],
+            Column(await GetAsync(campaign, $"certificates/{certificate}/scans"), "outcome")
+        );
+        Assert.Equal(
+            """[{"gate":"North","entries":0,"exits":0}]""",
+            (await GetAsync(campaign, "statistics"))["gates"]!.ToJsonString()
+        );
     }
 
     [Fact]
@@ -110,11 +188,25 @@ public sealed partial class CampaignRouteTests
         using var campaign = await api.NewCampaignAsync();
         var (certificate, exit) = (await campaign.NewCertificateAsync(), Guid.NewGuid());
         var reader = await campaign.NewReaderAsync(new { tally = true, direction = "both" });
-        var events = new[] { TallyCampaign.Scan(certificate), new { certificate, @event = exit, timestamp = TallyCampaign.Now, type = "exit" } };
+        var events = new[]
+        {
+            TallyCampaign.Scan(certificate),
+            new
+            {
+                certificate,
+                @event = exit,
+                timestamp = TallyCampaign.Now,
+                type = "exit",
+            },
+        };
         await campaign.SyncAsync(reader, new { events });
         var replacement = (string)(await PostAsync(campaign, $"certificates/{certificate}/replace"))["uuid"]!;
 
-        using var answer = await campaign.Staff.PostAsync($"/api/campaigns/{campaign.Slug}/certificates/{replacement}/scans/{exit}/undo".ToUri(), content: null, Stop);
+        using var answer = await campaign.Staff.PostAsync(
+            $"/api/campaigns/{campaign.Slug}/certificates/{replacement}/scans/{exit}/undo".ToUri(),
+            content: null,
+            Stop
+        );
         await campaign.SyncAsync(reader, new { events = new[] { TallyCampaign.Scan(replacement) } });
 
         Assert.Equal("duplicate", Column(await GetAsync(campaign, $"certificates/{replacement}/scans"), "outcome")[0]);
@@ -133,7 +225,11 @@ public sealed partial class CampaignRouteTests
         var listed = await GetAsync(campaign, "readers");
         Assert.Equal(["unused", "ended"], Column(listed, "status"));
         Assert.DoesNotContain(replacement, listed.ToJsonString(), StringComparison.Ordinal);
-        await TallyCampaign.ShouldRefuseAsync(await campaign.PostSyncAsync(KeyOf(lost), "{}"), HttpStatusCode.Forbidden, "reader_expired");
+        await TallyCampaign.ShouldRefuseAsync(
+            await campaign.PostSyncAsync(KeyOf(lost), "{}"),
+            HttpStatusCode.Forbidden,
+            "reader_expired"
+        );
         await PostAsync(campaign, $"readers/{KeyOf(lost)}/reopen");
         await campaign.SyncAsync(KeyOf(lost), new { unsent = "many" });
         using var admin = api.CreateClientWith();
@@ -148,9 +244,17 @@ public sealed partial class CampaignRouteTests
         using var campaign = await api.NewCampaignAsync();
         var metadata = new Dictionary<string, string> { ["@note"] = " +1;\"é\"" };
         var certificate = await campaign.NewCertificateAsync(new { data = new { name = "=1+1" }, metadata });
-        await campaign.SyncAsync(await campaign.NewReaderAsync(), new { events = new[] { TallyCampaign.Scan(certificate) } });
+        await campaign.SyncAsync(
+            await campaign.NewReaderAsync(),
+            new { events = new[] { TallyCampaign.Scan(certificate) } }
+        );
 
-        var csv = Encoding.UTF8.GetString(await campaign.Staff.GetByteArrayAsync($"/api/campaigns/{campaign.Slug}/attendance.csv?language=fr".ToUri(), Stop));
+        var csv = Encoding.UTF8.GetString(
+            await campaign.Staff.GetByteArrayAsync(
+                $"/api/campaigns/{campaign.Slug}/attendance.csv?language=fr".ToUri(),
+                Stop
+            )
+        );
 
         Assert.StartsWith("\uFEFF\"Nom\";", csv, StringComparison.Ordinal);
         Assert.Contains("\"'@note\";\"uuid\"\r\n\"'=1+1\";", csv, StringComparison.Ordinal);
@@ -159,7 +263,8 @@ public sealed partial class CampaignRouteTests
 
     private static string KeyOf(JsonNode link) => ((string)link["url"]!).Split('/')[^1];
 
-    private static string[] Column(JsonNode page, string name) => [.. page["items"]!.AsArray().Select(item => (string)item![name]!)];
+    private static string[] Column(JsonNode page, string name) =>
+        [.. page["items"]!.AsArray().Select(item => (string)item![name]!)];
 
     private static async Task<JsonNode> GetAsync(TallyCampaign campaign, string path) =>
         (await campaign.Staff.GetFromJsonAsync<JsonNode>($"/api/campaigns/{campaign.Slug}/{path}", Stop))!;

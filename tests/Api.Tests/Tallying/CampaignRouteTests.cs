@@ -8,8 +8,15 @@ public sealed partial class CampaignRouteTests(SharedApiFactory api)
     {
         using var campaign = await api.NewCampaignAsync();
 
-        using var renamed = await campaign.Staff.PutAsJsonAsync($"/api/campaigns/{campaign.Slug}".ToUri(), new { name = "The market" }, TestContext.Current.CancellationToken);
-        using var read = await campaign.Staff.GetAsync($"/api/campaigns/{campaign.Slug}".ToUri(), TestContext.Current.CancellationToken);
+        using var renamed = await campaign.Staff.PutAsJsonAsync(
+            $"/api/campaigns/{campaign.Slug}".ToUri(),
+            new { name = "The market" },
+            TestContext.Current.CancellationToken
+        );
+        using var read = await campaign.Staff.GetAsync(
+            $"/api/campaigns/{campaign.Slug}".ToUri(),
+            TestContext.Current.CancellationToken
+        );
 
         var answer = await read.ReadJsonAsync();
         Assert.Equal((campaign.Slug, "The market"), ((string)answer["slug"]!, (string)answer["name"]!));
@@ -26,7 +33,11 @@ public sealed partial class CampaignRouteTests(SharedApiFactory api)
     public async Task Put_WrongValues_IsAProblem(string slug, string body, string code)
     {
         using var client = api.CreateClientWith();
-        using var answer = await client.PutAsync($"/api/campaigns/{slug}".ToUri(), TallyCampaign.Json(body), TestContext.Current.CancellationToken);
+        using var answer = await client.PutAsync(
+            $"/api/campaigns/{slug}".ToUri(),
+            TallyCampaign.Json(body),
+            TestContext.Current.CancellationToken
+        );
         await answer.ShouldBeProblemAsync(HttpStatusCode.BadRequest, code);
     }
 
@@ -39,25 +50,51 @@ public sealed partial class CampaignRouteTests(SharedApiFactory api)
         for (var i = 0; i < 3; i++)
         {
             ids.Add(Guid.NewGuid().ToString());
-            await campaign.SyncAsync(reader, new { events = new[] { TallyCampaign.Scan(certificate, ids[i]) }, now = TallyCampaign.Now - 100 });
+            await campaign.SyncAsync(
+                reader,
+                new { events = new[] { TallyCampaign.Scan(certificate, ids[i]) }, now = TallyCampaign.Now - 100 }
+            );
         }
 
-        using var first = await campaign.Staff.GetAsync($"/api/campaigns/{campaign.Slug}/events?limit=2".ToUri(), TestContext.Current.CancellationToken);
+        using var first = await campaign.Staff.GetAsync(
+            $"/api/campaigns/{campaign.Slug}/events?limit=2".ToUri(),
+            TestContext.Current.CancellationToken
+        );
         var page = await first.ReadJsonAsync();
         Assert.Equal(ids.Take(2), page["events"]!.AsArray().Select(e => (string)e!["eventId"]!));
         var logged = page["events"]![0]!;
-        Assert.Equal((certificate, reader, "seen", "first"), ((string)logged["certificateId"]!, (string)logged["readerId"]!, (string)logged["type"]!, (string)logged["outcome"]!));
+        Assert.Equal(
+            (certificate, reader, "seen", "first"),
+            (
+                (string)logged["certificateId"]!,
+                (string)logged["readerId"]!,
+                (string)logged["type"]!,
+                (string)logged["outcome"]!
+            )
+        );
         Assert.Equal(100, (double)logged["offset"]!, tolerance: 30);
         Assert.NotNull((DateTimeOffset?)logged["readerTime"]);
         Assert.NotNull((DateTimeOffset?)logged["receivedTime"]);
         Assert.True((bool)page["more"]!);
 
-        using var second = await campaign.Staff.GetAsync($"/api/campaigns/{campaign.Slug}/events?cursor={(string)page["cursor"]!}".ToUri(), TestContext.Current.CancellationToken);
-        Assert.Equal(ids.Skip(2), (await second.ReadJsonAsync())["events"]!.AsArray().Select(e => (string)e!["eventId"]!));
+        using var second = await campaign.Staff.GetAsync(
+            $"/api/campaigns/{campaign.Slug}/events?cursor={(string)page["cursor"]!}".ToUri(),
+            TestContext.Current.CancellationToken
+        );
+        Assert.Equal(
+            ids.Skip(2),
+            (await second.ReadJsonAsync())["events"]!.AsArray().Select(e => (string)e!["eventId"]!)
+        );
 
-        using var statistics = await campaign.Staff.GetAsync($"/api/campaigns/{campaign.Slug}/statistics".ToUri(), TestContext.Current.CancellationToken);
+        using var statistics = await campaign.Staff.GetAsync(
+            $"/api/campaigns/{campaign.Slug}/statistics".ToUri(),
+            TestContext.Current.CancellationToken
+        );
         var counts = await statistics.ReadJsonAsync();
-        Assert.Equal((3, 1, 2), ((int)counts["seen"]!, (int)counts["certificates"]!, (int)counts["outcomes"]!["duplicate"]!));
+        Assert.Equal(
+            (3, 1, 2),
+            ((int)counts["seen"]!, (int)counts["certificates"]!, (int)counts["outcomes"]!["duplicate"]!)
+        );
         Assert.Equal("Gate", (string?)counts["readers"]![0]!["readerName"]);
     }
 
@@ -69,16 +106,29 @@ public sealed partial class CampaignRouteTests(SharedApiFactory api)
     public async Task Events_WrongQuery_IsAProblem(string query)
     {
         using var campaign = await api.NewCampaignAsync();
-        using var answer = await campaign.Staff.GetAsync($"/api/campaigns/{campaign.Slug}/{query}".ToUri(), TestContext.Current.CancellationToken);
-        Assert.Equal((HttpStatusCode.BadRequest, "application/problem+json"), (answer.StatusCode, answer.Content.Headers.ContentType?.MediaType));
+        using var answer = await campaign.Staff.GetAsync(
+            $"/api/campaigns/{campaign.Slug}/{query}".ToUri(),
+            TestContext.Current.CancellationToken
+        );
+        Assert.Equal(
+            (HttpStatusCode.BadRequest, "application/problem+json"),
+            (answer.StatusCode, answer.Content.Headers.ContentType?.MediaType)
+        );
     }
 
     [Fact]
     public async Task Events_LimitThatIsNoNumber_IsNamed()
     {
         using var campaign = await api.NewCampaignAsync();
-        using var answer = await campaign.Staff.GetAsync($"/api/campaigns/{campaign.Slug}/events?limit=many".ToUri(), TestContext.Current.CancellationToken);
-        Assert.Contains("limit must be a whole number", await answer.Content.ReadAsStringAsync(TestContext.Current.CancellationToken), StringComparison.Ordinal);
+        using var answer = await campaign.Staff.GetAsync(
+            $"/api/campaigns/{campaign.Slug}/events?limit=many".ToUri(),
+            TestContext.Current.CancellationToken
+        );
+        Assert.Contains(
+            "limit must be a whole number",
+            await answer.Content.ReadAsStringAsync(TestContext.Current.CancellationToken),
+            StringComparison.Ordinal
+        );
     }
 
     [Theory]
@@ -103,7 +153,11 @@ public sealed partial class CampaignRouteTests(SharedApiFactory api)
         using var other = await api.NewCampaignAsync();
         foreach (var uuid in new[] { Guid.NewGuid().ToString(), "x", await other.NewCertificateAsync() })
         {
-            using var answer = await campaign.Staff.PostAsync($"/api/campaigns/{campaign.Slug}/certificates/{uuid}/revoke".ToUri(), content: null, TestContext.Current.CancellationToken);
+            using var answer = await campaign.Staff.PostAsync(
+                $"/api/campaigns/{campaign.Slug}/certificates/{uuid}/revoke".ToUri(),
+                content: null,
+                TestContext.Current.CancellationToken
+            );
             await answer.ShouldBeProblemAsync(HttpStatusCode.NotFound, "certificate_unknown");
         }
     }
@@ -116,7 +170,12 @@ public sealed partial class CampaignRouteTests(SharedApiFactory api)
     [InlineData("GET", "/api/campaigns/x/statistics", "tally.read", false)]
     [InlineData("GET", "/api/campaigns/x/certificates/00112233-4455-6677-8899-aabbccddeeff", "tally.read", false)]
     [InlineData("POST", "/api/campaigns/x/certificates", "tally.write", false)]
-    [InlineData("POST", "/api/campaigns/x/certificates/00112233-4455-6677-8899-aabbccddeeff/revoke", "tally.write", false)]
+    [InlineData(
+        "POST",
+        "/api/campaigns/x/certificates/00112233-4455-6677-8899-aabbccddeeff/revoke",
+        "tally.write",
+        false
+    )]
     [InlineData("POST", "/qrcode/x/save-certificate", "tally.write", true)]
     [InlineData("POST", "/qrcode/x/save-certificate/00112233-4455-6677-8899-aabbccddeeff", "tally.write", true)]
     [InlineData("GET", "/qrcode/x/get-certificate/00112233-4455-6677-8899-aabbccddeeff", "tally.write", true)]
@@ -133,7 +192,10 @@ public sealed partial class CampaignRouteTests(SharedApiFactory api)
         await ShouldBeAsync(stranger, HttpStatusCode.Unauthorized, "unauthenticated");
         await ShouldBeAsync(wrong, HttpStatusCode.Forbidden, "missing_scope");
         using var allowed = await SendAsync(right);
-        Assert.False(allowed.StatusCode is HttpStatusCode.Unauthorized or HttpStatusCode.Forbidden, allowed.StatusCode.ToString());
+        Assert.False(
+            allowed.StatusCode is HttpStatusCode.Unauthorized or HttpStatusCode.Forbidden,
+            allowed.StatusCode.ToString()
+        );
 
         async Task ShouldBeAsync(HttpClient client, HttpStatusCode status, string code)
         {

@@ -9,17 +9,34 @@ public sealed class CertificateRouteTests(SharedApiFactory api)
         using var campaign = await api.NewCampaignAsync();
         var uuid = Guid.NewGuid().ToString();
 
-        var saved = await SaveAsync(campaign, uuid, """{"data":{"name":"Ada","seats":2,"vip":true},"metadata":{"note":"a\nb"},"validity_start":"2024-01-25T10:00:00+01:00","validity_end":null}""");
+        var saved = await SaveAsync(
+            campaign,
+            uuid,
+            """{"data":{"name":"Ada","seats":2,"vip":true},"metadata":{"note":"a\nb"},"validity_start":"2024-01-25T10:00:00+01:00","validity_end":null}"""
+        );
         Assert.Equal(uuid, (string)saved["uuid"]!);
-        Assert.Matches($"^http://localhost/qrcode/{campaign.Slug}/get-qrcode/{uuid}\\?key=[A-Za-z0-9_-]{{22}}$", (string)saved["qrcode_url"]!);
+        Assert.Matches(
+            $"^http://localhost/qrcode/{campaign.Slug}/get-qrcode/{uuid}\\?key=[A-Za-z0-9_-]{{22}}$",
+            (string)saved["qrcode_url"]!
+        );
         var read = await GetAsync(campaign, uuid);
         Assert.Equal("""{"name":"Ada","seats":"2","vip":"true"}""", read["data"]!.ToJsonString());
-        Assert.Equal(("2024-01-25T09:00:00Z", null, false), ((string?)read["validity_start"], (string?)read["validity_end"], (bool)read["revoked"]!));
+        Assert.Equal(
+            ("2024-01-25T09:00:00Z", null, false),
+            ((string?)read["validity_start"], (string?)read["validity_end"], (bool)read["revoked"]!)
+        );
         var version = (long)read["version"]!;
 
-        await SaveAsync(campaign, uuid.Replace("-", "", StringComparison.Ordinal), """{"data":{"name":"Grace"},"validity_start":"","validity_end":"2200-01-01"}""");
+        await SaveAsync(
+            campaign,
+            uuid.Replace("-", "", StringComparison.Ordinal),
+            """{"data":{"name":"Grace"},"validity_start":"","validity_end":"2200-01-01"}"""
+        );
         read = await GetAsync(campaign, uuid);
-        Assert.Equal(("""{"name":"Grace"}""", null, "2199-12-31T23:00:00Z"), (read["data"]!.ToJsonString(), (string?)read["validity_start"], (string?)read["validity_end"]));
+        Assert.Equal(
+            ("""{"name":"Grace"}""", null, "2199-12-31T23:00:00Z"),
+            (read["data"]!.ToJsonString(), (string?)read["validity_start"], (string?)read["validity_end"])
+        );
         Assert.True((long)read["version"]! > version);
     }
 
@@ -52,14 +69,49 @@ public sealed class CertificateRouteTests(SharedApiFactory api)
         using var other = await api.NewCampaignAsync();
         var certificate = await campaign.NewCertificateAsync();
 
-        await TallyCampaign.ShouldRefuseAsync(await PostAsync(other, $"save-certificate/{certificate}", "{}"), HttpStatusCode.Conflict, "other_campaign");
-        await TallyCampaign.ShouldRefuseAsync(await campaign.Staff.PostAsync("/qrcode/none/save-certificate".ToUri(), TallyCampaign.Json("{}"), TestContext.Current.CancellationToken), HttpStatusCode.NotFound, "campaign_unknown");
-        await TallyCampaign.ShouldRefuseAsync(await PostAsync(campaign, "save-certificate/x", "{}"), HttpStatusCode.NotFound, "certificate_unknown");
-        await TallyCampaign.ShouldRefuseAsync(await PostAsync(campaign, "save-certificate", $$$"""{"data":{"a":"{{{new string('x', 1_500)}}}"}}"""), HttpStatusCode.BadRequest, "certificate_too_large");
-        await TallyCampaign.ShouldRefuseAsync(await PostAsync(campaign, "save-certificate", new string(' ', 300 << 10)), HttpStatusCode.RequestEntityTooLarge, "too_large");
+        await TallyCampaign.ShouldRefuseAsync(
+            await PostAsync(other, $"save-certificate/{certificate}", "{}"),
+            HttpStatusCode.Conflict,
+            "other_campaign"
+        );
+        await TallyCampaign.ShouldRefuseAsync(
+            await campaign.Staff.PostAsync(
+                "/qrcode/none/save-certificate".ToUri(),
+                TallyCampaign.Json("{}"),
+                TestContext.Current.CancellationToken
+            ),
+            HttpStatusCode.NotFound,
+            "campaign_unknown"
+        );
+        await TallyCampaign.ShouldRefuseAsync(
+            await PostAsync(campaign, "save-certificate/x", "{}"),
+            HttpStatusCode.NotFound,
+            "certificate_unknown"
+        );
+        await TallyCampaign.ShouldRefuseAsync(
+            await PostAsync(campaign, "save-certificate", $$$"""{"data":{"a":"{{{new string('x', 1_500)}}}"}}"""),
+            HttpStatusCode.BadRequest,
+            "certificate_too_large"
+        );
+        await TallyCampaign.ShouldRefuseAsync(
+            await PostAsync(campaign, "save-certificate", new string(' ', 300 << 10)),
+            HttpStatusCode.RequestEntityTooLarge,
+            "too_large"
+        );
         await campaign.RevokeAsync(certificate);
-        await TallyCampaign.ShouldRefuseAsync(await PostAsync(campaign, $"save-certificate/{certificate}", "{}"), HttpStatusCode.Conflict, "certificate_revoked");
-        await TallyCampaign.ShouldRefuseAsync(await campaign.Staff.GetAsync($"/qrcode/{other.Slug}/get-certificate/{certificate}".ToUri(), TestContext.Current.CancellationToken), HttpStatusCode.NotFound, "certificate_unknown");
+        await TallyCampaign.ShouldRefuseAsync(
+            await PostAsync(campaign, $"save-certificate/{certificate}", "{}"),
+            HttpStatusCode.Conflict,
+            "certificate_revoked"
+        );
+        await TallyCampaign.ShouldRefuseAsync(
+            await campaign.Staff.GetAsync(
+                $"/qrcode/{other.Slug}/get-certificate/{certificate}".ToUri(),
+                TestContext.Current.CancellationToken
+            ),
+            HttpStatusCode.NotFound,
+            "certificate_unknown"
+        );
     }
 
     [Fact]
@@ -76,30 +128,69 @@ public sealed class CertificateRouteTests(SharedApiFactory api)
         (type, var svg) = await GetAsync("&format=svg&label=1");
         Assert.Equal("image/svg+xml", type);
         Assert.StartsWith("<svg ", System.Text.Encoding.UTF8.GetString(svg), StringComparison.Ordinal);
-        await TallyCampaign.ShouldRefuseAsync(await campaign.Staff.GetAsync($"/qrcode/{campaign.Slug}/get-qrcode/{Guid.NewGuid()}".ToUri(), TestContext.Current.CancellationToken), HttpStatusCode.NotFound, "certificate_unknown");
+        await TallyCampaign.ShouldRefuseAsync(
+            await campaign.Staff.GetAsync(
+                $"/qrcode/{campaign.Slug}/get-qrcode/{Guid.NewGuid()}".ToUri(),
+                TestContext.Current.CancellationToken
+            ),
+            HttpStatusCode.NotFound,
+            "certificate_unknown"
+        );
 
         async Task<(string?, byte[])> GetAsync(string query)
         {
-            using var answer = await campaign.Page.GetAsync((address.PathAndQuery + query).ToUri(), TestContext.Current.CancellationToken);
+            using var answer = await campaign.Page.GetAsync(
+                (address.PathAndQuery + query).ToUri(),
+                TestContext.Current.CancellationToken
+            );
             Assert.Equal(HttpStatusCode.OK, answer.StatusCode);
-            return (answer.Content.Headers.ContentType?.MediaType, await answer.Content.ReadAsByteArrayAsync(TestContext.Current.CancellationToken));
+            return (
+                answer.Content.Headers.ContentType?.MediaType,
+                await answer.Content.ReadAsByteArrayAsync(TestContext.Current.CancellationToken)
+            );
         }
 
-        static int Height(byte[] picture) => System.Buffers.Binary.BinaryPrimitives.ReadInt32BigEndian(picture.AsSpan(20));
+        static int Height(byte[] picture) =>
+            System.Buffers.Binary.BinaryPrimitives.ReadInt32BigEndian(picture.AsSpan(20));
     }
 
     [Fact]
     public async Task SaveReader_NewAndUpdated_CanBeRead()
     {
         using var campaign = await api.NewCampaignAsync();
-        var reader = await campaign.NewReaderAsync(new { readable_metadatas = " a, b,,a", enable_tallying = true, validity_start = (string?)null });
-        var read = await TallyCampaign.DataAsync(await campaign.Staff.GetAsync($"/qrcode/{campaign.Slug}/get-reader/{reader}".ToUri(), TestContext.Current.CancellationToken));
-        Assert.Equal(("a,b", true, $"Reader {reader[..8]}"), ((string)read["readable_metadatas"]!, (bool)read["enable_tallying"]!, (string)read["name"]!));
+        var reader = await campaign.NewReaderAsync(
+            new
+            {
+                readable_metadatas = " a, b,,a",
+                enable_tallying = true,
+                validity_start = (string?)null,
+            }
+        );
+        var read = await TallyCampaign.DataAsync(
+            await campaign.Staff.GetAsync(
+                $"/qrcode/{campaign.Slug}/get-reader/{reader}".ToUri(),
+                TestContext.Current.CancellationToken
+            )
+        );
+        Assert.Equal(
+            ("a,b", true, $"Reader {reader[..8]}"),
+            ((string)read["readable_metadatas"]!, (bool)read["enable_tallying"]!, (string)read["name"]!)
+        );
         Assert.Equal($"http://localhost/qrcode/{campaign.Slug}/open-reader/{reader}", (string?)read["url"]);
 
-        await TallyCampaign.DataAsync(await PostAsync(campaign, $"save-reader/{reader}", """{"name":"Gate","enable_tallying":false}"""));
-        read = await TallyCampaign.DataAsync(await campaign.Staff.GetAsync($"/qrcode/{campaign.Slug}/get-reader/{reader}".ToUri(), TestContext.Current.CancellationToken));
-        Assert.Equal(("", false, "Gate"), ((string)read["readable_metadatas"]!, (bool)read["enable_tallying"]!, (string)read["name"]!));
+        await TallyCampaign.DataAsync(
+            await PostAsync(campaign, $"save-reader/{reader}", """{"name":"Gate","enable_tallying":false}""")
+        );
+        read = await TallyCampaign.DataAsync(
+            await campaign.Staff.GetAsync(
+                $"/qrcode/{campaign.Slug}/get-reader/{reader}".ToUri(),
+                TestContext.Current.CancellationToken
+            )
+        );
+        Assert.Equal(
+            ("", false, "Gate"),
+            ((string)read["readable_metadatas"]!, (bool)read["enable_tallying"]!, (string)read["name"]!)
+        );
     }
 
     [Theory]
@@ -116,7 +207,11 @@ public sealed class CertificateRouteTests(SharedApiFactory api)
     public async Task SaveReader_WrongBody_IsRefusedInTheEnvelope(string body)
     {
         using var campaign = await api.NewCampaignAsync();
-        await TallyCampaign.ShouldRefuseAsync(await PostAsync(campaign, "save-reader", body), HttpStatusCode.BadRequest, "invalid");
+        await TallyCampaign.ShouldRefuseAsync(
+            await PostAsync(campaign, "save-reader", body),
+            HttpStatusCode.BadRequest,
+            "invalid"
+        );
     }
 
     [Fact]
@@ -125,15 +220,27 @@ public sealed class CertificateRouteTests(SharedApiFactory api)
         using var campaign = await api.NewCampaignAsync();
         var reader = await campaign.NewReaderAsync();
 
-        using var page = await campaign.Page.GetAsync($"/qrcode/{campaign.Slug}/open-reader/{reader}".ToUri(), TestContext.Current.CancellationToken);
-        using var none = await campaign.Page.GetAsync($"/qrcode/{campaign.Slug}/open-reader/{Guid.NewGuid()}".ToUri(), TestContext.Current.CancellationToken);
-        using var manifest = await campaign.Page.GetAsync($"/qrcode/{campaign.Slug}/reader/{reader}/manifest.webmanifest".ToUri(), TestContext.Current.CancellationToken);
+        using var page = await campaign.Page.GetAsync(
+            $"/qrcode/{campaign.Slug}/open-reader/{reader}".ToUri(),
+            TestContext.Current.CancellationToken
+        );
+        using var none = await campaign.Page.GetAsync(
+            $"/qrcode/{campaign.Slug}/open-reader/{Guid.NewGuid()}".ToUri(),
+            TestContext.Current.CancellationToken
+        );
+        using var manifest = await campaign.Page.GetAsync(
+            $"/qrcode/{campaign.Slug}/reader/{reader}/manifest.webmanifest".ToUri(),
+            TestContext.Current.CancellationToken
+        );
 
         Assert.Equal((HttpStatusCode.OK, "text/html"), (page.StatusCode, page.Content.Headers.ContentType?.MediaType));
         Assert.Equal(HttpStatusCode.NotFound, none.StatusCode);
         Assert.Equal("application/manifest+json", manifest.Content.Headers.ContentType?.MediaType);
         var installed = await manifest.ReadJsonAsync();
-        Assert.Equal(($"/qrcode/{campaign.Slug}/open-reader/{reader}", "Gate"), ((string)installed["start_url"]!, (string)installed["name"]!));
+        Assert.Equal(
+            ($"/qrcode/{campaign.Slug}/open-reader/{reader}", "Gate"),
+            ((string)installed["start_url"]!, (string)installed["name"]!)
+        );
     }
 
     [Fact]
@@ -141,25 +248,49 @@ public sealed class CertificateRouteTests(SharedApiFactory api)
     {
         using var campaign = await api.NewCampaignAsync();
         var uuid = await campaign.NewCertificateAsync();
-        using var rotated = await campaign.Staff.PostAsync($"/api/campaigns/{campaign.Slug}/keys".ToUri(), content: null, TestContext.Current.CancellationToken);
+        using var rotated = await campaign.Staff.PostAsync(
+            $"/api/campaigns/{campaign.Slug}/keys".ToUri(),
+            content: null,
+            TestContext.Current.CancellationToken
+        );
         Assert.Equal(HttpStatusCode.Created, rotated.StatusCode);
 
-        using var answer = await campaign.Page.GetAsync($"/api/campaigns/{campaign.Slug}/keys".ToUri(), TestContext.Current.CancellationToken);
+        using var answer = await campaign.Page.GetAsync(
+            $"/api/campaigns/{campaign.Slug}/keys".ToUri(),
+            TestContext.Current.CancellationToken
+        );
         var keys = (await answer.ReadJsonAsync())["keys"]!.AsArray();
 
         Assert.Equal(2, keys.Count);
-        var known = (SigningKeyInfo[])[.. keys.Select(key => new SigningKeyInfo((string)key!["kid"]!, (string)key["x"]!, (string)key["y"]!, default))];
+        var known = (SigningKeyInfo[])
+            [
+                .. keys.Select(key => new SigningKeyInfo(
+                    (string)key!["kid"]!,
+                    (string)key["x"]!,
+                    (string)key["y"]!,
+                    default
+                )),
+            ];
         var grains = (Orleans.IGrainFactory)api.Services.GetService(typeof(Orleans.IGrainFactory))!;
         var certificate = (await grains.GetCertificateGrain(Guid.Parse(uuid)).GetAsync())!;
         Assert.NotNull(QrText.Read(certificate.QrText, known));
     }
 
     private static async Task<JsonNode> GetAsync(TallyCampaign campaign, string uuid) =>
-        await TallyCampaign.DataAsync(await campaign.Staff.GetAsync($"/qrcode/{campaign.Slug}/get-certificate/{uuid}".ToUri(), TestContext.Current.CancellationToken));
+        await TallyCampaign.DataAsync(
+            await campaign.Staff.GetAsync(
+                $"/qrcode/{campaign.Slug}/get-certificate/{uuid}".ToUri(),
+                TestContext.Current.CancellationToken
+            )
+        );
 
     private static async Task<JsonNode> SaveAsync(TallyCampaign campaign, string uuid, string body) =>
         await TallyCampaign.DataAsync(await PostAsync(campaign, $"save-certificate/{uuid}", body));
 
     private static Task<HttpResponseMessage> PostAsync(TallyCampaign campaign, string route, string body) =>
-        campaign.Staff.PostAsync($"/qrcode/{campaign.Slug}/{route}".ToUri(), TallyCampaign.Json(body), TestContext.Current.CancellationToken);
+        campaign.Staff.PostAsync(
+            $"/qrcode/{campaign.Slug}/{route}".ToUri(),
+            TallyCampaign.Json(body),
+            TestContext.Current.CancellationToken
+        );
 }

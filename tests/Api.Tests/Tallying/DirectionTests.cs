@@ -22,14 +22,17 @@ public sealed class DirectionTests(SharedApiFactory api)
         ScanEvent[] events = [entry, exit, Event(ticket) with { Timestamp = exit.Timestamp + 1 }];
 
         var answer = await TallyCampaign.DataAsync(
-            await campaign.Page.PostAsJsonAsync(path.ToUri(), new { events }, Cancel));
+            await campaign.Page.PostAsJsonAsync(path.ToUri(), new { events }, Cancel)
+        );
 
         Assert.Equal(["first", "absent", "duplicate"], events.Select(scan => OutcomeOf(answer, scan)));
         Assert.Equal("direction", (string?)answer["outcomes"]![exit.Event]!["reason"]);
         var logged = answer["events"]!.AsArray().Single(row => (string?)row!["event"] == exit.Event)!;
         Assert.Equal(("refused", "direction"), ((string?)logged["type"], (string?)logged["reason"]));
         var statistics = await campaign.Staff.GetFromJsonAsync<JsonNode>(
-            $"/api/campaigns/{campaign.Slug}/statistics", Cancel);
+            $"/api/campaigns/{campaign.Slug}/statistics",
+            Cancel
+        );
         Assert.Equal(1, (int)statistics!["inside"]!);
         Assert.Equal(1, statistics["quarters"]!.AsArray().Sum(quarter => (int)quarter!["refused"]!));
     }
@@ -42,7 +45,13 @@ public sealed class DirectionTests(SharedApiFactory api)
         var ticket = await campaign.NewCertificateAsync();
         await using var page = await ReaderPage.OpenAsync(api, reader);
         await SendAsync(campaign, reader, Event(ticket));
-        var exit = new { certificate = ticket, @event = Guid.NewGuid(), timestamp = TallyCampaign.Now, type = "exit" };
+        var exit = new
+        {
+            certificate = ticket,
+            @event = Guid.NewGuid(),
+            timestamp = TallyCampaign.Now,
+            type = "exit",
+        };
 
         var (result, _) = await page.CallAsync("Scan", exit);
 
@@ -64,7 +73,11 @@ public sealed class DirectionTests(SharedApiFactory api)
     [InlineData("both", "entry", "left", "absent")]
     [InlineData("entry", "both", "absent", "left")]
     public async Task Sync_OfflineExitsAroundAChange_AreJudgedByTheDirectionAtTheirTime(
-        string before, string after, string earlierOutcome, string laterOutcome)
+        string before,
+        string after,
+        string earlierOutcome,
+        string laterOutcome
+    )
     {
         using var campaign = await api.NewCampaignAsync();
         var reader = await NewReaderAsync(campaign, before);
@@ -141,8 +154,24 @@ public sealed class DirectionTests(SharedApiFactory api)
         await using var server = await ApiServer.StartAsync();
         using var staff = server.CreateClient();
         using var created = await staff.PutAsJsonAsync("/api/campaigns/fair", new { name = "Fair" }, Cancel);
-        var withExits = await SaveAsync("save-reader", new { name = "A", enable_tallying = true, direction = "both" });
-        var withoutExits = await SaveAsync("save-reader", new { name = "B", enable_tallying = true, direction = "entry" });
+        var withExits = await SaveAsync(
+            "save-reader",
+            new
+            {
+                name = "A",
+                enable_tallying = true,
+                direction = "both",
+            }
+        );
+        var withoutExits = await SaveAsync(
+            "save-reader",
+            new
+            {
+                name = "B",
+                enable_tallying = true,
+                direction = "entry",
+            }
+        );
         var ticket = await SaveAsync("save-certificate", new { data = new { name = "Ada" } });
         await ScanAsync(withExits, "exit");
         await ScanAsync(withoutExits, "seen");
@@ -156,7 +185,10 @@ public sealed class DirectionTests(SharedApiFactory api)
         Assert.Equal("left", await ScanAsync(withExits, "exit"));
 
         using var saved = await staff.PutAsJsonAsync(
-            $"/api/campaigns/fair/readers/{withExits}", new { name = "A", direction = "entry" }, Cancel);
+            $"/api/campaigns/fair/readers/{withExits}",
+            new { name = "A", direction = "entry" },
+            Cancel
+        );
         await server.RestartAsync();
 
         Assert.Equal(["entry", "entry"], await ListDirectionsAsync());
@@ -189,22 +221,29 @@ public sealed class DirectionTests(SharedApiFactory api)
             """
             DROP TABLE IF EXISTS tally_exit_reader;
             DELETE FROM schemaversions WHERE scriptname LIKE 'tables/017-%'
-            """);
+            """
+        );
         await using var states = new SqliteConnection($"Data Source={dataPath}/state.db;Pooling=false");
         await states.ExecuteAsync(
             """
             UPDATE grain_state
             SET payload = json_set(json_remove(payload, '$.PastDirections', '$.CreatedAt'), '$.Direction', 'Entry')
             WHERE grain_type = 'reader'
-            """);
+            """
+        );
     }
 
     private static Task<string> NewReaderAsync(TallyCampaign campaign, string direction) =>
         campaign.NewReaderAsync(new { enable_tallying = true, direction });
 
     private static async Task SetDirectionAsync(TallyCampaign campaign, string reader, string direction) =>
-        await TallyCampaign.DataAsync(await campaign.Staff.PostAsJsonAsync(
-            $"/qrcode/{campaign.Slug}/save-reader/{reader}", new { enable_tallying = true, direction }, Cancel));
+        await TallyCampaign.DataAsync(
+            await campaign.Staff.PostAsJsonAsync(
+                $"/qrcode/{campaign.Slug}/save-reader/{reader}",
+                new { enable_tallying = true, direction },
+                Cancel
+            )
+        );
 
     private static ScanEvent Event(string ticket, string type = "seen") =>
         new(ticket, Guid.NewGuid().ToString(), TallyCampaign.Now, type);
@@ -218,5 +257,10 @@ public sealed class DirectionTests(SharedApiFactory api)
         OutcomeOf(await campaign.SyncAsync(reader, new { events = new[] { scan } }), scan);
 
     private sealed record ScanEvent(
-        string Certificate, string Event, double Timestamp, string Type, string? Related = null);
+        string Certificate,
+        string Event,
+        double Timestamp,
+        string Type,
+        string? Related = null
+    );
 }

@@ -8,15 +8,99 @@ public sealed class ExitRouteTests(SharedApiFactory api)
     {
         using var campaign = await api.NewCampaignAsync();
         var certificate = await campaign.NewCertificateAsync();
-        var door = await campaign.NewReaderAsync(new { enable_tallying = true, gate = "Nord", direction = "both" });
+        var door = await campaign.NewReaderAsync(
+            new
+            {
+                enable_tallying = true,
+                gate = "Nord",
+                direction = "both",
+            }
+        );
         var (wrong, entry) = (Guid.NewGuid().ToString(), Guid.NewGuid().ToString());
 
-        Assert.Equal("first", await SendAsync(campaign, door, new { certificate, @event = wrong, timestamp = TallyCampaign.Now }));
-        Assert.Equal("undone", await SendAsync(campaign, door, new { certificate, @event = Guid.NewGuid(), timestamp = TallyCampaign.Now, type = "undo", related = wrong }));
-        Assert.Equal("first", await SendAsync(campaign, door, new { certificate, @event = entry, timestamp = TallyCampaign.Now }));
-        Assert.Equal("left", await SendAsync(campaign, door, new { certificate, @event = Guid.NewGuid(), timestamp = TallyCampaign.Now, type = "exit" }));
-        Assert.Equal("absent", await SendAsync(campaign, door, new { certificate, @event = Guid.NewGuid(), timestamp = TallyCampaign.Now, type = "exit" }));
-        Assert.Equal("forged", await SendAsync(campaign, door, new { @event = Guid.NewGuid(), timestamp = TallyCampaign.Now, type = "refused", reason = "forged" }));
+        Assert.Equal(
+            "first",
+            await SendAsync(
+                campaign,
+                door,
+                new
+                {
+                    certificate,
+                    @event = wrong,
+                    timestamp = TallyCampaign.Now,
+                }
+            )
+        );
+        Assert.Equal(
+            "undone",
+            await SendAsync(
+                campaign,
+                door,
+                new
+                {
+                    certificate,
+                    @event = Guid.NewGuid(),
+                    timestamp = TallyCampaign.Now,
+                    type = "undo",
+                    related = wrong,
+                }
+            )
+        );
+        Assert.Equal(
+            "first",
+            await SendAsync(
+                campaign,
+                door,
+                new
+                {
+                    certificate,
+                    @event = entry,
+                    timestamp = TallyCampaign.Now,
+                }
+            )
+        );
+        Assert.Equal(
+            "left",
+            await SendAsync(
+                campaign,
+                door,
+                new
+                {
+                    certificate,
+                    @event = Guid.NewGuid(),
+                    timestamp = TallyCampaign.Now,
+                    type = "exit",
+                }
+            )
+        );
+        Assert.Equal(
+            "absent",
+            await SendAsync(
+                campaign,
+                door,
+                new
+                {
+                    certificate,
+                    @event = Guid.NewGuid(),
+                    timestamp = TallyCampaign.Now,
+                    type = "exit",
+                }
+            )
+        );
+        Assert.Equal(
+            "forged",
+            await SendAsync(
+                campaign,
+                door,
+                new
+                {
+                    @event = Guid.NewGuid(),
+                    timestamp = TallyCampaign.Now,
+                    type = "refused",
+                    reason = "forged",
+                }
+            )
+        );
 
         var log = (await campaign.SyncAsync(door, new { since = "" }))["events"]!.AsArray();
         Assert.Equal(["seen", "undo", "seen", "exit", "exit", "refused"], log.Select(row => (string)row!["type"]!));
@@ -24,40 +108,78 @@ public sealed class ExitRouteTests(SharedApiFactory api)
         Assert.All(log, row => Assert.Equal("Nord", (string)row!["gate"]!));
 
         // a client that knows scans only, and cursors that are numbers
-        Assert.Equal(["seen", "seen"], (await campaign.SyncAsync(door, new { since = 1 }))["events"]!.AsArray().Select(row => (string)row!["type"]!));
+        Assert.Equal(
+            ["seen", "seen"],
+            (await campaign.SyncAsync(door, new { since = 1 }))["events"]!
+                .AsArray()
+                .Select(row => (string)row!["type"]!)
+        );
     }
 
     [Fact]
     public async Task Counters_OfACampaignWithALimit_ReachPagesAndStatistics()
     {
         using var campaign = await api.NewCampaignAsync();
-        using var limited = await campaign.Staff.PutAsJsonAsync($"/api/campaigns/{campaign.Slug}".ToUri(), new { name = "Expo", capacity = 1 }, TestContext.Current.CancellationToken);
+        using var limited = await campaign.Staff.PutAsJsonAsync(
+            $"/api/campaigns/{campaign.Slug}".ToUri(),
+            new { name = "Expo", capacity = 1 },
+            TestContext.Current.CancellationToken
+        );
         Assert.Equal(1, (int)(await limited.ReadJsonAsync())["capacity"]!);
         var door = await campaign.NewReaderAsync(new { enable_tallying = true, gate = "Nord" });
         await using var page = await ReaderPage.OpenAsync(api, door);
 
-        Assert.Equal("first", await SendAsync(campaign, door, new { certificate = await campaign.NewCertificateAsync(), @event = Guid.NewGuid(), timestamp = TallyCampaign.Now }));
+        Assert.Equal(
+            "first",
+            await SendAsync(
+                campaign,
+                door,
+                new
+                {
+                    certificate = await campaign.NewCertificateAsync(),
+                    @event = Guid.NewGuid(),
+                    timestamp = TallyCampaign.Now,
+                }
+            )
+        );
 
         JsonNode counters;
         do
         {
             counters = await page.NextAsync("Counters");
-        }
-        while ((int)counters["inside"]! == 0);
+        } while ((int)counters["inside"]! == 0);
         Assert.Equal((1, 1), ((int)counters["inside"]!, (int)counters["limit"]!));
         Assert.Equal(("Nord", 1), ((string)counters["gates"]![0]!["gate"]!, (int)counters["gates"]![0]!["entries"]!));
         Assert.Equal(1, (int)(await campaign.SyncAsync(door, new { since = 0 }))["counters"]!["inside"]!);
 
-        using var csv = await campaign.Staff.GetAsync($"/api/campaigns/{campaign.Slug}/statistics.csv".ToUri(), TestContext.Current.CancellationToken);
+        using var csv = await campaign.Staff.GetAsync(
+            $"/api/campaigns/{campaign.Slug}/statistics.csv".ToUri(),
+            TestContext.Current.CancellationToken
+        );
         Assert.Equal("text/csv", csv.Content.Headers.ContentType!.MediaType);
-        Assert.Matches("^start,seen,entries,exits,refused,inside\r\n[0-9T:Z-]+,1,1,0,0,1\r\n$", await csv.Content.ReadAsStringAsync(TestContext.Current.CancellationToken));
+        Assert.Matches(
+            "^start,seen,entries,exits,refused,inside\r\n[0-9T:Z-]+,1,1,0,0,1\r\n$",
+            await csv.Content.ReadAsStringAsync(TestContext.Current.CancellationToken)
+        );
 
         // renaming leaves the limit; 0 takes it away
-        using var renamed = await campaign.Staff.PutAsJsonAsync($"/api/campaigns/{campaign.Slug}".ToUri(), new { name = "Expo 2" }, TestContext.Current.CancellationToken);
+        using var renamed = await campaign.Staff.PutAsJsonAsync(
+            $"/api/campaigns/{campaign.Slug}".ToUri(),
+            new { name = "Expo 2" },
+            TestContext.Current.CancellationToken
+        );
         Assert.Equal(1, (int)(await renamed.ReadJsonAsync())["capacity"]!);
-        using var unlimited = await campaign.Staff.PutAsJsonAsync($"/api/campaigns/{campaign.Slug}".ToUri(), new { name = "Expo 2", capacity = 0 }, TestContext.Current.CancellationToken);
+        using var unlimited = await campaign.Staff.PutAsJsonAsync(
+            $"/api/campaigns/{campaign.Slug}".ToUri(),
+            new { name = "Expo 2", capacity = 0 },
+            TestContext.Current.CancellationToken
+        );
         Assert.Null((await unlimited.ReadJsonAsync())["capacity"]);
-        using var wrong = await campaign.Staff.PutAsJsonAsync($"/api/campaigns/{campaign.Slug}".ToUri(), new { name = "Expo", capacity = -1 }, TestContext.Current.CancellationToken);
+        using var wrong = await campaign.Staff.PutAsJsonAsync(
+            $"/api/campaigns/{campaign.Slug}".ToUri(),
+            new { name = "Expo", capacity = -1 },
+            TestContext.Current.CancellationToken
+        );
         Assert.Equal(HttpStatusCode.BadRequest, wrong.StatusCode);
     }
 
@@ -70,9 +192,20 @@ public sealed class ExitRouteTests(SharedApiFactory api)
         var (certificate, door) = (await campaign.NewCertificateAsync(), await campaign.NewReaderAsync());
         var (later, earlier) = (Guid.NewGuid().ToString(), Guid.NewGuid().ToString());
         await SendAsync(campaign, door, TallyCampaign.Scan(certificate, later));
-        await SendAsync(campaign, await campaign.NewLegacyReaderAsync(), TallyCampaign.Scan(certificate, earlier, TallyCampaign.Now - 600));
+        await SendAsync(
+            campaign,
+            await campaign.NewLegacyReaderAsync(),
+            TallyCampaign.Scan(certificate, earlier, TallyCampaign.Now - 600)
+        );
 
-        var resolve = new { certificate, @event = Guid.NewGuid(), timestamp = TallyCampaign.Now, type = "resolve", related = later };
+        var resolve = new
+        {
+            certificate,
+            @event = Guid.NewGuid(),
+            timestamp = TallyCampaign.Now,
+            type = "resolve",
+            related = later,
+        };
         Assert.Equal("foreign", await SendAsync(other, await other.NewReaderAsync(), resolve));
         Assert.Equal(HttpStatusCode.NotFound, await ResolveAsync(other, later));
         Assert.Equal(HttpStatusCode.NotFound, await ResolveAsync(campaign, earlier));
@@ -88,13 +221,20 @@ public sealed class ExitRouteTests(SharedApiFactory api)
 
         async Task<HttpStatusCode> ResolveAsync(TallyCampaign of, string id)
         {
-            using var answer = await of.Staff.PostAsync($"/api/campaigns/{of.Slug}/conflicts/{id}/resolve".ToUri(), content: null, token);
+            using var answer = await of.Staff.PostAsync(
+                $"/api/campaigns/{of.Slug}/conflicts/{id}/resolve".ToUri(),
+                content: null,
+                token
+            );
             return answer.StatusCode;
         }
 
         async Task<JsonNode> ConflictAsync()
         {
-            using var answer = await campaign.Staff.GetAsync($"/api/campaigns/{campaign.Slug}/conflicts".ToUri(), token);
+            using var answer = await campaign.Staff.GetAsync(
+                $"/api/campaigns/{campaign.Slug}/conflicts".ToUri(),
+                token
+            );
             return Assert.Single((await answer.ReadJsonAsync())["conflicts"]!.AsArray())!;
         }
 
@@ -103,12 +243,27 @@ public sealed class ExitRouteTests(SharedApiFactory api)
     }
 
     [Theory]
-    [InlineData("""{"event":"11111111-1111-4111-8111-111111111111","timestamp":1,"certificate":"11111111-1111-4111-8111-111111111111","type":"enter"}""", "type")]
-    [InlineData("""{"event":"11111111-1111-4111-8111-111111111111","timestamp":1,"certificate":"11111111-1111-4111-8111-111111111111","type":7}""", "type")]
-    [InlineData("""{"event":"11111111-1111-4111-8111-111111111111","timestamp":1,"certificate":"11111111-1111-4111-8111-111111111111","type":"undo"}""", "related")]
+    [InlineData(
+        """{"event":"11111111-1111-4111-8111-111111111111","timestamp":1,"certificate":"11111111-1111-4111-8111-111111111111","type":"enter"}""",
+        "type"
+    )]
+    [InlineData(
+        """{"event":"11111111-1111-4111-8111-111111111111","timestamp":1,"certificate":"11111111-1111-4111-8111-111111111111","type":7}""",
+        "type"
+    )]
+    [InlineData(
+        """{"event":"11111111-1111-4111-8111-111111111111","timestamp":1,"certificate":"11111111-1111-4111-8111-111111111111","type":"undo"}""",
+        "related"
+    )]
     [InlineData("""{"event":"11111111-1111-4111-8111-111111111111","timestamp":1,"type":"exit"}""", "certificate")]
-    [InlineData("""{"event":"11111111-1111-4111-8111-111111111111","timestamp":1,"type":"refused","certificate":"x","reason":"forged"}""", "certificate")]
-    [InlineData("""{"event":"11111111-1111-4111-8111-111111111111","timestamp":1,"type":"refused","reason":"ugly"}""", "reason")]
+    [InlineData(
+        """{"event":"11111111-1111-4111-8111-111111111111","timestamp":1,"type":"refused","certificate":"x","reason":"forged"}""",
+        "certificate"
+    )]
+    [InlineData(
+        """{"event":"11111111-1111-4111-8111-111111111111","timestamp":1,"type":"refused","reason":"ugly"}""",
+        "reason"
+    )]
     public async Task Sync_WithAWrongEvent_SaysWhichMember(string item, string member)
     {
         using var campaign = await api.NewCampaignAsync();

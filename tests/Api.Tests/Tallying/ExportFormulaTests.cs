@@ -5,8 +5,22 @@ public sealed class ExportFormulaTests(SharedApiFactory api)
 {
     private static readonly string[] s_attacks =
     [
-        "=1+1", " =1+1", "a;=1+1;", "a,=1+1,", "a\t=1+1\t", "a\n=1+1\n.", "a\r=1+1\r.", "a; =1+1;", "a\";=1+1;\"",
-        "a\",=1+1,\"", "a;\"=1+1\";", "\u200B=1+1", "＝1+1", "a;＋1", "a,-1+1", "a;@SUM(1)",
+        "=1+1",
+        " =1+1",
+        "a;=1+1;",
+        "a,=1+1,",
+        "a\t=1+1\t",
+        "a\n=1+1\n.",
+        "a\r=1+1\r.",
+        "a; =1+1;",
+        "a\";=1+1;\"",
+        "a\",=1+1,\"",
+        "a;\"=1+1\";",
+        "\u200B=1+1",
+        "＝1+1",
+        "a;＋1",
+        "a,-1+1",
+        "a;@SUM(1)",
     ];
 
     private static CancellationToken Stop => TestContext.Current.CancellationToken;

@@ -14,18 +14,44 @@ public sealed class HubTests(SharedApiFactory api)
     {
         using var campaign = await api.NewCampaignAsync();
         var certificate = await campaign.NewCertificateAsync();
-        var (north, south) = (await campaign.NewReaderAsync(new { name = "North", enable_tallying = true }), await campaign.NewReaderAsync(new { name = "South", enable_tallying = true }));
+        var (north, south) = (
+            await campaign.NewReaderAsync(new { name = "North", enable_tallying = true }),
+            await campaign.NewReaderAsync(new { name = "South", enable_tallying = true })
+        );
         await using var pageNorth = await ReaderPage.OpenAsync(api, north);
         await using var pageSouth = await ReaderPage.OpenAsync(api, south);
         var (first, second) = (Guid.NewGuid().ToString(), Guid.NewGuid().ToString());
 
-        var (seen, _) = await pageNorth.CallAsync("Scan", new { certificate, @event = first, timestamp = TallyCampaign.Now, now = TallyCampaign.Now });
+        var (seen, _) = await pageNorth.CallAsync(
+            "Scan",
+            new
+            {
+                certificate,
+                @event = first,
+                timestamp = TallyCampaign.Now,
+                now = TallyCampaign.Now,
+            }
+        );
         Assert.Equal("first", (string?)seen!["outcome"]);
         var pushed = await pageSouth.NextAsync("Events");
-        Assert.Equal((first, "North"), ((string)pushed["events"]![0]!["event"]!, (string)pushed["events"]![0]!["reader_name"]!));
+        Assert.Equal(
+            (first, "North"),
+            ((string)pushed["events"]![0]!["event"]!, (string)pushed["events"]![0]!["reader_name"]!)
+        );
 
-        var (again, _) = await pageSouth.CallAsync("Scan", new { certificate, @event = second, timestamp = TallyCampaign.Now });
-        Assert.Equal(("duplicate", await campaign.PublicIdAsync(north), "North"), ((string)again!["outcome"]!, (string)again["first"]!["reader"]!, (string)again["first"]!["readerName"]!));
+        var (again, _) = await pageSouth.CallAsync(
+            "Scan",
+            new
+            {
+                certificate,
+                @event = second,
+                timestamp = TallyCampaign.Now,
+            }
+        );
+        Assert.Equal(
+            ("duplicate", await campaign.PublicIdAsync(north), "North"),
+            ((string)again!["outcome"]!, (string)again["first"]!["reader"]!, (string)again["first"]!["readerName"]!)
+        );
         Assert.Equal(TallyCampaign.Now, (double)again["first"]!["time"]!, tolerance: 60);
         var next = await pageSouth.NextAsync("Events");
         Assert.Equal(second, (string)next["events"]![0]!["event"]!);
@@ -35,12 +61,24 @@ public sealed class HubTests(SharedApiFactory api)
     public async Task Sync_FromACursor_BringsWhatWasMissed()
     {
         using var campaign = await api.NewCampaignAsync();
-        var (certificate, reader, other) = (await campaign.NewCertificateAsync(), await campaign.NewReaderAsync(), await campaign.NewReaderAsync());
+        var (certificate, reader, other) = (
+            await campaign.NewCertificateAsync(),
+            await campaign.NewReaderAsync(),
+            await campaign.NewReaderAsync()
+        );
         var id = Guid.NewGuid().ToString();
         await campaign.SyncAsync(other, new { events = new[] { TallyCampaign.Scan(certificate, id) } });
         await using var page = await ReaderPage.OpenAsync(api, reader);
 
-        var (answer, _) = await page.CallAsync("Sync", new { events = Array.Empty<object>(), cursor = (string?)null, now = TallyCampaign.Now });
+        var (answer, _) = await page.CallAsync(
+            "Sync",
+            new
+            {
+                events = Array.Empty<object>(),
+                cursor = (string?)null,
+                now = TallyCampaign.Now,
+            }
+        );
         Assert.Equal(id, (string?)Assert.Single(answer!["events"]!.AsArray())!["event"]);
         var (empty, _) = await page.CallAsync("Sync", new { cursor = (string)answer["cursor"]! });
         Assert.Empty(empty!["events"]!.AsArray());
@@ -51,25 +89,77 @@ public sealed class HubTests(SharedApiFactory api)
     public async Task Conflict_FoundOffline_IsToldToBoth()
     {
         using var campaign = await api.NewCampaignAsync();
-        var (certificate, online, offline) = (await campaign.NewCertificateAsync(), await campaign.NewReaderAsync(), await campaign.NewReaderAsync());
+        var (certificate, online, offline) = (
+            await campaign.NewCertificateAsync(),
+            await campaign.NewReaderAsync(),
+            await campaign.NewReaderAsync()
+        );
         await using var pageOnline = await ReaderPage.OpenAsync(api, online);
         await using var pageOffline = await ReaderPage.OpenAsync(api, offline);
         var (late, early) = (Guid.NewGuid().ToString(), Guid.NewGuid().ToString());
-        await pageOnline.CallAsync("Scan", new { certificate, @event = late, timestamp = TallyCampaign.Now });
+        await pageOnline.CallAsync(
+            "Scan",
+            new
+            {
+                certificate,
+                @event = late,
+                timestamp = TallyCampaign.Now,
+            }
+        );
 
-        await campaign.SyncAsync(offline, new { events = new[] { TallyCampaign.Scan(certificate, early, TallyCampaign.Now - 600) } });
+        await campaign.SyncAsync(
+            offline,
+            new { events = new[] { TallyCampaign.Scan(certificate, early, TallyCampaign.Now - 600) } }
+        );
 
         // A page that answered its scan alone says so: then no delay is needed to know it.
         var (again, sure) = (await campaign.NewCertificateAsync(), Guid.NewGuid().ToString());
-        await pageOnline.CallAsync("Scan", new { certificate = again, @event = Guid.NewGuid(), timestamp = TallyCampaign.Now });
+        await pageOnline.CallAsync(
+            "Scan",
+            new
+            {
+                certificate = again,
+                @event = Guid.NewGuid(),
+                timestamp = TallyCampaign.Now,
+            }
+        );
 
-        foreach (var (page, own, firstReader) in new[] { (pageOnline, late, await campaign.PublicIdAsync(offline)), (pageOffline, early, offline) })
+        foreach (
+            var (page, own, firstReader) in new[]
+            {
+                (pageOnline, late, await campaign.PublicIdAsync(offline)),
+                (pageOffline, early, offline),
+            }
+        )
         {
             var conflict = await page.NextAsync("Conflict");
-            Assert.Equal((own, certificate, early, firstReader), ((string)conflict["event"]!, (string)conflict["certificate"]!, (string)conflict["first"]!["event"]!, (string)conflict["first"]!["reader"]!));
+            Assert.Equal(
+                (own, certificate, early, firstReader),
+                (
+                    (string)conflict["event"]!,
+                    (string)conflict["certificate"]!,
+                    (string)conflict["first"]!["event"]!,
+                    (string)conflict["first"]!["reader"]!
+                )
+            );
         }
 
-        var told = await campaign.SyncAsync(offline, new { events = new[] { new { certificate = again, @event = sure, timestamp = TallyCampaign.Now, offline = true } } });
+        var told = await campaign.SyncAsync(
+            offline,
+            new
+            {
+                events = new[]
+                {
+                    new
+                    {
+                        certificate = again,
+                        @event = sure,
+                        timestamp = TallyCampaign.Now,
+                        offline = true,
+                    },
+                },
+            }
+        );
         Assert.Equal(sure, (string)(await pageOffline.NextAsync("Conflict"))["event"]!);
         Assert.True((bool)told["events"]!.AsArray().Single(row => (string)row!["event"]! == sure)!["offline"]!);
     }
@@ -81,7 +171,13 @@ public sealed class HubTests(SharedApiFactory api)
         var reader = await campaign.NewReaderAsync();
         await using var page = await ReaderPage.OpenAsync(api, reader);
 
-        await TallyCampaign.DataAsync(await campaign.Staff.PostAsync($"/qrcode/{campaign.Slug}/save-reader/{reader}".ToUri(), TallyCampaign.Json("""{"name":"Renamed","enable_tallying":true}"""), TestContext.Current.CancellationToken));
+        await TallyCampaign.DataAsync(
+            await campaign.Staff.PostAsync(
+                $"/qrcode/{campaign.Slug}/save-reader/{reader}".ToUri(),
+                TallyCampaign.Json("""{"name":"Renamed","enable_tallying":true}"""),
+                TestContext.Current.CancellationToken
+            )
+        );
 
         var configuration = await page.NextAsync("Configuration");
         Assert.Equal("Renamed", (string?)configuration["reader"]!["name"]);
@@ -91,19 +187,44 @@ public sealed class HubTests(SharedApiFactory api)
     public async Task Call_ThatIsWrong_IsRefusedByItsCode()
     {
         using var campaign = await api.NewCampaignAsync();
-        await using var silent = await ReaderPage.OpenAsync(api, await campaign.NewReaderAsync(new { name = "Silent" }));
+        await using var silent = await ReaderPage.OpenAsync(
+            api,
+            await campaign.NewReaderAsync(new { name = "Silent" })
+        );
         await using var page = await ReaderPage.OpenAsync(api, await campaign.NewReaderAsync());
 
-        Assert.StartsWith("reader_not_tallying: ", (await silent.CallAsync("Sync", new { })).Error, StringComparison.Ordinal);
-        Assert.StartsWith("reader_not_tallying: ", (await silent.CallAsync("Scan", Scan())).Error, StringComparison.Ordinal);
-        Assert.StartsWith("invalid: ", (await page.CallAsync("Sync", new { events = 5 })).Error, StringComparison.Ordinal);
-        Assert.StartsWith("invalid: ", (await page.CallAsync("Scan", new { certificate = "x" })).Error, StringComparison.Ordinal);
+        Assert.StartsWith(
+            "reader_not_tallying: ",
+            (await silent.CallAsync("Sync", new { })).Error,
+            StringComparison.Ordinal
+        );
+        Assert.StartsWith(
+            "reader_not_tallying: ",
+            (await silent.CallAsync("Scan", Scan())).Error,
+            StringComparison.Ordinal
+        );
+        Assert.StartsWith(
+            "invalid: ",
+            (await page.CallAsync("Sync", new { events = 5 })).Error,
+            StringComparison.Ordinal
+        );
+        Assert.StartsWith(
+            "invalid: ",
+            (await page.CallAsync("Scan", new { certificate = "x" })).Error,
+            StringComparison.Ordinal
+        );
         Assert.StartsWith("invalid: ", (await page.CallAsync("Scan", "x")).Error, StringComparison.Ordinal);
         Assert.StartsWith("invalid: ", (await page.CallAsync("Scan", Scan(now: "x"))).Error, StringComparison.Ordinal);
         Assert.StartsWith("invalid: ", (await page.CallAsync("NoSuchMethod", new { })).Error, StringComparison.Ordinal);
 
         static object Scan(object? now = null) =>
-            new { certificate = Guid.NewGuid(), @event = Guid.NewGuid(), timestamp = TallyCampaign.Now, now = now ?? TallyCampaign.Now };
+            new
+            {
+                certificate = Guid.NewGuid(),
+                @event = Guid.NewGuid(),
+                timestamp = TallyCampaign.Now,
+                now = now ?? TallyCampaign.Now,
+            };
     }
 
     [Fact]
@@ -112,25 +233,45 @@ public sealed class HubTests(SharedApiFactory api)
         using var campaign = await api.NewCampaignAsync();
         await using var other = await ReaderPage.OpenAsync(api, await campaign.NewReaderAsync());
 
-        Assert.StartsWith("too_large: ", await SendUntilClosedAsync($$"""{"type":1,"target":"Sync","arguments":["{{new string('x', 1 << 20)}}"]}"""), StringComparison.Ordinal);
+        Assert.StartsWith(
+            "too_large: ",
+            await SendUntilClosedAsync($$"""{"type":1,"target":"Sync","arguments":["{{new string('x', 1 << 20)}}"]}"""),
+            StringComparison.Ordinal
+        );
         Assert.StartsWith("malformed: ", await SendUntilClosedAsync("nonsense"), StringComparison.Ordinal);
 
-        var (answer, _) = await other.CallAsync("Sync", new { events = Array.Empty<object>(), padding = new string('x', (1 << 20) - 1_000) });
+        var (answer, _) = await other.CallAsync(
+            "Sync",
+            new { events = Array.Empty<object>(), padding = new string('x', (1 << 20) - 1_000) }
+        );
         Assert.NotNull(answer);
 
         // what no client of SignalR sends
         async Task<string> SendUntilClosedAsync(string record)
         {
             var stop = TestContext.Current.CancellationToken;
-            using var socket = await api.Server.CreateWebSocketClient().ConnectAsync(new Uri($"ws://localhost/hubs/readers?reader={await campaign.NewReaderAsync()}"), stop);
-            await socket.SendAsync(Encoding.UTF8.GetBytes($$"""{"protocol":"json","version":1}{{End}}{{record}}{{End}}"""), WebSocketMessageType.Text, endOfMessage: true, stop);
+            using var socket = await api
+                .Server.CreateWebSocketClient()
+                .ConnectAsync(new Uri($"ws://localhost/hubs/readers?reader={await campaign.NewReaderAsync()}"), stop);
+            await socket.SendAsync(
+                Encoding.UTF8.GetBytes($$"""{"protocol":"json","version":1}{{End}}{{record}}{{End}}"""),
+                WebSocketMessageType.Text,
+                endOfMessage: true,
+                stop
+            );
             var (buffer, received) = (new byte[16_384], "");
-            while (await socket.ReceiveAsync(buffer, stop) is { MessageType: WebSocketMessageType.Text, Count: var count })
+            while (
+                await socket.ReceiveAsync(buffer, stop) is { MessageType: WebSocketMessageType.Text, Count: var count }
+            )
             {
                 received += Encoding.UTF8.GetString(buffer, 0, count);
             }
 
-            return (string)received.Split(End, StringSplitOptions.RemoveEmptyEntries).Select(message => JsonNode.Parse(message)!).Single(message => (int?)message["type"] == 7)["error"]!;
+            return (string)
+                received
+                    .Split(End, StringSplitOptions.RemoveEmptyEntries)
+                    .Select(message => JsonNode.Parse(message)!)
+                    .Single(message => (int?)message["type"] == 7)["error"]!;
         }
     }
 
@@ -144,8 +285,21 @@ public sealed class HubTests(SharedApiFactory api)
         await using var page = await ReaderPage.OpenAsync(api, reader);
         var (now, older) = (TallyCampaign.Now, Guid.NewGuid().ToString());
 
-        await page.CallAsync("Scan", new { certificate, @event = Guid.NewGuid(), timestamp = now, now, more });
-        var (answer, _) = await page.CallAsync("Sync", new { events = new[] { TallyCampaign.Scan(certificate, older, now - 600) }, now = TallyCampaign.Now });
+        await page.CallAsync(
+            "Scan",
+            new
+            {
+                certificate,
+                @event = Guid.NewGuid(),
+                timestamp = now,
+                now,
+                more,
+            }
+        );
+        var (answer, _) = await page.CallAsync(
+            "Sync",
+            new { events = new[] { TallyCampaign.Scan(certificate, older, now - 600) }, now = TallyCampaign.Now }
+        );
 
         var tallied = answer!["events"]!.AsArray().Single(e => (string?)e!["event"] == older);
         Assert.Equal(now + expected, (double)tallied!["timestamp"]!, tolerance: 60);
@@ -160,11 +314,17 @@ public sealed class HubTests(SharedApiFactory api)
         using var campaign = await api.NewCampaignAsync();
         var reader = await campaign.NewReaderAsync();
         await using var page = new HubConnectionBuilder()
-            .WithUrl(new Uri(api.Server.BaseAddress, $"/hubs/readers?reader={reader}"), transport, options => options.HttpMessageHandlerFactory = _ => api.Server.CreateHandler())
+            .WithUrl(new Uri(api.Server.BaseAddress, $"/hubs/readers?reader={reader}"), transport, options =>
+                options.HttpMessageHandlerFactory = _ => api.Server.CreateHandler()
+            )
             .Build();
         await page.StartAsync(TestContext.Current.CancellationToken);
 
-        var answer = await page.InvokeAsync<JsonElement>("Sync", new { events = Array.Empty<object>() }, TestContext.Current.CancellationToken);
+        var answer = await page.InvokeAsync<JsonElement>(
+            "Sync",
+            new { events = Array.Empty<object>() },
+            TestContext.Current.CancellationToken
+        );
 
         Assert.False(answer.GetProperty("more").GetBoolean());
     }
@@ -181,7 +341,10 @@ public sealed class HubTests(SharedApiFactory api)
 
         async Task ShouldRefuseAsync(string query, HttpStatusCode status, string code)
         {
-            using var answer = await campaign.Page.GetAsync($"/hubs/readers{query}".ToUri(), TestContext.Current.CancellationToken);
+            using var answer = await campaign.Page.GetAsync(
+                $"/hubs/readers{query}".ToUri(),
+                TestContext.Current.CancellationToken
+            );
             await answer.ShouldBeProblemAsync(status, code);
         }
     }

@@ -34,28 +34,47 @@ public sealed partial class ImportTests
     [Theory]
     [InlineData("Your code", HttpStatusCode.Conflict, "no_mail_server")]
     [InlineData("Your code\r\nBcc: eve@example.org", HttpStatusCode.BadRequest, "invalid")]
-    public async Task SendCodes_WithoutMailServerOrWithABadSubject_OrdersNothing(string subject, HttpStatusCode status, string code)
+    public async Task SendCodes_WithoutMailServerOrWithABadSubject_OrdersNothing(
+        string subject,
+        HttpStatusCode status,
+        string code
+    )
     {
         await ImportAsync("Name;Email\nAda;ada@example.org");
-        using var answer = await _campaign.Staff.PostAsJsonAsync(Route("mailing"), new { subject, text = "Hello" }, Stop);
+        using var answer = await _campaign.Staff.PostAsJsonAsync(
+            Route("mailing"),
+            new { subject, text = "Hello" },
+            Stop
+        );
 
         await answer.ShouldBeProblemAsync(status, code);
-        Assert.Equal(1, (int)(await _campaign.Staff.GetFromJsonAsync<JsonNode>(Route("mailing"), Stop))!["counts"]!["unsent"]!);
+        Assert.Equal(
+            1,
+            (int)(await _campaign.Staff.GetFromJsonAsync<JsonNode>(Route("mailing"), Stop))!["counts"]!["unsent"]!
+        );
         Assert.Equal(0, (int)(await _campaign.Staff.GetFromJsonAsync<JsonNode>(Route("mails"), Stop))!["total"]!);
     }
 
     [Fact]
     public async Task ImportAndPrint_WhileTooManyWait_AreRefused()
     {
-        var turns = Enumerable.Range(0, 13).Select(_ => api.Services.GetRequiredService<BulkLimiter>().EnterAsync(rows: 0, Stop)).ToList();
+        var turns = Enumerable
+            .Range(0, 13)
+            .Select(_ => api.Services.GetRequiredService<BulkLimiter>().EnterAsync(rows: 0, Stop))
+            .ToList();
         var answers = await Task.WhenAll(
-            PostAsync(new StringContent("Name\nAda"), ""), PostAsync(new StringContent("Name\nAda"), "preview=true"), _campaign.Staff.GetAsync(Route("codes.pdf"), Stop));
+            PostAsync(new StringContent("Name\nAda"), ""),
+            PostAsync(new StringContent("Name\nAda"), "preview=true"),
+            _campaign.Staff.GetAsync(Route("codes.pdf"), Stop)
+        );
         foreach (var turn in turns)
         {
             (await turn).Dispose();
         }
 
-        await Task.WhenAll(answers.Select(answer => answer.ShouldBeProblemAsync(HttpStatusCode.ServiceUnavailable, "busy")));
+        await Task.WhenAll(
+            answers.Select(answer => answer.ShouldBeProblemAsync(HttpStatusCode.ServiceUnavailable, "busy"))
+        );
         Assert.Equal("1 new", await ImportAsync("Name\nAda"));
     }
 }

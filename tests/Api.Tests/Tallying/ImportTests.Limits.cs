@@ -55,7 +55,9 @@ public sealed partial class ImportTests
         var chunk = string.Concat(Enumerable.Repeat(part, PartsPerChunk));
         string[] rows =
         [
-            HeaderRow, AdaRow, start,
+            HeaderRow,
+            AdaRow,
+            start,
             .. Enumerable.Repeat(chunk, times / PartsPerChunk),
             .. Enumerable.Repeat(part, times % PartsPerChunk),
             end,
@@ -110,11 +112,13 @@ public sealed partial class ImportTests
         using var caller = new CancellationTokenSource();
         var charset = new Charset(new SignallingEncoding(caller.Cancel));
 
-        await Assert.ThrowsAnyAsync<OperationCanceledException>(
-            () => ImportFile.ReadAsync(Encoding.Latin1.GetBytes("Name\nZoé"), charset, caller.Token));
+        await Assert.ThrowsAnyAsync<OperationCanceledException>(() =>
+            ImportFile.ReadAsync(Encoding.Latin1.GetBytes("Name\nZoé"), charset, caller.Token)
+        );
     }
 
-    private static string[] SheetOf(params string[] rows) => [$"<worksheet {Namespace}><sheetData>", .. rows, "</sheetData></worksheet>"];
+    private static string[] SheetOf(params string[] rows) =>
+        [$"<worksheet {Namespace}><sheetData>", .. rows, "</sheetData></worksheet>"];
 
     /// <summary>A workbook with one person, in which one part is replaced. The part is compressed chunk by chunk.</summary>
     private static async Task<ByteArrayContent> WorkbookAsync(string part, params string[] xmlChunks)

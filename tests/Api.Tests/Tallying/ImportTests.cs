@@ -36,7 +36,8 @@ public sealed partial class ImportTests(TallyApi api) : IClassFixture<TallyApi>,
         ;;;;;;;;
         """;
 
-    private const string Weezevent = "N° billet\tTarif\tE-mail acheteur\tNom participant\tPrénom participant\tE-mail participant\tSupprimé\r\n"
+    private const string Weezevent =
+        "N° billet\tTarif\tE-mail acheteur\tNom participant\tPrénom participant\tE-mail participant\tSupprimé\r\n"
         + "11\tPlein\tzoe@example.org\tMüller\tZoé\t\tNon\r\n12\tPlein\tzoe@example.org\t\"Müller\n\"\tLéo\t\tNon\r\n13\tPlein\tmax@example.org\tRoy\tMax\t\tOui\r\n";
 
     private TallyCampaign _campaign = null!;
@@ -63,12 +64,21 @@ public sealed partial class ImportTests(TallyApi api) : IClassFixture<TallyApi>,
         Assert.Empty(await PeopleAsync());
         Assert.Equal("2 new, 1 cancelled", await ImportAsync(file, charset: charset));
         Assert.Equal("2 unchanged, 1 cancelled", await ImportAsync(file, charset: charset));
-        Assert.Equal(["Léo Müller|Plein|zoe@example.org|12", "Zoé Müller|Plein|zoe@example.org|11"], (await PeopleAsync()).Select(TextOf));
+        Assert.Equal(
+            ["Léo Müller|Plein|zoe@example.org|12", "Zoé Müller|Plein|zoe@example.org|11"],
+            (await PeopleAsync()).Select(TextOf)
+        );
     }
 
     [Theory]
-    [InlineData("Ticket Full Name,Order Email,Void Status,Ticket Reference\nAda Roy,a@example.org,,A-1\nBob,,voided,A-2", "Ada Roy|a@example.org|A-1")]
-    [InlineData("name,first_name,last_name,approval_status,ticket_name\nAda Roy,Ada,Roy,approved,VIP\nBob Li,Bob,Li,declined,VIP", "Ada Roy|VIP")]
+    [InlineData(
+        "Ticket Full Name,Order Email,Void Status,Ticket Reference\nAda Roy,a@example.org,,A-1\nBob,,voided,A-2",
+        "Ada Roy|a@example.org|A-1"
+    )]
+    [InlineData(
+        "name,first_name,last_name,approval_status,ticket_name\nAda Roy,Ada,Roy,approved,VIP\nBob Li,Bob,Li,declined,VIP",
+        "Ada Roy|VIP"
+    )]
     [InlineData("Nom adhérent;Prénom adhérent;Nom payeur;Prénom payeur\nRoy;Ada;Li;Bob", "Ada Roy")]
     [InlineData("Nom participant;Supprimé;Statut du billet\nAda;Non;Payé\nBob;Oui;Payé", "Ada")]
     public async Task Import_ColumnsOfOtherShops_GiveACodeOnlyToWhoAttends(string file, string person)
@@ -81,10 +91,27 @@ public sealed partial class ImportTests(TallyApi api) : IClassFixture<TallyApi>,
     public async Task Import_Workbook_FindsTheSheetAndReadsNumbersAndDates()
     {
         using var book = new XLWorkbook();
-        book.AddWorksheet("Orders").Cell("A1").InsertData((string[][])[["Name", "Total"], ["A buyer", "25"]]);
+        book.AddWorksheet("Orders")
+            .Cell("A1")
+            .InsertData(
+                (string[][])
+                    [
+                        ["Name", "Total"],
+                        ["A buyer", "25"],
+                    ]
+            );
         var sheet = book.AddWorksheet("Tickets");
         sheet.Cell("A1").Value = "Gala";
-        sheet.Cell("B3").InsertData((object[][])[["Nom", "Code-barres", "Valid until", "Place"], ["Ada", 123456789012345d, new DateTime(2036, 4, 3), 7], ["", 2, "", "=1+1"]]);
+        sheet
+            .Cell("B3")
+            .InsertData(
+                (object[][])
+                    [
+                        ["Nom", "Code-barres", "Valid until", "Place"],
+                        ["Ada", 123456789012345d, new DateTime(2036, 4, 3), 7],
+                        ["", 2, "", "=1+1"],
+                    ]
+            );
         sheet.Cell("E4").Style.NumberFormat.Format = "000";
         using var file = new MemoryStream();
         book.SaveAs(file);
@@ -94,7 +121,10 @@ public sealed partial class ImportTests(TallyApi api) : IClassFixture<TallyApi>,
         var ada = Assert.Single(await PeopleAsync());
         Assert.Equal(("Ada|123456789012345|007", "2036-04-04 00:00"), (TextOf(ada), Local(ada.ValidityEnd)));
         using var refused = new XLWorkbook(await answer.Content.ReadAsStreamAsync(Stop));
-        Assert.Equal("5|The name is missing.|||2||=1+1", string.Join('|', refused.Worksheet(1).Row(2).Cells(1, 7).Select(cell => cell.GetString())));
+        Assert.Equal(
+            "5|The name is missing.|||2||=1+1",
+            string.Join('|', refused.Worksheet(1).Row(2).Cells(1, 7).Select(cell => cell.GetString()))
+        );
     }
 
     [Theory]
@@ -106,14 +136,21 @@ public sealed partial class ImportTests(TallyApi api) : IClassFixture<TallyApi>,
     [InlineData("13/04/2036", "dates=monthFirst", null)]
     public async Task Import_Date_IsReadInTheGivenOrderAndNeverGuessed(string date, string query, string? end)
     {
-        Assert.Equal(end is null ? "1 refused, line 2 date_invalid" : "1 new", await ImportAsync($"Name;Valid until\nAda;{date}", query));
+        Assert.Equal(
+            end is null ? "1 refused, line 2 date_invalid" : "1 new",
+            await ImportAsync($"Name;Valid until\nAda;{date}", query)
+        );
         Assert.Equal(end, Local((await PeopleAsync()).SingleOrDefault()?.ValidityEnd));
     }
 
     [Fact]
-    public async Task Import_WrongRows_AreRefusedByLine() => Assert.Equal(
-        "2 new, 5 refused, line 4 duplicate, line 5 name_missing, line 6 email_invalid, line 7 number_rounded, line 8 too_many_cells",
-        await ImportAsync("Name;Email;Ticket #\nAda;;1\n\nBob;;01\n;;2\nCy;cy at home;3\nDi;;1,23457E+12\nEd;;4;5\nJo \"Jojo\" Roy"));
+    public async Task Import_WrongRows_AreRefusedByLine() =>
+        Assert.Equal(
+            "2 new, 5 refused, line 4 duplicate, line 5 name_missing, line 6 email_invalid, line 7 number_rounded, line 8 too_many_cells",
+            await ImportAsync(
+                "Name;Email;Ticket #\nAda;;1\n\nBob;;01\n;;2\nCy;cy at home;3\nDi;;1,23457E+12\nEd;;4;5\nJo \"Jojo\" Roy"
+            )
+        );
 
     [Fact]
     public async Task Import_AgainWithMoreColumns_KeepsTheCertificateAndWhatTheFileLacks()
@@ -122,7 +159,10 @@ public sealed partial class ImportTests(TallyApi api) : IClassFixture<TallyApi>,
         var id = Assert.Single(await PeopleAsync()).Id;
 
         Assert.Equal("1 updated, line 2 found_by_name", await ImportAsync("Name;Email\nZOE ROY;ZOE@example.org"));
-        Assert.Equal("1 new, 1 updated", await ImportAsync("Name;Email;Ticket #\nZoé Roy;zoe@example.org;007\nZoé Roy;zoe@example.org;008"));
+        Assert.Equal(
+            "1 new, 1 updated",
+            await ImportAsync("Name;Email;Ticket #\nZoé Roy;zoe@example.org;007\nZoé Roy;zoe@example.org;008")
+        );
         Assert.Equal("1 updated, line 2 renamed", await ImportAsync("Name;Ticket #\nAda Roy;7"));
         Assert.Equal("1 new, line 2 namesake", await ImportAsync("Name;Email\nAda Roy;namesake@example.org"));
 
@@ -146,12 +186,17 @@ public sealed partial class ImportTests(TallyApi api) : IClassFixture<TallyApi>,
         await ImportAsync("Name;Ticket #\nAda;1\nBob;2\nCy;");
         var people = await PeopleAsync();
         await Task.WhenAll(people[1..].Select(person => _campaign.RevokeAsync($"{person.Id}")));
-        using var replaced = await _campaign.Staff.PostAsync(Route($"certificates/{people[0].Id}/replace"), content: null, Stop);
+        using var replaced = await _campaign.Staff.PostAsync(
+            Route($"certificates/{people[0].Id}/replace"),
+            content: null,
+            Stop
+        );
         var replacement = (await replaced.ReadJsonAsync())["uuid"];
 
         Assert.Equal(
             "1 updated, 2 refused, line 3 certificate_revoked, line 4 certificate_revoked, line 2 renamed",
-            await ImportAsync("Name;Ticket #\nAda King;1\nBob;2\nCy;3"));
+            await ImportAsync("Name;Ticket #\nAda King;1\nBob;2\nCy;3")
+        );
         Assert.Equal([$"{replacement} Ada King"], (await PeopleAsync()).Select(person => $"{person.Id} {person.Name}"));
     }
 
@@ -185,36 +230,63 @@ public sealed partial class ImportTests(TallyApi api) : IClassFixture<TallyApi>,
     [Fact]
     public async Task ImportMembers_GoodAndWrongRows_StoresTheGoodOnes()
     {
-        using var file = Answers.Encode("Nom;N° d’adhérent;N° étudiant\nLefèvre;1\u00a0001;\nRoy;1 001;5\nDurand;;\nPetit;;5", "text/csv", "windows-1252");
+        using var file = Answers.Encode(
+            "Nom;N° d’adhérent;N° étudiant\nLefèvre;1\u00a0001;\nRoy;1 001;5\nDurand;;\nPetit;;5",
+            "text/csv",
+            "windows-1252"
+        );
         using var answer = await _campaign.Staff.PostAsync("/api/print/members/import".ToUri(), file, Stop);
 
         Assert.Equal("2 accepted, 2 refused, line 3 duplicate, line 4 number_missing", await SummaryAsync(answer));
 
         // the union number stays, and a column that counts the rows is not taken for it
-        foreach (var text in (string[])["Nom;N° adhérent;N° étudiant\nLefèvre;1001;077", "N°;Nom;N° étudiant\n1;Lefevre;77"])
+        foreach (
+            var text in (string[])["Nom;N° adhérent;N° étudiant\nLefèvre;1001;077", "N°;Nom;N° étudiant\n1;Lefevre;77"]
+        )
         {
-            using var again = await _campaign.Staff.PostAsync("/api/print/members/import".ToUri(), new StringContent(text), Stop);
+            using var again = await _campaign.Staff.PostAsync(
+                "/api/print/members/import".ToUri(),
+                new StringContent(text),
+                Stop
+            );
             Assert.Equal("1 accepted", await SummaryAsync(again));
         }
 
-        Assert.True(await _campaign.Page.GetFromJsonAsync<bool>("/print/is_union_member?surname=lefevre&number=1001&v=1", Stop));
+        Assert.True(
+            await _campaign.Page.GetFromJsonAsync<bool>("/print/is_union_member?surname=lefevre&number=1001&v=1", Stop)
+        );
     }
 
-    private static string TextOf(Holder person) => string.Join('|', person.Data.Concat(person.Metadata).Select(entry => entry.Value));
+    private static string TextOf(Holder person) =>
+        string.Join('|', person.Data.Concat(person.Metadata).Select(entry => entry.Value));
 
     private static async Task<string> SummaryAsync(HttpResponseMessage answer)
     {
         var report = await answer.ReadJsonAsync();
         Assert.True(answer.IsSuccessStatusCode, report.ToJsonString());
-        return string.Join(", ", report["counts"]!.AsObject().Select(count => $"{count.Value} {count.Key}")
-            .Concat(report["refused"]!.AsArray().Concat(report["warnings"]!.AsArray()).Select(row => $"line {row!["line"]} {row["code"]}")));
+        return string.Join(
+            ", ",
+            report["counts"]!
+                .AsObject()
+                .Select(count => $"{count.Value} {count.Key}")
+                .Concat(
+                    report["refused"]!
+                        .AsArray()
+                        .Concat(report["warnings"]!.AsArray())
+                        .Select(row => $"line {row!["line"]} {row["code"]}")
+                )
+        );
     }
 
-    private string? Local(DateTimeOffset? time) => time is { } known ? $"{api.Services.GetRequiredService<PublicOptions>().Zone.LocalOf(known):yyyy-MM-dd HH:mm}" : null;
+    private string? Local(DateTimeOffset? time) =>
+        time is { } known
+            ? $"{api.Services.GetRequiredService<PublicOptions>().Zone.LocalOf(known):yyyy-MM-dd HH:mm}"
+            : null;
 
     private Uri Route(string path) => $"/api/campaigns/{_campaign.Slug}/{path}".ToUri();
 
-    private Task<HttpResponseMessage> PostAsync(HttpContent file, string query) => _campaign.Staff.PostAsync(Route($"import?{query}"), file, Stop);
+    private Task<HttpResponseMessage> PostAsync(HttpContent file, string query) =>
+        _campaign.Staff.PostAsync(Route($"import?{query}"), file, Stop);
 
     private async Task<string> ImportAsync(string file, string query = "", string charset = "utf-8")
     {
@@ -223,8 +295,9 @@ public sealed partial class ImportTests(TallyApi api) : IClassFixture<TallyApi>,
     }
 
     private async Task<Holder[]> PeopleAsync() =>
-    [
-        .. (await api.Services.GetRequiredService<HolderStore>().ListAsync(_campaign.Slug, since: null, Stop))
-            .Where(person => !person.Revoked).OrderBy(person => person.Name, StringComparer.Ordinal),
-    ];
+        [
+            .. (await api.Services.GetRequiredService<HolderStore>().ListAsync(_campaign.Slug, since: null, Stop))
+                .Where(person => !person.Revoked)
+                .OrderBy(person => person.Name, StringComparer.Ordinal),
+        ];
 }

@@ -13,13 +13,15 @@ public sealed class IndependentTests(SharedApiFactory api) : IDisposable
     public async Task QrCode_VerifiedWithTheKeySet_SaysWhatWasCertified(string query)
     {
         using var campaign = await api.NewCampaignAsync();
-        var certificate = await campaign.NewCertificateAsync(new
-        {
-            data = new { name = "Ada Élise" },
-            metadata = new { seat = "12" },
-            validity_start = "2024-01-01T00:00:00Z",
-            validity_end = "2033-05-18T03:33:20Z",
-        });
+        var certificate = await campaign.NewCertificateAsync(
+            new
+            {
+                data = new { name = "Ada Élise" },
+                metadata = new { seat = "12" },
+                validity_start = "2024-01-01T00:00:00Z",
+                validity_end = "2033-05-18T03:33:20Z",
+            }
+        );
         await SaveAsync(campaign, certificate, query, await KeysAsync(campaign));
 
         var (code, output) = await VerifyAsync();
@@ -28,7 +30,15 @@ public sealed class IndependentTests(SharedApiFactory api) : IDisposable
         var claims = JsonNode.Parse(output)!["claims"]!;
         Assert.Equal(Guid.Parse(certificate).ToString("N"), (string?)claims["7"]);
         Assert.Equal((1_704_067_200, 2_000_000_000), ((long)claims["5"]!, (long)claims["4"]!));
-        Assert.Equal("""{"name":"Ada Élise"}""", claims["-65537"]!.ToJsonString(new JsonSerializerOptions { Encoder = System.Text.Encodings.Web.JavaScriptEncoder.UnsafeRelaxedJsonEscaping }));
+        Assert.Equal(
+            """{"name":"Ada Élise"}""",
+            claims["-65537"]!.ToJsonString(
+                new JsonSerializerOptions
+                {
+                    Encoder = System.Text.Encodings.Web.JavaScriptEncoder.UnsafeRelaxedJsonEscaping,
+                }
+            )
+        );
     }
 
     [Fact]
@@ -60,11 +70,18 @@ public sealed class IndependentTests(SharedApiFactory api) : IDisposable
 
     private async Task SaveAsync(TallyCampaign campaign, string certificate, string query, string keys)
     {
-        var picture = await campaign.Staff.GetByteArrayAsync($"/qrcode/{campaign.Slug}/get-qrcode/{certificate}{query}".ToUri(), Stop);
+        var picture = await campaign.Staff.GetByteArrayAsync(
+            $"/qrcode/{campaign.Slug}/get-qrcode/{certificate}{query}".ToUri(),
+            Stop
+        );
         await File.WriteAllBytesAsync(Path.Combine(_folder, "code.png"), picture, Stop);
         await File.WriteAllTextAsync(Path.Combine(_folder, "keys.json"), keys, Stop);
     }
 
-    private Task<(int Code, string Output)> VerifyAsync() => Node.RunAsync(
-        "web/tests/independent/verify.mjs", [Path.Combine(_folder, "code.png"), Path.Combine(_folder, "keys.json")], Stop);
+    private Task<(int Code, string Output)> VerifyAsync() =>
+        Node.RunAsync(
+            "web/tests/independent/verify.mjs",
+            [Path.Combine(_folder, "code.png"), Path.Combine(_folder, "keys.json")],
+            Stop
+        );
 }

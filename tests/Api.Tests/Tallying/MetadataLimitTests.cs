@@ -29,7 +29,7 @@ public sealed class MetadataLimitTests(SharedApiFactory api)
         Assert.Contains(await campaign.PublicIdAsync(reader), audit, StringComparison.Ordinal);
         Assert.DoesNotContain(reader, audit, StringComparison.Ordinal);
 
-        Task<HttpResponseMessage> ReadAsync(string by, string ticket) => campaign.Page.GetAsync(
-            $"/qrcode/{campaign.Slug}/read-metadata/{by}?certificate={ticket}".ToUri(), Cancel);
+        Task<HttpResponseMessage> ReadAsync(string by, string ticket) =>
+            campaign.Page.GetAsync($"/qrcode/{campaign.Slug}/read-metadata/{by}?certificate={ticket}".ToUri(), Cancel);
     }
 }

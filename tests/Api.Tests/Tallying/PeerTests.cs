@@ -16,10 +16,18 @@ public sealed class PeerTests(SharedApiFactory api)
 
         using var key = ECDsa.Create();
         key.ImportSubjectPublicKeyInfo(Convert.FromBase64String((string)news["passKey"]!), out _);
-        Assert.True(key.VerifyData(
-            Encoding.UTF8.GetBytes((string)news["pass"]!["text"]!), Convert.FromBase64String((string)news["pass"]!["signature"]!), HashAlgorithmName.SHA256));
+        Assert.True(
+            key.VerifyData(
+                Encoding.UTF8.GetBytes((string)news["pass"]!["text"]!),
+                Convert.FromBase64String((string)news["pass"]!["signature"]!),
+                HashAlgorithmName.SHA256
+            )
+        );
         var pass = Said(news["pass"]!);
-        Assert.Equal(("Nord", await campaign.PublicIdAsync(phone.Reader)), ((string?)pass["name"], (string?)pass["reader"]));
+        Assert.Equal(
+            ("Nord", await campaign.PublicIdAsync(phone.Reader)),
+            ((string?)pass["name"], (string?)pass["reader"])
+        );
         Assert.Equal(12 * 3600, (decimal)pass["expires"]! - (decimal)pass["issued"]!);
         Assert.DoesNotContain(phone.Reader, news.ToJsonString(), StringComparison.Ordinal);
     }
@@ -30,9 +38,15 @@ public sealed class PeerTests(SharedApiFactory api)
         using var campaign = await api.NewCampaignAsync();
         using var phone = await Peer.OpenAsync(campaign, "Nord");
         var end = (long)TallyCampaign.Now + 600;
-        var thief = await campaign.NewReaderAsync(new { enable_tallying = true, validity_end = DateTimeOffset.FromUnixTimeSeconds(end) });
+        var thief = await campaign.NewReaderAsync(
+            new { enable_tallying = true, validity_end = DateTimeOffset.FromUnixTimeSeconds(end) }
+        );
 
-        var pass = Said((await TallyCampaign.DataAsync(await PostAsync(campaign, "peers", thief, new { key = phone.PublicKey })))["pass"]!);
+        var pass = Said(
+            (await TallyCampaign.DataAsync(await PostAsync(campaign, "peers", thief, new { key = phone.PublicKey })))[
+                "pass"
+            ]!
+        );
 
         Assert.NotEqual(phone.Id, (string?)pass["phone"]);
         Assert.Equal(end, (decimal)pass["expires"]!);
@@ -48,13 +62,21 @@ public sealed class PeerTests(SharedApiFactory api)
         using var stranger = await Peer.OpenAsync(other, "Ailleurs");
 
         Assert.Empty((await stranger.ReportAsync(new { phone = south.Id, code = "strange" }))["phones"]!.AsArray());
-        var news = await north.ReportAsync(new { phone = south.Id, code = "mine", answers = "yours" });
+        var news = await north.ReportAsync(
+            new
+            {
+                phone = south.Id,
+                code = "mine",
+                answers = "yours",
+            }
+        );
 
         Assert.Equal(south.Id, (string?)Assert.Single(news["phones"]!.AsArray()));
         var reader = await campaign.PublicIdAsync(north.Reader);
         Assert.Equal(
             $$"""[{"phone":"{{north.Id}}","code":"mine","answers":"yours","reader":"{{reader}}"}]""",
-            (await south.ReportAsync())["calls"]!.ToJsonString());
+            (await south.ReportAsync())["calls"]!.ToJsonString()
+        );
         Assert.Empty((await south.ReportAsync())["calls"]!.AsArray());
     }
 
@@ -83,7 +105,8 @@ public sealed class PeerTests(SharedApiFactory api)
             () => Assert.Contains(calls, call => (string?)call!["code"] == "honest"),
             () => Assert.InRange(calls.Count, 1, 1 + 4),
             () => Assert.InRange(proposed.Count, 7, 7 + 3),
-            () => Assert.All(doors.Except([doors[1]]), door => Assert.Contains(door.Id, proposed.Take(8))));
+            () => Assert.All(doors.Except([doors[1]]), door => Assert.Contains(door.Id, proposed.Take(8)))
+        );
         doors.ForEach(door => door.Dispose());
     }
 
@@ -103,10 +126,17 @@ public sealed class PeerTests(SharedApiFactory api)
         using var campaign = await api.NewCampaignAsync();
         using var p256 = ECDsa.Create(ECCurve.NamedCurves.nistP256);
         using var p384 = ECDsa.Create(ECCurve.NamedCurves.nistP384);
-        var json = new StringBuilder(body).Replace("LONG", new string('c', 601)).Replace("MANY", string.Concat(Enumerable.Repeat("null,", 500)))
-            .Replace("P256", Convert.ToBase64String(p256.ExportSubjectPublicKeyInfo())).Replace("P384", Convert.ToBase64String(p384.ExportSubjectPublicKeyInfo()));
+        var json = new StringBuilder(body)
+            .Replace("LONG", new string('c', 601))
+            .Replace("MANY", string.Concat(Enumerable.Repeat("null,", 500)))
+            .Replace("P256", Convert.ToBase64String(p256.ExportSubjectPublicKeyInfo()))
+            .Replace("P384", Convert.ToBase64String(p384.ExportSubjectPublicKeyInfo()));
 
-        var answer = await campaign.Page.PostAsync($"/pointage/{route}?uuid={await campaign.NewReaderAsync()}".ToUri(), TallyCampaign.Json(json.ToString()), Cancel);
+        var answer = await campaign.Page.PostAsync(
+            $"/pointage/{route}?uuid={await campaign.NewReaderAsync()}".ToUri(),
+            TallyCampaign.Json(json.ToString()),
+            Cancel
+        );
 
         await TallyCampaign.ShouldRefuseAsync(answer, HttpStatusCode.BadRequest, "invalid");
     }
@@ -125,13 +155,23 @@ public sealed class PeerTests(SharedApiFactory api)
 
         Assert.Equal(["first", "left", "first"], scans.Select(scan => (string?)outcomes[EventOf(scan)]));
         Assert.Equal(outcomes.ToJsonString(), (await south.RelayAsync([south.Pass, north.Pass], scans)).ToJsonString());
-        var log = (await campaign.SyncAsync(north.Reader, new { events = new[] { TallyCampaign.Scan(ada, EventOf(scans[0]), now - 10) } }))["events"]!.AsArray();
+        var log = (
+            await campaign.SyncAsync(
+                north.Reader,
+                new { events = new[] { TallyCampaign.Scan(ada, EventOf(scans[0]), now - 10) } }
+            )
+        )["events"]!.AsArray();
         Assert.Equal(["Nord", "Sud", "Nord"], log.Select(row => (string?)row!["reader_name"]));
         Assert.Equal(now - 30, (double)log[0]!["timestamp"]!, precision: 2);
 
         // being relayed is no sign of life
         var contacts = await UntilAsync(
-            async () => (await campaign.Page.GetFromJsonAsync<JsonNode>($"/pointage/readers?uuid={north.Reader}", Cancel))!.ToJsonString(), "Nord");
+            async () =>
+                (
+                    await campaign.Page.GetFromJsonAsync<JsonNode>($"/pointage/readers?uuid={north.Reader}", Cancel)
+                )!.ToJsonString(),
+            "Nord"
+        );
         Assert.DoesNotContain("Sud", contacts, StringComparison.Ordinal);
     }
 
@@ -165,11 +205,26 @@ public sealed class PeerTests(SharedApiFactory api)
         (ownPass["key"], ownPass["expires"]) = (forger.PublicKey, now + 1e6);
 
         var outcomes = await forger.RelayAsync(
-            [forger.Sign(ownPass), north.Pass, forger.Pass, stranger.Pass, (await forger.ReportAsync())["revocations"], null],
             [
-                forger.Sign(ada, now - 9, phone: north.Id), changed, stranger.Sign(ada, now - 9), north.Sign(ada, now + 13 * 3600),
-                north.Sign(ada, now - 9, kind: "head"), north.Sign(new JsonArray()), new JsonObject { ["text"] = "{", ["signature"] = "?" }, null, genuine,
-            ]);
+                forger.Sign(ownPass),
+                north.Pass,
+                forger.Pass,
+                stranger.Pass,
+                (await forger.ReportAsync())["revocations"],
+                null,
+            ],
+            [
+                forger.Sign(ada, now - 9, phone: north.Id),
+                changed,
+                stranger.Sign(ada, now - 9),
+                north.Sign(ada, now + 13 * 3600),
+                north.Sign(ada, now - 9, kind: "head"),
+                north.Sign(new JsonArray()),
+                new JsonObject { ["text"] = "{", ["signature"] = "?" },
+                null,
+                genuine,
+            ]
+        );
 
         Assert.Equal($$"""{"{{EventOf(genuine)}}":"first"}""", outcomes.ToJsonString());
         Assert.Single((await campaign.SyncAsync(north.Reader, new { }))["events"]!.AsArray());
@@ -195,15 +250,44 @@ public sealed class PeerTests(SharedApiFactory api)
         using var campaign = await api.NewCampaignAsync();
         using var lost = await Peer.OpenAsync(campaign, "Perdu");
         using var carrier = await Peer.OpenAsync(campaign, "Nord");
-        var (id, scan) = (await campaign.PublicIdAsync(lost.Reader), lost.Sign(await campaign.NewCertificateAsync(), TallyCampaign.Now));
+        var (id, scan) = (
+            await campaign.PublicIdAsync(lost.Reader),
+            lost.Sign(await campaign.NewCertificateAsync(), TallyCampaign.Now)
+        );
 
-        (await campaign.Staff.PostAsync($"/api/campaigns/{campaign.Slug}/readers/{id}/end".ToUri(), content: null, Cancel)).EnsureSuccessStatusCode().Dispose();
+        (
+            await campaign.Staff.PostAsync(
+                $"/api/campaigns/{campaign.Slug}/readers/{id}/end".ToUri(),
+                content: null,
+                Cancel
+            )
+        )
+            .EnsureSuccessStatusCode()
+            .Dispose();
 
-        await TallyCampaign.ShouldRefuseAsync(await PostAsync(campaign, "peers", lost.Reader, new { key = lost.PublicKey }), HttpStatusCode.Forbidden, "reader_expired");
+        await TallyCampaign.ShouldRefuseAsync(
+            await PostAsync(campaign, "peers", lost.Reader, new { key = lost.PublicKey }),
+            HttpStatusCode.Forbidden,
+            "reader_expired"
+        );
         Assert.Equal("reader_ended", (string?)(await carrier.RelayAsync([lost.Pass], [scan]))[EventOf(scan)]);
-        Assert.Equal($"[\"{id}\"]", await UntilAsync(async () => Said((await carrier.ReportAsync())["revocations"]!)["readers"]!.ToJsonString(), id));
+        Assert.Equal(
+            $"[\"{id}\"]",
+            await UntilAsync(
+                async () => Said((await carrier.ReportAsync())["revocations"]!)["readers"]!.ToJsonString(),
+                id
+            )
+        );
 
-        (await campaign.Staff.PostAsync($"/api/campaigns/{campaign.Slug}/readers/{id}/reopen".ToUri(), content: null, Cancel)).EnsureSuccessStatusCode().Dispose();
+        (
+            await campaign.Staff.PostAsync(
+                $"/api/campaigns/{campaign.Slug}/readers/{id}/reopen".ToUri(),
+                content: null,
+                Cancel
+            )
+        )
+            .EnsureSuccessStatusCode()
+            .Dispose();
         Assert.Equal("first", (string?)(await carrier.RelayAsync([lost.Pass], [scan]))[EventOf(scan)]);
     }
 
@@ -215,7 +299,11 @@ public sealed class PeerTests(SharedApiFactory api)
         using var campaign = await api.NewCampaignAsync();
         var reader = await campaign.NewReaderAsync(new { enable_tallying = false });
 
-        await TallyCampaign.ShouldRefuseAsync(await PostAsync(campaign, route, reader, new { }), HttpStatusCode.Forbidden, "reader_not_tallying");
+        await TallyCampaign.ShouldRefuseAsync(
+            await PostAsync(campaign, route, reader, new { }),
+            HttpStatusCode.Forbidden,
+            "reader_not_tallying"
+        );
     }
 
     private static async Task<string> UntilAsync(Func<Task<string>> ask, string part)
@@ -227,7 +315,8 @@ public sealed class PeerTests(SharedApiFactory api)
                 answer = await ask();
                 return answer.Contains(part, StringComparison.Ordinal);
             },
-            () => $"{part} is not in {answer}");
+            () => $"{part} is not in {answer}"
+        );
         return answer;
     }
 
@@ -235,8 +324,12 @@ public sealed class PeerTests(SharedApiFactory api)
 
     private static string EventOf(JsonNode scan) => (string)Said(scan)["event"]!;
 
-    private static Task<HttpResponseMessage> PostAsync(TallyCampaign campaign, string route, string reader, object body) =>
-        campaign.Page.PostAsJsonAsync($"/pointage/{route}?uuid={reader}".ToUri(), body, Cancel);
+    private static Task<HttpResponseMessage> PostAsync(
+        TallyCampaign campaign,
+        string route,
+        string reader,
+        object body
+    ) => campaign.Page.PostAsJsonAsync($"/pointage/{route}?uuid={reader}".ToUri(), body, Cancel);
 
     /// <summary>A phone with a reader of its own, a key and a pass.</summary>
     private sealed class Peer(TallyCampaign campaign, string reader) : IDisposable
@@ -253,7 +346,14 @@ public sealed class PeerTests(SharedApiFactory api)
 
         public static async Task<Peer> OpenAsync(TallyCampaign campaign, string name, string direction = "entry")
         {
-            var reader = await campaign.NewReaderAsync(new { name, enable_tallying = true, direction });
+            var reader = await campaign.NewReaderAsync(
+                new
+                {
+                    name,
+                    enable_tallying = true,
+                    direction,
+                }
+            );
             var peer = new Peer(campaign, reader);
             peer.Pass = (await peer.ReportAsync())["pass"]!;
             return peer;
@@ -267,19 +367,44 @@ public sealed class PeerTests(SharedApiFactory api)
             return peer;
         }
 
-        public async Task<JsonNode> ReportAsync(params object[] calls) => await TallyCampaign.DataAsync(await PostAsync(campaign, "peers", reader, new { key = PublicKey, calls }));
+        public async Task<JsonNode> ReportAsync(params object[] calls) =>
+            await TallyCampaign.DataAsync(await PostAsync(campaign, "peers", reader, new { key = PublicKey, calls }));
 
         public async Task<JsonNode> RelayAsync(JsonNode?[] passes, JsonNode?[] scans) =>
-            (await TallyCampaign.DataAsync(await PostAsync(campaign, "relay", reader, new { passes, scans })))["outcomes"]!;
+            (await TallyCampaign.DataAsync(await PostAsync(campaign, "relay", reader, new { passes, scans })))[
+                "outcomes"
+            ]!;
 
-        public JsonObject Sign(string certificate, double timestamp, string type = "seen", string? phone = null, string kind = "scan") =>
-            Sign(JsonSerializer.SerializeToNode(new { kind, phone = phone ?? Id, @event = Guid.NewGuid(), certificate, timestamp, type, offline = true })!);
+        public JsonObject Sign(
+            string certificate,
+            double timestamp,
+            string type = "seen",
+            string? phone = null,
+            string kind = "scan"
+        ) =>
+            Sign(
+                JsonSerializer.SerializeToNode(
+                    new
+                    {
+                        kind,
+                        phone = phone ?? Id,
+                        @event = Guid.NewGuid(),
+                        certificate,
+                        timestamp,
+                        type,
+                        offline = true,
+                    }
+                )!
+            );
 
-        public JsonObject Sign(JsonNode value) => new()
-        {
-            ["text"] = value.ToJsonString(),
-            ["signature"] = Convert.ToBase64String(_key.SignData(Encoding.UTF8.GetBytes(value.ToJsonString()), HashAlgorithmName.SHA256)),
-        };
+        public JsonObject Sign(JsonNode value) =>
+            new()
+            {
+                ["text"] = value.ToJsonString(),
+                ["signature"] = Convert.ToBase64String(
+                    _key.SignData(Encoding.UTF8.GetBytes(value.ToJsonString()), HashAlgorithmName.SHA256)
+                ),
+            };
 
         public void Dispose() => _key.Dispose();
     }

@@ -57,15 +57,23 @@ public sealed class ReaderCreationTests(SharedApiFactory api)
         var before = TallyCampaign.Now;
 
         using var replaced = await campaign.Staff.PostAsync(
-            $"/api/campaigns/{campaign.Slug}/readers/{lost}/replace".ToUri(), content: null, Cancel);
+            $"/api/campaigns/{campaign.Slug}/readers/{lost}/replace".ToUri(),
+            content: null,
+            Cancel
+        );
 
         var reader = new Uri((string)(await replaced.ReadJsonAsync())["url"]!).Segments[^1];
         Assert.InRange(await TimeOfBackdatedScanAsync(campaign, reader), before, TallyCampaign.Now);
     }
 
     private static async Task SaveAgainAsync(TallyCampaign campaign, string reader) =>
-        await TallyCampaign.DataAsync(await campaign.Staff.PostAsJsonAsync(
-            $"/qrcode/{campaign.Slug}/save-reader/{reader}", new { enable_tallying = true }, Cancel));
+        await TallyCampaign.DataAsync(
+            await campaign.Staff.PostAsJsonAsync(
+                $"/qrcode/{campaign.Slug}/save-reader/{reader}",
+                new { enable_tallying = true },
+                Cancel
+            )
+        );
 
     private static async Task<double> TimeOfBackdatedScanAsync(TallyCampaign campaign, string reader)
     {

@@ -15,8 +15,13 @@ internal sealed class ReaderPage : IAsyncDisposable
     /// <summary>Connects, and returns once the page receives pushes.</summary>
     public static async Task<ReaderPage> OpenAsync(TallyApi api, string reader)
     {
-        var page = new ReaderPage(await HubClient.ConnectAsync(
-            new Uri($"http://localhost/hubs/readers?reader={reader}"), Cancel, api.Server.CreateWebSocketClient().ConnectAsync));
+        var page = new ReaderPage(
+            await HubClient.ConnectAsync(
+                new Uri($"http://localhost/hubs/readers?reader={reader}"),
+                Cancel,
+                api.Server.CreateWebSocketClient().ConnectAsync
+            )
+        );
 
         // The handshake ends before OnConnectedAsync has subscribed the page, but calls are answered only after it.
         await page.CallAsync("NoSuchMethod", new { });
@@ -59,5 +64,6 @@ internal sealed class ReaderPage : IAsyncDisposable
 
     public ValueTask DisposeAsync() => _hub.DisposeAsync();
 
-    private static JsonNode? ToNode(JsonElement value) => value.ValueKind is JsonValueKind.Undefined ? null : JsonNode.Parse(value.GetRawText());
+    private static JsonNode? ToNode(JsonElement value) =>
+        value.ValueKind is JsonValueKind.Undefined ? null : JsonNode.Parse(value.GetRawText());
 }

@@ -11,10 +11,19 @@ public sealed class SeedErrorTests(SharedApiFactory api)
     [InlineData("PATCH", "/qrcode/fair/save-certificate/", HttpStatusCode.MethodNotAllowed, "method_not_allowed")]
     [InlineData("GET", "/qrcode/fair/no-such-thing", HttpStatusCode.NotFound, "not_found")]
     [InlineData("POST", "/qrcode/fair/save-certificate/", HttpStatusCode.Unauthorized, "unauthenticated")]
-    public async Task Send_WhatNoRouteTakes_IsRefusedInTheEnvelope(string method, string path, HttpStatusCode status, string code)
+    public async Task Send_WhatNoRouteTakes_IsRefusedInTheEnvelope(
+        string method,
+        string path,
+        HttpStatusCode status,
+        string code
+    )
     {
         using var client = api.CreateClient();
-        await TallyCampaign.ShouldRefuseAsync(await client.SendAsync(new HttpRequestMessage(new HttpMethod(method), path.ToUri()), Stop), status, code);
+        await TallyCampaign.ShouldRefuseAsync(
+            await client.SendAsync(new HttpRequestMessage(new HttpMethod(method), path.ToUri()), Stop),
+            status,
+            code
+        );
     }
 
     [Theory]
@@ -23,7 +32,11 @@ public sealed class SeedErrorTests(SharedApiFactory api)
     public async Task Post_CompressedBody_IsUnsupportedInTheEnvelope(string path)
     {
         using var client = api.CreateClientWith();
-        await TallyCampaign.ShouldRefuseAsync(await client.PostAsync(path.ToUri(), Compressed(), Stop), HttpStatusCode.UnsupportedMediaType, "unsupported_type");
+        await TallyCampaign.ShouldRefuseAsync(
+            await client.PostAsync(path.ToUri(), Compressed(), Stop),
+            HttpStatusCode.UnsupportedMediaType,
+            "unsupported_type"
+        );
     }
 
     [Fact]
@@ -35,8 +48,9 @@ public sealed class SeedErrorTests(SharedApiFactory api)
         Assert.Equal(["identity"], answer.Headers.GetValues("Accept-Encoding"));
     }
 
-    private static ByteArrayContent Compressed() => new([0x1f, 0x8b, 8, 0])
-    {
-        Headers = { ContentType = new MediaTypeHeaderValue("application/json"), ContentEncoding = { "gzip" } },
-    };
+    private static ByteArrayContent Compressed() =>
+        new([0x1f, 0x8b, 8, 0])
+        {
+            Headers = { ContentType = new MediaTypeHeaderValue("application/json"), ContentEncoding = { "gzip" } },
+        };
 }

@@ -13,26 +13,44 @@ public sealed class SlowCertificateTests
         await using var server = await ApiServer.StartAsync("--Tally:CallTimeout", "00:00:01");
         using var client = server.CreateClient();
         var (reader, certificate) = (Guid.NewGuid(), Guid.NewGuid().ToString());
-        (await client.PutAsJsonAsync("/api/campaigns/fair", new { name = "Fair" }, Cancel)).EnsureSuccessStatusCode().Dispose();
+        (await client.PutAsJsonAsync("/api/campaigns/fair", new { name = "Fair" }, Cancel))
+            .EnsureSuccessStatusCode()
+            .Dispose();
         await PostAsync($"/qrcode/fair/save-reader/{reader}", new { enable_tallying = true });
         await PostAsync($"/qrcode/fair/save-certificate/{certificate}", new { data = new { name = "Ada" } });
         Assert.Equal("first", await ScanAsync());
 
         var logLength = server.Log.Length;
         Task<string?> scanning;
-        await using (var database = new SqliteConnection($"Data Source={Path.Combine(server.DataPath, "actors.db")};Pooling=false"))
+        await using (
+            var database = new SqliteConnection(
+                $"Data Source={Path.Combine(server.DataPath, "actors.db")};Pooling=false"
+            )
+        )
         {
             await database.OpenAsync(Cancel);
             await using var writing = await database.BeginTransactionAsync(Cancel);
             scanning = ScanAsync();
-            await Eventually.TrueAsync(() => server.Log[logLength..].Contains("did not decide", StringComparison.Ordinal));
+            await Eventually.TrueAsync(() =>
+                server.Log[logLength..].Contains("did not decide", StringComparison.Ordinal)
+            );
         }
 
         Assert.Equal("duplicate", await scanning);
 
-        async Task<JsonNode> PostAsync(string path, object body) => await TallyCampaign.DataAsync(await client.PostAsJsonAsync(path, body, Cancel));
+        async Task<JsonNode> PostAsync(string path, object body) =>
+            await TallyCampaign.DataAsync(await client.PostAsJsonAsync(path, body, Cancel));
 
         async Task<string?> ScanAsync() =>
-            (string?)(await PostAsync($"/pointage/?uuid={reader}", new { events = new[] { TallyCampaign.Scan(certificate) } }))["outcomes"]!.AsObject().Single().Value!["outcome"];
+            (string?)
+                (
+                    await PostAsync(
+                        $"/pointage/?uuid={reader}",
+                        new { events = new[] { TallyCampaign.Scan(certificate) } }
+                    )
+                )["outcomes"]!
+                    .AsObject()
+                    .Single()
+                    .Value!["outcome"];
     }
 }

@@ -113,7 +113,8 @@ public sealed class SyncBodyTests
     [InlineData("2024-01-25T25:00:00Z")]
     [InlineData("1969-12-31")]
     [InlineData("now")]
-    public void TryParse_OtherTimes_AreRefused(string text) => Assert.False(Times.TryParse(text, TimeZoneInfo.Utc, out _));
+    public void TryParse_OtherTimes_AreRefused(string text) =>
+        Assert.False(Times.TryParse(text, TimeZoneInfo.Utc, out _));
 
     private static byte[] Damage(Random random, byte[] good)
     {

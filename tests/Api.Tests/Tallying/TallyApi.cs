@@ -10,7 +10,11 @@ public class TallyApi : ApiFactory
     public async Task<TallyCampaign> NewCampaignAsync()
     {
         var campaign = new TallyCampaign(this, $"c{Guid.NewGuid():N}");
-        using var answer = await campaign.Staff.PutAsJsonAsync($"/api/campaigns/{campaign.Slug}".ToUri(), new { name = "The fair" }, TestContext.Current.CancellationToken);
+        using var answer = await campaign.Staff.PutAsJsonAsync(
+            $"/api/campaigns/{campaign.Slug}".ToUri(),
+            new { name = "The fair" },
+            TestContext.Current.CancellationToken
+        );
         Assert.Equal(HttpStatusCode.OK, answer.StatusCode);
         return campaign;
     }
@@ -19,7 +23,11 @@ public class TallyApi : ApiFactory
     public async Task<HttpClient> CreateClientWithScopesAsync(params string[] scopes)
     {
         using var admin = CreateClientWith();
-        using var answer = await admin.PostAsJsonAsync("/api/tokens".ToUri(), new { name = "test", scopes }, TestContext.Current.CancellationToken);
+        using var answer = await admin.PostAsJsonAsync(
+            "/api/tokens".ToUri(),
+            new { name = "test", scopes },
+            TestContext.Current.CancellationToken
+        );
         return CreateClientWith((string)(await answer.ReadJsonAsync())["token"]!);
     }
 }
@@ -37,12 +45,34 @@ public sealed class TallyCampaign(TallyApi api, string slug) : IDisposable
     public static double Now => (TimeProvider.System.GetUtcNow() - DateTimeOffset.UnixEpoch).TotalSeconds;
 
     public async Task<string> NewCertificateAsync(object? body = null) =>
-        (string)(await DataAsync(await Staff.PostAsJsonAsync(
-            $"/qrcode/{Slug}/save-certificate/".ToUri(), body ?? new { data = new { name = "Ada" }, metadata = new { seat = "12", diet = "none" } }, TestContext.Current.CancellationToken)))["uuid"]!;
+        (string)
+            (
+                await DataAsync(
+                    await Staff.PostAsJsonAsync(
+                        $"/qrcode/{Slug}/save-certificate/".ToUri(),
+                        body ?? new { data = new { name = "Ada" }, metadata = new { seat = "12", diet = "none" } },
+                        TestContext.Current.CancellationToken
+                    )
+                )
+            )["uuid"]!;
 
     public async Task<string> NewReaderAsync(object? body = null) =>
-        (string)(await DataAsync(await Staff.PostAsJsonAsync(
-            $"/qrcode/{Slug}/save-reader/".ToUri(), body ?? new { name = "Gate", readable_metadatas = "seat, none", enable_tallying = true }, TestContext.Current.CancellationToken)))["uuid"]!;
+        (string)
+            (
+                await DataAsync(
+                    await Staff.PostAsJsonAsync(
+                        $"/qrcode/{Slug}/save-reader/".ToUri(),
+                        body
+                            ?? new
+                            {
+                                name = "Gate",
+                                readable_metadatas = "seat, none",
+                                enable_tallying = true,
+                            },
+                        TestContext.Current.CancellationToken
+                    )
+                )
+            )["uuid"]!;
 
     /// <summary>Stores a reader as version 0.1.0 did: without a creation time that limits its scans.</summary>
     public async Task<string> NewLegacyReaderAsync(string name = "Gate", ReaderDirection direction = default)
@@ -50,7 +80,8 @@ public sealed class TallyCampaign(TallyApi api, string slug) : IDisposable
         var id = Guid.NewGuid();
         var grain = api.Services.GetRequiredService<IGrainFactory>().GetReaderGrain(id);
         var storage = api.Services.GetRequiredKeyedService<IGrainStorage>(
-            ProviderConstants.DEFAULT_STORAGE_PROVIDER_NAME);
+            ProviderConstants.DEFAULT_STORAGE_PROVIDER_NAME
+        );
         var reader = new ReaderInfo(Slug, name, [], Tally: true, OfflineRoster: false, null, null, null, direction);
         await storage.WriteStateAsync("reader", grain.GetGrainId(), new GrainState<ReaderInfo>(reader));
         return id.ToString();
@@ -59,7 +90,10 @@ public sealed class TallyCampaign(TallyApi api, string slug) : IDisposable
     /// <summary>A certificate's short code and the path of its QR code, as the staff hand them out.</summary>
     public async Task<(string Code, Uri Picture)> LinksAsync(string certificate)
     {
-        using var answer = await Staff.GetAsync($"/api/campaigns/{Slug}/certificates/{certificate}".ToUri(), TestContext.Current.CancellationToken);
+        using var answer = await Staff.GetAsync(
+            $"/api/campaigns/{Slug}/certificates/{certificate}".ToUri(),
+            TestContext.Current.CancellationToken
+        );
         var view = await answer.ReadJsonAsync();
         return ((string)view["code"]!, ((string)view["qrcodeUrl"]!).ToUri());
     }
@@ -67,13 +101,20 @@ public sealed class TallyCampaign(TallyApi api, string slug) : IDisposable
     /// <summary>What other readers call a reader.</summary>
     public async Task<string> PublicIdAsync(string reader)
     {
-        using var answer = await Page.GetAsync($"/pointage/configuration?uuid={reader}".ToUri(), TestContext.Current.CancellationToken);
+        using var answer = await Page.GetAsync(
+            $"/pointage/configuration?uuid={reader}".ToUri(),
+            TestContext.Current.CancellationToken
+        );
         return (string)(await answer.ReadJsonAsync())["reader"]!["id"]!;
     }
 
     public async Task RevokeAsync(string certificate)
     {
-        using var answer = await Staff.PostAsync($"/api/campaigns/{Slug}/certificates/{certificate}/revoke".ToUri(), content: null, TestContext.Current.CancellationToken);
+        using var answer = await Staff.PostAsync(
+            $"/api/campaigns/{Slug}/certificates/{certificate}/revoke".ToUri(),
+            content: null,
+            TestContext.Current.CancellationToken
+        );
         Assert.Equal(HttpStatusCode.OK, answer.StatusCode);
     }
 
@@ -81,12 +122,20 @@ public sealed class TallyCampaign(TallyApi api, string slug) : IDisposable
         Page.PostAsync($"/pointage/?uuid={reader}".ToUri(), Json(json), TestContext.Current.CancellationToken);
 
     public async Task<JsonNode> SyncAsync(string reader, object body) =>
-        await DataAsync(await Page.PostAsJsonAsync($"/pointage/?uuid={reader}".ToUri(), body, TestContext.Current.CancellationToken));
+        await DataAsync(
+            await Page.PostAsJsonAsync($"/pointage/?uuid={reader}".ToUri(), body, TestContext.Current.CancellationToken)
+        );
 
     public static object Scan(string certificate, string? id = null, double? at = null) =>
-        new { certificate, @event = id ?? Guid.NewGuid().ToString(), timestamp = at ?? Now };
+        new
+        {
+            certificate,
+            @event = id ?? Guid.NewGuid().ToString(),
+            timestamp = at ?? Now,
+        };
 
-    public static StringContent Json(string json, string type = "application/json") => new(json, Encoding.UTF8, MediaTypeHeaderValue.Parse(type));
+    public static StringContent Json(string json, string type = "application/json") =>
+        new(json, Encoding.UTF8, MediaTypeHeaderValue.Parse(type));
 
     /// <summary>The data of an envelope that tells of success.</summary>
     public static async Task<JsonNode> DataAsync(HttpResponseMessage answer)

@@ -14,31 +14,59 @@ public sealed class TicketTests(SharedApiFactory api)
         using var campaign = await api.NewCampaignAsync();
         var certificate = await campaign.NewCertificateAsync();
         var reader = await campaign.NewReaderAsync(new { enable_tallying = true, offline_roster = true });
-        var listed = await TallyCampaign.DataAsync(await campaign.Page.GetAsync($"/pointage/certificates?uuid={reader}".ToUri(), Stop));
+        var listed = await TallyCampaign.DataAsync(
+            await campaign.Page.GetAsync($"/pointage/certificates?uuid={reader}".ToUri(), Stop)
+        );
         var uuid = (string)listed["certificates"]!.AsArray().Single()!["certificate"]!;
         Assert.Equal(certificate, uuid);
 
-        foreach (var query in (string[])["", "?label=1", "?format=svg", "?key=", "?key=AAAAAAAAAAAAAAAAAAAAAA", $"?key={uuid}", $"?uuid={reader}"])
+        foreach (
+            var query in (string[])
+                [
+                    "",
+                    "?label=1",
+                    "?format=svg",
+                    "?key=",
+                    "?key=AAAAAAAAAAAAAAAAAAAAAA",
+                    $"?key={uuid}",
+                    $"?uuid={reader}",
+                ]
+        )
         {
-            await TallyCampaign.ShouldRefuseAsync(await campaign.Page.GetAsync($"/qrcode/{campaign.Slug}/get-qrcode/{uuid}{query}".ToUri(), Stop), HttpStatusCode.Unauthorized, "unauthenticated");
+            await TallyCampaign.ShouldRefuseAsync(
+                await campaign.Page.GetAsync($"/qrcode/{campaign.Slug}/get-qrcode/{uuid}{query}".ToUri(), Stop),
+                HttpStatusCode.Unauthorized,
+                "unauthenticated"
+            );
         }
 
         // what was printed under QR codes when it was a hash of the uuid
         await TallyCampaign.ShouldRefuseAsync(
-            await campaign.Page.GetAsync($"/pointage/code/{HashedCode(Guid.Parse(uuid))}?uuid={reader}".ToUri(), Stop), HttpStatusCode.NotFound, "code_unknown");
+            await campaign.Page.GetAsync($"/pointage/code/{HashedCode(Guid.Parse(uuid))}?uuid={reader}".ToUri(), Stop),
+            HttpStatusCode.NotFound,
+            "code_unknown"
+        );
     }
 
     [Fact]
     public async Task ReadersLink_WithEverythingThatItIsTold_IsNoOtherReader()
     {
         using var campaign = await api.NewCampaignAsync();
-        var (certificate, reader, other) = (await campaign.NewCertificateAsync(), await campaign.NewReaderAsync(), await campaign.NewReaderAsync());
+        var (certificate, reader, other) = (
+            await campaign.NewCertificateAsync(),
+            await campaign.NewReaderAsync(),
+            await campaign.NewReaderAsync()
+        );
         await using var page = await ReaderPage.OpenAsync(api, reader);
         var scan = TallyCampaign.Scan(certificate, at: TallyCampaign.Now - 60);
         await campaign.SyncAsync(other, new { events = new[] { scan }, since = 0 });
         var told = new StringBuilder();
         told.AppendLine((await page.NextAsync("Events")).ToJsonString());
-        told.AppendLine((await campaign.SyncAsync(reader, new { events = new[] { TallyCampaign.Scan(certificate) }, since = "" })).ToJsonString());
+        told.AppendLine(
+            (
+                await campaign.SyncAsync(reader, new { events = new[] { TallyCampaign.Scan(certificate) }, since = "" })
+            ).ToJsonString()
+        );
         told.AppendLine((await page.CallAsync("Scan", TallyCampaign.Scan(certificate))).Result!.ToJsonString());
         foreach (var path in (string[])["readers", "certificates", "configuration"])
         {
@@ -52,7 +80,11 @@ public sealed class TicketTests(SharedApiFactory api)
         using var watcher = await api.CreateClientWithScopesAsync("tally.read");
         foreach (var path in (string[])["events", "statistics"])
         {
-            Assert.DoesNotContain(other, await watcher.GetStringAsync($"/api/campaigns/{campaign.Slug}/{path}".ToUri(), Stop), StringComparison.OrdinalIgnoreCase);
+            Assert.DoesNotContain(
+                other,
+                await watcher.GetStringAsync($"/api/campaigns/{campaign.Slug}/{path}".ToUri(), Stop),
+                StringComparison.OrdinalIgnoreCase
+            );
         }
     }
 
@@ -67,12 +99,21 @@ public sealed class TicketTests(SharedApiFactory api)
         Assert.Equal(address, (string)again["qrcode_url"]!);
 
         using var picture = await campaign.Page.GetAsync(address.ToUri(), Stop);
-        Assert.Equal((HttpStatusCode.OK, "image/png"), (picture.StatusCode, picture.Content.Headers.ContentType?.MediaType));
+        Assert.Equal(
+            (HttpStatusCode.OK, "image/png"),
+            (picture.StatusCode, picture.Content.Headers.ContentType?.MediaType)
+        );
 
         // the key of one certificate opens no other one, and is of one campaign
         var key = new Uri(address).Query;
         var stranger = await campaign.NewCertificateAsync();
-        foreach (var path in (string[])[$"/qrcode/{campaign.Slug}/get-qrcode/{stranger}{key}", $"/qrcode/{other.Slug}/get-qrcode/{saved["uuid"]}{key}"])
+        foreach (
+            var path in (string[])
+                [
+                    $"/qrcode/{campaign.Slug}/get-qrcode/{stranger}{key}",
+                    $"/qrcode/{other.Slug}/get-qrcode/{saved["uuid"]}{key}",
+                ]
+        )
         {
             using var refused = await campaign.Page.GetAsync(path.ToUri(), Stop);
             Assert.Equal(HttpStatusCode.Unauthorized, refused.StatusCode);
@@ -92,17 +133,32 @@ public sealed class TicketTests(SharedApiFactory api)
         using var refused = await watcher.GetAsync(path, Stop);
         Assert.Equal(HttpStatusCode.Forbidden, refused.StatusCode);
 
-        var shown = (await watcher.GetFromJsonAsync<JsonObject>($"/api/campaigns/{campaign.Slug}/certificates/{certificate}".ToUri(), Stop))!;
+        var shown = (
+            await watcher.GetFromJsonAsync<JsonObject>(
+                $"/api/campaigns/{campaign.Slug}/certificates/{certificate}".ToUri(),
+                Stop
+            )
+        )!;
         Assert.Equal((null, null), ((string?)shown["code"], (string?)shown["qrcodeUrl"]));
     }
 
-    private static async Task<JsonObject> SaveAsync(TallyCampaign campaign, Guid uuid, string name) => (JsonObject)await TallyCampaign.DataAsync(
-        await campaign.Staff.PostAsync($"/qrcode/{campaign.Slug}/save-certificate/{uuid}".ToUri(), TallyCampaign.Json($$$"""{"data":{"name":"{{{name}}}"}}"""), Stop));
+    private static async Task<JsonObject> SaveAsync(TallyCampaign campaign, Guid uuid, string name) =>
+        (JsonObject)
+            await TallyCampaign.DataAsync(
+                await campaign.Staff.PostAsync(
+                    $"/qrcode/{campaign.Slug}/save-certificate/{uuid}".ToUri(),
+                    TallyCampaign.Json($$$"""{"data":{"name":"{{{name}}}"}}"""),
+                    Stop
+                )
+            );
 
     private static string HashedCode(Guid certificate)
     {
         const string Alphabet = "0123456789ABCDEFGHJKMNPQRSTVWXYZ";
-        var bits = BinaryPrimitives.ReadUInt64BigEndian(SHA256.HashData(Encoding.UTF8.GetBytes($"actors-code:{certificate:D}"))) >> 24;
+        var bits =
+            BinaryPrimitives.ReadUInt64BigEndian(
+                SHA256.HashData(Encoding.UTF8.GetBytes($"actors-code:{certificate:D}"))
+            ) >> 24;
         return string.Concat(Enumerable.Range(0, 8).Select(i => Alphabet[(int)(bits >> (5 * (7 - i)) & 31)]));
     }
 }

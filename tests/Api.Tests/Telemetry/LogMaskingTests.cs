@@ -17,7 +17,13 @@ public sealed class LogMaskingTests(SharedApiFactory api)
         var formatter = api.Services.GetServices<ConsoleFormatter>().Single(one => one.Name == format);
         KeyValuePair<string, object?>[] values = [new("Grain", $"reader:{reader:N}"), new("Reader", reader)];
         var entry = new LogEntry<KeyValuePair<string, object?>[]>(
-            LogLevel.Warning, "Actors.Tallying", default, values, new InvalidOperationException($"at {reader}"), (_, _) => $"reader:{reader:N} could not be reached");
+            LogLevel.Warning,
+            "Actors.Tallying",
+            default,
+            values,
+            new InvalidOperationException($"at {reader}"),
+            (_, _) => $"reader:{reader:N} could not be reached"
+        );
         using var line = new StringWriter();
 
         formatter.Write(in entry, scopeProvider: null, line);
@@ -33,8 +39,12 @@ public sealed class LogMaskingTests(SharedApiFactory api)
     public void Write_OfAFailure_HasItsReasons_AndItsStackWhenItIsAnError(LogLevel level, bool hasStack)
     {
         var formatter = api.Services.GetServices<ConsoleFormatter>().Single(one => one.Name == "line");
-        var failure = Assert.Throws<InvalidOperationException>((Action)(() => throw new InvalidOperationException("it broke\nin two", new IOException("no disk"))));
-        var entry = new LogEntry<string>(level, "Actors.Tallying", default, "", failure, (_, _) => "Nothing was written");
+        var failure = Assert.Throws<InvalidOperationException>(
+            (Action)(() => throw new InvalidOperationException("it broke\nin two", new IOException("no disk")))
+        );
+        var entry = new LogEntry<string>(level, "Actors.Tallying", default, "", failure, (_, _) =>
+            "Nothing was written"
+        );
         using var line = new StringWriter();
 
         formatter.Write(in entry, scopeProvider: null, line);

@@ -11,8 +11,11 @@ public sealed class OpenTelemetryTests(SharedApiFactory plain)
     [Fact]
     public void Span_OfAFailure_KeepsNoTextOfIt()
     {
-        using var span = new Activity("call").SetTag("exception.message", "Ada").SetTag("exception.type", "IOException")
-            .AddException(new IOException("Ada")).SetStatus(ActivityStatusCode.Error, "Ada");
+        using var span = new Activity("call")
+            .SetTag("exception.message", "Ada")
+            .SetTag("exception.type", "IOException")
+            .AddException(new IOException("Ada"))
+            .SetStatus(ActivityStatusCode.Error, "Ada");
         using var scrubber = new SpanScrubber();
 
         scrubber.OnEnd(span);
@@ -27,6 +30,8 @@ public sealed class OpenTelemetryTests(SharedApiFactory plain)
     {
         Assert.Null(plain.Services.GetService<TracerProvider>());
         Assert.Null(plain.Services.GetService<MeterProvider>());
-        Assert.DoesNotContain(plain.Services.GetServices<IOutgoingGrainCallFilter>(), filter => filter.GetType().Name.StartsWith("Activity", StringComparison.Ordinal));
+        Assert.DoesNotContain(plain.Services.GetServices<IOutgoingGrainCallFilter>(), filter =>
+            filter.GetType().Name.StartsWith("Activity", StringComparison.Ordinal)
+        );
     }
 }

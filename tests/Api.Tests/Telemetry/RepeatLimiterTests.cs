@@ -26,8 +26,12 @@ public sealed class RepeatLimiterTests
     {
         var limiter = new RepeatLimiter(_time);
 
-        Assert.Equal(100, Enumerable.Range(0, 100).Count(call => limiter.Admit(Warning(typeof(AuditTrail).FullName!, 1), out _)));
+        Assert.Equal(
+            100,
+            Enumerable.Range(0, 100).Count(call => limiter.Admit(Warning(typeof(AuditTrail).FullName!, 1), out _))
+        );
     }
 
-    private static LogEntry<string> Warning(string category, int id) => new(LogLevel.Warning, category, id, "", exception: null, (text, _) => text);
+    private static LogEntry<string> Warning(string category, int id) =>
+        new(LogLevel.Warning, category, id, "", exception: null, (text, _) => text);
 }

@@ -7,7 +7,12 @@ namespace Actors.Api.Tests.Webhooks;
 [Collection(PushCollection.Name)]
 public sealed class WebhookRouteTests(PushApi api)
 {
-    private static readonly WebhookBody s_body = new("CRM", "https://crm.invalid/receivers-key", ["alert.opened"], "it@example.org");
+    private static readonly WebhookBody s_body = new(
+        "CRM",
+        "https://crm.invalid/receivers-key",
+        ["alert.opened"],
+        "it@example.org"
+    );
 
     private static CancellationToken Stop => TestContext.Current.CancellationToken;
 
@@ -28,8 +33,30 @@ public sealed class WebhookRouteTests(PushApi api)
     {
         WebhookBody[] bodies =
         [
-            s_body with { Name = " " }, s_body with { Name = "a\0" }, s_body with { Email = "nobody" },
-            s_body with { Events = [] }, s_body with { Events = ["%"] }, s_body with { Events = [null!] },
+            s_body with
+            {
+                Name = " ",
+            },
+            s_body with
+            {
+                Name = "a\0",
+            },
+            s_body with
+            {
+                Email = "nobody",
+            },
+            s_body with
+            {
+                Events = [],
+            },
+            s_body with
+            {
+                Events = ["%"],
+            },
+            s_body with
+            {
+                Events = [null!],
+            },
         ];
         await Assert.AllAsync(bodies, body => RefusedAsync(body, HttpStatusCode.BadRequest, "invalid"));
     }
@@ -45,14 +72,26 @@ public sealed class WebhookRouteTests(PushApi api)
         Assert.Equal(1, (int)(await SendAsync(HttpMethod.Post, $"{delivery}/resend"))["waiting"]!);
         Assert.Equal(0, (int)(await SendAsync(HttpMethod.Post, $"{delivery}/skip"))["waiting"]!);
         Assert.Equal("webhook_unknown", (string?)(await SendAsync(HttpMethod.Post, $"{delivery}x/skip"))["code"]);
-        Assert.Equal("skipped", (string?)(await SendAsync(HttpMethod.Get, $"{path}/deliveries"))["items"]![0]!["state"]);
+        Assert.Equal(
+            "skipped",
+            (string?)(await SendAsync(HttpMethod.Get, $"{path}/deliveries"))["items"]![0]!["state"]
+        );
         Assert.Equal(400, (int)(await SendAsync(HttpMethod.Get, $"{path}/deliveries?sort=secret"))["status"]!);
         Assert.True((bool)(await SendAsync(HttpMethod.Post, $"{path}/enable"))["enabled"]!);
-        Assert.NotEqual($"{created["secret"]}", (await SendAsync(HttpMethod.Post, $"{path}/secret"))["secret"]!.ToString());
-        Assert.Equal("address_refused", (string?)(await SendAsync(HttpMethod.Put, path, s_body with { Url = "https://10.0.0.1/" }))["code"]);
+        Assert.NotEqual(
+            $"{created["secret"]}",
+            (await SendAsync(HttpMethod.Post, $"{path}/secret"))["secret"]!.ToString()
+        );
+        Assert.Equal(
+            "address_refused",
+            (string?)(await SendAsync(HttpMethod.Put, path, s_body with { Url = "https://10.0.0.1/" }))["code"]
+        );
         await SendAsync(HttpMethod.Put, path, s_body with { Name = "Shop" });
 
-        var (list, log) = (await SendAsync(HttpMethod.Get, "/api/webhooks"), await SendAsync(HttpMethod.Get, "/api/audit/search?search=webhooks"));
+        var (list, log) = (
+            await SendAsync(HttpMethod.Get, "/api/webhooks"),
+            await SendAsync(HttpMethod.Get, "/api/audit/search?search=webhooks")
+        );
         Assert.Equal("Shop", (string?)list["items"]![0]!["name"]);
         Assert.DoesNotMatch("whsec_", $"{list}");
         Assert.Matches("crm.invalid", $"{log}");
@@ -69,7 +108,10 @@ public sealed class WebhookRouteTests(PushApi api)
 
     private async Task<JsonNode> SendAsync(HttpMethod method, string path, WebhookBody? body = null)
     {
-        using var request = new HttpRequestMessage(method, path) { Content = body is null ? null : JsonContent.Create(body) };
+        using var request = new HttpRequestMessage(method, path)
+        {
+            Content = body is null ? null : JsonContent.Create(body),
+        };
         using var answer = await api.Portal.SendAsync(request, Stop);
         return answer.StatusCode is HttpStatusCode.NoContent ? new JsonObject() : await answer.ReadJsonAsync();
     }

@@ -55,7 +55,10 @@ public sealed class AccessConsoleTests
         using var client = api.CreateClient();
         for (var i = 10; i < 35; i++)
         {
-            using var refused = await client.DeleteAsync(new Uri($"/api/tokens/lost-{i}", UriKind.Relative), TestContext.Current.CancellationToken);
+            using var refused = await client.DeleteAsync(
+                new Uri($"/api/tokens/lost-{i}", UriKind.Relative),
+                TestContext.Current.CancellationToken
+            );
         }
 
         await using var desk = await Desk.OpenAsync(api.BaseAddress, "/console/audit", locale: "fr-FR");

@@ -8,11 +8,19 @@ public sealed class ClusterConsoleTests
     public async Task Console_WhosePageAndSocketReachDifferentServers_OpensEveryPlace_UntilSignedOutAtTheOther()
     {
         Prerequisites.Require(Prerequisite.PostgreSql);
-        await using var cluster = await ProcessCluster.StartAsync(silos: 1, apis: 2, TestContext.Current.CancellationToken);
+        await using var cluster = await ProcessCluster.StartAsync(
+            silos: 1,
+            apis: 2,
+            TestContext.Current.CancellationToken
+        );
         var other = cluster.Apis[1].Process.BaseAddress;
         await using var desk = await Desk.OpenAsync(cluster.Apis[0].Process.BaseAddress, "/console/sign-in");
         var fromOther = await desk.Page.APIRequest.GetAsync($"{other}console");
-        await desk.Page.RouteAsync("**/console", route => route.FulfillAsync(new() { Response = fromOther }), new() { Times = 1 });
+        await desk.Page.RouteAsync(
+            "**/console",
+            route => route.FulfillAsync(new() { Response = fromOther }),
+            new() { Times = 1 }
+        );
         // Chromium takes a page that the test hands it for one from the Internet
         await desk.Page.Context.GrantPermissionsAsync(["local-network-access"]);
         var sockets = 0;

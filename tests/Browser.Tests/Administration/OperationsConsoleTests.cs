@@ -4,7 +4,8 @@ using static Microsoft.Playwright.Assertions;
 
 namespace Actors.Browser.Tests.Administration;
 
-public sealed class OperationsConsoleTests(OperationsConsoleTests.Site site) : IClassFixture<OperationsConsoleTests.Site>
+public sealed class OperationsConsoleTests(OperationsConsoleTests.Site site)
+    : IClassFixture<OperationsConsoleTests.Site>
 {
     private const string Password = "planted-password";
 
@@ -15,7 +16,8 @@ public sealed class OperationsConsoleTests(OperationsConsoleTests.Site site) : I
     {
         await using var desk = await Desk.OpenAsync(site.Api.BaseAddress, "/console/settings");
         await desk.Field("Search").FillAsync("mail:");
-        await Expect(desk.Row("Mail:Host").Locator("td")).ToContainTextAsync(["Mail:Host", "127.0.0.1", "command line --MAIL_HOST"]);
+        await Expect(desk.Row("Mail:Host").Locator("td"))
+            .ToContainTextAsync(["Mail:Host", "127.0.0.1", "command line --MAIL_HOST"]);
         await Expect(desk.Row("Mail:Timeout").Locator("td")).ToContainTextAsync(["00:00:30", "default"]);
         await Expect(desk.Row("Mail:Password")).ToContainTextAsync(SettingsInForce.Mask);
         await desk.Page.CheckAppearanceAsync("console-settings");
@@ -38,7 +40,10 @@ public sealed class OperationsConsoleTests(OperationsConsoleTests.Site site) : I
         await using var push = await PushServiceDouble.StartAsync();
         var device = push.Subscribe();
         using var browser = site.Api.CreateClient(admin: false);
-        browser.DefaultRequestHeaders.Authorization = new("Bearer", (await desk.Main.GetByText("Open this page").GetAttributeAsync("href"))!.Split("#token=")[1]);
+        browser.DefaultRequestHeaders.Authorization = new(
+            "Bearer",
+            (await desk.Main.GetByText("Open this page").GetAttributeAsync("href"))!.Split("#token=")[1]
+        );
         using var subscribed = await browser.PostAsJsonAsync("/push/subscriptions", device.ToJson(), Stop);
         subscribed.EnsureSuccessStatusCode();
         await PressAsync("Send a test notification", "The push service took the notification.");
@@ -58,21 +63,43 @@ public sealed class OperationsConsoleTests(OperationsConsoleTests.Site site) : I
     public async Task Task19_Status_SaysWhatToDo_UntilAllIsWell()
     {
         // what a process that died and a refused mail leave in the database
-        await using var storage = new ServiceCollection().AddSqliteStorage(site.Api.DataPath, exclusive: false).BuildServiceProvider();
+        await using var storage = new ServiceCollection()
+            .AddSqliteStorage(site.Api.DataPath, exclusive: false)
+            .BuildServiceProvider();
         var (mails, now) = (storage.GetRequiredService<MailStore>(), TimeProvider.System.GetUtcNow());
-        var lost = new ProcessInfo("cellar-7", ProcessRole.Silo, "cellar", "/data", "1.0", now.AddDays(-1), now.AddHours(-1), 1 << 27, null, SendsMail: true);
+        var lost = new ProcessInfo(
+            "cellar-7",
+            ProcessRole.Silo,
+            "cellar",
+            "/data",
+            "1.0",
+            now.AddDays(-1),
+            now.AddHours(-1),
+            1 << 27,
+            null,
+            SendsMail: true
+        );
         await storage.GetRequiredService<ProcessStore>().WriteAsync(lost, [], Stop);
         await mails.EnqueueAsync("late", [1], now.AddHours(1), Stop);
         await mails.MarkFailedAsync("late", "451", now.AddHours(1), Stop);
 
         await using var desk = await Desk.OpenAsync(site.Api.BaseAddress, "/console/status", locale: "fr-FR");
-        await Expect(desk.Main.Locator(".note")).ToContainTextAsync(["relancez-le", "Envoyez un courriel d’essai", "Aucune sauvegarde"]);
+        await Expect(desk.Main.Locator(".note"))
+            .ToContainTextAsync(["relancez-le", "Envoyez un courriel d’essai", "Aucune sauvegarde"]);
         await Expect(desk.Value("Courriels")).ToHaveTextAsync("1 en attente, 1 à réessayer");
         await Expect(desk.Value("Espace libre")).ToContainTextAsync("Go");
         await desk.Main.Locator("summary").ClickAsync();
         await desk.Page.CheckAppearanceAsync("console-status");
 
-        using var script = Process.Start("dotnet", [Programs.PathOf(Programs.Api), "backup", Path.Combine(site.Api.DataPath, "nightly.backup"), $"--Data:Path={site.Api.DataPath}"]);
+        using var script = Process.Start(
+            "dotnet",
+            [
+                Programs.PathOf(Programs.Api),
+                "backup",
+                Path.Combine(site.Api.DataPath, "nightly.backup"),
+                $"--Data:Path={site.Api.DataPath}",
+            ]
+        );
         await script.WaitForExitAsync(Stop);
         Assert.Equal(0, script.ExitCode);
         await mails.MarkSentAsync("late", Stop);
@@ -100,9 +127,16 @@ public sealed class OperationsConsoleTests(OperationsConsoleTests.Site site) : I
             Mail = await MailServer.StartAsync(_authority, new { user = "counter", password = Password });
             Bbb = await BbbDouble.StartAsync();
             Api = await TestApi.StartAsync(
-                "--MAIL_HOST=127.0.0.1", $"--Mail:Port={Mail.Port}", $"--Mail:Authority={_authority}", "--Mail:From=counter@example.org",
-                "--Mail:User=counter", $"--Mail:Password={Password}", "--Push:AllowPrivateEndpoints=true",
-                $"--Bbb:Servers:visio:Url={Bbb.Address}", $"--Bbb:Servers:visio:Secret={Bbb.Secret}");
+                "--MAIL_HOST=127.0.0.1",
+                $"--Mail:Port={Mail.Port}",
+                $"--Mail:Authority={_authority}",
+                "--Mail:From=counter@example.org",
+                "--Mail:User=counter",
+                $"--Mail:Password={Password}",
+                "--Push:AllowPrivateEndpoints=true",
+                $"--Bbb:Servers:visio:Url={Bbb.Address}",
+                $"--Bbb:Servers:visio:Secret={Bbb.Secret}"
+            );
         }
 
         public async ValueTask DisposeAsync()

@@ -14,8 +14,12 @@ public sealed class SignInTests
         await using var provider = new IdentityProvider();
         var authority = provider.Issuer;
         await using var api = await TestApi.StartAsync(
-            $"--Oidc:Authority={authority}", "--Oidc:ClientId=actors", $"--Oidc:ClientSecret={IdentityProvider.Secret}",
-            "--Oidc:Roles:0=events=tallying", "--Oidc:Roles:1=security=audit.read");
+            $"--Oidc:Authority={authority}",
+            "--Oidc:ClientId=actors",
+            $"--Oidc:ClientSecret={IdentityProvider.Secret}",
+            "--Oidc:Roles:0=events=tallying",
+            "--Oidc:Roles:1=security=audit.read"
+        );
         await using var desk = await Desk.OpenAsync(api.BaseAddress, "/console/audit", token: null);
         await desk.ClickAsync(WithAccount);
         await Expect(desk.Main).ToContainTextAsync("Signing in with your account failed");
@@ -54,7 +58,8 @@ public sealed class SignInTests
             "--Oidc:ClientId=actors",
             $"--Oidc:ClientSecret={IdentityProvider.Secret}",
             "--Oidc:Roles=staff=admin",
-            "--Oidc:ReturnAfterSignOut=true");
+            "--Oidc:ReturnAfterSignOut=true"
+        );
         await provider.StartAsync(api.BaseAddress);
         await using var desk = await Desk.OpenAsync(api.BaseAddress, token: null);
 
@@ -158,7 +163,9 @@ public sealed class SignInTests
         }
 
         // the page is not handed to whoever signed in while it was cut off
-        var organiser = desk.Page.APIRequest.CreateFormData().Set("token", await desk.Main.Locator("code").InnerTextAsync());
+        var organiser = desk
+            .Page.APIRequest.CreateFormData()
+            .Set("token", await desk.Main.Locator("code").InnerTextAsync());
         network.Refuse();
         await desk.Page.APIRequest.PostAsync($"{api.BaseAddress}console/sign-in", new() { Form = organiser });
         network.Heal();

@@ -18,7 +18,12 @@ public sealed class DemoMeetingTests
         await using var agent = await Phone.CreateAsync();
         await agent.OpenAsync("en-GB", cameras: 0);
 
-        await user.Page.GotoAsync(links.Single(link => link.Contains("/meeting/", StringComparison.Ordinal) && !link.Contains("/join/", StringComparison.Ordinal)));
+        await user.Page.GotoAsync(
+            links.Single(link =>
+                link.Contains("/meeting/", StringComparison.Ordinal)
+                && !link.Contains("/join/", StringComparison.Ordinal)
+            )
+        );
         await Expect(user.Page.Locator("#enter-button")).ToBeVisibleAsync();
         await user.PictureAsync("demo-lobby");
         await agent.Page.GotoAsync(links.Single(link => link.Contains("/join/agent/", StringComparison.Ordinal)));
@@ -35,17 +40,28 @@ public sealed class DemoMeetingTests
         await Expect(agent.Page.Locator("h1")).ToHaveTextAsync("You are not in the room any more");
         await Expect(user.Page.Locator("h1")).ToHaveTextAsync("Vous n'êtes plus dans la salle");
         await user.PictureAsync("demo-ended");
-        await user.Page.GetByRole(Microsoft.Playwright.AriaRole.Link, new() { Name = "Revenir à la page du rendez-vous" }).ClickAsync();
+        await user
+            .Page.GetByRole(Microsoft.Playwright.AriaRole.Link, new() { Name = "Revenir à la page du rendez-vous" })
+            .ClickAsync();
         await Expect(user.Page.Locator("#enter-button")).ToBeVisibleAsync();
     }
 
     private static async Task<IReadOnlyList<string>> DemoAsync(ApiServer api)
     {
-        var start = new ProcessStartInfo("dotnet", [Programs.PathOf(Programs.Api), "demo", "--Data:Path", api.DataPath]) { UseShellExecute = false, RedirectStandardOutput = true };
+        var start = new ProcessStartInfo("dotnet", [Programs.PathOf(Programs.Api), "demo", "--Data:Path", api.DataPath])
+        {
+            UseShellExecute = false,
+            RedirectStandardOutput = true,
+        };
         using var demo = Process.Start(start)!;
         var output = await demo.StandardOutput.ReadToEndAsync(Token);
         await demo.WaitForExitAsync(Token);
         Assert.Equal(0, demo.ExitCode);
-        return [.. output.Split([' ', '\n'], StringSplitOptions.RemoveEmptyEntries).Where(word => word.StartsWith("http", StringComparison.Ordinal))];
+        return
+        [
+            .. output
+                .Split([' ', '\n'], StringSplitOptions.RemoveEmptyEntries)
+                .Where(word => word.StartsWith("http", StringComparison.Ordinal)),
+        ];
     }
 }

@@ -12,16 +12,22 @@ public sealed class LobbyPageTests
     {
         await using var bbb = await BbbDouble.StartAsync();
         await using var api = await TestApi.StartAsync(
-            $"--Bbb:Servers:visio:Url={bbb.Address}", $"--Bbb:Servers:visio:Secret={bbb.Secret}", "--Bbb:PollInterval=00:00:00.3");
+            $"--Bbb:Servers:visio:Url={bbb.Address}",
+            $"--Bbb:Servers:visio:Secret={bbb.Secret}",
+            "--Bbb:PollInterval=00:00:00.3"
+        );
         var meeting = await CreateAsync(api, hours: 48);
         await using var user = await Phone.CreateAsync();
         await user.BlockSiteDataAsync();
         await user.OpenAsync("fr-FR", cameras: 0);
-        await user.Page.GotoAsync(new Uri(api.BaseAddress, $"/meeting/{meeting.GetProperty("guid").GetString()}").ToString());
+        await user.Page.GotoAsync(
+            new Uri(api.BaseAddress, $"/meeting/{meeting.GetProperty("guid").GetString()}").ToString()
+        );
 
         await Expect(user.Page.Locator("#name")).ToHaveTextAsync("Rendez-vous <b>état civil</b>");
         await Expect(user.Page.Locator("#words")).ToHaveTextAsync("Le rendez-vous n’est pas aujourd’hui");
-        await Expect(user.Page.Locator("#prepare-list > li")).ToHaveTextAsync(["Une pièce d'identité", "Un justificatif"]);
+        await Expect(user.Page.Locator("#prepare-list > li"))
+            .ToHaveTextAsync(["Une pièce d'identité", "Un justificatif"]);
         await Expect(user.Page.Locator("#enter")).ToBeHiddenAsync();
         await user.PictureAsync("lobby-other-day");
 
@@ -46,16 +52,24 @@ public sealed class LobbyPageTests
     public async Task Lobby_OfNoMeetingOrOfOneThatIsOver_SaysSo()
     {
         await using var bbb = await BbbDouble.StartAsync();
-        await using var api = await TestApi.StartAsync($"--Bbb:Servers:visio:Url={bbb.Address}", $"--Bbb:Servers:visio:Secret={bbb.Secret}");
+        await using var api = await TestApi.StartAsync(
+            $"--Bbb:Servers:visio:Url={bbb.Address}",
+            $"--Bbb:Servers:visio:Secret={bbb.Secret}"
+        );
         var over = await CreateAsync(api, hours: -5, closed: true);
         await using var user = await Phone.CreateAsync();
         await user.OpenAsync("en-GB", cameras: 0);
 
         await user.Page.GotoAsync(new Uri(api.BaseAddress, $"/meeting/{Guid.NewGuid()}").ToString());
         await Expect(user.Page.Locator("#words")).ToHaveTextAsync("This link leads to no meeting.");
-        await user.Page.GotoAsync(new Uri(api.BaseAddress, $"/meeting/{over.GetProperty("guid").GetString()}").ToString());
+        await user.Page.GotoAsync(
+            new Uri(api.BaseAddress, $"/meeting/{over.GetProperty("guid").GetString()}").ToString()
+        );
         await Expect(user.Page.Locator("#words")).ToHaveTextAsync("The meeting is over");
-        Assert.Matches(@"^\w+,? \d+ \w+ \d{4} at \d+:\d\d (?![AaPp][Mm])", await user.Page.Locator("#when").InnerTextAsync());
+        Assert.Matches(
+            @"^\w+,? \d+ \w+ \d{4} at \d+:\d\d (?![AaPp][Mm])",
+            await user.Page.Locator("#when").InnerTextAsync()
+        );
         await user.PictureAsync("lobby-over");
         await Expect(user.Page.Locator("#enter")).ToBeHiddenAsync();
     }
@@ -65,16 +79,30 @@ public sealed class LobbyPageTests
     {
         await using var bbb = await BbbDouble.StartAsync();
         await using var api = await TestApi.StartAsync(
-            $"--Bbb:Servers:visio:Url={bbb.Address}", $"--Bbb:Servers:visio:Secret={bbb.Secret}", "--Bbb:PollInterval=00:00:00.3");
+            $"--Bbb:Servers:visio:Url={bbb.Address}",
+            $"--Bbb:Servers:visio:Secret={bbb.Secret}",
+            "--Bbb:PollInterval=00:00:00.3"
+        );
         var meeting = await CreateAsync(api, hours: 0);
-        var link = await AddLinkAsync(api, meeting, new { id = "marie", name = "Marie Dupont", use = "single" });
+        var link = await AddLinkAsync(
+            api,
+            meeting,
+            new
+            {
+                id = "marie",
+                name = "Marie Dupont",
+                use = "single",
+            }
+        );
         await using var marie = await Phone.CreateAsync();
         await marie.OpenAsync("fr-FR", cameras: 0);
 
         await marie.Page.GotoAsync(link);
         await Expect(marie.Page.Locator("h1")).ToHaveTextAsync("Votre lien personnel");
         await marie.PictureAsync("link-confirm");
-        await marie.Page.GetByRole(Microsoft.Playwright.AriaRole.Button, new() { Name = "Entrer en tant que Marie Dupont" }).ClickAsync();
+        await marie
+            .Page.GetByRole(Microsoft.Playwright.AriaRole.Button, new() { Name = "Entrer en tant que Marie Dupont" })
+            .ClickAsync();
         await Expect(marie.Page.Locator("#person")).ToHaveTextAsync("Marie Dupont");
 
         await using var other = await Phone.CreateAsync();
@@ -91,10 +119,23 @@ public sealed class LobbyPageTests
         await using var bbb = await BbbDouble.StartAsync();
         var clock = new ServerClock();
         var wait = TimeSpan.FromMinutes(5);
-        await using var api = await TestApi.StartAsync(clock, $"--Bbb:Servers:visio:Url={bbb.Address}", $"--Bbb:Servers:visio:Secret={bbb.Secret}");
+        await using var api = await TestApi.StartAsync(
+            clock,
+            $"--Bbb:Servers:visio:Url={bbb.Address}",
+            $"--Bbb:Servers:visio:Secret={bbb.Secret}"
+        );
         var meeting = await CreateAsync(api, hours: 0);
         var opens = clock.GetUtcNow() + wait;
-        var link = await AddLinkAsync(api, meeting, new { id = "marie", name = "Marie Dupont", not_before = Format(opens) });
+        var link = await AddLinkAsync(
+            api,
+            meeting,
+            new
+            {
+                id = "marie",
+                name = "Marie Dupont",
+                not_before = Format(opens),
+            }
+        );
         await using var marie = await Phone.CreateAsync();
         await marie.OpenAsync("fr-FR", cameras: 0);
         await marie.Page.Clock.InstallAsync();
@@ -116,8 +157,15 @@ public sealed class LobbyPageTests
     private static async Task<string> AddLinkAsync(ApiServer api, JsonElement meeting, object body)
     {
         using var admin = api.CreateClient();
-        using var made = await admin.PostAsJsonAsync(new Uri(meeting.GetProperty("url").GetString() + "links/"), body, Token);
-        return (await made.Content.ReadFromJsonAsync<JsonElement>(Token)).GetProperty("data").GetProperty("url").GetString()!;
+        using var made = await admin.PostAsJsonAsync(
+            new Uri(meeting.GetProperty("url").GetString() + "links/"),
+            body,
+            Token
+        );
+        return (await made.Content.ReadFromJsonAsync<JsonElement>(Token))
+            .GetProperty("data")
+            .GetProperty("url")
+            .GetString()!;
     }
 
     private static async Task<JsonElement> CreateAsync(ApiServer api, double hours, bool closed = false)
@@ -131,9 +179,16 @@ public sealed class LobbyPageTests
                 name = "Rendez-vous <b>état civil</b>",
                 idempotent_id = "1",
                 not_after = closed ? Format(start.AddHours(1)) : null,
-                metadata = new { start = Format(start), duration = "30", place = "Mairie, bureau 4", prepare = (string[])["Une pièce d'identité", "Un justificatif"] },
+                metadata = new
+                {
+                    start = Format(start),
+                    duration = "30",
+                    place = "Mairie, bureau 4",
+                    prepare = (string[])["Une pièce d'identité", "Un justificatif"],
+                },
             },
-            Token);
+            Token
+        );
         made.EnsureSuccessStatusCode();
         return (await made.Content.ReadFromJsonAsync<JsonElement>(Token)).GetProperty("data").Clone();
     }

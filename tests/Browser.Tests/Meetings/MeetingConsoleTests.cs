@@ -12,12 +12,20 @@ public sealed class MeetingConsoleTests
         await using var bbb = await BbbDouble.StartAsync();
         await using var smtp = await MailServer.StartAsync();
         await using var api = await TestApi.StartAsync(
-            "--Bbb:PollInterval=00:00:00.2", "--Mail:Host=127.0.0.1", $"--Mail:Port={smtp.Port}", "--Mail:Security=None", "--Mail:From=a@example.org");
+            "--Bbb:PollInterval=00:00:00.2",
+            "--Mail:Host=127.0.0.1",
+            $"--Mail:Port={smtp.Port}",
+            "--Mail:Security=None",
+            "--Mail:From=a@example.org"
+        );
         await using var desk = await Desk.OpenAsync(api.BaseAddress, "/console/meetings");
         await AddServerAsync(desk, bbb);
         await InviteAsync(desk);
         var mail = await smtp.NextMailAsync();
-        Assert.Equal(("marie@example.org", "2099-05-06T08:00:00.000Z"), ((string)mail["to"]![0]!, (string)mail["appointments"]![0]!["start"]!));
+        Assert.Equal(
+            ("marie@example.org", "2099-05-06T08:00:00.000Z"),
+            ((string)mail["to"]![0]!, (string)mail["appointments"]![0]!["start"]!)
+        );
         var link = new Uri((string)mail["appointments"]![0]!["url"]!);
         await desk.ClickAsync("Link", desk.Row("Marie"));
         await Expect(desk.Dialog).ToContainTextAsync(link.AbsoluteUri);
@@ -27,7 +35,8 @@ public sealed class MeetingConsoleTests
         await browser.GetStringAsync(link, Cancel);
         await desk.ClickAsync("Join as host");
         await desk.ClickAsync("Enter the conference");
-        await Expect(desk.Main.GetByLabel("Who is in").Locator("p:visible")).ToHaveTextAsync(["Marie Dupont participant", "admin host"]);
+        await Expect(desk.Main.GetByLabel("Who is in").Locator("p:visible"))
+            .ToHaveTextAsync(["Marie Dupont participant", "admin host"]);
         await desk.Page.CheckAppearanceAsync("console-meeting");
         await desk.ClickAsync("All meetings");
         await desk.Field("Show").SelectOptionAsync("In progress");

@@ -74,7 +74,10 @@ internal sealed class BrowserPush
         await phone.Page.AddInitScriptAsync($"({Subscribe})({JsonSerializer.Serialize(device.ToJson())})");
         var push = new BrowserPush(phone.Page, await phone.Browser.NewCDPSessionAsync(phone.Page), origin);
         await push._tools.SendAsync("ServiceWorker.enable");
-        await push._tools.SendAsync("BackgroundService.setRecording", new() { ["service"] = "pushMessaging", ["shouldRecord"] = true });
+        await push._tools.SendAsync(
+            "BackgroundService.setRecording",
+            new() { ["service"] = "pushMessaging", ["shouldRecord"] = true }
+        );
         await push._tools.SendAsync("BackgroundService.startObserving", new() { ["service"] = "pushMessaging" });
         return push;
     }
@@ -86,13 +89,27 @@ internal sealed class BrowserPush
         await _page.EvaluateAsync(Activated);
         await _tools.SendAsync(
             "ServiceWorker.deliverPushMessage",
-            new Dictionary<string, object> { ["origin"] = _origin, ["registrationId"] = await _registration.Task, ["data"] = message.Text });
-        var outcome = await _completedEvents.Reader.ReadAsync(TestContext.Current.CancellationToken).AsTask()
-            .WaitAsync(TimeSpan.FromMilliseconds(Phone.PatienceMs), TimeProvider.System, TestContext.Current.CancellationToken);
+            new Dictionary<string, object>
+            {
+                ["origin"] = _origin,
+                ["registrationId"] = await _registration.Task,
+                ["data"] = message.Text,
+            }
+        );
+        var outcome = await _completedEvents
+            .Reader.ReadAsync(TestContext.Current.CancellationToken)
+            .AsTask()
+            .WaitAsync(
+                TimeSpan.FromMilliseconds(Phone.PatienceMs),
+                TimeProvider.System,
+                TestContext.Current.CancellationToken
+            );
         Assert.Contains("Success", outcome, StringComparison.Ordinal);
     }
 
     /// <summary>The notifications that the browser shows.</summary>
-    public static Task<string[]> ShownAsync(Phone phone) => phone.Page.EvaluateAsync<string[]>(
-        "async () => (await (await navigator.serviceWorker.ready).getNotifications()).map((shown) => `${shown.title}|${shown.body}|${shown.tag}`)");
+    public static Task<string[]> ShownAsync(Phone phone) =>
+        phone.Page.EvaluateAsync<string[]>(
+            "async () => (await (await navigator.serviceWorker.ready).getNotifications()).map((shown) => `${shown.title}|${shown.body}|${shown.tag}`)"
+        );
 }

@@ -2,7 +2,8 @@ using static Microsoft.Playwright.Assertions;
 
 namespace Actors.Browser.Tests.Notifications;
 
-public sealed class NotificationConsoleTests(NotificationConsoleTests.Server server) : IClassFixture<NotificationConsoleTests.Server>
+public sealed class NotificationConsoleTests(NotificationConsoleTests.Server server)
+    : IClassFixture<NotificationConsoleTests.Server>
 {
     private readonly Portal _portal = server.Portal;
 
@@ -28,7 +29,8 @@ public sealed class NotificationConsoleTests(NotificationConsoleTests.Server ser
         await desk.Field("Title").PressAsync("Enter");
         await Expect(desk.Field("Send it to everybody in Parents 6/B")).ToBeFocusedAsync();
         await desk.Field("Text").FillAsync("Snow: no classes on Monday.");
-        await Expect(desk.Main.GetByLabel("Preview").Locator("p")).ToHaveTextAsync(["Snow: no classes on Monday.", "People in this group: 2."]);
+        await Expect(desk.Main.GetByLabel("Preview").Locator("p"))
+            .ToHaveTextAsync(["Snow: no classes on Monday.", "People in this group: 2."]);
         await desk.Field("Send it to everybody in Parents 6/B").CheckAsync();
         await desk.Page.CheckAppearanceAsync("console-push-write");
         await desk.ClickAsync("Send");
@@ -48,7 +50,8 @@ public sealed class NotificationConsoleTests(NotificationConsoleTests.Server ser
         await Expect(desk.Row("School closed")).ToContainTextAsync("sent · 2 people");
         await desk.Page.CheckAppearanceAsync("console-push-messages");
         await desk.GoAsync("Security log");
-        await Expect(desk.Row("Send /console/notifications/write")).ToContainTextAsync(["user ada", "group Parents 6/B"]);
+        await Expect(desk.Row("Send /console/notifications/write"))
+            .ToContainTextAsync(["user ada", "group Parents 6/B"]);
     }
 
     [Fact]
@@ -61,25 +64,43 @@ public sealed class NotificationConsoleTests(NotificationConsoleTests.Server ser
         await _portal.SubscribeAsync("lina", device.ToJson());
         await SendAsync("Votre permis est prêt", "mairie");
         var now = TimeProvider.System.GetUtcNow();
-        var quiet = new { from = $"{now.AddHours(-1):HH:mm}", to = $"{now.AddHours(2):HH:mm}", timeZone = "UTC" };
+        var quiet = new
+        {
+            from = $"{now.AddHours(-1):HH:mm}",
+            to = $"{now.AddHours(2):HH:mm}",
+            timeZone = "UTC",
+        };
         await _portal.SetPreferencesAsync("lina", new { mutedOrigins = (string[])["bibliothèque"], quiet });
         await SendAsync("Livre à rendre", "bibliothèque");
         await SendAsync("C’est votre tour", "mairie", ttl: 60);
         await SendAsync("Rendez-vous demain", "mairie");
         await _portal.SetPreferencesAsync("lina", new { quiet });
 
-        await using var desk = await Desk.OpenAsync(_portal.Api.BaseAddress, "/console/notifications/people", locale: "fr-FR");
+        await using var desk = await Desk.OpenAsync(
+            _portal.Api.BaseAddress,
+            "/console/notifications/people",
+            locale: "fr-FR"
+        );
         await desk.Field("Identifiant de la personne").FillAsync("lina");
         await desk.Page.CheckAppearanceAsync("console-push-people");
         await desk.ClickAsync("Consulter");
 
-        await Expect(desk.Row()).ToContainTextAsync(
-            ["attend la fin des heures calmes", "dépassent sa validité", "« bibliothèque » en sourdine", "l’a refusé (code 400)", "Aucun appareil n’était inscrit"]);
+        await Expect(desk.Row())
+            .ToContainTextAsync([
+                "attend la fin des heures calmes",
+                "dépassent sa validité",
+                "« bibliothèque » en sourdine",
+                "l’a refusé (code 400)",
+                "Aucun appareil n’était inscrit",
+            ]);
         await Expect(desk.Value("Heures calmes").First).ToContainTextAsync($"{quiet.from}–{quiet.to}");
         await desk.Page.CheckAppearanceAsync("console-push-person");
 
-        async Task SendAsync(string summary, string origin, int? ttl = null) => await _portal.UntilAsync(
-            $"/api/notifications/{await _portal.SendAsync(new { user = "lina", origin, summary, ttl })}", message => (bool)message["done"]!);
+        async Task SendAsync(string summary, string origin, int? ttl = null) =>
+            await _portal.UntilAsync(
+                $"/api/notifications/{await _portal.SendAsync(new { user = "lina", origin, summary, ttl })}",
+                message => (bool)message["done"]!
+            );
     }
 
     [Fact]
@@ -89,7 +110,14 @@ public sealed class NotificationConsoleTests(NotificationConsoleTests.Server ser
         service.Answer = static (_, response) => Task.FromResult(response.StatusCode = 503);
         using var device = service.Subscribe();
         await _portal.SubscribeAsync("tom", device.ToJson());
-        await _portal.SendAsync(new { user = "tom", origin = "permits", summary = "Ready" });
+        await _portal.SendAsync(
+            new
+            {
+                user = "tom",
+                origin = "permits",
+                summary = "Ready",
+            }
+        );
 
         await using var desk = await Desk.OpenAsync(_portal.Api.BaseAddress, "/push-services");
 
@@ -103,7 +131,8 @@ public sealed class NotificationConsoleTests(NotificationConsoleTests.Server ser
     {
         internal Portal Portal { get; private set; } = null!;
 
-        public async ValueTask InitializeAsync() => Portal = await Portal.StartAsync("--Push:SweepInterval=00:00:00.5000000");
+        public async ValueTask InitializeAsync() =>
+            Portal = await Portal.StartAsync("--Push:SweepInterval=00:00:00.5000000");
 
         public ValueTask DisposeAsync() => Portal.DisposeAsync();
     }

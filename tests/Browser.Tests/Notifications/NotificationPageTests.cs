@@ -29,9 +29,22 @@ public sealed class NotificationPageTests
         await Expect(page.Locator("#push-words")).ToHaveTextAsync("Cet appareil reçoit vos notifications.");
         await Expect(page.Locator("#device-items h3")).ToContainTextAsync(["(cet appareil)"]);
 
-        var id = await portal.SendAsync(new { user = "ada", origin = "permis", summary = "Votre permis est prêt", body = "Apportez une pièce d’identité.", url = "https://portal.example.org/4711", locale = "fr" });
+        var id = await portal.SendAsync(
+            new
+            {
+                user = "ada",
+                origin = "permis",
+                summary = "Votre permis est prêt",
+                body = "Apportez une pièce d’identité.",
+                url = "https://portal.example.org/4711",
+                locale = "fr",
+            }
+        );
         await DeliverAsync(phone, push, await portal.Service.NextAsync(Token), shown => shown.Length > 0);
-        Assert.Equal([$"Votre permis est prêt|Apportez une pièce d’identité.|{id}"], await BrowserPush.ShownAsync(phone));
+        Assert.Equal(
+            [$"Votre permis est prêt|Apportez une pièce d’identité.|{id}"],
+            await BrowserPush.ShownAsync(phone)
+        );
         await Expect(page.Locator("#list-title")).ToHaveTextAsync("1 notification nouvelle");
         await Expect(page.Locator("#items h3")).ToHaveTextAsync(["Votre permis est prêt"]);
         Assert.Equal("(1) Notifications", await page.TitleAsync());
@@ -41,7 +54,9 @@ public sealed class NotificationPageTests
         await page.CheckAppearanceAsync("notifications-list");
 
         await page.GetByRole(AriaRole.Button, new() { Name = "J’ai lu: Votre permis est prêt" }).ClickAsync();
-        await DeliverAsync(phone, push, await portal.Service.NextAsync(Token), shown => !shown.Any(text => text.EndsWith(id, StringComparison.Ordinal)));
+        await DeliverAsync(phone, push, await portal.Service.NextAsync(Token), shown =>
+            !shown.Any(text => text.EndsWith(id, StringComparison.Ordinal))
+        );
         await Expect(page.Locator("#items h3")).ToHaveTextAsync(["Essai"]);
         await page.Locator("#language").ClickAsync();
         await page.Locator("#show-all").ClickAsync();
@@ -73,14 +88,23 @@ public sealed class NotificationPageTests
         await ExpectAsync("#push-off", ann: 0, bob: 1);
 
         // it expired in the browser and on the server: renewed without asking
-        await page.EvaluateAsync("async () => (await (await navigator.serviceWorker.ready).pushManager.getSubscription()).unsubscribe()");
+        await page.EvaluateAsync(
+            "async () => (await (await navigator.serviceWorker.ready).pushManager.getSubscription()).unsubscribe()"
+        );
         await portal.RemoveDevicesAsync("bob");
         await page.ReloadAsync();
         await ExpectAsync("#push-off", ann: 0, bob: 1);
 
         // the push service dropped it, and the browser does not know: renewed too
         portal.Service.End(device);
-        await portal.SendAsync(new { user = "bob", origin = "permits", summary = "Ready" });
+        await portal.SendAsync(
+            new
+            {
+                user = "bob",
+                origin = "permits",
+                summary = "Ready",
+            }
+        );
         await portal.UntilAsync("bob", "/push/subscriptions", body => body["items"]!.AsArray().Count == 0);
         await page.ReloadAsync();
         await ExpectAsync("#push-off", ann: 0, bob: 1);
@@ -96,7 +120,8 @@ public sealed class NotificationPageTests
             Assert.Equal((ann, bob), (await CountAsync("ann"), await CountAsync("bob")));
         }
 
-        async Task<int> CountAsync(string user) => (await portal.GetAsync(user, "/push/subscriptions"))["items"]!.AsArray().Count;
+        async Task<int> CountAsync(string user) =>
+            (await portal.GetAsync(user, "/push/subscriptions"))["items"]!.AsArray().Count;
     }
 
     [Fact]
@@ -111,20 +136,35 @@ public sealed class NotificationPageTests
         await phone.Page.GotoAsync(await portal.PageOfAsync("ada"));
         await phone.Page.Locator("#push-on").ClickAsync();
         await Expect(phone.Page.Locator("#device-items h3")).ToHaveCountAsync(1);
-        var id = await portal.SendAsync(new { user = "ada", origin = "permits", summary = "Ready" });
+        var id = await portal.SendAsync(
+            new
+            {
+                user = "ada",
+                origin = "permits",
+                summary = "Ready",
+            }
+        );
         var message = await portal.Service.NextAsync(Token);
         await Expect(phone.Page.Locator("#items h3")).ToHaveTextAsync(["Ready"]);
 
         // the server is gone while the push arrives
         await portal.Api.StopAsync();
         await DeliverAsync(phone, push, message, shown => shown.Length == 1);
-        await UntilAsync(async () => await phone.Page.EvaluateAsync<int>(
-            "() => new Promise((resolve) => { indexedDB.open('actors-push').onsuccess = ({ target }) => { target.result.transaction('outbox').objectStore('outbox').count().onsuccess = (event) => resolve(event.target.result); }; })") > 0);
+        await UntilAsync(async () =>
+            await phone.Page.EvaluateAsync<int>(
+                "() => new Promise((resolve) => { indexedDB.open('actors-push').onsuccess = ({ target }) => { target.result.transaction('outbox').objectStore('outbox').count().onsuccess = (event) => resolve(event.target.result); }; })"
+            ) > 0
+        );
         await portal.Api.RestartAsync("--Push:AllowPrivateEndpoints=true");
         await phone.Page.ReloadAsync();
 
         using var http = portal.Api.CreateClient();
-        await UntilAsync(async () => (await http.GetStringAsync(new Uri($"/api/notifications/{id}", UriKind.Relative), Token)).Contains("\"shown\":\"", StringComparison.Ordinal));
+        await UntilAsync(async () =>
+            (await http.GetStringAsync(new Uri($"/api/notifications/{id}", UriKind.Relative), Token)).Contains(
+                "\"shown\":\"",
+                StringComparison.Ordinal
+            )
+        );
     }
 
     [Fact]
@@ -138,8 +178,18 @@ public sealed class NotificationPageTests
         await phone.Page.GotoAsync(await portal.PageOfAsync("ada"));
         await Expect(phone.Page.Locator("#push-words")).ToContainTextAsync("blocks the site data");
         await Expect(phone.Page.Locator("#no-devices")).ToBeVisibleAsync();
-        await portal.SendAsync(new { user = "ada", origin = "permits", summary = "Ready" });
-        Assert.Matches(@"^permits · \d+ \w+ \d{4}, \d\d:\d\d$", await phone.Page.Locator("#items .meta").InnerTextAsync());
+        await portal.SendAsync(
+            new
+            {
+                user = "ada",
+                origin = "permits",
+                summary = "Ready",
+            }
+        );
+        Assert.Matches(
+            @"^permits · \d+ \w+ \d{4}, \d\d:\d\d$",
+            await phone.Page.Locator("#items .meta").InnerTextAsync()
+        );
         await phone.Page.Locator("#quiet-on").CheckAsync();
         await phone.Page.CheckAppearanceAsync("notifications-blocked");
 
@@ -152,7 +202,12 @@ public sealed class NotificationPageTests
     }
 
     /// <summary>Delivers the message once, and waits for the expected notifications.</summary>
-    private static async Task DeliverAsync(Phone phone, BrowserPush push, PushedMessage message, Predicate<string[]> holds)
+    private static async Task DeliverAsync(
+        Phone phone,
+        BrowserPush push,
+        PushedMessage message,
+        Predicate<string[]> holds
+    )
     {
         await push.DeliverAsync(message);
         await UntilAsync(async () => holds(await BrowserPush.ShownAsync(phone)));

@@ -10,7 +10,8 @@ internal sealed class Portal : IAsyncDisposable
 
     private readonly HttpClient _http;
 
-    private Portal(ApiServer api, PushServiceDouble service) => (Api, Service, _http) = (api, service, api.CreateClient());
+    private Portal(ApiServer api, PushServiceDouble service) =>
+        (Api, Service, _http) = (api, service, api.CreateClient());
 
     public ApiServer Api { get; }
 
@@ -27,12 +28,17 @@ internal sealed class Portal : IAsyncDisposable
     /// <summary>A token of a user.</summary>
     public async Task<string> TokenOfAsync(string user)
     {
-        using var answer = await _http.PostAsync(new Uri($"/api/users/{user}/tokens", UriKind.Relative), content: null, Token);
+        using var answer = await _http.PostAsync(
+            new Uri($"/api/users/{user}/tokens", UriKind.Relative),
+            content: null,
+            Token
+        );
         return (await answer.Content.ReadFromJsonAsync<JsonElement>(Token)).GetProperty("token").GetString()!;
     }
 
     /// <summary>The page of a user.</summary>
-    public async Task<string> PageOfAsync(string user) => new Uri(Api.BaseAddress, $"/notifications#token={await TokenOfAsync(user)}").AbsoluteUri;
+    public async Task<string> PageOfAsync(string user) =>
+        new Uri(Api.BaseAddress, $"/notifications#token={await TokenOfAsync(user)}").AbsoluteUri;
 
     /// <summary>Notifies; the id.</summary>
     public async Task<string> SendAsync(object message)
@@ -53,14 +59,24 @@ internal sealed class Portal : IAsyncDisposable
     /// <summary>Passes a browser's subscription on, without its user agent.</summary>
     public async Task SubscribeAsync(string user, object subscription)
     {
-        using var answer = await AskAsync(HttpMethod.Post, "/push/subscriptions", user, JsonContent.Create(subscription));
+        using var answer = await AskAsync(
+            HttpMethod.Post,
+            "/push/subscriptions",
+            user,
+            JsonContent.Create(subscription)
+        );
         answer.EnsureSuccessStatusCode();
     }
 
     /// <summary>A user acknowledges or forgets on a page.</summary>
     public async Task MarkAsync(string user, string notification, string verb)
     {
-        using var answer = await AskAsync(HttpMethod.Post, $"/push/notifications/{notification}/{verb}", user, content: null);
+        using var answer = await AskAsync(
+            HttpMethod.Post,
+            $"/push/notifications/{notification}/{verb}",
+            user,
+            content: null
+        );
         answer.EnsureSuccessStatusCode();
     }
 
@@ -87,11 +103,15 @@ internal sealed class Portal : IAsyncDisposable
     }
 
     /// <summary>Asks as a user until it is as it should.</summary>
-    public Task UntilAsync(string user, string path, Predicate<JsonNode> holds) => UntilAsync(() => GetAsync(user, path), holds);
+    public Task UntilAsync(string user, string path, Predicate<JsonNode> holds) =>
+        UntilAsync(() => GetAsync(user, path), holds);
 
     /// <summary>Asks as the portal's server until it is as it should.</summary>
     public Task UntilAsync(string path, Predicate<JsonNode> holds) =>
-        UntilAsync(async () => (await _http.GetFromJsonAsync<JsonNode>(new Uri(path, UriKind.Relative), Token))!, holds);
+        UntilAsync(
+            async () => (await _http.GetFromJsonAsync<JsonNode>(new Uri(path, UriKind.Relative), Token))!,
+            holds
+        );
 
     public async ValueTask DisposeAsync()
     {

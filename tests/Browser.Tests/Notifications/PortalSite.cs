@@ -24,26 +24,41 @@ internal sealed class PortalSite : IAsyncDisposable
         var builder = WebApplication.CreateSlimBuilder(["--Logging:LogLevel:Default=None"]);
         builder.WebHost.ConfigureKestrel(kestrel => kestrel.Listen(IPAddress.Loopback, _port));
         _app = builder.Build();
-        _app.MapGet("/", http => AnswerAsync(http, server, "text/html", """
-            <!doctype html><title>My portal</title><script type="module" src="/page.js"></script>
-            <button id="on">Notify me</button> <button id="off">Leave me alone</button> <output id="state"></output>
-            """));
-        _app.MapGet("/page.js", http => AnswerAsync(http, server, "text/javascript", $$"""
-            import { state, subscribe, update, unsubscribe } from '{{server}}/push/client.js';
-            const options = { base: '{{server}}', token: '{{token}}' };
-            const show = async (act) => {
-              try { await act(); document.querySelector('#state').textContent = await state(); }
-              catch (error) { document.querySelector('#state').textContent = `${error.code} ${error.message}`; }
-            };
-            await navigator.serviceWorker.register('/worker.js');
-            document.querySelector('#on').onclick = () => show(() => subscribe(options));
-            document.querySelector('#off').onclick = () => show(() => unsubscribe());
-            await show(() => update(options));
-            """));
-        _app.MapGet("/worker.js", http => AnswerAsync(http, server, "text/javascript", $$"""
-            self.addEventListener('message', (event) => event.source.postMessage('the portal\'s own'));
-            importScripts('{{server}}/push/sw.js');
-            """));
+        _app.MapGet("/", http => AnswerAsync(
+                http,
+                server,
+                "text/html",
+                """
+                <!doctype html><title>My portal</title><script type="module" src="/page.js"></script>
+                <button id="on">Notify me</button> <button id="off">Leave me alone</button> <output id="state"></output>
+                """
+            ));
+        _app.MapGet("/page.js", http => AnswerAsync(
+                http,
+                server,
+                "text/javascript",
+                $$"""
+                import { state, subscribe, update, unsubscribe } from '{{server}}/push/client.js';
+                const options = { base: '{{server}}', token: '{{token}}' };
+                const show = async (act) => {
+                  try { await act(); document.querySelector('#state').textContent = await state(); }
+                  catch (error) { document.querySelector('#state').textContent = `${error.code} ${error.message}`; }
+                };
+                await navigator.serviceWorker.register('/worker.js');
+                document.querySelector('#on').onclick = () => show(() => subscribe(options));
+                document.querySelector('#off').onclick = () => show(() => unsubscribe());
+                await show(() => update(options));
+                """
+            ));
+        _app.MapGet("/worker.js", http => AnswerAsync(
+                http,
+                server,
+                "text/javascript",
+                $$"""
+                self.addEventListener('message', (event) => event.source.postMessage('the portal\'s own'));
+                importScripts('{{server}}/push/sw.js');
+                """
+            ));
         await _app.StartAsync();
     }
 
@@ -60,7 +75,8 @@ internal sealed class PortalSite : IAsyncDisposable
     private static Task AnswerAsync(HttpContext http, string server, string type, string text)
     {
         http.Response.ContentType = type + "; charset=utf-8";
-        http.Response.Headers.ContentSecurityPolicy = $"default-src 'none'; script-src 'self' {server}; connect-src {server}; worker-src 'self'; img-src {server}";
+        http.Response.Headers.ContentSecurityPolicy =
+            $"default-src 'none'; script-src 'self' {server}; connect-src {server}; worker-src 'self'; img-src {server}";
         return http.Response.WriteAsync(text);
     }
 }

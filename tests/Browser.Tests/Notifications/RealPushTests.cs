@@ -5,7 +5,11 @@ public sealed class RealPushTests
 {
     private static readonly TimeSpan Patience = TimeSpan.FromMinutes(2);
     private static readonly TimeSpan Pause = TimeSpan.FromMilliseconds(50);
-    private static readonly object[] s_actions = [new { action = "ack", title = "OK" }, new { action = "forget", title = "No more" }];
+    private static readonly object[] s_actions =
+    [
+        new { action = "ack", title = "OK" },
+        new { action = "forget", title = "No more" },
+    ];
 
     private static CancellationToken Token => TestContext.Current.CancellationToken;
 
@@ -17,9 +21,20 @@ public sealed class RealPushTests
         await using var firefox = await SubscribedAsync(portal, service);
         using var desk = await portal.SubscribeAsync("ada");
 
-        var ready = await portal.SendAsync(new { user = "ada", origin = "permits", summary = "Ready", body = "Bring your passport.", actions = s_actions });
+        var ready = await portal.SendAsync(
+            new
+            {
+                user = "ada",
+                origin = "permits",
+                summary = "Ready",
+                body = "Bring your passport.",
+                actions = s_actions,
+            }
+        );
         await UntilShownAsync(firefox, "Ready|Bring your passport.");
-        await portal.UntilAsync($"/api/notifications/{ready}", body => body["deliveries"]!.AsArray().Count(delivery => delivery!["shown"] is not null) == 1);
+        await portal.UntilAsync($"/api/notifications/{ready}", body =>
+            body["deliveries"]!.AsArray().Count(delivery => delivery!["shown"] is not null) == 1
+        );
         Assert.Equal(ready, (string?)(await portal.Service.NextAsync(Token)).Json["id"]);
 
         // a button: it is read, and disappears from the other device
@@ -30,25 +45,51 @@ public sealed class RealPushTests
 
         // the notification itself: it opens its page, and is read with that
         var page = OriginOf(portal) + "/print";
-        var open = await portal.SendAsync(new { user = "ada", origin = "permits", summary = "Print it", url = page });
+        var open = await portal.SendAsync(
+            new
+            {
+                user = "ada",
+                origin = "permits",
+                summary = "Print it",
+                url = page,
+            }
+        );
         await UntilShownAsync(firefox, "Print it|");
         await firefox.ClickNotificationAsync("Print it");
         await UntilAsync(async () => (await firefox.TabsAsync()).Contains(page));
-        await portal.UntilAsync("ada", "/push/notifications", body => (bool)body["items"]!.AsArray().Single(item => (string?)item!["id"] == open)!["acked"]!);
+        await portal.UntilAsync("ada", "/push/notifications", body =>
+            (bool)body["items"]!.AsArray().Single(item => (string?)item!["id"] == open)!["acked"]!
+        );
 
         // read elsewhere: the open page takes it away, without a push
-        var elsewhere = await portal.SendAsync(new { user = "ada", origin = "permits", summary = "Elsewhere" });
+        var elsewhere = await portal.SendAsync(
+            new
+            {
+                user = "ada",
+                origin = "permits",
+                summary = "Elsewhere",
+            }
+        );
         await UntilShownAsync(firefox, "Elsewhere|");
         await portal.MarkAsync("ada", elsewhere, "ack");
         await UntilShownAsync(firefox);
-        var last = await portal.SendAsync(new { user = "ada", origin = "permits", summary = "Last", topic = "dossier-12345" });
+        var last = await portal.SendAsync(
+            new
+            {
+                user = "ada",
+                origin = "permits",
+                summary = "Last",
+                topic = "dossier-12345",
+            }
+        );
         await UntilShownAsync(firefox, "Last|");
         await portal.UntilAsync($"/api/notifications/{last}", body => (int?)body["counts"]!["sent"] == 2);
         Assert.Equal(4, service.Taken);
 
         // a Firefox that the server does not recognise gets the removal, and shows something for it
         var subscription = await firefox.RunAsync(
-            "navigator.serviceWorker.ready.then((worker) => worker.pushManager.getSubscription()).then(JSON.stringify)");
+            "navigator.serviceWorker.ready.then((worker) => worker.pushManager.getSubscription()).then(JSON.stringify)"
+        );
         await firefox.GoToAsync("about:blank");
         await portal.SubscribeAsync("ada", JsonNode.Parse(subscription!)!);
         await portal.MarkAsync("ada", last, "ack");
@@ -66,7 +107,15 @@ public sealed class RealPushTests
         // no page is open, and the browser is cut off when it is sent
         await firefox.GoToAsync("about:blank");
         service.CutOff();
-        var late = await portal.SendAsync(new { user = "ada", origin = "permits", summary = "Late", actions = s_actions });
+        var late = await portal.SendAsync(
+            new
+            {
+                user = "ada",
+                origin = "permits",
+                summary = "Late",
+                actions = s_actions,
+            }
+        );
         await UntilAsync(() => Task.FromResult(service.Taken == 1));
         Assert.Empty(await firefox.NotificationsAsync());
         service.Connect();
@@ -80,9 +129,18 @@ public sealed class RealPushTests
         Assert.Equal(1, (int)(await portal.GetAsync("ada", "/push/notifications"))["unread"]!);
 
         // the next push wakes the worker, which says what it has to say
-        await portal.SendAsync(new { user = "ada", origin = "permits", summary = "Next" });
+        await portal.SendAsync(
+            new
+            {
+                user = "ada",
+                origin = "permits",
+                summary = "Next",
+            }
+        );
         await UntilShownAsync(firefox, "Next|");
-        await portal.UntilAsync("ada", "/push/notifications", body => body["items"]!.AsArray().All(item => (string?)item!["id"] != late));
+        await portal.UntilAsync("ada", "/push/notifications", body =>
+            body["items"]!.AsArray().All(item => (string?)item!["id"] != late)
+        );
         Assert.Empty(service.Wrong);
     }
 
@@ -96,11 +154,20 @@ public sealed class RealPushTests
         await firefox.GoToAsync("about:blank");
 
         service.Forget();
-        await portal.UntilAsync("ada", "/push/subscriptions", body => (string?)body["items"]![0]!["endpointHash"] != (string?)before["endpointHash"]);
+        await portal.UntilAsync("ada", "/push/subscriptions", body =>
+            (string?)body["items"]![0]!["endpointHash"] != (string?)before["endpointHash"]
+        );
 
         var after = Assert.Single((await portal.GetAsync("ada", "/push/subscriptions"))["items"]!.AsArray())!;
         Assert.Equal((string?)before["id"], (string?)after["id"]);
-        await portal.SendAsync(new { user = "ada", origin = "permits", summary = "Still here" });
+        await portal.SendAsync(
+            new
+            {
+                user = "ada",
+                origin = "permits",
+                summary = "Still here",
+            }
+        );
         await UntilShownAsync(firefox, "Still here|");
         Assert.Empty(service.Wrong);
     }
@@ -119,15 +186,36 @@ public sealed class RealPushTests
 
         await firefox.ClickAsync("#on");
         await firefox.UntilAsync("document.querySelector('#state').textContent", "on");
-        await portal.SendAsync(new { user = "ada", origin = "permits", summary = "Ready", url = "/permits/4711", actions = s_actions });
+        await portal.SendAsync(
+            new
+            {
+                user = "ada",
+                origin = "permits",
+                summary = "Ready",
+                url = "/permits/4711",
+                actions = s_actions,
+            }
+        );
         await UntilShownAsync(firefox, "Ready|");
-        Assert.Equal("the portal's own", await firefox.RunAsync(
-            "new Promise((resolve) => { navigator.serviceWorker.onmessage = (event) => resolve(event.data); navigator.serviceWorker.ready.then((worker) => worker.active.postMessage('who')); })"));
+        Assert.Equal(
+            "the portal's own",
+            await firefox.RunAsync(
+                "new Promise((resolve) => { navigator.serviceWorker.onmessage = (event) => resolve(event.data); navigator.serviceWorker.ready.then((worker) => worker.active.postMessage('who')); })"
+            )
+        );
         await firefox.ClickNotificationAsync("Ready", "ack");
         await portal.UntilAsync("ada", "/push/notifications", body => (int)body["unread"]! == 0);
 
         // a path is one of the portal's
-        await portal.SendAsync(new { user = "ada", origin = "permits", summary = "Again", url = "/permits/4711" });
+        await portal.SendAsync(
+            new
+            {
+                user = "ada",
+                origin = "permits",
+                summary = "Again",
+                url = "/permits/4711",
+            }
+        );
         await UntilShownAsync(firefox, "Again|");
         await firefox.ClickNotificationAsync("Again");
         await UntilAsync(async () => (await firefox.TabsAsync()).Contains(site.Origin + "/permits/4711"));
@@ -161,7 +249,10 @@ public sealed class RealPushTests
     }
 
     private static Task UntilShownAsync(Firefox firefox, params string[] expected) =>
-        UntilAsync(async () => (await firefox.NotificationsAsync()).SequenceEqual(expected, StringComparer.Ordinal), async () => string.Join("; ", await firefox.NotificationsAsync()));
+        UntilAsync(
+            async () => (await firefox.NotificationsAsync()).SequenceEqual(expected, StringComparer.Ordinal),
+            async () => string.Join("; ", await firefox.NotificationsAsync())
+        );
 
     private static async Task UntilAsync(Func<Task<bool>> holds, Func<Task<string>>? describe = null)
     {

@@ -37,7 +37,13 @@ internal sealed class Office : IAsyncDisposable
     /// <param name="processedAt">When it was accepted; now when not said.</param>
     /// <param name="born">The date of birth as it was typed.</param>
     public async Task AcceptAsync(
-        int number, (string Id, string Label) group, DateOnly? starts, DateOnly ends, DateTimeOffset? processedAt = null, string born = "1990-12-10")
+        int number,
+        (string Id, string Label) group,
+        DateOnly? starts,
+        DateOnly ends,
+        DateTimeOffset? processedAt = null,
+        string born = "1990-12-10"
+    )
     {
         var now = _clock.GetUtcNow().ToUnixTimeMilliseconds();
         var processed = processedAt?.ToUnixTimeMilliseconds() ?? now;
@@ -49,7 +55,12 @@ internal sealed class Office : IAsyncDisposable
             {
                 state = "closed",
                 procedure_id = 123,
-                group = new { id = group.Id, label = group.Label, type = "autorisation" },
+                group = new
+                {
+                    id = group.Id,
+                    label = group.Label,
+                    type = "autorisation",
+                },
                 created_at = processed,
                 initiated_at = processed,
                 received_at = processed,
@@ -61,7 +72,14 @@ internal sealed class Office : IAsyncDisposable
             {
                 id = number,
                 etablissement = new { siret = "12345678900011" },
-                champs = new[] { Field("Prénom", "Ada"), Field("Nom", "Lovelace"), Field("Date de naissance", born), Field("Nationalité", "Britannique"), Field("Emploi occupé", "Mathématicienne") },
+                champs = new[]
+                {
+                    Field("Prénom", "Ada"),
+                    Field("Nom", "Lovelace"),
+                    Field("Date de naissance", born),
+                    Field("Nationalité", "Britannique"),
+                    Field("Emploi occupé", "Mathématicienne"),
+                },
                 champs_private = (object[])[.. days, Field("Date de fin APT", $"{ends:yyyy-MM-dd}")],
                 commentaires = Array.Empty<object>(),
                 instructeurs = new[] { "agent@direccte.gouv.fr" },

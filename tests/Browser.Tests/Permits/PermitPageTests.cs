@@ -37,7 +37,10 @@ public sealed class PermitPageTests
 
         await page.Locator("#language").ClickAsync();
         await Expect(page.Locator("#verdict")).ToHaveTextAsync("Valid");
-        await phone.Browser.GrantPermissionsAsync(["clipboard-read", "clipboard-write"], new() { Origin = office.AddressOf("").TrimEnd('/') });
+        await phone.Browser.GrantPermissionsAsync(
+            ["clipboard-read", "clipboard-write"],
+            new() { Origin = office.AddressOf("").TrimEnd('/') }
+        );
         await page.Locator("#share").ClickAsync();
         await Expect(page.Locator("#shared")).ToContainTextAsync("Link copied");
         var link = await page.EvaluateAsync<string>("() => navigator.clipboard.readText()");

@@ -28,7 +28,11 @@ public sealed class PermitsConsoleTests
         await desk.GoAsync("Journal de sécurité");
         await Expect(desk.Row("123-378401/100")).ToContainTextAsync(["woken", "snoozed until", "comment", "handled"]);
 
-        await using var reader = await Desk.OpenAsync(office.Api.BaseAddress, "/console/permits", await office.TokenOfAsync("permits.read"));
+        await using var reader = await Desk.OpenAsync(
+            office.Api.BaseAddress,
+            "/console/permits",
+            await office.TokenOfAsync("permits.read")
+        );
         await Expect(reader.Row()).ToContainTextAsync(["first day of the permit missing", "more than 12 months"]);
         await Expect(reader.Row().Locator("button")).ToHaveCountAsync(0);
         await reader.ClickAsync("Schedules");

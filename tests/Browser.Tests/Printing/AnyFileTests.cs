@@ -32,7 +32,9 @@ public sealed class AnyFileTests
         await phone.Page.CheckAppearanceAsync("print-photo");
         await phone.Page.GetByRole(AriaRole.Button, new() { Name = "Fill the page" }).ClickAsync();
         await phone.Page.GetByRole(AriaRole.Button, new() { Name = "Whole photo" }).WaitForAsync();
-        await phone.Page.WaitForFunctionAsync($"() => [...document.querySelectorAll('.is-proof canvas')].some(canvas => ({Colours})(canvas) === 'sky,sky,grass')");
+        await phone.Page.WaitForFunctionAsync(
+            $"() => [...document.querySelectorAll('.is-proof canvas')].some(canvas => ({Colours})(canvas) === 'sky,sky,grass')"
+        );
         await phone.Page.GetByRole(AriaRole.Button, new() { Name = "Get the PIN" }).ClickAsync();
         await Expect(page.Pins).ToHaveCountAsync(1);
 
@@ -87,7 +89,11 @@ public sealed class AnyFileTests
         await phone.Page.Locator("#printer-end").ClickAsync();
         await Expect(phone.Page.Locator("#printer-create")).ToBeVisibleAsync();
 
-        Task PrintAsync(string sample) => new Shell().RunAsync($"ipptool -f tests/samples/{sample} -d filetype=application/octet-stream {address} print-job.test", Token);
+        Task PrintAsync(string sample) =>
+            new Shell().RunAsync(
+                $"ipptool -f tests/samples/{sample} -d filetype=application/octet-stream {address} print-job.test",
+                Token
+            );
     }
 
     [Fact]
@@ -117,9 +123,17 @@ public sealed class AnyFileTests
     {
         await using var smtp = await MailServer.StartAsync();
         await using var api = await PrintHall.StartAsync(
-            "--Mailbox:Host=127.0.0.1", "--Mailbox:Address=print@counter.test", "--Mailbox:Password=unused",
-            "--Mailbox:AuthServId=mx.test", "--Mailbox:Trust=AboveReceived", "--Mailbox:Interval=01:00:00",
-            "--Mail:Host=127.0.0.1", $"--Mail:Port={smtp.Port}", "--Mail:Security=none", "--Mail:From=a@counter.test");
+            "--Mailbox:Host=127.0.0.1",
+            "--Mailbox:Address=print@counter.test",
+            "--Mailbox:Password=unused",
+            "--Mailbox:AuthServId=mx.test",
+            "--Mailbox:Trust=AboveReceived",
+            "--Mailbox:Interval=01:00:00",
+            "--Mail:Host=127.0.0.1",
+            $"--Mail:Port={smtp.Port}",
+            "--Mail:Security=none",
+            "--Mail:From=a@counter.test"
+        );
         await PrintHall.PrepareAsync(api);
         await using var phone = await Phone.CreateAsync();
         var page = await PrintPage.OpenAsync(phone, api);
@@ -148,7 +162,11 @@ public sealed class AnyFileTests
         created.EnsureSuccessStatusCode();
         var secret = (await created.Content.ReadFromJsonAsync<JsonNode>(Token))!["secret"];
         var address = new { address = "ivanov@example.org" };
-        using var requested = await stranger.PostAsJsonAsync($"/api/print/printers/{secret}/mail/codes", address, Token);
+        using var requested = await stranger.PostAsJsonAsync(
+            $"/api/print/printers/{secret}/mail/codes",
+            address,
+            Token
+        );
         requested.EnsureSuccessStatusCode();
         phone.Page.Dialog += (_, dialog) => _ = dialog.AcceptAsync();
         await phone.Page.Locator("#forget").ClickAsync();
@@ -168,5 +186,6 @@ public sealed class AnyFileTests
         await page.ExpectAsync("#printer-owner", "IVANOV");
     }
 
-    private static (string Name, byte[] Content) Sample(string name) => (name, File.ReadAllBytes(Path.Combine(Repository.Root, "tests/samples", name)));
+    private static (string Name, byte[] Content) Sample(string name) =>
+        (name, File.ReadAllBytes(Path.Combine(Repository.Root, "tests/samples", name)));
 }

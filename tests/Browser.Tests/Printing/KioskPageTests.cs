@@ -13,7 +13,12 @@ public sealed partial class KioskPageTests
     [Fact]
     public async Task Kiosk_PairedByTheStaff_PrintsByPinOrSaysWhyNot()
     {
-        await using var api = await PrintHall.StartAsync("--Print:MonthlySheets", "3", "--Print:TerminalPinMisses", "3");
+        await using var api = await PrintHall.StartAsync(
+            "--Print:MonthlySheets",
+            "3",
+            "--Print:TerminalPinMisses",
+            "3"
+        );
         using var admin = api.CreateClient();
         var tooLong = await NewFileAsync(admin, pages: 2, options: new { pages = "2,1,1,2" });
         await using var kiosk = await Phone.CreateAsync();
@@ -23,7 +28,11 @@ public sealed partial class KioskPageTests
         await kiosk.Page.GotoAsync(new Uri(api.BaseAddress, "/terminal#simulate").ToString());
         await Expect(kiosk.Page.Locator("#pairing-code")).ToHaveTextAsync(Code());
         await kiosk.Page.CheckAppearanceAsync("kiosk-pairing");
-        using var confirmed = await admin.PostAsJsonAsync("/api/print/terminals/pair", new { code = await kiosk.Page.Locator("#pairing-code").InnerTextAsync(), name = "Hall" }, Token);
+        using var confirmed = await admin.PostAsJsonAsync(
+            "/api/print/terminals/pair",
+            new { code = await kiosk.Page.Locator("#pairing-code").InnerTextAsync(), name = "Hall" },
+            Token
+        );
         confirmed.EnsureSuccessStatusCode();
 
         await Expect(kiosk.Page.Locator("#name")).ToHaveTextAsync("Hall");
@@ -33,7 +42,15 @@ public sealed partial class KioskPageTests
         await Expect(kiosk.Page.Locator("#keys")).ToHaveTextAsync("23456789ABCDEFGHJKLMNPQRSTUVWXYZ");
 
         // Russian, Greek, AZERTY, QWERTZ, and a symbol of older pins
-        (string, string)[] keys = [("ф", "KeyA"), ("Ψ", "KeyC"), ("é", "Digit2"), ("a", "KeyQ"), ("z", "KeyY"), ("0", "Digit0")];
+        (string, string)[] keys =
+        [
+            ("ф", "KeyA"),
+            ("Ψ", "KeyC"),
+            ("é", "Digit2"),
+            ("a", "KeyQ"),
+            ("z", "KeyY"),
+            ("0", "Digit0"),
+        ];
         foreach (var (key, code) in keys)
         {
             await kiosk.Page.Locator("body").DispatchEventAsync("keydown", new { key, code });
@@ -66,7 +83,10 @@ public sealed partial class KioskPageTests
         await Expect(kiosk.Page.Locator("#now")).ToBeVisibleAsync();
         await Expect(kiosk.Page.Locator("#keys button")).ToHaveCountAsync(32);
         Assert.Equal(idle!.Y, (await print.BoundingBoxAsync())!.Y);
-        foreach (var (width, height) in ((int, int)[])[(1024, 600), (1366, 768), (1080, 1920), (740, 360), (360, 740), (1280, 800)])
+        foreach (
+            var (width, height) in ((int, int)[])
+                [(1024, 600), (1366, 768), (1080, 1920), (740, 360), (360, 740), (1280, 800)]
+        )
         {
             await kiosk.Page.SetViewportSizeAsync(width, height);
             await kiosk.PictureAsync($"kiosk-fits-{width}x{height}");
@@ -78,7 +98,11 @@ public sealed partial class KioskPageTests
         await page.ExpectAsync(".job", "Printed at Hall");
         await Expect(phone.Page.Locator("#selection")).ToBeHiddenAsync();
 
-        for (var i = 0; i < 10 && !(await answer.InnerTextAsync()).StartsWith("Too many", StringComparison.Ordinal); i++)
+        for (
+            var i = 0;
+            i < 10 && !(await answer.InnerTextAsync()).StartsWith("Too many", StringComparison.Ordinal);
+            i++
+        )
         {
             await EnterAsync(kiosk.Page, "NOSUCH");
             await Expect(answer).ToContainTextAsync("PIN");
@@ -109,9 +133,16 @@ public sealed partial class KioskPageTests
         var paper = Encoding.Latin1.GetString(await File.ReadAllBytesAsync(kiosk.Printed[0], Token));
         Assert.Equal(4, Pages().Count(paper));
 
-        using var sent = await admin.PostAsJsonAsync($"/api/print/terminals/{terminal.GetProperty("id").GetString()}/commands", new { command = "reboot" }, Token);
+        using var sent = await admin.PostAsJsonAsync(
+            $"/api/print/terminals/{terminal.GetProperty("id").GetString()}/commands",
+            new { command = "reboot" },
+            Token
+        );
         sent.EnsureSuccessStatusCode();
-        await UntilAsync(() => Task.FromResult(File.Exists(kiosk.Rebooted)), () => $"the machine was not restarted: {kiosk.Output}");
+        await UntilAsync(
+            () => Task.FromResult(File.Exists(kiosk.Rebooted)),
+            () => $"the machine was not restarted: {kiosk.Output}"
+        );
     }
 
     [Fact]
@@ -143,7 +174,11 @@ public sealed partial class KioskPageTests
     {
         await using var before = await WindowsTerminal.ConnectAsync(api.BaseAddress, token, Token);
         var code = (string)(await before.ReadUntilAsync("qr_token", Token))["qr_token"]!;
-        using var printed = await client.PostAsJsonAsync("/print/qr", new { qr_token = code, files = new[] { pin } }, Token);
+        using var printed = await client.PostAsJsonAsync(
+            "/print/qr",
+            new { qr_token = code, files = new[] { pin } },
+            Token
+        );
         printed.EnsureSuccessStatusCode();
     }
 
@@ -156,16 +191,44 @@ public sealed partial class KioskPageTests
 
     private static async Task<string> RegisterAsync(HttpClient admin, object options)
     {
-        using var registered = await admin.PostAsJsonAsync("/print/file", new { surname = "Ada", number = "1815", filename = "a.pdf", options }, Token);
+        using var registered = await admin.PostAsJsonAsync(
+            "/print/file",
+            new
+            {
+                surname = "Ada",
+                number = "1815",
+                filename = "a.pdf",
+                options,
+            },
+            Token
+        );
         return (await registered.Content.ReadFromJsonAsync<JsonElement>(Token)).GetProperty("pin").GetString()!;
     }
 
     private static async Task<string> NewFileAsync(HttpClient admin, int pages, object options)
     {
-        using var put = await admin.PostAsJsonAsync("/print/is_union_member", new { users = new[] { new { username = "ADA", union_number = "1815", student_number = (string?)null } } }, Token);
+        using var put = await admin.PostAsJsonAsync(
+            "/print/is_union_member",
+            new
+            {
+                users = new[]
+                {
+                    new
+                    {
+                        username = "ADA",
+                        union_number = "1815",
+                        student_number = (string?)null,
+                    },
+                },
+            },
+            Token
+        );
         put.EnsureSuccessStatusCode();
         var pin = await RegisterAsync(admin, options);
-        using var part = new ByteArrayContent(PdfBuilder.Pages(pages)) { Headers = { ContentType = MediaTypeHeaderValue.Parse("application/pdf") } };
+        using var part = new ByteArrayContent(PdfBuilder.Pages(pages))
+        {
+            Headers = { ContentType = MediaTypeHeaderValue.Parse("application/pdf") },
+        };
         using var body = new MultipartFormDataContent { { part, "file", "a.pdf" } };
         using var uploaded = await admin.PostAsync($"/print/file/{pin}", body, Token);
         uploaded.EnsureSuccessStatusCode();
@@ -182,7 +245,8 @@ public sealed partial class KioskPageTests
                 job = file.GetProperty("job").Clone();
                 return job.ValueKind is JsonValueKind.Object && job.GetProperty("state").GetString() == state;
             },
-            () => $"the job is not {state} but {job}\n{more?.Invoke()}");
+            () => $"the job is not {state} but {job}\n{more?.Invoke()}"
+        );
     }
 
     private static async Task UntilAsync(Func<Task<bool>> condition, Func<string> otherwise)

@@ -9,14 +9,12 @@ internal sealed class KioskProcess : IAsyncDisposable
     private const string Launcher = "deploy/kiosk/actors-kiosk";
 
     // what Chromium remembers of the printer that was chosen last
-    private const string Preferences =
-        """
+    private const string Preferences = """
         {"printing":{"print_preview_sticky_settings":{"appState":"{\"recentDestinations\":[{\"id\":\"Save as PDF\",\"origin\":\"local\",\"account\":\"\"}],\"selectedDestinationId\":\"Save as PDF\",\"version\":2}"}},"savefile":{"default_directory":"FOLDER"}}
         """;
 
     // what CUPS answers of a printer that has these alerts and these jobs; each file that came out was a job, too
-    private const string Lpstat =
-        """
+    private const string Lpstat = """
         #!/bin/sh
         cd "$(dirname "$0")"
         case $* in
@@ -34,32 +32,40 @@ internal sealed class KioskProcess : IAsyncDisposable
     public KioskProcess(Uri server, string token)
     {
         var profile = _folder.CreateSubdirectory("profile").CreateSubdirectory("Default");
-        File.WriteAllText(Path.Combine(profile.FullName, "Preferences"), Preferences.Replace("FOLDER", Paper, StringComparison.Ordinal));
+        File.WriteAllText(
+            Path.Combine(profile.FullName, "Preferences"),
+            Preferences.Replace("FOLDER", Paper, StringComparison.Ordinal)
+        );
         Directory.CreateDirectory(Paper);
         File.WriteAllText(Path.Combine(_folder.FullName, "lpstat"), Lpstat);
         if (!OperatingSystem.IsWindows())
         {
-            File.SetUnixFileMode(Path.Combine(_folder.FullName, "lpstat"), UnixFileMode.UserRead | UnixFileMode.UserExecute);
+            File.SetUnixFileMode(
+                Path.Combine(_folder.FullName, "lpstat"),
+                UnixFileMode.UserRead | UnixFileMode.UserExecute
+            );
         }
 
         SetPrinter("none", jobs: 0);
-        _process = Process.Start(new ProcessStartInfo("xvfb-run", ["-a", "-s", "-screen 0 1080x1920x24", Repository.PathOf(Launcher)])
-        {
-            // whoever waits for the tests' output does not wait for the kiosk
-            UseShellExecute = false,
-            RedirectStandardInput = true,
-            RedirectStandardOutput = true,
-            RedirectStandardError = true,
-            Environment =
+        _process = Process.Start(
+            new ProcessStartInfo("xvfb-run", ["-a", "-s", "-screen 0 1080x1920x24", Repository.PathOf(Launcher)])
             {
-                ["PATH"] = $"{_folder.FullName}:{Environment.GetEnvironmentVariable("PATH")}",
-                ["ACTORS_URL"] = server.ToString(),
-                ["ACTORS_TOKEN"] = token,
-                ["ACTORS_PROFILE"] = profile.Parent!.FullName,
-                ["ACTORS_REBOOT"] = $"touch {Rebooted}",
-                ["ACTORS_OPTIONS"] = "--no-sandbox --disable-gpu",
-            },
-        })!;
+                // whoever waits for the tests' output does not wait for the kiosk
+                UseShellExecute = false,
+                RedirectStandardInput = true,
+                RedirectStandardOutput = true,
+                RedirectStandardError = true,
+                Environment =
+                {
+                    ["PATH"] = $"{_folder.FullName}:{Environment.GetEnvironmentVariable("PATH")}",
+                    ["ACTORS_URL"] = server.ToString(),
+                    ["ACTORS_TOKEN"] = token,
+                    ["ACTORS_PROFILE"] = profile.Parent!.FullName,
+                    ["ACTORS_REBOOT"] = $"touch {Rebooted}",
+                    ["ACTORS_OPTIONS"] = "--no-sandbox --disable-gpu",
+                },
+            }
+        )!;
         _process.OutputDataReceived += (_, line) => _output.Enqueue(line.Data);
         _process.ErrorDataReceived += (_, line) => _output.Enqueue(line.Data);
         _process.BeginOutputReadLine();
@@ -81,7 +87,10 @@ internal sealed class KioskProcess : IAsyncDisposable
     public void SetPrinter(string alerts, int jobs)
     {
         File.WriteAllText(Path.Combine(_folder.FullName, "alerts"), alerts);
-        File.WriteAllLines(Path.Combine(_folder.FullName, "jobs"), Enumerable.Range(1, jobs).Select(job => $"Hall-{job}  kiosk  1024  Thu Dec 17 15:00:00 2026"));
+        File.WriteAllLines(
+            Path.Combine(_folder.FullName, "jobs"),
+            Enumerable.Range(1, jobs).Select(job => $"Hall-{job}  kiosk  1024  Thu Dec 17 15:00:00 2026")
+        );
     }
 
     public async ValueTask DisposeAsync()

@@ -9,7 +9,10 @@ public sealed class MemberImportConsoleTests
     {
         await using var api = await TestApi.StartAsync();
         await using var desk = await Desk.OpenAsync(api.BaseAddress, "/console/print/members/import", locale: "fr-FR");
-        await desk.ChooseFileAsync("members.csv", CodePagesEncodingProvider.Instance.GetEncoding(1251)!.GetBytes("Фамилия;Номер\nЧайковский;7730001\nГлинка;"));
+        await desk.ChooseFileAsync(
+            "members.csv",
+            CodePagesEncodingProvider.Instance.GetEncoding(1251)!.GetBytes("Фамилия;Номер\nЧайковский;7730001\nГлинка;")
+        );
         await Expect(desk.Main).ToContainTextAsync("n’a pas été reconnu");
         await desk.Field("Jeu de caractères").SelectOptionAsync("Cyrillique");
         await Expect(desk.Row("ГЛИНКА")).ToContainTextAsync("Il faut un numéro");
@@ -18,6 +21,11 @@ public sealed class MemberImportConsoleTests
         await Expect(desk.Main).ToContainTextAsync("L’import est terminé.");
         await desk.Page.CheckAppearanceAsync("console-member-import");
         using var client = api.CreateClient(admin: false);
-        Assert.True(await client.GetFromJsonAsync<bool>("/print/is_union_member?surname=Чайковский&number=7730001&v=1", TestContext.Current.CancellationToken));
+        Assert.True(
+            await client.GetFromJsonAsync<bool>(
+                "/print/is_union_member?surname=Чайковский&number=7730001&v=1",
+                TestContext.Current.CancellationToken
+            )
+        );
     }
 }

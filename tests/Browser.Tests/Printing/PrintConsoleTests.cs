@@ -29,10 +29,16 @@ public sealed class PrintConsoleTests : IAsyncLifetime
     public async Task Task08_File_IsFoundByName_ItsPinIsShown_ItsPrintIsCancelledAndRefunded()
     {
         var member = await PostAsync("/api/print/members", new { surname = "Lefèvre", unionNumber = "8000042" }, "id");
-        using var limited = await _admin.PutAsJsonAsync($"/api/print/members/by-id/{member}/limit", new { monthlySheets = 3 }, Token);
+        using var limited = await _admin.PutAsJsonAsync(
+            $"/api/print/members/by-id/{member}/limit",
+            new { monthlySheets = 3 },
+            Token
+        );
         await UploadAsync("Lefèvre", "8000042", "thesis.pdf");
         var letter = await UploadAsync("Lefèvre", "8000042", "letter.pdf");
-        await using var kiosk = await ConnectAsync(await PostAsync("/api/print/terminals", new { name = "Library" }, "token"));
+        await using var kiosk = await ConnectAsync(
+            await PostAsync("/api/print/terminals", new { name = "Library" }, "token")
+        );
         await using var desk = await Desk.OpenAsync(_site, "/console/print/files");
         var thesis = desk.Row("thesis.pdf");
 
@@ -62,13 +68,19 @@ public sealed class PrintConsoleTests : IAsyncLifetime
         await desk.ClickAsync("Remove", desk.Row("letter.pdf"));
         await desk.SubmitAsync();
         await Expect(desk.Row()).ToHaveCountAsync(1);
-        Assert.StartsWith("files_unknown", (await Assert.ThrowsAsync<HubException>(() => PrintAsync(kiosk, letter))).Message, StringComparison.Ordinal);
+        Assert.StartsWith(
+            "files_unknown",
+            (await Assert.ThrowsAsync<HubException>(() => PrintAsync(kiosk, letter))).Message,
+            StringComparison.Ordinal
+        );
     }
 
     [Fact]
     public async Task Task09_Member_IsAddedAndLookedUp_IsGivenAndLosesSheets_InFrenchAndRussian()
     {
-        await using var kiosk = await ConnectAsync(await PostAsync("/api/print/terminals", new { name = "Cafeteria" }, "token"));
+        await using var kiosk = await ConnectAsync(
+            await PostAsync("/api/print/terminals", new { name = "Cafeteria" }, "token")
+        );
         await using var desk = await Desk.OpenAsync(_site, "/console/print/members", locale: "fr-FR");
         await desk.ClickAsync("Ajouter un membre");
         await desk.Field("Nom de famille").FillAsync("N’Guessan");
@@ -102,7 +114,8 @@ public sealed class PrintConsoleTests : IAsyncLifetime
         await Expect(desk.Row("9000017")).ToContainTextAsync("остаток: 2 листа");
         await desk.Page.CheckAppearanceAsync("console-print-members-ru");
         await desk.GoAsync("Файлы");
-        await Expect(desk.Row("cv.pdf").First).ToContainTextAsync(new Regex(@"\d\d\.\d\d\.\d{4}", RegexOptions.None, TimeSpan.FromSeconds(1)));
+        await Expect(desk.Row("cv.pdf").First)
+            .ToContainTextAsync(new Regex(@"\d\d\.\d\d\.\d{4}", RegexOptions.None, TimeSpan.FromSeconds(1)));
         await desk.GoAsync("Security log");
         await Expect(desk.Main).ToHaveAttributeAsync("lang", "en");
         await Expect(desk.Field("Search")).ToBeVisibleAsync();
@@ -112,7 +125,9 @@ public sealed class PrintConsoleTests : IAsyncLifetime
         await desk.GoAsync("Пользователи");
         await desk.ClickAsync("Удалить", desk.Row("9000017"));
         await desk.SubmitAsync();
-        Assert.False(await _admin.GetFromJsonAsync<bool>("/print/is_union_member?surname=Nguessan&number=9000017&v=1", Token));
+        Assert.False(
+            await _admin.GetFromJsonAsync<bool>("/print/is_union_member?surname=Nguessan&number=9000017&v=1", Token)
+        );
     }
 
     [Fact]
@@ -138,7 +153,10 @@ public sealed class PrintConsoleTests : IAsyncLifetime
             await PrintAsync(basement, pin, "stopped", "paper-out");
         }
 
-        await Expect(desk.Row("Basement")).ToContainTextAsync(new Regex(@"offline.*\d\d:\d\d\s*no paper", RegexOptions.Singleline, TimeSpan.FromSeconds(1)));
+        await Expect(desk.Row("Basement"))
+            .ToContainTextAsync(
+                new Regex(@"offline.*\d\d:\d\d\s*no paper", RegexOptions.Singleline, TimeSpan.FromSeconds(1))
+            );
         await Expect(desk.Row("Lobby")).ToContainTextAsync("online");
         await desk.Page.CheckAppearanceAsync("console-print-terminals");
         await desk.ClickAsync("Jobs", desk.Row("Basement"));
@@ -166,7 +184,11 @@ public sealed class PrintConsoleTests : IAsyncLifetime
         await desk.Page.CheckAppearanceAsync("console-print-statistics");
         await desk.Field("By").SelectOptionAsync("Terminal");
         await Expect(desk.Row("Basement").Locator("td")).ToHaveTextAsync(["Basement", "1", "3"]);
-        Assert.Contains("\"Basement\",1,3", Encoding.UTF8.GetString(await desk.DownloadAsync("Download as CSV")), StringComparison.Ordinal);
+        Assert.Contains(
+            "\"Basement\",1,3",
+            Encoding.UTF8.GetString(await desk.DownloadAsync("Download as CSV")),
+            StringComparison.Ordinal
+        );
         await desk.Field("To").FillAsync("2001-01-01");
         await Expect(desk.Main.GetByRole(AriaRole.Alert)).ToContainTextAsync("Choose a period");
         await Expect(code).ToBeVisibleAsync();
@@ -177,16 +199,38 @@ public sealed class PrintConsoleTests : IAsyncLifetime
     {
         var id = (await kiosk.InvokeAsync("Print", Token, pin)).GetProperty("id").GetString();
         await kiosk.InvokeAsync("Acknowledge", Token, id);
-        await kiosk.InvokeAsync("Progress", Token, new { id, state, reason });
+        await kiosk.InvokeAsync(
+            "Progress",
+            Token,
+            new
+            {
+                id,
+                state,
+                reason,
+            }
+        );
     }
 
-    private Task<HubClient> ConnectAsync(string token) => HubClient.ConnectAsync(new Uri(_site, $"/hubs/terminals?access_token={token}"), Token);
+    private Task<HubClient> ConnectAsync(string token) =>
+        HubClient.ConnectAsync(new Uri(_site, $"/hubs/terminals?access_token={token}"), Token);
 
     /// <summary>The pin of a file of three sheets.</summary>
     private async Task<string> UploadAsync(string? surname, string? number, string filename)
     {
-        var pin = await PostAsync("/print/file", new { surname, number, filename }, "pin");
-        using var part = new ByteArrayContent(PdfBuilder.Pages(3)) { Headers = { ContentType = new("application/pdf") } };
+        var pin = await PostAsync(
+            "/print/file",
+            new
+            {
+                surname,
+                number,
+                filename,
+            },
+            "pin"
+        );
+        using var part = new ByteArrayContent(PdfBuilder.Pages(3))
+        {
+            Headers = { ContentType = new("application/pdf") },
+        };
         using var body = new MultipartFormDataContent { { part, "file", filename } };
         using var uploaded = await _admin.PostAsync($"/print/file/{pin}", body, Token);
         uploaded.EnsureSuccessStatusCode();
@@ -196,6 +240,8 @@ public sealed class PrintConsoleTests : IAsyncLifetime
     private async Task<string> PostAsync(string path, object body, string property)
     {
         using var answer = await _admin.PostAsJsonAsync(path, body, Token);
-        return (await answer.EnsureSuccessStatusCode().Content.ReadFromJsonAsync<JsonElement>(Token)).GetProperty(property).ToString();
+        return (await answer.EnsureSuccessStatusCode().Content.ReadFromJsonAsync<JsonElement>(Token))
+            .GetProperty(property)
+            .ToString();
     }
 }

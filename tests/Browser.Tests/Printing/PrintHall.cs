@@ -16,7 +16,21 @@ internal static class PrintHall
     {
         using var client = api.CreateClient();
         using var members = await client.PostAsJsonAsync(
-            "/print/is_union_member", new { users = new[] { new { username = "Ivanov", union_number = "1015000", student_number = (string?)null } } }, Token);
+            "/print/is_union_member",
+            new
+            {
+                users = new[]
+                {
+                    new
+                    {
+                        username = "Ivanov",
+                        union_number = "1015000",
+                        student_number = (string?)null,
+                    },
+                },
+            },
+            Token
+        );
         members.EnsureSuccessStatusCode();
         using var terminal = await client.PostAsJsonAsync("/api/print/terminals", new { name = "Hall" }, Token);
         terminal.EnsureSuccessStatusCode();

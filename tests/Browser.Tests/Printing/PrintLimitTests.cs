@@ -11,7 +11,14 @@ public sealed partial class PrintLimitTests
     [Fact]
     public async Task File_BeyondTheSheetsOfTheMonth_SaysHowManyAreLeft()
     {
-        await using var api = await PrintHall.StartAsync("--Print:MonthlySheets", "5", "--Print:MemberFiles", "1", "--QR_TOKEN_PREFIX", "https://app.example/qr/");
+        await using var api = await PrintHall.StartAsync(
+            "--Print:MonthlySheets",
+            "5",
+            "--Print:MemberFiles",
+            "1",
+            "--QR_TOKEN_PREFIX",
+            "https://app.example/qr/"
+        );
         var token = await PrintHall.PrepareAsync(api);
         await using var terminal = await WindowsTerminal.ConnectAsync(api.BaseAddress, token, Token);
         await using var phone = await Phone.CreateAsync();
@@ -74,8 +81,7 @@ public sealed partial class PrintLimitTests
         {
             using var answer = await client.GetAsync("/print/file/NONE00", Token);
             answered = answer.StatusCode;
-        }
-        while (answered is HttpStatusCode.NotFound);
+        } while (answered is HttpStatusCode.NotFound);
         Assert.Equal(HttpStatusCode.TooManyRequests, answered);
     }
 }

@@ -11,7 +11,13 @@ internal sealed class PrintPage(Phone phone)
     public ILocator Pins => Page.Locator(".file .pin:not(:empty)");
 
     /// <summary>Opens the browser and the page in it.</summary>
-    public static async Task<PrintPage> OpenAsync(Phone phone, ApiServer api, string language = "en-GB", int cameras = 0, string path = "/print")
+    public static async Task<PrintPage> OpenAsync(
+        Phone phone,
+        ApiServer api,
+        string language = "en-GB",
+        int cameras = 0,
+        string path = "/print"
+    )
     {
         await phone.OpenAsync(language, cameras);
         await phone.Page.SetViewportSizeAsync(390, 844);
@@ -29,20 +35,32 @@ internal sealed class PrintPage(Phone phone)
     }
 
     /// <summary>Picks files of the phone.</summary>
-    public Task ChooseAsync(params (string Name, byte[] Content)[] files) => Page.Locator("#picker").SetInputFilesAsync(files.Select(file =>
-        new FilePayload { Name = file.Name, MimeType = file.Name.EndsWith(".pdf", StringComparison.Ordinal) ? "application/pdf" : "application/msword", Buffer = file.Content }));
+    public Task ChooseAsync(params (string Name, byte[] Content)[] files) =>
+        Page.Locator("#picker")
+            .SetInputFilesAsync(
+                files.Select(file => new FilePayload
+                {
+                    Name = file.Name,
+                    MimeType = file.Name.EndsWith(".pdf", StringComparison.Ordinal)
+                        ? "application/pdf"
+                        : "application/msword",
+                    Buffer = file.Content,
+                })
+            );
 
     /// <summary>Drags a file from the desk and lets it go over the page.</summary>
-    public Task DropAsync(string name, byte[] content) => Page.EvaluateAsync(
-        """
-        ([name, content]) => {
-          const dataTransfer = new DataTransfer();
-          const bytes = Uint8Array.from(atob(content), (letter) => letter.charCodeAt(0));
-          dataTransfer.items.add(new File([bytes], name, { type: 'application/pdf' }));
-          document.querySelector('main').dispatchEvent(new DragEvent('drop', { dataTransfer, bubbles: true, cancelable: true }));
-        }
-        """,
-        new[] { name, Convert.ToBase64String(content) });
+    public Task DropAsync(string name, byte[] content) =>
+        Page.EvaluateAsync(
+            """
+            ([name, content]) => {
+              const dataTransfer = new DataTransfer();
+              const bytes = Uint8Array.from(atob(content), (letter) => letter.charCodeAt(0));
+              dataTransfer.items.add(new File([bytes], name, { type: 'application/pdf' }));
+              document.querySelector('main').dispatchEvent(new DragEvent('drop', { dataTransfer, bubbles: true, cancelable: true }));
+            }
+            """,
+            new[] { name, Convert.ToBase64String(content) }
+        );
 
     /// <summary>Unfolds the wishes for the newest file.</summary>
     public Task OpenOptionsAsync() => Page.Locator(".file summary").First.ClickAsync();

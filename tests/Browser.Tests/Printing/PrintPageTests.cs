@@ -41,15 +41,39 @@ public sealed class PrintPageTests
         await phone.Page.CheckAppearanceAsync("print-dialog");
         await page.RetypeAsync($" {code[^6..^3].ToLowerInvariant()}-{code[^3..]}");
         var job = await terminal.ReadUntilAsync("files", Token);
-        Assert.Equal("""{"pages":"1-4,2,12","copies":1,"two_sided":true}""", job["files"]![0]!["options"]!.ToJsonString());
+        Assert.Equal(
+            """{"pages":"1-4,2,12","copies":1,"two_sided":true}""",
+            job["files"]![0]!["options"]!.ToJsonString()
+        );
         await page.ExpectAsync(".job", "Sent to Hall");
         await page.PictureAsync("print-queued");
 
         var id = (string)job["id"]!;
         await terminal.SendAsync(Message(new { ack = id }), Token);
-        await terminal.SendAsync(Message(new { id, state = "printing", sheet = 2, of = 3 }), Token);
+        await terminal.SendAsync(
+            Message(
+                new
+                {
+                    id,
+                    state = "printing",
+                    sheet = 2,
+                    of = 3,
+                }
+            ),
+            Token
+        );
         await page.ExpectAsync(".job", "Hall is printing: sheet 2 of 3");
-        await terminal.SendAsync(Message(new { id, state = "stopped", reason = "paper-out" }), Token);
+        await terminal.SendAsync(
+            Message(
+                new
+                {
+                    id,
+                    state = "stopped",
+                    reason = "paper-out",
+                }
+            ),
+            Token
+        );
         await page.ExpectAsync(".job", "Hall has stopped: no paper");
         await phone.Page.CheckAppearanceAsync("print-stopped");
         await terminal.SendAsync(Message(new { id, state = "done" }), Token);
@@ -126,7 +150,10 @@ public sealed class PrintPageTests
         await phone.Page.Locator("#print-now").ClickAsync();
         await page.PictureAsync("print-scan");
         var job = await terminal.ReadUntilAsync("files", Token);
-        Assert.Equal(["1", "1,3-13"], job["files"]!.AsArray().Select(file => (string)file!["options"]!["pages"]!).Order());
+        Assert.Equal(
+            ["1", "1,3-13"],
+            job["files"]!.AsArray().Select(file => (string)file!["options"]!["pages"]!).Order()
+        );
         await page.ExpectAsync(".file:first-child .job", "Сейчас начнётся");
         await phone.Page.Locator(".file:first-child").GetByText("Отменить печать").ClickAsync();
         await page.ExpectAsync(".file:first-child .job", "Отменено, ничего не печатается");
@@ -168,7 +195,11 @@ public sealed class PrintPageTests
 
         foreach (var status in (int[])[429, 503])
         {
-            await phone.Page.RouteAsync("**/api/print/claims", route => route.FulfillAsync(new() { Status = status }), new() { Times = 1 });
+            await phone.Page.RouteAsync(
+                "**/api/print/claims",
+                route => route.FulfillAsync(new() { Status = status }),
+                new() { Times = 1 }
+            );
             await (status == 429 ? phone.Page.GotoAsync(code) : phone.Page.ReloadAsync());
             await Expect(phone.Page.Locator("#page-problem")).ToBeVisibleAsync();
             await Expect(phone.Page).ToHaveURLAsync(code);

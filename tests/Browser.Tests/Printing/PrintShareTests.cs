@@ -54,7 +54,9 @@ public sealed class PrintShareTests
         await phone.OpenAsync("en-GB", cameras: 0);
         await phone.Browser.GrantPermissionsAsync(["clipboard-read", "clipboard-write"]);
         // Chromium shares only where a system offers something to share to
-        await phone.Browser.AddInitScriptAsync("navigator.share = (data) => { window.shared = data; return Promise.resolve(); }");
+        await phone.Browser.AddInitScriptAsync(
+            "navigator.share = (data) => { window.shared = data; return Promise.resolve(); }"
+        );
         await phone.Page.GotoAsync(new Uri(api.BaseAddress, "/print").ToString());
         await Expect(phone.Page.Locator("#picker")).ToBeEnabledAsync();
         var page = new PrintPage(phone);
@@ -80,24 +82,26 @@ public sealed class PrintShareTests
     }
 
     /// <summary>What a phone does when somebody shares a file to the app: a form that the page has not sent itself.</summary>
-    private static async Task ShareAsync(IPage page, JsonElement target, string name, byte[] content) => await page.EvaluateAsync(
-        """
-        ([action, field, name, content]) => {
-          const files = new DataTransfer();
-          files.items.add(new File([Uint8Array.from(atob(content), (letter) => letter.charCodeAt(0))], name, { type: 'application/pdf' }));
-          const form = document.createElement('form');
-          Object.assign(form, { action, method: 'POST', enctype: 'multipart/form-data' });
-          const input = Object.assign(document.createElement('input'), { type: 'file', name: field, files: files.files });
-          form.append(input);
-          document.body.append(form);
-          form.submit();
-        }
-        """,
-        new[]
-        {
-            target.GetProperty("action").GetString()!,
-            target.GetProperty("params").GetProperty("files")[0].GetProperty("name").GetString()!,
-            name,
-            Convert.ToBase64String(content),
-        });
+    private static async Task ShareAsync(IPage page, JsonElement target, string name, byte[] content) =>
+        await page.EvaluateAsync(
+            """
+            ([action, field, name, content]) => {
+              const files = new DataTransfer();
+              files.items.add(new File([Uint8Array.from(atob(content), (letter) => letter.charCodeAt(0))], name, { type: 'application/pdf' }));
+              const form = document.createElement('form');
+              Object.assign(form, { action, method: 'POST', enctype: 'multipart/form-data' });
+              const input = Object.assign(document.createElement('input'), { type: 'file', name: field, files: files.files });
+              form.append(input);
+              document.body.append(form);
+              form.submit();
+            }
+            """,
+            new[]
+            {
+                target.GetProperty("action").GetString()!,
+                target.GetProperty("params").GetProperty("files")[0].GetProperty("name").GetString()!,
+                name,
+                Convert.ToBase64String(content),
+            }
+        );
 }

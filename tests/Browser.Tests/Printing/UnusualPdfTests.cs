@@ -5,8 +5,7 @@ namespace Actors.Browser.Tests.Printing;
 /// <summary>The server and the pages read PDF with different libraries: what the one takes, the other has to draw.</summary>
 public sealed class UnusualPdfTests
 {
-    private const string IsCentreBlack =
-        """
+    private const string IsCentreBlack = """
         async (picture) => {
           await picture.decode?.();
           const context = new OffscreenCanvas(9, 9).getContext('2d');

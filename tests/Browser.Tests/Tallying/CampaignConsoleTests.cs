@@ -61,7 +61,10 @@ public sealed class CampaignConsoleTests : IAsyncLifetime
         var reader = await TakeLinkAsync(desk);
 
         using var client = _api.CreateClient();
-        var shown = await client.GetFromJsonAsync<JsonNode>($"/qrcode/fete-d-ete/read-metadata/{reader.Segments[^1]}?certificate={ada}", Token);
+        var shown = await client.GetFromJsonAsync<JsonNode>(
+            $"/qrcode/fete-d-ete/read-metadata/{reader.Segments[^1]}?certificate={ada}",
+            Token
+        );
         Assert.Equal("""{"reference":"T-1"}""", shown!["data"]!.ToJsonString());
         await _door.ScanAsync(reader, ada, Token);
         await desk.ClickAsync("Live");
@@ -108,7 +111,10 @@ public sealed class CampaignConsoleTests : IAsyncLifetime
         await _door.LimitAsync(1, Token);
         var north = await _door.AddReaderAsync("Marie", Token, gate: "Nord");
         var south = await _door.AddReaderAsync("Paul", Token, gate: "Sud", direction: "both");
-        var ((ada, _), (grace, _)) = (await _door.AddCertificateAsync("Ada Lovelace", Token), await _door.AddCertificateAsync("Grace Hopper", Token));
+        var ((ada, _), (grace, _)) = (
+            await _door.AddCertificateAsync("Ada Lovelace", Token),
+            await _door.AddCertificateAsync("Grace Hopper", Token)
+        );
         await using var desk = await Desk.OpenAsync(_api.BaseAddress, $"/campaign/{_slug}", locale: "fr-FR");
         await Expect(desk.Value("Déjà venus")).ToHaveTextAsync("0 sur 2");
 
@@ -124,7 +130,11 @@ public sealed class CampaignConsoleTests : IAsyncLifetime
         await Expect(desk.Main.Locator("figure").First.Locator("rect").First).ToBeVisibleAsync();
         await Expect(desk.Row("Ada Lovelace")).ToContainTextAsync("Paul");
         await desk.Page.CheckAppearanceAsync("console-campaign");
-        Assert.StartsWith("start,seen", Encoding.UTF8.GetString(await desk.DownloadAsync("Chiffres en CSV (7 jours)")), StringComparison.Ordinal);
+        Assert.StartsWith(
+            "start,seen",
+            Encoding.UTF8.GetString(await desk.DownloadAsync("Chiffres en CSV (7 jours)")),
+            StringComparison.Ordinal
+        );
 
         await desk.ClickAsync("Traité");
         await Expect(desk.Main).ToContainTextAsync("Aucun conflit à traiter");
@@ -135,7 +145,10 @@ public sealed class CampaignConsoleTests : IAsyncLifetime
     public async Task Task06_Person_IsFound_AScanUndone_TheCodeReplacedAndRevoked()
     {
         var reader = await _door.AddReaderAsync("Marie", Token, gate: "North");
-        var ((zoe, _), (grace, _)) = (await _door.AddCertificateAsync("Zoé Müler", Token), await _door.AddCertificateAsync("Grace Hopper", Token));
+        var ((zoe, _), (grace, _)) = (
+            await _door.AddCertificateAsync("Zoé Müler", Token),
+            await _door.AddCertificateAsync("Grace Hopper", Token)
+        );
         await _door.ScanAsync(reader, zoe, Token);
         await using var desk = await OpenAsync("/people");
         await desk.Field("Search").FillAsync(await _door.ReadCodeAsync(grace, Token));
@@ -156,7 +169,9 @@ public sealed class CampaignConsoleTests : IAsyncLifetime
         await Expect(desk.Notice).ToContainTextAsync("The new code is ready");
         using var client = _api.CreateClient();
         var code = await desk.Main.Locator("code").InnerTextAsync();
-        var typed = (await client.GetFromJsonAsync<JsonNode>($"/pointage/code/{code}?uuid={reader.Segments[^1]}", Token))!["data"]!;
+        var typed = (
+            await client.GetFromJsonAsync<JsonNode>($"/pointage/code/{code}?uuid={reader.Segments[^1]}", Token)
+        )!["data"]!;
         Assert.Equal("Zoé Müller", (string?)typed["data"]!["name"]);
         Assert.Equal("revoked", await _door.ScanAsync(reader, zoe, Token));
         Assert.Equal("duplicate", await _door.ScanAsync(reader, (string)typed["certificate"]!, Token));
@@ -173,7 +188,11 @@ public sealed class CampaignConsoleTests : IAsyncLifetime
     public async Task Task07_WhoCame_IsTakenAwayAsCsvAndAsAWorkbook()
     {
         await _door.AddCertificateAsync("Grace Hopper", Token);
-        await _door.ScanAsync(await _door.AddReaderAsync("Marie", Token, gate: "North"), (await _door.AddCertificateAsync("Zoé Müller", Token)).Id, Token);
+        await _door.ScanAsync(
+            await _door.AddReaderAsync("Marie", Token, gate: "North"),
+            (await _door.AddCertificateAsync("Zoé Müller", Token)).Id,
+            Token
+        );
         await using var desk = await OpenAsync("/people");
         await Expect(desk.Row()).ToHaveCountAsync(2);
         await desk.Page.CheckAppearanceAsync("console-people");

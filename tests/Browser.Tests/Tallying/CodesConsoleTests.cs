@@ -43,7 +43,12 @@ public sealed class CodesConsoleTests
         await desk.ClickAsync("Import", desk.Main.Locator("form"));
 
         await desk.ClickAsync("Import another file");
-        await ChooseAndMapAsync("later.csv", Encoding.UTF8.GetBytes(new StringBuilder(People).Replace("Müller;Zoé", "Roy;Zoé").Replace("Payé", "Remboursé").ToString()));
+        await ChooseAndMapAsync(
+            "later.csv",
+            Encoding.UTF8.GetBytes(
+                new StringBuilder(People).Replace("Müller;Zoé", "Roy;Zoé").Replace("Payé", "Remboursé").ToString()
+            )
+        );
         await Expect(desk.Row("Zoé Roy")).ToContainTextAsync("Takes over the code of Zoé Müller");
         await desk.Field("Revoke the codes of cancelled tickets").CheckAsync();
         await desk.ClickAsync("Import, and revoke 1");
@@ -64,7 +69,13 @@ public sealed class CodesConsoleTests
     public async Task Task03_Codes_ArePrintedAndMailedOnce_ThoughTheServerIsKilled()
     {
         await using var smtp = await MailServer.StartAsync();
-        string[] settings = ["--Mail:Host=127.0.0.1", $"--Mail:Port={smtp.Port}", "--Mail:Security=none", "--Mail:From=desk@example.org"];
+        string[] settings =
+        [
+            "--Mail:Host=127.0.0.1",
+            $"--Mail:Port={smtp.Port}",
+            "--Mail:Security=none",
+            "--Mail:From=desk@example.org",
+        ];
         await using var api = await ApiProcess.StartAsync(Stop, [.. settings, "--Mail:Enabled=false"]);
         using var door = await Door.OpenAsync(api, "gala", Stop);
         var (_, withoutAddress) = await door.AddCertificateAsync("Ada Lovelace", Stop);
@@ -73,7 +84,10 @@ public sealed class CodesConsoleTests
         await using var desk = await Desk.OpenAsync(api.BaseAddress, "/console/campaigns/gala/codes");
         await desk.Field("Format").SelectOptionAsync("Label printer, 100 × 62 mm");
         await Expect(desk.Value("Pages")).ToHaveTextAsync("4");
-        Assert.Equal([withoutAddress], await new Printout(await desk.DownloadAsync("Download PDF")).ScanAsync("console-label"));
+        Assert.Equal(
+            [withoutAddress],
+            await new Printout(await desk.DownloadAsync("Download PDF")).ScanAsync("console-label")
+        );
 
         await desk.ClickAsync("Write the mail");
         await desk.SubmitAsync();
@@ -110,7 +124,11 @@ public sealed class CodesConsoleTests
 
         async Task ImportAsync(string rows)
         {
-            using var answer = await client.PostAsync(new Uri("/api/campaigns/gala/import", UriKind.Relative), new StringContent($"Name;Email\n{rows}"), Stop);
+            using var answer = await client.PostAsync(
+                new Uri("/api/campaigns/gala/import", UriKind.Relative),
+                new StringContent($"Name;Email\n{rows}"),
+                Stop
+            );
             answer.EnsureSuccessStatusCode();
         }
     }

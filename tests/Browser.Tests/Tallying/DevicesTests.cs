@@ -34,7 +34,8 @@ public sealed class DevicesTests
         await phone.Page.Locator("#switch").ClickAsync();
         await phone.Page.WaitForFunctionAsync(
             "before => { const id = document.getElementById('video').srcObject?.getVideoTracks()[0]?.getSettings().deviceId; return id && id !== before; }",
-            before);
+            before
+        );
         await Expect(phone.Page.Locator("#stop")).ToBeVisibleAsync();
     }
 
@@ -60,5 +61,7 @@ public sealed class DevicesTests
     }
 
     private static Task<string> CameraAsync(Phone phone) =>
-        phone.Page.EvaluateAsync<string>("() => document.getElementById('video').srcObject.getVideoTracks()[0].getSettings().deviceId");
+        phone.Page.EvaluateAsync<string>(
+            "() => document.getElementById('video').srcObject.getVideoTracks()[0].getSettings().deviceId"
+        );
 }

@@ -56,7 +56,9 @@ public sealed class DoorTests : IAsyncLifetime
     public async Task Clock_SetWhileOpen_RefusesNoValidCertificate()
     {
         await _phone.OpenAsync(cameras: 0);
-        await Page.AddInitScriptAsync("{ const now = Date.now; self.hoursOff = -3; Date.now = () => now() + hoursOff * 3_600_000; }");
+        await Page.AddInitScriptAsync(
+            "{ const now = Date.now; self.hoursOff = -3; Date.now = () => now() + hoursOff * 3_600_000; }"
+        );
         await _reader.OpenAsync(_address);
         await ScanAtAsync(0, 5, -3);
         await _phone.Browser.SetOfflineAsync(true);
@@ -70,7 +72,11 @@ public sealed class DoorTests : IAsyncLifetime
         {
             foreach (var hours in hoursOff)
             {
-                var (_, code) = await _door.AddCertificateAsync("Ada Lovelace", Token, validAround: TimeSpan.FromHours(1));
+                var (_, code) = await _door.AddCertificateAsync(
+                    "Ada Lovelace",
+                    Token,
+                    validAround: TimeSpan.FromHours(1)
+                );
                 await Page.EvaluateAsync("hours => self.hoursOff = hours", hours);
                 await _reader.ScanAsync(code, "first");
             }
@@ -82,7 +88,9 @@ public sealed class DoorTests : IAsyncLifetime
     {
         var (_, code) = await _door.AddCertificateAsync("Ada Lovelace", Token, validAround: TimeSpan.FromHours(1));
         await _phone.OpenAsync(cameras: 0);
-        await Page.AddInitScriptAsync("if (!sessionStorage.corrected) { const now = Date.now; Date.now = () => now() - 3 * 3_600_000; }");
+        await Page.AddInitScriptAsync(
+            "if (!sessionStorage.corrected) { const now = Date.now; Date.now = () => now() - 3 * 3_600_000; }"
+        );
         // the browser's offline mode lets the service worker and a connecting websocket through
         using var network = TcpRelay.Start(new IPEndPoint(IPAddress.Loopback, _address.Port));
         var address = new UriBuilder(_address) { Port = network.Endpoint.Port }.Uri;
@@ -100,7 +108,11 @@ public sealed class DoorTests : IAsyncLifetime
         await ReconnectAsync();
 
         var scan = Assert.Single(await _door.ReadEventsAsync(Token));
-        Assert.Equal(TimeProvider.System.GetUtcNow(), scan.GetProperty("readerTime").GetDateTimeOffset(), TimeSpan.FromHours(1));
+        Assert.Equal(
+            TimeProvider.System.GetUtcNow(),
+            scan.GetProperty("readerTime").GetDateTimeOffset(),
+            TimeSpan.FromHours(1)
+        );
     }
 
     [Fact]
@@ -122,7 +134,16 @@ public sealed class DoorTests : IAsyncLifetime
         {
             using var staff = _api.CreateClient();
             var route = _address.AbsolutePath.Replace("open-reader", "save-reader", StringComparison.Ordinal);
-            using var saved = await staff.PostAsJsonAsync(route, new { name = "Porte nord", enable_tallying = true, validity_end = day }, Token);
+            using var saved = await staff.PostAsJsonAsync(
+                route,
+                new
+                {
+                    name = "Porte nord",
+                    enable_tallying = true,
+                    validity_end = day,
+                },
+                Token
+            );
             saved.EnsureSuccessStatusCode();
         }
     }
@@ -140,20 +161,22 @@ public sealed class DoorTests : IAsyncLifetime
         await _reader.OpenAsync(_address);
         await Page.Locator("#tab-search").ClickAsync();
         await Page.Locator("#search").PressSequentiallyAsync("ada");
-        await Page.Locator("#search").EvaluateAsync(
-            """
-            (field, text) => [...text, 'Enter'].forEach((us, i) => {
-              const [key, code] = {
-                '+': ['Dead', 'Equal'], ':': ['Ö', 'Semicolon'], '-': ['ß', 'Minus'], '/': ['-', 'Slash'],
-                '*': ['(', 'Digit8'], Y: ['Z', 'KeyY'], Z: ['Y', 'KeyZ'],
-              }[us] ?? [us, ''];
-              const init = { key, code, shiftKey: '+:*'.includes(us), isComposing: text[i - 1] === '+', cancelable: true };
-              const stroke = new KeyboardEvent('keydown', init);
-              Object.defineProperty(stroke, 'timeStamp', { value: i + (i > 40 ? 70 : 0) });
-              if (field.dispatchEvent(stroke)) field.value += key;
-            })
-            """,
-            code);
+        await Page.Locator("#search")
+            .EvaluateAsync(
+                """
+                (field, text) => [...text, 'Enter'].forEach((us, i) => {
+                  const [key, code] = {
+                    '+': ['Dead', 'Equal'], ':': ['Ö', 'Semicolon'], '-': ['ß', 'Minus'], '/': ['-', 'Slash'],
+                    '*': ['(', 'Digit8'], Y: ['Z', 'KeyY'], Z: ['Y', 'KeyZ'],
+                  }[us] ?? [us, ''];
+                  const init = { key, code, shiftKey: '+:*'.includes(us), isComposing: text[i - 1] === '+', cancelable: true };
+                  const stroke = new KeyboardEvent('keydown', init);
+                  Object.defineProperty(stroke, 'timeStamp', { value: i + (i > 40 ? 70 : 0) });
+                  if (field.dispatchEvent(stroke)) field.value += key;
+                })
+                """,
+                code
+            );
 
         await _reader.ExpectAnswerAsync("first");
         await Expect(Page.Locator("#search")).ToHaveValueAsync("ada");
@@ -208,7 +231,10 @@ public sealed class DoorTests : IAsyncLifetime
             await Page.SetViewportSizeAsync(width, height);
             await _reader.PictureAsync($"camera-{width}x{height}");
             var camera = (await Page.Locator("#video").BoundingBoxAsync())!;
-            Assert.True(Math.Min(camera.Width, camera.Height) >= 240, $"{camera.Width}x{camera.Height} of {width}x{height}");
+            Assert.True(
+                Math.Min(camera.Width, camera.Height) >= 240,
+                $"{camera.Width}x{camera.Height} of {width}x{height}"
+            );
             await Expect(Page.Locator("#tab-search")).ToBeInViewportAsync();
             await Expect(Page.Locator("#direction")).ToBeInViewportAsync();
         }
@@ -240,9 +266,19 @@ public sealed class DoorTests : IAsyncLifetime
     private async Task ScanAtAnotherDoorAsync(string certificate)
     {
         var other = await _door.AddReaderAsync("Porte sud", Token);
-        var scan = new { certificate, @event = Guid.NewGuid(), timestamp = TimeProvider.System.GetUtcNow().ToUnixTimeSeconds(), offline = true };
+        var scan = new
+        {
+            certificate,
+            @event = Guid.NewGuid(),
+            timestamp = TimeProvider.System.GetUtcNow().ToUnixTimeSeconds(),
+            offline = true,
+        };
         using var client = _api.CreateClient();
-        using var answer = await client.PostAsJsonAsync($"/pointage/?uuid={other.Segments[^1]}", new { events = new[] { scan } }, Token);
+        using var answer = await client.PostAsJsonAsync(
+            $"/pointage/?uuid={other.Segments[^1]}",
+            new { events = new[] { scan } },
+            Token
+        );
         answer.EnsureSuccessStatusCode();
     }
 }

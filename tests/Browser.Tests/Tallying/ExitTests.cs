@@ -16,8 +16,10 @@ public sealed class ExitTests
         var (_, grace) = await door.AddCertificateAsync("Grace Hopper", Token);
         await using var north = await Phone.CreateAsync();
         await using var south = await Phone.CreateAsync();
-        var (entrance, exit) = (await OpenAsync(north, await door.AddReaderAsync("Porte nord", Token, gate: "Nord")),
-            await OpenAsync(south, await door.AddReaderAsync("Porte sud", Token, gate: "Sud", direction: "both")));
+        var (entrance, exit) = (
+            await OpenAsync(north, await door.AddReaderAsync("Porte nord", Token, gate: "Nord")),
+            await OpenAsync(south, await door.AddReaderAsync("Porte sud", Token, gate: "Sud", direction: "both"))
+        );
 
         await entrance.ScanAsync(ada, "first");
         await exit.ExpectTextAsync("#counter", "1 sur 2");
@@ -37,7 +39,9 @@ public sealed class ExitTests
         await entrance.ExpectTextAsync("#answer-word", "De retour");
         await exit.ExpectTextAsync("#counter", "2 sur 2");
         // it is said for a few seconds only
-        var said = north.Page.WaitForFunctionAsync("() => document.getElementById('notices').textContent.includes('Scan annulé')");
+        var said = north.Page.WaitForFunctionAsync(
+            "() => document.getElementById('notices').textContent.includes('Scan annulé')"
+        );
         await north.Page.Locator("#last-scan-undo").ClickAsync();
         await said;
         await exit.ExpectTextAsync("#counter", "1 sur 2");
@@ -52,7 +56,8 @@ public sealed class ExitTests
         var log = await door.ReadEventsAsync(Token);
         Assert.Equal(
             ["first", "first", "left", "absent", "first", "undone", "first"],
-            log.Select(row => row.GetProperty("outcome").GetString()));
+            log.Select(row => row.GetProperty("outcome").GetString())
+        );
     }
 
     [Fact]

@@ -12,7 +12,8 @@ public sealed class FirstEventTests
     {
         await using var api = await ApiProcess.StartWithoutTokenAsync(Stop);
         await using var desk = await Desk.OpenAsync(api.BaseAddress, token: null);
-        await desk.Field("Token").FillAsync((await File.ReadAllTextAsync(Path.Combine(api.DataPath, "admin-token"), Stop)).Trim());
+        await desk.Field("Token")
+            .FillAsync((await File.ReadAllTextAsync(Path.Combine(api.DataPath, "admin-token"), Stop)).Trim());
         await desk.ClickAsync("Sign in");
         await desk.GoAsync("Campaigns");
         await desk.ClickAsync("New campaign");
@@ -20,8 +21,13 @@ public sealed class FirstEventTests
         await desk.SubmitAsync();
 
         await desk.ClickAsync("Import");
-        var rows = Enumerable.Range(1, 500).Select(number => $"Müller {number:000};Zoé;zoe{number}@example.org;T-{number}\r\n");
-        await desk.ChooseFileAsync("participants.csv", Encoding.Latin1.GetBytes($"Nom;Prénom;E-mail;N° de billet\r\n{string.Concat(rows)}"));
+        var rows = Enumerable
+            .Range(1, 500)
+            .Select(number => $"Müller {number:000};Zoé;zoe{number}@example.org;T-{number}\r\n");
+        await desk.ChooseFileAsync(
+            "participants.csv",
+            Encoding.Latin1.GetBytes($"Nom;Prénom;E-mail;N° de billet\r\n{string.Concat(rows)}")
+        );
         await Expect(desk.Value("New")).ToHaveTextAsync("500");
         await desk.ClickAsync("Import", desk.Main.Locator("form"));
         await desk.ClickAsync("Print or send the codes");

@@ -21,7 +21,8 @@ public sealed class IncompleteDownloadTests
         await phone.OpenAsync(cameras: 0);
         var pagesLeft = 2;
         await phone.Browser.RouteAsync("**/pointage/?*", route =>
-            Interlocked.Decrement(ref pagesLeft) >= 0 ? route.ContinueAsync() : route.AbortAsync());
+            Interlocked.Decrement(ref pagesLeft) >= 0 ? route.ContinueAsync() : route.AbortAsync()
+        );
         await phone.Browser.RouteWebSocketAsync("**/hubs/**", socket => _ = socket.CloseAsync());
         var page = new ReaderPage(phone);
 
@@ -65,7 +66,10 @@ public sealed class IncompleteDownloadTests
         var address = await door.AddReaderAsync("Accueil", Token);
         using var staff = api.CreateClient();
         using var saved = await staff.PostAsJsonAsync(
-            $"/qrcode/{campaign}/save-reader/{address.Segments[^1]}", new { enable_tallying = false }, Token);
+            $"/qrcode/{campaign}/save-reader/{address.Segments[^1]}",
+            new { enable_tallying = false },
+            Token
+        );
         saved.EnsureSuccessStatusCode();
         await using var phone = await Phone.CreateAsync();
         await phone.OpenAsync("en-GB", cameras: 0);
@@ -85,10 +89,20 @@ public sealed class IncompleteDownloadTests
     {
         using var client = api.CreateClient();
         var timestamp = TimeProvider.System.GetUtcNow().ToUnixTimeSeconds();
-        var events = Enumerable.Range(0, count)
-            .Select(_ => new { @event = Guid.NewGuid(), timestamp, type = "refused", reason = "forged" });
+        var events = Enumerable
+            .Range(0, count)
+            .Select(_ => new
+            {
+                @event = Guid.NewGuid(),
+                timestamp,
+                type = "refused",
+                reason = "forged",
+            });
         using var answer = await client.PostAsJsonAsync(
-            $"/pointage/?uuid={reader.Segments[^1]}", new { events }, Token);
+            $"/pointage/?uuid={reader.Segments[^1]}",
+            new { events },
+            Token
+        );
         answer.EnsureSuccessStatusCode();
     }
 }

@@ -27,7 +27,9 @@ public sealed class LanguageTests
         await using var api = await TestApi.StartAsync();
         await using var phone = await Phone.CreateAsync();
         await phone.OpenAsync("fr-FR", cameras: 0);
-        await phone.Page.GotoAsync(new Uri(api.BaseAddress, $"/qrcode/concert/open-reader/{Guid.NewGuid()}").ToString());
+        await phone.Page.GotoAsync(
+            new Uri(api.BaseAddress, $"/qrcode/concert/open-reader/{Guid.NewGuid()}").ToString()
+        );
         await Expect(phone.Page.Locator("#opening-title")).ToHaveTextAsync("Lecteur inconnu");
 
         await phone.Page.Locator("#opening-language").ClickAsync();

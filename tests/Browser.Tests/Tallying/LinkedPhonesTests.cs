@@ -15,7 +15,10 @@ public sealed class LinkedPhonesTests
         var a = await venue.AddPhoneAsync("Door A", isIsolated: true);
         var b = await venue.AddPhoneAsync("Door B", isFirefox: true);
         var c = await venue.AddPhoneAsync("Door C", isIsolated: true, direction: "both");
-        await Task.WhenAll(a.ExpectAsync("doors", "Connected with Door B"), c.ExpectAsync("doors", "Connected with Door B"));
+        await Task.WhenAll(
+            a.ExpectAsync("doors", "Connected with Door B"),
+            c.ExpectAsync("doors", "Connected with Door B")
+        );
         await a.PictureAsync("links-1-online");
 
         // first the server falls silent, as behind a router that has lost its uplink
@@ -24,12 +27,19 @@ public sealed class LinkedPhonesTests
         DoorPhone[] doors = [a, b, c];
         for (var door = 0; door < doors.Length; door++)
         {
-            Assert.StartsWith("first", await doors[door].ScanAsync(guests[door], $"links-2-first-{door}"), StringComparison.Ordinal);
+            Assert.StartsWith(
+                "first",
+                await doors[door].ScanAsync(guests[door], $"links-2-first-{door}"),
+                StringComparison.Ordinal
+            );
             await api.KillAsync();
             await Task.WhenAll(doors.Select(phone => phone.ExpectAsync("counter", $"Inside: about {door + 1} ")));
             foreach (var other in doors.Where(phone => phone != doors[door]))
             {
-                Assert.Matches($@"(?s)^seen.* by Door {"ABC"[door]} \(\d\d:\d\d", await other.ScanAsync(guests[door], "links-3-seen"));
+                Assert.Matches(
+                    $@"(?s)^seen.* by Door {"ABC"[door]} \(\d\d:\d\d",
+                    await other.ScanAsync(guests[door], "links-3-seen")
+                );
             }
         }
 
@@ -56,7 +66,15 @@ public sealed class LinkedPhonesTests
         await c.TouchAsync("sync");
         await c.ExpectAsync("pending", "Everything is sent");
         await c.ExpectAsync("counter", "Inside: 2");
-        string[] all = ["Door A seen first", "Door A seen first", "Door A undo undone", "Door B seen first", "Door C exit left", "Door C seen first"];
+        string[] all =
+        [
+            "Door A seen first",
+            "Door A seen first",
+            "Door A undo undone",
+            "Door B seen first",
+            "Door C exit left",
+            "Door C seen first",
+        ];
         Assert.Equal(all, await venue.ReadLogAsync());
 
         await a.RestartAsync();
@@ -94,18 +112,29 @@ public sealed class LinkedPhonesTests
         Assert.StartsWith("first", await a.ScanAsync(guests[0]), StringComparison.Ordinal);
 
         await a.PairWithAsync(stranger);
-        await Task.WhenAll(a.ExpectAsync("pairing", "not a reader of this event"), stranger.ExpectAsync("pairing", "not a reader of this event"));
+        await Task.WhenAll(
+            a.ExpectAsync("pairing", "not a reader of this event"),
+            stranger.ExpectAsync("pairing", "not a reader of this event")
+        );
         await a.PictureAsync("refused-stranger");
         await a.TouchAsync("pairing-close");
         await a.PairWithAsync(lost);
-        await Task.WhenAll(a.ExpectAsync("pairing", "reader was ended"), lost.ExpectAsync("pairing", "refuses this reader"));
+        await Task.WhenAll(
+            a.ExpectAsync("pairing", "reader was ended"),
+            lost.ExpectAsync("pairing", "refuses this reader")
+        );
 
         foreach (var refused in (DoorPhone[])[stranger, lost])
         {
-            Assert.Equal("0", await refused.RunAsync("""
-                new Promise(resolve => indexedDB.open('actors').onsuccess = ({ target }) =>
-                  target.result.transaction('pointage').objectStore('pointage').count().onsuccess = ({ target }) => resolve(target.result))
-                """));
+            Assert.Equal(
+                "0",
+                await refused.RunAsync(
+                    """
+                    new Promise(resolve => indexedDB.open('actors').onsuccess = ({ target }) =>
+                      target.result.transaction('pointage').objectStore('pointage').count().onsuccess = ({ target }) => resolve(target.result))
+                    """
+                )
+            );
         }
     }
 }

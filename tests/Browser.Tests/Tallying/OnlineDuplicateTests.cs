@@ -21,7 +21,18 @@ public sealed class OnlineDuplicateTests
 
         // A reader that has not heard of the first scan yet asks the server, as an old client does.
         using var client = api.CreateClient(admin: false);
-        var body = new { events = new[] { new { certificate, @event = Guid.NewGuid(), timestamp = TimeProvider.System.GetUtcNow().ToUnixTimeSeconds() } } };
+        var body = new
+        {
+            events = new[]
+            {
+                new
+                {
+                    certificate,
+                    @event = Guid.NewGuid(),
+                    timestamp = TimeProvider.System.GetUtcNow().ToUnixTimeSeconds(),
+                },
+            },
+        };
         using var answer = await client.PostAsJsonAsync($"/pointage/?uuid={southReader.Segments[^1]}", body, Token);
         answer.EnsureSuccessStatusCode();
 

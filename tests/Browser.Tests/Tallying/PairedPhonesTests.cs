@@ -29,7 +29,10 @@ public abstract class PairedPhonesTests(bool isFirefox)
         await a.PictureAsync("hand-3-scanned");
         await b.LookAtAsync(a);
         await Task.WhenAll(a.StopCameraAsync(), b.StopCameraAsync());
-        await Task.WhenAll(a.ExpectAsync("pairing", "Turn on the hotspot"), b.ExpectAsync("pairing", "Turn on the hotspot"));
+        await Task.WhenAll(
+            a.ExpectAsync("pairing", "Turn on the hotspot"),
+            b.ExpectAsync("pairing", "Turn on the hotspot")
+        );
         await a.Chromium!.Page.CheckAppearanceAsync("hand-4-isolated");
 
         // in another order, and the second scan comes late
@@ -44,7 +47,10 @@ public abstract class PairedPhonesTests(bool isFirefox)
         await ExpectKnownAsync(b, guests[0], "Door A", inside: 1);
 
         await b.Host.SetOutOfReachAsync(isOut: true);
-        await Task.WhenAll(a.ExpectAsync("doors", "Door B: out of reach"), b.ExpectAsync("doors", "Door A: out of reach"));
+        await Task.WhenAll(
+            a.ExpectAsync("doors", "Door B: out of reach"),
+            b.ExpectAsync("doors", "Door A: out of reach")
+        );
         Assert.StartsWith("first", await b.ScanAsync(guests[1]), StringComparison.Ordinal);
         await a.PictureAsync("hand-6-break");
         // longer than browsers keep a connection that nobody answers (RFC 7675); no fake clock reaches that timer
@@ -80,7 +86,10 @@ public abstract class PairedPhonesTests(bool isFirefox)
         await a.ExpectAsync("app", "Connected with Door B");
         await a.PictureAsync(picture);
         await a.StopCameraAsync();
-        await Task.WhenAll(a.ExpectAsync("doors", "Connected with Door B"), b.ExpectAsync("doors", "Connected with Door A"));
+        await Task.WhenAll(
+            a.ExpectAsync("doors", "Connected with Door B"),
+            b.ExpectAsync("doors", "Connected with Door A")
+        );
     }
 
     private static async Task ExpectKnownAsync(DoorPhone phone, string guest, string door, int inside)

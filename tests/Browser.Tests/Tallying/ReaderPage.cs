@@ -51,8 +51,7 @@ public sealed class ReaderPage(Phone phone)
     }
 
     /// <summary>Waits until the server has answered a synchronisation.</summary>
-    public Task WaitUntilSynchronisedAsync() =>
-        Page.Locator(".status[data-stale=false]").WaitForAsync();
+    public Task WaitUntilSynchronisedAsync() => Page.Locator(".status[data-stale=false]").WaitForAsync();
 
     /// <summary>Puts the answer away.</summary>
     public async Task DismissAsync()
@@ -64,7 +63,9 @@ public sealed class ReaderPage(Phone phone)
     /// <summary>Puts the answer away and ends filming.</summary>
     public async Task StopCameraAsync()
     {
-        await Page.EvaluateAsync("() => { document.getElementById('answer').close(); document.getElementById('stop').click(); }");
+        await Page.EvaluateAsync(
+            "() => { document.getElementById('answer').close(); document.getElementById('stop').click(); }"
+        );
         await Expect(Page.Locator("#start")).ToBeVisibleAsync();
     }
 
@@ -82,7 +83,10 @@ public sealed class ReaderPage(Phone phone)
         catch (TimeoutException missing)
         {
             await PictureAsync("missing-" + tone);
-            throw new TimeoutException($"No answer '{tone}'. The page said:\n{string.Join('\n', phone.Diary)}", missing);
+            throw new TimeoutException(
+                $"No answer '{tone}'. The page said:\n{string.Join('\n', phone.Diary)}",
+                missing
+            );
         }
     }
 

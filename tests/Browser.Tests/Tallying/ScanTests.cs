@@ -62,6 +62,8 @@ public sealed class ScanTests
         await page.ExpectAnswerAsync("refused");
         Assert.Equal(reason, await page.Answer.GetAttributeAsync("data-reason"));
         await page.PictureAsync("answer-" + reason);
-        Assert.DoesNotContain(await door.ReadEventsAsync(Token), seen => seen.GetProperty("outcome").GetString() == "first");
+        Assert.DoesNotContain(await door.ReadEventsAsync(Token), seen =>
+            seen.GetProperty("outcome").GetString() == "first"
+        );
     }
 }

@@ -30,7 +30,9 @@ public sealed class UpdateTests
         await page.DismissAsync();
 
         await notice.Locator("button").ClickAsync();
-        await phone.Page.WaitForFunctionAsync("() => globalThis.sameDocument !== true && navigator.serviceWorker.controller !== null");
+        await phone.Page.WaitForFunctionAsync(
+            "() => globalThis.sameDocument !== true && navigator.serviceWorker.controller !== null"
+        );
         await Expect(phone.Page.Locator("#app")).ToBeVisibleAsync();
         await Expect(notice).Not.ToBeVisibleAsync();
     }

@@ -25,11 +25,20 @@ internal sealed class Venue : IAsyncDisposable
     public async Task<List<string>> InviteAsync(int count)
     {
         string[] names = ["Ada Lovelace", "Grace Hopper", "Alan Turing", "Edsger Dijkstra"];
-        return [.. (await Task.WhenAll(names[..count].Select(name => Door.AddCertificateAsync(name, Token)))).Select(guest => guest.QrText)];
+        return
+        [
+            .. (await Task.WhenAll(names[..count].Select(name => Door.AddCertificateAsync(name, Token)))).Select(
+                guest => guest.QrText
+            ),
+        ];
     }
 
-    public async Task<DoorPhone> AddPhoneAsync(string name, bool isFirefox = false, bool isIsolated = false, string direction = "entry") =>
-        await AddPhoneAsync(await Door.AddReaderAsync(name, Token, direction: direction), isFirefox, isIsolated);
+    public async Task<DoorPhone> AddPhoneAsync(
+        string name,
+        bool isFirefox = false,
+        bool isIsolated = false,
+        string direction = "entry"
+    ) => await AddPhoneAsync(await Door.AddReaderAsync(name, Token, direction: direction), isFirefox, isIsolated);
 
     public async Task<DoorPhone> AddPhoneAsync(Uri address, bool isFirefox = false, bool isIsolated = false)
     {
@@ -40,7 +49,13 @@ internal sealed class Venue : IAsyncDisposable
     }
 
     public async Task<string[]> ReadLogAsync() =>
-        [.. (await Door.ReadEventsAsync(Token)).Select(row => $"{row.GetProperty("readerName")} {row.GetProperty("type")} {row.GetProperty("outcome")}").Order(StringComparer.Ordinal)];
+        [
+            .. (await Door.ReadEventsAsync(Token))
+                .Select(row =>
+                    $"{row.GetProperty("readerName")} {row.GetProperty("type")} {row.GetProperty("outcome")}"
+                )
+                .Order(StringComparer.Ordinal),
+        ];
 
     public ValueTask RemovePhoneAsync(DoorPhone phone)
     {

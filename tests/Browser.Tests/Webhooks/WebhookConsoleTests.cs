@@ -30,7 +30,10 @@ public sealed class WebhookConsoleTests
         Assert.Equal((unanswered.Id, unanswered.Body, "alert.opened"), (repeated.Id, repeated.Body, repeated.Type));
 
         await Expect(desk.Main).ToContainTextAsync("HTTP 401. Vérifiez l’adresse");
-        Assert.Matches("A webhook cannot deliver", await client.GetStringAsync(new Uri("/api/status", UriKind.Relative), Stop));
+        Assert.Matches(
+            "A webhook cannot deliver",
+            await client.GetStringAsync(new Uri("/api/status", UriKind.Relative), Stop)
+        );
         await desk.Row("Alerte ouverte").Locator("summary").ClickAsync();
         await desk.Page.CheckAppearanceAsync("console-webhook");
         await desk.ClickAsync("Ignorer cet événement");
@@ -48,7 +51,10 @@ public sealed class WebhookConsoleTests
 
         var resent = await other.NextAsync();
         Assert.Equal(unanswered.Id, resent.Id);
-        Assert.True(resent.IsSignedWith(await desk.Main.Locator(".copyable code").InnerTextAsync()) && !resent.IsSignedWith(secret));
+        Assert.True(
+            resent.IsSignedWith(await desk.Main.Locator(".copyable code").InnerTextAsync())
+                && !resent.IsSignedWith(secret)
+        );
         await desk.GoAsync("Webhooks");
         await desk.ClickAsync("Supprimer");
         await desk.SubmitAsync();
@@ -74,9 +80,18 @@ public sealed class WebhookConsoleTests
         await desk.Page.CheckAppearanceAsync("console-webhooks");
 
         // a test does not wait for the end of a pause
-        await using var storage = new ServiceCollection().AddSqliteStorage(api.DataPath, exclusive: false).BuildServiceProvider();
+        await using var storage = new ServiceCollection()
+            .AddSqliteStorage(api.DataPath, exclusive: false)
+            .BuildServiceProvider();
         var hooks = storage.GetRequiredService<WebhookStore>();
-        await hooks.SetFailuresAsync((await hooks.ListAsync(Stop))[0] with { Failures = 11, RetryAt = TimeProvider.System.GetUtcNow().AddHours(7) }, Stop);
+        await hooks.SetFailuresAsync(
+            (await hooks.ListAsync(Stop))[0] with
+            {
+                Failures = 11,
+                RetryAt = TimeProvider.System.GetUtcNow().AddHours(7),
+            },
+            Stop
+        );
         await desk.ClickAsync("Case management");
         await desk.ClickAsync("Send a test");
         await Expect(desk.Row("delivered")).ToContainTextAsync("HTTP 204");

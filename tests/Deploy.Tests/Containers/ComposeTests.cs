@@ -28,12 +28,22 @@ public sealed class ComposeTests(Engine engine, ITestOutputHelper output) : ICla
         await using var guide = engine.Open("docs/operate/containers.md");
         guide.Replacements["$(openssl rand -hex 24)"] = $"""'a;b=c, \$d "e" \'f #é'{"\n"}Public__TimeZone={Zone}""";
         guide.Replacements["5080"] = $"{LoopbackPorts.Next()}";
-        Assert.Contains("write a password", (await engine.Shell.TryAsync($"ACTORS_NAME=localhost {Compose} config", Cancel)).Output, StringComparison.Ordinal);
+        Assert.Contains(
+            "write a password",
+            (await engine.Shell.TryAsync($"ACTORS_NAME=localhost {Compose} config", Cancel)).Output,
+            StringComparison.Ordinal
+        );
 
         await StepAsync("built and started", async () =>
         {
-            var token = (await guide.RunSectionAsync("Start", Cancel)).Split('\n').Single(line => line.StartsWith("act_", StringComparison.Ordinal));
-            _client = new HttpClient(Trusting()) { BaseAddress = s_site, DefaultRequestHeaders = { Authorization = new("Bearer", token) } };
+            var token = (await guide.RunSectionAsync("Start", Cancel))
+                .Split('\n')
+                .Single(line => line.StartsWith("act_", StringComparison.Ordinal));
+            _client = new HttpClient(Trusting())
+            {
+                BaseAddress = s_site,
+                DefaultRequestHeaders = { Authorization = new("Bearer", token) },
+            };
         });
         await StepAsync("confined", CheckContainersAsync);
         await StepAsync("a scan, a print, badges, the console", UseAsync);
@@ -47,7 +57,13 @@ public sealed class ComposeTests(Engine engine, ITestOutputHelper output) : ICla
             await KillAsync("actors-api-1 actors-redis-1");
             _mayProxyFail = false;
         });
-        await StepAsync("scaled", async () => Assert.EndsWith("4 active silos", await guide.RunSectionAsync("Look and scale", Cancel), StringComparison.Ordinal));
+        await StepAsync("scaled", async () =>
+            Assert.EndsWith(
+                "4 active silos",
+                await guide.RunSectionAsync("Look and scale", Cancel),
+                StringComparison.Ordinal
+            )
+        );
         await StepAsync("stopped and started", async () =>
         {
             await StopAsync();
@@ -60,7 +76,11 @@ public sealed class ComposeTests(Engine engine, ITestOutputHelper output) : ICla
             await PostAsync("/api/campaigns", new { name = "Later" });
             await guide.RunSectionAsync("Backup and restore", Cancel);
             await ScanAsync();
-            Assert.DoesNotContain("Later", await Client.GetStringAsync("/api/campaigns", Cancel), StringComparison.Ordinal);
+            Assert.DoesNotContain(
+                "Later",
+                await Client.GetStringAsync("/api/campaigns", Cancel),
+                StringComparison.Ordinal
+            );
         });
         await StepAsync("all killed, and made anew", async () =>
         {
@@ -70,17 +90,26 @@ public sealed class ComposeTests(Engine engine, ITestOutputHelper output) : ICla
             await ScanAsync();
             await PrintAsync();
         });
-        await StepAsync("the server's image alone", async () => Assert.Contains("act_", await guide.RunToEndAsync(Cancel), StringComparison.Ordinal));
+        await StepAsync("the server's image alone", async () =>
+            Assert.Contains("act_", await guide.RunToEndAsync(Cancel), StringComparison.Ordinal)
+        );
     }
 
     private async Task CheckContainersAsync()
     {
-        output.WriteLine(await engine.RunAsync("docker images --format '{{.Repository}} {{.Size}}' | grep -E 'actors-|/base'"));
+        output.WriteLine(
+            await engine.RunAsync("docker images --format '{{.Repository}} {{.Size}}' | grep -E 'actors-|/base'")
+        );
         Assert.Equal(Enumerable.Repeat("healthy", 5), await engine.InspectAsync(Ours, "{{.State.Health.Status}}"));
-        Assert.Equal("actors-proxy-1", await engine.RunAsync("docker ps --format '{{.Names}} {{.Ports}}' | grep -e '->' | cut -d' ' -f1"));
+        Assert.Equal(
+            "actors-proxy-1",
+            await engine.RunAsync("docker ps --format '{{.Names}} {{.Ports}}' | grep -e '->' | cut -d' ' -f1")
+        );
         foreach (var program in new[] { "silo", "api" })
         {
-            var inside = await engine.RunAsync($"docker exec actors-{program}-1 bash -c 'id -u; grep CapBnd /proc/1/status; ! touch /opt/actors/x'");
+            var inside = await engine.RunAsync(
+                $"docker exec actors-{program}-1 bash -c 'id -u; grep CapBnd /proc/1/status; ! touch /opt/actors/x'"
+            );
             Assert.Contains("1654\n", inside, StringComparison.Ordinal);
             Assert.Contains("CapBnd:\t0000000000000000", inside, StringComparison.Ordinal);
             Assert.Contains("Read-only file system", inside, StringComparison.Ordinal);
@@ -88,7 +117,9 @@ public sealed class ComposeTests(Engine engine, ITestOutputHelper output) : ICla
 
         Assert.Equal("a;b=c, $d \"e\" 'f #é", await engine.RunAsync("docker exec actors-silo-1 printenv PGPASSWORD"));
         Assert.DoesNotContain("libgssapi", await engine.RunAsync($"{Compose} logs silo api"), StringComparison.Ordinal);
-        var connections = await engine.RunAsync("docker exec actors-postgres-1 psql -U actors -Atc 'SHOW max_connections'");
+        var connections = await engine.RunAsync(
+            "docker exec actors-postgres-1 psql -U actors -Atc 'SHOW max_connections'"
+        );
         Assert.True(int.Parse(connections, CultureInfo.InvariantCulture) > (8 * 18) + (4 * 10), connections);
     }
 
@@ -98,11 +129,23 @@ public sealed class ComposeTests(Engine engine, ITestOutputHelper output) : ICla
         await PostAsync($"/qrcode/fair/save-reader/{_reader}", new { name = "Door", tally = true });
         await ScanAsync();
         await PrintAsync();
-        await File.WriteAllBytesAsync(Path.Combine(engine.Clone, "badges.pdf"), await Client.GetByteArrayAsync("/api/campaigns/fair/codes.pdf", Cancel), Cancel);
+        await File.WriteAllBytesAsync(
+            Path.Combine(engine.Clone, "badges.pdf"),
+            await Client.GetByteArrayAsync("/api/campaigns/fair/codes.pdf", Cancel),
+            Cancel
+        );
         Assert.Contains("Zoé", await engine.RunAsync("pdftotext badges.pdf -"), StringComparison.Ordinal);
         // a process that lacks the zone does not start
-        Assert.Contains(Zone, await Client.GetStringAsync("/api/settings?search=Public", Cancel), StringComparison.Ordinal);
-        await using var desk = await Desk.OpenAsync(s_site, "/console/campaigns", Client.DefaultRequestHeaders.Authorization!.Parameter);
+        Assert.Contains(
+            Zone,
+            await Client.GetStringAsync("/api/settings?search=Public", Cancel),
+            StringComparison.Ordinal
+        );
+        await using var desk = await Desk.OpenAsync(
+            s_site,
+            "/console/campaigns",
+            Client.DefaultRequestHeaders.Authorization!.Parameter
+        );
         await desk.Row("Fair").WaitForAsync();
     }
 
@@ -111,7 +154,9 @@ public sealed class ComposeTests(Engine engine, ITestOutputHelper output) : ICla
         foreach (var name in (string[])["table.xlsx", "photo.heic"])
         {
             var pin = (string?)(await PostAsync("/print/file", new { filename = name }))["pin"];
-            using var content = new ByteArrayContent(await File.ReadAllBytesAsync(Path.Combine(engine.Clone, "tests/samples", name), Cancel));
+            using var content = new ByteArrayContent(
+                await File.ReadAllBytesAsync(Path.Combine(engine.Clone, "tests/samples", name), Cancel)
+            );
             using var answer = await Client.PutAsync($"/api/print/files/{pin}/document", content, Cancel);
             Assert.True(answer.IsSuccessStatusCode, await answer.Content.ReadAsStringAsync(Cancel));
         }
@@ -124,8 +169,12 @@ public sealed class ComposeTests(Engine engine, ITestOutputHelper output) : ICla
     /// <summary>A wrong guess counts against its sender: not against the proxy, nor an address that he made up.</summary>
     private async Task CheckAddressAsync()
     {
-        var route = (await engine.InspectAsync("actors-proxy-1", "{{range .NetworkSettings.Networks}}{{.Gateway}}{{end}}"))[0];
-        await engine.RunAsync("curl -s --cacert deploy/root.crt -H 'Authorization: Bearer act_wrong' -H 'X-Forwarded-For: 203.0.113.7' https://localhost/api/tokens");
+        var route = (
+            await engine.InspectAsync("actors-proxy-1", "{{range .NetworkSettings.Networks}}{{.Gateway}}{{end}}")
+        )[0];
+        await engine.RunAsync(
+            "curl -s --cacert deploy/root.crt -H 'Authorization: Bearer act_wrong' -H 'X-Forwarded-For: 203.0.113.7' https://localhost/api/tokens"
+        );
 
         var log = (await Client.GetFromJsonAsync<JsonNode>("/api/audit", Cancel))!["events"]!.AsArray();
         Assert.Equal(route, (string?)log.Last(line => (string?)line!["outcome"] == "wrong")!["address"]);
@@ -149,7 +198,11 @@ public sealed class ComposeTests(Engine engine, ITestOutputHelper output) : ICla
         await engine.RunAsync($"{Compose} stop api silo");
 
         Assert.Equal(Enumerable.Repeat("0", 6), await engine.InspectAsync(Ours, "{{.State.ExitCode}}"));
-        Assert.Contains("\n0 active silos", await engine.RunAsync($"{Compose} run --rm -T --no-deps silo status"), StringComparison.Ordinal);
+        Assert.Contains(
+            "\n0 active silos",
+            await engine.RunAsync($"{Compose} run --rm -T --no-deps silo status"),
+            StringComparison.Ordinal
+        );
         using var unanswered = await Client.GetAsync($"/pointage/configuration?uuid={_reader}", Cancel);
         var log = await engine.RunAsync($"{Compose} logs proxy");
         Assert.Contains("http.log.error", log, StringComparison.Ordinal);
@@ -175,7 +228,12 @@ public sealed class ComposeTests(Engine engine, ITestOutputHelper output) : ICla
 
     private async Task<string?> ScanAsync(Guid certificate)
     {
-        var scan = new { certificate, @event = Guid.NewGuid(), timestamp = TimeProvider.System.GetUtcNow().ToUnixTimeMilliseconds() / 1000.0 };
+        var scan = new
+        {
+            certificate,
+            @event = Guid.NewGuid(),
+            timestamp = TimeProvider.System.GetUtcNow().ToUnixTimeMilliseconds() / 1000.0,
+        };
         string? outcome = null;
         await Engine.UntilAsync("a confirmed scan", async () =>
         {
@@ -189,8 +247,33 @@ public sealed class ComposeTests(Engine engine, ITestOutputHelper output) : ICla
     private async Task PrintAsync()
     {
         var content = PdfBuilder.OfLength(5_000_000);
-        await PostAsync("/print/is_union_member", new { users = new[] { new { username = "Ada", union_number = "1815", student_number = (string?)null } } });
-        var pin = (string?)(await PostAsync("/print/file", new { surname = "Ada", number = "1815", filename = "a.pdf" }))["pin"];
+        await PostAsync(
+            "/print/is_union_member",
+            new
+            {
+                users = new[]
+                {
+                    new
+                    {
+                        username = "Ada",
+                        union_number = "1815",
+                        student_number = (string?)null,
+                    },
+                },
+            }
+        );
+        var pin = (string?)
+            (
+                await PostAsync(
+                    "/print/file",
+                    new
+                    {
+                        surname = "Ada",
+                        number = "1815",
+                        filename = "a.pdf",
+                    }
+                )
+            )["pin"];
         using var part = new ByteArrayContent(content) { Headers = { ContentType = new("application/pdf") } };
         using var form = new MultipartFormDataContent { { part, "file", "a.pdf" } };
         await PostAsync($"/print/file/{pin}", form);
@@ -201,7 +284,10 @@ public sealed class ComposeTests(Engine engine, ITestOutputHelper output) : ICla
 
         await PostAsync("/print/qr", new { qr_token = code, files = new[] { pin } });
 
-        Assert.Equal(content, Assert.Single(await terminal.FetchAsync(await terminal.ReadUntilAsync("files", Cancel), Cancel)));
+        Assert.Equal(
+            content,
+            Assert.Single(await terminal.FetchAsync(await terminal.ReadUntilAsync("files", Cancel), Cancel))
+        );
     }
 
     /// <summary>Repeated while a server asks for that.</summary>
@@ -212,7 +298,9 @@ public sealed class ComposeTests(Engine engine, ITestOutputHelper output) : ICla
         {
             using var answer = await Client.PostAsync(path, body as HttpContent ?? JsonContent.Create(body), Cancel);
             text = await answer.Content.ReadAsStringAsync(Cancel);
-            var mayRepeat = answer.Headers.RetryAfter is not null || (_mayProxyFail && answer.StatusCode is HttpStatusCode.BadGateway);
+            var mayRepeat =
+                answer.Headers.RetryAfter is not null
+                || (_mayProxyFail && answer.StatusCode is HttpStatusCode.BadGateway);
             Assert.True(answer.IsSuccessStatusCode || mayRepeat, $"{path}: {answer.StatusCode} {text}");
             return answer.IsSuccessStatusCode;
         });
@@ -221,9 +309,17 @@ public sealed class ComposeTests(Engine engine, ITestOutputHelper output) : ICla
 
     private SocketsHttpHandler Trusting()
     {
-        var policy = new X509ChainPolicy { TrustMode = X509ChainTrustMode.CustomRootTrust, RevocationMode = X509RevocationMode.NoCheck };
+        var policy = new X509ChainPolicy
+        {
+            TrustMode = X509ChainTrustMode.CustomRootTrust,
+            RevocationMode = X509RevocationMode.NoCheck,
+        };
         policy.CustomTrustStore.ImportFromPemFile(Path.Combine(engine.Clone, "deploy/root.crt"));
-        return new SocketsHttpHandler { SslOptions = { CertificateChainPolicy = policy }, PooledConnectionIdleTimeout = TimeSpan.FromSeconds(2) };
+        return new SocketsHttpHandler
+        {
+            SslOptions = { CertificateChainPolicy = policy },
+            PooledConnectionIdleTimeout = TimeSpan.FromSeconds(2),
+        };
     }
 
     private async Task StepAsync(string name, Func<Task> step)

@@ -6,7 +6,12 @@ public sealed class Engine : IAsyncLifetime
     private const string Script = "tests/Deploy.Tests/Containers/engine.sh";
     private static readonly TimeSpan s_patience = TimeSpan.FromMinutes(3);
     private static readonly Prerequisite[] s_prerequisites =
-        [Prerequisite.Root, Prerequisite.Podman, Prerequisite.Debootstrap, Prerequisite.Shell];
+    [
+        Prerequisite.Root,
+        Prerequisite.Podman,
+        Prerequisite.Debootstrap,
+        Prerequisite.Shell,
+    ];
 
     private readonly Shell _shell;
 
@@ -43,8 +48,15 @@ public sealed class Engine : IAsyncLifetime
             return;
         }
 
-        await new Shell().RunAsync($"git ls-files -zco --exclude-standard | tar -c --null --ignore-failed-read -T - | tar -xC '{Clone}'", Cancel);
-        foreach (var variable in (await new Shell().RunAsync($"{Script} start", Cancel)).Split('\n').Select(line => line.Split('=', 2)))
+        await new Shell().RunAsync(
+            $"git ls-files -zco --exclude-standard | tar -c --null --ignore-failed-read -T - | tar -xC '{Clone}'",
+            Cancel
+        );
+        foreach (
+            var variable in (await new Shell().RunAsync($"{Script} start", Cancel))
+                .Split('\n')
+                .Select(line => line.Split('=', 2))
+        )
         {
             Shell.Variables[variable[0]] = variable[1];
         }
@@ -75,7 +87,8 @@ public sealed class Engine : IAsyncLifetime
     public Task<string> RunAsync(string commands) => Shell.RunAsync(commands, Cancel);
 
     /// <summary>Repeats commands until they succeed.</summary>
-    public Task UntilAsync(string commands) => UntilAsync(commands, async () => (await Shell.TryAsync(commands, Cancel)).Code == 0);
+    public Task UntilAsync(string commands) =>
+        UntilAsync(commands, async () => (await Shell.TryAsync(commands, Cancel)).Code == 0);
 
     /// <summary>One line for each container.</summary>
     public async Task<string[]> InspectAsync(string containers, string format) =>

@@ -16,29 +16,41 @@ public sealed class KubernetesTests(Engine engine) : IClassFixture<Engine>
     {
         engine.Shell.Variables["KUBECONFIG"] = $"{engine.Clone}/plane/kubeconfig";
         engine.Shell.Variables["KUBECACHEDIR"] = $"{engine.Clone}/plane/cache";
-        await engine.RunAsync("""
+        await engine.RunAsync(
+            """
             tests/Deploy.Tests/Containers/control-plane.sh plane
             docker run -d --name db --network pods --user postgres -e POSTGRES_USER=actors -e POSTGRES_PASSWORD=secret $POSTGRES_IMAGE postgres
-            """);
+            """
+        );
         await using var guide = engine.Open("docs/operate/kubernetes.md");
         guide.Replacements["docker push"] = "docker image exists";
         await guide.TypeAsync(
             """
             REGISTRY=localhost TAG=test NAME=counter.test INGRESS_NAMESPACE=default INGRESS_NETWORK=10.42.0.0/16
             DATABASE='Host=db;Database=actors;Username=actors;Password=secret'
-            """, Cancel);
+            """,
+            Cancel
+        );
 
         await guide.RunSectionAsync("Install", Cancel);
 
         await CheckValidationAsync();
         // the autoscalers found their deployments, and the pods were admitted
-        await Engine.UntilAsync("3 silos and 2 servers", async () => (await PodsAsync(Silos)).Count == 3 && (await PodsAsync(Apis)).Count == 2);
+        await Engine.UntilAsync("3 silos and 2 servers", async () =>
+            (await PodsAsync(Silos)).Count == 3 && (await PodsAsync(Apis)).Count == 2
+        );
         var (silos, api) = (await PodsAsync(Silos), (await PodsAsync(Apis))[0]);
         await CheckReferencesAsync(silos[0], api);
         await CheckRoleAsync(silos[0], silos[1]);
         await StartAsync(api);
-        Assert.Contains("https://counter.test", await guide.TypeAsync(
-            $"curl -H \"Authorization: Bearer $TOKEN\" http://{await AddressAsync(api.Name())}:8080/api/settings?search=Public", Cancel), StringComparison.Ordinal);
+        Assert.Contains(
+            "https://counter.test",
+            await guide.TypeAsync(
+                $"curl -H \"Authorization: Bearer $TOKEN\" http://{await AddressAsync(api.Name())}:8080/api/settings?search=Public",
+                Cancel
+            ),
+            StringComparison.Ordinal
+        );
         foreach (var pod in new[] { api, silos[1] })
         {
             await engine.RunAsync($"docker stop --time {pod.Spec.TerminationGracePeriodSeconds} {pod.Name()}");
@@ -46,17 +58,28 @@ public sealed class KubernetesTests(Engine engine) : IClassFixture<Engine>
         }
     }
 
-    private static int PortOf(V1Pod pod, string name) => pod.Spec.Containers[0].Ports.Single(port => port.Name == name).ContainerPort;
+    private static int PortOf(V1Pod pod, string name) =>
+        pod.Spec.Containers[0].Ports.Single(port => port.Name == name).ContainerPort;
 
-    private static bool Selects(IDictionary<string, string> selector, V1ObjectMeta labelled) => !selector.Except(labelled.Labels).Any();
+    private static bool Selects(IDictionary<string, string> selector, V1ObjectMeta labelled) =>
+        !selector.Except(labelled.Labels).Any();
 
     private async Task CheckValidationAsync()
     {
         const string Validate = "kubectl apply --dry-run=server --validate=strict --warnings-as-errors -f -";
         await engine.RunAsync($"kubectl kustomize deploy/kubernetes | {Validate}");
-        foreach (var (mistake, complaint) in new[] { ("s/readinessProbe/readyProbe/", "unknown field"), ("/runAsNonRoot/d", "PodSecurity") })
+        foreach (
+            var (mistake, complaint) in new[]
+            {
+                ("s/readinessProbe/readyProbe/", "unknown field"),
+                ("/runAsNonRoot/d", "PodSecurity"),
+            }
+        )
         {
-            var (code, answer) = await engine.Shell.TryAsync($"kubectl kustomize deploy/kubernetes | sed '{mistake}' | {Validate}", Cancel);
+            var (code, answer) = await engine.Shell.TryAsync(
+                $"kubectl kustomize deploy/kubernetes | sed '{mistake}' | {Validate}",
+                Cancel
+            );
             Assert.True(code != 0 && answer.Contains(complaint, StringComparison.Ordinal), answer);
         }
     }
@@ -73,7 +96,12 @@ public sealed class KubernetesTests(Engine engine) : IClassFixture<Engine>
         var served = PortOf(api, service.Ports.Single(port => port.Name == backend.Port.Name).TargetPort.Value);
 
         var ingress = (await GetAsync<V1Namespace>("namespace default")).Metadata;
-        var parties = new Dictionary<string, V1ObjectMeta> { ["ingress"] = ingress, ["api"] = api.Metadata, ["silo"] = silo.Metadata };
+        var parties = new Dictionary<string, V1ObjectMeta>
+        {
+            ["ingress"] = ingress,
+            ["api"] = api.Metadata,
+            ["silo"] = silo.Metadata,
+        };
         parties["converter"] = (await GetAsync<V1Deployment>("deployment converter")).Spec.Template.Metadata;
         var admitted =
             from policy in (await GetAsync<V1NetworkPolicyList>("networkpolicies")).Items
@@ -81,10 +109,21 @@ public sealed class KubernetesTests(Engine engine) : IClassFixture<Engine>
             where Selects(policy.Spec.PodSelector.MatchLabels, target.Value)
             from entry in policy.Spec.Ingress
             from source in parties
-            where entry.FromProperty.Any(peer => Selects((peer.PodSelector ?? peer.NamespaceSelector).MatchLabels, source.Value))
+            where
+                entry.FromProperty.Any(peer =>
+                    Selects((peer.PodSelector ?? peer.NamespaceSelector).MatchLabels, source.Value)
+                )
             from port in entry.Ports
             select $"{source.Key} > {target.Key}:{port.Port.Value}";
-        Assert.Equal([$"ingress > api:{served}", "api > converter:7000", $"silo > silo:{PortOf(silo, "silo")}", $"api > silo:{PortOf(silo, "gateway")}"], admitted);
+        Assert.Equal(
+            [
+                $"ingress > api:{served}",
+                "api > converter:7000",
+                $"silo > silo:{PortOf(silo, "silo")}",
+                $"api > silo:{PortOf(silo, "gateway")}",
+            ],
+            admitted
+        );
     }
 
     /// <summary>The first silo is healthy: only Kubernetes can tell the second that its pod is gone.</summary>
@@ -94,12 +133,18 @@ public sealed class KubernetesTests(Engine engine) : IClassFixture<Engine>
         await engine.RunAsync($"kubectl delete pod {first.Name()}");
         await StartAsync(second);
 
-        await Engine.UntilAsync("the end of the silo without a pod", async () => await engine.InspectAsync(first.Name(), "{{.State.Running}}") is ["false"]);
+        await Engine.UntilAsync("the end of the silo without a pod", async () =>
+            await engine.InspectAsync(first.Name(), "{{.State.Running}}") is ["false"]
+        );
         var log = await engine.RunAsync($"docker logs {second.Name()}");
         Assert.Contains("does not correspond to any known pod", log, StringComparison.Ordinal);
         Assert.DoesNotContain("forbidden", log, StringComparison.OrdinalIgnoreCase);
-        Assert.Equal("yes\nno\nno", await engine.RunAsync(
-            "for wish in 'watch pods' 'delete pods' 'get secrets'; do kubectl auth can-i $wish --as system:serviceaccount:actors:silo || true; done"));
+        Assert.Equal(
+            "yes\nno\nno",
+            await engine.RunAsync(
+                "for wish in 'watch pods' 'delete pods' 'get secrets'; do kubectl auth can-i $wish --as system:serviceaccount:actors:silo || true; done"
+            )
+        );
     }
 
     /// <summary>As a kubelet would; returns when the probes succeed and each declared port is open.</summary>
@@ -108,20 +153,32 @@ public sealed class KubernetesTests(Engine engine) : IClassFixture<Engine>
         var container = pod.Spec.Containers.Single();
         await File.WriteAllLinesAsync(Path.Combine(engine.Clone, "pod.env"), await EnvironmentAsync(pod), Cancel);
         var mounts = container.VolumeMounts.Select(mount =>
-            pod.Spec.Volumes.Single(volume => volume.Name == mount.Name).EmptyDir is null ? $"-v $PWD/account:{mount.MountPath}:ro" : $"--tmpfs {mount.MountPath}");
-        await engine.RunAsync($"""
+            pod.Spec.Volumes.Single(volume => volume.Name == mount.Name).EmptyDir is null
+                ? $"-v $PWD/account:{mount.MountPath}:ro"
+                : $"--tmpfs {mount.MountPath}"
+        );
+        await engine.RunAsync(
+            $"""
             mkdir -p {pod.Name()}/account && cd {pod.Name()}
             cp ../plane/ca.crt account && kubectl create token {pod.Spec.ServiceAccountName} >account/token
             docker run -d --name {pod.Name()} --hostname {pod.Name()} --network pods --init --read-only --read-only-tmpfs=false --cap-drop ALL \
-                --memory {container.Resources.Limits["memory"].ToInt64()} --env-file ../pod.env {string.Join(' ', mounts)} {container.Image}
-            """);
+                --memory {container.Resources.Limits["memory"].ToInt64()} --env-file ../pod.env {string.Join(
+                ' ',
+                mounts
+            )} {container.Image}
+            """
+        );
         var address = await AddressAsync(pod.Name());
         foreach (var probe in new[] { container.StartupProbe, container.LivenessProbe, container.ReadinessProbe })
         {
-            await engine.UntilAsync($"curl -f -m {probe.TimeoutSeconds} http://{address}:{PortOf(pod, probe.HttpGet.Port.Value)}{probe.HttpGet.Path}");
+            await engine.UntilAsync(
+                $"curl -f -m {probe.TimeoutSeconds} http://{address}:{PortOf(pod, probe.HttpGet.Port.Value)}{probe.HttpGet.Path}"
+            );
         }
 
-        await engine.RunAsync(string.Join('\n', container.Ports.Select(port => $": </dev/tcp/{address}/{port.ContainerPort}")));
+        await engine.RunAsync(
+            string.Join('\n', container.Ports.Select(port => $": </dev/tcp/{address}/{port.ContainerPort}"))
+        );
     }
 
     private async Task<List<string>> EnvironmentAsync(V1Pod pod)
@@ -129,10 +186,17 @@ public sealed class KubernetesTests(Engine engine) : IClassFixture<Engine>
         // without service links a kubelet still adds those of the API server
         Assert.False(pod.Spec.EnableServiceLinks);
         var server = await AddressAsync("etcd");
-        List<string> lines = [$"KUBERNETES_SERVICE_HOST={server}", "KUBERNETES_SERVICE_PORT=6443", $"KUBERNETES_PORT=tcp://{server}:6443"];
+        List<string> lines =
+        [
+            $"KUBERNETES_SERVICE_HOST={server}",
+            "KUBERNETES_SERVICE_PORT=6443",
+            $"KUBERNETES_PORT=tcp://{server}:6443",
+        ];
         foreach (var source in pod.Spec.Containers[0].EnvFrom)
         {
-            var values = source.SecretRef is { } secret ? await SecretAsync(secret.Name) : (await GetAsync<V1ConfigMap>($"configmap {source.ConfigMapRef.Name}")).Data;
+            var values = source.SecretRef is { } secret
+                ? await SecretAsync(secret.Name)
+                : (await GetAsync<V1ConfigMap>($"configmap {source.ConfigMapRef.Name}")).Data;
             lines.AddRange(values.Select(pair => $"{pair.Key}={pair.Value}"));
         }
 
@@ -141,7 +205,9 @@ public sealed class KubernetesTests(Engine engine) : IClassFixture<Engine>
             var value = variable.ValueFrom switch
             {
                 { SecretKeyRef: { } secret } => (await SecretAsync(secret.Name))[secret.Key],
-                { FieldRef: { } field } => await engine.RunAsync($"kubectl get pod {pod.Name()} -o jsonpath={{.{field.FieldPath}}}"),
+                { FieldRef: { } field } => await engine.RunAsync(
+                    $"kubectl get pod {pod.Name()} -o jsonpath={{.{field.FieldPath}}}"
+                ),
                 _ => variable.Value,
             };
             lines.Add($"{variable.Name}={value}");
@@ -151,11 +217,17 @@ public sealed class KubernetesTests(Engine engine) : IClassFixture<Engine>
     }
 
     private async Task<Dictionary<string, string>> SecretAsync(string name) =>
-        (await GetAsync<V1Secret>($"secret {name}")).Data.ToDictionary(pair => pair.Key, pair => Encoding.UTF8.GetString(pair.Value));
+        (await GetAsync<V1Secret>($"secret {name}")).Data.ToDictionary(
+            pair => pair.Key,
+            pair => Encoding.UTF8.GetString(pair.Value)
+        );
 
-    private async Task<string> AddressAsync(string container) => (await engine.InspectAsync(container, "{{.NetworkSettings.Networks.pods.IPAddress}}"))[0];
+    private async Task<string> AddressAsync(string container) =>
+        (await engine.InspectAsync(container, "{{.NetworkSettings.Networks.pods.IPAddress}}"))[0];
 
-    private async Task<IList<V1Pod>> PodsAsync(string selector) => (await GetAsync<V1PodList>($"pods {selector}")).Items;
+    private async Task<IList<V1Pod>> PodsAsync(string selector) =>
+        (await GetAsync<V1PodList>($"pods {selector}")).Items;
 
-    private async Task<T> GetAsync<T>(string what) => KubernetesJson.Deserialize<T>(await engine.RunAsync($"kubectl get {what} -o json"));
+    private async Task<T> GetAsync<T>(string what) =>
+        KubernetesJson.Deserialize<T>(await engine.RunAsync($"kubectl get {what} -o json"));
 }

@@ -11,32 +11,49 @@ public sealed class BackupGuideTests
         await using var database = await PostgresServer.StartAsync();
         await using var guide = new Document("docs/operate/backup.md")
         {
-            Variables = { ["DATABASE"] = await database.CreateDatabaseAsync(), ["ASPNETCORE_URLS"] = $"http://127.0.0.1:{LoopbackPorts.Next()}" },
+            Variables =
+            {
+                ["DATABASE"] = await database.CreateDatabaseAsync(),
+                ["ASPNETCORE_URLS"] = $"http://127.0.0.1:{LoopbackPorts.Next()}",
+            },
         };
-        await guide.TypeAsync($$$"""
+        await guide.TypeAsync(
+            $$$"""
             export GNUPGHOME=$PWD ACTORS=$ASPNETCORE_URLS CERT={{{Guid.NewGuid()}}} READER={{{Guid.NewGuid()}}}
             AUTH="Authorization: Bearer $(api token create --name test --scope admin)"
             api
             curl -H "$AUTH" -X PUT $ACTORS/api/campaigns/fair --json '{"name":"Fair"}'
             curl -H "$AUTH" $ACTORS/qrcode/fair/save-reader/$READER --json '{"enable_tallying":true}'
             curl -H "$AUTH" $ACTORS/qrcode/fair/save-certificate/$CERT --json '{"data":{"name":"Ada"}}'
-            """, Cancel);
+            """,
+            Cancel
+        );
         Assert.Equal("first", await ScanAsync());
 
         await guide.RunUntilAsync("Restore", Cancel);
-        await guide.TypeAsync("""curl -H "$AUTH" $ACTORS/api/status | jq -e .stored.lastBackup.at; gpgconf --kill all""", Cancel);
+        await guide.TypeAsync(
+            """curl -H "$AUTH" $ACTORS/api/status | jq -e .stored.lastBackup.at; gpgconf --kill all""",
+            Cancel
+        );
         await guide.StopServersAsync(Cancel);
         await guide.RunSectionAsync("Restore", Cancel);
         Assert.Equal("duplicate", await ScanAsync());
 
         await guide.StopServersAsync(Cancel);
         await guide.RunToEndAsync(Cancel);
-        await guide.TypeAsync("export ConnectionStrings__Actors=$DATABASE Data__Path=moved\nsilo\napi\ncurl --retry 60 --retry-delay 1 $ACTORS/readyz", Cancel);
+        await guide.TypeAsync(
+            "export ConnectionStrings__Actors=$DATABASE Data__Path=moved\nsilo\napi\ncurl --retry 60 --retry-delay 1 $ACTORS/readyz",
+            Cancel
+        );
         Assert.Equal("duplicate", await ScanAsync());
 
-        Task<string> ScanAsync() => guide.TypeAsync($$"""
-            SCAN='{"events":[{"certificate":"'$CERT'","event":"{{Guid.NewGuid()}}","timestamp":'$EPOCHSECONDS'}]}'
-            until curl --retry 20 $ACTORS/pointage/?uuid=$READER --json $SCAN | jq -r '.data.outcomes[].outcome' | grep -v unconfirmed; do [ $SECONDS -lt 400 ]; done
-            """, Cancel);
+        Task<string> ScanAsync() =>
+            guide.TypeAsync(
+                $$"""
+                SCAN='{"events":[{"certificate":"'$CERT'","event":"{{Guid.NewGuid()}}","timestamp":'$EPOCHSECONDS'}]}'
+                until curl --retry 20 $ACTORS/pointage/?uuid=$READER --json $SCAN | jq -r '.data.outcomes[].outcome' | grep -v unconfirmed; do [ $SECONDS -lt 400 ]; done
+                """,
+                Cancel
+            );
     }
 }

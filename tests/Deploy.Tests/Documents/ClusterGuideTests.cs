@@ -17,14 +17,19 @@ public sealed class ClusterGuideTests
         {
             Replacements =
             {
-                ["Host=db;Database=actors;Username=actors;Password=…;SSL Mode=VerifyFull"] = await database.CreateDatabaseAsync(),
+                ["Host=db;Database=actors;Username=actors;Password=…;SSL Mode=VerifyFull"] =
+                    await database.CreateDatabaseAsync(),
                 ["10.0.0.7:11111"] = $"127.0.0.1:{LoopbackPorts.Next()}",
                 ["30000"] = $"{LoopbackPorts.Next()}",
                 ["0.0.0.0:5080"] = $"127.0.0.1:{port}",
             },
         };
 
-        Assert.EndsWith("\n1 active silos", await guide.RunUntilAsync("On one machine", Cancel), StringComparison.Ordinal);
+        Assert.EndsWith(
+            "\n1 active silos",
+            await guide.RunUntilAsync("On one machine", Cancel),
+            StringComparison.Ordinal
+        );
 
         await guide.TypeAsync($"curl --retry 60 --retry-delay 1 http://127.0.0.1:{port}/readyz", Cancel);
     }
@@ -34,29 +39,46 @@ public sealed class ClusterGuideTests
     public async Task Cluster_UpgradedBrokenScaledAndRestored_LosesNothing()
     {
         // local-cluster.sh would install what is missing. It needs socat, which is listed with the converter.
-        Prerequisites.Require(Prerequisite.PostgreSql, Prerequisite.HaProxy, Prerequisite.Converter, Prerequisite.Shell);
+        Prerequisites.Require(
+            Prerequisite.PostgreSql,
+            Prerequisite.HaProxy,
+            Prerequisite.Converter,
+            Prerequisite.Shell
+        );
         var release = await BuildLastReleaseAsync();
         var folder = Directory.CreateTempSubdirectory("actors-cluster-").FullName;
         await using var guide = new Document(Guide, Repository.Root)
         {
             Replacements = { ["/var/tmp/actors"] = folder },
-            Variables = { ["CLUSTER_API"] = $"{release}/Actors.Api.dll", ["CLUSTER_SILO"] = $"{release}/Actors.Silo.dll" },
+            Variables =
+            {
+                ["CLUSTER_API"] = $"{release}/Actors.Api.dll",
+                ["CLUSTER_SILO"] = $"{release}/Actors.Silo.dll",
+            },
         };
         try
         {
             // PostgreSQL, which is not run as root, has to get in
             await guide.TypeAsync($"chmod go+x {folder}", Cancel);
-            Assert.Contains("\n3 active silos", await guide.RunSectionAsync("On one machine", Cancel), StringComparison.Ordinal);
+            Assert.Contains(
+                "\n3 active silos",
+                await guide.RunSectionAsync("On one machine", Cancel),
+                StringComparison.Ordinal
+            );
             var old = Assert.Single(await VersionsAsync(guide));
 
-            (guide.Variables["CLUSTER_API"], guide.Variables["CLUSTER_SILO"]) = (Programs.PathOf(Programs.Api), Programs.PathOf(Programs.Silo));
+            (guide.Variables["CLUSTER_API"], guide.Variables["CLUSTER_SILO"]) = (
+                Programs.PathOf(Programs.Api),
+                Programs.PathOf(Programs.Silo)
+            );
             await ReportAsync(guide, "Upgrade", "upgrade");
             Assert.NotEqual(old, Assert.Single(await VersionsAsync(guide)));
 
             await ReportAsync(guide, "Prove it", "chaos");
             await ReportAsync(guide, "Scale", "scale");
 
-            const string Campaigns = """curl -H "Authorization: Bearer $ACTORS_TOKEN" --retry 20 $URL/api/campaigns | grep -o '"slug":"[^"]*"' | sort""";
+            const string Campaigns =
+                """curl -H "Authorization: Bearer $ACTORS_TOKEN" --retry 20 $URL/api/campaigns | grep -o '"slug":"[^"]*"' | sort""";
             var before = await guide.TypeAsync(Campaigns, Cancel);
             await guide.RunSectionAsync("Restore", Cancel);
             Assert.Equal(3, before.Split('\n').Length);
@@ -70,15 +92,26 @@ public sealed class ClusterGuideTests
         finally
         {
             await new Shell { Variables = { ["CLUSTER_DIR"] = folder } }.RunAsync(
-                $"deploy/local-cluster.sh down; cp -rT {folder}/log artifacts/test-results/cluster-log; rm -rf {folder}", CancellationToken.None);
+                $"deploy/local-cluster.sh down; cp -rT {folder}/log artifacts/test-results/cluster-log; rm -rf {folder}",
+                CancellationToken.None
+            );
         }
     }
 
     private static async Task<string[]> VersionsAsync(Document guide) =>
-        (await guide.TypeAsync("""curl -H "Authorization: Bearer $ACTORS_TOKEN" $URL/api/status | jq -r '.processes[].version' | sort -u""", Cancel)).Split('\n');
+        (
+            await guide.TypeAsync(
+                """curl -H "Authorization: Bearer $ACTORS_TOKEN" $URL/api/status | jq -r '.processes[].version' | sort -u""",
+                Cancel
+            )
+        ).Split('\n');
 
-    private static async Task ReportAsync(Document guide, string section, string name) => await File.WriteAllTextAsync(
-        Path.Combine(Repository.Root, $"artifacts/test-results/{name}-report.txt"), await guide.RunSectionAsync(section, Cancel), Cancel);
+    private static async Task ReportAsync(Document guide, string section, string name) =>
+        await File.WriteAllTextAsync(
+            Path.Combine(Repository.Root, $"artifacts/test-results/{name}-report.txt"),
+            await guide.RunSectionAsync(section, Cancel),
+            Cancel
+        );
 
     /// <summary>From the commit that <c>tests/last-release</c> names, without its pages; returns the folder of its programs.</summary>
     private static async Task<string> BuildLastReleaseAsync()
@@ -96,7 +129,8 @@ public sealed class ClusterGuideTests
             mkdir -p "$source/artifacts/bin/Actors.Api/debug/wwwroot"
             mv "$source/artifacts/bin/Actors.Api/debug" {{programs}}
             """,
-            Cancel);
+            Cancel
+        );
         return programs;
     }
 }

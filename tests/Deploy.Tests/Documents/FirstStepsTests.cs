@@ -12,17 +12,31 @@ public sealed class FirstStepsTests : IDisposable
     [Fact]
     public async Task Readme_StartsTheServerTheDemoAndHttps()
     {
-        await using var readme = new Document("README.md", Repository.Root) { Variables = { ["Data__Path"] = _data.FullName } };
+        await using var readme = new Document("README.md", Repository.Root)
+        {
+            Variables = { ["Data__Path"] = _data.FullName },
+        };
 
-        Assert.Contains("http://localhost:5080/console", await readme.RunNextAsync("Run it", Cancel), StringComparison.Ordinal);
-        Assert.Contains("The demo campaign is ready", await readme.RunNextAsync("Run it", Cancel), StringComparison.Ordinal);
+        Assert.Contains(
+            "http://localhost:5080/console",
+            await readme.RunNextAsync("Run it", Cancel),
+            StringComparison.Ordinal
+        );
+        Assert.Contains(
+            "The demo campaign is ready",
+            await readme.RunNextAsync("Run it", Cancel),
+            StringComparison.Ordinal
+        );
         await readme.StopServersAsync(Cancel);
         await readme.RunSectionAsync("Run it", Cancel);
 
-        await readme.TypeAsync("""
+        await readme.TypeAsync(
+            """
             curl -o /dev/null http://localhost:5080/ca
             curl --cacert "$Data__Path/https/ca.crt" https://localhost:5443/healthz
             api demo | grep 'https://.*:5443/'
-            """, Cancel);
+            """,
+            Cancel
+        );
     }
 }

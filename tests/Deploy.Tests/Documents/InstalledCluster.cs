@@ -6,12 +6,15 @@ public sealed class InstalledCluster : InstalledMachine
     protected override async Task ConfigureAsync()
     {
         await using var guide = Open("deploy/README.md");
-        await guide.TypeAsync("""
+        await guide.TypeAsync(
+            """
             pg_createcluster "$(ls /usr/lib/postgresql | sort -V | tail -n 1)" main
             systemctl daemon-reload && systemctl start postgresql
             runuser -u postgres -- psql -c "CREATE USER actors PASSWORD 'right one'" -c 'CREATE DATABASE actors OWNER actors'
             DATABASE='Host=127.0.0.1;Database=actors;Username=actors;Password=right one' ADDRESS=127.0.0.1
-            """, Cancel);
+            """,
+            Cancel
+        );
         await guide.RunSectionAsync("A silo", Cancel);
         await guide.TypeAsync(Ready, Cancel);
         await CreateTokenAsync(guide);

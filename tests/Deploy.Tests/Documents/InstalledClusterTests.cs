@@ -14,7 +14,10 @@ public sealed class InstalledClusterTests(InstalledCluster machine) : IClassFixt
         await using var guide = machine.Open("docs/operate/faults.md");
         await guide.RunSectionAsync("First look", Cancel);
         var before = await guide.TypeAsync(Processes, Cancel);
-        await guide.TypeAsync($"systemctl stop 'postgresql@*'\n{Until("[[ $(curl -s $ACTORS/readyz) == *reached* ]]")}", Cancel);
+        await guide.TypeAsync(
+            $"systemctl stop 'postgresql@*'\n{Until("[[ $(curl -s $ACTORS/readyz) == *reached* ]]")}",
+            Cancel
+        );
 
         await guide.RunSectionAsync("Database down", Cancel);
 
@@ -27,7 +30,8 @@ public sealed class InstalledClusterTests(InstalledCluster machine) : IClassFixt
         await machine.InstallAsync("libfaketime systemd-timesyncd");
         await using var guide = machine.Open("docs/operate/faults.md");
         await guide.RunSectionAsync("First look", Cancel);
-        await guide.TypeAsync($$"""
+        await guide.TypeAsync(
+            $$"""
             printf '%s\n' LD_PRELOAD=$(ls /usr/lib/*/faketime/libfaketimeMT.so.1) FAKETIME{=-2h,_DONT_FAKE_MONOTONIC=1,_FORCE_MONOTONIC_FIX=0} |
                 tee -a /etc/actors{,-silo}/secrets.env
             systemctl restart actors actors-silo
@@ -39,7 +43,9 @@ public sealed class InstalledClusterTests(InstalledCluster machine) : IClassFixt
             CERT={{Guid.NewGuid()}} READER={{Guid.NewGuid()}}
             curl -H "$AUTH" $ACTORS/qrcode/clock/save-reader/$READER --json '{"enable_tallying":true}'
             curl -H "$AUTH" $ACTORS/qrcode/clock/save-certificate/$CERT --json '{"data":{"name":"Ada"},"validity_start":"'$(date -Is -d '-1 hour')'"}'
-            """, Cancel);
+            """,
+            Cancel
+        );
         Assert.Equal("early", await ScanAsync());
 
         await guide.RunNextAsync("Clock wrong", Cancel);
@@ -51,10 +57,16 @@ public sealed class InstalledClusterTests(InstalledCluster machine) : IClassFixt
         Assert.Equal("first", await ScanAsync());
         await guide.TypeAsync(Until("! findings | grep clock"), Cancel);
 
-        Task<string> ScanAsync() => guide.TypeAsync($$"""
-            SCAN='{"now":'$EPOCHSECONDS',"since":"","events":[{"certificate":"'$CERT'","event":"{{Guid.NewGuid()}}","timestamp":'$EPOCHSECONDS'}]}'
-            {{Until("curl -s $ACTORS/pointage/?uuid=$READER --json $SCAN | jq -r '.data.outcomes[]?.outcome' | grep -v unconfirmed")}}
-            """, Cancel);
+        Task<string> ScanAsync() =>
+            guide.TypeAsync(
+                $$"""
+                SCAN='{"now":'$EPOCHSECONDS',"since":"","events":[{"certificate":"'$CERT'","event":"{{Guid.NewGuid()}}","timestamp":'$EPOCHSECONDS'}]}'
+                {{Until(
+                    "curl -s $ACTORS/pointage/?uuid=$READER --json $SCAN | jq -r '.data.outcomes[]?.outcome' | grep -v unconfirmed"
+                )}}
+                """,
+                Cancel
+            );
     }
 
     [Fact]
@@ -62,15 +74,24 @@ public sealed class InstalledClusterTests(InstalledCluster machine) : IClassFixt
     {
         await using var guide = machine.Open("docs/operate/faults.md");
         await guide.RunSectionAsync("First look", Cancel);
-        await guide.TypeAsync($"""
+        await guide.TypeAsync(
+            $"""
             sed -i s/=right/=wrong/ /etc/actors-silo/secrets.env && systemctl restart actors-silo
-            {Until("[ $(systemctl show actors-silo -P NRestarts) -ge 2 ] && findings | grep 'The silo does not answer'")}
-            """, Cancel);
+            {Until(
+                "[ $(systemctl show actors-silo -P NRestarts) -ge 2 ] && findings | grep 'The silo does not answer'"
+            )}
+            """,
+            Cancel
+        );
 
         await guide.RunNextAsync("Silo keeps restarting", Cancel);
         await guide.TypeAsync("sed -i s/=wrong/=right/ /etc/actors-silo/secrets.env", Cancel);
 
-        Assert.EndsWith("\n1 active silos", await guide.RunSectionAsync("Silo keeps restarting", Cancel), StringComparison.Ordinal);
+        Assert.EndsWith(
+            "\n1 active silos",
+            await guide.RunSectionAsync("Silo keeps restarting", Cancel),
+            StringComparison.Ordinal
+        );
     }
 
     [Fact]
@@ -78,7 +99,11 @@ public sealed class InstalledClusterTests(InstalledCluster machine) : IClassFixt
     {
         await using var guide = machine.Open("docs/operate/security.md");
 
-        Assert.Contains("DELETE 1", await guide.RunSectionAsync("When the database or a backup leaked", Cancel), StringComparison.Ordinal);
+        Assert.Contains(
+            "DELETE 1",
+            await guide.RunSectionAsync("When the database or a backup leaked", Cancel),
+            StringComparison.Ordinal
+        );
 
         await guide.TypeAsync(Ready, Cancel);
     }

@@ -40,17 +40,22 @@ public class InstalledMachine : IAsyncLifetime
         }
 
         await (s_release ??= new Shell().RunAsync("deploy/release.sh linux-x64", Cancel));
-        var boot = $"exec unshare --mount tests/Deploy.Tests/Documents/machine.sh \"$0\" \"$PWD\" \"$(node -p process.execPath)\"";
-        _container = Process.Start(new ProcessStartInfo("bash", ["-c", boot, _folder.FullName])
-        {
-            WorkingDirectory = Repository.Root,
-            UseShellExecute = false,
-            RedirectStandardInput = true,
-            RedirectStandardOutput = true,
-            RedirectStandardError = true,
-        })!;
+        var boot =
+            $"exec unshare --mount tests/Deploy.Tests/Documents/machine.sh \"$0\" \"$PWD\" \"$(node -p process.execPath)\"";
+        _container = Process.Start(
+            new ProcessStartInfo("bash", ["-c", boot, _folder.FullName])
+            {
+                WorkingDirectory = Repository.Root,
+                UseShellExecute = false,
+                RedirectStandardInput = true,
+                RedirectStandardOutput = true,
+                RedirectStandardError = true,
+            }
+        )!;
         _init = await _container.StandardOutput.ReadLineAsync(Cancel)
-            ?? throw new InvalidOperationException($"The container did not boot:\n{await _container.StandardError.ReadToEndAsync(Cancel)}");
+            ?? throw new InvalidOperationException(
+                $"The container did not boot:\n{await _container.StandardError.ReadToEndAsync(Cancel)}"
+            );
 
         await using var guide = Open("deploy/README.md");
         await guide.RunSectionAsync("Install", Cancel);
@@ -63,8 +68,11 @@ public class InstalledMachine : IAsyncLifetime
     public Document Open(string name) => new(name) { Bash = Enter("--all"), Variables = { ["TOKEN"] = _token } };
 
     /// <summary>Runs apt-get there, with this machine's network.</summary>
-    public Task InstallAsync(string packages) => new Shell().RunAsync(
-        $"{Enter("--mount --pid --ipc --uts --cgroup")} -c 'apt-get update -qq; apt-get install -qq --no-install-recommends {packages}'", Cancel);
+    public Task InstallAsync(string packages) =>
+        new Shell().RunAsync(
+            $"{Enter("--mount --pid --ipc --uts --cgroup")} -c 'apt-get update -qq; apt-get install -qq --no-install-recommends {packages}'",
+            Cancel
+        );
 
     public async ValueTask DisposeAsync()
     {
@@ -82,7 +90,8 @@ public class InstalledMachine : IAsyncLifetime
     /// <summary>Runs once, after the release is installed.</summary>
     protected virtual Task ConfigureAsync() => Task.CompletedTask;
 
-    protected async Task CreateTokenAsync(Document guide) => _token = await guide.TypeAsync("api token create --name tests --scope admin", Cancel);
+    protected async Task CreateTokenAsync(Document guide) =>
+        _token = await guide.TypeAsync("api token create --name tests --scope admin", Cancel);
 
     // without the capability to set the clock, which is this machine's too
     private string Enter(string namespaces)

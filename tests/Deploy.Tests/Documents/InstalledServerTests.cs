@@ -11,13 +11,19 @@ public sealed class InstalledServerTests(InstalledMachine machine) : IClassFixtu
     public async Task SettingsAndData_OutliveAnUpgrade()
     {
         await using var guide = machine.Open("deploy/README.md");
-        await guide.TypeAsync("echo 'urls=http://localhost:5080;http://localhost:443' >>/etc/actors/secrets.env", Cancel);
+        await guide.TypeAsync(
+            "echo 'urls=http://localhost:5080;http://localhost:443' >>/etc/actors/secrets.env",
+            Cancel
+        );
 
         await guide.RunSectionAsync("Settings", Cancel);
         await guide.RunSectionAsync("Upgrade", Cancel);
 
         await guide.TypeAsync(Ready, Cancel);
-        var settings = await guide.TypeAsync("""curl -H "Authorization: Bearer $TOKEN" http://localhost:443/api/settings?given=true""", Cancel);
+        var settings = await guide.TypeAsync(
+            """curl -H "Authorization: Bearer $TOKEN" http://localhost:443/api/settings?given=true""",
+            Cancel
+        );
         Assert.Contains("counter.example.org", settings, StringComparison.Ordinal);
     }
 
@@ -28,7 +34,8 @@ public sealed class InstalledServerTests(InstalledMachine machine) : IClassFixtu
         await machine.InstallAsync("--download-only fonts-liberation2 fonts-crosextra-carlito fonts-crosextra-caladea");
         await guide.RunSectionAsync("Photos and office files", Cancel);
 
-        await guide.TypeAsync($$"""
+        await guide.TypeAsync(
+            $$"""
             {{Ready}}
             for name in letter.docx photo.heic; do
                 PIN=$(curl -H "Authorization: Bearer $TOKEN" localhost:5080/print/file --json '{"filename":"a"}' | jq -r .pin)
@@ -38,19 +45,27 @@ public sealed class InstalledServerTests(InstalledMachine machine) : IClassFixtu
             ls $BOX/root/etc/passwd # fails
             ls $BOX/root/var/lib/private # fails
             [ $(readlink $BOX/ns/net) != $(readlink /proc/1/ns/net) ]
-            """, Cancel);
+            """,
+            Cancel
+        );
     }
 
     [Fact]
     public async Task LostToken_IsReplacedAndRevoked()
     {
         await using var guide = machine.Open("docs/operate/faults.md");
-        await guide.TypeAsync("LOST=$(cat /var/lib/actors/admin-token) TOKEN=act_forgotten; rm /var/lib/actors/admin-token", Cancel);
+        await guide.TypeAsync(
+            "LOST=$(cat /var/lib/actors/admin-token) TOKEN=act_forgotten; rm /var/lib/actors/admin-token",
+            Cancel
+        );
         await guide.RunSectionAsync("First look", Cancel);
 
         await guide.RunSectionAsync("Lost administrator token", Cancel);
 
-        var refusal = await guide.TypeAsync("""curl -H "Authorization: Bearer $LOST" $ACTORS/api/tokens # fails""", Cancel);
+        var refusal = await guide.TypeAsync(
+            """curl -H "Authorization: Bearer $LOST" $ACTORS/api/tokens # fails""",
+            Cancel
+        );
         Assert.Contains("unauthenticated", refusal, StringComparison.Ordinal);
     }
 
@@ -60,7 +75,8 @@ public sealed class InstalledServerTests(InstalledMachine machine) : IClassFixtu
         const string Write = """curl -H "$AUTH" -X PUT $ACTORS/api/campaigns/disk --json '{"name":"Disk"}'""";
         await using var guide = machine.Open("docs/operate/faults.md");
         await guide.RunSectionAsync("First look", Cancel);
-        await guide.TypeAsync($"""
+        await guide.TypeAsync(
+            $"""
             systemctl stop actors
             mount -t tmpfs -o size=64m disk /srv
             cp -a /var/lib/private /srv/ && mount --bind /srv/private /var/lib/private
@@ -69,12 +85,17 @@ public sealed class InstalledServerTests(InstalledMachine machine) : IClassFixtu
             BEFORE=$(systemctl show actors -p MainPID)
             cat /dev/zero >/var/cache/apt/archives/old.deb # fails
             {Until("! curl -s $ACTORS/readyz")}
-            """, Cancel);
+            """,
+            Cancel
+        );
         Assert.Contains("error: 503", await guide.TypeAsync($"{Write} # fails", Cancel), StringComparison.Ordinal);
 
         await guide.RunSectionAsync("Full disk", Cancel);
 
-        await guide.TypeAsync($"umount /var/cache/apt/archives\n{Write}\n[ $BEFORE = $(systemctl show actors -p MainPID) ]", Cancel);
+        await guide.TypeAsync(
+            $"umount /var/cache/apt/archives\n{Write}\n[ $BEFORE = $(systemctl show actors -p MainPID) ]",
+            Cancel
+        );
     }
 
     [Fact]
@@ -82,7 +103,8 @@ public sealed class InstalledServerTests(InstalledMachine machine) : IClassFixtu
     {
         await using var guide = machine.Open("docs/operate/faults.md");
         await guide.RunSectionAsync("First look", Cancel);
-        await guide.TypeAsync($$"""
+        await guide.TypeAsync(
+            $$"""
             sleep infinity | /opt/node /mnt/tests/node/mail-server.mjs '{"user":"counter","password":"right","disabled":["STARTTLS"]}' >/tmp/inbox &
             {{Until("[ -s /tmp/inbox ]")}}
             printf 'Mail__%s\n' Host=127.0.0.1 Port=$(jq .port /tmp/inbox) Security=none From=counter@example.org User=counter Password=wrong >>/etc/actors/secrets.env
@@ -91,7 +113,9 @@ public sealed class InstalledServerTests(InstalledMachine machine) : IClassFixtu
             curl -H "$AUTH" $ACTORS/api/campaigns/mail/import --data-binary $'Name;E-mail\nCurie;marie@example.org\n'
             curl -H "$AUTH" $ACTORS/api/campaigns/mail/mailing --json '{"subject":"Your code","text":"Hello"}'
             {{Until("findings | grep mails")}}
-            """, Cancel);
+            """,
+            Cancel
+        );
 
         await guide.RunNextAsync("Mail not leaving", Cancel);
         await guide.TypeAsync("sed -i s/Password=wrong/Password=right/ /etc/actors/secrets.env", Cancel);
@@ -103,42 +127,53 @@ public sealed class InstalledServerTests(InstalledMachine machine) : IClassFixtu
     [Fact]
     public async Task Kiosk_IsInstalled_FallsSilent_AndComesBack()
     {
-        const string Connected = """curl -H "Authorization: Bearer $TOKEN" localhost:5080/api/print/terminals | jq -e '.terminals[0].connected' >/dev/null""";
+        const string Connected =
+            """curl -H "Authorization: Bearer $TOKEN" localhost:5080/api/print/terminals | jq -e '.terminals[0].connected' >/dev/null""";
         await machine.InstallAsync("avahi-daemon cups-ipp-utils dbus-user-session xvfb");
         await machine.InstallAsync("--download-only chromium chromium-sandbox cups curl sudo");
         await using var kiosk = machine.Open("deploy/kiosk/README.md");
         kiosk.Replacements["printer.example.org"] = "localhost:8631";
         kiosk.Replacements["https://print.example.org"] = "http://localhost:5080";
-        await kiosk.TypeAsync($"""
+        await kiosk.TypeAsync(
+            $"""
             cd /opt/actors/deploy/kiosk
             mkdir /tmp/paper && systemctl start avahi-daemon
             systemd-run ippeveprinter -p 8631 -2 -k -d /tmp/paper -c /bin/true -f application/pdf,image/pwg-raster Hall
             systemd-run Xvfb :0
             useradd --create-home kiosk && loginctl enable-linger kiosk
             {Until("systemctl --user -M kiosk@ set-environment DISPLAY=:0")}
-            """, Cancel);
+            """,
+            Cancel
+        );
         await kiosk.RunSectionAsync("Install", Cancel);
-        await kiosk.TypeAsync("""
+        await kiosk.TypeAsync(
+            """
             sudo --list --other-user kiosk systemctl reboot
             curl -H "Authorization: Bearer $TOKEN" localhost:5080/api/print/terminals --json '{"name":"Hall"}' |
                 jq -r '"ACTORS_TOKEN=" + .token' >>~kiosk/.config/actors-kiosk
-            """, Cancel);
+            """,
+            Cancel
+        );
         await kiosk.RunToEndAsync(Cancel);
         await kiosk.TypeAsync($"{Until("ls /tmp/paper/* 2>/dev/null")}\n{Until(Connected)}", Cancel);
 
         await using var guide = machine.Open("docs/operate/faults.md");
         await guide.RunSectionAsync("First look", Cancel);
-        await guide.TypeAsync($"""
+        await guide.TypeAsync(
+            $"""
             cupsdisable Hall
             sed -i s/:5080/:5081/ ~kiosk/.config/actors-kiosk && systemctl --user -M kiosk@ restart actors-kiosk
             {Until($"! {Connected} && journalctl -t actors-kiosk | grep 'port 5081'")}
-            """, Cancel);
+            """,
+            Cancel
+        );
         await guide.RunNextAsync("Terminal silent", Cancel);
         await guide.RunNextAsync("Terminal silent", Cancel);
         await guide.TypeAsync("sed -i s/:5081/:5080/ ~kiosk/.config/actors-kiosk", Cancel);
         await guide.RunSectionAsync("Terminal silent", Cancel);
 
-        await guide.TypeAsync($"""
+        await guide.TypeAsync(
+            $"""
             {Until(Connected)}
             lpstat -p | grep enabled
             # a second machine with the same token
@@ -146,6 +181,8 @@ public sealed class InstalledServerTests(InstalledMachine machine) : IClassFixtu
                 -H 'Upgrade: websocket' -H 'Sec-WebSocket-Version: 13' -H 'Sec-WebSocket-Key: AAAAAAAAAAAAAAAAAAAAAA==' || true &
             {Until("journalctl -u actors | grep 'is connected already'")}
             systemctl --user -M kiosk@ stop actors-kiosk
-            """, Cancel);
+            """,
+            Cancel
+        );
     }
 }

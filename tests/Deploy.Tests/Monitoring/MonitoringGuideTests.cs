@@ -7,12 +7,18 @@ public sealed class MonitoringGuideTests
     public async Task Guide_AsWritten_Runs()
     {
         Prerequisites.Require(Prerequisite.Prometheus);
-        await using var guide = new Document("docs/operate/monitoring.md") { Variables = { ["ASPNETCORE_URLS"] = $"http://127.0.0.1:{LoopbackPorts.Next()}" } };
+        await using var guide = new Document("docs/operate/monitoring.md")
+        {
+            Variables = { ["ASPNETCORE_URLS"] = $"http://127.0.0.1:{LoopbackPorts.Next()}" },
+        };
         Directory.CreateSymbolicLink(Path.Combine(guide.Folder, "deploy"), Repository.PathOf("deploy"));
 
         await guide.RunToEndAsync(TestContext.Current.CancellationToken);
 
-        var second = await guide.TypeAsync("timeout 60 api --Data:Path other --Prometheus:Listen 127.0.0.1:9464 # fails", TestContext.Current.CancellationToken);
+        var second = await guide.TypeAsync(
+            "timeout 60 api --Data:Path other --Prometheus:Listen 127.0.0.1:9464 # fails",
+            TestContext.Current.CancellationToken
+        );
         Assert.EndsWith("address already in use: choose another Prometheus:Listen.", second, StringComparison.Ordinal);
     }
 }

@@ -7,30 +7,63 @@ namespace Actors.Deploy.Tests.Monitoring;
 internal sealed partial class Prometheus : IAsyncDisposable
 {
     private readonly DirectoryInfo _folder = Directory.CreateTempSubdirectory("actors-prometheus-");
-    private readonly HttpClient _client = new() { BaseAddress = new Uri($"http://127.0.0.1:{LoopbackPorts.Next()}/api/v1/") };
+    private readonly HttpClient _client = new()
+    {
+        BaseAddress = new Uri($"http://127.0.0.1:{LoopbackPorts.Next()}/api/v1/"),
+    };
     private readonly Process _process;
 
     public Prometheus(IEnumerable<string> targets)
     {
         File.WriteAllText(Path.Combine(_folder.FullName, "alerts.yml"), Read("alerts.yml"));
-        File.WriteAllText(Path.Combine(_folder.FullName, "prometheus.yml"), Read("prometheus.yml")
-            .Replace("15s", "1s", StringComparison.Ordinal).Replace("\"127.0.0.1:9464\"", string.Join(", ", targets.Select(target => $"'{target}'")), StringComparison.Ordinal));
-        string[] arguments = ["--config.file=prometheus.yml", "--storage.tsdb.path=data", "--log.level=error", $"--web.listen-address={_client.BaseAddress!.Authority}"];
-        _process = Process.Start(new ProcessStartInfo("prometheus", arguments) { WorkingDirectory = _folder.FullName, UseShellExecute = false })!;
+        File.WriteAllText(
+            Path.Combine(_folder.FullName, "prometheus.yml"),
+            Read("prometheus.yml")
+                .Replace("15s", "1s", StringComparison.Ordinal)
+                .Replace(
+                    "\"127.0.0.1:9464\"",
+                    string.Join(", ", targets.Select(target => $"'{target}'")),
+                    StringComparison.Ordinal
+                )
+        );
+        string[] arguments =
+        [
+            "--config.file=prometheus.yml",
+            "--storage.tsdb.path=data",
+            "--log.level=error",
+            $"--web.listen-address={_client.BaseAddress!.Authority}",
+        ];
+        _process = Process.Start(
+            new ProcessStartInfo("prometheus", arguments)
+            {
+                WorkingDirectory = _folder.FullName,
+                UseShellExecute = false,
+            }
+        )!;
     }
 
     private static CancellationToken Cancel => TestContext.Current.CancellationToken;
 
     /// <summary>Ours all have braces, since they name the job.</summary>
-    [GeneratedRegex("""\w+\{((?<label>\w+)[=!~]+"[^"]*"(, ?)?)+\}""", RegexOptions.ExplicitCapture, matchTimeoutMilliseconds: 10_000)]
+    [GeneratedRegex(
+        """\w+\{((?<label>\w+)[=!~]+"[^"]*"(, ?)?)+\}""",
+        RegexOptions.ExplicitCapture,
+        matchTimeoutMilliseconds: 10_000
+    )]
     private static partial Regex Selector { get; }
 
-    [GeneratedRegex(@"\b(by|on) \(((?<label>\w+)(, )?)+\)|\{\{( \$labels\.)?(?<label>\w+)", RegexOptions.ExplicitCapture, matchTimeoutMilliseconds: 10_000)]
+    [GeneratedRegex(
+        @"\b(by|on) \(((?<label>\w+)(, )?)+\)|\{\{( \$labels\.)?(?<label>\w+)",
+        RegexOptions.ExplicitCapture,
+        matchTimeoutMilliseconds: 10_000
+    )]
     private static partial Regex UsedLabels { get; }
 
-    public static string Read(string file) => File.ReadAllText(Path.Combine(Repository.Root, "deploy/monitoring", file));
+    public static string Read(string file) =>
+        File.ReadAllText(Path.Combine(Repository.Root, "deploy/monitoring", file));
 
-    public async Task<JsonNode> GetAsync(string path) => (await _client.GetFromJsonAsync<JsonNode>(path, Cancel))!["data"]!;
+    public async Task<JsonNode> GetAsync(string path) =>
+        (await _client.GetFromJsonAsync<JsonNode>(path, Cancel))!["data"]!;
 
     /// <summary>Waits until each query has a result.</summary>
     public async Task UntilAsync(params IEnumerable<string> queries)
@@ -40,7 +73,9 @@ internal sealed partial class Prometheus : IAsyncDisposable
         {
             Assert.True(round < 300, $"No result for:\n{string.Join('\n', left)}");
             await Task.Delay(TimeSpan.FromMilliseconds(200), TimeProvider.System, Cancel);
-            left = await left.ToAsyncEnumerable().Where(async (query, _) => !await HasResultAsync(query)).ToListAsync(Cancel);
+            left = await left.ToAsyncEnumerable()
+                .Where(async (query, _) => !await HasResultAsync(query))
+                .ToListAsync(Cancel);
         }
     }
 
@@ -51,8 +86,14 @@ internal sealed partial class Prometheus : IAsyncDisposable
         Assert.Matches(Selector, query);
         foreach (var selector in Selector.Matches(query).AsEnumerable())
         {
-            var known = (await GetAsync($"labels?match[]={Uri.EscapeDataString(selector.Value)}")).AsArray().Select(label => (string)label!);
-            var used = UsedLabels.Matches(query + legend).Append(selector).SelectMany(match => match.Groups["label"].Captures).Select(label => label.Value);
+            var known = (await GetAsync($"labels?match[]={Uri.EscapeDataString(selector.Value)}"))
+                .AsArray()
+                .Select(label => (string)label!);
+            var used = UsedLabels
+                .Matches(query + legend)
+                .Append(selector)
+                .SelectMany(match => match.Groups["label"].Captures)
+                .Select(label => label.Value);
             unknown.AddRange(used.Except(known, StringComparer.Ordinal).Select(label => $"{selector} with {label}"));
         }
 

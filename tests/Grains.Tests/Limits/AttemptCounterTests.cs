@@ -16,7 +16,10 @@ public sealed class AttemptCounterTests
         Assert.Equal(0, (await counter.CountAsync("192.0.2.3")).Now);
 
         cluster.Clock.Advance(AttemptTable.Window);
-        Assert.Equal((2, 0), (await counter.CountAsync("192.0.2.1") is var tally ? (tally.Before, tally.Now) : default));
+        Assert.Equal(
+            (2, 0),
+            (await counter.CountAsync("192.0.2.1") is var tally ? (tally.Before, tally.Now) : default)
+        );
         cluster.Clock.Advance(AttemptTable.Window);
         Assert.Equal(0, (await counter.CountAsync("192.0.2.1")).Before);
     }
@@ -25,9 +28,15 @@ public sealed class AttemptCounterTests
     public async Task Grain_OfAGuesser_IsOneOfSixteenAndNeverThatOfAll()
     {
         await using var cluster = await GrainCluster.StartAsync();
-        var grains = Enumerable.Range(0, 1_000).Select(i => cluster.Grains.GetAttemptCounterGrain("codes", $"198.51.100.{i}").GetPrimaryKeyString()).ToHashSet(StringComparer.Ordinal);
+        var grains = Enumerable
+            .Range(0, 1_000)
+            .Select(i => cluster.Grains.GetAttemptCounterGrain("codes", $"198.51.100.{i}").GetPrimaryKeyString())
+            .ToHashSet(StringComparer.Ordinal);
 
         Assert.Equal(16, grains.Count);
-        Assert.DoesNotContain(cluster.Grains.GetAttemptCounterGrain("codes", guesser: null).GetPrimaryKeyString(), grains);
+        Assert.DoesNotContain(
+            cluster.Grains.GetAttemptCounterGrain("codes", guesser: null).GetPrimaryKeyString(),
+            grains
+        );
     }
 }

@@ -15,7 +15,12 @@ internal sealed class FaultyMails
 
     private sealed class Store(Tables tables, FaultyMails faults) : MailStore(tables)
     {
-        public override async ValueTask<bool> EnqueueAsync(string id, byte[] payload, DateTimeOffset dueAt, CancellationToken cancellationToken)
+        public override async ValueTask<bool> EnqueueAsync(
+            string id,
+            byte[] payload,
+            DateTimeOffset dueAt,
+            CancellationToken cancellationToken
+        )
         {
             ThrowIf(faults.Refuses);
             var isNew = await base.EnqueueAsync(id, payload, dueAt, cancellationToken);

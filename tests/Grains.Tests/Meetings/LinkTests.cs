@@ -119,7 +119,9 @@ public sealed class LinkTests
         var revoked = (await Task.Run(() => world.Meeting.RevokeLinkAsync("marie"))).Link!;
         var outcomes = await Task.WhenAll(joins);
 
-        Assert.All(outcomes, outcome => Assert.True(outcome.Status is MeetingStatus.Done or MeetingStatus.Revoked, outcome.Status.ToString()));
+        Assert.All(outcomes, outcome =>
+            Assert.True(outcome.Status is MeetingStatus.Done or MeetingStatus.Revoked, outcome.Status.ToString())
+        );
         Assert.Equal(revoked.Joined, outcomes.Count(outcome => outcome.Status is MeetingStatus.Done));
         Assert.Equal(MeetingStatus.Revoked, (await world.JoinAsync(link)).Status);
     }

@@ -56,14 +56,20 @@ public sealed class MeetingTimeTests
     public async Task Close_WhileTheServerIsSilent_IsStored_AndTheListCanBeFilledFromTheState()
     {
         await using var world = await MeetingWorld.StartAsync();
-        var (list, cancel) = (world.Cluster.Services.GetRequiredService<MeetingList>(), TestContext.Current.CancellationToken);
+        var (list, cancel) = (
+            world.Cluster.Services.GetRequiredService<MeetingList>(),
+            TestContext.Current.CancellationToken
+        );
         world.Bbb.IsSilent = true;
 
         Assert.Equal(MeetingStatus.Unavailable, await world.Meeting.EndAsync(closes: true));
 
         await list.RemoveAsync(world.Id, cancel);
         await list.BackfillAsync(TimeZoneInfo.Utc, cancel);
-        Assert.Equal(world.Now, Assert.Single((await list.ListAsync(new(), [world.Id], from: null, cancel)).Items).Closed);
+        Assert.Equal(
+            world.Now,
+            Assert.Single((await list.ListAsync(new(), [world.Id], from: null, cancel)).Items).Closed
+        );
     }
 
     [Fact]
@@ -119,7 +125,9 @@ public sealed class MeetingTimeTests
         {
             world.Pass(MeetingWorld.PollInterval);
             // the next tick is set when this one is done
-            await MeetingWorld.UntilAsync(() => Task.FromResult(world.Cluster.Clock.IsAwaited(world.Now + MeetingWorld.PollInterval)));
+            await MeetingWorld.UntilAsync(() =>
+                Task.FromResult(world.Cluster.Clock.IsAwaited(world.Now + MeetingWorld.PollInterval))
+            );
         }
 
         return world.Bbb.Lists - before;

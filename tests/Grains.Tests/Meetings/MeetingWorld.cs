@@ -35,31 +35,70 @@ internal sealed class MeetingWorld : IAsyncDisposable
     public static async Task<MeetingWorld> StartAsync(TimeSpan? keepFor = null)
     {
         var (bbb, mails, states) = (new ScriptedBbb(), new FaultyMails(), new Faults());
-        var cluster = await GrainCluster.StartAsync(options => options.Services = services =>
-        {
-            services.AddConferences();
-            services.AddSingleton(Options.Create(new MeetingOptions
+        var cluster = await GrainCluster.StartAsync(options =>
+            options.Services = services =>
             {
-                Servers = new Dictionary<string, BbbServerOptions>(StringComparer.Ordinal) { [Server] = new() { Url = new Uri("https://bbb.example.org/bigbluebutton/"), Secret = "s" } },
-                PollInterval = PollInterval,
-                KeepFor = keepFor ?? TimeSpan.FromDays(365),
-            }));
-            services.AddSingleton<IBbbApi>(bbb);
-            services.AddSingleton(new MailOptions { From = "counter@example.org" });
-            services.AddMail(sends: false);
-            mails.Install(services);
-            states.Install(services);
-        });
+                services.AddConferences();
+                services.AddSingleton(
+                    Options.Create(
+                        new MeetingOptions
+                        {
+                            Servers = new Dictionary<string, BbbServerOptions>(StringComparer.Ordinal)
+                            {
+                                [Server] = new()
+                                {
+                                    Url = new Uri("https://bbb.example.org/bigbluebutton/"),
+                                    Secret = "s",
+                                },
+                            },
+                            PollInterval = PollInterval,
+                            KeepFor = keepFor ?? TimeSpan.FromDays(365),
+                        }
+                    )
+                );
+                services.AddSingleton<IBbbApi>(bbb);
+                services.AddSingleton(new MailOptions { From = "counter@example.org" });
+                services.AddMail(sends: false);
+                mails.Install(services);
+                states.Install(services);
+            }
+        );
         var world = new MeetingWorld(cluster, bbb, mails, states);
         await world.CreateAsync();
         return world;
     }
 
-    public async Task CreateAsync() => Assert.Equal(MeetingStatus.Done, (await Meeting.CreateAsync(new CreateMeeting(
-        new MeetingContent(Server, "form-1", "RDV", [], [], [], UserFullName: null, AgentFullName: null, """{"start":"2026-01-07T09:00:00Z"}""", NotBefore: null, NotAfter: null), Ours))).Status);
+    public async Task CreateAsync() =>
+        Assert.Equal(
+            MeetingStatus.Done,
+            (
+                await Meeting.CreateAsync(
+                    new CreateMeeting(
+                        new MeetingContent(
+                            Server,
+                            "form-1",
+                            "RDV",
+                            [],
+                            [],
+                            [],
+                            UserFullName: null,
+                            AgentFullName: null,
+                            """{"start":"2026-01-07T09:00:00Z"}""",
+                            NotBefore: null,
+                            NotAfter: null
+                        ),
+                        Ours
+                    )
+                )
+            ).Status
+        );
 
-    public static LinkContent Link(bool single = false, DateTimeOffset? opens = null, DateTimeOffset? closes = null, string? email = null) =>
-        new("marie", MeetingRole.User, "Marie", email, User: null, single, opens, closes, "fr");
+    public static LinkContent Link(
+        bool single = false,
+        DateTimeOffset? opens = null,
+        DateTimeOffset? closes = null,
+        string? email = null
+    ) => new("marie", MeetingRole.User, "Marie", email, User: null, single, opens, closes, "fr");
 
     public async Task<LinkInfo> AddAsync(LinkContent link, bool invites = false)
     {
@@ -86,7 +125,11 @@ internal sealed class MeetingWorld : IAsyncDisposable
     /// <summary>Lets time pass until something is done that waits for it.</summary>
     public async Task<T> PassUntilAsync<T>(Task<T> waits)
     {
-        await Cluster.AdvanceUntilAsync(() => Task.FromResult(waits.IsCompleted), TimeSpan.FromMilliseconds(100), TestContext.Current.CancellationToken);
+        await Cluster.AdvanceUntilAsync(
+            () => Task.FromResult(waits.IsCompleted),
+            TimeSpan.FromMilliseconds(100),
+            TestContext.Current.CancellationToken
+        );
         return await waits;
     }
 
@@ -100,18 +143,29 @@ internal sealed class MeetingWorld : IAsyncDisposable
             await store.MarkSentAsync(mail.Id, TestContext.Current.CancellationToken);
         }
 
-        return [.. mails.Select(mail => JsonNode.Parse(mail.Payload)!["Mail"]!["Calendar"]!).Select(calendar => $"{calendar["Method"]} {LineOf((string)calendar["Text"]!, "SEQUENCE:")}")];
+        return
+        [
+            .. mails
+                .Select(mail => JsonNode.Parse(mail.Payload)!["Mail"]!["Calendar"]!)
+                .Select(calendar => $"{calendar["Method"]} {LineOf((string)calendar["Text"]!, "SEQUENCE:")}"),
+        ];
     }
 
     /// <summary>Waits until there is mail.</summary>
     public Task UntilMailAsync() =>
-        UntilAsync(async () => await Cluster.Services.GetRequiredService<MailStore>().NextDueAsync(TestContext.Current.CancellationToken) is not null);
+        UntilAsync(async () =>
+            await Cluster.Services.GetRequiredService<MailStore>().NextDueAsync(TestContext.Current.CancellationToken)
+                is not null
+        );
 
     /// <summary>The queue forgets what it has sent.</summary>
     public async Task ForgetMailsAsync() =>
-        await Cluster.Services.GetRequiredService<MailStore>().DeleteDoneAsync(DateTimeOffset.MaxValue, 100, TestContext.Current.CancellationToken);
+        await Cluster
+            .Services.GetRequiredService<MailStore>()
+            .DeleteDoneAsync(DateTimeOffset.MaxValue, 100, TestContext.Current.CancellationToken);
 
-    public static Task UntilAsync(Func<Task<bool>> condition) => Poll.UntilAsync(condition, TestContext.Current.CancellationToken);
+    public static Task UntilAsync(Func<Task<bool>> condition) =>
+        Poll.UntilAsync(condition, TestContext.Current.CancellationToken);
 
     public ValueTask DisposeAsync() => Cluster.DisposeAsync();
 

@@ -20,7 +20,10 @@ public sealed class ReminderTests
         var (id, reminder) = ((await ListAsync(world, "marie"))[0].Id, (await ListAsync(world, "marie"))[0].Content);
         // a service that may send reads a notification by its id, and the link is in this one
         Assert.Matches("^meeting-[0-9a-f]{32}$", id);
-        Assert.Equal(("Bientôt : RDV", Urgency.High, "meetings"), (reminder.Summary, reminder.Urgency, reminder.Origin));
+        Assert.Equal(
+            ("Bientôt : RDV", Urgency.High, "meetings"),
+            (reminder.Summary, reminder.Urgency, reminder.Origin)
+        );
         Assert.Equal("Votre rendez-vous commence à 10:00 (Europe/Paris). Un clic vous y mène.", reminder.Body);
         Assert.Equal($"https://counter.example.org/meeting/{world.Id:D}#link={link.Key}", reminder.Url);
         Assert.Equal(s_start.AddHours(1), reminder.ValidTo);
@@ -67,8 +70,12 @@ public sealed class ReminderTests
     }
 
     /// <summary>A message is told in a turn of its own, which the clock begins.</summary>
-    private static Task UntilRemindedAsync(MeetingWorld world, string user) => world.Cluster.AdvanceUntilAsync(
-        async () => (await ListAsync(world, user)).Count > 0, TimeSpan.FromMilliseconds(100), TestContext.Current.CancellationToken);
+    private static Task UntilRemindedAsync(MeetingWorld world, string user) =>
+        world.Cluster.AdvanceUntilAsync(
+            async () => (await ListAsync(world, user)).Count > 0,
+            TimeSpan.FromMilliseconds(100),
+            TestContext.Current.CancellationToken
+        );
 
     private static async Task PassAsync(MeetingWorld world, TimeSpan time)
     {
@@ -77,5 +84,9 @@ public sealed class ReminderTests
     }
 
     private static async Task<IReadOnlyList<NotificationInfo>> ListAsync(MeetingWorld world, string user) =>
-        (await world.Cluster.Grains.GetUserGrain(user).ListAsync(new ListNotifications(IsNew: true, Before: null, 10))).Items;
+        (
+            await world
+                .Cluster.Grains.GetUserGrain(user)
+                .ListAsync(new ListNotifications(IsNew: true, Before: null, 10))
+        ).Items;
 }

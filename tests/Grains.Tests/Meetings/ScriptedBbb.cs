@@ -22,7 +22,11 @@ internal sealed class ScriptedBbb : IBbbApi
     /// <summary>So many are in a conference from now on.</summary>
     public void Seat(Guid meeting, int people) => _people[meeting.ToString("D")] = people;
 
-    public async Task<BbbCreated> CreateAsync(string server, ImmutableArray<MeetingParameter> parameters, CancellationToken cancellationToken)
+    public async Task<BbbCreated> CreateAsync(
+        string server,
+        ImmutableArray<MeetingParameter> parameters,
+        CancellationToken cancellationToken
+    )
     {
         Interlocked.Increment(ref _creates);
         if (Held is { } held)
@@ -39,7 +43,9 @@ internal sealed class ScriptedBbb : IBbbApi
     {
         Interlocked.Increment(ref _lists);
         ThrowIfSilent();
-        return Task.FromResult(_people.Select(pair => new BbbMeeting(pair.Key, pair.Value > 0, pair.Value, 0)).ToImmutableArray());
+        return Task.FromResult(
+            _people.Select(pair => new BbbMeeting(pair.Key, pair.Value > 0, pair.Value, 0)).ToImmutableArray()
+        );
     }
 
     public Task EndAsync(string server, string meeting, string moderatorPassword, CancellationToken cancellationToken)
@@ -49,7 +55,18 @@ internal sealed class ScriptedBbb : IBbbApi
     }
 
     public Uri JoinUrl(string server, ImmutableArray<MeetingParameter> parameters) =>
-        new("https://bbb.example.org/join?" + string.Join('&', parameters.Select(parameter => string.Create(CultureInfo.InvariantCulture, $"{parameter.Name}={Uri.EscapeDataString(parameter.Value)}"))));
+        new(
+            "https://bbb.example.org/join?"
+                + string.Join(
+                    '&',
+                    parameters.Select(parameter =>
+                        string.Create(
+                            CultureInfo.InvariantCulture,
+                            $"{parameter.Name}={Uri.EscapeDataString(parameter.Value)}"
+                        )
+                    )
+                )
+        );
 
     private void ThrowIfSilent()
     {

@@ -16,7 +16,10 @@ public sealed class DeliveryRulesTests
     {
         var result = After(new PushAnswer(kind, status, RetryAfter: null, Detail: null), attempts: 0);
 
-        Assert.Equal((expected, status, kind is not PushAnswerKind.Forbidden), (result.State, result.Status, result.IsAttempt));
+        Assert.Equal(
+            (expected, status, kind is not PushAnswerKind.Forbidden),
+            (result.State, result.Status, result.IsAttempt)
+        );
     }
 
     [Theory]
@@ -26,8 +29,15 @@ public sealed class DeliveryRulesTests
     [InlineData(5, 0.0, "00:04:00")]
     [InlineData(8, 1.0, "01:00:00")]
     [InlineData(500, 1.0, "01:00:00")]
-    public void After_ATemporaryFailure_WaitsTwiceAsLongEachTime_AnHourAtMost(int attempts, double random, string wait) =>
-        Assert.Equal(s_now + TimeSpan.Parse(wait, CultureInfo.InvariantCulture), After(Busy(retryAfter: null), attempts, random).Due);
+    public void After_ATemporaryFailure_WaitsTwiceAsLongEachTime_AnHourAtMost(
+        int attempts,
+        double random,
+        string wait
+    ) =>
+        Assert.Equal(
+            s_now + TimeSpan.Parse(wait, CultureInfo.InvariantCulture),
+            After(Busy(retryAfter: null), attempts, random).Due
+        );
 
     [Theory]
     [InlineData("updates.push.services.mozilla.com", "?", false)]
@@ -89,12 +99,47 @@ public sealed class DeliveryRulesTests
     private static PushAnswer Busy(TimeSpan? retryAfter) => new(PushAnswerKind.Retry, 503, retryAfter, Detail: null);
 
     private static DeliveryResult After(PushAnswer answer, int attempts, double random = 0.5) =>
-        DeliveryRules.After(new DueDelivery(Delivery(s_now), ReadOnlyMemory<byte>.Empty, attempts), answer, s_options, s_now, random);
+        DeliveryRules.After(
+            new DueDelivery(Delivery(s_now), ReadOnlyMemory<byte>.Empty, attempts),
+            answer,
+            s_options,
+            s_now,
+            random
+        );
 
-    private static NewDelivery Delivery(DateTimeOffset queued) => new(
-        "n", "ada", "device", DeliveryKind.Show, "n", DeliveryPriority.Direct,
-        new PushTarget(new PushQueueKey("https://push.example.org", 0), "https://push.example.org/1", ReadOnlyMemory<byte>.Empty, ReadOnlyMemory<byte>.Empty), queued, queued, queued.AddHours(24));
+    private static NewDelivery Delivery(DateTimeOffset queued) =>
+        new(
+            "n",
+            "ada",
+            "device",
+            DeliveryKind.Show,
+            "n",
+            DeliveryPriority.Direct,
+            new PushTarget(
+                new PushQueueKey("https://push.example.org", 0),
+                "https://push.example.org/1",
+                ReadOnlyMemory<byte>.Empty,
+                ReadOnlyMemory<byte>.Empty
+            ),
+            queued,
+            queued,
+            queued.AddHours(24)
+        );
 
-    private static NotificationContent Content(int ttl) => new(
-        "permits", "Ready", "", Url: null, Icon: null, Image: null, Locale: null, [], ttl, Urgency.Normal, Topic: null, ValidFrom: null, ValidTo: null);
+    private static NotificationContent Content(int ttl) =>
+        new(
+            "permits",
+            "Ready",
+            "",
+            Url: null,
+            Icon: null,
+            Image: null,
+            Locale: null,
+            [],
+            ttl,
+            Urgency.Normal,
+            Topic: null,
+            ValidFrom: null,
+            ValidTo: null
+        );
 }

@@ -24,14 +24,18 @@ public sealed class DeliveryTimeTests
         var times = world.Sender.Sent.Select(sent => sent.At - began).ToList();
         var waits = times.Zip(times.Skip(1), (one, next) => next - one).ToList();
         Assert.True(times[^1] < TimeSpan.FromHours(24), $"{times[^1]}");
-        Assert.All(waits.Take(4).Zip([7.5, 15, 30, 60]), wait => Assert.True(wait.First >= TimeSpan.FromSeconds(wait.Second), $"{wait}"));
+        Assert.All(waits.Take(4).Zip([7.5, 15, 30, 60]), wait =>
+            Assert.True(wait.First >= TimeSpan.FromSeconds(wait.Second), $"{wait}")
+        );
         Assert.True(times[^1] > TimeSpan.FromHours(22), $"{times[^1]}");
         Assert.InRange(times.Count, 24, 60);
 
         async Task<bool> JumpToRetryAsync()
         {
             var queue = new PushQueueKey(NotificationWorld.Service, DeliveryRules.PartOf("ada"));
-            var due = await world.Cluster.Services.GetRequiredService<DeliveryStore>().NextDueAsync(queue, TestContext.Current.CancellationToken);
+            var due = await world
+                .Cluster.Services.GetRequiredService<DeliveryStore>()
+                .NextDueAsync(queue, TestContext.Current.CancellationToken);
             if (due > world.Now)
             {
                 world.Cluster.Clock.SetUtcNow(due.Value);
@@ -50,8 +54,16 @@ public sealed class DeliveryTimeTests
         var began = world.Now;
 
         var short1 = await world.SendAsync("ada", "Ten minutes", content => content with { Ttl = 600 });
-        var short2 = await world.SendAsync("ada", "Until half past", content => content with { ValidTo = began.AddMinutes(30) });
-        await world.PassUntilAsync(async () => (await world.DeliveriesAsync(short2)) is [{ State: DeliveryState.Expired }], Second * 10);
+        var short2 = await world.SendAsync("ada", "Until half past", content =>
+            content with
+            {
+                ValidTo = began.AddMinutes(30),
+            }
+        );
+        await world.PassUntilAsync(
+            async () => (await world.DeliveriesAsync(short2)) is [{ State: DeliveryState.Expired }],
+            Second * 10
+        );
 
         Assert.Equal(DeliveryState.Expired, (await world.DeliveriesAsync(short1))[0].State);
         Assert.DoesNotContain(world.Sender.Sent, sent => sent.At - began > Minute * 30);
@@ -62,9 +74,10 @@ public sealed class DeliveryTimeTests
     {
         await using var world = await NotificationWorld.StartAsync();
         var isBusy = true;
-        world.Sender.Answer = message => isBusy && message.Endpoint.Host == "push.example.org"
-            ? new PushAnswer(PushAnswerKind.Retry, 429, TimeSpan.FromMinutes(20), Detail: null)
-            : ScriptedSender.Taken;
+        world.Sender.Answer = message =>
+            isBusy && message.Endpoint.Host == "push.example.org"
+                ? new PushAnswer(PushAnswerKind.Retry, 429, TimeSpan.FromMinutes(20), Detail: null)
+                : ScriptedSender.Taken;
         await world.SubscribeAsync("ada");
         await world.SendAsync("ada", "First");
         await world.PassUntilAsync(() => Task.FromResult(world.Sender.Sent.Count == 1), Second);
@@ -84,8 +97,9 @@ public sealed class DeliveryTimeTests
         await world.PassUntilTakenAsync(Moment, "Other");
         await world.PassUntilAsync(() => Task.FromResult(world.Sender.Accepted.Count == users.Count + 2), Second * 5);
 
-        Assert.All(
-            world.Sender.Sent.Skip(1).Where(sent => sent.Message.Endpoint.Host == "push.example.org"), sent => Assert.True(sent.At - asked >= TimeSpan.FromMinutes(20), $"{sent.At - asked}"));
+        Assert.All(world.Sender.Sent.Skip(1).Where(sent => sent.Message.Endpoint.Host == "push.example.org"), sent =>
+            Assert.True(sent.At - asked >= TimeSpan.FromMinutes(20), $"{sent.At - asked}")
+        );
     }
 
     [Fact]
@@ -105,7 +119,10 @@ public sealed class DeliveryTimeTests
         await world.PassUntilAsync(() => Task.FromResult(!world.Sender.Accepted.IsEmpty), Second / 2);
 
         // what is due goes while time stands still: no part waits for the end of its own pause
-        await world.PassUntilAsync(() => Task.FromResult(world.Sender.Accepted.Count >= users.Count / 2), TimeSpan.Zero);
+        await world.PassUntilAsync(
+            () => Task.FromResult(world.Sender.Accepted.Count >= users.Count / 2),
+            TimeSpan.Zero
+        );
         await world.PassUntilAsync(() => Task.FromResult(world.Sender.Accepted.Count == users.Count), Second * 10);
     }
 
@@ -115,7 +132,9 @@ public sealed class DeliveryTimeTests
         await using var world = await NotificationWorld.StartAsync();
         await world.SubscribeAsync("ada");
         // it is 8:00 UTC, 9:00 in Paris
-        await world.User("ada").SetPreferencesAsync(new PushPreferences([], new QuietHours(From: 8 * 60, To: 10 * 60, "Europe/Paris")));
+        await world
+            .User("ada")
+            .SetPreferencesAsync(new PushPreferences([], new QuietHours(From: 8 * 60, To: 10 * 60, "Europe/Paris")));
         var began = world.Now;
 
         await world.SendAsync("ada", "Calm");
@@ -140,7 +159,10 @@ public sealed class DeliveryTimeTests
         await world.PassUntilTakenAsync(Minute, "Now", "Tomorrow");
 
         Assert.True(world.Sender.Sent.Last().At >= from, "before its time");
-        Assert.Equal(from, (await world.User("ada").ListAsync(new ListNotifications(IsNew: true, Before: null, 10))).Items[0].Created);
+        Assert.Equal(
+            from,
+            (await world.User("ada").ListAsync(new ListNotifications(IsNew: true, Before: null, 10))).Items[0].Created
+        );
     }
 
     [Fact]
@@ -156,7 +178,10 @@ public sealed class DeliveryTimeTests
         await world.PassUntilAsync(() => Task.FromResult(world.Sender.Accepted.Count == 2), Second);
 
         Assert.Equal(["Fire", "Permit"], world.Sender.Accepted.Order(StringComparer.Ordinal));
-        Assert.Equal(3, (await world.User("ada").ListAsync(new ListNotifications(IsNew: true, Before: null, 10))).Unread);
+        Assert.Equal(
+            3,
+            (await world.User("ada").ListAsync(new ListNotifications(IsNew: true, Before: null, 10))).Unread
+        );
     }
 
     [Fact]
@@ -172,18 +197,29 @@ public sealed class DeliveryTimeTests
         }
 
         await world.PassUntilAsync(async () => Sum(await StatisticsAsync(began), 201) == 3, Second / 10);
-        Assert.Equal([(NotificationWorld.Service, 0, 1L), (NotificationWorld.Service, 201, 3L)], (await StatisticsAsync(began)).Select(sum => (sum.Service, sum.Status, sum.Count)));
+        Assert.Equal(
+            [(NotificationWorld.Service, 0, 1L), (NotificationWorld.Service, 201, 3L)],
+            (await StatisticsAsync(began)).Select(sum => (sum.Service, sum.Status, sum.Count))
+        );
 
         await world.Cluster.RestartAsync(orderly: false);
         Assert.Equal(3, Sum(await StatisticsAsync(began), 201));
         Assert.Empty(await StatisticsAsync(began.AddHours(1)));
-        await world.PassUntilAsync(() => Task.FromResult(world.Now - began > TimeSpan.FromHours(26)), TimeSpan.FromMinutes(30));
+        await world.PassUntilAsync(
+            () => Task.FromResult(world.Now - began > TimeSpan.FromHours(26)),
+            TimeSpan.FromMinutes(30)
+        );
         await world.SendAsync("ada", "four");
-        await world.PassUntilAsync(async () => Sum(await StatisticsAsync(DateTimeOffset.MinValue), 201) == 1, Second / 10);
+        await world.PassUntilAsync(
+            async () => Sum(await StatisticsAsync(DateTimeOffset.MinValue), 201) == 1,
+            Second / 10
+        );
 
         // of the process that runs now
-        Task<ImmutableArray<PushAnswers>> StatisticsAsync(DateTimeOffset since) => world.Cluster.Grains.GetPushStatisticsGrain().ReadAsync(since);
+        Task<ImmutableArray<PushAnswers>> StatisticsAsync(DateTimeOffset since) =>
+            world.Cluster.Grains.GetPushStatisticsGrain().ReadAsync(since);
 
-        static long Sum(ImmutableArray<PushAnswers> answers, int status) => answers.Where(sum => sum.Status == status).Sum(sum => sum.Count);
+        static long Sum(ImmutableArray<PushAnswers> answers, int status) =>
+            answers.Where(sum => sum.Status == status).Sum(sum => sum.Count);
     }
 }

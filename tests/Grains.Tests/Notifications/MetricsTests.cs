@@ -39,12 +39,19 @@ public sealed class MetricsTests
             () =>
             {
                 listener.RecordObservableInstruments();
-                return Task.FromResult(_measured.GetValueOrDefault("actors.push.queue.length") == 1 && _measured.ContainsKey("actors.push.sent 0"));
+                return Task.FromResult(
+                    _measured.GetValueOrDefault("actors.push.queue.length") == 1
+                        && _measured.ContainsKey("actors.push.sent 0")
+                );
             },
-            Second / 10);
+            Second / 10
+        );
 
         Assert.Equal(1, _measured["actors.push.sent 201"]);
-        Assert.True(_measured.ContainsKey("actors.push.duration") && _measured.ContainsKey("actors.push.wait"), string.Join(", ", _measured.Keys));
+        Assert.True(
+            _measured.ContainsKey("actors.push.duration") && _measured.ContainsKey("actors.push.wait"),
+            string.Join(", ", _measured.Keys)
+        );
         Assert.True(_measured["actors.push.queue.age"] >= 0);
     }
 
@@ -60,7 +67,9 @@ public sealed class MetricsTests
 
         if (isOurs)
         {
-            _measured.AddOrUpdate(instrument.Name + status, value, (_, before) => instrument is Counter<long> ? before + value : value);
+            _measured.AddOrUpdate(instrument.Name + status, value, (_, before) =>
+                instrument is Counter<long> ? before + value : value
+            );
         }
     }
 }

@@ -19,11 +19,14 @@ internal sealed class NotificationWorld : IAsyncDisposable
     public static async Task<NotificationWorld> StartAsync()
     {
         var sender = new ScriptedSender();
-        var cluster = await GrainCluster.StartAsync(options => options.Services = services => services.AddSingleton<IPushSender>(provider =>
-        {
-            sender.Time = provider.GetRequiredService<TimeProvider>();
-            return sender;
-        }));
+        var cluster = await GrainCluster.StartAsync(options =>
+            options.Services = services =>
+                services.AddSingleton<IPushSender>(provider =>
+                {
+                    sender.Time = provider.GetRequiredService<TimeProvider>();
+                    return sender;
+                })
+        );
         return new NotificationWorld(cluster, sender);
     }
 
@@ -33,22 +36,51 @@ internal sealed class NotificationWorld : IAsyncDisposable
     public async Task<string> SubscribeAsync(string user, string service = Service)
     {
         var endpoint = string.Create(CultureInfo.InvariantCulture, $"{service}/{++_devices}");
-        return (await User(user).SubscribeDeviceAsync(new SubscribeDevice(new PushSubscription(endpoint, [4], [1], Expires: null), "Chrome", Replaces: null))).Id;
+        return (
+            await User(user)
+                .SubscribeDeviceAsync(
+                    new SubscribeDevice(
+                        new PushSubscription(endpoint, [4], [1], Expires: null),
+                        "Chrome",
+                        Replaces: null
+                    )
+                )
+        ).Id;
     }
 
     /// <summary>Says something to a user; the message's id.</summary>
-    public async Task<string> SendAsync(string user, string title, Func<NotificationContent, NotificationContent>? change = null)
+    public async Task<string> SendAsync(
+        string user,
+        string title,
+        Func<NotificationContent, NotificationContent>? change = null
+    )
     {
         var id = string.Create(CultureInfo.InvariantCulture, $"m{++_messages}");
         var content = new NotificationContent(
-            "permits", title, "", Url: null, Icon: null, Image: null, Locale: null, [], Ttl: 604_800, Urgency.Normal, Topic: null, ValidFrom: null, ValidTo: null);
-        var sent = await Cluster.Grains.GetMessageGrain(id).SendAsync(new SendMessage([1], change?.Invoke(content) ?? content, user, [], Group: null));
+            "permits",
+            title,
+            "",
+            Url: null,
+            Icon: null,
+            Image: null,
+            Locale: null,
+            [],
+            Ttl: 604_800,
+            Urgency.Normal,
+            Topic: null,
+            ValidFrom: null,
+            ValidTo: null
+        );
+        var sent = await Cluster
+            .Grains.GetMessageGrain(id)
+            .SendAsync(new SendMessage([1], change?.Invoke(content) ?? content, user, [], Group: null));
         Assert.Equal(SendStatus.Accepted, sent);
         return id;
     }
 
     /// <summary>How the deliveries of a message stand.</summary>
-    public Task<ImmutableArray<DeliveryInfo>> DeliveriesAsync(string message) => Cluster.Grains.GetMessageGrain(message).GetDeliveriesAsync(message);
+    public Task<ImmutableArray<DeliveryInfo>> DeliveriesAsync(string message) =>
+        Cluster.Grains.GetMessageGrain(message).GetDeliveriesAsync(message);
 
     /// <summary>Lets time pass, in steps, until something holds.</summary>
     public async Task PassUntilAsync(Func<Task<bool>> holds, TimeSpan step)
@@ -59,7 +91,9 @@ internal sealed class NotificationWorld : IAsyncDisposable
             if (TimeProvider.System.GetElapsedTime(began) > Patience)
             {
                 var answers = await Cluster.Grains.GetPushStatisticsGrain().ReadAsync(DateTimeOffset.MinValue);
-                Assert.Fail($"not until {Now:u}; taken: {string.Join(", ", Sender.Accepted)}; statistics: {string.Join(", ", answers)}");
+                Assert.Fail(
+                    $"not until {Now:u}; taken: {string.Join(", ", Sender.Accepted)}; statistics: {string.Join(", ", answers)}"
+                );
             }
 
             Cluster.Clock.Advance(step);

@@ -13,7 +13,10 @@ public sealed class DossierTests
 
         Assert.Equal(SaveDossierStatus.Saved, await world.SaveAsync(dossier));
         Assert.Equal(SaveDossierStatus.Unchanged, await world.SaveAsync(dossier));
-        Assert.Equal(SaveDossierStatus.Outdated, await world.SaveAsync(new SampleDossier().In("received", world.Now.AddDays(-1))));
+        Assert.Equal(
+            SaveDossierStatus.Outdated,
+            await world.SaveAsync(new SampleDossier().In("received", world.Now.AddDays(-1)))
+        );
         Assert.Equal(DossierState.Closed, (await world.Case(dossier).GetAsync())!.Record.State);
     }
 
@@ -30,7 +33,9 @@ public sealed class DossierTests
         world.Pass(TimeSpan.FromMinutes(1));
 
         await world.UntilAsync(async () => await world.AlertsAsync(dossier) == "400");
-        Assert.True((await world.AlertAsync(dossier, AlertCode.ReceivedTooLong)).OpenedAt - world.Now < TimeSpan.FromMinutes(1));
+        Assert.True(
+            (await world.AlertAsync(dossier, AlertCode.ReceivedTooLong)).OpenedAt - world.Now < TimeSpan.FromMinutes(1)
+        );
     }
 
     [Fact]
@@ -39,7 +44,11 @@ public sealed class DossierTests
         await using var world = await PermitWorld.StartAsync();
         var dossier = new SampleDossier().In("closed", world.Now).Lasting(s_first, ends: null);
         await world.SaveAsync(dossier);
-        await world.Case(dossier).ChangeAlertAsync(new ChangeAlert(AlertCode.EndMissing, "ada", IsHandled: true, "appelé", SnoozedUntil: null));
+        await world
+            .Case(dossier)
+            .ChangeAlertAsync(
+                new ChangeAlert(AlertCode.EndMissing, "ada", IsHandled: true, "appelé", SnoozedUntil: null)
+            );
         Assert.Equal("ada", (await world.AlertAsync(dossier, AlertCode.EndMissing)).HandledBy);
 
         await world.SaveAsync(dossier.In("closed", world.Now.AddSeconds(1)).Lasting(s_first, s_first.AddDays(30)));
@@ -79,7 +88,10 @@ public sealed class DossierTests
         var again = await world.Case(dossier).IssueAsync("permits");
         var certificate = world.Cluster.Grains.GetCertificateGrain(issued.Certificate!.Id);
         Assert.Equal((IssueStatus.Issued, issued.Certificate), (again.Status, again.Certificate));
-        Assert.Equal(new DateTimeOffset(2025, 12, 31, 23, 0, 0, TimeSpan.Zero), (await certificate.GetAsync())!.ValidityStart);
+        Assert.Equal(
+            new DateTimeOffset(2025, 12, 31, 23, 0, 0, TimeSpan.Zero),
+            (await certificate.GetAsync())!.ValidityStart
+        );
 
         await world.SaveAsync(dossier.In("refused", world.Now.AddSeconds(1)));
 
@@ -94,7 +106,9 @@ public sealed class DossierTests
         var dossier = new SampleDossier().In("closed", world.Now).Lasting(s_first, s_first.AddDays(800));
         await world.SaveAsync(dossier);
         var alerts = world.Cluster.Services.GetRequiredService<AlertStore>();
-        Assert.Single(await alerts.ListAsync(new AlertFilter(), after: null, 10, TestContext.Current.CancellationToken));
+        Assert.Single(
+            await alerts.ListAsync(new AlertFilter(), after: null, 10, TestContext.Current.CancellationToken)
+        );
 
         Assert.True(await world.Case(dossier).DeleteAsync());
 

@@ -11,7 +11,16 @@ public sealed class KintoTests : IAsyncLifetime
     public async ValueTask InitializeAsync()
     {
         _kinto = await KintoDouble.StartAsync();
-        _world = await PermitWorld.StartAsync(settings => (settings.Source, settings.SourceLogin, settings.SourcePassword, settings.ChecksCron) = (_kinto.Address, "wif", "sécret", "-"), usesKinto: true);
+        _world = await PermitWorld.StartAsync(
+            settings =>
+                (settings.Source, settings.SourceLogin, settings.SourcePassword, settings.ChecksCron) = (
+                    _kinto.Address,
+                    "wif",
+                    "sécret",
+                    "-"
+                ),
+            usesKinto: true
+        );
     }
 
     public async ValueTask DisposeAsync()
@@ -30,7 +39,10 @@ public sealed class KintoTests : IAsyncLifetime
         _kinto.Put(new SampleDossier().Numbered(100_005).In("refused", _world.Now.AddDays(2)), _world.Now);
         _kinto.Delete(new SampleDossier().Numbered(100_006), _world.Now);
         Assert.Equal((2, null), Ended(await _world.RunAsync(PermitJobs.Checks)));
-        Assert.Equal(DossierState.Refused, (await _world.Case(new SampleDossier().Numbered(100_005)).GetAsync())!.Record.State);
+        Assert.Equal(
+            DossierState.Refused,
+            (await _world.Case(new SampleDossier().Numbered(100_005)).GetAsync())!.Record.State
+        );
         Assert.Null(await _world.Case(new SampleDossier().Numbered(100_006)).GetAsync());
 
         Assert.Equal((0, null), Ended(await _world.RunAsync(PermitJobs.Checks)));
@@ -53,7 +65,9 @@ public sealed class KintoTests : IAsyncLifetime
 
         await _world.RunAsync(PermitJobs.Checks);
 
-        await Assert.AllAsync(dossiers, async dossier => Assert.Equal($"new-{dossier.Key}", (await _world.Case(dossier).GetAsync())?.Record.SourceId));
+        await Assert.AllAsync(dossiers, async dossier =>
+            Assert.Equal($"new-{dossier.Key}", (await _world.Case(dossier).GetAsync())?.Record.SourceId)
+        );
     }
 
     [Fact]
@@ -102,7 +116,8 @@ public sealed class KintoTests : IAsyncLifetime
         PutMany(3);
         _kinto.Fault = (before, http) =>
         {
-            (http.Response.StatusCode, http.Response.Headers.RetryAfter) = before < 2 ? (StatusCodes.Status503ServiceUnavailable, "7") : (StatusCodes.Status200OK, default);
+            (http.Response.StatusCode, http.Response.Headers.RetryAfter) =
+                before < 2 ? (StatusCodes.Status503ServiceUnavailable, "7") : (StatusCodes.Status200OK, default);
             http.Response.Headers["Backoff"] = "11";
             return Task.FromResult(before < 2);
         };
@@ -134,7 +149,11 @@ public sealed class KintoTests : IAsyncLifetime
         PutMany(1);
         _kinto.Fault = async (before, http) =>
         {
-            http.Response.Headers["Next-Page"] = string.Format(System.Globalization.CultureInfo.InvariantCulture, next, thief.Address.Authority);
+            http.Response.Headers["Next-Page"] = string.Format(
+                System.Globalization.CultureInfo.InvariantCulture,
+                next,
+                thief.Address.Authority
+            );
             http.Response.ContentType = "application/json";
             await http.Response.WriteAsync("""{"data":[]}""");
             return before < 3;
@@ -155,7 +174,11 @@ public sealed class KintoTests : IAsyncLifetime
     {
         _kinto.Fault = async (_, http) =>
         {
-            (http.Response.StatusCode, http.Response.ContentType, http.Response.Headers.Location) = (status, type, "http://127.0.0.1:1/");
+            (http.Response.StatusCode, http.Response.ContentType, http.Response.Headers.Location) = (
+                status,
+                type,
+                "http://127.0.0.1:1/"
+            );
             await http.Response.WriteAsync("<html></html>");
             return true;
         };
@@ -168,8 +191,13 @@ public sealed class KintoTests : IAsyncLifetime
     {
         _kinto.Put("x", """{"id":"x","ds_key":null}""", _world.Now);
         var large = new SampleDossier().Numbered(100_001);
-        large.Json["ds_data"]!["commentaires"]!.AsArray().Add(System.Text.Json.Nodes.JsonNode.Parse(
-            $$"""{"email":"ada@example.org","created_at":"2026-01-03T10:00:00Z","body":"{{new string('é', 5 << 20)}}"}"""));
+        large.Json["ds_data"]!["commentaires"]!
+            .AsArray()
+            .Add(
+                System.Text.Json.Nodes.JsonNode.Parse(
+                    $$"""{"email":"ada@example.org","created_at":"2026-01-03T10:00:00Z","body":"{{new string('é', 5 << 20)}}"}"""
+                )
+            );
         _kinto.Put(large, _world.Now);
         _kinto.Put(new SampleDossier().Numbered(100_002), _world.Now);
 

@@ -59,11 +59,21 @@ internal sealed class PermitWorld : IAsyncDisposable
 
     /// <summary>The open alerts of a dossier, by their codes.</summary>
     public async Task<string> AlertsAsync(SampleDossier dossier) =>
-        string.Join(' ', (await Case(dossier).GetAsync())!.Alerts.Where(alert => alert.ClosedAt is null).Select(alert => (int)alert.Code));
+        string.Join(
+            ' ',
+            (await Case(dossier).GetAsync())!
+                .Alerts.Where(alert => alert.ClosedAt is null)
+                .Select(alert => (int)alert.Code)
+        );
 
-    public async Task<PermitAlert> AlertAsync(SampleDossier dossier, AlertCode code) => (await Case(dossier).GetAsync())!.Alerts.Single(alert => alert.Code == code);
+    public async Task<PermitAlert> AlertAsync(SampleDossier dossier, AlertCode code) =>
+        (await Case(dossier).GetAsync())!.Alerts.Single(alert => alert.Code == code);
 
-    public Task<Permit?> PermitAsync(long number) => Cluster.Services.GetRequiredService<PermitStore>().FindAsync(number, TestContext.Current.CancellationToken).AsTask();
+    public Task<Permit?> PermitAsync(long number) =>
+        Cluster
+            .Services.GetRequiredService<PermitStore>()
+            .FindAsync(number, TestContext.Current.CancellationToken)
+            .AsTask();
 
     /// <summary>Lets time pass at once, and then a round of the sweep.</summary>
     public void Pass(TimeSpan time)
@@ -73,18 +83,28 @@ internal sealed class PermitWorld : IAsyncDisposable
     }
 
     /// <summary>Waits for what the sweep or a schedule does.</summary>
-    public Task UntilAsync(Func<Task<bool>> condition) => Cluster.AdvanceUntilAsync(condition, _step, TestContext.Current.CancellationToken);
+    public Task UntilAsync(Func<Task<bool>> condition) =>
+        Cluster.AdvanceUntilAsync(condition, _step, TestContext.Current.CancellationToken);
 
     /// <summary>Runs of a schedule that ended, the latest first.</summary>
     public async Task<IReadOnlyList<ScheduleRun>> RunsAsync(string schedule) =>
-        [.. (await Cluster.Services.GetRequiredService<RunStore>().ListAsync(schedule, 100, TestContext.Current.CancellationToken)).Where(run => run.Ended is not null)];
+        [
+            .. (
+                await Cluster
+                    .Services.GetRequiredService<RunStore>()
+                    .ListAsync(schedule, 100, TestContext.Current.CancellationToken)
+            ).Where(run => run.Ended is not null),
+        ];
 
     /// <summary>Runs a schedule and waits for its end.</summary>
     public async Task<ScheduleRun> RunAsync(string schedule)
     {
         var id = await Schedule(schedule).RunAsync();
         ScheduleRun? run = null;
-        await UntilAsync(async () => (run = (await RunsAsync(schedule)).FirstOrDefault(ended => ended.Id == id)) is not null && !(await Schedule(schedule).GetAsync()).IsRunning);
+        await UntilAsync(async () =>
+            (run = (await RunsAsync(schedule)).FirstOrDefault(ended => ended.Id == id)) is not null
+            && !(await Schedule(schedule).GetAsync()).IsRunning
+        );
         return run!;
     }
 
@@ -111,7 +131,8 @@ internal sealed class RecordedMails : IPermitMails
     public ValueTask<bool> SendReportAsync(StoredReport report, CancellationToken cancellationToken) =>
         Send(_reports, $"{report.Report.Group.Id} {report.Report.Month:yyyy-MM} {report.Revision}");
 
-    public ValueTask<bool> SendDashboardAsync(Dashboard dashboard, CancellationToken cancellationToken) => Send(_dashboards, $"{dashboard.From:yyyy-MM-dd}");
+    public ValueTask<bool> SendDashboardAsync(Dashboard dashboard, CancellationToken cancellationToken) =>
+        Send(_dashboards, $"{dashboard.From:yyyy-MM-dd}");
 
     private static string[] Read(HashSet<string> ids)
     {

@@ -28,7 +28,10 @@ public sealed class ScheduleTests
 
         await world.UntilAsync(async () => (await world.RunsAsync(PermitJobs.AlertMails)).Count > 1);
         Assert.Equal(2, (await world.RunsAsync(PermitJobs.AlertMails)).Count);
-        Assert.Equal(new DateTimeOffset(2026, 1, 16, 5, 30, 0, TimeSpan.Zero), (await world.Schedule(PermitJobs.AlertMails).GetAsync()).Next);
+        Assert.Equal(
+            new DateTimeOffset(2026, 1, 16, 5, 30, 0, TimeSpan.Zero),
+            (await world.Schedule(PermitJobs.AlertMails).GetAsync()).Next
+        );
     }
 
     [Fact]
@@ -72,10 +75,14 @@ public sealed class ScheduleTests
         await using var world = await PermitWorld.StartAsync();
         foreach (var number in Enumerable.Range(100_001, 3))
         {
-            await world.SaveAsync(new SampleDossier().Numbered(number).In("closed", world.Now).Lasting(s_first, ends: null));
+            await world.SaveAsync(
+                new SampleDossier().Numbered(number).In("closed", world.Now).Lasting(s_first, ends: null)
+            );
         }
 
-        await world.SaveAsync(new SampleDossier().Numbered(100_009).In("closed", world.Now.AddDays(-3)).Lasting(s_first, ends: null));
+        await world.SaveAsync(
+            new SampleDossier().Numbered(100_009).In("closed", world.Now.AddDays(-3)).Lasting(s_first, ends: null)
+        );
         var isFirst = true;
         world.Mails.OnMail = id =>
         {
@@ -90,23 +97,38 @@ public sealed class ScheduleTests
         await world.RunAsync(PermitJobs.AlertMails);
 
         Assert.Equal(["123-100001", "123-100002", "123-100003"], world.Mails.Alerts.Select(id => id.Split(' ')[0]));
-        Assert.Equal(AlertMail.Sent, (await world.AlertAsync(new SampleDossier().Numbered(100_002), AlertCode.EndMissing)).Mail);
-        Assert.Equal(AlertMail.Blocked, (await world.AlertAsync(new SampleDossier().Numbered(100_009), AlertCode.EndMissing)).Mail);
+        Assert.Equal(
+            AlertMail.Sent,
+            (await world.AlertAsync(new SampleDossier().Numbered(100_002), AlertCode.EndMissing)).Mail
+        );
+        Assert.Equal(
+            AlertMail.Blocked,
+            (await world.AlertAsync(new SampleDossier().Numbered(100_009), AlertCode.EndMissing)).Mail
+        );
     }
 
     [Fact]
     public async Task Reports_AreMailedOnceForEachRevision()
     {
         await using var world = await PermitWorld.StartAsync();
-        await world.SaveAsync(new SampleDossier().Numbered(100_001).In("closed", new(2025, 12, 31, 22, 59, 0, TimeSpan.Zero)).Lasting(s_first, s_first.AddDays(90)));
+        await world.SaveAsync(
+            new SampleDossier()
+                .Numbered(100_001)
+                .In("closed", new(2025, 12, 31, 22, 59, 0, TimeSpan.Zero))
+                .Lasting(s_first, s_first.AddDays(90))
+        );
         // midnight in Paris: January
-        await world.SaveAsync(new SampleDossier().Numbered(100_002).In("refused", new(2025, 12, 31, 23, 0, 0, TimeSpan.Zero)));
+        await world.SaveAsync(
+            new SampleDossier().Numbered(100_002).In("refused", new(2025, 12, 31, 23, 0, 0, TimeSpan.Zero))
+        );
 
         await world.RunAsync(PermitJobs.Reports);
         await world.RunAsync(PermitJobs.Reports);
         Assert.Equal(["75 2025-12 1"], world.Mails.Reports);
 
-        await world.SaveAsync(new SampleDossier().Numbered(100_003).In("refused", new(2025, 12, 1, 12, 0, 0, TimeSpan.Zero)));
+        await world.SaveAsync(
+            new SampleDossier().Numbered(100_003).In("refused", new(2025, 12, 1, 12, 0, 0, TimeSpan.Zero))
+        );
         await world.RunAsync(PermitJobs.Reports);
         Assert.Equal(["75 2025-12 1", "75 2025-12 2"], world.Mails.Reports);
     }

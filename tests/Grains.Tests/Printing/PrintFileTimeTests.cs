@@ -15,7 +15,10 @@ public sealed class PrintFileTimeTests
         var grain = cluster.Grains.GetPrintFileGrain("AB12CD");
         Assert.NotNull(await grain.ReserveAsync(New()));
         await SaveAsync(files);
-        Assert.Equal(PrintFileStatus.Done, (await grain.AcceptAsync(new AcceptPrintContent(StoredName, Pages: 1, Bytes: 3))).Status);
+        Assert.Equal(
+            PrintFileStatus.Done,
+            (await grain.AcceptAsync(new AcceptPrintContent(StoredName, Pages: 1, Bytes: 3))).Status
+        );
         cluster.Clock.Advance(TimeSpan.FromHours(167));
         Assert.Null(await grain.ReserveAsync(New()));
         Assert.NotNull(await grain.GetAsync());
@@ -34,7 +37,11 @@ public sealed class PrintFileTimeTests
         var list = cluster.Services.GetRequiredService<PrintFileList>();
         var (taken, queued) = (await UploadAsync("TAKEN1"), await UploadAsync("QUEUED"));
         await cluster.Grains.GetPrintFileGrain(taken.Pin).TakeAsync("hall");
-        var job = new QueuePrint(Guid.NewGuid(), Token: null, [new(queued.Id, queued.Pin, StoredName, queued.Options, 1, null, Guid.NewGuid(), queued.Name)]);
+        var job = new QueuePrint(
+            Guid.NewGuid(),
+            Token: null,
+            [new(queued.Id, queued.Pin, StoredName, queued.Options, 1, null, Guid.NewGuid(), queued.Name)]
+        );
         await cluster.Grains.GetPrintFileGrain(queued.Pin).BindJobAsync(queued.Id, new(job.Id, "hall"));
         await cluster.Grains.GetTerminalGrain("hall").PrintAsync(job);
         var before = await ListAsync();
@@ -44,7 +51,11 @@ public sealed class PrintFileTimeTests
 
         cluster.Clock.Advance(TimeSpan.FromMinutes(1));
 
-        await cluster.AdvanceUntilAsync(async () => (await ListAsync()).Count(file => file.State is not null) >= 2, TimeSpan.FromSeconds(1), Cancel);
+        await cluster.AdvanceUntilAsync(
+            async () => (await ListAsync()).Count(file => file.State is not null) >= 2,
+            TimeSpan.FromSeconds(1),
+            Cancel
+        );
         Assert.Equal(before, await ListAsync());
 
         async Task<IReadOnlyList<ListedFile>> ListAsync() => (await list.SearchAsync(new(), stage: null, Cancel)).Items;
@@ -56,7 +67,8 @@ public sealed class PrintFileTimeTests
         }
     }
 
-    private static ReservePrintFile New() => new(Guid.NewGuid(), "a.pdf", Source: "", Member: null, PrintOptions.Default);
+    private static ReservePrintFile New() =>
+        new(Guid.NewGuid(), "a.pdf", Source: "", Member: null, PrintOptions.Default);
 
     private static async Task<bool> ExistsAsync(IFileStore files)
     {

@@ -44,7 +44,10 @@ public sealed class TerminalCodeTests
         cluster.Clock.Advance(shown);
         var second = (await screen.NextAsync()).Text;
         // The code is pushed before the grain sets its timer again, and the timer counts from the time when it is set.
-        await Poll.UntilAsync(() => cluster.Clock.IsAwaited(cluster.Clock.GetUtcNow() + shown), TestContext.Current.CancellationToken);
+        await Poll.UntilAsync(
+            () => cluster.Clock.IsAwaited(cluster.Clock.GetUtcNow() + shown),
+            TestContext.Current.CancellationToken
+        );
         cluster.Clock.Advance(goodAfter + aSecond);
         Assert.Equal(QueueStatus.UnknownToken, await PrintAsync(cluster, first));
 
@@ -125,7 +128,11 @@ public sealed class TerminalCodeTests
         await ConnectAsync(cluster, screen, connection);
         cluster.Clock.Advance(TimeSpan.FromSeconds(20));
         var heard = cluster.Clock.GetUtcNow();
-        await Terminal(cluster).RenewAsync(new(connection, TerminalAbilities.None), cluster.Grains.CreateObjectReference<IPushObserver>(screen));
+        await Terminal(cluster)
+            .RenewAsync(
+                new(connection, TerminalAbilities.None),
+                cluster.Grains.CreateObjectReference<IPushObserver>(screen)
+            );
         cluster.Clock.Advance(TimeSpan.FromSeconds(10));
         await screen.NextAsync();
 
@@ -139,14 +146,38 @@ public sealed class TerminalCodeTests
     private static async Task<string> ConnectAsync(GrainCluster cluster, TerminalScreen screen, Guid? connection = null)
     {
         var reference = cluster.Grains.CreateObjectReference<IPushObserver>(screen);
-        var outcome = await Terminal(cluster).ConnectAsync(new ConnectTerminal(connection ?? Guid.NewGuid(), IsRepeated: false, TerminalAbilities.None), reference);
+        var outcome = await Terminal(cluster)
+            .ConnectAsync(
+                new ConnectTerminal(connection ?? Guid.NewGuid(), IsRepeated: false, TerminalAbilities.None),
+                reference
+            );
         return outcome.Token!.Text;
     }
 
-    private static Task<QueueStatus> PrintAsync(GrainCluster cluster, string code, Guid? job = null) => Terminal(cluster).PrintAsync(new QueuePrint(
-        job ?? Guid.NewGuid(), code, [new QueuedFile(Guid.NewGuid(), "AB12CD", "stored.pdf", PrintOptions.Default, Sheets: 1, Owner: null, Guid.NewGuid(), "a.pdf")]));
+    private static Task<QueueStatus> PrintAsync(GrainCluster cluster, string code, Guid? job = null) =>
+        Terminal(cluster)
+            .PrintAsync(
+                new QueuePrint(
+                    job ?? Guid.NewGuid(),
+                    code,
+                    [
+                        new QueuedFile(
+                            Guid.NewGuid(),
+                            "AB12CD",
+                            "stored.pdf",
+                            PrintOptions.Default,
+                            Sheets: 1,
+                            Owner: null,
+                            Guid.NewGuid(),
+                            "a.pdf"
+                        ),
+                    ]
+                )
+            );
 
-    private static Task<bool> IsStoredAsync(GrainCluster cluster, string code) => cluster.IsStoredAsync(cluster.Grains.GetQrTokenGrain(code), "qr-token");
+    private static Task<bool> IsStoredAsync(GrainCluster cluster, string code) =>
+        cluster.IsStoredAsync(cluster.Grains.GetQrTokenGrain(code), "qr-token");
 
-    private static Task UntilAsync(Func<Task<bool>> condition) => Poll.UntilAsync(condition, TestContext.Current.CancellationToken);
+    private static Task UntilAsync(Func<Task<bool>> condition) =>
+        Poll.UntilAsync(condition, TestContext.Current.CancellationToken);
 }

@@ -9,7 +9,10 @@ internal sealed class TerminalScreen : IPushObserver
 
     /// <summary>The next code that comes.</summary>
     public Task<QrToken> NextAsync() =>
-        _tokens.Reader.ReadAsync(TestContext.Current.CancellationToken).AsTask().WaitAsync(Poll.Timeout, TimeProvider.System);
+        _tokens
+            .Reader.ReadAsync(TestContext.Current.CancellationToken)
+            .AsTask()
+            .WaitAsync(Poll.Timeout, TimeProvider.System);
 
     public Task OnPushAsync(Push push)
     {

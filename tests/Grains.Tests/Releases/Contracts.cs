@@ -7,31 +7,59 @@ namespace Actors.Grains.Tests.Releases;
 /// <summary>What processes of two versions must agree on, as lines <c>key = value</c>: calls, what they carry, what is stored, the schema.</summary>
 internal static class Contracts
 {
-    private const BindingFlags Any = BindingFlags.Public | BindingFlags.NonPublic | BindingFlags.Instance | BindingFlags.Static;
+    private const BindingFlags Any =
+        BindingFlags.Public | BindingFlags.NonPublic | BindingFlags.Instance | BindingFlags.Static;
 
     private static readonly Type[] s_types =
-        [.. new[] { "GrainInterfaces", "Grains", "Silo" }.SelectMany(name => Assembly.Load($"Actors.{name}").GetTypes())
-            .Where(type => type.Namespace?.StartsWith("Actors", StringComparison.Ordinal) is true)];
+    [
+        .. new[] { "GrainInterfaces", "Grains", "Silo" }
+            .SelectMany(name => Assembly.Load($"Actors.{name}").GetTypes())
+            .Where(type => type.Namespace?.StartsWith("Actors", StringComparison.Ordinal) is true),
+    ];
 
     private static readonly object[] s_scalars =
     [
-        true, (byte)7, (short)7, 7, 7u, 7L, 7ul, 7.5, "text", Guid.AllBitsSet, DateTimeOffset.UnixEpoch, DateTime.UnixEpoch, TimeSpan.FromHours(7),
-        new DateOnly(2026, 7, 14), new TimeOnly(7, 30), new ReadOnlyMemory<byte>([7]), new Uri("https://example.org/"),
+        true,
+        (byte)7,
+        (short)7,
+        7,
+        7u,
+        7L,
+        7ul,
+        7.5,
+        "text",
+        Guid.AllBitsSet,
+        DateTimeOffset.UnixEpoch,
+        DateTime.UnixEpoch,
+        TimeSpan.FromHours(7),
+        new DateOnly(2026, 7, 14),
+        new TimeOnly(7, 30),
+        new ReadOnlyMemory<byte>([7]),
+        new Uri("https://example.org/"),
     ];
 
     /// <summary>The states of grains, and the documents in tables, each with the options of the class that writes it.</summary>
     private static readonly Dictionary<string, (Type Type, JsonSerializerOptions Options)> s_stored = new(
-        from parameter in s_types.SelectMany(type => type.GetConstructors()).SelectMany(constructor => constructor.GetParameters())
+        from parameter in s_types
+            .SelectMany(type => type.GetConstructors())
+            .SelectMany(constructor => constructor.GetParameters())
         let state = parameter.GetCustomAttribute<PersistentStateAttribute>()
         where state is not null
-        select KeyValuePair.Create($"stored {state.StateName}", (parameter.ParameterType.GetGenericArguments()[0], OptionsOf(typeof(JsonStateSerializer)))))
+        select KeyValuePair.Create(
+            $"stored {state.StateName}",
+            (parameter.ParameterType.GetGenericArguments()[0], OptionsOf(typeof(JsonStateSerializer)))
+        )
+    )
     {
         ["stored row visit"] = (typeof(VisitState), OptionsOf(typeof(ColumnTypes))),
         ["stored row text"] = (typeof(TextPair), OptionsOf(typeof(ColumnTypes))),
         ["stored row conference"] = (typeof(Actors.Webhooks.ConferenceData), OptionsOf(typeof(ColumnTypes))),
         ["stored row bbb-server"] = (typeof(BbbServerOptions), OptionsOf(typeof(ColumnTypes))),
         ["stored row process"] = (typeof(Actors.Operations.ProcessInfo), OptionsOf(typeof(ColumnTypes))),
-        ["stored row dossier"] = (typeof(DossierStore).GetNestedType("Document", Any)!, OptionsOf(typeof(DossierCodec))),
+        ["stored row dossier"] = (
+            typeof(DossierStore).GetNestedType("Document", Any)!,
+            OptionsOf(typeof(DossierCodec))
+        ),
         ["stored row permit"] = (typeof(Permit), OptionsOf(typeof(DossierCodec))),
         ["stored row alert"] = (typeof(PermitAlert), OptionsOf(typeof(DossierCodec))),
         ["stored row report"] = (typeof(MonthlyReport), OptionsOf(typeof(DossierCodec))),
@@ -46,33 +74,62 @@ internal static class Contracts
         var enums = s_types.Where(type => type is { IsEnum: true, IsPublic: true }).ToHashSet();
         foreach (var contract in s_types.Where(type => type.IsInterface && type.IsAssignableTo(typeof(IAddressable))))
         {
-            lines.Add($"version {NameOf(contract)}", $"{contract.GetCustomAttribute<Orleans.CodeGeneration.VersionAttribute>()?.Version ?? 0}");
-            foreach (var method in contract.GetInterfaces().Intersect(s_types).Append(contract).SelectMany(type => type.GetMethods()))
+            lines.Add(
+                $"version {NameOf(contract)}",
+                $"{contract.GetCustomAttribute<Orleans.CodeGeneration.VersionAttribute>()?.Version ?? 0}"
+            );
+            foreach (
+                var method in contract
+                    .GetInterfaces()
+                    .Intersect(s_types)
+                    .Append(contract)
+                    .SelectMany(type => type.GetMethods())
+            )
             {
-                var parameters = string.Join(", ", method.GetParameters().Select(parameter => NameOf(parameter.ParameterType)));
+                var parameters = string.Join(
+                    ", ",
+                    method.GetParameters().Select(parameter => NameOf(parameter.ParameterType))
+                );
                 lines.Add($"call {NameOf(contract)} {NameOf(method)}", $"({parameters}) {NameOf(method.ReturnType)}");
             }
 
             // a grain's id, also in its reminders, begins with the name of its class
-            foreach (var grain in s_types.Where(type => type.IsAssignableTo(contract) && type.IsSubclassOf(typeof(Grain))))
+            foreach (
+                var grain in s_types.Where(type => type.IsAssignableTo(contract) && type.IsSubclassOf(typeof(Grain)))
+            )
             {
                 lines.Add($"grain {NameOf(contract)} {grain.Name}", contract.FullName!);
             }
         }
 
-        foreach (var type in s_types.Where(type => !type.IsEnum && type.IsDefined(typeof(GenerateSerializerAttribute), inherit: false)))
+        foreach (
+            var type in s_types.Where(type =>
+                !type.IsEnum && type.IsDefined(typeof(GenerateSerializerAttribute), inherit: false)
+            )
+        )
         {
             lines.Add($"record {NameOf(type)}", NameOf(type.BaseType!));
-            var parameters = type.GetConstructors().FirstOrDefault()?.GetParameters().Select(parameter => parameter.Name).ToList() ?? [];
+            var parameters = type.GetConstructors()
+                .FirstOrDefault()
+                ?.GetParameters()
+                .Select(parameter => parameter.Name)
+                .ToList()
+                ?? [];
             foreach (var property in type.GetProperties(Any | BindingFlags.DeclaredOnly))
             {
                 var id = property.GetCustomAttribute<IdAttribute>()?.Id;
                 if (id is not null || parameters.Contains(property.Name))
                 {
-                    var needed = new NullabilityInfoContext().Create(property).ReadState is NullabilityState.NotNull
-                        && property.PropertyType is { IsValueType: false } or { IsGenericType: true } ? "!" : "";
+                    var needed =
+                        new NullabilityInfoContext().Create(property).ReadState is NullabilityState.NotNull
+                        && property.PropertyType is { IsValueType: false } or { IsGenericType: true }
+                            ? "!"
+                            : "";
                     var number = id is null ? $"#{parameters.IndexOf(property.Name)}" : $"id{id}";
-                    lines.Add($"member {NameOf(type)} {number}", $"{property.Name}: {NameOf(property.PropertyType)}{needed}");
+                    lines.Add(
+                        $"member {NameOf(type)} {number}",
+                        $"{property.Name}: {NameOf(property.PropertyType)}{needed}"
+                    );
                 }
             }
         }
@@ -84,11 +141,18 @@ internal static class Contracts
 
         foreach (var member in enums.SelectMany(type => type.GetFields(BindingFlags.Public | BindingFlags.Static)))
         {
-            var name = member.GetCustomAttribute<System.Text.Json.Serialization.JsonStringEnumMemberNameAttribute>()?.Name ?? member.Name;
+            var name = member
+                .GetCustomAttribute<System.Text.Json.Serialization.JsonStringEnumMemberNameAttribute>()
+                ?.Name
+                ?? member.Name;
             lines.Add($"enum {member.DeclaringType!.FullName} {name}", $"{member.GetRawConstantValue()}");
         }
 
-        foreach (var name in typeof(Schema).Assembly.GetManifestResourceNames().Where(name => name.StartsWith("schema/", StringComparison.Ordinal)))
+        foreach (
+            var name in typeof(Schema)
+                .Assembly.GetManifestResourceNames()
+                .Where(name => name.StartsWith("schema/", StringComparison.Ordinal))
+        )
         {
             using var script = typeof(Schema).Assembly.GetManifestResourceStream(name)!;
             lines.Add($"script {name}", Convert.ToHexStringLower(SHA256.HashData(script))[..16]);
@@ -109,13 +173,19 @@ internal static class Contracts
             }
             else if (s_stored.TryGetValue(key, out var stored))
             {
-                var again = JsonSerializer.SerializeToNode(JsonSerializer.Deserialize(old, stored.Type, stored.Options), stored.Type, stored.Options);
+                var again = JsonSerializer.SerializeToNode(
+                    JsonSerializer.Deserialize(old, stored.Type, stored.Options),
+                    stored.Type,
+                    stored.Options
+                );
                 foreach (var lost in Values(JsonNode.Parse(old)).Except(Values(again)))
                 {
                     yield return $"{key} loses {lost} when it is read and written again.";
                 }
             }
-            else if (key.StartsWith("version ", StringComparison.Ordinal) ? int.Parse(value) < int.Parse(old) : value != old)
+            else if (
+                key.StartsWith("version ", StringComparison.Ordinal) ? int.Parse(value) < int.Parse(old) : value != old
+            )
             {
                 yield return $"{key} was '{old}' and is '{value}'.";
             }
@@ -125,7 +195,8 @@ internal static class Contracts
         {
             switch (key.Split(' '))
             {
-                case ["call", var contract, _] when released.GetValueOrDefault($"version {contract}") == today[$"version {contract}"]:
+                case ["call", var contract, _]
+                    when released.GetValueOrDefault($"version {contract}") == today[$"version {contract}"]:
                     yield return $"{key} is new: raise the interface's [Version], so that Orleans sends it to no older silo.";
                     break;
                 case ["member", var type, _] when released.ContainsKey($"record {type}") && today[key].EndsWith('!'):
@@ -135,13 +206,14 @@ internal static class Contracts
         }
     }
 
-    private static IEnumerable<string> Values(JsonNode? node) => node switch
-    {
-        null => [],
-        JsonObject members => members.SelectMany(member => Values(member.Value)),
-        JsonArray items => items.SelectMany(Values),
-        _ => [$"{node.GetPath()}={node.ToJsonString()}"],
-    };
+    private static IEnumerable<string> Values(JsonNode? node) =>
+        node switch
+        {
+            null => [],
+            JsonObject members => members.SelectMany(member => Values(member.Value)),
+            JsonArray items => items.SelectMany(Values),
+            _ => [$"{node.GetPath()}={node.ToJsonString()}"],
+        };
 
     /// <summary>A value in which nothing is empty or a default; the enumerations in it are noted.</summary>
     private static object Sample(Type type, HashSet<Type> enums)
@@ -160,15 +232,22 @@ internal static class Contracts
 
         if (type != typeof(byte[]) && type.IsAssignableTo(typeof(IEnumerable)))
         {
-            var parts = Array.ConvertAll(type.IsArray ? [type.GetElementType()!] : type.GetGenericArguments(), part => Sample(part, enums));
+            var parts = Array.ConvertAll(type.IsArray ? [type.GetElementType()!] : type.GetGenericArguments(), part =>
+                Sample(part, enums)
+            );
             object collection = parts is [var key, var item] ? new Dictionary<object, object> { [key] = item } : parts;
             return JsonSerializer.SerializeToNode(collection).Deserialize(type)!;
         }
 
         // of byte[] the constructor takes the length
         var constructor = type.GetConstructors()[0];
-        var value = constructor.Invoke([.. constructor.GetParameters().Select(parameter => Sample(parameter.ParameterType, enums))]);
-        foreach (var property in type.GetProperties(BindingFlags.Public | BindingFlags.Instance).Where(property => property.CanWrite))
+        var value = constructor.Invoke([
+            .. constructor.GetParameters().Select(parameter => Sample(parameter.ParameterType, enums)),
+        ]);
+        foreach (
+            var property in type.GetProperties(BindingFlags.Public | BindingFlags.Instance)
+                .Where(property => property.CanWrite)
+        )
         {
             property.SetValue(value, Sample(property.PropertyType, enums));
         }
@@ -176,10 +255,12 @@ internal static class Contracts
         return value;
     }
 
-    private static string NameOf(MemberInfo member) => member is Type { IsGenericType: true } generic
-        ? $"{generic.Name.Split('`')[0]}<{string.Join(',', generic.GetGenericArguments().Select(NameOf))}>"
-        : member.GetCustomAttribute<AliasAttribute>(inherit: false)?.Alias ?? member.Name;
+    private static string NameOf(MemberInfo member) =>
+        member is Type { IsGenericType: true } generic
+            ? $"{generic.Name.Split('`')[0]}<{string.Join(',', generic.GetGenericArguments().Select(NameOf))}>"
+            : member.GetCustomAttribute<AliasAttribute>(inherit: false)?.Alias ?? member.Name;
 
     private static JsonSerializerOptions OptionsOf(Type writer) =>
-        (JsonSerializerOptions)writer.GetFields(Any).Single(field => field.FieldType == typeof(JsonSerializerOptions)).GetValue(null)!;
+        (JsonSerializerOptions)
+            writer.GetFields(Any).Single(field => field.FieldType == typeof(JsonSerializerOptions)).GetValue(null)!;
 }

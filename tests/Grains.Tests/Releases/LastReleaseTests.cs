@@ -6,9 +6,13 @@ public sealed class LastReleaseTests
     [Fact]
     public void Contracts_OfTheLastRelease_StillFit()
     {
-        File.WriteAllLines(Repository.PathOf("artifacts/contracts.txt"), Contracts.Describe().Select(line => $"{line.Key} = {line.Value}"));
+        File.WriteAllLines(
+            Repository.PathOf("artifacts/contracts.txt"),
+            Contracts.Describe().Select(line => $"{line.Key} = {line.Value}")
+        );
         var released = File.ReadLines(Repository.PathOf("tests/Grains.Tests/Releases/last-release.txt"))
-            .Select(line => line.Split(" = ", 2)).ToDictionary(line => line[0], line => line[1]);
+            .Select(line => line.Split(" = ", 2))
+            .ToDictionary(line => line[0], line => line[1]);
 
         var breaks = Contracts.Breaks(new(released, StringComparer.Ordinal)).ToList();
 

@@ -10,7 +10,9 @@ public sealed class StaleWriteTests
     public async Task Write_OverStateThatWasClearedMeanwhile_IsRefused()
     {
         await using var cluster = await GrainCluster.StartAsync();
-        var storage = cluster.Services.GetRequiredKeyedService<IGrainStorage>(ProviderConstants.DEFAULT_STORAGE_PROVIDER_NAME);
+        var storage = cluster.Services.GetRequiredKeyedService<IGrainStorage>(
+            ProviderConstants.DEFAULT_STORAGE_PROVIDER_NAME
+        );
         var grain = cluster.Grains.GetPrintFileGrain("AB12CD").GetGrainId();
         var stale = new GrainState<List<string>>(["a"]);
         await storage.WriteStateAsync("test", grain, stale);

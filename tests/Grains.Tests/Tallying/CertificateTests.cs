@@ -3,7 +3,13 @@ namespace Actors.Grains.Tests.Tallying;
 /// <summary>Certificates and the campaigns that sign them.</summary>
 public sealed class CertificateTests
 {
-    private static readonly SaveCertificate Says = new(TallyWorld.Campaign, [new("name", "Ada")], [new("seat", "12")], null, null);
+    private static readonly SaveCertificate Says = new(
+        TallyWorld.Campaign,
+        [new("name", "Ada")],
+        [new("seat", "12")],
+        null,
+        null
+    );
 
     [Fact]
     public async Task Save_New_IsSignedByItsCampaign()
@@ -46,11 +52,26 @@ public sealed class CertificateTests
         var certificate = world.Certificate(await world.NewCertificateAsync());
         var many = Enumerable.Range(0, 65).Select(i => new TextPair($"k{i}", "")).ToImmutableArray();
 
-        Assert.Equal(SaveCertificateStatus.OtherCampaign, (await certificate.SaveAsync(Says with { Campaign = "other" })).Status);
-        Assert.Equal(SaveCertificateStatus.UnknownCampaign, (await world.Certificate(Guid.NewGuid()).SaveAsync(Says with { Campaign = "none" })).Status);
-        Assert.Equal(SaveCertificateStatus.TooLarge, (await certificate.SaveAsync(Says with { Data = [new("a", new string('x', 1_500))] })).Status);
-        Assert.Equal(SaveCertificateStatus.TooLarge, (await certificate.SaveAsync(Says with { Data = [new("a", "1"), new("a", "2")] })).Status);
-        Assert.Equal(SaveCertificateStatus.TooLarge, (await certificate.SaveAsync(Says with { Metadata = many })).Status);
+        Assert.Equal(
+            SaveCertificateStatus.OtherCampaign,
+            (await certificate.SaveAsync(Says with { Campaign = "other" })).Status
+        );
+        Assert.Equal(
+            SaveCertificateStatus.UnknownCampaign,
+            (await world.Certificate(Guid.NewGuid()).SaveAsync(Says with { Campaign = "none" })).Status
+        );
+        Assert.Equal(
+            SaveCertificateStatus.TooLarge,
+            (await certificate.SaveAsync(Says with { Data = [new("a", new string('x', 1_500))] })).Status
+        );
+        Assert.Equal(
+            SaveCertificateStatus.TooLarge,
+            (await certificate.SaveAsync(Says with { Data = [new("a", "1"), new("a", "2")] })).Status
+        );
+        Assert.Equal(
+            SaveCertificateStatus.TooLarge,
+            (await certificate.SaveAsync(Says with { Metadata = many })).Status
+        );
         await certificate.RevokeAsync(TallyWorld.Campaign);
         Assert.Equal(SaveCertificateStatus.Revoked, (await certificate.SaveAsync(Says)).Status);
     }
@@ -75,7 +96,10 @@ public sealed class CertificateTests
         await using var world = await TallyWorld.StartAsync();
         var certificate = world.Certificate(await world.NewCertificateAsync());
 
-        Assert.Equal([new("seat", "12")], (await certificate.ReadMetadataAsync(TallyWorld.Campaign, ["seat", "none"]))!.Value);
+        Assert.Equal(
+            [new("seat", "12")],
+            (await certificate.ReadMetadataAsync(TallyWorld.Campaign, ["seat", "none"]))!.Value
+        );
         Assert.Null(await certificate.ReadMetadataAsync("other", ["seat"]));
         Assert.Null(await world.Certificate(Guid.NewGuid()).ReadMetadataAsync(TallyWorld.Campaign, ["seat"]));
     }
@@ -92,7 +116,12 @@ public sealed class CertificateTests
 
         var change = Assert.Single((await world.CampaignGrain.ReadChangesAsync(page.Cursor, 10))!.Certificates);
         Assert.Equal((one, true), (change.Id, change.Revoked));
-        Assert.Equal([one], await world.CampaignGrain.FindByCodeAsync((await new CertificateSecrets(world.Cluster.Grains).FindAsync(TallyWorld.Campaign))!.CodeOf(one)));
+        Assert.Equal(
+            [one],
+            await world.CampaignGrain.FindByCodeAsync(
+                (await new CertificateSecrets(world.Cluster.Grains).FindAsync(TallyWorld.Campaign))!.CodeOf(one)
+            )
+        );
         Assert.Empty(await world.CampaignGrain.FindByCodeAsync("00000000"));
     }
 
@@ -123,7 +152,10 @@ public sealed class CertificateTests
 
         var refused = await world.CampaignGrain.RotateKeyAsync();
         Assert.Equal((RotateKeyStatus.TooManyKeys, 16), (refused.Status, refused.Campaign!.Keys.Length));
-        Assert.Equal(RotateKeyStatus.UnknownCampaign, (await world.Cluster.Grains.GetCampaignGrain("none").RotateKeyAsync()).Status);
+        Assert.Equal(
+            RotateKeyStatus.UnknownCampaign,
+            (await world.Cluster.Grains.GetCampaignGrain("none").RotateKeyAsync()).Status
+        );
     }
 
     [Fact]
@@ -143,7 +175,11 @@ public sealed class CertificateTests
     public async Task Statistics_CountTheLogAsItGrows()
     {
         await using var world = await TallyWorld.StartAsync();
-        var (certificate, north, south) = (await world.NewCertificateAsync(), await world.NewReaderAsync("North"), await world.NewReaderAsync("South"));
+        var (certificate, north, south) = (
+            await world.NewCertificateAsync(),
+            await world.NewReaderAsync("North"),
+            await world.NewReaderAsync("South")
+        );
         await world.SyncAsync(north, world.Scan(certificate), world.Scan(Guid.NewGuid()));
         Assert.Equal(2, (await world.CampaignGrain.GetStatisticsAsync())!.Seen);
         world.Pass(TimeSpan.FromHours(1));
@@ -154,8 +190,12 @@ public sealed class CertificateTests
         Assert.Equal((3, 0), (counts.Seen, counts.Reordered));
         Assert.Equal(
             [new(ScanOutcome.First, 1), new(ScanOutcome.Duplicate, 1), new(ScanOutcome.Unknown, 1)],
-            counts.Outcomes);
-        Assert.Equal([("North", 2, 1), ("South", 1, 0)], counts.Readers.Select(r => (r.ReaderName, (int)r.Seen, (int)r.First)));
+            counts.Outcomes
+        );
+        Assert.Equal(
+            [("North", 2, 1), ("South", 1, 0)],
+            counts.Readers.Select(r => (r.ReaderName, (int)r.Seen, (int)r.First))
+        );
         Assert.Equal([(2, 1), (1, 0)], counts.Hours.Select(h => ((int)h.Seen, (int)h.First)));
     }
 }

@@ -7,7 +7,11 @@ public sealed class ContactTests
     public async Task Contacts_OfPagesThatAreConnectedOrSynchronise_AreKnown()
     {
         await using var world = await TallyWorld.StartAsync();
-        var (north, south, east) = (await world.NewReaderAsync("North"), await world.NewReaderAsync("South"), await world.NewReaderAsync("East"));
+        var (north, south, east) = (
+            await world.NewReaderAsync("North"),
+            await world.NewReaderAsync("South"),
+            await world.NewReaderAsync("East")
+        );
         await ConnectedPage.OpenAsync(world, north);
         await world.SyncAsync(south);
         var before = world.Now;
@@ -20,7 +24,9 @@ public sealed class ContactTests
         await world.SyncAsync(south);
         var later = world.Now;
         await Poll.UntilAsync(
-            async () => (await ReadAsync(world, 2)).Single(contact => contact.Reader == south).At == later, TestContext.Current.CancellationToken);
+            async () => (await ReadAsync(world, 2)).Single(contact => contact.Reader == south).At == later,
+            TestContext.Current.CancellationToken
+        );
     }
 
     /// <summary>Processes report in intervals: the clock goes on until so many are known.</summary>

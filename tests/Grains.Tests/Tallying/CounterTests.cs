@@ -21,9 +21,23 @@ public sealed class CounterTests
         await world.ScanAsync(south, world.Scan(certificates[2]));
         Assert.True((await world.CampaignGrain.GetCountersAsync())!.IsFull);
         world.PassSeconds(1);
-        await world.ScanAsync(north, world.Scan(certificates[3]) with { Type = TallyEventType.Undo, RelatedEventId = wrong.EventId });
+        await world.ScanAsync(
+            north,
+            world.Scan(certificates[3]) with
+            {
+                Type = TallyEventType.Undo,
+                RelatedEventId = wrong.EventId,
+            }
+        );
         await world.ScanAsync(south, world.Scan(certificates[0]) with { Type = TallyEventType.Exit });
-        await world.ScanAsync(south, world.Scan(Guid.Empty) with { Type = TallyEventType.Refused, Problem = ScanOutcome.Forged });
+        await world.ScanAsync(
+            south,
+            world.Scan(Guid.Empty) with
+            {
+                Type = TallyEventType.Refused,
+                Problem = ScanOutcome.Forged,
+            }
+        );
 
         await ShouldBeAsync("at once");
         world.PassSeconds(10);
@@ -36,7 +50,10 @@ public sealed class CounterTests
         async Task ShouldBeAsync(string when)
         {
             var counters = (await world.CampaignGrain.GetCountersAsync())!;
-            Assert.True((counters.Entries, counters.Exits, counters.Inside, counters.Capacity) == (3, 1, 2, 3), when + ": " + counters);
+            Assert.True(
+                (counters.Entries, counters.Exits, counters.Inside, counters.Capacity) == (3, 1, 2, 3),
+                when + ": " + counters
+            );
             Assert.Equal([new GateCount("Nord", 2, 0), new GateCount("Sud", 1, 1)], counters.Gates);
             var statistics = (await world.CampaignGrain.GetStatisticsAsync())!;
             var quarter = Assert.Single(statistics.Quarters);
@@ -85,19 +102,38 @@ public sealed class CounterTests
             {
                 // the board asks at intervals; a clock that ran freely would end its calls
                 world.PassSeconds(1);
-                await Task.WhenAny(told, Task.Delay(TimeSpan.FromMilliseconds(20), TimeProvider.System, TestContext.Current.CancellationToken));
+                await Task.WhenAny(
+                    told,
+                    Task.Delay(
+                        TimeSpan.FromMilliseconds(20),
+                        TimeProvider.System,
+                        TestContext.Current.CancellationToken
+                    )
+                );
             }
 
             last = (await told).Counters.Inside;
-        }
-        while (last < inside);
+        } while (last < inside);
     }
 
     private static async Task<Guid> NewReaderAsync(TallyWorld world, string gate)
     {
         var id = Guid.NewGuid();
-        await world.Reader(id).SaveAsync(new ReaderInfo(
-            TallyWorld.Campaign, gate, [], Tally: true, OfflineRoster: false, null, null, gate, ReaderDirection.Both));
+        await world
+            .Reader(id)
+            .SaveAsync(
+                new ReaderInfo(
+                    TallyWorld.Campaign,
+                    gate,
+                    [],
+                    Tally: true,
+                    OfflineRoster: false,
+                    null,
+                    null,
+                    gate,
+                    ReaderDirection.Both
+                )
+            );
         return id;
     }
 }

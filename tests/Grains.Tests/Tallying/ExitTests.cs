@@ -11,14 +11,22 @@ public sealed class ExitTests
 
         Assert.Equal(ScanOutcome.First, await HandInAsync(world, door, world.Scan(certificate)));
         world.PassSeconds(60);
-        Assert.Equal(ScanOutcome.Left, await HandInAsync(world, door, world.Scan(certificate) with { Type = TallyEventType.Exit }));
+        Assert.Equal(
+            ScanOutcome.Left,
+            await HandInAsync(world, door, world.Scan(certificate) with { Type = TallyEventType.Exit })
+        );
         world.PassSeconds(60);
         await world.Cluster.DeactivateAllAsync();
         Assert.Equal(ScanOutcome.First, await HandInAsync(world, door, world.Scan(certificate)));
 
         Assert.Equal(
-            [(TallyEventType.Seen, ScanOutcome.First), (TallyEventType.Exit, ScanOutcome.Left), (TallyEventType.Seen, ScanOutcome.First)],
-            (await world.LogAsync()).Select(row => (row.Type, row.Outcome)));
+            [
+                (TallyEventType.Seen, ScanOutcome.First),
+                (TallyEventType.Exit, ScanOutcome.Left),
+                (TallyEventType.Seen, ScanOutcome.First),
+            ],
+            (await world.LogAsync()).Select(row => (row.Type, row.Outcome))
+        );
     }
 
     [Fact]
@@ -32,7 +40,10 @@ public sealed class ExitTests
         var results = await world.SyncAsync(door, undo, wrong);
 
         Assert.Equal([ScanOutcome.Undone, ScanOutcome.First], results.Select(result => result.Outcome));
-        Assert.Equal(wrong.EventId, (await world.LogAsync()).Single(row => row.Type == TallyEventType.Undo).RelatedEventId);
+        Assert.Equal(
+            wrong.EventId,
+            (await world.LogAsync()).Single(row => row.Type == TallyEventType.Undo).RelatedEventId
+        );
         Assert.Equal(ScanOutcome.Undone, await HandInAsync(world, door, undo));
         world.PassSeconds(1);
         Assert.Equal(ScanOutcome.First, await HandInAsync(world, door, world.Scan(certificate)));
@@ -42,13 +53,20 @@ public sealed class ExitTests
     public async Task Sync_UndoOfAnotherReadersScan_IsOfNothing()
     {
         await using var world = await TallyWorld.StartAsync();
-        var (certificate, north, south) = (await world.NewCertificateAsync(), await world.NewReaderAsync(), await world.NewReaderAsync());
+        var (certificate, north, south) = (
+            await world.NewCertificateAsync(),
+            await world.NewReaderAsync(),
+            await world.NewReaderAsync()
+        );
         var scan = world.Scan(certificate);
         await world.ScanAsync(north, scan);
         world.PassSeconds(1);
 
         Assert.Equal(ScanOutcome.Unknown, await HandInAsync(world, south, Undo(world, certificate, scan.EventId)));
-        Assert.Equal(ScanOutcome.Unknown, await HandInAsync(world, north, Undo(world, await world.NewCertificateAsync(), scan.EventId)));
+        Assert.Equal(
+            ScanOutcome.Unknown,
+            await HandInAsync(world, north, Undo(world, await world.NewCertificateAsync(), scan.EventId))
+        );
         Assert.Equal(ScanOutcome.Undone, await HandInAsync(world, north, Undo(world, certificate, scan.EventId)));
     }
 
@@ -67,7 +85,11 @@ public sealed class ExitTests
     }
 
     private static ScanReport Undo(TallyWorld world, Guid certificate, Guid target) =>
-        world.Scan(certificate) with { Type = TallyEventType.Undo, RelatedEventId = target };
+        world.Scan(certificate) with
+        {
+            Type = TallyEventType.Undo,
+            RelatedEventId = target,
+        };
 
     private static async Task<ScanOutcome> HandInAsync(TallyWorld world, Guid reader, ScanReport scan) =>
         (await world.ScanAsync(reader, scan)).Outcome;

@@ -25,7 +25,11 @@ public sealed class FaultTests
     public async Task Sync_AnswerLostAtTheCommit_GetsItWhenItAsksAgain()
     {
         await using var world = await StartAsync();
-        var (certificate, north, south) = (await world.NewCertificateAsync(), await world.NewReaderAsync("North"), await world.NewReaderAsync("South"));
+        var (certificate, north, south) = (
+            await world.NewCertificateAsync(),
+            await world.NewReaderAsync("North"),
+            await world.NewReaderAsync("South")
+        );
         var scan = world.Scan(certificate);
         _faults.LostAppends = true;
         Assert.Equal(ScanOutcome.Unconfirmed, (await world.ScanAsync(north, scan)).Outcome);
@@ -41,7 +45,11 @@ public sealed class FaultTests
     public async Task Sync_DisplacementWhoseAnswerIsLost_IsInTheLogOnce()
     {
         await using var world = await StartAsync();
-        var (certificate, online, offline) = (await world.NewCertificateAsync(), await world.NewReaderAsync("Online"), await world.NewReaderAsync("Offline"));
+        var (certificate, online, offline) = (
+            await world.NewCertificateAsync(),
+            await world.NewReaderAsync("Online"),
+            await world.NewReaderAsync("Offline")
+        );
         var early = world.Scan(certificate);
         world.PassSeconds(60);
         var late = world.Scan(certificate);
@@ -67,7 +75,10 @@ public sealed class FaultTests
 
         var answers = await world.SyncAsync(reader, world.Scan(good), world.Scan(bad), world.Scan(Guid.NewGuid()));
 
-        Assert.Equal([ScanOutcome.First, ScanOutcome.Unconfirmed, ScanOutcome.Unknown], answers.Select(answer => answer.Outcome));
+        Assert.Equal(
+            [ScanOutcome.First, ScanOutcome.Unconfirmed, ScanOutcome.Unknown],
+            answers.Select(answer => answer.Outcome)
+        );
     }
 
     [Fact]
@@ -130,7 +141,10 @@ public sealed class FaultTests
             var (visit, reader, made) = (new VisitState(), Guid.NewGuid(), new List<Scan>());
             for (var i = 0; i < 12; i++)
             {
-                var scan = made.Count > 0 && random.Next(6) == 0 ? made[random.Next(made.Count)] : Next(random, reader, one.Now, made);
+                var scan =
+                    made.Count > 0 && random.Next(6) == 0
+                        ? made[random.Next(made.Count)]
+                        : Next(random, reader, one.Now, made);
                 var known = made.Contains(scan);
                 var expected = VisitRules.Decide(definition, visit, scan);
                 var answer = (await (random.Next(2) == 0 ? one : two).Certificate(id).ScanAsync(scan)).Decision;
@@ -148,14 +162,34 @@ public sealed class FaultTests
 
     private static Scan Next(Random random, Guid reader, DateTimeOffset now, List<Scan> made)
     {
-        var type = random.Next(5) switch { 0 => TallyEventType.Exit, 1 when made.Exists(CanBeUndone) => TallyEventType.Undo, _ => TallyEventType.Seen };
-        var related = type == TallyEventType.Undo ? made.Where(CanBeUndone).Select(scan => scan.EventId).Shuffle().First() : (Guid?)null;
-        return new Scan(Guid.NewGuid(), reader, "Gate", TallyWorld.Campaign, now.AddSeconds(random.Next(100)), type, related, now, TimeSpan.Zero, now);
+        var type = random.Next(5) switch
+        {
+            0 => TallyEventType.Exit,
+            1 when made.Exists(CanBeUndone) => TallyEventType.Undo,
+            _ => TallyEventType.Seen,
+        };
+        var related =
+            type == TallyEventType.Undo
+                ? made.Where(CanBeUndone).Select(scan => scan.EventId).Shuffle().First()
+                : (Guid?)null;
+        return new Scan(
+            Guid.NewGuid(),
+            reader,
+            "Gate",
+            TallyWorld.Campaign,
+            now.AddSeconds(random.Next(100)),
+            type,
+            related,
+            now,
+            TimeSpan.Zero,
+            now
+        );
 
         static bool CanBeUndone(Scan scan) => scan.Type is TallyEventType.Seen or TallyEventType.Exit;
     }
 
     private static (ScanOutcome Outcome, Guid? First) Of(ScanResult result) => (result.Outcome, result.First?.EventId);
 
-    private Task<TallyWorld> StartAsync() => TallyWorld.StartAsync(configure: options => options.Services = _faults.Install);
+    private Task<TallyWorld> StartAsync() =>
+        TallyWorld.StartAsync(configure: options => options.Services = _faults.Install);
 }

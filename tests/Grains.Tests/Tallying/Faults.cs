@@ -28,7 +28,9 @@ internal sealed class Faults : WatchedStorage
     public new void Install(IServiceCollection services)
     {
         services.AddSingleton<ITallyLog>(new FaultyLog(Last<ITallyLog>(services), this));
-        services.AddSingleton<CertificateStore>(provider => ActivatorUtilities.CreateInstance<FaultyCertificates>(provider, this));
+        services.AddSingleton<CertificateStore>(provider =>
+            ActivatorUtilities.CreateInstance<FaultyCertificates>(provider, this)
+        );
         base.Install(services);
     }
 
@@ -36,7 +38,8 @@ internal sealed class Faults : WatchedStorage
 
     protected override void After(string state) => ThrowIf(state == LostAnswers);
 
-    private static T Last<T>(IServiceCollection services) => (T)services.Last(service => service.ServiceType == typeof(T)).ImplementationInstance!;
+    private static T Last<T>(IServiceCollection services) =>
+        (T)services.Last(service => service.ServiceType == typeof(T)).ImplementationInstance!;
 
     private static void ThrowIf(bool fails)
     {
@@ -72,17 +75,25 @@ internal sealed class Faults : WatchedStorage
             return log.ReadAsync(campaign, after, limit, cancellationToken);
         }
 
-        public Task<ConflictPage> ReadConflictsAsync(string campaign, long after, int limit, TimeSpan lateAfter, Guid? certificate = null) =>
-            log.ReadConflictsAsync(campaign, after, limit, lateAfter, certificate);
+        public Task<ConflictPage> ReadConflictsAsync(
+            string campaign,
+            long after,
+            int limit,
+            TimeSpan lateAfter,
+            Guid? certificate = null
+        ) => log.ReadConflictsAsync(campaign, after, limit, lateAfter, certificate);
 
-        public Task<long> FindStartAsync(string campaign, long after, int newest) => log.FindStartAsync(campaign, after, newest);
+        public Task<long> FindStartAsync(string campaign, long after, int newest) =>
+            log.FindStartAsync(campaign, after, newest);
 
         public Task<long> FindEndAsync(CancellationToken cancellationToken) => log.FindEndAsync(cancellationToken);
 
-        public Task<long> ForgetAsync(DateTimeOffset before, CancellationToken cancellationToken) => log.ForgetAsync(before, cancellationToken);
+        public Task<long> ForgetAsync(DateTimeOffset before, CancellationToken cancellationToken) =>
+            log.ForgetAsync(before, cancellationToken);
     }
 
-    private sealed class FaultyCertificates(Tables tables, TimeProvider time, Faults faults) : CertificateStore(tables, time)
+    private sealed class FaultyCertificates(Tables tables, TimeProvider time, Faults faults)
+        : CertificateStore(tables, time)
     {
         public override Task<StoredCertificate> FindAsync(Guid certificate)
         {

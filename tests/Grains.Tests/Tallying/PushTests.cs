@@ -7,7 +7,11 @@ public sealed class PushTests
     public async Task Push_ScanOfAnotherReader_Comes()
     {
         await using var world = await TallyWorld.StartAsync();
-        var (certificate, north, south) = (await world.NewCertificateAsync(), await world.NewReaderAsync("North"), await world.NewReaderAsync("South"));
+        var (certificate, north, south) = (
+            await world.NewCertificateAsync(),
+            await world.NewReaderAsync("North"),
+            await world.NewReaderAsync("South")
+        );
         var (page, _) = await ConnectedPage.OpenAsync(world, south);
         var scan = world.Scan(certificate);
 
@@ -30,13 +34,18 @@ public sealed class PushTests
         }
 
         var (page, _) = await ConnectedPage.OpenAsync(world, readers[0]);
-        await Task.WhenAll(readers.Select(async reader =>
-        {
-            for (var i = 0; i < Rounds; i++)
+        await Task.WhenAll(
+            readers.Select(async reader =>
             {
-                await world.ScanAsync(reader, new ScanReport(Guid.NewGuid(), Guid.NewGuid(), DateTimeOffset.UnixEpoch));
-            }
-        }));
+                for (var i = 0; i < Rounds; i++)
+                {
+                    await world.ScanAsync(
+                        reader,
+                        new ScanReport(Guid.NewGuid(), Guid.NewGuid(), DateTimeOffset.UnixEpoch)
+                    );
+                }
+            })
+        );
 
         var arrived = new List<TallyEvent>();
         while (arrived.Count < Readers * Rounds)
@@ -87,7 +96,11 @@ public sealed class PushTests
         // processes say in intervals which readers they have
         world.PassSeconds(5);
 
-        await world.Reader(reader).SaveAsync(new ReaderInfo(TallyWorld.Campaign, "Renamed", [], Tally: true, OfflineRoster: false, null, null));
+        await world
+            .Reader(reader)
+            .SaveAsync(
+                new ReaderInfo(TallyWorld.Campaign, "Renamed", [], Tally: true, OfflineRoster: false, null, null)
+            );
         await page.NextAsync<ConfigurationPush>();
         await world.CampaignGrain.RotateKeyAsync();
         await page.NextAsync<ConfigurationPush>();
@@ -117,7 +130,11 @@ public sealed class PushTests
         faults.Reads = int.MaxValue;
         foreach (var reader in readers)
         {
-            await world.Cluster.AdvanceUntilAsync(() => ListsAllAsync(reader), TimeSpan.FromSeconds(1), TestContext.Current.CancellationToken);
+            await world.Cluster.AdvanceUntilAsync(
+                () => ListsAllAsync(reader),
+                TimeSpan.FromSeconds(1),
+                TestContext.Current.CancellationToken
+            );
             Assert.False((await world.ReadAsync(reader, 0, 1_000)).More);
         }
 

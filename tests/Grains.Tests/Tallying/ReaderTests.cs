@@ -30,7 +30,10 @@ public sealed class ReaderTests
         var command = new ReaderInfo("other", "Mine now", [], Tally: true, OfflineRoster: true, null, null);
 
         Assert.Equal(SaveReaderStatus.OtherCampaign, await world.Reader(reader).SaveAsync(command));
-        Assert.Equal(SaveReaderStatus.UnknownCampaign, await world.Reader(Guid.NewGuid()).SaveAsync(command with { Campaign = "none" }));
+        Assert.Equal(
+            SaveReaderStatus.UnknownCampaign,
+            await world.Reader(Guid.NewGuid()).SaveAsync(command with { Campaign = "none" })
+        );
         Assert.Equal("Gate", (await world.Reader(reader).GetAsync())!.Name);
     }
 
@@ -46,7 +49,10 @@ public sealed class ReaderTests
         await world.SyncAsync(reader, world.Now + behind, world.Scan(certificate, scannedAt + behind));
 
         var logged = Assert.Single(await world.LogAsync());
-        Assert.Equal((scannedAt, scannedAt + behind, world.Now, -behind), (logged.Time, logged.ReaderTime, logged.ReceivedAt, logged.Offset));
+        Assert.Equal(
+            (scannedAt, scannedAt + behind, world.Now, -behind),
+            (logged.Time, logged.ReaderTime, logged.ReceivedAt, logged.Offset)
+        );
     }
 
     [Fact]
@@ -64,7 +70,11 @@ public sealed class ReaderTests
     public async Task Sync_ClockThatLies_CannotWin()
     {
         await using var world = await TallyWorld.StartAsync();
-        var (certificate, honest, liar) = (await world.NewCertificateAsync(), await world.NewReaderAsync("Honest"), await world.NewReaderAsync("Liar"));
+        var (certificate, honest, liar) = (
+            await world.NewCertificateAsync(),
+            await world.NewReaderAsync("Honest"),
+            await world.NewReaderAsync("Liar")
+        );
         var first = world.Scan(certificate);
         await world.ScanAsync(honest, first);
         world.PassSeconds(1);
@@ -102,7 +112,9 @@ public sealed class ReaderTests
         var (certificate, reader) = (await world.NewCertificateAsync(), await world.NewReaderAsync());
         var scannedAt = world.Now;
         world.PassSeconds(600);
-        await world.Reader(reader).SyncAsync(new SyncScans([world.Scan(Guid.NewGuid(), scannedAt)], ReaderNow: null, More: true));
+        await world
+            .Reader(reader)
+            .SyncAsync(new SyncScans([world.Scan(Guid.NewGuid(), scannedAt)], ReaderNow: null, More: true));
         world.PassSeconds(5);
 
         await world.ScanAsync(reader, world.Scan(certificate, scannedAt));

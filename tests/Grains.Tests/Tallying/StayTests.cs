@@ -7,7 +7,11 @@ public sealed class StayTests
     public async Task Sync_SecondScanOnline_IsToldWhoWasFirst()
     {
         await using var world = await TallyWorld.StartAsync();
-        var (certificate, north, south) = (await world.NewCertificateAsync(), await world.NewReaderAsync("North"), await world.NewReaderAsync("South"));
+        var (certificate, north, south) = (
+            await world.NewCertificateAsync(),
+            await world.NewReaderAsync("North"),
+            await world.NewReaderAsync("South")
+        );
         var first = world.Scan(certificate);
 
         Assert.Equal(ScanOutcome.First, (await world.ScanAsync(north, first)).Outcome);
@@ -23,7 +27,11 @@ public sealed class StayTests
     public async Task Sync_RepeatedEvents_GetTheirOldAnswers()
     {
         await using var world = await TallyWorld.StartAsync();
-        var (certificate, north, south) = (await world.NewCertificateAsync(), await world.NewReaderAsync("North"), await world.NewReaderAsync("South"));
+        var (certificate, north, south) = (
+            await world.NewCertificateAsync(),
+            await world.NewReaderAsync("North"),
+            await world.NewReaderAsync("South")
+        );
         var (first, second) = (world.Scan(certificate), world.Scan(certificate, world.Now.AddSeconds(1)));
         world.PassSeconds(2);
         var answers = (North: await world.ScanAsync(north, first), South: await world.ScanAsync(south, second));
@@ -48,7 +56,11 @@ public sealed class StayTests
     public async Task Sync_EventKnownFromAnotherReader_IsAnsweredFromItsRow()
     {
         await using var world = await TallyWorld.StartAsync();
-        var (certificate, north, south) = (await world.NewCertificateAsync(), await world.NewReaderAsync("North"), await world.NewReaderAsync("South"));
+        var (certificate, north, south) = (
+            await world.NewCertificateAsync(),
+            await world.NewReaderAsync("North"),
+            await world.NewReaderAsync("South")
+        );
         var scan = world.Scan(certificate);
         await world.ScanAsync(north, scan);
 
@@ -60,7 +72,11 @@ public sealed class StayTests
     public async Task Sync_EarlierOfflineScan_TakesThePlaceOfTheFirst()
     {
         await using var world = await TallyWorld.StartAsync();
-        var (certificate, online, offline) = (await world.NewCertificateAsync(), await world.NewReaderAsync("Online"), await world.NewReaderAsync("Offline"));
+        var (certificate, online, offline) = (
+            await world.NewCertificateAsync(),
+            await world.NewReaderAsync("Online"),
+            await world.NewReaderAsync("Offline")
+        );
         var early = world.Scan(certificate);
         world.PassSeconds(60);
         var late = world.Scan(certificate);
@@ -73,14 +89,21 @@ public sealed class StayTests
 
         Assert.Equal(ScanOutcome.Duplicate, answer.Outcome);
         Assert.Equal(early.EventId, answer.First!.EventId);
-        var conflict = new ScanConflict(late.EventId, certificate, new FirstScan(early.EventId, offline, "Offline", early.ReaderTime));
+        var conflict = new ScanConflict(
+            late.EventId,
+            certificate,
+            new FirstScan(early.EventId, offline, "Offline", early.ReaderTime)
+        );
         Assert.Equal(conflict, (await pageOnline.NextAsync<ConflictPush>()).Conflict);
         Assert.Equal(conflict with { EventId = early.EventId }, (await pageOffline.NextAsync<ConflictPush>()).Conflict);
 
         var log = await world.LogAsync();
         Assert.Equal([late.EventId, early.EventId, log[2].EventId], log.Select(e => e.EventId));
         Assert.Equal([ScanOutcome.First, ScanOutcome.Duplicate], log.Take(2).Select(e => e.Outcome));
-        Assert.Equal((TallyEventType.Reorder, late.EventId, early.EventId), (log[2].Type, log[2].RelatedEventId, log[2].WinnerEventId));
+        Assert.Equal(
+            (TallyEventType.Reorder, late.EventId, early.EventId),
+            (log[2].Type, log[2].RelatedEventId, log[2].WinnerEventId)
+        );
 
         // outcomes never change, and who is first now is told from then on
         Assert.Equal(ScanOutcome.First, (await world.ScanAsync(online, late)).Outcome);
@@ -95,7 +118,11 @@ public sealed class StayTests
     public async Task Sync_LaterOfflineScan_LeavesTheFirstAndTellsBoth(int seconds, bool saysSo)
     {
         await using var world = await TallyWorld.StartAsync();
-        var (certificate, online, offline) = (await world.NewCertificateAsync(), await world.NewReaderAsync("Online"), await world.NewReaderAsync("Offline"));
+        var (certificate, online, offline) = (
+            await world.NewCertificateAsync(),
+            await world.NewReaderAsync("Online"),
+            await world.NewReaderAsync("Offline")
+        );
         var first = world.Scan(certificate);
         await world.ScanAsync(online, first);
         world.PassSeconds(60);
@@ -120,7 +147,11 @@ public sealed class StayTests
     public async Task Sync_SameTime_IsDecidedByTheUuid(bool newcomerIsSmaller)
     {
         await using var world = await TallyWorld.StartAsync();
-        var (certificate, north, south) = (await world.NewCertificateAsync(), await world.NewReaderAsync("North"), await world.NewReaderAsync("South"));
+        var (certificate, north, south) = (
+            await world.NewCertificateAsync(),
+            await world.NewReaderAsync("North"),
+            await world.NewReaderAsync("South")
+        );
         var small = Guid.Parse("01000000-0000-4000-8000-0000000000ff");
         var large = Guid.Parse("01000000-0000-4000-8000-0100000000fe");
         var at = world.Now;
@@ -175,14 +206,19 @@ public sealed class StayTests
         var log = await world.LogAsync();
         Assert.Equal(
             scans.OrderBy(scan => scan.Certificate).Select(scan => scan.Outcome),
-            log.OrderBy(e => e.CertificateId).Select(e => e.Outcome));
+            log.OrderBy(e => e.CertificateId).Select(e => e.Outcome)
+        );
     }
 
     [Fact]
     public async Task Sync_OneEventForTwoCertificates_LetsOneIn()
     {
         await using var world = await TallyWorld.StartAsync();
-        var (reader, first, second) = (await world.NewReaderAsync(), await world.NewCertificateAsync(), await world.NewCertificateAsync());
+        var (reader, first, second) = (
+            await world.NewReaderAsync(),
+            await world.NewCertificateAsync(),
+            await world.NewCertificateAsync()
+        );
         var scan = world.Scan(first);
 
         var together = await world.SyncAsync(reader, scan, scan with { CertificateId = second });
@@ -212,7 +248,11 @@ public sealed class StayTests
     public async Task Sync_RevokedAfterItsFirstScan_IsRevokedEvenForEarlierScans()
     {
         await using var world = await TallyWorld.StartAsync();
-        var (certificate, north, south) = (await world.NewCertificateAsync(), await world.NewReaderAsync("North"), await world.NewReaderAsync("South"));
+        var (certificate, north, south) = (
+            await world.NewCertificateAsync(),
+            await world.NewReaderAsync("North"),
+            await world.NewReaderAsync("South")
+        );
         var before = world.Scan(certificate);
         world.PassSeconds(1);
         var first = world.Scan(certificate);
@@ -229,7 +269,8 @@ public sealed class StayTests
         await using var world = await TallyWorld.StartAsync();
         var (certificate, reader) = (await world.NewCertificateAsync(), await world.NewReaderAsync());
         world.PassSeconds(10);
-        var scans = Enumerable.Range(0, 10_000)
+        var scans = Enumerable
+            .Range(0, 10_000)
             .Select(i => world.Scan(i % 100 == 0 ? certificate : Guid.NewGuid(), world.Now.AddMilliseconds(-i)))
             .ToList();
         foreach (var part in scans.Chunk(1_000))
@@ -239,7 +280,10 @@ public sealed class StayTests
         }
 
         var log = await world.LogAsync();
-        Assert.Equal(scans.Select(scan => scan.EventId).Order(), log.Where(e => e.Type == TallyEventType.Seen).Select(e => e.EventId).Order());
+        Assert.Equal(
+            scans.Select(scan => scan.EventId).Order(),
+            log.Where(e => e.Type == TallyEventType.Seen).Select(e => e.EventId).Order()
+        );
         Assert.Equal(log.Select(e => e.Position).Order().Distinct(), log.Select(e => e.Position));
         Assert.Single(log, e => e.Outcome == ScanOutcome.First);
     }

@@ -26,30 +26,64 @@ public sealed class TallyWorld : IAsyncDisposable
 
     public IReaderGrain Reader(Guid id) => Cluster.Grains.GetReaderGrain(id);
 
-    public async Task<Guid> NewCertificateAsync(DateTimeOffset? start = null, DateTimeOffset? end = null, string campaign = Campaign)
+    public async Task<Guid> NewCertificateAsync(
+        DateTimeOffset? start = null,
+        DateTimeOffset? end = null,
+        string campaign = Campaign
+    )
     {
         var id = Guid.NewGuid();
-        var saved = await Certificate(id).SaveAsync(new SaveCertificate(campaign, [new("name", "Ada")], [new("seat", "12"), new("diet", "none")], start, end));
+        var saved = await Certificate(id)
+            .SaveAsync(
+                new SaveCertificate(
+                    campaign,
+                    [new("name", "Ada")],
+                    [new("seat", "12"), new("diet", "none")],
+                    start,
+                    end
+                )
+            );
         Assert.Equal(SaveCertificateStatus.Saved, saved.Status);
         return id;
     }
 
-    public async Task<Guid> NewReaderAsync(string name = "Gate", bool tally = true, DateTimeOffset? start = null, DateTimeOffset? end = null)
+    public async Task<Guid> NewReaderAsync(
+        string name = "Gate",
+        bool tally = true,
+        DateTimeOffset? start = null,
+        DateTimeOffset? end = null
+    )
     {
         var id = Guid.NewGuid();
-        var saved = await Reader(id).SaveAsync(new ReaderInfo(
-            Campaign, name, ["seat"], tally, OfflineRoster: false, start, end, Direction: ReaderDirection.Both));
+        var saved = await Reader(id)
+            .SaveAsync(
+                new ReaderInfo(
+                    Campaign,
+                    name,
+                    ["seat"],
+                    tally,
+                    OfflineRoster: false,
+                    start,
+                    end,
+                    Direction: ReaderDirection.Both
+                )
+            );
         Assert.Equal(SaveReaderStatus.Saved, saved);
         return id;
     }
 
     /// <summary>One scan, made now unless told otherwise.</summary>
-    public ScanReport Scan(Guid certificate, DateTimeOffset? at = null, Guid? id = null) => new(id ?? Guid.NewGuid(), certificate, at ?? Now);
+    public ScanReport Scan(Guid certificate, DateTimeOffset? at = null, Guid? id = null) =>
+        new(id ?? Guid.NewGuid(), certificate, at ?? Now);
 
     public async Task<ImmutableArray<ScanResult>> SyncAsync(Guid reader, params ScanReport[] scans) =>
         await SyncAsync(reader, readerNow: null, scans);
 
-    public async Task<ImmutableArray<ScanResult>> SyncAsync(Guid reader, DateTimeOffset? readerNow, params ScanReport[] scans)
+    public async Task<ImmutableArray<ScanResult>> SyncAsync(
+        Guid reader,
+        DateTimeOffset? readerNow,
+        params ScanReport[] scans
+    )
     {
         var outcome = await Reader(reader).SyncAsync(new SyncScans([.. scans], readerNow));
         Assert.Equal(ReaderStatus.Usable, outcome.Status);
@@ -66,7 +100,9 @@ public sealed class TallyWorld : IAsyncDisposable
     /// <summary>The whole log of the campaign.</summary>
     /// <summary>What a reader's page is told that asks from a cursor.</summary>
     public async Task<EventPage> ReadAsync(Guid reader, long after, int limit) =>
-        (await Reader(reader).SyncAsync(new SyncScans([], ReaderNow: null, List: new ListEvents(after, limit)))).Events!;
+        (
+            await Reader(reader).SyncAsync(new SyncScans([], ReaderNow: null, List: new ListEvents(after, limit)))
+        ).Events!;
 
     public async Task<IReadOnlyList<TallyEvent>> LogAsync()
     {
@@ -78,8 +114,7 @@ public sealed class TallyWorld : IAsyncDisposable
             var page = (await CampaignGrain.ReadEventsAsync(cursor, 1_000))!;
             events.AddRange(page.Events);
             (cursor, more) = (page.Cursor, page.More);
-        }
-        while (more);
+        } while (more);
 
         return events;
     }

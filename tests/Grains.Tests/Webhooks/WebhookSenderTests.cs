@@ -38,14 +38,31 @@ public sealed class WebhookSenderTests
         var now = DateTimeOffset.FromUnixTimeSeconds(1614265330);
         var options = Options.Create(new WebhookOptions { InternalHosts = ["127.0.0.1", "CRM.internal"] });
         using var sender = new WebhookSender(new LoopbackNames(), options, new FakeTimeProvider(now));
-        var delivery = new WebhookDelivery("msg_p5jXN8AQM9LWM0D4loKWxJek", "", now, """{"test": 2432232314}""", default, 0, AttemptedAt: null, Answer: null);
-        return (await sender.SendAsync(new("crm", "CRM", url, "", "", Secret, ""), delivery, TestContext.Current.CancellationToken)).Answer;
+        var delivery = new WebhookDelivery(
+            "msg_p5jXN8AQM9LWM0D4loKWxJek",
+            "",
+            now,
+            """{"test": 2432232314}""",
+            default,
+            0,
+            AttemptedAt: null,
+            Answer: null
+        );
+        return (
+            await sender.SendAsync(
+                new("crm", "CRM", url, "", "", Secret, ""),
+                delivery,
+                TestContext.Current.CancellationToken
+            )
+        ).Answer;
     }
 
     private sealed class LoopbackNames : IPushNetwork
     {
-        public Task<IPAddress[]> ResolveAsync(string host, CancellationToken cancellationToken) => Task.FromResult<IPAddress[]>([IPAddress.Loopback]);
+        public Task<IPAddress[]> ResolveAsync(string host, CancellationToken cancellationToken) =>
+            Task.FromResult<IPAddress[]>([IPAddress.Loopback]);
 
-        public ValueTask<Stream> ConnectAsync(IPEndPoint end, CancellationToken cancellationToken) => new PushNetwork().ConnectAsync(end, cancellationToken);
+        public ValueTask<Stream> ConnectAsync(IPEndPoint end, CancellationToken cancellationToken) =>
+            new PushNetwork().ConnectAsync(end, cancellationToken);
     }
 }

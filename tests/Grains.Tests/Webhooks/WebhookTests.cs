@@ -25,14 +25,32 @@ public sealed class WebhookTests : IAsyncLifetime
 
     public async ValueTask InitializeAsync()
     {
-        var servers = new Dictionary<string, BbbServerOptions> { ["visio"] = new() { Url = new Uri("https://bbb.example.org/"), Secret = "s" } };
+        var servers = new Dictionary<string, BbbServerOptions>
+        {
+            ["visio"] = new() { Url = new Uri("https://bbb.example.org/"), Secret = "s" },
+        };
         _receiver = await WebhookReceiver.StartAsync();
-        _world = await TallyWorld.StartAsync(options => options.Services = services => services.AddConferences()
-            .AddSingleton(Options.Create(new WebhookOptions { InternalHosts = ["127.0.0.1"] }))
-            .AddSingleton(Options.Create(new MeetingOptions { Servers = servers }))
-            .AddSingleton<IBbbApi>(_bbb)
-            .AddSingleton<IPushSender>(new ScriptedSender { Answer = _ => new(PushAnswerKind.Wrong, 400) }));
-        await Hooks.AddAsync(new(Hook, "CRM", _receiver.Url, string.Join(' ', WebhookEvent.Types), "it@example.org", _secret, "https://example.org"), Cancel);
+        _world = await TallyWorld.StartAsync(options =>
+            options.Services = services =>
+                services
+                    .AddConferences()
+                    .AddSingleton(Options.Create(new WebhookOptions { InternalHosts = ["127.0.0.1"] }))
+                    .AddSingleton(Options.Create(new MeetingOptions { Servers = servers }))
+                    .AddSingleton<IBbbApi>(_bbb)
+                    .AddSingleton<IPushSender>(new ScriptedSender { Answer = _ => new(PushAnswerKind.Wrong, 400) })
+        );
+        await Hooks.AddAsync(
+            new(
+                Hook,
+                "CRM",
+                _receiver.Url,
+                string.Join(' ', WebhookEvent.Types),
+                "it@example.org",
+                _secret,
+                "https://example.org"
+            ),
+            Cancel
+        );
     }
 
     public async ValueTask DisposeAsync()
@@ -44,7 +62,11 @@ public sealed class WebhookTests : IAsyncLifetime
     [Fact]
     public async Task Events_OfScansPrintsAlertsAndMessages_ArriveSignedInOrderAndWithoutKeys()
     {
-        var (north, south, certificate) = (await _world.NewReaderAsync("North"), await _world.NewReaderAsync("South"), await _world.NewCertificateAsync());
+        var (north, south, certificate) = (
+            await _world.NewReaderAsync("North"),
+            await _world.NewReaderAsync("South"),
+            await _world.NewCertificateAsync()
+        );
         await Hooks.SetEnabledAsync(Hook, enabled: false, Cancel);
         await ScanAsync(north, certificate);
         await PrintAsync("PIN001", "hall");
@@ -54,13 +76,23 @@ public sealed class WebhookTests : IAsyncLifetime
         await ScanAsync(north, certificate);
         await SaveDossierWithoutEndAsync();
         await SaveDossierWithoutEndAsync();
-        await Grains.GetUserGrain("ada").SubscribeDeviceAsync(new(new("https://push.example.org/1", [4], [1], Expires: null), "Chrome", Replaces: null));
+        await Grains
+            .GetUserGrain("ada")
+            .SubscribeDeviceAsync(
+                new(new("https://push.example.org/1", [4], [1], Expires: null), "Chrome", Replaces: null)
+            );
         await NotifyAsync("m1");
         await Hooks.SetEnabledAsync(Hook, enabled: true, Cancel);
 
         var entry = await NextAsync("tally.first_entry");
-        Assert.Equal($"fair {certificate} Ada North", $"{entry["campaign"]} {entry["certificate"]} {entry["holder"]!["name"]} {entry["scan"]!["reader"]}");
-        Assert.Equal("""{"terminal":"hall","member":null,"sheets":1}""", (await NextAsync("print.printed")).ToJsonString());
+        Assert.Equal(
+            $"fair {certificate} Ada North",
+            $"{entry["campaign"]} {entry["certificate"]} {entry["holder"]!["name"]} {entry["scan"]!["reader"]}"
+        );
+        Assert.Equal(
+            """{"terminal":"hall","member":null,"sheets":1}""",
+            (await NextAsync("print.printed")).ToJsonString()
+        );
         var conflict = await NextAsync("tally.conflict");
         Assert.Equal("North South", $"{conflict["first"]!["reader"]} {conflict["later"]!["reader"]}");
         Assert.DoesNotMatch($"{north}|{south}|seat", $"{entry}{conflict}");
@@ -79,7 +111,7 @@ public sealed class WebhookTests : IAsyncLifetime
         await PrintAsync("PIN001", "first");
         await PrintAsync("PIN002", "second");
         var posts = new List<WebhookPost>();
-        for (var hook = await Hooks.FindAsync(Hook, Cancel); hook!.Enabled;)
+        for (var hook = await Hooks.FindAsync(Hook, Cancel); hook!.Enabled; )
         {
             var due = hook.RetryAt ?? _world.Now;
             _world.PassSeconds(Math.Max(0, (due - _world.Now).TotalSeconds - 5));
@@ -91,12 +123,19 @@ public sealed class WebhookTests : IAsyncLifetime
         Assert.Equal(12, posts.Count);
         Assert.Single(posts.DistinctBy(post => (post.Id, post.Body)));
         Assert.True(long.Parse(posts[^1].Timestamp) - long.Parse(posts[0].Timestamp) >= TimeSpan.SecondsPerDay);
-        var mail = Assert.Single(await Services.GetRequiredService<MailStore>().ClaimDueAsync(_world.Now, _world.Now, 10, Cancel));
-        Assert.Matches("it@example.org.*switched off: CRM.*https://example.org/console/webhooks/crm", Encoding.UTF8.GetString(mail.Payload));
+        var mail = Assert.Single(
+            await Services.GetRequiredService<MailStore>().ClaimDueAsync(_world.Now, _world.Now, 10, Cancel)
+        );
+        Assert.Matches(
+            "it@example.org.*switched off: CRM.*https://example.org/console/webhooks/crm",
+            Encoding.UTF8.GetString(mail.Payload)
+        );
 
         _receiver.Status = 200;
         await ScanAsync(await _world.NewReaderAsync(), await _world.NewCertificateAsync());
-        await PassUntilAsync(async () => await Services.GetRequiredService<WebhookQueue>().CountWaitingAsync(Hook, Cancel) == 3);
+        await PassUntilAsync(async () =>
+            await Services.GetRequiredService<WebhookQueue>().CountWaitingAsync(Hook, Cancel) == 3
+        );
         Assert.Equal(0, _receiver.Unread);
         await Hooks.SetEnabledAsync(Hook, enabled: true, Cancel);
 
@@ -109,7 +148,19 @@ public sealed class WebhookTests : IAsyncLifetime
     public async Task Conference_ThatEnds_IsPosted_AlsoWhenNoSiloRanAtThatTime()
     {
         var (id, events) = (Guid.NewGuid(), Services.GetRequiredService<MeetingEvents>());
-        var content = new MeetingContent("visio", "form-1", "RDV", [], [], [], UserFullName: null, AgentFullName: null, "{}", NotBefore: null, NotAfter: null);
+        var content = new MeetingContent(
+            "visio",
+            "form-1",
+            "RDV",
+            [],
+            [],
+            [],
+            UserFullName: null,
+            AgentFullName: null,
+            "{}",
+            NotBefore: null,
+            NotAfter: null
+        );
         await Grains.GetMeetingGrain(id).CreateAsync(new(content, "https://example.org"));
         foreach (var isKilled in (bool[])[true, false])
         {
@@ -134,7 +185,12 @@ public sealed class WebhookTests : IAsyncLifetime
         }
     }
 
-    private async Task ScanAsync(Guid reader, Guid certificate, TallyEventType type = TallyEventType.Seen, bool offline = false)
+    private async Task ScanAsync(
+        Guid reader,
+        Guid certificate,
+        TallyEventType type = TallyEventType.Seen,
+        bool offline = false
+    )
     {
         await _world.ScanAsync(reader, new(Guid.NewGuid(), certificate, _world.Now, offline, type));
         _world.PassSeconds(1);
@@ -160,7 +216,20 @@ public sealed class WebhookTests : IAsyncLifetime
     private async Task NotifyAsync(string id)
     {
         var content = new NotificationContent(
-            "permits", "Ready", "", Url: null, Icon: null, Image: null, Locale: null, [], Ttl: 604_800, Urgency.Normal, Topic: null, ValidFrom: null, ValidTo: null);
+            "permits",
+            "Ready",
+            "",
+            Url: null,
+            Icon: null,
+            Image: null,
+            Locale: null,
+            [],
+            Ttl: 604_800,
+            Urgency.Normal,
+            Topic: null,
+            ValidFrom: null,
+            ValidTo: null
+        );
         await Grains.GetMessageGrain(id).SendAsync(new SendMessage([1], content, "ada", [], Group: null));
     }
 
@@ -173,9 +242,10 @@ public sealed class WebhookTests : IAsyncLifetime
         return post.Data;
     }
 
-    private Task PassUntilAsync(Func<Task<bool>> holds) => MeetingWorld.UntilAsync(() =>
-    {
-        _world.PassSeconds(1);
-        return holds();
-    });
+    private Task PassUntilAsync(Func<Task<bool>> holds) =>
+        MeetingWorld.UntilAsync(() =>
+        {
+            _world.PassSeconds(1);
+            return holds();
+        });
 }

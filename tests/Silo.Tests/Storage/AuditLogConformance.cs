@@ -8,18 +8,24 @@ public abstract class AuditLogConformance<THarness> : StorageConformance<THarnes
     [Fact]
     public async Task Read_WithACursorWhileManyWrite_MissesNothing()
     {
-        var written = Enumerable.Range(0, 4).Select(writer => Task.Run(
-            async () =>
-            {
-                var log = writer % 2 == 0 ? Log : Storage.Another<AuditLog>();
-                for (var i = 0; i < 25; i++)
-                {
-                    await log.AddAsync(Event($"{writer}/{i}"));
-                }
-            },
-            Cancel)).ToList();
+        var written = Enumerable
+            .Range(0, 4)
+            .Select(writer =>
+                Task.Run(
+                    async () =>
+                    {
+                        var log = writer % 2 == 0 ? Log : Storage.Another<AuditLog>();
+                        for (var i = 0; i < 25; i++)
+                        {
+                            await log.AddAsync(Event($"{writer}/{i}"));
+                        }
+                    },
+                    Cancel
+                )
+            )
+            .ToList();
         var (seen, place) = (new List<string>(), 0L);
-        for (var last = false; !last;)
+        for (var last = false; !last; )
         {
             last = written.TrueForAll(task => task.IsCompleted);
             foreach (var logged in await Log.ReadAsync(place, 7, Cancel))
@@ -31,7 +37,10 @@ public abstract class AuditLogConformance<THarness> : StorageConformance<THarnes
         }
 
         await Task.WhenAll(written);
-        Assert.Equal(Enumerable.Range(0, 4).SelectMany(writer => Enumerable.Range(0, 25).Select(i => $"{writer}/{i}")).Order(), seen.Order());
+        Assert.Equal(
+            Enumerable.Range(0, 4).SelectMany(writer => Enumerable.Range(0, 25).Select(i => $"{writer}/{i}")).Order(),
+            seen.Order()
+        );
     }
 
     [Fact]

@@ -28,19 +28,25 @@ public abstract class BackupConformance : IDisposable
         var source = await CreateAsync();
         await using var serving = source.Open();
         await BackupSample.FillAsync(serving, Rows.Next());
-        var (tables, orleans) = (serving.GetRequiredService<Tables>(), serving.GetRequiredService<OrleansDatabase>().Source);
+        var (tables, orleans) = (
+            serving.GetRequiredService<Tables>(),
+            serving.GetRequiredService<OrleansDatabase>().Source
+        );
         using var enough = CancellationTokenSource.CreateLinkedTokenSource(Cancel);
         var begun = new TaskCompletionSource(TaskCreationOptions.RunContinuationsAsynchronously);
-        var writing = Task.Run(async () =>
-        {
-            await using var state = await orleans.OpenConnectionAsync(Cancel);
-            while (!enough.IsCancellationRequested)
+        var writing = Task.Run(
+            async () =>
             {
-                await tables.WriteAsync("UPDATE mail SET tries = tries + 1", parameters: null, Cancel);
-                await state.ExecuteAsync("UPDATE grain_state SET version = version + 1");
-                begun.TrySetResult();
-            }
-        }, Cancel);
+                await using var state = await orleans.OpenConnectionAsync(Cancel);
+                while (!enough.IsCancellationRequested)
+                {
+                    await tables.WriteAsync("UPDATE mail SET tries = tries + 1", parameters: null, Cancel);
+                    await state.ExecuteAsync("UPDATE grain_state SET version = version + 1");
+                    begun.TrySetResult();
+                }
+            },
+            Cancel
+        );
 
         await await Task.WhenAny(begun.Task, writing);
         var backup = await source.BackUpAsync();
@@ -66,14 +72,21 @@ public abstract class BackupConformance : IDisposable
             Assert.Matches("in use by process|Stop all of them", inUse.Message);
         }
 
-        Assert.Contains("--replace", (await Assert.ThrowsAsync<InvalidDataException>(() => target.RestoreAsync(backup))).Message, StringComparison.Ordinal);
+        Assert.Contains(
+            "--replace",
+            (await Assert.ThrowsAsync<InvalidDataException>(() => target.RestoreAsync(backup))).Message,
+            StringComparison.Ordinal
+        );
         await target.RestoreAsync(backup, replace: true);
 
         await using var restored = target.Open();
         var settings = restored.GetRequiredService<SettingStore>();
         Assert.Null(await settings.ReadAsync("other", Cancel));
         Assert.Equal([4, 2], await settings.ReadAsync("keys", Cancel));
-        Assert.Equal(target.Database is null ? 1 : 0, Directory.GetDirectories(target.Folder, "replaced-*").Count(folder => File.Exists($"{folder}/actors.db")));
+        Assert.Equal(
+            target.Database is null ? 1 : 0,
+            Directory.GetDirectories(target.Folder, "replaced-*").Count(folder => File.Exists($"{folder}/actors.db"))
+        );
     }
 
     [Fact]
@@ -83,9 +96,15 @@ public abstract class BackupConformance : IDisposable
         await Assert.ThrowsAsync<InvalidDataException>(() => source.BackUpAsync());
 
         await using var serving = source.Open();
-        await serving.GetRequiredService<Tables>().WriteAsync("DELETE FROM schemaversions WHERE scriptname LIKE 'tables/015%'", parameters: null, Cancel);
+        await serving
+            .GetRequiredService<Tables>()
+            .WriteAsync("DELETE FROM schemaversions WHERE scriptname LIKE 'tables/015%'", parameters: null, Cancel);
 
-        Assert.Contains("another version", (await Assert.ThrowsAsync<InvalidDataException>(() => source.BackUpAsync())).Message, StringComparison.Ordinal);
+        Assert.Contains(
+            "another version",
+            (await Assert.ThrowsAsync<InvalidDataException>(() => source.BackUpAsync())).Message,
+            StringComparison.Ordinal
+        );
     }
 
     [Fact]
@@ -97,7 +116,12 @@ public abstract class BackupConformance : IDisposable
         var uploads = Path.Combine(file, "uploads");
 
         await Assert.ThrowsAnyAsync<IOException>(() =>
-            new Backups(target.Folder, target.Database, uploads, passphrase: null, TimeProvider.System).RestoreAsync(new MemoryStream(backup), replace: false, Cancel));
+            new Backups(target.Folder, target.Database, uploads, passphrase: null, TimeProvider.System).RestoreAsync(
+                new MemoryStream(backup),
+                replace: false,
+                Cancel
+            )
+        );
 
         await target.RestoreAsync(backup, replace: false);
     }

@@ -15,7 +15,11 @@ internal static class BackupSample
 
     private static readonly ReportCount s_none = new([], []);
     private static readonly StoredReport s_report = new(
-        new MonthlyReport(Sample.Paris, new DateOnly(2026, 3, 1), s_none, s_none, s_none, s_none), Revision: 1, s_now, MailedAt: s_now);
+        new MonthlyReport(Sample.Paris, new DateOnly(2026, 3, 1), s_none, s_none, s_none, s_none),
+        Revision: 1,
+        s_now,
+        MailedAt: s_now
+    );
     private static readonly ScheduleRun s_run = new(Guid.NewGuid(), "alerts", s_now, Ended: null, Done: 3, Error: null);
 
     private static readonly byte[] s_upload = System.Security.Cryptography.RandomNumberGenerator.GetBytes(UploadBytes);
@@ -58,7 +62,9 @@ internal static class BackupSample
         Assert.Equal((2, "Zoé"), (known.Number, known.State!.Data[0].Value));
         Assert.Equal("a", Assert.Single(await restored.GetRequiredService<TokenStore>().ListAsync(Cancel)).Id);
         Assert.Equal([4, 2], await restored.GetRequiredService<SettingStore>().ReadAsync("keys", Cancel));
-        await using var orleans = await restored.GetRequiredService<OrleansDatabase>().Source.OpenConnectionAsync(Cancel);
+        await using var orleans = await restored
+            .GetRequiredService<OrleansDatabase>()
+            .Source.OpenConnectionAsync(Cancel);
         Assert.Equal("""{"Name":"Zoé"}""", await orleans.ExecuteScalarAsync<string>("SELECT payload FROM grain_state"));
         await using (var reminder = await orleans.ExecuteReaderAsync("SELECT StartTime FROM reminder"))
         {
@@ -78,9 +84,23 @@ internal static class BackupSample
         var changed = backup.ToArray();
         changed[changed.Length / 2] ^= 1;
 
-        foreach (var file in (byte[][])[[], backup[..3], backup[..(backup.Length / 2)], backup[..^2_000], changed, "%PDF-1.7"u8.ToArray(), [0x89, .. "PNG"u8], [0xff, 0xd8, 0xff]])
+        foreach (
+            var file in (byte[][])
+                [
+                    [],
+                    backup[..3],
+                    backup[..(backup.Length / 2)],
+                    backup[..^2_000],
+                    changed,
+                    "%PDF-1.7"u8.ToArray(),
+                    [0x89, .. "PNG"u8],
+                    [0xff, 0xd8, 0xff],
+                ]
+        )
         {
-            var problem = await Assert.ThrowsAsync<InvalidDataException>(() => target.RestoreAsync(file, passphrase: passphrase));
+            var problem = await Assert.ThrowsAsync<InvalidDataException>(() =>
+                target.RestoreAsync(file, passphrase: passphrase)
+            );
             Assert.Contains("damaged", problem.Message, StringComparison.Ordinal);
         }
 
@@ -103,21 +123,44 @@ internal static class BackupSample
     public static async Task FillAsync(ServiceProvider source, TallyRow row)
     {
         await source.GetRequiredService<ITallyLog>().AppendAsync(row);
-        await source.GetRequiredService<CertificateStore>().SaveAsync(
-            new CertificateInfo(row.Certificate, "expo", [new TextPair("nom", "Zoé")], [], ValidityStart: null, ValidityEnd: null, Version: 0, Revoked: false, ""), "ABCD1234");
-        await source.GetRequiredService<TokenStore>().InsertAsync(new ApiToken("a", "n", ["admin"], [1, 2], s_now, RevokedAt: null), Cancel);
+        await source
+            .GetRequiredService<CertificateStore>()
+            .SaveAsync(
+                new CertificateInfo(
+                    row.Certificate,
+                    "expo",
+                    [new TextPair("nom", "Zoé")],
+                    [],
+                    ValidityStart: null,
+                    ValidityEnd: null,
+                    Version: 0,
+                    Revoked: false,
+                    ""
+                ),
+                "ABCD1234"
+            );
+        await source
+            .GetRequiredService<TokenStore>()
+            .InsertAsync(new ApiToken("a", "n", ["admin"], [1, 2], s_now, RevokedAt: null), Cancel);
         await source.GetRequiredService<SettingStore>().GetOrCreateAsync("keys", () => [4, 2], Cancel);
-        await using (DbConnection orleans = await source.GetRequiredService<OrleansDatabase>().Source.OpenConnectionAsync(Cancel))
+        await using (
+            DbConnection orleans = await source.GetRequiredService<OrleansDatabase>().Source.OpenConnectionAsync(Cancel)
+        )
         {
             await orleans.ExecuteAsync(
                 """
                 INSERT INTO reminder VALUES ('actors', 'g/k', 'n', -7, @start, 60000, 1);
                 INSERT INTO grain_state VALUES ('actors', 'meeting', 0, 0, 'k', '{"Name":"Zoé"}', 1)
                 """,
-                new { start = s_now.UtcDateTime.AddMicroseconds(123_456) });
+                new { start = s_now.UtcDateTime.AddMicroseconds(123_456) }
+            );
         }
 
-        var (mails, members, files) = (source.GetRequiredService<MailStore>(), source.GetRequiredService<MemberDirectory>(), source.GetRequiredService<IFileStore>());
+        var (mails, members, files) = (
+            source.GetRequiredService<MailStore>(),
+            source.GetRequiredService<MemberDirectory>(),
+            source.GetRequiredService<IFileStore>()
+        );
         await mails.EnqueueAsync("mail", [9], s_now, Cancel);
         await mails.ClaimDueAsync(s_now, s_now.AddHours(1), 1, Cancel);
         await members.AddAsync(new("GONE", "1", null), Cancel);
@@ -133,7 +176,9 @@ internal static class BackupSample
     {
         Assert.True(await source.GetRequiredService<DossierStore>().WriteAsync(Sample.Full("1-1"), Cancel));
         Assert.True(await source.GetRequiredService<DossierStore>().WriteAsync(Sample.Case("1-2"), Cancel));
-        await source.GetRequiredService<PermitStore>().AddLookupAsync(new PermitLookup(s_now, 1, IsValid: true, "ada"), Cancel);
+        await source
+            .GetRequiredService<PermitStore>()
+            .AddLookupAsync(new PermitLookup(s_now, 1, IsValid: true, "ada"), Cancel);
         await source.GetRequiredService<ReportStore>().WriteAsync(s_report, Cancel);
         await source.GetRequiredService<RunStore>().WriteAsync(s_run, Cancel);
     }
@@ -145,12 +190,21 @@ internal static class BackupSample
         Assert.Equal(Sample.Text(full), Sample.Text(await cases.ReadAsync("1-1", Cancel)));
         Assert.Equal(["1-2"], await cases.KeysAsync("1-1", 10, Cancel));
         Assert.True(await cases.WriteAsync(full with { Version = 2 }, Cancel));
-        Assert.Equal(2, (await moved.GetRequiredService<AlertStore>().ListAsync(new AlertFilter(), after: null, 10, Cancel)).Length);
+        Assert.Equal(
+            2,
+            (await moved.GetRequiredService<AlertStore>().ListAsync(new AlertFilter(), after: null, 10, Cancel)).Length
+        );
         var permits = moved.GetRequiredService<PermitStore>();
         Assert.Equal("1-1", (await permits.FindAsync(full.Permit!.Number, Cancel))?.Key);
         await permits.AddLookupAsync(new PermitLookup(s_now, 2, IsValid: false, "lin"), Cancel);
-        Assert.Equal(["lin", "ada"], (await permits.LookupsAsync(number: null, before: null, 10, Cancel)).Select(placed => placed.Lookup.Client));
-        Assert.Equal(Sample.Text(s_report), Sample.Text(await moved.GetRequiredService<ReportStore>().ReadAsync("75", new DateOnly(2026, 3, 1), Cancel)));
+        Assert.Equal(
+            ["lin", "ada"],
+            (await permits.LookupsAsync(number: null, before: null, 10, Cancel)).Select(placed => placed.Lookup.Client)
+        );
+        Assert.Equal(
+            Sample.Text(s_report),
+            Sample.Text(await moved.GetRequiredService<ReportStore>().ReadAsync("75", new DateOnly(2026, 3, 1), Cancel))
+        );
         Assert.Equal([s_run], await moved.GetRequiredService<RunStore>().ListAsync("alerts", 10, Cancel));
     }
 }

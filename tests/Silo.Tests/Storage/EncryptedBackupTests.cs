@@ -1,6 +1,8 @@
 namespace Actors.Silo.Tests.Storage;
 
-public sealed class EncryptedBackupTests(EncryptedBackupTests.Fixture backup) : IClassFixture<EncryptedBackupTests.Fixture>, IDisposable
+public sealed class EncryptedBackupTests(EncryptedBackupTests.Fixture backup)
+    : IClassFixture<EncryptedBackupTests.Fixture>,
+        IDisposable
 {
     private readonly TemporaryFolder _folder = new();
 
@@ -31,7 +33,9 @@ public sealed class EncryptedBackupTests(EncryptedBackupTests.Fixture backup) : 
     [InlineData(22)]
     public async Task Restore_WithATruncatedIntegrityCheck_LeavesNothing(int missingBytes)
     {
-        await Assert.ThrowsAsync<InvalidDataException>(() => Target.RestoreAsync(backup.Bytes[..^missingBytes], passphrase: BackupSample.Passphrase));
+        await Assert.ThrowsAsync<InvalidDataException>(() =>
+            Target.RestoreAsync(backup.Bytes[..^missingBytes], passphrase: BackupSample.Passphrase)
+        );
 
         Target.AssertFolderIsEmpty();
     }
@@ -41,7 +45,9 @@ public sealed class EncryptedBackupTests(EncryptedBackupTests.Fixture backup) : 
     {
         var plain = await BackupSample.CreateAsync();
 
-        await Assert.ThrowsAsync<InvalidDataException>(() => Target.RestoreAsync(plain, passphrase: BackupSample.Passphrase));
+        await Assert.ThrowsAsync<InvalidDataException>(() =>
+            Target.RestoreAsync(plain, passphrase: BackupSample.Passphrase)
+        );
 
         Target.AssertFolderIsEmpty();
     }

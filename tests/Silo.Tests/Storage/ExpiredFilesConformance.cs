@@ -20,10 +20,28 @@ public abstract class ExpiredFilesConformance<THarness> : StorageConformance<THa
     /// <summary>As Orleans stores it.</summary>
     private async Task WriteAsync(string type, string key, object until)
     {
-        var state = new { File = new { Id = Guid.NewGuid(), Name = "a.pdf", Source = "", Options = new { Pages = "", Copies = 1, TwoSided = false }, ExpiresAt = until, Pages = 0, Bytes = 0L } };
+        var state = new
+        {
+            File = new
+            {
+                Id = Guid.NewGuid(),
+                Name = "a.pdf",
+                Source = "",
+                Options = new
+                {
+                    Pages = "",
+                    Copies = 1,
+                    TwoSided = false,
+                },
+                ExpiresAt = until,
+                Pages = 0,
+                Bytes = 0L,
+            },
+        };
         await using var connection = await Storage.Service<OrleansDatabase>().Source.OpenConnectionAsync(Cancel);
         await using var insert = connection.CreateCommand();
-        insert.CommandText = $"INSERT INTO grain_state VALUES ('actors', '{type}', 0, 0, '{key}', '{JsonSerializer.Serialize(state)}', 1)";
+        insert.CommandText =
+            $"INSERT INTO grain_state VALUES ('actors', '{type}', 0, 0, '{key}', '{JsonSerializer.Serialize(state)}', 1)";
         await insert.ExecuteNonQueryAsync(Cancel);
     }
 }

@@ -49,7 +49,8 @@ public abstract class FileStoreConformance<THarness> : StorageConformance<THarne
     [InlineData("/etc/passwd")]
     [InlineData("a\0b")]
     [InlineData("")]
-    public async Task Open_OfANameThatLeadsElsewhere_IsNull(string name) => Assert.Null(await Files.OpenAsync(name, Cancel));
+    public async Task Open_OfANameThatLeadsElsewhere_IsNull(string name) =>
+        Assert.Null(await Files.OpenAsync(name, Cancel));
 
     [Fact]
     public async Task DeleteOld_LeavesWhatIsNew()

@@ -12,13 +12,19 @@ public sealed record Installation(string Folder, string? Database)
     public ServiceProvider Open()
     {
         var services = new ServiceCollection().AddSingleton<TimeProvider>(new FakeTimeProvider(BackupSample.Now));
-        return (Database is null ? services.AddSqliteStorage(Folder) : services.AddPostgresStorage(Database, Folder)).BuildServiceProvider();
+        return (
+            Database is null ? services.AddSqliteStorage(Folder) : services.AddPostgresStorage(Database, Folder)
+        ).BuildServiceProvider();
     }
 
     /// <summary>Opens both SQLite files as one database.</summary>
     public SqliteConnection ConnectToSqlite()
     {
-        var settings = new SqliteConnectionStringBuilder { DataSource = Path.Combine(Folder, SqliteDatabase.TablesName), Pooling = false };
+        var settings = new SqliteConnectionStringBuilder
+        {
+            DataSource = Path.Combine(Folder, SqliteDatabase.TablesName),
+            Pooling = false,
+        };
         var connection = new SqliteConnection(settings.ConnectionString);
         connection.Open();
         connection.Execute("ATTACH @file AS orleans", new { file = Path.Combine(Folder, SqliteDatabase.StateName) });
@@ -28,14 +34,24 @@ public sealed record Installation(string Folder, string? Database)
     public async Task<byte[]> BackUpAsync(string? passphrase = null)
     {
         using var output = new MemoryStream();
-        await new Backups(Folder, Database, uploadFolder: null, passphrase, TimeProvider.System).WriteAsync(output, Cancel);
+        await new Backups(Folder, Database, uploadFolder: null, passphrase, TimeProvider.System).WriteAsync(
+            output,
+            Cancel
+        );
         return output.ToArray();
     }
 
     /// <summary>Asserts that a refused restore left only its lock files.</summary>
-    public void AssertFolderIsEmpty() => Assert.Equal(
-        ["actors.lock", "backup.lock"], Directory.GetFileSystemEntries(Folder).Select(Path.GetFileName).Order(StringComparer.Ordinal));
+    public void AssertFolderIsEmpty() =>
+        Assert.Equal(
+            ["actors.lock", "backup.lock"],
+            Directory.GetFileSystemEntries(Folder).Select(Path.GetFileName).Order(StringComparer.Ordinal)
+        );
 
     internal Task<BackupContents> RestoreAsync(byte[] backup, bool replace = false, string? passphrase = null) =>
-        new Backups(Folder, Database, uploadFolder: null, passphrase, TimeProvider.System).RestoreAsync(new MemoryStream(backup), replace, Cancel);
+        new Backups(Folder, Database, uploadFolder: null, passphrase, TimeProvider.System).RestoreAsync(
+            new MemoryStream(backup),
+            replace,
+            Cancel
+        );
 }

@@ -51,8 +51,8 @@ public abstract class KeptFilesConformance<THarness> : StorageConformance<THarne
         Assert.Equal(2, (await Files.KeepAsync(retry with { Bytes = 2, UploadKey = null }, Cancel)).MemberBytes);
     }
 
-    private KeptFile File(long? member, string? address, long bytes)
-        => new(Guid.NewGuid(), Guid.NewGuid(), member, address, bytes, Storage.Clock.GetUtcNow().AddHours(1));
+    private KeptFile File(long? member, string? address, long bytes) =>
+        new(Guid.NewGuid(), Guid.NewGuid(), member, address, bytes, Storage.Clock.GetUtcNow().AddHours(1));
 }
 
 public sealed class SqliteKeptFilesTests : KeptFilesConformance<SqliteHarness>;

@@ -44,15 +44,21 @@ public abstract class MailCodeStoreConformance<THarness> : StorageConformance<TH
         Assert.Equal(limit, added.Count(isAdded => isAdded));
         Assert.True(await AddNumberAsync(0));
 
-        Task<bool> AddNumberAsync(int number) => AddAsync(
-            address: shared is "recipient" ? $"ann+{number}@example.org" : $"ann{number}@example.org",
-            member: shared is "member" ? 0 : number,
-            caller: shared is "caller" ? "one" : $"{number}");
+        Task<bool> AddNumberAsync(int number) =>
+            AddAsync(
+                address: shared is "recipient" ? $"ann+{number}@example.org" : $"ann{number}@example.org",
+                member: shared is "member" ? 0 : number,
+                caller: shared is "caller" ? "one" : $"{number}"
+            );
     }
 
     private Task<bool> AddAsync(
-        string code = "1", string printer = "own", string address = Address, long member = 7, string caller = "one") =>
-        Codes.AddAsync(new(printer, member, "MARTIN", "fr", Mail: null), address, code, caller, Cancel);
+        string code = "1",
+        string printer = "own",
+        string address = Address,
+        long member = 7,
+        string caller = "one"
+    ) => Codes.AddAsync(new(printer, member, "MARTIN", "fr", Mail: null), address, code, caller, Cancel);
 }
 
 public sealed class SqliteMailCodeStoreTests : MailCodeStoreConformance<SqliteHarness>;

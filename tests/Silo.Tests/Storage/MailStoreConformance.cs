@@ -30,7 +30,10 @@ public abstract class MailStoreConformance<THarness> : StorageConformance<THarne
         Assert.Equal([("first", 1), ("second", 1)], claimed.Select(mail => (mail.Id, mail.Tries)));
         Assert.All(claimed, mail => Assert.Equal(Now.AddMinutes(5), mail.NextAttemptAt));
         Assert.Empty(await Store.ClaimDueAsync(Now, Now.AddMinutes(5), 10, Cancel));
-        Assert.Equal(["later"], (await Store.ClaimDueAsync(Now.AddHours(1), Now.AddHours(2), 1, Cancel)).Select(mail => mail.Id));
+        Assert.Equal(
+            ["later"],
+            (await Store.ClaimDueAsync(Now.AddHours(1), Now.AddHours(2), 1, Cancel)).Select(mail => mail.Id)
+        );
     }
 
     [Fact]

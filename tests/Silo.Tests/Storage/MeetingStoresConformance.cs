@@ -9,12 +9,29 @@ public abstract class MeetingStoresConformance<THarness> : StorageConformance<TH
     public async Task MeetingOfAnEarlierVersion_IsListed_ClosedAndForgotten()
     {
         var (list, id, now) = (Storage.Service<MeetingList>(), Guid.NewGuid(), Storage.Clock.GetUtcNow());
-        var content = new MeetingContent("visio", "form-7", "Médiation", [], [], [], null, null, """{"start":"2099-01-07T09:00:00Z"}""", null, null);
+        var content = new MeetingContent(
+            "visio",
+            "form-7",
+            "Médiation",
+            [],
+            [],
+            [],
+            null,
+            null,
+            """{"start":"2099-01-07T09:00:00Z"}""",
+            null,
+            null
+        );
         var meeting = new StoredMeeting(content, "https://example.org", now, now, "visio", [], LastTimeRunning: null);
         await using var states = await Storage.Service<OrleansDatabase>().Source.OpenConnectionAsync(Cancel);
         await states.ExecuteAsync(
             "INSERT INTO grain_state VALUES ('actors', 'meeting', 0, 0, @key, @state, 1), ('actors', 'meeting', 0, 0, 'meeting:damaged', '{', 1)",
-            new { key = $"meeting:{id}", state = new JsonStateSerializer().Serialize(new MeetingState { Meeting = meeting }).ToString() });
+            new
+            {
+                key = $"meeting:{id}",
+                state = new JsonStateSerializer().Serialize(new MeetingState { Meeting = meeting }).ToString(),
+            }
+        );
 
         await list.BackfillAsync(TimeZoneInfo.Utc, Cancel);
 
@@ -26,8 +43,13 @@ public abstract class MeetingStoresConformance<THarness> : StorageConformance<TH
         Assert.Empty((await list.ListAsync(new(), only: null, now, Cancel)).Items);
         await Storage.Service<MailStore>().EnqueueAsync($"meeting-{id:N}-3-1-9>a@example.org", [1], now, Cancel);
         await Storage.Service<MailStore>().EnqueueAsync($"meeting-{id:N}-3-1-10>a@example.org", [1], now, Cancel);
-        await Storage.Service<MailStore>().MarkFailedAsync($"meeting-{id:N}-3-1-10>a@example.org", "550", retryAt: null, Cancel);
-        Assert.Equal([new InvitationMail("3", "a@example.org", MailState.Failed, "550")], await list.ListMailsAsync(id, Cancel));
+        await Storage
+            .Service<MailStore>()
+            .MarkFailedAsync($"meeting-{id:N}-3-1-10>a@example.org", "550", retryAt: null, Cancel);
+        Assert.Equal(
+            [new InvitationMail("3", "a@example.org", MailState.Failed, "550")],
+            await list.ListMailsAsync(id, Cancel)
+        );
         await list.RemoveAsync(id, Cancel);
         Assert.Null(await list.FindAsync(listed.Number, Cancel));
     }
@@ -36,7 +58,16 @@ public abstract class MeetingStoresConformance<THarness> : StorageConformance<TH
     public async Task Server_IsAddedOnce_AndAnotherProcessSeesItsChange()
     {
         var store = Storage.Service<BbbServerStore>();
-        var server = new AddedBbbServer("one", Pool: null, new() { Url = new("https://bbb.example.org/"), Secret = "s", Weight = 0 });
+        var server = new AddedBbbServer(
+            "one",
+            Pool: null,
+            new()
+            {
+                Url = new("https://bbb.example.org/"),
+                Secret = "s",
+                Weight = 0,
+            }
+        );
 
         Assert.True(await store.AddAsync(server, Cancel));
         Assert.True(await store.AddAsync(server, Cancel));

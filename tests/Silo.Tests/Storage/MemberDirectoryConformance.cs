@@ -8,15 +8,27 @@ public abstract class MemberDirectoryConformance<THarness> : StorageConformance<
     [Fact]
     public async Task Search_FindsAddedAndImportedMembers_AndThoseOfAnEarlierVersion()
     {
-        await Storage.Service<Tables>().WriteAsync("INSERT INTO print_member (surname, union_number) VALUES ('LEFÈVRE', '10 150')", parameters: null, Cancel);
+        await Storage
+            .Service<Tables>()
+            .WriteAsync(
+                "INSERT INTO print_member (surname, union_number) VALUES ('LEFÈVRE', '10 150')",
+                parameters: null,
+                Cancel
+            );
         await Members.ReplaceAsync([new("LE FEVRE", "2", null)], Cancel);
         Assert.NotNull(await Members.AddAsync(new("ALEFEVRE", "3", "S-3"), Cancel));
         Assert.Null(await Members.AddAsync(new("OTHER", null, "S-3"), Cancel));
         Assert.Null(await Members.AddAsync(new("LEFEVRE", "010150", null), Cancel));
         await Members.FillSearchKeysAsync(Cancel);
 
-        Assert.Equal(["3", "10 150", "2"], (await Members.SearchAsync(new("lefevre"), Cancel)).Items.Select(member => member.UnionNumber));
-        Assert.Equal("LEFÈVRE", Assert.Single((await Members.SearchAsync(new("0010150", Sort: "unionNumber"), Cancel)).Items).Surname);
+        Assert.Equal(
+            ["3", "10 150", "2"],
+            (await Members.SearchAsync(new("lefevre"), Cancel)).Items.Select(member => member.UnionNumber)
+        );
+        Assert.Equal(
+            "LEFÈVRE",
+            Assert.Single((await Members.SearchAsync(new("0010150", Sort: "unionNumber"), Cancel)).Items).Surname
+        );
     }
 
     [Fact]
@@ -70,8 +82,24 @@ public abstract class MemberDirectoryConformance<THarness> : StorageConformance<
     [Fact]
     public async Task Replace_ByManyAtOnce_LeavesEachNumberOnce()
     {
-        await Task.WhenAll(Enumerable.Range(0, 20).Select(i => Task.Run(
-            async () => await Members.ReplaceAsync([.. Enumerable.Range(0, 50).Select(j => new NewMember($"N{i}", $"{j}", $"s{(j + i) % 50}"))], Cancel), Cancel)));
+        await Task.WhenAll(
+            Enumerable
+                .Range(0, 20)
+                .Select(i =>
+                    Task.Run(
+                        async () =>
+                            await Members.ReplaceAsync(
+                                [
+                                    .. Enumerable
+                                        .Range(0, 50)
+                                        .Select(j => new NewMember($"N{i}", $"{j}", $"s{(j + i) % 50}")),
+                                ],
+                                Cancel
+                            ),
+                        Cancel
+                    )
+                )
+        );
 
         var all = await Members.ListAsync(0, 1_000, Cancel);
         Assert.Equal(all.Length, all.Select(member => member.UnionNumber).Distinct().Count());
@@ -85,7 +113,11 @@ public abstract class MemberDirectoryConformance<THarness> : StorageConformance<
         await Members.ReplaceAsync([.. Enumerable.Range(0, 25).Select(i => new NewMember("M", $"{i}", null))], Cancel);
 
         var seen = new List<long>();
-        for (var page = await Members.ListAsync(0, 10, Cancel); page.Length > 0; page = await Members.ListAsync(page[^1].Id, 10, Cancel))
+        for (
+            var page = await Members.ListAsync(0, 10, Cancel);
+            page.Length > 0;
+            page = await Members.ListAsync(page[^1].Id, 10, Cancel)
+        )
         {
             seen.AddRange(page.Select(member => member.Id));
         }

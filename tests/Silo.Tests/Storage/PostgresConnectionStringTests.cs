@@ -6,9 +6,16 @@ public sealed class PostgresConnectionStringTests
     [Fact]
     public void Open_OfNoServer_TellsNoSecret()
     {
-        var options = new PostgresOptions { ConnectionString = "Host=127.0.0.1;Port=1;Username=u;Password=secret;Database=d" };
+        var options = new PostgresOptions
+        {
+            ConnectionString = "Host=127.0.0.1;Port=1;Username=u;Password=secret;Database=d",
+        };
 
-        Assert.DoesNotContain("secret", Assert.Throws<IOException>(() => PostgresSetup.Open(options)).ToString(), StringComparison.Ordinal);
+        Assert.DoesNotContain(
+            "secret",
+            Assert.Throws<IOException>(() => PostgresSetup.Open(options)).ToString(),
+            StringComparison.Ordinal
+        );
     }
 
     [Theory]
@@ -17,7 +24,9 @@ public sealed class PostgresConnectionStringTests
     [InlineData("Port=secret")]
     public void Open_WithATextThatIsNoConnectionString_TellsNoSecret(string text)
     {
-        var problem = Assert.Throws<InvalidDataException>(() => PostgresSetup.Open(new PostgresOptions { ConnectionString = text }));
+        var problem = Assert.Throws<InvalidDataException>(() =>
+            PostgresSetup.Open(new PostgresOptions { ConnectionString = text })
+        );
 
         Assert.Contains("ConnectionStrings:Actors", problem.Message, StringComparison.Ordinal);
         Assert.DoesNotContain("secret", problem.ToString(), StringComparison.Ordinal);

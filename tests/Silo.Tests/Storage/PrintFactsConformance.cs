@@ -16,7 +16,10 @@ public abstract class PrintFactsConformance<THarness> : StorageConformance<THarn
         Storage.Restart();
         await Facts.AddAsync(print with { Sheets = 30 }, Cancel);
 
-        Assert.Equal([new("hall", 1, 3)], await Facts.SumAsync(PrintSumBy.Terminal, s_noon, s_noon.AddSeconds(1), TimeZoneInfo.Utc, 10, Cancel));
+        Assert.Equal(
+            [new("hall", 1, 3)],
+            await Facts.SumAsync(PrintSumBy.Terminal, s_noon, s_noon.AddSeconds(1), TimeZoneInfo.Utc, 10, Cancel)
+        );
     }
 
     [Fact]
@@ -25,9 +28,15 @@ public abstract class PrintFactsConformance<THarness> : StorageConformance<THarn
         var quotas = Storage.Service<QuotaStore>();
         var paris = TimeZones.Find("Europe/Paris");
         var january = new DateTimeOffset(2040, 1, 1, 0, 0, 0, TimeSpan.FromHours(1));
-        foreach (var (member, hours, sheets) in ((long?, int, int)[])[(1, -1, 1), (1, 0, 2), (1, 743, 4), (1, 744, 8), (2, 0, 16), (null, 0, 32)])
+        foreach (
+            var (member, hours, sheets) in ((long?, int, int)[])
+                [(1, -1, 1), (1, 0, 2), (1, 743, 4), (1, 744, 8), (2, 0, 16), (null, 0, 32)]
+        )
         {
-            await Facts.AddAsync(new PrintFact(Guid.NewGuid(), Guid.NewGuid(), member, "hall", january.AddHours(hours), sheets), Cancel);
+            await Facts.AddAsync(
+                new PrintFact(Guid.NewGuid(), Guid.NewGuid(), member, "hall", january.AddHours(hours), sheets),
+                Cancel
+            );
         }
 
         await quotas.GrantAsync(Guid.NewGuid(), member: 1, sheets: 100, Cancel);
@@ -51,10 +60,29 @@ public abstract class PrintFactsConformance<THarness> : StorageConformance<THarn
         var list = Storage.Service<PrintFileList>();
         var expiry = Storage.Clock.GetUtcNow().AddSeconds(1);
         var file = new PrintFileInfo(
-            Guid.NewGuid(), "AB12CD", "thèse\0.pdf", new(7, "MÜLLER", "1015042", null), PrintOptions.Default, "stored", 2, 2, expiry, null, null, null);
+            Guid.NewGuid(),
+            "AB12CD",
+            "thèse\0.pdf",
+            new(7, "MÜLLER", "1015042", null),
+            PrintOptions.Default,
+            "stored",
+            2,
+            2,
+            expiry,
+            null,
+            null,
+            null
+        );
         var other = file with { Id = Guid.NewGuid(), Owner = null };
         var print = new PrintFact(Guid.NewGuid(), file.Id, Member: 7, "hall", s_noon, Sheets: 2);
-        var stopped = new FileProgress(file.Id, "library", Guid.NewGuid(), s_noon.AddMinutes(1), PrintState.Stopped, "paper-out");
+        var stopped = new FileProgress(
+            file.Id,
+            "library",
+            Guid.NewGuid(),
+            s_noon.AddMinutes(1),
+            PrintState.Stopped,
+            "paper-out"
+        );
         await list.PutAsync(file, s_noon, Cancel);
         await list.PutAsync(other, s_noon, Cancel);
         await list.SetProgressAsync([stopped], Cancel);
@@ -64,8 +92,22 @@ public abstract class PrintFactsConformance<THarness> : StorageConformance<THarn
         await Storage.Service<QuotaStore>().GrantAsync(print.Id, member: 7, sheets: 2, Cancel);
 
         Assert.Equal(
-            new(file.Id, "AB12CD", "thèse.pdf", "MÜLLER …42", 4, expiry, stopped.At, "failed", PrintState.Stopped, "paper-out", "library", stopped.Job),
-            Assert.Single((await list.SearchAsync(new("these muller", Sort: "owner"), "failed", Cancel)).Items));
+            new(
+                file.Id,
+                "AB12CD",
+                "thèse.pdf",
+                "MÜLLER …42",
+                4,
+                expiry,
+                stopped.At,
+                "failed",
+                PrintState.Stopped,
+                "paper-out",
+                "library",
+                stopped.Job
+            ),
+            Assert.Single((await list.SearchAsync(new("these muller", Sort: "owner"), "failed", Cancel)).Items)
+        );
         Assert.Equal((print, true), Assert.Single(await list.ListPrintsAsync([file.Id, other.Id], Cancel)));
         Assert.Equal(1, (await list.CountAsync(Cancel))["waiting"]);
         await list.DeleteAsync(other.Id, Cancel);
@@ -78,19 +120,46 @@ public abstract class PrintFactsConformance<THarness> : StorageConformance<THarn
     [Fact]
     public async Task Sum_ByEach_CountsWhatWasPrintedInTheTime()
     {
-        foreach (var (member, terminal, hours, sheets) in ((long?, string, int, int)[])[(7, "b", -13, 1), (7, "b", -12, 2), (12, "B", 0, 4), (null, "a", 0, 8), (7, "a", 12, 16), (7, "a", 13, 32)])
+        foreach (
+            var (member, terminal, hours, sheets) in ((long?, string, int, int)[])
+                [
+                    (7, "b", -13, 1),
+                    (7, "b", -12, 2),
+                    (12, "B", 0, 4),
+                    (null, "a", 0, 8),
+                    (7, "a", 12, 16),
+                    (7, "a", 13, 32),
+                ]
+        )
         {
-            await Facts.AddAsync(new PrintFact(Guid.NewGuid(), Guid.NewGuid(), member, terminal, s_noon.AddHours(hours), sheets), Cancel);
+            await Facts.AddAsync(
+                new PrintFact(Guid.NewGuid(), Guid.NewGuid(), member, terminal, s_noon.AddHours(hours), sheets),
+                Cancel
+            );
         }
 
         var (since, until) = (s_noon.AddHours(-12), s_noon.AddHours(13));
         var (day, next) = ($"{s_noon:yyyy-MM-dd}", $"{s_noon.AddDays(1):yyyy-MM-dd}");
         var chatham = TimeZones.Find("Pacific/Chatham");
-        Assert.Equal([new(day, 1, 2), new(next, 3, 28)], await Facts.SumAsync(PrintSumBy.Day, since, until, chatham, 10, Cancel));
-        Assert.Equal([new(day, 3, 14), new(next, 1, 16)], await Facts.SumAsync(PrintSumBy.Day, since, until, TimeZoneInfo.Utc, 10, Cancel));
-        Assert.Equal([new(null, 1, 8), new("7", 2, 18), new("12", 1, 4)], await Facts.SumAsync(PrintSumBy.Member, since, until, TimeZoneInfo.Utc, 10, Cancel));
-        Assert.Equal([new("B", 1, 4), new("a", 2, 24)], await Facts.SumAsync(PrintSumBy.Terminal, since, until, TimeZoneInfo.Utc, 2, Cancel));
-        Assert.Empty(await Facts.SumAsync(PrintSumBy.Day, until.AddDays(1), until.AddDays(2), TimeZoneInfo.Utc, 10, Cancel));
+        Assert.Equal(
+            [new(day, 1, 2), new(next, 3, 28)],
+            await Facts.SumAsync(PrintSumBy.Day, since, until, chatham, 10, Cancel)
+        );
+        Assert.Equal(
+            [new(day, 3, 14), new(next, 1, 16)],
+            await Facts.SumAsync(PrintSumBy.Day, since, until, TimeZoneInfo.Utc, 10, Cancel)
+        );
+        Assert.Equal(
+            [new(null, 1, 8), new("7", 2, 18), new("12", 1, 4)],
+            await Facts.SumAsync(PrintSumBy.Member, since, until, TimeZoneInfo.Utc, 10, Cancel)
+        );
+        Assert.Equal(
+            [new("B", 1, 4), new("a", 2, 24)],
+            await Facts.SumAsync(PrintSumBy.Terminal, since, until, TimeZoneInfo.Utc, 2, Cancel)
+        );
+        Assert.Empty(
+            await Facts.SumAsync(PrintSumBy.Day, until.AddDays(1), until.AddDays(2), TimeZoneInfo.Utc, 10, Cancel)
+        );
     }
 }
 

@@ -48,7 +48,10 @@ public abstract class PrinterStoreConformance<THarness> : StorageConformance<THa
 
         Assert.Null(await Printers.FindJobAsync("bob", job.Id, Cancel));
         var ended = Assert.Single(await Printers.ListJobsAsync("ann", Cancel));
-        Assert.Equal((PrinterJobState.Canceled, Storage.Clock.GetUtcNow(), true), (ended.State, ended.EndedAt, ended.Ticket.Gray));
+        Assert.Equal(
+            (PrinterJobState.Canceled, Storage.Clock.GetUtcNow(), true),
+            (ended.State, ended.EndedAt, ended.Ticket.Gray)
+        );
     }
 
     [Fact]
@@ -65,9 +68,11 @@ public abstract class PrinterStoreConformance<THarness> : StorageConformance<THa
         Assert.Null(await Printers.FindAsync("ann", Cancel));
     }
 
-    private Task<bool> AddAsync(string id, long member = 7) => Printers.AddAsync(new(id, member, "MARTIN", "fr", Mail: null), Cancel);
+    private Task<bool> AddAsync(string id, long member = 7) =>
+        Printers.AddAsync(new(id, member, "MARTIN", "fr", Mail: null), Cancel);
 
-    private Task<PrinterJob> AddJobAsync(string printer, Guid file) => Printers.AddJobAsync(printer, file, "Essay", "ann", s_ticket, Cancel);
+    private Task<PrinterJob> AddJobAsync(string printer, Guid file) =>
+        Printers.AddJobAsync(printer, file, "Essay", "ann", s_ticket, Cancel);
 }
 
 public sealed class SqlitePrinterStoreTests : PrinterStoreConformance<SqliteHarness>;

@@ -11,8 +11,13 @@ public abstract class SettingStoreConformance<THarness> : StorageConformance<THa
     [Fact]
     public async Task GetOrCreate_ByManyAtOnce_GivesAllTheSameValue()
     {
-        var values = await Task.WhenAll(Enumerable.Range(0, 20).Select(i =>
-            Task.Run(async () => await Store.GetOrCreateAsync("vapid", () => [(byte)i], Cancel), Cancel)));
+        var values = await Task.WhenAll(
+            Enumerable
+                .Range(0, 20)
+                .Select(i =>
+                    Task.Run(async () => await Store.GetOrCreateAsync("vapid", () => [(byte)i], Cancel), Cancel)
+                )
+        );
         Storage.Restart();
 
         var stored = await Store.ReadAsync("vapid", Cancel);

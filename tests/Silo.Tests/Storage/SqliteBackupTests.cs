@@ -7,7 +7,11 @@ public sealed class SqliteBackupTests : BackupConformance
 {
     [Fact]
     public async Task Restore_OfWhatIsCutOrChangedOrNoBackup_LeavesNothing() =>
-        await BackupSample.AssertDamageIsRefusedAsync(await BackupSample.CreateAsync(), CreateSqlite(), passphrase: null);
+        await BackupSample.AssertDamageIsRefusedAsync(
+            await BackupSample.CreateAsync(),
+            CreateSqlite(),
+            passphrase: null
+        );
 
     [Fact]
     public async Task Restore_OfAnArchiveWhosePathsLeadOut_IsRefused()
@@ -30,7 +34,11 @@ public sealed class SqliteBackupTests : BackupConformance
         var obstacle = Directory.CreateDirectory(Path.Combine(target.Folder, "state.db"));
         var expected = OperatingSystem.IsWindows() ? typeof(UnauthorizedAccessException) : typeof(IOException);
         await Assert.ThrowsAsync(expected, () => target.RestoreAsync(backup));
-        Assert.Contains("Run it again", Assert.Throws<InvalidDataException>(() => SqliteDatabase.Open(target.Folder)).Message, StringComparison.Ordinal);
+        Assert.Contains(
+            "Run it again",
+            Assert.Throws<InvalidDataException>(() => SqliteDatabase.Open(target.Folder)).Message,
+            StringComparison.Ordinal
+        );
 
         obstacle.Delete();
         await target.RestoreAsync(backup);
@@ -45,15 +53,38 @@ public sealed class SqliteBackupTests : BackupConformance
         var source = CreateSqlite();
         await using (var serving = source.Open())
         {
-            var file = new PrintFileInfo(Guid.NewGuid(), "PIN", "a", null, PrintOptions.Default, "a.pdf", 1, 1, BackupSample.Now.AddYears(100), null, null, null);
+            var file = new PrintFileInfo(
+                Guid.NewGuid(),
+                "PIN",
+                "a",
+                null,
+                PrintOptions.Default,
+                "a.pdf",
+                1,
+                1,
+                BackupSample.Now.AddYears(100),
+                null,
+                null,
+                null
+            );
             await serving.GetRequiredService<PrintFileList>().PutAsync(file, BackupSample.Now, Cancel);
         }
 
-        var contents = await new Backups(source.Folder, connectionString: null, uploadFolder: null, passphrase: null, TimeProvider.System).WriteAsync(Stream.Null, Cancel);
+        var contents = await new Backups(
+            source.Folder,
+            connectionString: null,
+            uploadFolder: null,
+            passphrase: null,
+            TimeProvider.System
+        ).WriteAsync(Stream.Null, Cancel);
         Assert.Equal(1, contents.MissingUploads);
 
         await File.WriteAllBytesAsync(Path.Combine(source.Folder, "state.db"), [], Cancel);
-        Assert.Contains("damaged", (await Assert.ThrowsAsync<IOException>(() => source.BackUpAsync())).Message, StringComparison.Ordinal);
+        Assert.Contains(
+            "damaged",
+            (await Assert.ThrowsAsync<IOException>(() => source.BackUpAsync())).Message,
+            StringComparison.Ordinal
+        );
     }
 
     protected override Task<Installation> CreateAsync() => Task.FromResult(CreateSqlite());
@@ -72,11 +103,16 @@ public sealed class SqliteBackupTests : BackupConformance
                 {
                     using var manifest = new StreamReader(content);
                     var text = await manifest.ReadToEndAsync(Cancel);
-                    content = new MemoryStream(Encoding.UTF8.GetBytes(text.Replace(Upload, path, StringComparison.Ordinal)));
+                    content = new MemoryStream(
+                        Encoding.UTF8.GetBytes(text.Replace(Upload, path, StringComparison.Ordinal))
+                    );
                 }
 
                 var name = entry.Name == Upload ? path : entry.Name;
-                await writer.WriteEntryAsync(new PaxTarEntry(TarEntryType.RegularFile, name) { DataStream = content }, Cancel);
+                await writer.WriteEntryAsync(
+                    new PaxTarEntry(TarEntryType.RegularFile, name) { DataStream = content },
+                    Cancel
+                );
             }
         }
 

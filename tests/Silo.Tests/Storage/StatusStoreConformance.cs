@@ -8,8 +8,22 @@ public abstract class StatusStoreConformance<THarness> : StorageConformance<THar
     [Fact]
     public async Task Queues_AreCounted_AndTheLastBackupIsKept()
     {
-        var (store, mails, now) = (Storage.Service<StatusStore>(), Storage.Service<MailStore>(), Storage.Clock.GetUtcNow());
-        foreach (var (id, hours) in new[] { ("new", 0), ("late", 1), ("again", 1), ("refused", 1), ("refused long ago", 25), ("sent", 1) })
+        var (store, mails, now) = (
+            Storage.Service<StatusStore>(),
+            Storage.Service<MailStore>(),
+            Storage.Clock.GetUtcNow()
+        );
+        foreach (
+            var (id, hours) in new[]
+            {
+                ("new", 0),
+                ("late", 1),
+                ("again", 1),
+                ("refused", 1),
+                ("refused long ago", 25),
+                ("sent", 1),
+            }
+        )
         {
             await mails.EnqueueAsync(id, [1], now.AddHours(-hours), Cancel);
         }
@@ -30,7 +44,18 @@ public abstract class StatusStoreConformance<THarness> : StorageConformance<THar
     public async Task Process_IsReplacedByItsNextReport_AndDeleted()
     {
         var (store, now) = (Storage.Service<ProcessStore>(), Storage.Clock.GetUtcNow());
-        var process = new ProcessInfo("a-1", ProcessRole.Silo, "a", "/data", "1.0", now, now, 1, FreeBytes: null, SendsMail: true);
+        var process = new ProcessInfo(
+            "a-1",
+            ProcessRole.Silo,
+            "a",
+            "/data",
+            "1.0",
+            now,
+            now,
+            1,
+            FreeBytes: null,
+            SendsMail: true
+        );
         await store.WriteAsync(process with { Version = "0.9" }, [], Cancel);
         await store.WriteAsync(process, [new("Mail:Host", "smtp", [])], Cancel);
 

@@ -75,8 +75,11 @@ public abstract class TokenStoreConformance<THarness> : StorageConformance<THarn
     [Fact]
     public async Task InsertFirst_ByManyAtOnce_LetsOneWin()
     {
-        var inserted = await Task.WhenAll(Enumerable.Range(0, 10).Select(i =>
-            Store.InsertFirstAsync(Token($"{i}", "admin"), "admin", Cancel).AsTask()));
+        var inserted = await Task.WhenAll(
+            Enumerable
+                .Range(0, 10)
+                .Select(i => Store.InsertFirstAsync(Token($"{i}", "admin"), "admin", Cancel).AsTask())
+        );
 
         Assert.Single(inserted, won => won);
         Assert.Single(await Store.ListAsync(Cancel));
@@ -98,7 +101,10 @@ public abstract class TokenStoreConformance<THarness> : StorageConformance<THarn
         await Store.RecordUseAsync("a", Now, "GET /late", Cancel);
         await Store.RecordUseAsync("a", Now.AddSeconds(-1), "GET /early", Cancel);
 
-        Assert.Equal([(Now, "GET /late")], (await Store.ListAsync(Cancel)).Select(token => (token.UsedAt!.Value, token.UsedFor!)));
+        Assert.Equal(
+            [(Now, "GET /late")],
+            (await Store.ListAsync(Cancel)).Select(token => (token.UsedAt!.Value, token.UsedFor!))
+        );
     }
 
     [Fact]
@@ -107,7 +113,12 @@ public abstract class TokenStoreConformance<THarness> : StorageConformance<THarn
         var sessions = Storage.Service<SessionStore>();
         await Store.InsertAsync(Token("a"), Cancel);
         await sessions.InsertAsync(new("1", "a", "Ada", ["admin"], Now.AddHours(1)), [1], login: null, Cancel);
-        await sessions.InsertAsync(new("2", "oidc:b", "100% Bob", ["admin"], Now.AddHours(1)), [2], login: null, Cancel);
+        await sessions.InsertAsync(
+            new("2", "oidc:b", "100% Bob", ["admin"], Now.AddHours(1)),
+            [2],
+            login: null,
+            Cancel
+        );
         Assert.Equal(2, (await sessions.ListAsync(new(Limit: 1), Cancel)).Total);
         Assert.Equal("2", Assert.Single((await sessions.ListAsync(new("%\0"), Cancel)).Items).Id);
 

@@ -26,12 +26,21 @@ public abstract class WebhookConformance<THarness> : StorageConformance<THarness
         {
             // the second write of version 1 is refused
             var dossier = Sample.Case("1-1", alerts: [Sample.Alert("1-1", code)]);
-            await Storage.Service<DossierStore>().WriteAsync(dossier, Cancel, WebhookEvent.OfAlerts(before: null, dossier));
+            await Storage
+                .Service<DossierStore>()
+                .WriteAsync(dossier, Cancel, WebhookEvent.OfAlerts(before: null, dossier));
             await Storage.Service<PrintFacts>().AddAsync(print, Cancel);
         }
 
-        Assert.Equal(WebhookEvent.OfPrint(print).Body, Assert.Single(await Queue.ReadWaitingAsync("prints", 9, Cancel)).Body);
-        Assert.Contains("\"code\":103", Assert.Single(await Queue.ReadWaitingAsync("alerts", 9, Cancel)).Body, StringComparison.Ordinal);
+        Assert.Equal(
+            WebhookEvent.OfPrint(print).Body,
+            Assert.Single(await Queue.ReadWaitingAsync("prints", 9, Cancel)).Body
+        );
+        Assert.Contains(
+            "\"code\":103",
+            Assert.Single(await Queue.ReadWaitingAsync("alerts", 9, Cancel)).Body,
+            StringComparison.Ordinal
+        );
     }
 
     [Fact]
@@ -42,13 +51,19 @@ public abstract class WebhookConformance<THarness> : StorageConformance<THarness
         foreach (var campaign in "xbbbacab")
         {
             var row = Rows.Next(campaign: $"{campaign}");
-            end = (await Storage.Service<ITallyLog>().AppendAsync(row with { Answer = row.Answer with { Outcome = ScanOutcome.First } }))!.Value;
+            end = (
+                await Storage
+                    .Service<ITallyLog>()
+                    .AppendAsync(row with { Answer = row.Answer with { Outcome = ScanOutcome.First } })
+            )!.Value;
             Assert.True(await Hooks.UpdateAsync(hook, Cancel));
         }
 
         while (await Hooks.FindAsync("crm", Cancel) is { TallyCursor: var after } && after < end)
         {
-            var (events, cursor) = await Storage.Service<TallyEvents>().ReadAsync(after, end, limit: 2, TimeSpan.Zero, Cancel);
+            var (events, cursor) = await Storage
+                .Service<TallyEvents>()
+                .ReadAsync(after, end, limit: 2, TimeSpan.Zero, Cancel);
             await Queue.AddAsync("crm", events, cursor, Cancel);
             read += string.Concat(events.Select(entry => JsonNode.Parse(entry.Body)!["data"]!["campaign"]));
         }
@@ -61,7 +76,12 @@ public abstract class WebhookConformance<THarness> : StorageConformance<THarness
     {
         var failing = await AddAsync("crm", WebhookEvent.Printed) with { Failures = 1, RetryAt = Now };
         Assert.False(await Hooks.AddAsync(failing with { Id = "namesake" }, Cancel));
-        await Queue.AddAsync("crm", [new("a", WebhookEvent.Test, 1, "{}"), new("b", WebhookEvent.Test, ColumnTypes.Number(Now), "[42]")], 0, Cancel);
+        await Queue.AddAsync(
+            "crm",
+            [new("a", WebhookEvent.Test, 1, "{}"), new("b", WebhookEvent.Test, ColumnTypes.Number(Now), "[42]")],
+            0,
+            Cancel
+        );
         await Queue.RecordAsync("crm", [new("a", 5, "200"), new("b", 6, "tls")], Cancel);
         await Hooks.SetFailuresAsync(failing, Cancel);
         Assert.Equal(failing, Assert.Single(await Hooks.ListAsync(Cancel)));
@@ -76,7 +96,10 @@ public abstract class WebhookConformance<THarness> : StorageConformance<THarness
         Assert.Equal(["b Skipped tls", "a Waiting 200"], await ListAsync());
         Assert.Equal(["b Skipped tls"], await ListAsync("42"));
         Assert.Equal(1, await Queue.DeleteAsync(Now, 9, Cancel));
-        Assert.True(await Hooks.SetEnabledAsync("crm", enabled: false, Cancel) && await Hooks.SetSecretAsync("crm", "new", Cancel));
+        Assert.True(
+            await Hooks.SetEnabledAsync("crm", enabled: false, Cancel)
+                && await Hooks.SetSecretAsync("crm", "new", Cancel)
+        );
         Assert.True(await Hooks.DeleteAsync("crm", Cancel));
         Assert.Empty(await ListAsync());
     }
@@ -103,12 +126,26 @@ public abstract class WebhookConformance<THarness> : StorageConformance<THarness
     [Fact]
     public async Task Conference_ThatRanAndMoved_EndsOnce()
     {
-        var content = new MeetingContent("visio", "form-1", "RDV", [], [], [], UserFullName: null, AgentFullName: null, "{}", NotBefore: null, NotAfter: null);
+        var content = new MeetingContent(
+            "visio",
+            "form-1",
+            "RDV",
+            [],
+            [],
+            [],
+            UserFullName: null,
+            AgentFullName: null,
+            "{}",
+            NotBefore: null,
+            NotAfter: null
+        );
         await AddAsync("crm", WebhookEvent.MeetingEnded);
 
         foreach (var (second, people) in new[] { 0, 1, 2, 0, 0 }.Index())
         {
-            await Storage.Service<MeetingEvents>().NoteAsync(Guid.Empty, $"server-{second}", content, new(people > 0, people, 0, Now.AddSeconds(second)));
+            await Storage
+                .Service<MeetingEvents>()
+                .NoteAsync(Guid.Empty, $"server-{second}", content, new(people > 0, people, 0, Now.AddSeconds(second)));
         }
 
         Assert.Equal(Now.AddSeconds(3), Assert.Single(await Queue.ReadWaitingAsync("crm", 9, Cancel)).Time);
@@ -116,7 +153,9 @@ public abstract class WebhookConformance<THarness> : StorageConformance<THarness
     }
 
     private async Task<IReadOnlyList<string>> ListAsync(string? search = null) =>
-        (await Queue.ListAsync("crm", new(search), Cancel)).Select(delivery => $"{delivery.Id} {delivery.State} {delivery.Answer}").Items;
+        (await Queue.ListAsync("crm", new(search), Cancel))
+            .Select(delivery => $"{delivery.Id} {delivery.State} {delivery.Answer}")
+            .Items;
 
     private async Task<Webhook> AddAsync(string id, string events)
     {

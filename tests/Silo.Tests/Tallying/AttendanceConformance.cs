@@ -18,7 +18,10 @@ public abstract class AttendanceConformance<THarness> : StorageConformance<THarn
 
         Assert.Equal(["AB-123 expected", "Zoé Müller inside"], await ListAsync(new()));
         Assert.Equal(["Zoé Müller inside"], await ListAsync(new("besancon ZOE a12", "firstEntry"), "inside"));
-        Assert.Equal(again.EventId, Assert.Single((await Store.ListConflictsAsync("expo", new(), Cancel)).Items).EventId);
+        Assert.Equal(
+            again.EventId,
+            Assert.Single((await Store.ListConflictsAsync("expo", new(), Cancel)).Items).EventId
+        );
 
         await ScanAsync(zoe, TallyEventType.Resolve, again.EventId);
         for (var scan = 0; scan <= 2 * VisitState.MaxPast; scan++)
@@ -53,16 +56,26 @@ public abstract class AttendanceConformance<THarness> : StorageConformance<THarn
         await ScanAsync(replacement, TallyEventType.Seen, status == "inside" ? entry!.EventId : null);
         await Store.NoteReplacementAsync(replacement, Guid.NewGuid(), Cancel);
 
-        Assert.Single((await Storage.Service<TallyEvents>().ReadAsync(0, long.MaxValue, limit: 9, TimeSpan.Zero, Cancel)).Events);
+        Assert.Single(
+            (await Storage.Service<TallyEvents>().ReadAsync(0, long.MaxValue, limit: 9, TimeSpan.Zero, Cancel)).Events
+        );
     }
 
     [Fact]
     public async Task Update_ByTwoProcessesInManySteps_HasEverybodyOnce()
     {
-        await Task.WhenAll(Enumerable.Range(0, 1_001).Select(async _ =>
-            await ScanAsync(await SaveAsync(Guid.NewGuid(), new TextPair("name", "Ada")), TallyEventType.Seen)));
+        await Task.WhenAll(
+            Enumerable
+                .Range(0, 1_001)
+                .Select(async _ =>
+                    await ScanAsync(await SaveAsync(Guid.NewGuid(), new TextPair("name", "Ada")), TallyEventType.Seen)
+                )
+        );
 
-        await Task.WhenAll(Storage.Another<AttendanceIndex>().UpdateAsync("expo", TimeSpan.Zero, Cancel), ListAsync(new()));
+        await Task.WhenAll(
+            Storage.Another<AttendanceIndex>().UpdateAsync("expo", TimeSpan.Zero, Cancel),
+            ListAsync(new())
+        );
 
         Assert.Equal(1_001, await Store.ReadWhoCameAsync("expo", Cancel).CountAsync(Cancel));
     }
@@ -70,7 +83,10 @@ public abstract class AttendanceConformance<THarness> : StorageConformance<THarn
     [Fact]
     public async Task Readers_AreListedFromTheirState_WithTheirNewestContact()
     {
-        var (campaigns, contact) = (Storage.Service<CampaignStore>(), new ReaderContact(Guid.NewGuid(), "", Storage.Clock.GetUtcNow(), Unsent: 3));
+        var (campaigns, contact) = (
+            Storage.Service<CampaignStore>(),
+            new ReaderContact(Guid.NewGuid(), "", Storage.Clock.GetUtcNow(), Unsent: 3)
+        );
         await using var connection = await Storage.Service<OrleansDatabase>().Source.OpenConnectionAsync(Cancel);
         await using var insert = connection.CreateCommand();
         insert.CommandText = $$"""
@@ -88,12 +104,19 @@ public abstract class AttendanceConformance<THarness> : StorageConformance<THarn
     private async Task<IEnumerable<string>> ListAsync(ListQuery query, string? status = null, Guid? certificate = null)
     {
         await Storage.Service<AttendanceIndex>().UpdateAsync("expo", TimeSpan.Zero, Cancel);
-        return (await Store.ListAsync("expo", query, status, certificate, Cancel)).Items.Select(line => $"{line.Name} {line.Status}");
+        return (await Store.ListAsync("expo", query, status, certificate, Cancel)).Items.Select(line =>
+            $"{line.Name} {line.Status}"
+        );
     }
 
     private async Task<Guid> SaveAsync(Guid id, params TextPair[] data)
     {
-        await Storage.Service<CertificateStore>().SaveAsync(new(id, "expo", [.. data], [new("seat", "A 12")], null, null, 1, Revoked: false, "AC1:"), "ABCD1234");
+        await Storage
+            .Service<CertificateStore>()
+            .SaveAsync(
+                new(id, "expo", [.. data], [new("seat", "A 12")], null, null, 1, Revoked: false, "AC1:"),
+                "ABCD1234"
+            );
         return id;
     }
 
@@ -101,9 +124,23 @@ public abstract class AttendanceConformance<THarness> : StorageConformance<THarn
     {
         var known = await Storage.Service<CertificateStore>().FindAsync(certificate);
         var time = Storage.Clock.GetUtcNow().AddMinutes(known.Number);
-        var scan = new Scan(Guid.NewGuid(), Guid.NewGuid(), "Marie", "expo", time, type, related, Offline: true, Gate: "North");
+        var scan = new Scan(
+            Guid.NewGuid(),
+            Guid.NewGuid(),
+            "Marie",
+            "expo",
+            time,
+            type,
+            related,
+            Offline: true,
+            Gate: "North"
+        );
         var decision = VisitRules.Decide(known.State, known.Visit, scan);
-        await Storage.Service<ITallyLog>().AppendAsync(new TallyRow(certificate, known.Number + 1, scan, decision.Answer, decision.Next ?? known.Visit));
+        await Storage
+            .Service<ITallyLog>()
+            .AppendAsync(
+                new TallyRow(certificate, known.Number + 1, scan, decision.Answer, decision.Next ?? known.Visit)
+            );
         return scan;
     }
 }

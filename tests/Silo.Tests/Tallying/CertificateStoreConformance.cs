@@ -63,7 +63,8 @@ public abstract class CertificateStoreConformance<THarness> : StorageConformance
         Assert.Equal((true, false), (first.More, second.More));
         Assert.Equal(
             [.. certificates.Skip(1).Select(id => (id, 10L)), (certificates[0], 11L)],
-            first.Certificates.Concat(second.Certificates).Select(change => (change.Id, change.Version)));
+            first.Certificates.Concat(second.Certificates).Select(change => (change.Id, change.Version))
+        );
         Assert.Equal(Certificate(_certificate, 10).Data, first.Certificates[0].Data);
         Assert.Equal(second.Cursor, (await Store.ReadChangesAsync("expo", second.Cursor, 3, Cancel)).Cursor);
         Assert.Empty((await Store.ReadChangesAsync("gala", 0, 3, Cancel)).Certificates);
@@ -74,7 +75,10 @@ public abstract class CertificateStoreConformance<THarness> : StorageConformance
     {
         var certificates = Enumerable.Range(0, 200).Select(_ => Guid.NewGuid()).ToList();
 
-        Assert.DoesNotContain(false, await Task.WhenAll(certificates.Select(id => Store.SaveAsync(Certificate(id, 10), "ABCD1234"))));
+        Assert.DoesNotContain(
+            false,
+            await Task.WhenAll(certificates.Select(id => Store.SaveAsync(Certificate(id, 10), "ABCD1234")))
+        );
 
         var changes = await Store.ReadChangesAsync("expo", 0, 1_000, Cancel);
         Assert.Equal(certificates.Order(), changes.Certificates.Select(change => change.Id).Order());
@@ -94,8 +98,18 @@ public abstract class CertificateStoreConformance<THarness> : StorageConformance
 
     private static string Text(CertificateInfo certificate) => System.Text.Json.JsonSerializer.Serialize(certificate);
 
-    private static CertificateInfo Certificate(Guid id, long version, string campaign = "expo") => new(
-        id, campaign, [new TextPair("nom", "Zoé \"Ω\" \n"), new TextPair("", "x")], [new TextPair("tél", "+33")], s_day, ValidityEnd: null, version, Revoked: false, "AC1:…");
+    private static CertificateInfo Certificate(Guid id, long version, string campaign = "expo") =>
+        new(
+            id,
+            campaign,
+            [new TextPair("nom", "Zoé \"Ω\" \n"), new TextPair("", "x")],
+            [new TextPair("tél", "+33")],
+            s_day,
+            ValidityEnd: null,
+            version,
+            Revoked: false,
+            "AC1:…"
+        );
 }
 
 public sealed class SqliteCertificateStoreTests : CertificateStoreConformance<SqliteHarness>;

@@ -32,14 +32,21 @@ public abstract class CodeMailStoreConformance<THarness> : StorageConformance<TH
             await queue.EnqueueAsync(mail.QueueId, [1], now, Cancel);
             await Store.FollowQueueAsync([mail.Holder.Id], Cancel);
             Assert.Empty(await Store.ListOrderedAsync(window: 1, Cancel));
-            await (mail.Holder.Id == zoe ? queue.MarkSentAsync(mail.QueueId, Cancel) : queue.MarkFailedAsync(mail.QueueId, "550", retryAt: null, Cancel));
+            await (
+                mail.Holder.Id == zoe
+                    ? queue.MarkSentAsync(mail.QueueId, Cancel)
+                    : queue.MarkFailedAsync(mail.QueueId, "550", retryAt: null, Cancel)
+            );
             await Store.FollowQueueAsync([], Cancel);
         }
 
         Assert.Equal(2, await queue.DeleteDoneAsync(now.AddDays(1), 10, Cancel));
         Assert.Equal(0, await OrderAsync());
         Assert.Equal(new(1, 0, 0, Sent: 1, Failed: 2), await Store.CountAsync("expo", Cancel));
-        Assert.Equal("550", Assert.Single((await Store.ListAsync("expo", new("leo", "state"), failed: true, Cancel)).Items).Error);
+        Assert.Equal(
+            "550",
+            Assert.Single((await Store.ListAsync("expo", new("leo", "state"), failed: true, Cancel)).Items).Error
+        );
         Assert.Equal(2, await OrderAsync(MailState.Failed));
 
         Storage.Clock.Advance(TimeSpan.FromHours(2));
@@ -97,11 +104,22 @@ public abstract class CodeMailStoreConformance<THarness> : StorageConformance<TH
         Assert.Equal(new(Waiting: 1, 0, Overdue: 0, null), await status.ReadTicketMailAsync(Cancel));
     }
 
-    private async Task<int> OrderAsync(params MailState[] again) => await Store.OrderAsync("expo", await Holders.ListAsync("expo", since: null, Cancel), again, Cancel);
+    private async Task<int> OrderAsync(params MailState[] again) =>
+        await Store.OrderAsync("expo", await Holders.ListAsync("expo", since: null, Cancel), again, Cancel);
 
     private async Task<Guid> SaveAsync(string name, string email, Guid? id = null, bool revoked = false)
     {
-        var certificate = new CertificateInfo(id ?? Guid.NewGuid(), "expo", [new("name", name)], [new("email", email)], null, null, ++_version, revoked, "AC1:");
+        var certificate = new CertificateInfo(
+            id ?? Guid.NewGuid(),
+            "expo",
+            [new("name", name)],
+            [new("email", email)],
+            null,
+            null,
+            ++_version,
+            revoked,
+            "AC1:"
+        );
         await Storage.Service<CertificateStore>().SaveAsync(certificate, "ABCD1234");
         return certificate.Id;
     }

@@ -6,14 +6,42 @@ internal static class Rows
     private static readonly DateTimeOffset s_start = new(2026, 11, 22, 9, 0, 0, TimeSpan.Zero);
 
     /// <summary>A row with all that one can say.</summary>
-    public static TallyRow Next(Guid? certificate = null, int? number = 1, string campaign = "expo", Guid? eventId = null, Guid? reader = null)
+    public static TallyRow Next(
+        Guid? certificate = null,
+        int? number = 1,
+        string campaign = "expo",
+        Guid? eventId = null,
+        Guid? reader = null
+    )
     {
-        var first = new FirstScan(eventId ?? Guid.NewGuid(), reader ?? Guid.NewGuid(), "Porte 1 – \"entrée\"", s_start.AddTicks(7));
+        var first = new FirstScan(
+            eventId ?? Guid.NewGuid(),
+            reader ?? Guid.NewGuid(),
+            "Porte 1 – \"entrée\"",
+            s_start.AddTicks(7)
+        );
         var scan = new Scan(
-            first.EventId, first.ReaderId, first.ReaderName, campaign, first.Time, TallyEventType.Exit, Guid.NewGuid(),
-            s_start.AddSeconds(3).AddTicks(1), TimeSpan.FromTicks(-30_000_001), s_start.AddMinutes(1), s_start.AddHours(-1), Offline: true, "Entrée été");
+            first.EventId,
+            first.ReaderId,
+            first.ReaderName,
+            campaign,
+            first.Time,
+            TallyEventType.Exit,
+            Guid.NewGuid(),
+            s_start.AddSeconds(3).AddTicks(1),
+            TimeSpan.FromTicks(-30_000_001),
+            s_start.AddMinutes(1),
+            s_start.AddHours(-1),
+            Offline: true,
+            "Entrée été"
+        );
         return new TallyRow(
-            certificate ?? Guid.NewGuid(), number, scan, new ScanDecision(ScanOutcome.Left, first, Displaced: null), new VisitState { OpenedBy = first.EventId, First = first });
+            certificate ?? Guid.NewGuid(),
+            number,
+            scan,
+            new ScanDecision(ScanOutcome.Left, first, Displaced: null),
+            new VisitState { OpenedBy = first.EventId, First = first }
+        );
     }
 
     /// <summary>A row that says the same.</summary>

@@ -40,14 +40,23 @@ public abstract class TallyLogConformance<THarness> : StorageConformance<THarnes
         Assert.Equal((true, false), (first.More, second.More));
         Assert.NotNull(Assert.Single(first.Conflicts).ResolvedAt);
         Assert.Null(Assert.Single(second.Conflicts).ResolvedAt);
-        Assert.Equal(second.Conflicts[0], Assert.Single((await Log.ReadConflictsAsync("expo", 0, 9, lateAfter, open.Certificate)).Conflicts));
+        Assert.Equal(
+            second.Conflicts[0],
+            Assert.Single((await Log.ReadConflictsAsync("expo", 0, 9, lateAfter, open.Certificate)).Conflicts)
+        );
 
         async Task<TallyRow> DuplicateAsync(int secondsLate)
         {
             var row = Rows.Next();
             row = row with
             {
-                Scan = row.Scan with { Type = TallyEventType.Seen, RelatedEventId = null, Offline = false, ReceivedAt = row.Scan.Time.AddSeconds(secondsLate) },
+                Scan = row.Scan with
+                {
+                    Type = TallyEventType.Seen,
+                    RelatedEventId = null,
+                    Offline = false,
+                    ReceivedAt = row.Scan.Time.AddSeconds(secondsLate),
+                },
                 Answer = Rows.Next().Answer with { Outcome = ScanOutcome.Duplicate },
             };
             await Log.AppendAsync(row);
@@ -57,7 +66,12 @@ public abstract class TallyLogConformance<THarness> : StorageConformance<THarnes
         async Task ReferAsync(TallyRow target, TallyEventType type)
         {
             var row = Rows.Next(target.Certificate, number: 2);
-            await Log.AppendAsync(row with { Scan = row.Scan with { Type = type, RelatedEventId = target.Scan.EventId } });
+            await Log.AppendAsync(
+                row with
+                {
+                    Scan = row.Scan with { Type = type, RelatedEventId = target.Scan.EventId },
+                }
+            );
         }
     }
 
@@ -90,7 +104,11 @@ public abstract class TallyLogConformance<THarness> : StorageConformance<THarnes
     {
         var certificate = Guid.NewGuid();
 
-        var places = await Task.WhenAll(Enumerable.Range(0, 3).Select(_ => Log.AppendAsync(Rows.Next(certificate, number: null) with { Visit = null })));
+        var places = await Task.WhenAll(
+            Enumerable
+                .Range(0, 3)
+                .Select(_ => Log.AppendAsync(Rows.Next(certificate, number: null) with { Visit = null }))
+        );
 
         Assert.DoesNotContain(null, places);
     }
@@ -131,7 +149,10 @@ public abstract class TallyLogConformance<THarness> : StorageConformance<THarnes
         var events = (await Log.ReadAsync("expo", 0, 1, Cancel)).Events;
 
         Assert.Equal([row.Scan.EventId, events[1].EventId], events.Select(e => e.EventId));
-        Assert.Equal((TallyEventType.Reorder, displaced.EventId, row.Scan.EventId), (events[1].Type, events[1].RelatedEventId!.Value, events[1].WinnerEventId!.Value));
+        Assert.Equal(
+            (TallyEventType.Reorder, displaced.EventId, row.Scan.EventId),
+            (events[1].Type, events[1].RelatedEventId!.Value, events[1].WinnerEventId!.Value)
+        );
         Assert.Equal(events[0].Position, events[1].Position);
     }
 
@@ -163,8 +184,7 @@ public abstract class TallyLogConformance<THarness> : StorageConformance<THarnes
             sizes.Add((page.Events.Length, page.More));
             seen.AddRange(page.Events.Select(e => e.EventId));
             cursor = page.Cursor;
-        }
-        while (page.More);
+        } while (page.More);
 
         Assert.Equal([(10, true), (10, true), (5, false)], sizes);
         Assert.Equal(rows.Select(row => row.Scan.EventId), seen);
@@ -202,9 +222,13 @@ public abstract class TallyLogConformance<THarness> : StorageConformance<THarnes
     public async Task Read_WithACursorWhileManyWrite_MissesNothing()
     {
         var expected = new ConcurrentBag<Guid>();
-        var done = Task.WhenAll(Enumerable.Range(0, 6).Select(i => Task.Run(() => WriteAsync(i % 2 == 0 ? Log : Storage.Another<ITallyLog>()), Cancel)));
+        var done = Task.WhenAll(
+            Enumerable
+                .Range(0, 6)
+                .Select(i => Task.Run(() => WriteAsync(i % 2 == 0 ? Log : Storage.Another<ITallyLog>()), Cancel))
+        );
         var seen = new List<TallyEvent>();
-        for (var last = false; !last;)
+        for (var last = false; !last; )
         {
             last = done.IsCompleted;
             EventPage page;
@@ -212,8 +236,7 @@ public abstract class TallyLogConformance<THarness> : StorageConformance<THarnes
             {
                 page = await Log.ReadAsync("expo", seen.Count == 0 ? 0 : seen[^1].Position, 7, Cancel);
                 seen.AddRange(page.Events);
-            }
-            while (page.More);
+            } while (page.More);
         }
 
         await done;
@@ -252,7 +275,11 @@ public abstract class TallyLogConformance<THarness> : StorageConformance<THarnes
     public async Task Forget_OfWhatIsOld_KeepsEachCertificatesNewestRow()
     {
         var certificates = Enumerable.Range(0, 3).Select(_ => Guid.NewGuid()).ToList();
-        foreach (var (certificate, number) in certificates.SelectMany(certificate => Enumerable.Range(1, 4).Select(number => (certificate, number))))
+        foreach (
+            var (certificate, number) in certificates.SelectMany(certificate =>
+                Enumerable.Range(1, 4).Select(number => (certificate, number))
+            )
+        )
         {
             await Log.AppendAsync(Rows.Next(certificate, number, campaign: number % 2 == 0 ? "expo" : "gala"));
         }
@@ -266,7 +293,8 @@ public abstract class TallyLogConformance<THarness> : StorageConformance<THarnes
         Storage.Restart();
         Assert.Equal(
             certificates.Skip(1).Append(certificates[0]),
-            (await Log.ReadAsync("expo", 0, 100, Cancel)).Events.Select(e => e.CertificateId));
+            (await Log.ReadAsync("expo", 0, 100, Cancel)).Events.Select(e => e.CertificateId)
+        );
         Assert.Empty((await Log.ReadAsync("gala", 0, 100, Cancel)).Events);
         Assert.Equal(0, await Log.ForgetAsync(Storage.Clock.GetUtcNow(), Cancel));
     }

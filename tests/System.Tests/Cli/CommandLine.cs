@@ -15,7 +15,10 @@ internal sealed class CommandLine : IDisposable
 
     private static CancellationToken Stop => TestContext.Current.CancellationToken;
 
-    public async Task<(int Code, string Output, string Errors)> RunAsync(string[] arguments, params (string Name, string Value)[] environment)
+    public async Task<(int Code, string Output, string Errors)> RunAsync(
+        string[] arguments,
+        params (string Name, string Value)[] environment
+    )
     {
         var start = new ProcessStartInfo("dotnet", [Programs.PathOf(Programs.Api), .. arguments])
         {

@@ -20,20 +20,36 @@ public sealed class DemoCommandTests : IDisposable
         Assert.Equal(WithoutTokens(output), WithoutTokens(again.Output));
 
         using var visitor = new HttpClient();
-        var links = output.Split('\n').Select(line => line.Trim().Split(' ')[0]).Where(line => line.StartsWith("http", StringComparison.Ordinal)).ToArray();
+        var links = output
+            .Split('\n')
+            .Select(line => line.Trim().Split(' ')[0])
+            .Where(line => line.StartsWith("http", StringComparison.Ordinal))
+            .ToArray();
         Assert.Contains(links, link => link.Contains("/meeting/", StringComparison.Ordinal));
         foreach (var link in links)
         {
             // the console leads a browser to its sign-in, and answers 401 to a program
-            using var request = new HttpRequestMessage(HttpMethod.Get, link) { Headers = { { "Accept", "text/html" }, { "Sec-Fetch-Mode", "navigate" } } };
+            using var request = new HttpRequestMessage(HttpMethod.Get, link)
+            {
+                Headers = { { "Accept", "text/html" }, { "Sec-Fetch-Mode", "navigate" } },
+            };
             using var page = await visitor.SendAsync(request, Stop);
             Assert.True(page.IsSuccessStatusCode, link);
         }
 
         var screen = links.Single(link => link.Contains("/demo/device/", StringComparison.Ordinal));
-        await Eventually.TrueAsync(async () => (await visitor.GetStringAsync(screen, Stop)).Contains("Votre permis est", StringComparison.Ordinal));
+        await Eventually.TrueAsync(async () =>
+            (await visitor.GetStringAsync(screen, Stop)).Contains("Votre permis est", StringComparison.Ordinal)
+        );
 
-        Assert.Contains("Marie Dupont", await visitor.GetStringAsync(links.Single(link => link.Contains("/join/link/", StringComparison.Ordinal)), Stop), StringComparison.Ordinal);
+        Assert.Contains(
+            "Marie Dupont",
+            await visitor.GetStringAsync(
+                links.Single(link => link.Contains("/join/link/", StringComparison.Ordinal)),
+                Stop
+            ),
+            StringComparison.Ordinal
+        );
     }
 
     [Fact]
@@ -45,5 +61,6 @@ public sealed class DemoCommandTests : IDisposable
         Assert.DoesNotContain("Z info", running.Output, StringComparison.OrdinalIgnoreCase);
     }
 
-    private static IEnumerable<string> WithoutTokens(string output) => output.Split('\n').Select(line => line.Split("#token=usr_")[0]);
+    private static IEnumerable<string> WithoutTokens(string output) =>
+        output.Split('\n').Select(line => line.Split("#token=usr_")[0]);
 }

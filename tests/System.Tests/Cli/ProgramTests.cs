@@ -17,8 +17,16 @@ public sealed class ProgramTests : IDisposable
     [InlineData("--Data:Pth is not a setting of this program. Did you mean Data:Path?", "--Data:Pth", "x")]
     [InlineData("Mail:Port is 'abc', but must be a whole number.", "--Mail:Port", "abc")]
     [InlineData("Tally:FanOut", "--Tally:FanOut", "0")]
-    [InlineData("ConnectionStrings:Actors is not a connection string of PostgreSQL", "--ConnectionStrings:Actors", "Database=actors")]
-    [InlineData("ConnectionStrings:Redis is set, but there is no ConnectionStrings:Actors", "--ConnectionStrings:Redis", "localhost")]
+    [InlineData(
+        "ConnectionStrings:Actors is not a connection string of PostgreSQL",
+        "--ConnectionStrings:Actors",
+        "Database=actors"
+    )]
+    [InlineData(
+        "ConnectionStrings:Redis is set, but there is no ConnectionStrings:Actors",
+        "--ConnectionStrings:Redis",
+        "localhost"
+    )]
     [InlineData("Cluster:Gateway must be a port", "--Cluster:Gateway", "0")]
     [InlineData("Cluster:HealthPort must be a port", "--Cluster:HealthPort", "0")]
     [InlineData("urls has 'nowhere'", "--urls", "nowhere")]
@@ -33,7 +41,15 @@ public sealed class ProgramTests : IDisposable
     [InlineData("Backup:Passphrase is set but empty", "backup", "today", "--Backup:Passphrase", "")]
     [InlineData("Backup:Passphrase is set but empty", "restore", "yesterday", "--Backup:Passphrase", " ")]
     [InlineData("There is no scope 'tally.raed'", "token", "create", "--name", "a", "--scope", "tally.raed")]
-    [InlineData("A token's name has 1 to 100 characters in one line.", "token", "create", "--name", "a\nb", "--scope", "admin")]
+    [InlineData(
+        "A token's name has 1 to 100 characters in one line.",
+        "token",
+        "create",
+        "--name",
+        "a\nb",
+        "--scope",
+        "admin"
+    )]
     [InlineData("--expires must be", "token", "create", "--name", "a", "--scope", "admin", "--expires", "2020-01-01")]
     [InlineData("--expires must be", "token", "create", "--name", "a", "--scope", "admin", "--expires", "soon")]
     public async Task Start_WrongArgument_EndsWithTwoAndOneSentence(string expected, params string[] arguments)
@@ -58,7 +74,11 @@ public sealed class ProgramTests : IDisposable
     [Fact]
     public async Task Start_UnknownInTheFile_IsNamed()
     {
-        await File.WriteAllTextAsync(Path.Combine(_program.Folder, "appsettings.json"), """{"Dta":{"Path":"x"}}""", Stop);
+        await File.WriteAllTextAsync(
+            Path.Combine(_program.Folder, "appsettings.json"),
+            """{"Dta":{"Path":"x"}}""",
+            Stop
+        );
         var (code, _, errors) = await _program.RunAsync([]);
 
         Assert.Equal(2, code);
@@ -69,7 +89,12 @@ public sealed class ProgramTests : IDisposable
     public async Task Start_FolderOfARunningServer_IsRefusedInOneSentence()
     {
         var running = await SharedApi.GetAsync();
-        var (code, _, errors) = await _program.RunAsync(["--urls", "http://127.0.0.1:0", "--Data:Path", running.DataPath]);
+        var (code, _, errors) = await _program.RunAsync([
+            "--urls",
+            "http://127.0.0.1:0",
+            "--Data:Path",
+            running.DataPath,
+        ]);
 
         Assert.Equal(1, code);
         Assert.Contains($"The data folder {running.DataPath} is in use", errors, StringComparison.Ordinal);
@@ -114,14 +139,27 @@ public sealed class ProgramTests : IDisposable
     {
         await using var running = await ApiProcess.StartAsync(Stop, "--https", "--Https:Port", "0");
         using var phone = running.CreateClient(admin: false);
-        using var authority = X509CertificateLoader.LoadCertificate(await phone.GetByteArrayAsync("/ca.crt".ToUri(), Stop));
-        var fingerprint = string.Join(':', authority.GetCertHash(HashAlgorithmName.SHA256).Select(part => part.ToString("X2", CultureInfo.InvariantCulture)));
+        using var authority = X509CertificateLoader.LoadCertificate(
+            await phone.GetByteArrayAsync("/ca.crt".ToUri(), Stop)
+        );
+        var fingerprint = string.Join(
+            ':',
+            authority
+                .GetCertHash(HashAlgorithmName.SHA256)
+                .Select(part => part.ToString("X2", CultureInfo.InvariantCulture))
+        );
 
         using var page = await phone.GetAsync("/ca".ToUri(), Stop);
         var html = await page.Content.ReadAsStringAsync(Stop);
-        var styleHash = Convert.ToBase64String(SHA256.HashData(Encoding.UTF8.GetBytes(html.Split("<style>")[1].Split("</style>")[0])));
+        var styleHash = Convert.ToBase64String(
+            SHA256.HashData(Encoding.UTF8.GetBytes(html.Split("<style>")[1].Split("</style>")[0]))
+        );
 
-        Assert.Contains(styleHash, page.Headers.GetValues("Content-Security-Policy").Single(), StringComparison.Ordinal);
+        Assert.Contains(
+            styleHash,
+            page.Headers.GetValues("Content-Security-Policy").Single(),
+            StringComparison.Ordinal
+        );
         Assert.Contains(fingerprint, html.Replace("<wbr>", "", StringComparison.Ordinal), StringComparison.Ordinal);
         await Eventually.TrueAsync(() => running.Output.Contains(fingerprint, StringComparison.Ordinal));
     }
@@ -133,7 +171,13 @@ public sealed class ProgramTests : IDisposable
 
         Assert.Equal(0, code);
         Assert.Contains("token create", output, StringComparison.Ordinal);
-        var settings = output.Split('\n').Select(line => line.Trim()).Where(line => line.Contains(':', StringComparison.Ordinal) && !line.Contains(' ', StringComparison.Ordinal)).ToArray();
+        var settings = output
+            .Split('\n')
+            .Select(line => line.Trim())
+            .Where(line =>
+                line.Contains(':', StringComparison.Ordinal) && !line.Contains(' ', StringComparison.Ordinal)
+            )
+            .ToArray();
         Assert.Contains("Data:Path", settings);
         Assert.Equal(settings.Distinct(StringComparer.OrdinalIgnoreCase), settings);
     }

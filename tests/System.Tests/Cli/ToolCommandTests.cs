@@ -13,7 +13,16 @@ public sealed class ToolCommandTests : IDisposable
     public async Task TokenCreate_BesideARunningServer_OpensIt()
     {
         var running = await SharedApi.GetAsync();
-        var (code, output, errors) = await _program.RunAsync(["token", "create", "--name", "lost", "--scope", "admin", "--Data:Path", running.DataPath]);
+        var (code, output, errors) = await _program.RunAsync([
+            "token",
+            "create",
+            "--name",
+            "lost",
+            "--scope",
+            "admin",
+            "--Data:Path",
+            running.DataPath,
+        ]);
         Assert.True(code == 0, errors);
 
         using var client = running.CreateClient(admin: false);
@@ -24,7 +33,16 @@ public sealed class ToolCommandTests : IDisposable
     [Fact]
     public async Task TokenList_OfATokenWithExpiry_ShowsExpiryAndCreator()
     {
-        await _program.RunAsync(["token", "create", "--name", "gate", "--scope", "admin", "--expires", "2999-01-01T12:00"]);
+        await _program.RunAsync([
+            "token",
+            "create",
+            "--name",
+            "gate",
+            "--scope",
+            "admin",
+            "--expires",
+            "2999-01-01T12:00",
+        ]);
 
         var (_, list, _) = await _program.RunAsync(["token", "list"]);
 
@@ -35,7 +53,15 @@ public sealed class ToolCommandTests : IDisposable
     [Fact]
     public async Task TokenCommands_WithoutServer_CreateListAndRevoke()
     {
-        var (_, created, _) = await _program.RunAsync(["token", "create", "--name", "gate", "--scope", "tally.read", "tally.write"]);
+        var (_, created, _) = await _program.RunAsync([
+            "token",
+            "create",
+            "--name",
+            "gate",
+            "--scope",
+            "tally.read",
+            "tally.write",
+        ]);
         Assert.StartsWith("act_", created, StringComparison.Ordinal);
         var (_, list, _) = await _program.RunAsync(["token", "list"]);
         Assert.Contains("gate  tally.read tally.write", list, StringComparison.Ordinal);
@@ -67,14 +93,29 @@ public sealed class ToolCommandTests : IDisposable
     public async Task CheckStatus_OfAGoodAndABadServer_SaysWhichAndEndsWithOne()
     {
         await using var bbb = await BbbDouble.StartAsync();
-        string[] good = ["--Bbb:Servers:visio:Url", $"{bbb.Address}", "--Bbb:Servers:visio:Secret", bbb.Secret, "--Bbb:Timeout", "00:00:30"];
+        string[] good =
+        [
+            "--Bbb:Servers:visio:Url",
+            $"{bbb.Address}",
+            "--Bbb:Servers:visio:Secret",
+            bbb.Secret,
+            "--Bbb:Timeout",
+            "00:00:30",
+        ];
 
         var (code, output, _) = await _program.RunAsync(["check-status", .. good]);
         Assert.Equal(0, code);
         Assert.Contains("visio  good", output, StringComparison.Ordinal);
         Assert.Contains("BigBlueButton 3.0.4", output, StringComparison.Ordinal);
 
-        (code, output, _) = await _program.RunAsync(["check-status", .. good, "--Bbb:Servers:other:Url", $"{bbb.Address}", "--Bbb:Servers:other:Secret", "wrong"]);
+        (code, output, _) = await _program.RunAsync([
+            "check-status",
+            .. good,
+            "--Bbb:Servers:other:Url",
+            $"{bbb.Address}",
+            "--Bbb:Servers:other:Secret",
+            "wrong",
+        ]);
         Assert.Equal(1, code);
         Assert.Contains("other  BAD", output, StringComparison.Ordinal);
         Assert.Contains("bbb-conf --secret", output, StringComparison.Ordinal);
@@ -97,6 +138,10 @@ public sealed class ToolCommandTests : IDisposable
         Assert.Equal(["Push:PublicKey", "Push:PrivateKey"], lines.Select(line => line.Split('=')[0]));
         await using var api = await ApiServer.StartAsync([.. lines.Select(line => $"--{line}")]);
         using var client = api.CreateClient(admin: false);
-        Assert.Contains(lines[0].Split('=')[1], await client.GetStringAsync("/push/public-key".ToUri(), Stop), StringComparison.Ordinal);
+        Assert.Contains(
+            lines[0].Split('=')[1],
+            await client.GetStringAsync("/push/public-key".ToUri(), Stop),
+            StringComparison.Ordinal
+        );
     }
 }

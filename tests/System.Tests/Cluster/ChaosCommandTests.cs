@@ -8,7 +8,9 @@ public sealed class ChaosCommandTests(ClusterFixture fixture)
     public async Task Chaos_AFaultThatDeletesScans_ReportsThemAsLost()
     {
         var folder = Directory.CreateTempSubdirectory("actors-chaos-").FullName;
-        var running = RunAsync($"--url $URL --doors 2 --fault 'touch {folder}/begun; while [ -d {folder} ]; do sleep 0.1; done'");
+        var running = RunAsync(
+            $"--url $URL --doors 2 --fault 'touch {folder}/begun; while [ -d {folder} ]; do sleep 0.1; done'"
+        );
         while (!File.Exists($"{folder}/begun") && !running.IsCompleted)
         {
             await Task.Delay(TimeSpan.FromMilliseconds(50), TimeProvider.System, TestContext.Current.CancellationToken);
@@ -30,7 +32,12 @@ public sealed class ChaosCommandTests(ClusterFixture fixture)
     [InlineData(2, "--url 'staging' is no address", "--url staging --fault true")]
     [InlineData(2, "--doors must be a whole number from 1 to 500.", "--url $URL --fault true --doors many")]
     [InlineData(2, "chaos has no option --round.", "--url $URL --fault true --round 2")]
-    public async Task Chaos_ThatCannotProveAnything_SaysWhy(int expected, string sentence, string arguments, string token = ApiProcess.AdminToken)
+    public async Task Chaos_ThatCannotProveAnything_SaysWhy(
+        int expected,
+        string sentence,
+        string arguments,
+        string token = ApiProcess.AdminToken
+    )
     {
         var (code, output) = await RunAsync(arguments, token);
 
@@ -39,6 +46,11 @@ public sealed class ChaosCommandTests(ClusterFixture fixture)
     }
 
     private Task<(int Code, string Output)> RunAsync(string arguments, string token = ApiProcess.AdminToken) =>
-        new Shell { Variables = { ["URL"] = fixture.Cluster.Apis[0].Process.BaseAddress.ToString(), ["ACTORS_TOKEN"] = token } }
-            .TryAsync($"dotnet '{Programs.PathOf(Programs.Api)}' chaos {arguments}", TestContext.Current.CancellationToken);
+        new Shell
+        {
+            Variables = { ["URL"] = fixture.Cluster.Apis[0].Process.BaseAddress.ToString(), ["ACTORS_TOKEN"] = token },
+        }.TryAsync(
+            $"dotnet '{Programs.PathOf(Programs.Api)}' chaos {arguments}",
+            TestContext.Current.CancellationToken
+        );
 }

@@ -34,7 +34,8 @@ public sealed class ClusterFaultTests(ClusterFixture fixture)
             pages.AssertUpdatesArriveAsync(api, run.Cancel),
             meetings.AssertUsersJoinTheSameConferencesAsync(run.Cancel),
             printing.AssertJobsArriveAsync(run.Cancel),
-            pushes.AssertAllAreDeliveredAsync(api, run.Cancel));
+            pushes.AssertAllAreDeliveredAsync(api, run.Cancel)
+        );
         await Cluster.UntilEvictedAsync(silo, run.Cancel);
 
         await silo.StartAsync(run.Cancel);
@@ -49,21 +50,37 @@ public sealed class ClusterFaultTests(ClusterFixture fixture)
         var killed = Cluster.Apis[0].Process;
         var survivor = Cluster.Apis[1].Process;
         using var client = killed.CreateClient();
-        using var created = await client.PostAsJsonAsync("/api/tokens", new { name = "box-office", scopes = new[] { "tally.read" } }, deadline.Token);
+        using var created = await client.PostAsJsonAsync(
+            "/api/tokens",
+            new { name = "box-office", scopes = new[] { "tally.read" } },
+            deadline.Token
+        );
         created.EnsureSuccessStatusCode();
         await using var pages = await HubScenario.ConnectAsync(survivor, deadline.Token);
-        await using var printing = await PrintScenario.UploadAsync(killed, PdfBuilder.OfLength(600_000), deadline.Token);
+        await using var printing = await PrintScenario.UploadAsync(
+            killed,
+            PdfBuilder.OfLength(600_000),
+            deadline.Token
+        );
         await printing.ConnectTerminalsAsync(survivor, count: 1, deadline.Token);
 
         await killed.KillAsync();
 
         using var other = survivor.CreateClient();
-        Assert.Contains("box-office", await other.GetStringAsync("/api/tokens", deadline.Token), StringComparison.Ordinal);
+        Assert.Contains(
+            "box-office",
+            await other.GetStringAsync("/api/tokens", deadline.Token),
+            StringComparison.Ordinal
+        );
         await printing.SubmitJobsAsync(survivor, deadline.Token);
         await printing.AssertJobsArriveAsync(deadline.Token);
         await pages.AssertUpdatesArriveAsync(survivor, deadline.Token);
         Assert.False(File.Exists(Path.Combine(killed.DataPath, "actors.db")));
-        Assert.DoesNotContain("Username=", killed.Output + Cluster.Silos[0].Process.Output, StringComparison.OrdinalIgnoreCase);
+        Assert.DoesNotContain(
+            "Username=",
+            killed.Output + Cluster.Silos[0].Process.Output,
+            StringComparison.OrdinalIgnoreCase
+        );
 
         await Cluster.Apis[0].StartAsync(deadline.Token);
         await Cluster.UntilWholeAsync(deadline.Token);
@@ -80,6 +97,9 @@ public sealed class ClusterFaultTests(ClusterFixture fixture)
         await Cluster.Server.StartAgainAsync();
 
         await run.AssertRecoveredAsync();
-        Assert.Equal(members.Select(member => member.Generation), (await Cluster.MembersAsync(run.Cancel)).Select(member => member.Generation));
+        Assert.Equal(
+            members.Select(member => member.Generation),
+            (await Cluster.MembersAsync(run.Cancel)).Select(member => member.Generation)
+        );
     }
 }

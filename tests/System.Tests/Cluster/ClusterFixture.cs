@@ -36,7 +36,8 @@ public sealed class ClusterFixture : IAsyncLifetime, ICollectionFixture<ClusterF
             $"--Bbb:Servers:visio:Url={_bbb.Address}",
             $"--Bbb:Servers:visio:Secret={_bbb.Secret}",
             "--Push:AllowPrivateEndpoints=true",
-            "--Webhooks:InternalHosts=127.0.0.1");
+            "--Webhooks:InternalHosts=127.0.0.1"
+        );
     }
 
     public async ValueTask DisposeAsync()

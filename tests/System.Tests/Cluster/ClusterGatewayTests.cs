@@ -27,11 +27,19 @@ public sealed class ClusterGatewayTests(ClusterFixture fixture)
             Cluster.Silos[0].Gateway.Heal();
         }
 
-        Task AskEverySiloAsync() => Task.WhenAll(Enumerable.Range(0, Campaigns).Select(async i =>
-        {
-            using var answer = await client.GetAsync($"/api/campaigns/nobody-{i}".ToUri(), TestContext.Current.CancellationToken);
-            Assert.Equal(HttpStatusCode.NotFound, answer.StatusCode);
-        }));
+        Task AskEverySiloAsync() =>
+            Task.WhenAll(
+                Enumerable
+                    .Range(0, Campaigns)
+                    .Select(async i =>
+                    {
+                        using var answer = await client.GetAsync(
+                            $"/api/campaigns/nobody-{i}".ToUri(),
+                            TestContext.Current.CancellationToken
+                        );
+                        Assert.Equal(HttpStatusCode.NotFound, answer.StatusCode);
+                    })
+            );
     }
 
     /// <summary>Probes for recovery, without waiting ten seconds for the 503 of a call whose response was dropped.</summary>
@@ -40,11 +48,15 @@ public sealed class ClusterGatewayTests(ClusterFixture fixture)
         using var timeout = new CancellationTokenSource(TimeSpan.FromSeconds(2));
         try
         {
-            var answered = await Task.WhenAll(Enumerable.Range(0, Campaigns).Select(async i =>
-            {
-                using var response = await client.GetAsync($"/api/campaigns/nobody-{i}".ToUri(), timeout.Token);
-                return response.StatusCode is HttpStatusCode.NotFound;
-            }));
+            var answered = await Task.WhenAll(
+                Enumerable
+                    .Range(0, Campaigns)
+                    .Select(async i =>
+                    {
+                        using var response = await client.GetAsync($"/api/campaigns/nobody-{i}".ToUri(), timeout.Token);
+                        return response.StatusCode is HttpStatusCode.NotFound;
+                    })
+            );
             return answered.All(isAnswered => isAnswered);
         }
         catch (OperationCanceledException)

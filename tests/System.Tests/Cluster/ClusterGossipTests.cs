@@ -20,9 +20,17 @@ public sealed class ClusterGossipTests(ClusterFixture fixture)
     public async Task Readers_ASiloIsKilledWhileEventsArrive_AllKnowEverythingWithoutTheLog()
     {
         using var deadline = Deadline.Start();
-        var venue = await Venue.OpenAsync(Cluster.Apis[0].Process.BaseAddress, ApiProcess.AdminToken, _campaign, Readers, deadline.Token);
+        var venue = await Venue.OpenAsync(
+            Cluster.Apis[0].Process.BaseAddress,
+            ApiProcess.AdminToken,
+            _campaign,
+            Readers,
+            deadline.Token
+        );
         var history = new ScanHistory();
-        await using (var load = ScanLoad.Start(venue, [.. Cluster.Apis.Select(api => api.Process.BaseAddress)], history))
+        await using (
+            var load = ScanLoad.Start(venue, [.. Cluster.Apis.Select(api => api.Process.BaseAddress)], history)
+        )
         {
             await load.UntilServedAsync(Scans, deadline.Token);
             await Cluster.Silos[1].Process.KillAsync();
@@ -45,7 +53,11 @@ public sealed class ClusterGossipTests(ClusterFixture fixture)
     /// Hides the log when all know everything without it. What the dead silo had stored and told nobody is in the log
     /// alone: the others look for it there, which takes them a moment.
     /// </summary>
-    private async Task<IAsyncDisposable> HideLogOnceKnownAsync(Venue venue, IReadOnlyList<(Guid Certificate, Guid Event, string Outcome)> stored, CancellationToken cancellationToken)
+    private async Task<IAsyncDisposable> HideLogOnceKnownAsync(
+        Venue venue,
+        IReadOnlyList<(Guid Certificate, Guid Event, string Outcome)> stored,
+        CancellationToken cancellationToken
+    )
     {
         while (true)
         {
@@ -71,7 +83,11 @@ public sealed class ClusterGossipTests(ClusterFixture fixture)
     }
 
     /// <summary>Ends when every reader, asked by every server, lists every scan; it can do so from memory only.</summary>
-    private async Task AllKnowAsync(Venue venue, IReadOnlyList<(Guid Certificate, Guid Event, string Outcome)> stored, CancellationToken cancellationToken)
+    private async Task AllKnowAsync(
+        Venue venue,
+        IReadOnlyList<(Guid Certificate, Guid Event, string Outcome)> stored,
+        CancellationToken cancellationToken
+    )
     {
         var expected = stored.Select(scan => scan.Event).ToHashSet();
         Assert.True(expected.Count >= Readers * Scans * 2, $"{expected.Count} scans");
@@ -99,27 +115,46 @@ public sealed class ClusterGossipTests(ClusterFixture fixture)
                 {
                     throw new TimeoutException(
                         $"A reader knows {known} of {expected.Count} scans. {why}\n"
-                        + string.Join('\n', Cluster.Silos.Select(silo => $"--- {silo.Name}\n{silo.Process.Output}")),
-                        late);
+                            + string.Join(
+                                '\n',
+                                Cluster.Silos.Select(silo => $"--- {silo.Name}\n{silo.Process.Output}")
+                            ),
+                        late
+                    );
                 }
             }
         }
     }
 
-    private static async Task<(HashSet<Guid> Events, string Why)> ListAsync(HttpClient client, Guid reader, CancellationToken cancellationToken)
+    private static async Task<(HashSet<Guid> Events, string Why)> ListAsync(
+        HttpClient client,
+        Guid reader,
+        CancellationToken cancellationToken
+    )
     {
         var known = new HashSet<Guid>();
         object since = 0;
         while (true)
         {
-            using var answer = await client.PostAsJsonAsync($"/pointage/?uuid={reader}", new { events = Array.Empty<object>(), since, limit = 1_000 }, cancellationToken);
+            using var answer = await client.PostAsJsonAsync(
+                $"/pointage/?uuid={reader}",
+                new
+                {
+                    events = Array.Empty<object>(),
+                    since,
+                    limit = 1_000,
+                },
+                cancellationToken
+            );
             if (!answer.IsSuccessStatusCode)
             {
                 return (known, await answer.Content.ReadAsStringAsync(cancellationToken));
             }
 
             var data = (await answer.Content.ReadFromJsonAsync<JsonElement>(cancellationToken)).GetProperty("data");
-            known.UnionWith(data.GetProperty("events").EnumerateArray().Select(row => row.GetProperty("event").GetGuid()));
+            known.UnionWith(
+                data.GetProperty("events").EnumerateArray().Select(row => row.GetProperty("event").GetGuid())
+            );
             since = data.GetProperty("timestamp");
             if (!data.GetProperty("more").GetBoolean())
             {
@@ -132,7 +167,9 @@ public sealed class ClusterGossipTests(ClusterFixture fixture)
     private async Task<IAsyncDisposable> HideLogAsync(CancellationToken cancellationToken)
     {
         await ExecuteAsync("ALTER TABLE tally_event RENAME TO tally_event_hidden", cancellationToken);
-        return new Curtain(() => ExecuteAsync("ALTER TABLE tally_event_hidden RENAME TO tally_event", CancellationToken.None));
+        return new Curtain(() =>
+            ExecuteAsync("ALTER TABLE tally_event_hidden RENAME TO tally_event", CancellationToken.None)
+        );
     }
 
     private async Task ExecuteAsync(string command, CancellationToken cancellationToken)

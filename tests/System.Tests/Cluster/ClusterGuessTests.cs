@@ -23,7 +23,10 @@ public sealed class ClusterGuessTests(ClusterFixture fixture)
         using var deadline = Deadline.Start();
         for (var guesses = 0; ; guesses++)
         {
-            using var response = await client.GetAsync($"/pointage/configuration?uuid={Guid.NewGuid()}".ToUri(), deadline.Token);
+            using var response = await client.GetAsync(
+                $"/pointage/configuration?uuid={Guid.NewGuid()}".ToUri(),
+                deadline.Token
+            );
             if (response.StatusCode is HttpStatusCode.TooManyRequests)
             {
                 return guesses;

@@ -17,7 +17,8 @@ public sealed class ClusterJobStatusTests
         await client.WaitForFindingAsync("PermitScheduler");
 
         await api.ExecuteSqlAsync("ALTER TABLE permit_case_away RENAME TO permit_case");
-        await client.GetUntilAsync(
-            "/api/status", status => !status.ToJsonString().Contains("PermitScheduler", StringComparison.Ordinal));
+        await client.GetUntilAsync("/api/status", status =>
+            !status.ToJsonString().Contains("PermitScheduler", StringComparison.Ordinal)
+        );
     }
 }

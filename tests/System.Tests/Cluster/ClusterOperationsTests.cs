@@ -14,9 +14,18 @@ public sealed class ClusterOperationsTests
     [Fact]
     public async Task EachSilo_IsShownAndTested_AndTheStatusComesWithoutSilosAndDatabase()
     {
-        var (server, name, port) = (await PostgresServer.SharedAsync(), $"status_{Guid.NewGuid():N}", LoopbackPorts.Next());
+        var (server, name, port) = (
+            await PostgresServer.SharedAsync(),
+            $"status_{Guid.NewGuid():N}",
+            LoopbackPorts.Next()
+        );
         var database = await server.CreateDatabaseAsync(name);
-        await using var mailing = SiloProcess.Start(database, "--Mail:Host=127.0.0.1", $"--Mail:Port={port}", "--Mail:From=a@example.org");
+        await using var mailing = SiloProcess.Start(
+            database,
+            "--Mail:Host=127.0.0.1",
+            $"--Mail:Port={port}",
+            "--Mail:From=a@example.org"
+        );
         await using var other = SiloProcess.Start(database);
         await Task.WhenAll(mailing.WaitUntilActiveAsync(Stop), other.WaitUntilActiveAsync(Stop));
         await using var api = new ApiFactory { Settings = { ["ConnectionStrings:Actors"] = database } };
@@ -24,10 +33,19 @@ public sealed class ClusterOperationsTests
         var service = api.Services.GetRequiredService<StatusService>();
         await UntilAsync(status => status is { Processes.Count: 3, GrainsAnswer: true, Stored.DatabaseBytes: > 0 });
 
-        using var settings = await client.GetAsync($"/api/settings?process={NameOf(mailing)}&search=mail:port".ToUri(), Stop);
+        using var settings = await client.GetAsync(
+            $"/api/settings?process={NameOf(mailing)}&search=mail:port".ToUri(),
+            Stop
+        );
         Assert.Equal($"{port}", (string?)(await settings.ReadJsonAsync())["items"]![0]!["value"]);
-        using var tested = await client.PostAsJsonAsync("/api/settings/tests/mail".ToUri(), new { to = "ada@example.org" }, Stop);
-        var found = (await tested.ReadJsonAsync()).AsArray().ToDictionary(finding => (string)finding!["subject"]!, finding => (string?)finding!["message"]!["en"]);
+        using var tested = await client.PostAsJsonAsync(
+            "/api/settings/tests/mail".ToUri(),
+            new { to = "ada@example.org" },
+            Stop
+        );
+        var found = (await tested.ReadJsonAsync())
+            .AsArray()
+            .ToDictionary(finding => (string)finding!["subject"]!, finding => (string?)finding!["message"]!["en"]);
         Assert.Equal($"The connection to 127.0.0.1:{port} failed.", found[NameOf(mailing)]);
         Assert.Equal("This process is not set up to send mail.", found[NameOf(other)]);
         await RefusesWrongInputAsync(client);
@@ -41,7 +59,10 @@ public sealed class ClusterOperationsTests
 
         await server.ExecuteAsync($"ALTER DATABASE {name} ALLOW_CONNECTIONS false");
         await server.ExecuteAsync($"SELECT pg_terminate_backend(pid) FROM pg_stat_activity WHERE datname = '{name}'");
-        await UntilAsync(status => status is { Processes: [{ FreeBytes: > 0 }], Findings: [{ Message.En: "The database does not answer." }, ..] });
+        await UntilAsync(status =>
+            status
+                is { Processes: [{ FreeBytes: > 0 }], Findings: [{ Message.En: "The database does not answer." }, ..] }
+        );
 
         async Task UntilAsync(Func<StatusReport, bool> holds)
         {
@@ -60,7 +81,11 @@ public sealed class ClusterOperationsTests
     {
         using var process = await client.GetAsync("/api/settings?process=no%00ne".ToUri(), Stop);
         await process.ShouldBeProblemAsync(HttpStatusCode.NotFound, "not_found");
-        using var mail = await client.PostAsJsonAsync("/api/settings/tests/mail".ToUri(), new { to = "a@example.org\r\nRCPT TO:<b@example.org>" }, Stop);
+        using var mail = await client.PostAsJsonAsync(
+            "/api/settings/tests/mail".ToUri(),
+            new { to = "a@example.org\r\nRCPT TO:<b@example.org>" },
+            Stop
+        );
         await mail.ShouldBeProblemAsync(HttpStatusCode.BadRequest, "invalid");
         using var push = await client.PostAsJsonAsync("/api/settings/tests/push".ToUri(), new { user = "a\0" }, Stop);
         await push.ShouldBeProblemAsync(HttpStatusCode.BadRequest, "invalid");

@@ -19,7 +19,10 @@ public sealed class ClusterReminderTests
         await using var survivor = SiloProcess.StartProgram(Program, database);
         await using var killed = SiloProcess.StartProgram(Program, database);
         await Task.WhenAll(survivor.WaitUntilActiveAsync(deadline.Token), killed.WaitUntilActiveAsync(deadline.Token));
-        using var client = AlarmHost.Build(["--ConnectionStrings:Actors", database, "--Logging:LogLevel:Default", "None"], holdsGrains: false);
+        using var client = AlarmHost.Build(
+            ["--ConnectionStrings:Actors", database, "--Logging:LogLevel:Default", "None"],
+            holdsGrains: false
+        );
         await client.StartAsync(deadline.Token);
         var grains = client.Services.GetRequiredService<IGrainFactory>();
 
@@ -40,7 +43,8 @@ public sealed class ClusterReminderTests
 
     private static async Task<IAlarmGrain[]> SetAsync(IGrainFactory grains, string name, TimeSpan dueTime)
     {
-        var alarms = Enumerable.Range(0, Alarms)
+        var alarms = Enumerable
+            .Range(0, Alarms)
             .Select(i => grains.GetGrain<IAlarmGrain>(string.Create(CultureInfo.InvariantCulture, $"alarm:{name}:{i}")))
             .ToArray();
         await Task.WhenAll(alarms.Select(alarm => alarm.SetAsync(dueTime)));

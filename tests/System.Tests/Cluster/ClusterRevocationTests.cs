@@ -22,7 +22,10 @@ public sealed class ClusterRevocationTests(ClusterFixture fixture)
         using var staff = Office.CreateClient();
         var (kioskId, kioskToken) = await NewTerminalAsync(staff);
         var (windowsId, windowsToken) = await NewTerminalAsync(staff);
-        await using var kiosk = await HubClient.ConnectAsync(new Uri(Door.BaseAddress, $"/hubs/terminals?access_token={kioskToken}"), Stop);
+        await using var kiosk = await HubClient.ConnectAsync(
+            new Uri(Door.BaseAddress, $"/hubs/terminals?access_token={kioskToken}"),
+            Stop
+        );
         await using var windows = await WindowsTerminal.ConnectAsync(Door.BaseAddress, windowsToken, Stop);
         Assert.True(await kiosk.Events.WaitToReadAsync(Stop));
         Assert.NotNull(await windows.ReadAsync(Stop));
@@ -63,7 +66,10 @@ public sealed class ClusterRevocationTests(ClusterFixture fixture)
         made.EnsureSuccessStatusCode();
         var reader = Guid.NewGuid();
         await SaveAsync(new JsonObject { ["enable_tallying"] = true });
-        await using var page = await HubClient.ConnectAsync(new Uri(Door.BaseAddress, $"/hubs/readers?reader={reader}"), Stop);
+        await using var page = await HubClient.ConnectAsync(
+            new Uri(Door.BaseAddress, $"/hubs/readers?reader={reader}"),
+            Stop
+        );
         await page.InvokeAsync("Sync", Stop, new { events = Array.Empty<object>(), cursor = "" });
 
         await SaveAsync(new JsonObject { ["enable_tallying"] = true, [limit] = time });

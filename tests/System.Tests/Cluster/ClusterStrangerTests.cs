@@ -34,7 +34,10 @@ public sealed class ClusterStrangerTests(ClusterFixture fixture)
 
         await run.AssertRecoveredAsync();
         run.AssertNoRequestFailed();
-        Assert.Equal(members.Select(member => member.Generation), (await Cluster.MembersAsync(run.Cancel)).Select(member => member.Generation));
+        Assert.Equal(
+            members.Select(member => member.Generation),
+            (await Cluster.MembersAsync(run.Cancel)).Select(member => member.Generation)
+        );
     }
 
     /// <summary>Silos dial a silo by the life they know. Orleans would take the next one for it, and hang up later with calls under way.</summary>
@@ -48,8 +51,13 @@ public sealed class ClusterStrangerTests(ClusterFixture fixture)
 
         using var current = await DialAsync(silo.Listens[0], certificate, $"{life}.actors", cancel);
         Assert.True(current.IsMutuallyAuthenticated);
-        var refusal = await Record.ExceptionAsync(() => DialAsync(silo.Listens[0], certificate, $"{life - 1}.actors", cancel));
-        Assert.True(refusal is IOException or AuthenticationException, $"Expected a failed handshake, but got: {refusal}");
+        var refusal = await Record.ExceptionAsync(() =>
+            DialAsync(silo.Listens[0], certificate, $"{life - 1}.actors", cancel)
+        );
+        Assert.True(
+            refusal is IOException or AuthenticationException,
+            $"Expected a failed handshake, but got: {refusal}"
+        );
     }
 
     private async Task AssertConnectionsReceiveNothingAsync(CancellationToken cancellationToken)
@@ -59,9 +67,10 @@ public sealed class ClusterStrangerTests(ClusterFixture fixture)
         BinaryPrimitives.WriteInt32LittleEndian(huge, int.MaxValue);
         var ports = Cluster.Silos[0].Listens;
 
-        var received = await Task.WhenAll(
-        [
-            .. Enumerable.Range(0, Strangers).Select(i => TalkAsync(ports[i % ports.Length], Garbage(random), cancellationToken)),
+        var received = await Task.WhenAll([
+            .. Enumerable
+                .Range(0, Strangers)
+                .Select(i => TalkAsync(ports[i % ports.Length], Garbage(random), cancellationToken)),
             .. ports.Select(port => TalkAsync(port, huge, cancellationToken)),
             .. ports.Select(port => TalkAsync(port, [], cancellationToken)),
             .. ports.Select(port => LoiterAsync(port, cancellationToken)),
@@ -77,16 +86,31 @@ public sealed class ClusterStrangerTests(ClusterFixture fixture)
         Assert.NotEqual(0, await second.EndsAsync(run.Cancel));
         Assert.Contains("address already in use", second.Output, StringComparison.OrdinalIgnoreCase);
         await run.WaitUntilServedAsync();
-        Assert.Equal(members.Select(member => member.Generation), (await Cluster.MembersAsync(run.Cancel)).Select(member => member.Generation));
+        Assert.Equal(
+            members.Select(member => member.Generation),
+            (await Cluster.MembersAsync(run.Cancel)).Select(member => member.Generation)
+        );
     }
 
-    private async Task AssertSiloWithAnotherCertificateStaysOutAsync(FaultRun run, ImmutableArray<ClusterMemberRow> members)
+    private async Task AssertSiloWithAnotherCertificateStaysOutAsync(
+        FaultRun run,
+        ImmutableArray<ClusterMemberRow> members
+    )
     {
         var file = Path.GetTempFileName();
         using (var key = ECDsa.Create(ECCurve.NamedCurves.nistP256))
-        using (var own = new CertificateRequest("CN=actors", key, HashAlgorithmName.SHA256).CreateSelfSigned(DateTimeOffset.UnixEpoch, DateTimeOffset.MaxValue.AddYears(-1)))
+        using (
+            var own = new CertificateRequest("CN=actors", key, HashAlgorithmName.SHA256).CreateSelfSigned(
+                DateTimeOffset.UnixEpoch,
+                DateTimeOffset.MaxValue.AddYears(-1)
+            )
+        )
         {
-            await File.WriteAllTextAsync(file, own.ExportCertificatePem() + "\n" + key.ExportPkcs8PrivateKeyPem(), run.Cancel);
+            await File.WriteAllTextAsync(
+                file,
+                own.ExportCertificatePem() + "\n" + key.ExportPkcs8PrivateKeyPem(),
+                run.Cancel
+            );
         }
 
         await using (var stranger = SiloProcess.Start(Cluster.Database, "--Cluster:Certificate", file))
@@ -94,7 +118,11 @@ public sealed class ClusterStrangerTests(ClusterFixture fixture)
             await stranger.PrintsAsync(Alone).WaitAsync(run.Cancel);
             await run.WaitUntilServedAsync();
             var now = await Cluster.MembersAsync(run.Cancel);
-            Assert.All(members, member => Assert.Contains(now, other => other.Generation == member.Generation && other.Status is SiloStatus.Active));
+            Assert.All(members, member =>
+                Assert.Contains(now, other =>
+                    other.Generation == member.Generation && other.Status is SiloStatus.Active
+                )
+            );
             Assert.Equal(members.Length, now.Count(member => member.Status is SiloStatus.Active));
         }
 
@@ -105,11 +133,19 @@ public sealed class ClusterStrangerTests(ClusterFixture fixture)
     {
         await using var source = NpgsqlDataSource.Create(Cluster.Database);
         await using var read = source.CreateCommand("SELECT value FROM setting WHERE name = 'cluster-certificate'");
-        return X509CertificateLoader.LoadPkcs12((byte[])(await read.ExecuteScalarAsync(cancellationToken))!, password: null);
+        return X509CertificateLoader.LoadPkcs12(
+            (byte[])(await read.ExecuteScalarAsync(cancellationToken))!,
+            password: null
+        );
     }
 
     /// <summary>As the holder of the cluster's certificate.</summary>
-    private static async Task<SslStream> DialAsync(IPEndPoint silo, X509Certificate2 certificate, string name, CancellationToken cancellationToken)
+    private static async Task<SslStream> DialAsync(
+        IPEndPoint silo,
+        X509Certificate2 certificate,
+        string name,
+        CancellationToken cancellationToken
+    )
     {
         var socket = new Socket(SocketType.Stream, ProtocolType.Tcp);
         await socket.ConnectAsync(silo, cancellationToken);

@@ -14,7 +14,10 @@ public sealed class ClusterWebhookTests(ClusterFixture fixture)
         var hook = new Api.Webhooks.WebhookBody("CRM", receiver.Url, ["alert.opened"], "it@example.org");
         using var created = await admin.PostAsJsonAsync("/api/webhooks", hook, Stop);
         created.EnsureSuccessStatusCode();
-        var dossiers = Enumerable.Range(9_000, 10).Select(number => new SampleDossier().Numbered(number).Lasting(new(2026, 1, 1), ends: null)).ToList();
+        var dossiers = Enumerable
+            .Range(9_000, 10)
+            .Select(number => new SampleDossier().Numbered(number).Lasting(new(2026, 1, 1), ends: null))
+            .ToList();
         foreach (var dossier in dossiers)
         {
             using var saved = await admin.PutAsJsonAsync($"/api/dossiers/{dossier.Key}", dossier.Json, Stop);

@@ -14,14 +14,26 @@ internal sealed class HubScenario : IAsyncDisposable
     {
         var scenario = new HubScenario();
         using var client = api.CreateClient();
-        using var created = await client.PutAsJsonAsync($"/api/campaigns/{scenario._campaign}", new { name = "Door" }, cancellationToken);
+        using var created = await client.PutAsJsonAsync(
+            $"/api/campaigns/{scenario._campaign}",
+            new { name = "Door" },
+            cancellationToken
+        );
         created.EnsureSuccessStatusCode();
         for (var i = 0; i < Pages; i++)
         {
             var reader = Guid.NewGuid();
             using var saved = await scenario.RenameAsync(client, reader, "new", cancellationToken);
             saved.EnsureSuccessStatusCode();
-            scenario._pages.Add((reader, await HubClient.ConnectAsync(new Uri(api.BaseAddress, $"/hubs/readers?reader={reader}"), cancellationToken)));
+            scenario._pages.Add(
+                (
+                    reader,
+                    await HubClient.ConnectAsync(
+                        new Uri(api.BaseAddress, $"/hubs/readers?reader={reader}"),
+                        cancellationToken
+                    )
+                )
+            );
         }
 
         await scenario.AssertUpdatesArriveAsync(api, cancellationToken);
@@ -36,18 +48,20 @@ internal sealed class HubScenario : IAsyncDisposable
     {
         var name = $"{Guid.NewGuid():N}";
         using var client = through.CreateClient();
-        await Task.WhenAll(_pages.Select(async page =>
-        {
-            var received = ReceiveAsync(page.Page, name, cancellationToken);
-            for (var i = 0; !received.IsCompleted; i++)
+        await Task.WhenAll(
+            _pages.Select(async page =>
             {
-                using var saved = await RenameAsync(client, page.Reader, $"{name} {i}", cancellationToken);
-                saved.EnsureSuccessStatusCode();
-                await Task.WhenAny(received, Task.Delay(s_interval, TimeProvider.System, cancellationToken));
-            }
+                var received = ReceiveAsync(page.Page, name, cancellationToken);
+                for (var i = 0; !received.IsCompleted; i++)
+                {
+                    using var saved = await RenameAsync(client, page.Reader, $"{name} {i}", cancellationToken);
+                    saved.EnsureSuccessStatusCode();
+                    await Task.WhenAny(received, Task.Delay(s_interval, TimeProvider.System, cancellationToken));
+                }
 
-            await received;
-        }));
+                await received;
+            })
+        );
     }
 
     public async ValueTask DisposeAsync()
@@ -70,6 +84,15 @@ internal sealed class HubScenario : IAsyncDisposable
         }
     }
 
-    private Task<HttpResponseMessage> RenameAsync(HttpClient client, Guid reader, string name, CancellationToken cancellationToken) =>
-        client.PostAsJsonAsync($"/qrcode/{_campaign}/save-reader/{reader}", new { name, tally = true }, cancellationToken);
+    private Task<HttpResponseMessage> RenameAsync(
+        HttpClient client,
+        Guid reader,
+        string name,
+        CancellationToken cancellationToken
+    ) =>
+        client.PostAsJsonAsync(
+            $"/qrcode/{_campaign}/save-reader/{reader}",
+            new { name, tally = true },
+            cancellationToken
+        );
 }

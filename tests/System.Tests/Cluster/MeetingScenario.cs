@@ -20,13 +20,25 @@ internal sealed class MeetingScenario : IDisposable
     }
 
     /// <summary>Creates the meetings, and lets an agent join each.</summary>
-    public static async Task<MeetingScenario> StartAsync(ProcessCluster cluster, BbbDouble bbb, CancellationToken cancellationToken)
+    public static async Task<MeetingScenario> StartAsync(
+        ProcessCluster cluster,
+        BbbDouble bbb,
+        CancellationToken cancellationToken
+    )
     {
         var scenario = new MeetingScenario(cluster, bbb);
         using var admin = cluster.Apis[0].Process.CreateClient();
-        var meetings = await Task.WhenAll(Enumerable.Range(0, Meetings).Select(number => CreateAsync(admin, number, cancellationToken)));
-        await Task.WhenAll(meetings.Select(meeting => JoinAsync(scenario._browser, new Uri((string)meeting["join_agent_url"]!), cancellationToken)));
-        scenario._running.AddRange(meetings.Select(meeting => (meeting, bbb.Conferences[(string)meeting["guid"]!].CreateTime)));
+        var meetings = await Task.WhenAll(
+            Enumerable.Range(0, Meetings).Select(number => CreateAsync(admin, number, cancellationToken))
+        );
+        await Task.WhenAll(
+            meetings.Select(meeting =>
+                JoinAsync(scenario._browser, new Uri((string)meeting["join_agent_url"]!), cancellationToken)
+            )
+        );
+        scenario._running.AddRange(
+            meetings.Select(meeting => (meeting, bbb.Conferences[(string)meeting["guid"]!].CreateTime))
+        );
         return scenario;
     }
 
@@ -34,13 +46,19 @@ internal sealed class MeetingScenario : IDisposable
     public async Task AssertNewMeetingsAreCreatedAsync(CancellationToken cancellationToken)
     {
         using var admin = _cluster.Apis[0].Process.CreateClient();
-        var meetings = await Task.WhenAll(Enumerable.Range(Meetings, Meetings).Select(number => CreateAsync(admin, number, cancellationToken)));
+        var meetings = await Task.WhenAll(
+            Enumerable.Range(Meetings, Meetings).Select(number => CreateAsync(admin, number, cancellationToken))
+        );
         Assert.All(meetings, meeting => Assert.Contains((string)meeting["guid"]!, _bbb.Conferences));
     }
 
     public async Task AssertUsersJoinTheSameConferencesAsync(CancellationToken cancellationToken)
     {
-        await Task.WhenAll(_running.Select(running => JoinAsync(_browser, AtTheOther(running.Meeting["join_user_url"]!), cancellationToken)));
+        await Task.WhenAll(
+            _running.Select(running =>
+                JoinAsync(_browser, AtTheOther(running.Meeting["join_user_url"]!), cancellationToken)
+            )
+        );
         foreach (var (meeting, createTime) in _running)
         {
             var conference = _bbb.Conferences[(string)meeting["guid"]!];
@@ -57,11 +75,16 @@ internal sealed class MeetingScenario : IDisposable
 
     public void Dispose() => _browser.Dispose();
 
-    private Uri AtTheOther(JsonNode link) => new(_cluster.Apis[1].Process.BaseAddress, new Uri((string)link!).AbsolutePath);
+    private Uri AtTheOther(JsonNode link) =>
+        new(_cluster.Apis[1].Process.BaseAddress, new Uri((string)link!).AbsolutePath);
 
     private static async Task<JsonNode> CreateAsync(HttpClient admin, int number, CancellationToken cancellationToken)
     {
-        using var made = await admin.PostAsJsonAsync("/bbb/visio/meeting/".ToUri(), new { name = "Rendez-vous", idempotent_id = $"fault-{number}" }, cancellationToken);
+        using var made = await admin.PostAsJsonAsync(
+            "/bbb/visio/meeting/".ToUri(),
+            new { name = "Rendez-vous", idempotent_id = $"fault-{number}" },
+            cancellationToken
+        );
         Assert.Equal(HttpStatusCode.OK, made.StatusCode);
         return (await made.ReadJsonAsync())["data"]!;
     }

@@ -33,7 +33,10 @@ public sealed class PlantedFaultTests(ClusterFixture fixture)
         await ScanAsync();
         Assert.Empty(await CheckAsync());
 
-        await Cluster.Server.ExecuteAsync($"UPDATE tally_event SET number = 2, visit = '{{}}' WHERE certificate = '{_certificate}'", "actors");
+        await Cluster.Server.ExecuteAsync(
+            $"UPDATE tally_event SET number = 2, visit = '{{}}' WHERE certificate = '{_certificate}'",
+            "actors"
+        );
         await ScanAsync();
 
         // Told by what was answered, and by what is stored.
@@ -44,8 +47,20 @@ public sealed class PlantedFaultTests(ClusterFixture fixture)
     {
         using var client = Cluster.Apis[0].Process.CreateClient();
         await SucceedAsync(client.PutAsJsonAsync($"/api/campaigns/{_campaign}", new { name = "Door" }, Cancel));
-        await SucceedAsync(client.PostAsJsonAsync($"/qrcode/{_campaign}/save-reader/{_reader}", new { name = "Door", tally = true }, Cancel));
-        await SucceedAsync(client.PostAsJsonAsync($"/qrcode/{_campaign}/save-certificate/{_certificate}", new { data = new { name = "Ada" } }, Cancel));
+        await SucceedAsync(
+            client.PostAsJsonAsync(
+                $"/qrcode/{_campaign}/save-reader/{_reader}",
+                new { name = "Door", tally = true },
+                Cancel
+            )
+        );
+        await SucceedAsync(
+            client.PostAsJsonAsync(
+                $"/qrcode/{_campaign}/save-certificate/{_certificate}",
+                new { data = new { name = "Ada" } },
+                Cancel
+            )
+        );
     }
 
     private async Task<Guid> ScanAsync()
@@ -56,10 +71,37 @@ public sealed class PlantedFaultTests(ClusterFixture fixture)
         while (true)
         {
             using var answer = await client.PostAsJsonAsync(
-                $"/pointage/?uuid={_reader}", new { events = new[] { new { certificate = _certificate, @event = scan, timestamp = now } }, now, limit = 1 }, Cancel);
+                $"/pointage/?uuid={_reader}",
+                new
+                {
+                    events = new[]
+                    {
+                        new
+                        {
+                            certificate = _certificate,
+                            @event = scan,
+                            timestamp = now,
+                        },
+                    },
+                    now,
+                    limit = 1,
+                },
+                Cancel
+            );
             answer.EnsureSuccessStatusCode();
-            var outcomes = (await answer.Content.ReadFromJsonAsync<JsonElement>(Cancel)).GetProperty("data").GetProperty("outcomes");
-            if (_history.Answer(new AnsweredScan(_certificate, scan, outcomes.GetProperty(scan.ToString()).GetProperty("outcome").GetString()!, IsOnline: true)))
+            var outcomes = (await answer.Content.ReadFromJsonAsync<JsonElement>(Cancel))
+                .GetProperty("data")
+                .GetProperty("outcomes");
+            if (
+                _history.Answer(
+                    new AnsweredScan(
+                        _certificate,
+                        scan,
+                        outcomes.GetProperty(scan.ToString()).GetProperty("outcome").GetString()!,
+                        IsOnline: true
+                    )
+                )
+            )
             {
                 return scan;
             }
@@ -67,7 +109,9 @@ public sealed class PlantedFaultTests(ClusterFixture fixture)
     }
 
     private async Task<IEnumerable<ViolationKind>> CheckAsync() =>
-        _history.Check(await StoredLog.ReadAsync(Cluster.Database, _campaign, Cancel)).Select(violation => violation.Kind);
+        _history
+            .Check(await StoredLog.ReadAsync(Cluster.Database, _campaign, Cancel))
+            .Select(violation => violation.Kind);
 
     private static async Task SucceedAsync(Task<HttpResponseMessage> sending)
     {

@@ -15,8 +15,11 @@ internal sealed class PrintScenario : IAsyncDisposable
         _pin = pin;
     }
 
-    public static async Task<PrintScenario> UploadAsync(ApiProcess api, byte[] content, CancellationToken cancellationToken) =>
-        new(content, await CreateFileAsync(api, content, cancellationToken));
+    public static async Task<PrintScenario> UploadAsync(
+        ApiProcess api,
+        byte[] content,
+        CancellationToken cancellationToken
+    ) => new(content, await CreateFileAsync(api, content, cancellationToken));
 
     public async Task ConnectTerminalsAsync(ApiProcess api, int count, CancellationToken cancellationToken)
     {
@@ -54,26 +57,61 @@ internal sealed class PrintScenario : IAsyncDisposable
     private static async Task PrintAsync(ApiProcess api, string code, string pin, CancellationToken cancellationToken)
     {
         using var client = api.CreateClient(admin: false);
-        using var printed = await client.PostAsJsonAsync("/print/qr".ToUri(), new { qr_token = code, files = new[] { pin } }, cancellationToken);
+        using var printed = await client.PostAsJsonAsync(
+            "/print/qr".ToUri(),
+            new { qr_token = code, files = new[] { pin } },
+            cancellationToken
+        );
         Assert.True(printed.IsSuccessStatusCode, await printed.Content.ReadAsStringAsync(cancellationToken));
     }
 
     private static async Task<string> CreateTerminalAsync(ApiProcess api, CancellationToken cancellationToken)
     {
         using var admin = api.CreateClient();
-        using var made = await admin.PostAsJsonAsync("/api/print/terminals".ToUri(), new { name = "Hall" }, cancellationToken);
+        using var made = await admin.PostAsJsonAsync(
+            "/api/print/terminals".ToUri(),
+            new { name = "Hall" },
+            cancellationToken
+        );
         return (string)(await made.ReadJsonAsync())["token"]!;
     }
 
-    private static async Task<string> CreateFileAsync(ApiProcess api, byte[] content, CancellationToken cancellationToken)
+    private static async Task<string> CreateFileAsync(
+        ApiProcess api,
+        byte[] content,
+        CancellationToken cancellationToken
+    )
     {
         using var admin = api.CreateClient();
-        var members = new { users = new[] { new { username = "ADA", union_number = Number, student_number = (string?)null } } };
+        var members = new
+        {
+            users = new[]
+            {
+                new
+                {
+                    username = "ADA",
+                    union_number = Number,
+                    student_number = (string?)null,
+                },
+            },
+        };
         using var put = await admin.PostAsJsonAsync("/print/is_union_member".ToUri(), members, cancellationToken);
         put.EnsureSuccessStatusCode();
-        using var registered = await admin.PostAsJsonAsync("/print/file".ToUri(), new { surname = "Ada", number = Number, filename = "a.pdf" }, cancellationToken);
+        using var registered = await admin.PostAsJsonAsync(
+            "/print/file".ToUri(),
+            new
+            {
+                surname = "Ada",
+                number = Number,
+                filename = "a.pdf",
+            },
+            cancellationToken
+        );
         var pin = (string)(await registered.Content.ReadFromJsonAsync<JsonNode>(cancellationToken))!["pin"]!;
-        using var part = new ByteArrayContent(content) { Headers = { ContentType = MediaTypeHeaderValue.Parse("application/pdf") } };
+        using var part = new ByteArrayContent(content)
+        {
+            Headers = { ContentType = MediaTypeHeaderValue.Parse("application/pdf") },
+        };
         using var body = new MultipartFormDataContent { { part, "file", "a.pdf" } };
         using var uploaded = await admin.PostAsync($"/print/file/{pin}".ToUri(), body, cancellationToken);
         Assert.True(uploaded.IsSuccessStatusCode, await uploaded.Content.ReadAsStringAsync(cancellationToken));

@@ -29,9 +29,23 @@ internal sealed class PushScenario : IAsyncDisposable
             await SubscribeAsync(portal, service, user, cancellationToken);
         }
 
-        using var sent = await portal.PostAsJsonAsync("/api/notifications".ToUri(), new { users, origin = "permits", summary = "Closed on Monday" }, cancellationToken);
+        using var sent = await portal.PostAsJsonAsync(
+            "/api/notifications".ToUri(),
+            new
+            {
+                users,
+                origin = "permits",
+                summary = "Closed on Monday",
+            },
+            cancellationToken
+        );
         scenario._path = $"/api/notifications/{(string)(await sent.ReadJsonAsync())["id"]!}";
-        await UntilAsync(portal, scenario._path, body => (bool)body["done"]! && service.Requests >= Users, cancellationToken);
+        await UntilAsync(
+            portal,
+            scenario._path,
+            body => (bool)body["done"]! && service.Requests >= Users,
+            cancellationToken
+        );
         return scenario;
     }
 
@@ -47,7 +61,9 @@ internal sealed class PushScenario : IAsyncDisposable
         while (topics.Count < Users || _service.HasMore)
         {
             var message = await _service.NextAsync(cancellationToken);
-            keys.Add(VapidProof.Read(message.Headers["authorization"], _service.Origin, TimeProvider.System.GetUtcNow()).Key);
+            keys.Add(
+                VapidProof.Read(message.Headers["authorization"], _service.Origin, TimeProvider.System.GetUtcNow()).Key
+            );
 
             // A message that was sent twice has the same topic, so the browser shows it once.
             topics.TryAdd(message.Endpoint, message.Headers["topic"]);
@@ -64,16 +80,36 @@ internal sealed class PushScenario : IAsyncDisposable
         await _service.DisposeAsync();
     }
 
-    private static async Task SubscribeAsync(HttpClient portal, PushServiceDouble service, string user, CancellationToken cancellationToken)
+    private static async Task SubscribeAsync(
+        HttpClient portal,
+        PushServiceDouble service,
+        string user,
+        CancellationToken cancellationToken
+    )
     {
-        using var minted = await portal.PostAsync($"/api/users/{user}/tokens".ToUri(), content: null, cancellationToken);
-        using var request = new HttpRequestMessage(HttpMethod.Post, "/push/subscriptions") { Content = JsonContent.Create(service.Subscribe().ToJson()) };
-        request.Headers.Authorization = new AuthenticationHeaderValue("Bearer", (string)(await minted.ReadJsonAsync())["token"]!);
+        using var minted = await portal.PostAsync(
+            $"/api/users/{user}/tokens".ToUri(),
+            content: null,
+            cancellationToken
+        );
+        using var request = new HttpRequestMessage(HttpMethod.Post, "/push/subscriptions")
+        {
+            Content = JsonContent.Create(service.Subscribe().ToJson()),
+        };
+        request.Headers.Authorization = new AuthenticationHeaderValue(
+            "Bearer",
+            (string)(await minted.ReadJsonAsync())["token"]!
+        );
         using var answer = await portal.SendAsync(request, cancellationToken);
         Assert.True(answer.IsSuccessStatusCode, await answer.Content.ReadAsStringAsync(cancellationToken));
     }
 
-    private static async Task UntilAsync(HttpClient client, string path, Predicate<JsonNode> holds, CancellationToken cancellationToken)
+    private static async Task UntilAsync(
+        HttpClient client,
+        string path,
+        Predicate<JsonNode> holds,
+        CancellationToken cancellationToken
+    )
     {
         while (true)
         {

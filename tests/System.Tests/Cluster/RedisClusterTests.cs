@@ -18,7 +18,11 @@ public sealed class RedisClusterTests
         await using var survivor = SiloProcess.Start(database, useRedis);
         await using var killed = SiloProcess.Start(database, useRedis);
         await Task.WhenAll(survivor.WaitUntilActiveAsync(deadline.Token), killed.WaitUntilActiveAsync(deadline.Token));
-        await using var api = await ApiProcess.StartAsync(deadline.Token, $"--ConnectionStrings:Actors={database}", useRedis);
+        await using var api = await ApiProcess.StartAsync(
+            deadline.Token,
+            $"--ConnectionStrings:Actors={database}",
+            useRedis
+        );
         Assert.Equal([SiloStatus.Active, SiloStatus.Active], await ReadMembersAsync(redis, deadline.Token));
         Assert.Equal(0, await StoredRows.CountAsync(database, "SELECT count(*) FROM silo", deadline.Token));
         var venue = await Venue.OpenAsync(api.BaseAddress, ApiProcess.AdminToken, "redis", Doors, deadline.Token);
@@ -27,7 +31,9 @@ public sealed class RedisClusterTests
 
         await killed.KillAsync();
 
-        await Eventually.TrueAsync(async () => await ReadMembersAsync(redis, deadline.Token) is [SiloStatus.Active, SiloStatus.Dead]);
+        await Eventually.TrueAsync(async () =>
+            await ReadMembersAsync(redis, deadline.Token) is [SiloStatus.Active, SiloStatus.Dead]
+        );
         await load.UntilServedAsync(Scans, deadline.Token);
         await load.StopAsync(deadline.Token);
         Assert.Empty(load.History.Check(await StoredLog.ReadAsync(database, venue.Campaign, deadline.Token)));
@@ -40,7 +46,8 @@ public sealed class RedisClusterTests
         var values = await redis.ExecuteAsync($"HVALS '{key}'", cancellationToken);
         return
         [
-            .. values.Select(value => JsonNode.Parse(value))
+            .. values
+                .Select(value => JsonNode.Parse(value))
                 .OfType<JsonObject>()
                 .Select(entry => Enum.Parse<SiloStatus>(entry["Status"]!.ToString()))
                 .Order(),

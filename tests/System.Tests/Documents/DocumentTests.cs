@@ -36,7 +36,9 @@ public sealed class DocumentTests : IDisposable
     [Fact]
     public async Task Run_InParts_KeepsOneSessionAndItsServer()
     {
-        await File.WriteAllTextAsync(_file, """
+        await File.WriteAllTextAsync(
+            _file,
+            """
             # First
             ```sh
             api() { sh -c 'trap "echo stopped >end; exit" TERM; echo Actors is at home; while :; do sleep 0.1; done'; }
@@ -59,7 +61,9 @@ public sealed class DocumentTests : IDisposable
             cat \
               end
             ```
-            """, Cancel);
+            """,
+            Cancel
+        );
         await using var document = new Document(_file) { Replacements = { ["example"] = "Ada" } };
 
         Assert.Equal("Actors is at home", await document.RunUntilAsync("Second", Cancel));

@@ -23,7 +23,10 @@ public sealed class HowToServer : IAsyncLifetime
 
         _api = await ApiProcess.StartWithoutTokenAsync(TestContext.Current.CancellationToken);
         // the token is made a moment after the server listens
-        await new Shell(Api.DataPath).RunAsync("timeout 120 sh -c 'until [ -f admin-token ]; do sleep 0.1; done'", TestContext.Current.CancellationToken);
+        await new Shell(Api.DataPath).RunAsync(
+            "timeout 120 sh -c 'until [ -f admin-token ]; do sleep 0.1; done'",
+            TestContext.Current.CancellationToken
+        );
     }
 
     public ValueTask DisposeAsync() => _api?.DisposeAsync() ?? ValueTask.CompletedTask;

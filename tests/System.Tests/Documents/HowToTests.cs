@@ -15,7 +15,10 @@ public sealed class HowToTests(HowToServer server) : IClassFixture<HowToServer>
         await using var security = Open("docs/operate/security.md");
         await security.TypeAsync(await guide.TypeAsync("echo \"${ACTORS@A} ${AUTH@A} ${READER@A}\"", Cancel), Cancel);
         await security.RunSectionAsync("When something leaked", Cancel);
-        var refusal = await security.TypeAsync("""curl "$ACTORS/pointage/?uuid=$READER" --json '{"events":[]}' # fails""", Cancel);
+        var refusal = await security.TypeAsync(
+            """curl "$ACTORS/pointage/?uuid=$READER" --json '{"events":[]}' # fails""",
+            Cancel
+        );
         Assert.Contains("reader_expired", refusal, StringComparison.Ordinal);
     }
 
@@ -26,12 +29,19 @@ public sealed class HowToTests(HowToServer server) : IClassFixture<HowToServer>
         await File.WriteAllBytesAsync(Path.Combine(guide.Folder, "a.pdf"), PdfBuilder.Pages(2), Cancel);
         File.Copy(Api.Tests.Printing.Samples.PathOf("photo.jpg"), Path.Combine(guide.Folder, "photo.jpg"));
         await guide.RunNextAsync("For programs", Cancel);
-        await using var terminal = await WindowsTerminal.ConnectAsync(server.Api.BaseAddress, await guide.TypeAsync("echo $TERMINAL", Cancel), Cancel);
+        await using var terminal = await WindowsTerminal.ConnectAsync(
+            server.Api.BaseAddress,
+            await guide.TypeAsync("echo $TERMINAL", Cancel),
+            Cancel
+        );
         guide.Variables["CODE"] = $"{(await terminal.ReadUntilAsync("qr_token", Cancel))["qr_token"]}".Split("#qr=")[1];
 
         await guide.RunToEndAsync(Cancel);
 
-        Assert.Equal(PdfBuilder.Pages(2), Assert.Single(await terminal.FetchAsync(await terminal.ReadUntilAsync("files", Cancel), Cancel)));
+        Assert.Equal(
+            PdfBuilder.Pages(2),
+            Assert.Single(await terminal.FetchAsync(await terminal.ReadUntilAsync("files", Cancel), Cancel))
+        );
     }
 
     [Fact]

@@ -9,10 +9,16 @@ public sealed class OperateGuideTests
     public async Task OperateGuide_Runs()
     {
         var port = LoopbackPorts.Next();
-        await using var guide = new Document("docs/operate/README.md") { Replacements = { ["*:443"] = $"localhost:{port}" } };
+        await using var guide = new Document("docs/operate/README.md")
+        {
+            Replacements = { ["*:443"] = $"localhost:{port}" },
+        };
         await guide.RunUntilAsync("https", Cancel);
         await guide.StopServersAsync(Cancel);
-        await guide.TypeAsync("openssl req -x509 -newkey rsa:2048 -nodes -subj /CN=localhost -keyout key.pem -out cert.pem", Cancel);
+        await guide.TypeAsync(
+            "openssl req -x509 -newkey rsa:2048 -nodes -subj /CN=localhost -keyout key.pem -out cert.pem",
+            Cancel
+        );
 
         await guide.RunToEndAsync(Cancel);
 

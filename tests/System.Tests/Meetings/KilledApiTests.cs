@@ -12,14 +12,25 @@ public sealed class KilledApiTests
         await using var bbb = await BbbDouble.StartAsync();
         string[] settings =
         [
-            $"--Bbb:Servers:visio:Url={bbb.Address}", $"--Bbb:Servers:visio:Secret={bbb.Secret}", "--Bbb:Timeout=00:00:20",
+            $"--Bbb:Servers:visio:Url={bbb.Address}",
+            $"--Bbb:Servers:visio:Secret={bbb.Secret}",
+            "--Bbb:Timeout=00:00:20",
         ];
         await using var api = await ApiProcess.StartAsync(Cancel, settings);
         using var admin = api.CreateClient();
         using var visitor = new HttpClient(new SocketsHttpHandler { AllowAutoRedirect = false, UseCookies = false });
         var request = new { name = "RDV", idempotent_id = "1" };
         var meeting = await PostAsync(admin, "/bbb/visio/meeting/", request);
-        var used = await PostAsync(admin, $"{meeting["url"]}links/", new { id = "m", name = "Marie", use = "single" });
+        var used = await PostAsync(
+            admin,
+            $"{meeting["url"]}links/",
+            new
+            {
+                id = "m",
+                name = "Marie",
+                use = "single",
+            }
+        );
         var revoked = await PostAsync(admin, $"{meeting["url"]}links/", new { id = "n", name = "Nora" });
         using var firstUse = await visitor.PostAsync((string)used["url"]!, content: null, Cancel);
         Assert.Equal(HttpStatusCode.Redirect, firstUse.StatusCode);
@@ -39,7 +50,11 @@ public sealed class KilledApiTests
         Assert.Equal(before.ToJsonString(), after.ToJsonString());
         using var join = await visitor.GetAsync((string)before["join_user_url"]!, Cancel);
         Assert.Equal(HttpStatusCode.Redirect, join.StatusCode);
-        Assert.Contains("id=\"person\"", await visitor.GetStringAsync(join.Headers.Location, Cancel), StringComparison.Ordinal);
+        Assert.Contains(
+            "id=\"person\"",
+            await visitor.GetStringAsync(join.Headers.Location, Cancel),
+            StringComparison.Ordinal
+        );
     }
 
     private static async Task<JsonNode> PostAsync(HttpClient client, string path, object body)

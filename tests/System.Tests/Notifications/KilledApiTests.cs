@@ -23,7 +23,14 @@ public sealed class KilledApiTests
             await api.SubscribeAsync(page);
         }
 
-        var id = await api.SendAsync(new { users, origin = "permits", summary = "Closed on Monday" });
+        var id = await api.SendAsync(
+            new
+            {
+                users,
+                origin = "permits",
+                summary = "Closed on Monday",
+            }
+        );
         await Eventually.TrueAsync(() => api.Service.Requests > 0);
         await api.Process.KillAsync();
         hold.SetResult();
@@ -32,7 +39,9 @@ public sealed class KilledApiTests
         await api.Process.KillAsync();
         await api.RestartAsync();
 
-        var message = await api.UntilAsync(id, body => (bool)body["done"]! && (long?)body["counts"]!["sent"] == subscribers.Count);
+        var message = await api.UntilAsync(id, body =>
+            (bool)body["done"]! && (long?)body["counts"]!["sent"] == subscribers.Count
+        );
         Assert.Equal((Recipients, Recipients), ((int)message["total"]!, (int)message["told"]!));
         foreach (var user in subscribers.Append(users[0]).Append(users[Recipients / 3]))
         {
@@ -47,7 +56,9 @@ public sealed class KilledApiTests
         }
 
         // A repeated push has the same topic, so the browser shows it once.
-        var byDevice = pushes.GroupBy(push => push.Endpoint, push => push.Headers["topic"], StringComparer.Ordinal).ToList();
+        var byDevice = pushes
+            .GroupBy(push => push.Endpoint, push => push.Headers["topic"], StringComparer.Ordinal)
+            .ToList();
         Assert.Equal(subscribers.Count, byDevice.Count);
         Assert.All(byDevice, topics => Assert.Single(topics.Distinct(StringComparer.Ordinal)));
     }

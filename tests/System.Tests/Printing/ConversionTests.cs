@@ -38,7 +38,12 @@ public sealed class ConversionTests(ConvertingApi api) : IClassFixture<Convertin
         var pdf = await ConvertAsync(name, Samples.Read(name));
 
         Assert.InRange(await _scratch.DistanceAsync(pdf, name), 0, Alike);
-        Assert.True(await _scratch.DistanceAsync(pdf, name.StartsWith("letter", StringComparison.Ordinal) ? "table.ods" : "letter.odt") > Alike);
+        Assert.True(
+            await _scratch.DistanceAsync(
+                pdf,
+                name.StartsWith("letter", StringComparison.Ordinal) ? "table.ods" : "letter.odt"
+            ) > Alike
+        );
         Assert.Contains("(A4)", await _scratch.RunAsync("pdfinfo made.pdf"), StringComparison.Ordinal);
     }
 
@@ -72,12 +77,17 @@ public sealed class ConversionTests(ConvertingApi api) : IClassFixture<Convertin
         using var inside = new TcpListener(IPAddress.Loopback, 0);
         inside.Start();
         await _scratch.WriteAsync("secret.txt", "the-secret"u8.ToArray());
-        var links = ((string[])[$"file://{Samples.PathOf("photo.png")}", $"http://{inside.LocalEndpoint}/a.png"]).Select(link =>
-            $"""<text:p><draw:frame svg:width="9cm" svg:height="9cm"><draw:image xlink:href="{link}" xlink:type="simple" xlink:actuate="onLoad"/></draw:frame></text:p>""");
-        var hostile = Letter($"""
+        var links = (
+            (string[])[$"file://{Samples.PathOf("photo.png")}", $"http://{inside.LocalEndpoint}/a.png"]
+        ).Select(link =>
+            $"""<text:p><draw:frame svg:width="9cm" svg:height="9cm"><draw:image xlink:href="{link}" xlink:type="simple" xlink:actuate="onLoad"/></draw:frame></text:p>"""
+        );
+        var hostile = Letter(
+            $"""
             <text:p>harmless</text:p>{string.Concat(links)}
             <text:section text:name="s"><text:section-source xlink:href="file://{_scratch.Folder}/secret.txt" text:filter-name="Text"/><text:p/></text:section>
-            """);
+            """
+        );
 
         var pdf = await ConvertAsync("a.odt", hostile);
 
@@ -92,9 +102,11 @@ public sealed class ConversionTests(ConvertingApi api) : IClassFixture<Convertin
     [Fact]
     public async Task Box_SeenFromInside_HasNoSecretsNoNetworkAndLimits()
     {
-        var seen = await InBoxAsync("""
+        var seen = await InBoxAsync(
+            """
             { ls -A / /etc; cat /proc/*/environ /proc/net/dev; hostname; grep CapEff /proc/self/status; ulimit -v; touch /usr/x /x /dev/x; } >out.pdf 2>\&1; exit 0
-            """);
+            """
+        );
 
         Assert.DoesNotMatch(@"(?m)^(home|root|opt|passwd|hosts)$|^ *(?!lo:)\w+: +\d+ +\d+", seen);
         Assert.Contains("box\nCapEff:\t0000000000000000\n2097152\n", seen, StringComparison.Ordinal);
@@ -113,17 +125,23 @@ public sealed class ConversionTests(ConvertingApi api) : IClassFixture<Convertin
         Crc32.Hash(huge.AsSpan(12, 17)).Reverse().ToArray().CopyTo(huge, 29);
         var pin = await api.RegisterAsync(filename: "photo.jpg");
 
-        foreach (var (content, status, code) in ((byte[], int, string)[])
-        [
-            ("""<svg xmlns="http://www.w3.org/2000/svg"><image href="file:///etc/passwd"/></svg>"""u8.ToArray(), 415, "file_format"),
-            ("%!PS\n(%pipe%id) (w) file"u8.ToArray(), 415, "file_format"),
-            (Samples.Read("letter.docx")[..2_000], 415, "file_format"),
-            ([0xFF, 0xD8, 0xFF, .. "push graphic-context"u8], 415, "file_not_converted"),
-            (huge, 415, "file_not_converted"),
-            (Letter("<text:p>never closed"), 415, "file_not_converted"),
-            (PdfBuilder.Encrypted(), 415, "file_corrupted"),
-            (new byte[1_000_001], 413, "file_too_large"),
-        ])
+        foreach (
+            var (content, status, code) in ((byte[], int, string)[])
+                [
+                    (
+                        """<svg xmlns="http://www.w3.org/2000/svg"><image href="file:///etc/passwd"/></svg>"""u8.ToArray(),
+                        415,
+                        "file_format"
+                    ),
+                    ("%!PS\n(%pipe%id) (w) file"u8.ToArray(), 415, "file_format"),
+                    (Samples.Read("letter.docx")[..2_000], 415, "file_format"),
+                    ([0xFF, 0xD8, 0xFF, .. "push graphic-context"u8], 415, "file_not_converted"),
+                    (huge, 415, "file_not_converted"),
+                    (Letter("<text:p>never closed"), 415, "file_not_converted"),
+                    (PdfBuilder.Encrypted(), 415, "file_corrupted"),
+                    (new byte[1_000_001], 413, "file_too_large"),
+                ]
+        )
         {
             using var refused = await PutAsync(pin, content);
             await refused.ShouldBeProblemAsync((HttpStatusCode)status, code);
@@ -139,12 +157,14 @@ public sealed class ConversionTests(ConvertingApi api) : IClassFixture<Convertin
         System.Diagnostics.Process box = null!;
         var thread = new Thread(() =>
         {
-            box = System.Diagnostics.Process.Start(new System.Diagnostics.ProcessStartInfo("bash", [Script, "--box"])
-            {
-                UseShellExecute = false,
-                RedirectStandardInput = true,
-                RedirectStandardOutput = true,
-            })!;
+            box = System.Diagnostics.Process.Start(
+                new System.Diagnostics.ProcessStartInfo("bash", [Script, "--box"])
+                {
+                    UseShellExecute = false,
+                    RedirectStandardInput = true,
+                    RedirectStandardOutput = true,
+                }
+            )!;
             // more than a pipe holds: when it is written, the box is reading
             box.StandardInput.Write($"pdf 200001 fit color\n{new string('a', 200_000)}");
         });
@@ -163,7 +183,10 @@ public sealed class ConversionTests(ConvertingApi api) : IClassFixture<Convertin
     {
         var port = LoopbackPorts.Next();
         await _scratch.RunAsync($"sed 's/^has_office() .*/has_office() {{ false; }}/' '{Script}' >convert.sh");
-        using var converter = System.Diagnostics.Process.Start("socat", [$"TCP-LISTEN:{port},bind=127.0.0.1,fork", $"EXEC:bash {_scratch.Folder}/convert.sh --box,nofork"]);
+        using var converter = System.Diagnostics.Process.Start(
+            "socat",
+            [$"TCP-LISTEN:{port},bind=127.0.0.1,fork", $"EXEC:bash {_scratch.Folder}/convert.sh --box,nofork"]
+        );
         try
         {
             await _scratch.RunAsync($"socat -u /dev/null TCP:127.0.0.1:{port},retry=100,interval=0.1");
@@ -172,14 +195,31 @@ public sealed class ConversionTests(ConvertingApi api) : IClassFixture<Convertin
             using var registered = await client.PostAsJsonAsync("/print/file".ToUri(), new { filename = "a" }, Cancel);
             var document = $"/api/print/files/{(await registered.ReadJsonAsync())["pin"]}/document".ToUri();
 
-            using var refused = await client.PutAsync(document, new ByteArrayContent(Samples.Read("letter.docx")), Cancel);
+            using var refused = await client.PutAsync(
+                document,
+                new ByteArrayContent(Samples.Read("letter.docx")),
+                Cancel
+            );
             using var taken = await client.PutAsync(document, new ByteArrayContent(Samples.Read("photo.jpg")), Cancel);
 
-            Assert.EndsWith("pdf, jpeg, png, heic, webp.", (string?)(await refused.ShouldBeProblemAsync(HttpStatusCode.UnsupportedMediaType, "file_format"))["detail"], StringComparison.Ordinal);
+            Assert.EndsWith(
+                "pdf, jpeg, png, heic, webp.",
+                (string?)
+                    (await refused.ShouldBeProblemAsync(HttpStatusCode.UnsupportedMediaType, "file_format"))["detail"],
+                StringComparison.Ordinal
+            );
             Assert.Equal(HttpStatusCode.NoContent, taken.StatusCode);
             var printing = (await client.GetFromJsonAsync<JsonNode>("/readyz", Cancel))!["printing"]!;
-            Assert.Equal("""["LibreOffice Writer","LibreOffice Calc","LibreOffice Impress"]""", printing["missing"]!.ToJsonString());
-            Assert.Equal(printing["formats"]!.ToJsonString(), (await client.GetFromJsonAsync<JsonNode>("/api/print/configuration", Cancel))!["formats"]!.ToJsonString());
+            Assert.Equal(
+                """["LibreOffice Writer","LibreOffice Calc","LibreOffice Impress"]""",
+                printing["missing"]!.ToJsonString()
+            );
+            Assert.Equal(
+                printing["formats"]!.ToJsonString(),
+                (await client.GetFromJsonAsync<JsonNode>("/api/print/configuration", Cancel))![
+                    "formats"
+                ]!.ToJsonString()
+            );
         }
         finally
         {
@@ -199,17 +239,24 @@ public sealed class ConversionTests(ConvertingApi api) : IClassFixture<Convertin
             using var content = archive.GetEntry("content.xml")!.Open();
             var text = new StreamReader(content).ReadToEnd();
             content.SetLength(0);
-            content.Write(Encoding.UTF8.GetBytes($"{text[..text.IndexOf("<office:body>", StringComparison.Ordinal)]}<office:body><office:text>{body}</office:text></office:body></office:document-content>"));
+            content.Write(
+                Encoding.UTF8.GetBytes(
+                    $"{text[..text.IndexOf("<office:body>", StringComparison.Ordinal)]}<office:body><office:text>{body}</office:text></office:body></office:document-content>"
+                )
+            );
         }
 
         return file.ToArray();
     }
 
     /// <summary>The answer of the script with commands in the place of a conversion, and three seconds for them.</summary>
-    private Task<string> InBoxAsync(string commands) => _scratch.RunAsync($"""
-        sed 's/^seconds=45/seconds=3/; s#^    --convert).*#--convert) {commands} ;;#' '{Script}' >convert.sh
-        echo 'pdf 0 fit color' | env -i PATH=/usr/bin bash convert.sh --box 2>/dev/null
-        """);
+    private Task<string> InBoxAsync(string commands) =>
+        _scratch.RunAsync(
+            $"""
+            sed 's/^seconds=45/seconds=3/; s#^    --convert).*#--convert) {commands} ;;#' '{Script}' >convert.sh
+            echo 'pdf 0 fit color' | env -i PATH=/usr/bin bash convert.sh --box 2>/dev/null
+            """
+        );
 
     private Task<HttpResponseMessage> PutAsync(string pin, byte[] content, string query = "") =>
         api.Anyone.PutAsync($"/api/print/files/{pin}/document{query}".ToUri(), new ByteArrayContent(content), Cancel);

@@ -42,11 +42,13 @@ public sealed class ConverterSandboxTests : IDisposable
         // The first conversion only ends when it is killed, and the script's own time limit is out of reach.
         await WriteScriptAsync($"cd {_folder.Folder}; mkdir started && sleep 600; echo next >$work/out.pdf");
 
-        var answer = await ListenAsync($$"""
+        var answer = await ListenAsync(
+            $$"""
             { echo 'pdf 0 fit color'; until [ -d started ] || [ $SECONDS -gt 60 ]; do sleep 0.1; done; } |
                 socat -u - UNIX-CONNECT:socket,retry=300,interval=0.1
             {{Ask}}
-            """);
+            """
+        );
 
         Assert.Equal("5\nnext", answer);
     }
@@ -71,12 +73,15 @@ public sealed class ConverterSandboxTests : IDisposable
         return await _folder.RunAsync($"echo 'pdf 0 fit color' | {user} env -i PATH=/usr/bin bash convert.sh --box");
     }
 
-    private Task<string> ListenAsync(string client) => _folder.RunAsync($$"""
-        {{AsNewUser()}} bash convert.sh --listen $PWD/socket >log 2>&1 &
-        listener=$!
-        trap 'kill $listener' EXIT
-        {{client}}
-        """);
+    private Task<string> ListenAsync(string client) =>
+        _folder.RunAsync(
+            $$"""
+            {{AsNewUser()}} bash convert.sh --listen $PWD/socket >log 2>&1 &
+            listener=$!
+            trap 'kill $listener' EXIT
+            {{client}}
+            """
+        );
 
     /// <summary>Copies the script, with commands in place of the conversion and a work folder of its own.</summary>
     private async Task WriteScriptAsync(string commands)

@@ -6,7 +6,8 @@ namespace Actors.SystemTests.Printing;
 /// <summary>Personal printers, as CUPS, its conformance tests and phones use them.</summary>
 public sealed class CupsTests(ConvertingApi api) : IClassFixture<ConvertingApi>, IDisposable
 {
-    private const string ToRaster = "CONTENT_TYPE=application/pdf FINAL_CONTENT_TYPE=image/pwg-raster /usr/lib/cups/filter/pdftoraster 1 a a 1";
+    private const string ToRaster =
+        "CONTENT_TYPE=application/pdf FINAL_CONTENT_TYPE=image/pwg-raster /usr/lib/cups/filter/pdftoraster 1 a a 1";
 
     private readonly ScratchFolder _scratch = new(Prerequisite.Converter, Prerequisite.Poppler);
     private readonly IppClient _ipp = new(api);
@@ -25,16 +26,22 @@ public sealed class CupsTests(ConvertingApi api) : IClassFixture<ConvertingApi>,
         Prerequisites.Require(Prerequisite.Cups);
         var printer = await _ipp.NewPrinterAsync();
         await _scratch.WriteAsync("a.pdf", PdfBuilder.Pages(1));
-        await _scratch.RunAsync($"""
+        await _scratch.RunAsync(
+            $"""
             {ToRaster} 'MediaClass=PwgRaster Resolution=50dpi PageSize=A6' a.pdf >a.pwg 2>/dev/null
             cp /usr/share/cups/ipptool/ipp-*.test .
             for file in $(sed -n 's/^\s*FILE \([^$]*\)$/\1/p' *.test | sort -u); do
-                case $file in *.pwg) sample=a.pwg ;; *.jpg) sample='{Samples.PathOf("photo.jpg")}' ;; *) sample=a.pdf ;; esac
+                case $file in *.pwg) sample=a.pwg ;; *.jpg) sample='{Samples.PathOf(
+                "photo.jpg"
+            )}' ;; *) sample=a.pdf ;; esac
                 install -D "$sample" $file
             done
-            """);
+            """
+        );
 
-        var report = await _scratch.RunAsync($"ipptool -t -I -f a.pdf {(suite is "ipp-1.1" ? "-V 1.1" : "-V 2.0")} {printer.Address} {suite}.test | grep -v SKIP");
+        var report = await _scratch.RunAsync(
+            $"ipptool -t -I -f a.pdf {(suite is "ipp-1.1" ? "-V 1.1" : "-V 2.0")} {printer.Address} {suite}.test | grep -v SKIP"
+        );
 
         TestContext.Current.TestOutputHelper!.WriteLine(report);
         Assert.DoesNotContain("[FAIL]", report, StringComparison.Ordinal);
@@ -49,8 +56,12 @@ public sealed class CupsTests(ConvertingApi api) : IClassFixture<ConvertingApi>,
     {
         Prerequisites.Require(Prerequisite.Cups);
         var printer = await _ipp.NewPrinterAsync();
-        await _scratch.RunAsync($$"""
-            img2pdf --pagesize A4 -o three.pdf {{string.Join(' ', Enumerable.Repeat($"'{Samples.PathOf("photo.jpg")}'", 3))}}
+        await _scratch.RunAsync(
+            $$"""
+            img2pdf --pagesize A4 -o three.pdf {{string.Join(
+                ' ',
+                Enumerable.Repeat($"'{Samples.PathOf("photo.jpg")}'", 3)
+            )}}
             chmod go+x . && mkdir -p cups/{spool/tmp,cache} && export CUPS_SERVER=$PWD/cups/socket PATH=$PATH:/usr/sbin
             printf '%s\n' "Listen $CUPS_SERVER" 'Browsing No' 'DefaultAuthType None' '<Policy default>' '<Limit All>' 'Order deny,allow' '</Limit>' '</Policy>' >cups/cupsd.conf
             printf "%s $PWD/cups%s\n" ServerRoot '' StateDir '' RequestRoot /spool TempDir /spool/tmp CacheDir /cache ErrorLog /log AccessLog /access PageLog /pages Printcap /printcap >cups/files.conf
@@ -61,13 +72,24 @@ public sealed class CupsTests(ConvertingApi api) : IClassFixture<ConvertingApi>,
             lp -d counter -t 'Zoé’s essay' -n 2 -P 2-3 -o sides=two-sided-long-edge -o print-color-mode=monochrome three.pdf
             lp -d counter -t colour -o print-color-mode=color three.pdf
             while [ -n "$(lpstat -o)" ]; do [ $SECONDS -lt 200 ]; sleep 0.2; done
-            """);
+            """
+        );
 
         var jobs = await _ipp.JobsAsync(printer);
         Assert.Equal(2, jobs.Count);
         Assert.EndsWith("Zoé’s essay", (string?)jobs[1]!["name"], StringComparison.Ordinal);
-        var (colour, essay) = (await api.FetchAsync((string)jobs[0]!["pin"]!), await api.FetchAsync((string)jobs[1]!["pin"]!));
-        Assert.Equal((2, true, 2), ((int)essay.File["options"]!["copies"]!, (bool)essay.File["options"]!["twoSided"]!, (int)essay.File["sheets"]!));
+        var (colour, essay) = (
+            await api.FetchAsync((string)jobs[0]!["pin"]!),
+            await api.FetchAsync((string)jobs[1]!["pin"]!)
+        );
+        Assert.Equal(
+            (2, true, 2),
+            (
+                (int)essay.File["options"]!["copies"]!,
+                (bool)essay.File["options"]!["twoSided"]!,
+                (int)essay.File["sheets"]!
+            )
+        );
         Assert.False(await _scratch.HasColourAsync(essay.Content));
         Assert.Equal(3, (int)colour.File["sheets"]!);
         Assert.True(await _scratch.HasColourAsync(colour.Content));
@@ -79,9 +101,15 @@ public sealed class CupsTests(ConvertingApi api) : IClassFixture<ConvertingApi>,
     public async Task Raster_AsPhonesSendIt_BecomesAPdfThatLooksTheSame(string format, string device)
     {
         var printer = await _ipp.NewPrinterAsync();
-        await _scratch.RunAsync($"img2pdf --pagesize A4 --auto-orient --border 5mm -o a.pdf '{Samples.PathOf("photo.jpg")}'; gs -q -r300 -sDEVICE={device} -o a.raster a.pdf");
+        await _scratch.RunAsync(
+            $"img2pdf --pagesize A4 --auto-orient --border 5mm -o a.pdf '{Samples.PathOf("photo.jpg")}'; gs -q -r300 -sDEVICE={device} -o a.raster a.pdf"
+        );
 
-        await _ipp.PrintAsync(printer, await File.ReadAllBytesAsync(Path.Combine(_scratch.Folder, "a.raster"), Cancel), new IppValues(IppTag.MediaType, "document-format", format));
+        await _ipp.PrintAsync(
+            printer,
+            await File.ReadAllBytesAsync(Path.Combine(_scratch.Folder, "a.raster"), Cancel),
+            new IppValues(IppTag.MediaType, "document-format", format)
+        );
 
         var (_, pdf) = await api.FetchAsync((string)Assert.Single(await _ipp.JobsAsync(printer))!["pin"]!);
         Assert.InRange(await _scratch.DistanceAsync(pdf, "photo.jpg"), 0, 6);

@@ -8,7 +8,8 @@ namespace Actors.SystemTests.Printing;
 public sealed class MailboxTests : IAsyncDisposable
 {
     private const string Received = "Received: from out.example.org by mx.test; Fri, 25 Dec 2026 10:00:00 +0000\r\n";
-    private const string Passed = "Authentication-Results: mx.test; spf=pass smtp.mailfrom=example.org; dmarc=pass (p=NONE) header.from=example.org\r\n"
+    private const string Passed =
+        "Authentication-Results: mx.test; spf=pass smtp.mailfrom=example.org; dmarc=pass (p=NONE) header.from=example.org\r\n"
         + Received;
     private const string Ann = "From: Ann <Ann@Example.org>\r\n";
 
@@ -32,8 +33,12 @@ public sealed class MailboxTests : IAsyncDisposable
         await _server.DeliverAsync(Passed + "From: eve@example.org\r\n", "a stranger", Essay);
         await _server.DeliverAsync(Passed + Ann + "Auto-Submitted: auto-replied\r\n", "out of office", Essay);
         await _server.DeliverAsync(
-            Passed + Ann + "Reply-To: eve@example.org\r\n", "please",
-            Essay, ("photo.jpg", Samples.Read("photo.jpg")), ("setup.exe", "MZ"u8.ToArray()));
+            Passed + Ann + "Reply-To: eve@example.org\r\n",
+            "please",
+            Essay,
+            ("photo.jpg", Samples.Read("photo.jpg")),
+            ("setup.exe", "MZ"u8.ToArray())
+        );
         var answer = await _server.NextMailAsync();
 
         Assert.Equal("""["ann@example.org"]""", answer["to"]!.ToJsonString());
@@ -42,7 +47,8 @@ public sealed class MailboxTests : IAsyncDisposable
         Assert.Equal(("ann@example.org", 3), ((string?)printer["mail"]!["from"], pins.Count));
         Assert.Equal(
             $"PIN {pins[0]}: essay.pdf\n\nPIN {pins[1]}: photo.jpg\n\nsetup.exe: This kind of file cannot be printed. Send it as a PDF.",
-            ((string)answer["text"]!).ReplaceLineEndings("\n").Trim());
+            ((string)answer["text"]!).ReplaceLineEndings("\n").Trim()
+        );
         Assert.Equal(2, (int)(await _server.GetAsync($"/api/print/files/{pins[0]}"))["pages"]!);
         await Eventually.TrueAsync(async () => await _server.CountAsync(SearchQuery.All) == 4);
         Assert.Equal(4, await _server.CountAsync(SearchQuery.Seen));

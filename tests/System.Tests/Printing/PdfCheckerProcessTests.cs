@@ -23,7 +23,10 @@ public sealed class PdfCheckerProcessTests : IDisposable
         await _scratch.WriteAsync("good.pdf", PdfBuilder.Pages(3));
         await _scratch.RunAsync("mkfifo {1..20}");
 
-        var held = Enumerable.Range(1, 20).Select(i => checkers.CountPagesAsync(PathOf($"{i}"), "mallory", end.Token)).ToList();
+        var held = Enumerable
+            .Range(1, 20)
+            .Select(i => checkers.CountPagesAsync(PathOf($"{i}"), "mallory", end.Token))
+            .ToList();
 
         var good = checkers.CountPagesAsync(PathOf("good.pdf"), "ada", Cancel);
         Assert.Equal(new PdfCheck(3), await good.WaitAsync(Poll.Timeout, Cancel));
@@ -65,14 +68,19 @@ public sealed class PdfCheckerProcessTests : IDisposable
         using var checker = PdfChecker.Start();
         Environment.SetEnvironmentVariable("ACTORS_TEST_PASSWORD", null);
         await _scratch.WriteAsync("good.pdf", PdfBuilder.Pages(1));
-        Assert.Equal(new PdfCheck(1), await checker.CountPagesAsync(PathOf("good.pdf"), s_allowed, new FakeTimeProvider(), Cancel));
+        Assert.Equal(
+            new PdfCheck(1),
+            await checker.CountPagesAsync(PathOf("good.pdf"), s_allowed, new FakeTimeProvider(), Cancel)
+        );
 
         // The checkers of other tests are listed too, and may end at any moment.
-        var environments = await _scratch.RunAsync("""
+        var environments = await _scratch.RunAsync(
+            """
             for process in /proc/[0-9]*; do
                 if grep -qszx check-pdf $process/cmdline; then tr '\0' '\n' <$process/environ || true; fi
             done
-            """);
+            """
+        );
 
         Assert.Contains("DOTNET_GCHeapHardLimit=", environments, StringComparison.Ordinal);
         Assert.DoesNotContain(Secret, environments, StringComparison.Ordinal);

@@ -72,7 +72,8 @@ internal sealed class PrintMailboxServer : PrinterMailApi
     /// <summary>As one user without rights, who is nobody where the tests are root.</summary>
     private static async Task<Process> StartDovecotAsync(ScratchFolder folder, int port)
     {
-        await folder.RunAsync($$"""
+        await folder.RunAsync(
+            $$"""
             user=$([ $(id -u) = 0 ] && echo nobody || id -un)
             cat >dovecot.conf <<END
             base_dir = $PWD/run
@@ -105,7 +106,8 @@ internal sealed class PrintMailboxServer : PrinterMailApi
             }
             END
             chown $user .
-            """);
+            """
+        );
         var dovecot = Process.Start("/usr/sbin/dovecot", ["-F", "-c", Path.Combine(folder.Folder, "dovecot.conf")]);
         await Eventually.TrueAsync(() => IsListeningAsync(port));
         return dovecot;
@@ -130,7 +132,8 @@ internal sealed class PrintMailboxServer : PrinterMailApi
     {
         private long _offset;
 
-        public void Advance(TimeSpan time) => Interlocked.Add(ref _offset, (long)(time.TotalSeconds * TimestampFrequency));
+        public void Advance(TimeSpan time) =>
+            Interlocked.Add(ref _offset, (long)(time.TotalSeconds * TimestampFrequency));
 
         public override long GetTimestamp() => base.GetTimestamp() + Interlocked.Read(ref _offset);
     }

@@ -59,9 +59,17 @@ public sealed class PrintProcessTests(KilledApi api) : IClassFixture<KilledApi>
         var (number, pin) = api.Unfinished;
         var rest = StalledUploads.PaddedPdf(KilledApi.MemberBytes - KilledApi.UnfinishedBytes);
 
-        using var retried = await api.PutDocumentAsync(pin, StalledUploads.PaddedPdf(KilledApi.UnfinishedBytes), Cancel);
+        using var retried = await api.PutDocumentAsync(
+            pin,
+            StalledUploads.PaddedPdf(KilledApi.UnfinishedBytes),
+            Cancel
+        );
         using var filled = await api.PutDocumentAsync(await api.RegisterAsync(number: number), rest, Cancel);
-        using var excess = await api.PutDocumentAsync(await api.RegisterAsync(number: number), PdfBuilder.Pages(1), Cancel);
+        using var excess = await api.PutDocumentAsync(
+            await api.RegisterAsync(number: number),
+            PdfBuilder.Pages(1),
+            Cancel
+        );
 
         Assert.Equal(HttpStatusCode.NoContent, retried.StatusCode);
         Assert.Equal(HttpStatusCode.NoContent, filled.StatusCode);

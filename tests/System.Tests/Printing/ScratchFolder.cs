@@ -20,15 +20,19 @@ internal sealed class ScratchFolder : IDisposable
 
     public Task<string> RunAsync(string commands) => new Shell(Folder).RunAsync(commands, Cancel);
 
-    public Task WriteAsync(string name, byte[] content) => File.WriteAllBytesAsync(Path.Combine(Folder, name), content, Cancel);
+    public Task WriteAsync(string name, byte[] content) =>
+        File.WriteAllBytesAsync(Path.Combine(Folder, name), content, Cancel);
 
     /// <summary>How far a PDF's first page is from a picture of tests/samples/expected: the mean over pixels and colours, 0 to 255.</summary>
     public async Task<double> DistanceAsync(byte[] pdf, string expected)
     {
         await WriteAsync("made.pdf", pdf);
         return double.Parse(
-            await RunAsync($"pdftoppm -r 16 -singlefile made.pdf made; vips subtract made.ppm '{Samples.PathOf($"expected/{expected}.png")}' a.v; vips abs a.v b.v; vips avg b.v"),
-            CultureInfo.InvariantCulture);
+            await RunAsync(
+                $"pdftoppm -r 16 -singlefile made.pdf made; vips subtract made.ppm '{Samples.PathOf($"expected/{expected}.png")}' a.v; vips abs a.v b.v; vips avg b.v"
+            ),
+            CultureInfo.InvariantCulture
+        );
     }
 
     /// <summary>Whether a PDF's first page has any colour.</summary>
@@ -36,7 +40,9 @@ internal sealed class ScratchFolder : IDisposable
     {
         await WriteAsync("made.pdf", pdf);
         await RunAsync("pdftoppm -r 16 -singlefile made.pdf made; vips rawsave made.ppm made.rgb");
-        return (await File.ReadAllBytesAsync(Path.Combine(Folder, "made.rgb"), Cancel)).Chunk(3).Any(pixel => pixel.Max() - pixel.Min() > 16);
+        return (await File.ReadAllBytesAsync(Path.Combine(Folder, "made.rgb"), Cancel))
+            .Chunk(3)
+            .Any(pixel => pixel.Max() - pixel.Min() > 16);
     }
 
     public void Dispose() => _folder.Delete(recursive: true);

@@ -12,7 +12,9 @@ public sealed class ConformanceCoverageTests
         var suites = typeof(StorageConformance<>).Assembly.GetTypes().Where(IsSuite).ToList();
         var testClasses = harness.Assembly.GetExportedTypes().Where(type => !type.IsAbstract).ToList();
 
-        var missing = suites.Where(suite => !testClasses.Exists(type => type.IsSubclassOf(suite.MakeGenericType(harness))));
+        var missing = suites.Where(suite =>
+            !testClasses.Exists(type => type.IsSubclassOf(suite.MakeGenericType(harness)))
+        );
 
         Assert.NotEmpty(suites);
         Assert.Empty(missing);

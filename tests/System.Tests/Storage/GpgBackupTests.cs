@@ -22,9 +22,16 @@ public sealed class GpgBackupTests : IDisposable
     [Fact]
     public async Task Backup_WithAPassphrase_OpensWithGpgAndTar()
     {
-        await File.WriteAllBytesAsync(Path.Combine(_folder.Path, "backup"), await BackupSample.CreateAsync(BackupSample.Passphrase), Cancel);
+        await File.WriteAllBytesAsync(
+            Path.Combine(_folder.Path, "backup"),
+            await BackupSample.CreateAsync(BackupSample.Passphrase),
+            Cancel
+        );
 
-        var listed = await new Shell(_folder.Path).RunAsync($"{Gpg} --passphrase '{BackupSample.Passphrase}' -d backup 2>/dev/null | tar -tz", Cancel);
+        var listed = await new Shell(_folder.Path).RunAsync(
+            $"{Gpg} --passphrase '{BackupSample.Passphrase}' -d backup 2>/dev/null | tar -tz",
+            Cancel
+        );
 
         Assert.Equal("backup.json\nactors.db\nfiles/a.pdf\nstate.db", listed);
     }
@@ -32,7 +39,9 @@ public sealed class GpgBackupTests : IDisposable
     [Theory]
     [InlineData("$gpg --store -z 0 plain")]
     [InlineData("$gpg --store -z 6 plain")]
-    [InlineData($"$gpg --rfc2440 --s2k-mode 1 --cipher-algo AES -z 0 --passphrase '{BackupSample.Passphrase}' -c plain")]
+    [InlineData(
+        $"$gpg --rfc2440 --s2k-mode 1 --cipher-algo AES -z 0 --passphrase '{BackupSample.Passphrase}' -c plain"
+    )]
     // a session key packet that names the cipher 0, "plaintext", and a protected data packet with a plain message
     [InlineData(@"printf '\x8c\x04\x04\x00\x00\x08\xd2\xff\x00\x20\x00\x00\x01'; $gpg --store -z 0 plain")]
     public async Task Restore_WithAPassphraseOfWhatItDoesNotAuthenticate_LeavesNothing(string command)
@@ -43,7 +52,9 @@ public sealed class GpgBackupTests : IDisposable
         Assert.True(forged.Length > BackupSample.UploadBytes);
         var target = new Installation(Path.Combine(_folder.Path, "target"), Database: null);
 
-        await Assert.ThrowsAsync<InvalidDataException>(() => target.RestoreAsync(forged, passphrase: BackupSample.Passphrase));
+        await Assert.ThrowsAsync<InvalidDataException>(() =>
+            target.RestoreAsync(forged, passphrase: BackupSample.Passphrase)
+        );
 
         target.AssertFolderIsEmpty();
     }

@@ -7,10 +7,12 @@ namespace Actors.SystemTests.Storage;
 public sealed class PostgresBackupTests : BackupConformance
 {
     [Fact]
-    public async Task Restore_FromSqlite_HasEverything() => await BackupSample.AssertRoundTripAsync(CreateSqlite(), await CreateAsync());
+    public async Task Restore_FromSqlite_HasEverything() =>
+        await BackupSample.AssertRoundTripAsync(CreateSqlite(), await CreateAsync());
 
     [Fact]
-    public async Task Restore_IntoSqlite_HasEverything() => await BackupSample.AssertRoundTripAsync(await CreateAsync(), CreateSqlite());
+    public async Task Restore_IntoSqlite_HasEverything() =>
+        await BackupSample.AssertRoundTripAsync(await CreateAsync(), CreateSqlite());
 
     [Fact]
     public async Task Restore_ThroughPostgresAndBack_HasEveryRowOfEveryTable()
@@ -33,12 +35,16 @@ public sealed class PostgresBackupTests : BackupConformance
         await using (var before = target.Open())
         {
             await before.GetRequiredService<SettingStore>().GetOrCreateAsync("other", () => [1], Cancel);
-            await before.GetRequiredService<Tables>().WriteAsync(
-                """
-                CREATE FUNCTION spoil() RETURNS trigger LANGUAGE plpgsql AS 'BEGIN NEW.reader_name = ''x''; RETURN NEW; END';
-                CREATE TRIGGER spoil BEFORE INSERT ON tally_event FOR EACH ROW EXECUTE FUNCTION spoil()
-                """,
-                parameters: null, Cancel);
+            await before
+                .GetRequiredService<Tables>()
+                .WriteAsync(
+                    """
+                    CREATE FUNCTION spoil() RETURNS trigger LANGUAGE plpgsql AS 'BEGIN NEW.reader_name = ''x''; RETURN NEW; END';
+                    CREATE TRIGGER spoil BEFORE INSERT ON tally_event FOR EACH ROW EXECUTE FUNCTION spoil()
+                    """,
+                    parameters: null,
+                    Cancel
+                );
         }
 
         var problem = await Assert.ThrowsAsync<InvalidDataException>(() => target.RestoreAsync(backup, replace: true));
@@ -57,8 +63,16 @@ public sealed class PostgresBackupTests : BackupConformance
     private static List<string> RowsOf(Installation installation)
     {
         using var connection = installation.ConnectToSqlite();
-        return [.. TableCopy.NamesIn(connection)
-            .SelectMany(table => connection.Query($"SELECT * FROM {table}").Select(row => $"{table} {JsonSerializer.Serialize((IDictionary<string, object>)row)}"))
-            .Order(StringComparer.Ordinal)];
+        return
+        [
+            .. TableCopy
+                .NamesIn(connection)
+                .SelectMany(table =>
+                    connection
+                        .Query($"SELECT * FROM {table}")
+                        .Select(row => $"{table} {JsonSerializer.Serialize((IDictionary<string, object>)row)}")
+                )
+                .Order(StringComparer.Ordinal),
+        ];
     }
 }

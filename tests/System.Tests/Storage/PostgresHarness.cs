@@ -55,7 +55,10 @@ public sealed class PostgresHarness : IStorageHarness
     }
 
     private ServiceProvider Open() =>
-        new ServiceCollection().AddSingleton<TimeProvider>(Clock).AddPostgresStorage(_connectionString, _folder.Path).BuildServiceProvider();
+        new ServiceCollection()
+            .AddSingleton<TimeProvider>(Clock)
+            .AddPostgresStorage(_connectionString, _folder.Path)
+            .BuildServiceProvider();
 
 #pragma warning disable VSTHRD002 // a harness is made by a constructor, on a thread that has no context
     private static string Create() =>

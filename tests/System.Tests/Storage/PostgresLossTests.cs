@@ -112,7 +112,10 @@ public sealed class PostgresLossTests : IDisposable
         {
             await other.OpenAsync(Cancel);
             await ExecuteAsync(other, change);
-            await ExecuteAsync(other, "SELECT pg_terminate_backend(pid, 5000) FROM pg_stat_activity WHERE datname = current_database() AND pid <> pg_backend_pid()");
+            await ExecuteAsync(
+                other,
+                "SELECT pg_terminate_backend(pid, 5000) FROM pg_stat_activity WHERE datname = current_database() AND pid <> pg_backend_pid()"
+            );
         }
 
         Assert.Contains(expected, (await UntilRefusedAsync(log)).Message, StringComparison.Ordinal);
@@ -159,5 +162,6 @@ public sealed class PostgresLossTests : IDisposable
 
     private static async Task<string> NewAsync() => await (await PostgresServer.SharedAsync()).CreateDatabaseAsync();
 
-    private ServiceProvider Open(string database) => new ServiceCollection().AddPostgresStorage(database, _folder.Path).BuildServiceProvider();
+    private ServiceProvider Open(string database) =>
+        new ServiceCollection().AddPostgresStorage(database, _folder.Path).BuildServiceProvider();
 }

@@ -9,17 +9,32 @@ public sealed class PostgresSchemaTests
     {
         var server = await PostgresServer.SharedAsync();
         // How long it takes to connect is the machine's affair here.
-        var options = new PostgresOptions { ConnectionString = await server.CreateDatabaseAsync(), ConnectTimeoutSeconds = 60 };
-
-        var ids = await Task.WhenAll(Enumerable.Range(0, 10).Select(_ => Task.Run(() =>
+        var options = new PostgresOptions
         {
-            using var source = PostgresSetup.Open(options);
-            return Scalar<Guid>(source, "SELECT id FROM storage_generation");
-        })));
+            ConnectionString = await server.CreateDatabaseAsync(),
+            ConnectTimeoutSeconds = 60,
+        };
+
+        var ids = await Task.WhenAll(
+            Enumerable
+                .Range(0, 10)
+                .Select(_ =>
+                    Task.Run(() =>
+                    {
+                        using var source = PostgresSetup.Open(options);
+                        return Scalar<Guid>(source, "SELECT id FROM storage_generation");
+                    })
+                )
+        );
 
         Assert.Single(ids.Distinct());
         using var after = PostgresSetup.Open(options);
-        var scripts = typeof(PostgresOptions).Assembly.GetManifestResourceNames().Count(name => name.StartsWith("schema/postgres/", StringComparison.Ordinal) || name.StartsWith("schema/tables/", StringComparison.Ordinal));
+        var scripts = typeof(PostgresOptions)
+            .Assembly.GetManifestResourceNames()
+            .Count(name =>
+                name.StartsWith("schema/postgres/", StringComparison.Ordinal)
+                || name.StartsWith("schema/tables/", StringComparison.Ordinal)
+            );
         Assert.Equal(scripts, Scalar<long>(after, "SELECT count(DISTINCT scriptname) FROM schemaversions"));
         Assert.Equal(scripts, Scalar<long>(after, "SELECT count(*) FROM schemaversions"));
     }
@@ -33,7 +48,11 @@ public sealed class PostgresSchemaTests
             Execute(source, "INSERT INTO schemaversions (scriptname, applied) VALUES ('999-later.sql', now())");
         }
 
-        Assert.Contains("newer version", Assert.Throws<InvalidDataException>(() => PostgresSetup.Open(options)).Message, StringComparison.Ordinal);
+        Assert.Contains(
+            "newer version",
+            Assert.Throws<InvalidDataException>(() => PostgresSetup.Open(options)).Message,
+            StringComparison.Ordinal
+        );
     }
 
     [Theory]
@@ -46,7 +65,9 @@ public sealed class PostgresSchemaTests
         var database = new NpgsqlConnectionStringBuilder(connection).Database!;
         await server.ExecuteAsync($"ALTER DATABASE {database} {setting}");
 
-        var problem = Assert.ThrowsAny<Exception>(() => PostgresSetup.Open(new PostgresOptions { ConnectionString = connection }));
+        var problem = Assert.ThrowsAny<Exception>(() =>
+            PostgresSetup.Open(new PostgresOptions { ConnectionString = connection })
+        );
 
         Assert.Contains(expected, problem.Message, StringComparison.Ordinal);
     }
@@ -57,7 +78,9 @@ public sealed class PostgresSchemaTests
         var server = await PostgresServer.SharedAsync();
         await server.ExecuteAsync("CREATE DATABASE latin ENCODING 'LATIN1' TEMPLATE template0");
 
-        var problem = Assert.Throws<InvalidDataException>(() => PostgresSetup.Open(new PostgresOptions { ConnectionString = server.ConnectionString("latin") }));
+        var problem = Assert.Throws<InvalidDataException>(() =>
+            PostgresSetup.Open(new PostgresOptions { ConnectionString = server.ConnectionString("latin") })
+        );
 
         Assert.Contains("LATIN1", problem.Message, StringComparison.Ordinal);
     }
@@ -66,7 +89,11 @@ public sealed class PostgresSchemaTests
     public async Task Open_BeforeTheServerIsThere_WaitsForIt()
     {
         await using var late = await PostgresServer.StartAsync();
-        var options = new PostgresOptions { ConnectionString = await late.CreateDatabaseAsync(), StartPatience = TimeSpan.FromMinutes(4) };
+        var options = new PostgresOptions
+        {
+            ConnectionString = await late.CreateDatabaseAsync(),
+            StartPatience = TimeSpan.FromMinutes(4),
+        };
         await late.StopAsync();
         var waits = new FirstLine();
         var opening = Task.Run(() => PostgresSetup.Open(options, logger: waits), TestContext.Current.CancellationToken);
@@ -84,7 +111,12 @@ public sealed class PostgresSchemaTests
     public async Task Open_RefusedByTheServer_DoesNotWait(string wrong)
     {
         var server = await PostgresServer.SharedAsync();
-        var options = new PostgresOptions { ConnectionString = $"{server.ConnectionString("postgres")};{wrong}", StartPatience = TimeSpan.FromDays(1), ConnectTimeoutSeconds = 60 };
+        var options = new PostgresOptions
+        {
+            ConnectionString = $"{server.ConnectionString("postgres")};{wrong}",
+            StartPatience = TimeSpan.FromDays(1),
+            ConnectTimeoutSeconds = 60,
+        };
 
         Assert.Throws<IOException>(() => PostgresSetup.Open(options));
     }
@@ -96,13 +128,21 @@ public sealed class PostgresSchemaTests
         await using var before = NpgsqlDataSource.Create(options.ConnectionString);
         Execute(before, "CREATE TABLE storage_version (number integer)");
 
-        Assert.Contains("old version", Assert.Throws<InvalidDataException>(() => PostgresSetup.Open(options)).Message, StringComparison.Ordinal);
+        Assert.Contains(
+            "old version",
+            Assert.Throws<InvalidDataException>(() => PostgresSetup.Open(options)).Message,
+            StringComparison.Ordinal
+        );
 
         Assert.Equal(1, Scalar<long>(before, "SELECT count(*) FROM pg_tables WHERE schemaname = 'public'"));
     }
 
     private static async Task<PostgresOptions> NewAsync() =>
-        new() { ConnectionString = await (await PostgresServer.SharedAsync()).CreateDatabaseAsync(), ConnectTimeoutSeconds = 60 };
+        new()
+        {
+            ConnectionString = await (await PostgresServer.SharedAsync()).CreateDatabaseAsync(),
+            ConnectTimeoutSeconds = 60,
+        };
 
     private static T Scalar<T>(NpgsqlDataSource source, string sql)
     {

@@ -43,17 +43,24 @@ public sealed class SqliteKillTests
     }
 
     private static Process StartWriter(string folder) =>
-        Process.Start(new ProcessStartInfo("dotnet", [typeof(SqliteWriter).Assembly.Location, SqliteWriter.Command, folder])
-        {
-            UseShellExecute = false,
-            RedirectStandardInput = true,
-            RedirectStandardOutput = true,
-        })!;
+        Process.Start(
+            new ProcessStartInfo("dotnet", [typeof(SqliteWriter).Assembly.Location, SqliteWriter.Command, folder])
+            {
+                UseShellExecute = false,
+                RedirectStandardInput = true,
+                RedirectStandardOutput = true,
+            }
+        )!;
 
     private static async Task CheckAsync(string folder, List<string> lines)
     {
         await using var storage = Open(folder);
-        Assert.Equal(["ok"], await storage.GetRequiredService<Tables>().ListAsync("PRAGMA integrity_check", parameters: null, row => row.GetString(0), Cancel));
+        Assert.Equal(
+            ["ok"],
+            await storage
+                .GetRequiredService<Tables>()
+                .ListAsync("PRAGMA integrity_check", parameters: null, row => row.GetString(0), Cancel)
+        );
         var (log, settings) = (storage.GetRequiredService<ITallyLog>(), storage.GetRequiredService<SettingStore>());
         foreach (var line in lines.Select(line => line.Split(' ')))
         {
@@ -68,5 +75,6 @@ public sealed class SqliteKillTests
         }
     }
 
-    private static ServiceProvider Open(string folder) => new ServiceCollection().AddSqliteStorage(folder).BuildServiceProvider();
+    private static ServiceProvider Open(string folder) =>
+        new ServiceCollection().AddSqliteStorage(folder).BuildServiceProvider();
 }

@@ -28,8 +28,22 @@ public sealed class CodeSheetTests(TallyApi api) : IClassFixture<TallyApi>, IAsy
     [MemberData(nameof(Formats))]
     public async Task PrintCodes_FullSheet_EveryCodeDecodesFromThePicture(string format)
     {
-        string[] names = ["Zoé Müller", "Marie-Charlotte de La Rochefoucauld-Montbel", "Пётр Чайковский", "Łukasz Dvořák"];
-        await ImportAsync("Name;Ticket #;Category\n" + string.Join('\n', Enumerable.Range(0, LabelFormat.Named(format).PerSheet).Select(i => $"{names[i % 4]};{i};Tarif réduit")));
+        string[] names =
+        [
+            "Zoé Müller",
+            "Marie-Charlotte de La Rochefoucauld-Montbel",
+            "Пётр Чайковский",
+            "Łukasz Dvořák",
+        ];
+        await ImportAsync(
+            "Name;Ticket #;Category\n"
+                + string.Join(
+                    '\n',
+                    Enumerable
+                        .Range(0, LabelFormat.Named(format).PerSheet)
+                        .Select(i => $"{names[i % 4]};{i};Tarif réduit")
+                )
+        );
 
         var scanned = await (await PrintAsync($"format={format}")).ScanAsync($"codes-{format}");
 
@@ -46,7 +60,9 @@ public sealed class CodeSheetTests(TallyApi api) : IClassFixture<TallyApi>, IAsy
         var zoe = $"The fair Zoé Dvořák {(await _campaign.LinksAsync($"{people[1].Id}")).Code} ";
 
         Assert.Equal(
-            [$"The fair Élise Nguyen {people[2].Code} ", $"{zoe}The fair Пётр Чайковский {people[3].Code} "], await (await PrintAsync("skip=9")).ReadPagesAsync());
+            [$"The fair Élise Nguyen {people[2].Code} ", $"{zoe}The fair Пётр Чайковский {people[3].Code} "],
+            await (await PrintAsync("skip=9")).ReadPagesAsync()
+        );
         Assert.Equal([zoe], await (await PrintAsync($"certificate={people[1].Id}")).ReadPagesAsync());
     }
 
@@ -65,5 +81,6 @@ public sealed class CodeSheetTests(TallyApi api) : IClassFixture<TallyApi>, IAsy
         return [.. people.OrderBy(person => person.Name, StringComparer.Ordinal)];
     }
 
-    private async Task<Printout> PrintAsync(string query) => new(await _campaign.Staff.GetByteArrayAsync(Route($"codes.pdf?{query}"), Stop));
+    private async Task<Printout> PrintAsync(string query) =>
+        new(await _campaign.Staff.GetByteArrayAsync(Route($"codes.pdf?{query}"), Stop));
 }

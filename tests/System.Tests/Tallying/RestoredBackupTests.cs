@@ -18,10 +18,17 @@ public sealed class RestoredBackupTests
         await ScanAsync(client, reader, certificates[1]);
         var textCursor = (await SyncAsync(client, reader, since: ""))["timestamp"]!;
         var numericCursor = (await SyncAsync(client, reader, since: 1))["timestamp"]!;
-        Assert.Equal((JsonValueKind.String, JsonValueKind.Number), (textCursor.GetValueKind(), numericCursor.GetValueKind()));
+        Assert.Equal(
+            (JsonValueKind.String, JsonValueKind.Number),
+            (textCursor.GetValueKind(), numericCursor.GetValueKind())
+        );
 
         await server.KillAsync();
-        Assert.StartsWith("Restored and compared", await RunAsync(server, "restore - --replace <evening.backup"), StringComparison.Ordinal);
+        Assert.StartsWith(
+            "Restored and compared",
+            await RunAsync(server, "restore - --replace <evening.backup"),
+            StringComparison.Ordinal
+        );
         await server.RestartAsync(Cancel);
 
         Assert.Equal([kept], await ReadEventsAsync(textCursor));
@@ -41,28 +48,47 @@ public sealed class RestoredBackupTests
         var certificates = new string[3];
         for (var i = 0; i < certificates.Length; i++)
         {
-            using var certificate = await client.PostAsJsonAsync("/qrcode/fair/save-certificate/".ToUri(), new { data = new { name = "Ada" } }, Cancel);
+            using var certificate = await client.PostAsJsonAsync(
+                "/qrcode/fair/save-certificate/".ToUri(),
+                new { data = new { name = "Ada" } },
+                Cancel
+            );
             certificates[i] = (string)(await TallyCampaign.DataAsync(certificate))["uuid"]!;
         }
 
-        using var reader = await client.PostAsJsonAsync("/qrcode/fair/save-reader/".ToUri(), new { name = "Gate", enable_tallying = true }, Cancel);
+        using var reader = await client.PostAsJsonAsync(
+            "/qrcode/fair/save-reader/".ToUri(),
+            new { name = "Gate", enable_tallying = true },
+            Cancel
+        );
         return ((string)(await TallyCampaign.DataAsync(reader))["uuid"]!, certificates);
     }
 
     private static async Task<string> ScanAsync(HttpClient client, string reader, string certificate)
     {
         var id = Guid.NewGuid().ToString();
-        using var answer = await client.PostAsJsonAsync($"/pointage/?uuid={reader}".ToUri(), new { events = new[] { TallyCampaign.Scan(certificate, id) } }, Cancel);
+        using var answer = await client.PostAsJsonAsync(
+            $"/pointage/?uuid={reader}".ToUri(),
+            new { events = new[] { TallyCampaign.Scan(certificate, id) } },
+            Cancel
+        );
         Assert.Equal("first", (string?)(await TallyCampaign.DataAsync(answer))["outcomes"]![id]!["outcome"]);
         return id;
     }
 
     private static async Task<JsonNode> SyncAsync(HttpClient client, string reader, object since)
     {
-        using var answer = await client.PostAsJsonAsync($"/pointage/?uuid={reader}".ToUri(), new { events = Array.Empty<object>(), since }, Cancel);
+        using var answer = await client.PostAsJsonAsync(
+            $"/pointage/?uuid={reader}".ToUri(),
+            new { events = Array.Empty<object>(), since },
+            Cancel
+        );
         return await TallyCampaign.DataAsync(answer);
     }
 
     private static Task<string> RunAsync(ApiProcess server, string command) =>
-        new Shell(server.DataPath) { Variables = { ["Data__Path"] = server.DataPath } }.RunAsync($"dotnet '{Programs.PathOf(Programs.Api)}' {command}", Cancel);
+        new Shell(server.DataPath) { Variables = { ["Data__Path"] = server.DataPath } }.RunAsync(
+            $"dotnet '{Programs.PathOf(Programs.Api)}' {command}",
+            Cancel
+        );
 }

@@ -32,7 +32,8 @@ public sealed class SpreadsheetExportTests(TallyApi api) : IClassFixture<TallyAp
 
         // The control file shows that these import options do evaluate formulas.
         await WriteAsync("control.csv", "=1+1\n"u8.ToArray());
-        var withFormulas = await new Shell(_folder).RunAsync("""
+        var withFormulas = await new Shell(_folder).RunAsync(
+            """
             convert() {
               soffice -env:UserInstallation=file://$PWD/profile --headless --convert-to fods "$@" >/dev/null 2>&1
             }
@@ -42,12 +43,15 @@ public sealed class SpreadsheetExportTests(TallyApi api) : IClassFixture<TallyAp
             done
             convert --outdir xlsx workbook.xlsx
             grep -l 'table:formula=' {44,59,9}/{control,en,fr,prints}.fods xlsx/workbook.fods
-            """, Stop);
+            """,
+            Stop
+        );
 
         Assert.Equal(["44/control.fods", "59/control.fods", "9/control.fods"], withFormulas.Trim().Split('\n'));
     }
 
-    private Task WriteAsync(string name, byte[] content) => File.WriteAllBytesAsync(Path.Combine(_folder, name), content, Stop);
+    private Task WriteAsync(string name, byte[] content) =>
+        File.WriteAllBytesAsync(Path.Combine(_folder, name), content, Stop);
 
     private async Task RecordPrintAsync(string surname)
     {

@@ -23,33 +23,89 @@ public sealed class SecretsInLogsTests(ApiFactory api) : IClassFixture<ApiFactor
     };
 
     /// <summary>What opens nothing and is known to many.</summary>
-    private static readonly HashSet<string> s_public = new(["slug", "eventId", "fileId", "job", "memberId", "printId", "readerId", "campaign", "year", "month", "group", "template", "documentName", "reference", "name", "*grainName", "*path", "**path", "*address", "page"], StringComparer.Ordinal);
+    private static readonly HashSet<string> s_public = new(
+        [
+            "slug",
+            "eventId",
+            "fileId",
+            "job",
+            "memberId",
+            "printId",
+            "readerId",
+            "campaign",
+            "year",
+            "month",
+            "group",
+            "template",
+            "documentName",
+            "reference",
+            "name",
+            "*grainName",
+            "*path",
+            "**path",
+            "*address",
+            "page",
+        ],
+        StringComparer.Ordinal
+    );
 
     /// <summary>Routes whose parameter of a name above is a public one.</summary>
     private static readonly HashSet<string> s_exceptions = new(
         [
             // the key of a dossier and the code of a rule
-            "/api/alerts/{key}/{code:int}", "/api/dossiers/{key}", "/api/dossiers/{key}/certificate",
+            "/api/alerts/{key}/{code:int}",
+            "/api/dossiers/{key}",
+            "/api/dossiers/{key}/certificate",
             // public ids
             "/api/sessions/{id}",
-            "/api/tokens/{id}", "/api/users/{id}/tokens", "/api/groups/{id}/members/", "/api/notifications/{id}", "/api/print/terminals/{id}/commands",
-            "/bbb/{slug}/meeting/{guid}/links/{id}", "/bbb/{slug}/meeting/{guid}/links/{id}/invitation",
-            "/push/notifications/{id}/ack", "/push/notifications/{id}/deliveries", "/push/notifications/{id}/forget", "/push/notifications/{id}/shown",
-            "/api/print/terminals/{id}", "/api/print/terminals/{id}/jobs/{jobId}", "/console/print/terminals/{terminalId}/jobs",
-            "/api/push/users/{id}", "/api/push/users/{id}/messages", "/api/push/groups/{id}",
-            "/push/subscriptions/{id}", "/push/subscriptions/{id}/test",
-            "/api/webhooks/{id}/", "/api/webhooks/{id}/disable", "/api/webhooks/{id}/enable", "/api/webhooks/{id}/secret", "/api/webhooks/{id}/test",
-            "/api/webhooks/{id}/deliveries", "/api/webhooks/{id}/deliveries/{eventId}/resend", "/api/webhooks/{id}/deliveries/{eventId}/skip",
+            "/api/tokens/{id}",
+            "/api/users/{id}/tokens",
+            "/api/groups/{id}/members/",
+            "/api/notifications/{id}",
+            "/api/print/terminals/{id}/commands",
+            "/bbb/{slug}/meeting/{guid}/links/{id}",
+            "/bbb/{slug}/meeting/{guid}/links/{id}/invitation",
+            "/push/notifications/{id}/ack",
+            "/push/notifications/{id}/deliveries",
+            "/push/notifications/{id}/forget",
+            "/push/notifications/{id}/shown",
+            "/api/print/terminals/{id}",
+            "/api/print/terminals/{id}/jobs/{jobId}",
+            "/console/print/terminals/{terminalId}/jobs",
+            "/api/push/users/{id}",
+            "/api/push/users/{id}/messages",
+            "/api/push/groups/{id}",
+            "/push/subscriptions/{id}",
+            "/push/subscriptions/{id}/test",
+            "/api/webhooks/{id}/",
+            "/api/webhooks/{id}/disable",
+            "/api/webhooks/{id}/enable",
+            "/api/webhooks/{id}/secret",
+            "/api/webhooks/{id}/test",
+            "/api/webhooks/{id}/deliveries",
+            "/api/webhooks/{id}/deliveries/{eventId}/resend",
+            "/api/webhooks/{id}/deliveries/{eventId}/skip",
             "/console/webhooks/{id}",
         ],
-        StringComparer.Ordinal);
+        StringComparer.Ordinal
+    );
 
     private static CancellationToken Stop => TestContext.Current.CancellationToken;
 
     [Fact]
     public async Task Log_AtItsMostTalkative_HasNothingThatOpensSomething()
     {
-        await using var server = await ApiProcess.StartAsync(Stop, "--Logging:LogLevel:Default", "Debug", "--Logging:LogLevel:Microsoft", "Debug", "--Bbb:Demo", "true", "--Push:Demo", "true");
+        await using var server = await ApiProcess.StartAsync(
+            Stop,
+            "--Logging:LogLevel:Default",
+            "Debug",
+            "--Logging:LogLevel:Microsoft",
+            "Debug",
+            "--Bbb:Demo",
+            "true",
+            "--Push:Demo",
+            "true"
+        );
         using var client = server.CreateClient();
         foreach (var route in Routes.Of(api).Where(route => !s_exceptions.Contains(route.Pattern)))
         {
@@ -62,11 +118,20 @@ public sealed class SecretsInLogsTests(ApiFactory api) : IClassFixture<ApiFactor
         await Eventually.TrueAsync(() => server.Output.Contains("the-last-line", StringComparison.Ordinal));
 
         var lines = server.Output.Split('\n');
-        Assert.Empty(s_secrets.SelectMany(secret => lines.Where(line => line.Contains(secret.Value, StringComparison.OrdinalIgnoreCase)).Take(2).Select(line => $"{secret.Key}: {line}")));
+        Assert.Empty(
+            s_secrets.SelectMany(secret =>
+                lines
+                    .Where(line => line.Contains(secret.Value, StringComparison.OrdinalIgnoreCase))
+                    .Take(2)
+                    .Select(line => $"{secret.Key}: {line}")
+            )
+        );
 
         static string ValueOf(string parameter) =>
             s_secrets.TryGetValue(parameter, out var value) ? value
             : s_public.Contains(parameter) ? "x1"
-            : throw new InvalidOperationException($"Does a parameter '{parameter}' open anything? Say so in this test.");
+            : throw new InvalidOperationException(
+                $"Does a parameter '{parameter}' open anything? Say so in this test."
+            );
     }
 }

@@ -12,29 +12,75 @@ public sealed class TraceExportTests
     {
         await using var collector = await TraceCollector.StartAsync();
         var metrics = $"127.0.0.1:{LoopbackPorts.Next()}";
-        await using var api = await ApiProcess.StartAsync(Cancel, [.. collector.Settings, $"--Prometheus:Listen={metrics}"]);
+        await using var api = await ApiProcess.StartAsync(
+            Cancel,
+            [.. collector.Settings, $"--Prometheus:Listen={metrics}"]
+        );
         using var client = api.CreateClient();
-        Assert.Matches("actors_tallying_scans_total.*Unconfirmed.* 0", await client.GetStringAsync(new Uri($"http://{metrics}/metrics"), Cancel));
-        Assert.Equal(HttpStatusCode.NotFound, (await client.GetAsync("/metrics?access_token=act_secret".ToUri(), Cancel)).StatusCode);
-        (await client.PutAsJsonAsync("/api/campaigns/secret-party", new { name = "Door" }, Cancel)).EnsureSuccessStatusCode();
-        var people = Enumerable.Range(0, RequestSampler.MaxChildren + 20).Select(_ => new { uuid = Guid.NewGuid(), data = new { name = "Lovelace" } }).ToList();
-        (await client.PostAsJsonAsync("/api/campaigns/secret-party/certificates", people, Cancel)).EnsureSuccessStatusCode();
+        Assert.Matches(
+            "actors_tallying_scans_total.*Unconfirmed.* 0",
+            await client.GetStringAsync(new Uri($"http://{metrics}/metrics"), Cancel)
+        );
+        Assert.Equal(
+            HttpStatusCode.NotFound,
+            (await client.GetAsync("/metrics?access_token=act_secret".ToUri(), Cancel)).StatusCode
+        );
+        (
+            await client.PutAsJsonAsync("/api/campaigns/secret-party", new { name = "Door" }, Cancel)
+        ).EnsureSuccessStatusCode();
+        var people = Enumerable
+            .Range(0, RequestSampler.MaxChildren + 20)
+            .Select(_ => new { uuid = Guid.NewGuid(), data = new { name = "Lovelace" } })
+            .ToList();
+        (
+            await client.PostAsJsonAsync("/api/campaigns/secret-party/certificates", people, Cancel)
+        ).EnsureSuccessStatusCode();
 
-        await Task.WhenAll(people.Take(12).Select(async person =>
-        {
-            var reader = Guid.NewGuid();
-            (await client.PostAsJsonAsync($"/qrcode/secret-party/save-reader/{reader}", new { name = "Door", tally = true }, Cancel)).EnsureSuccessStatusCode();
-            var scan = new { certificate = person.uuid, @event = Guid.NewGuid(), timestamp = TimeProvider.System.GetUtcNow().ToUnixTimeSeconds() };
-            (await client.PostAsJsonAsync($"/pointage/?uuid={reader}", new { events = new[] { scan } }, Cancel)).EnsureSuccessStatusCode();
-        }));
+        await Task.WhenAll(
+            people
+                .Take(12)
+                .Select(async person =>
+                {
+                    var reader = Guid.NewGuid();
+                    (
+                        await client.PostAsJsonAsync(
+                            $"/qrcode/secret-party/save-reader/{reader}",
+                            new { name = "Door", tally = true },
+                            Cancel
+                        )
+                    ).EnsureSuccessStatusCode();
+                    var scan = new
+                    {
+                        certificate = person.uuid,
+                        @event = Guid.NewGuid(),
+                        timestamp = TimeProvider.System.GetUtcNow().ToUnixTimeSeconds(),
+                    };
+                    (
+                        await client.PostAsJsonAsync(
+                            $"/pointage/?uuid={reader}",
+                            new { events = new[] { scan } },
+                            Cancel
+                        )
+                    ).EnsureSuccessStatusCode();
+                })
+        );
 
         var paths = await collector.WaitForPathsAsync("POST /pointage", "INSERT INTO tally_event", 12, Cancel);
         Assert.Equal(12, paths.DistinctBy(path => path[^1].Trace).Count());
-        Assert.All(paths, path => Assert.Matches("IReaderGrain.*ICertificateGrain.*SQL write$", string.Join(' ', path.Select(span => span.Name))));
+        Assert.All(paths, path =>
+            Assert.Matches(
+                "IReaderGrain.*ICertificateGrain.*SQL write$",
+                string.Join(' ', path.Select(span => span.Name))
+            )
+        );
         // The statement that writes the batch's audit record joins the trace from outside, beyond the limit.
         var mostChildren = collector.Spans.CountBy(span => span.Parent).Max(children => children.Value);
         Assert.InRange(mostChildren, RequestSampler.MaxChildren, RequestSampler.MaxChildren + 1);
-        Assert.All(collector.Spans.Where(span => span.Parent is ""), root => Assert.Matches("^(GET$|PUT /|POST /)", root.Name));
-        Assert.All(collector.Spans, span => Assert.DoesNotMatch("[0-9a-f]{8}-?[0-9a-f]{4}-?4[0-9a-f]{3}|secret-party|act_|Lovelace", span.Text));
+        Assert.All(collector.Spans.Where(span => span.Parent is ""), root =>
+            Assert.Matches("^(GET$|PUT /|POST /)", root.Name)
+        );
+        Assert.All(collector.Spans, span =>
+            Assert.DoesNotMatch("[0-9a-f]{8}-?[0-9a-f]{4}-?4[0-9a-f]{3}|secret-party|act_|Lovelace", span.Text)
+        );
     }
 }

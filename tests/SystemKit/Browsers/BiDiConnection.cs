@@ -12,9 +12,7 @@ internal sealed class BiDiConnection : IAsyncDisposable
     private Task _listening = Task.CompletedTask;
     private int _number;
 
-    private BiDiConnection()
-    {
-    }
+    private BiDiConnection() { }
 
     public static async Task<BiDiConnection> OpenAsync(Uri address, CancellationToken cancellationToken)
     {
@@ -30,7 +28,14 @@ internal sealed class BiDiConnection : IAsyncDisposable
     {
         var number = Interlocked.Increment(ref _number);
         var answer = _asked[number] = new(TaskCreationOptions.RunContinuationsAsynchronously);
-        var text = JsonSerializer.SerializeToUtf8Bytes(new JsonObject { ["id"] = number, ["method"] = method, ["params"] = parameters });
+        var text = JsonSerializer.SerializeToUtf8Bytes(
+            new JsonObject
+            {
+                ["id"] = number,
+                ["method"] = method,
+                ["params"] = parameters,
+            }
+        );
         await _turn.WaitAsync();
         try
         {
@@ -58,7 +63,10 @@ internal sealed class BiDiConnection : IAsyncDisposable
         using var message = new MemoryStream();
         try
         {
-            while (await _socket.ReceiveAsync(buffer.AsMemory(), CancellationToken.None) is { MessageType: not WebSocketMessageType.Close } received)
+            while (
+                await _socket.ReceiveAsync(buffer.AsMemory(), CancellationToken.None)
+                    is { MessageType: not WebSocketMessageType.Close } received
+            )
             {
                 await message.WriteAsync(buffer.AsMemory(0, received.Count));
                 if (received.EndOfMessage)
@@ -68,7 +76,8 @@ internal sealed class BiDiConnection : IAsyncDisposable
                 }
             }
         }
-        catch (Exception gone) when (gone is WebSocketException or OperationCanceledException or ObjectDisposedException)
+        catch (Exception gone)
+            when (gone is WebSocketException or OperationCanceledException or ObjectDisposedException)
         {
             // the browser was closed
         }

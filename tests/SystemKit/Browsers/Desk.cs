@@ -22,14 +22,29 @@ public sealed class Desk : IAsyncDisposable
 
     /// <summary>Opens a page of the console.</summary>
     /// <param name="token">What to sign in with; null to stay signed out.</param>
-    public static async Task<Desk> OpenAsync(Uri site, string path = "/console", string? token = ApiProcess.AdminToken, string locale = "en-GB")
+    public static async Task<Desk> OpenAsync(
+        Uri site,
+        string path = "/console",
+        string? token = ApiProcess.AdminToken,
+        string locale = "en-GB"
+    )
     {
         var context = await SharedBrowser.NewContextAsync(
-            new() { BaseURL = site.ToString(), IgnoreHTTPSErrors = true, Locale = locale, ViewportSize = new() { Width = 1280, Height = 800 } });
+            new()
+            {
+                BaseURL = site.ToString(),
+                IgnoreHTTPSErrors = true,
+                Locale = locale,
+                ViewportSize = new() { Width = 1280, Height = 800 },
+            }
+        );
         context.SetDefaultTimeout(Phone.PatienceMs);
         if (token is not null)
         {
-            await context.APIRequest.PostAsync("/console/sign-in", new() { Form = context.APIRequest.CreateFormData().Set("token", token), MaxRedirects = 0 });
+            await context.APIRequest.PostAsync(
+                "/console/sign-in",
+                new() { Form = context.APIRequest.CreateFormData().Set("token", token), MaxRedirects = 0 }
+            );
         }
 
         var desk = new Desk(await context.NewPageAsync());
@@ -38,7 +53,8 @@ public sealed class Desk : IAsyncDisposable
         return desk;
     }
 
-    public ILocator Field(string label) => Front.GetByLabel(label, new() { Exact = true }).And(Page.Locator("input, select, textarea"));
+    public ILocator Field(string label) =>
+        Front.GetByLabel(label, new() { Exact = true }).And(Page.Locator("input, select, textarea"));
 
     /// <summary>The rows of tables that contain a text.</summary>
     public ILocator Row(string text = "") => Main.Locator("tbody tr").Filter(new() { HasText = text });
@@ -47,8 +63,11 @@ public sealed class Desk : IAsyncDisposable
     public ILocator Value(string name) => Main.Locator($"dt:text-is(\"{name}\") + dd");
 
     /// <summary>Clicks the button or link with exactly these words.</summary>
-    public Task ClickAsync(string words, ILocator? within = null) => (within ?? Front).GetByRole(AriaRole.Button, new() { Name = words, Exact = true })
-        .Or((within ?? Front).GetByRole(AriaRole.Link, new() { Name = words, Exact = true })).ClickAsync();
+    public Task ClickAsync(string words, ILocator? within = null) =>
+        (within ?? Front)
+            .GetByRole(AriaRole.Button, new() { Name = words, Exact = true })
+            .Or((within ?? Front).GetByRole(AriaRole.Link, new() { Name = words, Exact = true }))
+            .ClickAsync();
 
     /// <summary>Follows a link of the menu.</summary>
     public Task GoAsync(string words) => ClickAsync(words, Page.Locator("#menu"));
@@ -64,7 +83,15 @@ public sealed class Desk : IAsyncDisposable
     public async Task ChooseFileAsync(string name, byte[] content)
     {
         await Page.WaitForFunctionAsync("() => document.querySelector('[type=file]')?._blazorInputFileNextFileId >= 0");
-        await Main.Locator("[type=file]").SetInputFilesAsync(new FilePayload { Name = name, MimeType = "application/octet-stream", Buffer = content });
+        await Main.Locator("[type=file]")
+            .SetInputFilesAsync(
+                new FilePayload
+                {
+                    Name = name,
+                    MimeType = "application/octet-stream",
+                    Buffer = content,
+                }
+            );
     }
 
     /// <summary>Clicks and returns the file that comes.</summary>
@@ -79,7 +106,9 @@ public sealed class Desk : IAsyncDisposable
         if (Environment.GetEnvironmentVariable("ACTORS_PICTURES") is { } folder)
         {
             // where a test that failed was left
-            await Page.ScreenshotAsync(new() { Path = Path.Combine(folder, $"last{new Uri(Page.Url).AbsolutePath.Replace('/', '-')}.png") });
+            await Page.ScreenshotAsync(
+                new() { Path = Path.Combine(folder, $"last{new Uri(Page.Url).AbsolutePath.Replace('/', '-')}.png") }
+            );
         }
 
         await Page.Context.CloseAsync();

@@ -50,12 +50,24 @@ public sealed partial class Firefox : IAsyncDisposable
     private Firefox(string program, int port, string settings)
     {
         File.WriteAllText(Path.Combine(_profile, "user.js"), $"{CommonSettings}\n{LeanSettings}\n{settings}");
-        _process = Process.Start(new ProcessStartInfo(program, ["--headless", "--no-remote", "--remote-allow-system-access", $"--remote-debugging-port={port}", "--profile", _profile])
-        {
-            UseShellExecute = false,
-            RedirectStandardError = true,
-            RedirectStandardOutput = true,
-        })!;
+        _process = Process.Start(
+            new ProcessStartInfo(
+                program,
+                [
+                    "--headless",
+                    "--no-remote",
+                    "--remote-allow-system-access",
+                    $"--remote-debugging-port={port}",
+                    "--profile",
+                    _profile,
+                ]
+            )
+            {
+                UseShellExecute = false,
+                RedirectStandardError = true,
+                RedirectStandardOutput = true,
+            }
+        )!;
         _process.OutputDataReceived += static (_, _) => { };
         _process.BeginOutputReadLine();
     }
@@ -87,9 +99,18 @@ public sealed partial class Firefox : IAsyncDisposable
         Require();
         var port = LoopbackPorts.Next();
         await host.ExposeAsync(port);
-        var firefox = await ConnectAsync(new Firefox(await host.WrapAsync(ProgramPath), port, CameraSettings), CancellationToken.None);
+        var firefox = await ConnectAsync(
+            new Firefox(await host.WrapAsync(ProgramPath), port, CameraSettings),
+            CancellationToken.None
+        );
         await firefox._connection.AskAsync(
-            "browsingContext.setViewport", new JsonObject { ["context"] = firefox._page, ["viewport"] = new JsonObject { ["width"] = 360, ["height"] = 740 } });
+            "browsingContext.setViewport",
+            new JsonObject
+            {
+                ["context"] = firefox._page,
+                ["viewport"] = new JsonObject { ["width"] = 360, ["height"] = 740 },
+            }
+        );
         return firefox;
     }
 
@@ -106,9 +127,13 @@ public sealed partial class Firefox : IAsyncDisposable
                 }
             };
             firefox._process.BeginErrorReadLine();
-            firefox._connection = await BiDiConnection.OpenAsync(new Uri(await address.Task.WaitAsync(Patience, cancellationToken) + "/session"), cancellationToken);
+            firefox._connection = await BiDiConnection.OpenAsync(
+                new Uri(await address.Task.WaitAsync(Patience, cancellationToken) + "/session"),
+                cancellationToken
+            );
             await firefox._connection.AskAsync("session.new", new JsonObject { ["capabilities"] = new JsonObject() });
-            firefox._page = (string)(await firefox._connection.AskAsync("browsingContext.getTree", []))["contexts"]![0]!["context"]!;
+            firefox._page = (string)
+                (await firefox._connection.AskAsync("browsingContext.getTree", []))["contexts"]![0]!["context"]!;
             return firefox;
         }
         catch
@@ -119,27 +144,46 @@ public sealed partial class Firefox : IAsyncDisposable
     }
 
     /// <summary>Its user says yes when pages of an origin ask whether they may notify him.</summary>
-    public Task AllowNotificationsAsync(string origin) => _connection.AskAsync("permissions.setPermission", new JsonObject
-    {
-        ["descriptor"] = new JsonObject { ["name"] = "notifications" },
-        ["state"] = "granted",
-        ["origin"] = origin,
-    });
+    public Task AllowNotificationsAsync(string origin) =>
+        _connection.AskAsync(
+            "permissions.setPermission",
+            new JsonObject
+            {
+                ["descriptor"] = new JsonObject { ["name"] = "notifications" },
+                ["state"] = "granted",
+                ["origin"] = origin,
+            }
+        );
 
     /// <summary>Opens an address in the first tab.</summary>
     public Task GoToAsync(string url) =>
-        _connection.AskAsync("browsingContext.navigate", new JsonObject { ["context"] = _page, ["url"] = url, ["wait"] = "complete" });
+        _connection.AskAsync(
+            "browsingContext.navigate",
+            new JsonObject
+            {
+                ["context"] = _page,
+                ["url"] = url,
+                ["wait"] = "complete",
+            }
+        );
 
     /// <summary>The addresses of all tabs.</summary>
     public async Task<IReadOnlyList<string>> TabsAsync() =>
-        [.. (await _connection.AskAsync("browsingContext.getTree", []))["contexts"]!.AsArray().Select(context => (string)context!["url"]!)];
+        [
+            .. (await _connection.AskAsync("browsingContext.getTree", []))["contexts"]!
+                .AsArray()
+                .Select(context => (string)context!["url"]!),
+        ];
 
     /// <summary>What an expression of the page comes to, as a text; awaited when it is a promise. The page takes it for a click.</summary>
     public Task<string?> RunAsync(string expression) => RunAsync(_page, expression);
 
     /// <summary>Clicks the first element that a selector finds, once there is one that is shown.</summary>
-    public Task ClickAsync(string selector) => UntilAsync(
-        $"(() => {{ const found = document.querySelector('{selector}'); if (!found || !found.checkVisibility()) return 'no'; found.click(); return 'yes'; }})()", "yes");
+    public Task ClickAsync(string selector) =>
+        UntilAsync(
+            $"(() => {{ const found = document.querySelector('{selector}'); if (!found || !found.checkVisibility()) return 'no'; found.click(); return 'yes'; }})()",
+            "yes"
+        );
 
     /// <summary>Waits until an expression of the page comes to a text.</summary>
     public async Task UntilAsync(string expression, string expected)
@@ -149,7 +193,9 @@ public sealed partial class Firefox : IAsyncDisposable
         {
             if (TimeProvider.System.GetElapsedTime(began) > Patience)
             {
-                throw new TimeoutException($"Not '{expected}' but '{found}' after {Patience.TotalSeconds.ToString(CultureInfo.InvariantCulture)} s: {expression}");
+                throw new TimeoutException(
+                    $"Not '{expected}' but '{found}' after {Patience.TotalSeconds.ToString(CultureInfo.InvariantCulture)} s: {expression}"
+                );
             }
 
             await Task.Delay(Pause, TimeProvider.System);
@@ -157,9 +203,12 @@ public sealed partial class Firefox : IAsyncDisposable
     }
 
     /// <summary>What its notifications say at the moment: title and text, apart by a line.</summary>
-    public async Task<IReadOnlyList<string>> NotificationsAsync() => (await InsideAsync(
-        "[...Services.wm.getEnumerator('alert:alert')].map((shown) => `${shown.arguments[1]}|${shown.arguments[2]}`).join('\\n')"))
-        .Split('\n', StringSplitOptions.RemoveEmptyEntries);
+    public async Task<IReadOnlyList<string>> NotificationsAsync() =>
+        (
+            await InsideAsync(
+                "[...Services.wm.getEnumerator('alert:alert')].map((shown) => `${shown.arguments[1]}|${shown.arguments[2]}`).join('\\n')"
+            )
+        ).Split('\n', StringSplitOptions.RemoveEmptyEntries);
 
     /// <summary>Its user clicks a notification.</summary>
     /// <param name="title">The notification's title.</param>
@@ -171,7 +220,8 @@ public sealed partial class Firefox : IAsyncDisposable
             ? "shown.onAlertClick()"
             : $"shown.arguments[10].observe({{ QueryInterface: ChromeUtils.generateQI(['nsIAlertAction']), action: '{action}', title: '', iconURL: '' }}, 'alertclickcallback', shown.arguments[4])";
         var answer = await InsideAsync(
-            $"(() => {{ const shown = [...Services.wm.getEnumerator('alert:alert')].find((one) => one.arguments[1] === '{title}'); if (!shown) return 'none'; {press}; return 'clicked'; }})()");
+            $"(() => {{ const shown = [...Services.wm.getEnumerator('alert:alert')].find((one) => one.arguments[1] === '{title}'); if (!shown) return 'none'; {press}; return 'clicked'; }})()"
+        );
         if (answer != "clicked")
         {
             throw new InvalidOperationException($"There is no notification '{title}'.");
@@ -191,25 +241,29 @@ public sealed partial class Firefox : IAsyncDisposable
         Directory.Delete(_profile, recursive: true);
     }
 
-    private static string PushSettings(int pushPort) => $"""
-        user_pref("dom.push.serverURL", "ws://127.0.0.1:{pushPort.ToString(CultureInfo.InvariantCulture)}/");
-        user_pref("dom.push.testing.allowInsecureServerURL", true);
-        user_pref("dom.push.connection.enabled", true);
-        user_pref("dom.push.retryBaseInterval", 500);
-        user_pref("alerts.useSystemBackend", false);
-        user_pref("dom.webnotifications.actions.enabled", true);
-        user_pref("dom.disable_open_during_load", false);
-        """;
+    private static string PushSettings(int pushPort) =>
+        $"""
+            user_pref("dom.push.serverURL", "ws://127.0.0.1:{pushPort.ToString(CultureInfo.InvariantCulture)}/");
+            user_pref("dom.push.testing.allowInsecureServerURL", true);
+            user_pref("dom.push.connection.enabled", true);
+            user_pref("dom.push.retryBaseInterval", 500);
+            user_pref("alerts.useSystemBackend", false);
+            user_pref("dom.webnotifications.actions.enabled", true);
+            user_pref("dom.disable_open_during_load", false);
+            """;
 
     private async Task<string?> RunAsync(string context, string expression)
     {
-        var answer = await _connection.AskAsync("script.evaluate", new JsonObject
-        {
-            ["expression"] = expression,
-            ["target"] = new JsonObject { ["context"] = context },
-            ["awaitPromise"] = true,
-            ["userActivation"] = true,
-        });
+        var answer = await _connection.AskAsync(
+            "script.evaluate",
+            new JsonObject
+            {
+                ["expression"] = expression,
+                ["target"] = new JsonObject { ["context"] = context },
+                ["awaitPromise"] = true,
+                ["userActivation"] = true,
+            }
+        );
         return answer["exceptionDetails"] is { } failure
             ? throw new InvalidOperationException($"{failure["text"]} in {expression}")
             : answer["result"]!["value"]?.ToString();
@@ -218,11 +272,18 @@ public sealed partial class Firefox : IAsyncDisposable
     /// <summary>The same in the browser's own window.</summary>
     private async Task<string> InsideAsync(string expression)
     {
-        var windows = (await _connection.AskAsync("browsingContext.getTree", new JsonObject { ["moz:scope"] = "chrome" }))["contexts"]!.AsArray();
-        var window = windows.First(context => ((string)context!["url"]!).EndsWith("browser.xhtml", StringComparison.Ordinal))!;
+        var windows = (
+            await _connection.AskAsync("browsingContext.getTree", new JsonObject { ["moz:scope"] = "chrome" })
+        )["contexts"]!.AsArray();
+        var window = windows.First(context =>
+            ((string)context!["url"]!).EndsWith("browser.xhtml", StringComparison.Ordinal)
+        )!;
         return await RunAsync((string)window["context"]!, expression) ?? "";
     }
 
-    [GeneratedRegex(@"WebDriver BiDi listening on (?<address>ws://\S+)", RegexOptions.ExplicitCapture | RegexOptions.NonBacktracking)]
+    [GeneratedRegex(
+        @"WebDriver BiDi listening on (?<address>ws://\S+)",
+        RegexOptions.ExplicitCapture | RegexOptions.NonBacktracking
+    )]
     private static partial Regex Listening();
 }

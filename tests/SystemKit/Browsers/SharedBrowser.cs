@@ -27,10 +27,12 @@ internal static class SharedBrowser
     {
         Assertions.SetDefaultExpectTimeout(Phone.PatienceMs);
         var playwright = await Phone.GetDriverAsync();
-        return await playwright.Chromium.LaunchAsync(new()
-        {
-            ExecutablePath = Phone.HeadlessShellPath,
-            Args = [.. Phone.ArgumentsFor(cameras: 0), .. Phone.NoLocalNetwork],
-        });
+        return await playwright.Chromium.LaunchAsync(
+            new()
+            {
+                ExecutablePath = Phone.HeadlessShellPath,
+                Args = [.. Phone.ArgumentsFor(cameras: 0), .. Phone.NoLocalNetwork],
+            }
+        );
     }
 }

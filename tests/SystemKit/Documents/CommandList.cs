@@ -6,38 +6,52 @@ public static class CommandList
     private static readonly string s_results = Repository.PathOf("artifacts/test-results");
 
     /// <summary>Commands that no test runs, by how they begin, and why.</summary>
-    public static IReadOnlyDictionary<string, string> Exceptions { get; } = new Dictionary<string, string>
-    {
-        ["dotnet test"] = "it runs the tests",
-        [".ci/run"] = "it runs the tests",
-        ["tests/install-prerequisites.sh"] = "it installs system packages",
-        ["bench "] = "measurements take minutes each and need an idle machine",
-        ["kill -9"] = "it is the name of a fault, which tests/System.Tests/Cluster injects",
-    };
+    public static IReadOnlyDictionary<string, string> Exceptions { get; } =
+        new Dictionary<string, string>
+        {
+            ["dotnet test"] = "it runs the tests",
+            [".ci/run"] = "it runs the tests",
+            ["tests/install-prerequisites.sh"] = "it installs system packages",
+            ["bench "] = "measurements take minutes each and need an idle machine",
+            ["kill -9"] = "it is the name of a fault, which tests/System.Tests/Cluster injects",
+        };
 
     public static bool IsExcepted(string commands) =>
-        commands.Split('\n').All(line => Exceptions.Keys.Any(beginning => line.StartsWith(beginning, StringComparison.Ordinal)));
+        commands
+            .Split('\n')
+            .All(line => Exceptions.Keys.Any(beginning => line.StartsWith(beginning, StringComparison.Ordinal)));
 
     /// <summary>Leaves a file for the block, since several test processes add to one list.</summary>
-    internal static void Record(CommandBlock block, IEnumerable<string> replaced) => Replace(
-        RecordOf(block),
-        $"ran{(block.Answer is null ? "" : ", answer compared")}{string.Concat(replaced.Select(example => $", `{example}` replaced"))}");
+    internal static void Record(CommandBlock block, IEnumerable<string> replaced) =>
+        Replace(
+            RecordOf(block),
+            $"ran{(block.Answer is null ? "" : ", answer compared")}{string.Concat(replaced.Select(example => $", `{example}` replaced"))}"
+        );
 
     internal static void Write()
     {
-        var blocks = MarkdownFile.Guides().SelectMany(guide => guide.Blocks).Where(block => !IsExcepted(block.Commands))
-            .Select(block => (Block: block, Outcome: File.Exists(RecordOf(block)) ? File.ReadAllText(RecordOf(block)) : null)).ToList();
+        var blocks = MarkdownFile
+            .Guides()
+            .SelectMany(guide => guide.Blocks)
+            .Where(block => !IsExcepted(block.Commands))
+            .Select(block =>
+                (Block: block, Outcome: File.Exists(RecordOf(block)) ? File.ReadAllText(RecordOf(block)) : null)
+            )
+            .ToList();
         string[] lines =
         [
             "# Executed commands\n",
             $"{blocks.Count(row => row.Outcome is not null)} of {blocks.Count} blocks ran; those of the deployment tests need `.ci/run --deployment`. No test runs:",
             .. Exceptions.Select(exception => $"- `{exception.Key}`: {exception.Value}"),
-            .. blocks.Select(row => $"\n**{row.Block.Place}**, {row.Block.Sections.LastOrDefault()}: {row.Outcome ?? "NOT RUN"}\n```sh\n{row.Block.Commands}\n```"),
+            .. blocks.Select(row =>
+                $"\n**{row.Block.Place}**, {row.Block.Sections.LastOrDefault()}: {row.Outcome ?? "NOT RUN"}\n```sh\n{row.Block.Commands}\n```"
+            ),
         ];
         Replace(Path.Combine(s_results, "executed-commands.md"), string.Join('\n', lines) + '\n');
     }
 
-    private static string RecordOf(CommandBlock block) => Path.Combine(s_results, "executed", $"{block.Document.Replace('/', '_')}.{block.Line}");
+    private static string RecordOf(CommandBlock block) =>
+        Path.Combine(s_results, "executed", $"{block.Document.Replace('/', '_')}.{block.Line}");
 
     private static void Replace(string path, string text)
     {

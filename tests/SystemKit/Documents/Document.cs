@@ -38,16 +38,19 @@ public sealed class Document(string name, string? folder = null) : IAsyncDisposa
         RunAsync(_left[.._left.IndexOf(In(section)[0])], cancellationToken);
 
     /// <summary>Runs those of them that stand below a heading.</summary>
-    public Task<string> RunSectionAsync(string section, CancellationToken cancellationToken) => RunAsync(In(section), cancellationToken);
+    public Task<string> RunSectionAsync(string section, CancellationToken cancellationToken) =>
+        RunAsync(In(section), cancellationToken);
 
     /// <summary>Runs only the next one below a heading.</summary>
-    public Task<string> RunNextAsync(string section, CancellationToken cancellationToken) => RunAsync(In(section)[..1], cancellationToken);
+    public Task<string> RunNextAsync(string section, CancellationToken cancellationToken) =>
+        RunAsync(In(section)[..1], cancellationToken);
 
     /// <summary>Stops the session's servers by SIGTERM, the newest first, and waits for their end.</summary>
     public Task StopServersAsync(CancellationToken cancellationToken) => TypeAsync("_stop", cancellationToken);
 
     /// <summary>Runs commands of the test's own in the session, by the same rules.</summary>
-    public Task<string> TypeAsync(string commands, CancellationToken cancellationToken) => SendAsync($"the test of {name}", commands, cancellationToken);
+    public Task<string> TypeAsync(string commands, CancellationToken cancellationToken) =>
+        SendAsync($"the test of {name}", commands, cancellationToken);
 
     public async ValueTask DisposeAsync()
     {
@@ -70,17 +73,22 @@ public sealed class Document(string name, string? folder = null) : IAsyncDisposa
 
     private static string Quote(string text) => $"'{text.Replace("'", @"'\''", StringComparison.Ordinal)}'";
 
-    private List<CommandBlock> In(string section) => _left.FindAll(block => block.Sections.Contains(section)) is { Count: > 0 } blocks
-        ? blocks
-        : throw new InvalidOperationException($"{name} has no commands left below a heading '{section}'.");
+    private List<CommandBlock> In(string section) =>
+        _left.FindAll(block => block.Sections.Contains(section)) is { Count: > 0 } blocks
+            ? blocks
+            : throw new InvalidOperationException($"{name} has no commands left below a heading '{section}'.");
 
     private async Task<string> RunAsync(List<CommandBlock> blocks, CancellationToken cancellationToken)
     {
         var outputs = new List<string>();
         foreach (var block in blocks)
         {
-            var replaced = Replacements.Where(pair => block.Commands.Contains(pair.Key, StringComparison.Ordinal)).ToList();
-            var commands = replaced.Aggregate(block.Commands, (text, pair) => text.Replace(pair.Key, pair.Value, StringComparison.Ordinal));
+            var replaced = Replacements
+                .Where(pair => block.Commands.Contains(pair.Key, StringComparison.Ordinal))
+                .ToList();
+            var commands = replaced.Aggregate(block.Commands, (text, pair) =>
+                text.Replace(pair.Key, pair.Value, StringComparison.Ordinal)
+            );
             var output = await SendAsync(block.Place, commands, cancellationToken);
             if (block.MissingFrom(output) is { } missing)
             {
@@ -130,16 +138,25 @@ public sealed class Document(string name, string? folder = null) : IAsyncDisposa
 
     private async Task<Process> StartAsync(CancellationToken cancellationToken)
     {
-        var beginning = await File.ReadAllTextAsync(Repository.PathOf("tests/SystemKit/Documents/session.sh"), cancellationToken);
-        var programs = $"_program api {Quote(Programs.PathOf(Programs.Api))}; _program silo {Quote(Programs.PathOf(Programs.Silo))}";
-        var bash = Process.Start(new ProcessStartInfo("bash", ["-c", $"exec {Bash} 2>&1"])
-        {
-            WorkingDirectory = Folder,
-            UseShellExecute = false,
-            RedirectStandardInput = true,
-            RedirectStandardOutput = true,
-        })!;
-        await bash.StandardInput.WriteLineAsync($"_state={Quote(_temporary.FullName)}/session\n{beginning}{programs}".AsMemory(), cancellationToken);
+        var beginning = await File.ReadAllTextAsync(
+            Repository.PathOf("tests/SystemKit/Documents/session.sh"),
+            cancellationToken
+        );
+        var programs =
+            $"_program api {Quote(Programs.PathOf(Programs.Api))}; _program silo {Quote(Programs.PathOf(Programs.Silo))}";
+        var bash = Process.Start(
+            new ProcessStartInfo("bash", ["-c", $"exec {Bash} 2>&1"])
+            {
+                WorkingDirectory = Folder,
+                UseShellExecute = false,
+                RedirectStandardInput = true,
+                RedirectStandardOutput = true,
+            }
+        )!;
+        await bash.StandardInput.WriteLineAsync(
+            $"_state={Quote(_temporary.FullName)}/session\n{beginning}{programs}".AsMemory(),
+            cancellationToken
+        );
         return bash;
     }
 }

@@ -25,9 +25,7 @@ public sealed class BrowserPushService : IAsyncDisposable
     private string _browserId = NewId();
     private int _version;
 
-    private BrowserPushService()
-    {
-    }
+    private BrowserPushService() { }
 
     /// <summary>Its port on 127.0.0.1.</summary>
     public int Port { get; } = LoopbackPorts.Next();
@@ -101,7 +99,11 @@ public sealed class BrowserPushService : IAsyncDisposable
             return;
         }
 
-        var proof = VapidProof.Read(http.Request.Headers.Authorization, $"http://127.0.0.1:{Port}", TimeProvider.System.GetUtcNow());
+        var proof = VapidProof.Read(
+            http.Request.Headers.Authorization,
+            $"http://127.0.0.1:{Port}",
+            TimeProvider.System.GetUtcNow()
+        );
         if (proof.Problem is { } problem)
         {
             Wrong.Enqueue(problem);
@@ -138,7 +140,10 @@ public sealed class BrowserPushService : IAsyncDisposable
         var buffer = new byte[MaxMessage];
         try
         {
-            while (await browser.ReceiveAsync(buffer.AsMemory(), http.RequestAborted) is { MessageType: not WebSocketMessageType.Close } received)
+            while (
+                await browser.ReceiveAsync(buffer.AsMemory(), http.RequestAborted)
+                    is { MessageType: not WebSocketMessageType.Close } received
+            )
             {
                 await AnswerAsync(JsonNode.Parse(buffer.AsSpan(0, received.Count))!.AsObject());
             }
@@ -154,14 +159,16 @@ public sealed class BrowserPushService : IAsyncDisposable
         switch ((string?)asked["messageType"])
         {
             case "hello":
-                await SendAsync(new JsonObject
-                {
-                    ["messageType"] = "hello",
-                    ["status"] = 200,
-                    ["uaid"] = _browserId,
-                    ["use_webpush"] = true,
-                    ["broadcasts"] = new JsonObject(),
-                });
+                await SendAsync(
+                    new JsonObject
+                    {
+                        ["messageType"] = "hello",
+                        ["status"] = 200,
+                        ["uaid"] = _browserId,
+                        ["use_webpush"] = true,
+                        ["broadcasts"] = new JsonObject(),
+                    }
+                );
                 foreach (var message in _waiting.Values.SelectMany(channel => channel))
                 {
                     await SendAsync(message);
@@ -171,17 +178,26 @@ public sealed class BrowserPushService : IAsyncDisposable
             case "register":
                 var channel = (string)asked["channelID"]!;
                 _waiting.TryAdd(channel, new ConcurrentQueue<JsonObject>());
-                await SendAsync(new JsonObject
-                {
-                    ["messageType"] = "register",
-                    ["status"] = 200,
-                    ["channelID"] = channel,
-                    ["pushEndpoint"] = $"http://127.0.0.1:{Port}{Endpoints}{channel}",
-                });
+                await SendAsync(
+                    new JsonObject
+                    {
+                        ["messageType"] = "register",
+                        ["status"] = 200,
+                        ["channelID"] = channel,
+                        ["pushEndpoint"] = $"http://127.0.0.1:{Port}{Endpoints}{channel}",
+                    }
+                );
                 break;
             case "unregister":
                 _waiting.TryRemove((string)asked["channelID"]!, out _);
-                await SendAsync(new JsonObject { ["messageType"] = "unregister", ["status"] = 200, ["channelID"] = (string)asked["channelID"]! });
+                await SendAsync(
+                    new JsonObject
+                    {
+                        ["messageType"] = "unregister",
+                        ["status"] = 200,
+                        ["channelID"] = (string)asked["channelID"]!,
+                    }
+                );
                 break;
             case "ack":
                 asked["updates"]!.AsArray().ToList().ForEach(update => Acknowledge(update!));
@@ -230,7 +246,12 @@ public sealed class BrowserPushService : IAsyncDisposable
         {
             if (_browser is { State: WebSocketState.Open } browser)
             {
-                await browser.SendAsync(JsonSerializer.SerializeToUtf8Bytes(message), WebSocketMessageType.Text, endOfMessage: true, CancellationToken.None);
+                await browser.SendAsync(
+                    JsonSerializer.SerializeToUtf8Bytes(message),
+                    WebSocketMessageType.Text,
+                    endOfMessage: true,
+                    CancellationToken.None
+                );
             }
         }
         catch (WebSocketException)

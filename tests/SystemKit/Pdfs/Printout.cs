@@ -14,7 +14,9 @@ public sealed class Printout(byte[] pdf)
 
     /// <summary>The words of each page, separated by blanks.</summary>
     public async Task<string[]> ReadPagesAsync() =>
-        Encoding.UTF8.GetString(await RunAsync(pdf, "pdftotext", "-raw", "-", "-")).Replace('\n', ' ').Split('\f')[..^1];
+        Encoding.UTF8.GetString(await RunAsync(pdf, "pdftotext", "-raw", "-", "-")).Replace('\n', ' ').Split('\f')[
+            ..^1
+        ];
 
     /// <summary>The QR codes that can be read on the first page at 150 dpi. The picture is kept in the folder ACTORS_PICTURES, when there is one.</summary>
     public async Task<string[]> ScanAsync(string name)
@@ -22,31 +24,56 @@ public sealed class Printout(byte[] pdf)
         var picture = await RunAsync(pdf, "pdftoppm", "-gray", "-r", "150", "-singlefile", "-");
         if (Environment.GetEnvironmentVariable("ACTORS_PICTURES") is { } folder)
         {
-            await File.WriteAllBytesAsync(Path.Combine(Directory.CreateDirectory(folder).FullName, $"{name}.pgm"), picture);
+            await File.WriteAllBytesAsync(
+                Path.Combine(Directory.CreateDirectory(folder).FullName, $"{name}.pgm"),
+                picture
+            );
         }
 
         return JsonSerializer.Deserialize<string[]>(await RunAsync(picture, "node", "-e", Decode))!;
     }
 
     /// <summary>What a camera sees that is held over a point of a page, in millimetres: a JPEG of 640 by 480, which is also a film for a <see cref="Phone"/>.</summary>
-    public Task<byte[]> PhotographAsync(int page, int x, int y) => RunAsync(
-        pdf, "pdftoppm", "-jpeg", "-r", "177.8", "-f", $"{page}", "-singlefile", "-x", $"{(7 * x) - 320}", "-y", $"{(7 * y) - 240}", "-W", "640", "-H", "480", "-");
+    public Task<byte[]> PhotographAsync(int page, int x, int y) =>
+        RunAsync(
+            pdf,
+            "pdftoppm",
+            "-jpeg",
+            "-r",
+            "177.8",
+            "-f",
+            $"{page}",
+            "-singlefile",
+            "-x",
+            $"{(7 * x) - 320}",
+            "-y",
+            $"{(7 * y) - 240}",
+            "-W",
+            "640",
+            "-H",
+            "480",
+            "-"
+        );
 
     private static async Task<byte[]> RunAsync(byte[] input, string program, params string[] arguments)
     {
         Prerequisites.Require(Prerequisite.Poppler);
-        using var process = Process.Start(new ProcessStartInfo(program, arguments)
-        {
-            WorkingDirectory = Repository.PathOf("web"),
-            UseShellExecute = false,
-            RedirectStandardInput = true,
-            RedirectStandardOutput = true,
-        })!;
+        using var process = Process.Start(
+            new ProcessStartInfo(program, arguments)
+            {
+                WorkingDirectory = Repository.PathOf("web"),
+                UseShellExecute = false,
+                RedirectStandardInput = true,
+                RedirectStandardOutput = true,
+            }
+        )!;
         await process.StandardInput.BaseStream.WriteAsync(input);
         process.StandardInput.Close();
         using var output = new MemoryStream();
         await process.StandardOutput.BaseStream.CopyToAsync(output);
         await process.WaitForExitAsync();
-        return process.ExitCode == 0 ? output.ToArray() : throw new InvalidOperationException($"{program} ended with code {process.ExitCode}.");
+        return process.ExitCode == 0
+            ? output.ToArray()
+            : throw new InvalidOperationException($"{program} ended with code {process.ExitCode}.");
     }
 }

@@ -13,69 +13,153 @@ public sealed class Door(HttpClient admin, string campaign) : IDisposable
     public static async Task<Door> OpenAsync(HttpClient admin, string campaign, CancellationToken cancellationToken)
     {
         var door = new Door(admin, campaign);
-        using var answer = await door._client.PutAsJsonAsync($"/api/campaigns/{campaign}", new { name = "Concert" }, cancellationToken);
+        using var answer = await door._client.PutAsJsonAsync(
+            $"/api/campaigns/{campaign}",
+            new { name = "Concert" },
+            cancellationToken
+        );
         answer.EnsureSuccessStatusCode();
         return door;
     }
 
     /// <summary>Makes a reader that tallies, and returns the address of its page.</summary>
     public async Task<Uri> AddReaderAsync(
-        string name, CancellationToken cancellationToken, string readableMetadata = "", string? gate = null, string direction = "entry")
+        string name,
+        CancellationToken cancellationToken,
+        string readableMetadata = "",
+        string? gate = null,
+        string direction = "entry"
+    )
     {
-        var reader = await PostAsync("save-reader/", new { name, readable_metadatas = readableMetadata, enable_tallying = true, gate, direction }, cancellationToken);
+        var reader = await PostAsync(
+            "save-reader/",
+            new
+            {
+                name,
+                readable_metadatas = readableMetadata,
+                enable_tallying = true,
+                gate,
+                direction,
+            },
+            cancellationToken
+        );
         return new Uri(reader.GetProperty("url").GetString()!);
     }
 
     /// <summary>Ends the reader at an address, as the staff do for a lost phone.</summary>
     public async Task EndReaderAsync(Uri reader, CancellationToken cancellationToken)
     {
-        using var answer = await _client.PostAsync(new Uri($"/api/campaigns/{campaign}/readers/{reader.Segments[^1]}/end", UriKind.Relative), null, cancellationToken);
+        using var answer = await _client.PostAsync(
+            new Uri($"/api/campaigns/{campaign}/readers/{reader.Segments[^1]}/end", UriKind.Relative),
+            null,
+            cancellationToken
+        );
         answer.EnsureSuccessStatusCode();
     }
 
     /// <summary>Makes a certificate and returns its uuid and the text of its QR code.</summary>
-    public async Task<(string Id, string QrText)> AddCertificateAsync(string holder, CancellationToken cancellationToken, TimeSpan? validAround = null)
+    public async Task<(string Id, string QrText)> AddCertificateAsync(
+        string holder,
+        CancellationToken cancellationToken,
+        TimeSpan? validAround = null
+    )
     {
         var now = TimeProvider.System.GetUtcNow();
         var saved = await PostAsync(
             "save-certificate/",
-            new { data = new { name = holder }, metadata = new { seat = "A 12" }, validity_start = now - validAround, validity_end = now + validAround },
-            cancellationToken);
+            new
+            {
+                data = new { name = holder },
+                metadata = new { seat = "A 12" },
+                validity_start = now - validAround,
+                validity_end = now + validAround,
+            },
+            cancellationToken
+        );
         var id = saved.GetProperty("uuid").GetString()!;
-        var read = await _client.GetFromJsonAsync<JsonElement>($"/qrcode/{campaign}/get-certificate/{id}", cancellationToken);
+        var read = await _client.GetFromJsonAsync<JsonElement>(
+            $"/qrcode/{campaign}/get-certificate/{id}",
+            cancellationToken
+        );
         return (id, read.GetProperty("data").GetProperty("qrcode_text").GetString()!);
     }
 
     /// <summary>What is printed under a certificate's QR code, to be typed.</summary>
     public async Task<string> ReadCodeAsync(string certificate, CancellationToken cancellationToken) =>
-        (await _client.GetFromJsonAsync<JsonElement>($"/api/campaigns/{campaign}/certificates/{certificate}", cancellationToken)).GetProperty("code").GetString()!;
+        (
+            await _client.GetFromJsonAsync<JsonElement>(
+                $"/api/campaigns/{campaign}/certificates/{certificate}",
+                cancellationToken
+            )
+        )
+            .GetProperty("code")
+            .GetString()!;
 
     /// <summary>Hands in one scan as the page at a reader's address would, and returns its outcome.</summary>
-    public async Task<string> ScanAsync(Uri reader, string certificate, CancellationToken cancellationToken, string type = "seen", bool offline = false, int unsent = 0)
+    public async Task<string> ScanAsync(
+        Uri reader,
+        string certificate,
+        CancellationToken cancellationToken,
+        string type = "seen",
+        bool offline = false,
+        int unsent = 0
+    )
     {
-        var (id, timestamp) = (Guid.NewGuid().ToString(), TimeProvider.System.GetUtcNow().ToUnixTimeMilliseconds() / 1000d);
-        var answer = await PostAsync($"tally/{reader.Segments[^1]}", new { events = new[] { new { certificate, @event = id, timestamp, type, offline } }, unsent }, cancellationToken);
+        var (id, timestamp) = (
+            Guid.NewGuid().ToString(),
+            TimeProvider.System.GetUtcNow().ToUnixTimeMilliseconds() / 1000d
+        );
+        var answer = await PostAsync(
+            $"tally/{reader.Segments[^1]}",
+            new
+            {
+                events = new[]
+                {
+                    new
+                    {
+                        certificate,
+                        @event = id,
+                        timestamp,
+                        type,
+                        offline,
+                    },
+                },
+                unsent,
+            },
+            cancellationToken
+        );
         return answer.GetProperty("outcomes").GetProperty(id).GetProperty("outcome").GetString()!;
     }
 
     /// <summary>The campaign's log.</summary>
     public async Task<IReadOnlyList<JsonElement>> ReadEventsAsync(CancellationToken cancellationToken)
     {
-        var page = await _client.GetFromJsonAsync<JsonElement>($"/api/campaigns/{campaign}/events?limit=1000", cancellationToken);
+        var page = await _client.GetFromJsonAsync<JsonElement>(
+            $"/api/campaigns/{campaign}/events?limit=1000",
+            cancellationToken
+        );
         return [.. page.GetProperty("events").EnumerateArray()];
     }
 
     /// <summary>Says how many may be inside.</summary>
     public async Task LimitAsync(int capacity, CancellationToken cancellationToken)
     {
-        using var answer = await _client.PutAsJsonAsync($"/api/campaigns/{campaign}", new { name = "Concert", capacity }, cancellationToken);
+        using var answer = await _client.PutAsJsonAsync(
+            $"/api/campaigns/{campaign}",
+            new { name = "Concert", capacity },
+            cancellationToken
+        );
         answer.EnsureSuccessStatusCode();
     }
 
     /// <summary>Takes a certificate back.</summary>
     public async Task RevokeAsync(string certificate, CancellationToken cancellationToken)
     {
-        using var answer = await _client.PostAsync(new Uri($"/api/campaigns/{campaign}/certificates/{certificate}/revoke", UriKind.Relative), null, cancellationToken);
+        using var answer = await _client.PostAsync(
+            new Uri($"/api/campaigns/{campaign}/certificates/{certificate}/revoke", UriKind.Relative),
+            null,
+            cancellationToken
+        );
         answer.EnsureSuccessStatusCode();
     }
 

@@ -31,7 +31,9 @@ public sealed class DoorPhone : IAsyncDisposable
             }
 
             await phone.LoadAsync();
-            await phone.UntilAsync("navigator.serviceWorker.controller && performance.getEntriesByType('resource').some(({ name }) => name.includes('/pointage/readers'))");
+            await phone.UntilAsync(
+                "navigator.serviceWorker.controller && performance.getEntriesByType('resource').some(({ name }) => name.includes('/pointage/readers'))"
+            );
             return phone;
         }
         catch
@@ -68,7 +70,9 @@ public sealed class DoorPhone : IAsyncDisposable
         {
             if (TimeProvider.System.GetElapsedTime(began).TotalMilliseconds > Phone.PatienceMs)
             {
-                throw new TimeoutException($"Never true: {condition}\nThe page shows:\n{await RunAsync("document.body.innerText")}\n{string.Join('\n', Chromium?.Diary.TakeLast(10) ?? [])}");
+                throw new TimeoutException(
+                    $"Never true: {condition}\nThe page shows:\n{await RunAsync("document.body.innerText")}\n{string.Join('\n', Chromium?.Diary.TakeLast(10) ?? [])}"
+                );
             }
 
             await Task.Delay(TimeSpan.FromMilliseconds(100), TimeProvider.System);
@@ -77,7 +81,9 @@ public sealed class DoorPhone : IAsyncDisposable
 
     /// <summary>Waits until an element is shown with this in its text.</summary>
     public Task ExpectAsync(string id, string text) =>
-        UntilAsync($"{Element(id)}.checkVisibility() && {Element(id)}.innerText.includes({JsonSerializer.Serialize(text)})");
+        UntilAsync(
+            $"{Element(id)}.checkVisibility() && {Element(id)}.innerText.includes({JsonSerializer.Serialize(text)})"
+        );
 
     /// <summary>Touches an element once it is shown.</summary>
     public async Task TouchAsync(string id)
@@ -90,16 +96,20 @@ public sealed class DoorPhone : IAsyncDisposable
     /// <param name="picture">The name of a screenshot of the answer.</param>
     public async Task<string> ScanAsync(string code, string? picture = null)
     {
-        var answer = await RunAsync($$"""
+        var answer = await RunAsync(
+            $$"""
             new Promise(resolve => {
               const answer = {{Element("answer")}};
               const shown = new MutationObserver(() => answer.open && (shown.disconnect(), resolve(`${answer.dataset.tone}: ${answer.innerText}`)));
               shown.observe(answer, { attributeFilter: ['open'] });
               ({{Phone.TypeAsScanner}})({{JsonSerializer.Serialize(code)}});
             })
-            """);
+            """
+        );
         await PictureAsync(picture);
-        await RunAsync($"new Promise(resolve => {{ const answer = {Element("answer")}; if (!answer.open) resolve(); answer.onclose = resolve; answer.close(); }})");
+        await RunAsync(
+            $"new Promise(resolve => {{ const answer = {Element("answer")}; if (!answer.open) resolve(); answer.onclose = resolve; answer.close(); }})"
+        );
         return answer;
     }
 
@@ -107,9 +117,12 @@ public sealed class DoorPhone : IAsyncDisposable
     public async Task LookAtAsync(DoorPhone other)
     {
         await other.UntilAsync("document.querySelector('#pairing-code svg')?.checkVisibility()");
-        var drawing = await other.RunAsync("JSON.stringify([document.querySelector('#pairing-code svg').viewBox.baseVal.width, document.querySelector('#pairing-code path').getAttribute('d')])");
+        var drawing = await other.RunAsync(
+            "JSON.stringify([document.querySelector('#pairing-code svg').viewBox.baseVal.width, document.querySelector('#pairing-code path').getAttribute('d')])"
+        );
         await UntilAsync($"{Element("panel-scan")}.dataset.camera === 'on'");
-        await RunAsync($$"""
+        await RunAsync(
+            $$"""
             (([modules, path]) => {
               const canvas = Object.assign(document.createElement('canvas'), { width: 480, height: 480 }), picture = canvas.getContext('2d');
               clearInterval(self.filming);
@@ -127,8 +140,11 @@ public sealed class DoorPhone : IAsyncDisposable
               {{Element("video")}}.srcObject = canvas.captureStream();
               return {{Element("video")}}.play();
             })({{drawing}})
-            """);
-        await UntilAsync($"!{Element("pairing")}.hidden && !['starting', 'scan', 'again', 'no-network'].includes({Element("pairing")}.dataset.state)");
+            """
+        );
+        await UntilAsync(
+            $"!{Element("pairing")}.hidden && !['starting', 'scan', 'again', 'no-network'].includes({Element("pairing")}.dataset.state)"
+        );
     }
 
     /// <summary>Both scan each other. Only this one asks for it: the other's camera just meets the code.</summary>
@@ -143,38 +159,45 @@ public sealed class DoorPhone : IAsyncDisposable
     }
 
     /// <summary>Starts to record the spare connections that are announced on each data channel.</summary>
-    public Task WatchSparesAsync() => RunAsync("""
-        (() => {
-          const channels = self.watchedChannels = new Map();
-          const { send } = RTCDataChannel.prototype;
-          const note = (channel, direction, text) => {
-            const { kind, generation } = JSON.parse(text);
-            if (kind === 'spares') channels.get(channel)[direction] = generation;
-          };
-          RTCDataChannel.prototype.send = function (text) {
-            if (!channels.has(this)) {
-              channels.set(this, {});
-              this.addEventListener('message', ({ data }) => note(this, 'received', data));
-            }
-            note(this, 'sent', text);
-            send.call(this, text);
-          };
-        })()
-        """);
+    public Task WatchSparesAsync() =>
+        RunAsync(
+            """
+            (() => {
+              const channels = self.watchedChannels = new Map();
+              const { send } = RTCDataChannel.prototype;
+              const note = (channel, direction, text) => {
+                const { kind, generation } = JSON.parse(text);
+                if (kind === 'spares') channels.get(channel)[direction] = generation;
+              };
+              RTCDataChannel.prototype.send = function (text) {
+                if (!channels.has(this)) {
+                  channels.set(this, {});
+                  this.addEventListener('message', ({ data }) => note(this, 'received', data));
+                }
+                note(this, 'sent', text);
+                send.call(this, text);
+              };
+            })()
+            """
+        );
 
     /// <summary>Waits until one link is left, and both sides have exchanged spares on it since <see cref="WatchSparesAsync"/>.</summary>
-    public Task UntilSparesExchangedAsync() => UntilAsync("""
-        (() => {
-          const open = [...watchedChannels].filter(([channel]) => channel.readyState === 'open').map(([, spares]) => spares);
-          return open.length === 1 && open[0].sent !== undefined && open[0].sent === open[0].received;
-        })()
-        """);
+    public Task UntilSparesExchangedAsync() =>
+        UntilAsync(
+            """
+            (() => {
+              const open = [...watchedChannels].filter(([channel]) => channel.readyState === 'open').map(([, spares]) => spares);
+              return open.length === 1 && open[0].sent !== undefined && open[0].sent === open[0].received;
+            })()
+            """
+        );
 
     /// <summary>Films nothing any more.</summary>
     public Task StopCameraAsync() => RunAsync($"clearInterval(self.filming), {Element("stop")}.click()");
 
     /// <summary>Keeps a picture of Chromium's screen in the folder ACTORS_PICTURES, when there is one.</summary>
-    public Task PictureAsync(string? name) => name is null || Chromium is null ? Task.CompletedTask : Chromium.PictureAsync(name);
+    public Task PictureAsync(string? name) =>
+        name is null || Chromium is null ? Task.CompletedTask : Chromium.PictureAsync(name);
 
     public ValueTask DisposeAsync() => Chromium?.DisposeAsync() ?? _firefox?.DisposeAsync() ?? ValueTask.CompletedTask;
 

@@ -6,7 +6,8 @@ namespace Actors.SystemKit;
 public sealed class Phone : IAsyncDisposable
 {
     /// <summary>How long a test waits for what it does on a page and what it expects of one: a busy machine is no failure.</summary>
-    public static readonly float PatienceMs = 1_000 * float.Parse(Environment.GetEnvironmentVariable("ACTORS_PATIENCE") ?? "120");
+    public static readonly float PatienceMs =
+        1_000 * float.Parse(Environment.GetEnvironmentVariable("ACTORS_PATIENCE") ?? "120");
 
     /// <summary>A function for the page: types a text as a plugged-in scanner does, faster than any person.</summary>
     public const string TypeAsScanner = """
@@ -24,12 +25,16 @@ public sealed class Phone : IAsyncDisposable
     /// The address bar's hidden pages and a spare renderer cost each start a second of a processor. The argument replaces Playwright's
     /// own, whose features are in the second line.
     /// </summary>
-    private const string UnusedFeatures = "--disable-features=WebUIOmniboxPopup,WebUIOmniboxAimPopup,WebUIOmniboxFullPopup,SpareRendererForSitePerProcess,"
+    private const string UnusedFeatures =
+        "--disable-features=WebUIOmniboxPopup,WebUIOmniboxAimPopup,WebUIOmniboxFullPopup,SpareRendererForSitePerProcess,"
         + "AvoidUnnecessaryBeforeUnloadCheckSync,DestroyProfileOnBrowserClose,HttpsUpgrades,MediaRouter,PaintHolding,Translate,OptimizationHints,AimEnabled";
 
     /// <summary>The full browser reads the first switch, the headless shell the second.</summary>
     internal static readonly string[] NoLocalNetwork =
-        ["--webrtc-ip-handling-policy=disable_non_proxied_udp", "--force-webrtc-ip-handling-policy=disable_non_proxied_udp"];
+    [
+        "--webrtc-ip-handling-policy=disable_non_proxied_udp",
+        "--force-webrtc-ip-handling-policy=disable_non_proxied_udp",
+    ];
 
     private static readonly Lock s_lock = new();
     private static Task<IPlaywright>? s_driver;
@@ -51,13 +56,15 @@ public sealed class Phone : IAsyncDisposable
     public static string ChromiumPath => Environment.GetEnvironmentVariable("CHROMIUM") ?? "/usr/bin/chromium";
 
     /// <summary>Chromium without its user interface, which starts in a fraction of the time.</summary>
-    public static string HeadlessShellPath => Environment.GetEnvironmentVariable("CHROMIUM") ?? "/usr/bin/chromium-headless-shell";
+    public static string HeadlessShellPath =>
+        Environment.GetEnvironmentVariable("CHROMIUM") ?? "/usr/bin/chromium-headless-shell";
 
     /// <summary>Whether to run a full browser of its own, for site settings, notifications or a private clipboard.</summary>
     public bool UsesFullBrowser { get; set; }
 
     /// <summary>The browser while it is open.</summary>
-    public IBrowserContext Browser => _browser ?? throw new InvalidOperationException("The browser was not opened yet.");
+    public IBrowserContext Browser =>
+        _browser ?? throw new InvalidOperationException("The browser was not opened yet.");
 
     /// <summary>The page that is open.</summary>
     public IPage Page { get; private set; } = null!;
@@ -99,8 +106,12 @@ public sealed class Phone : IAsyncDisposable
     {
         UsesFullBrowser = true;
         return File.WriteAllTextAsync(
-            Path.Combine(Directory.CreateDirectory(Path.Combine(_profile, "chromium", "Default")).FullName, "Preferences"),
-            """{"profile":{"default_content_setting_values":{"cookies":2}}}""");
+            Path.Combine(
+                Directory.CreateDirectory(Path.Combine(_profile, "chromium", "Default")).FullName,
+                "Preferences"
+            ),
+            """{"profile":{"default_content_setting_values":{"cookies":2}}}"""
+        );
     }
 
     /// <summary>Opens the browser. One with a profile of its own still has what was stored before.</summary>
@@ -117,7 +128,14 @@ public sealed class Phone : IAsyncDisposable
         }
         else
         {
-            _browser = await SharedBrowser.NewContextAsync(new() { ViewportSize = viewport, HasTouch = true, Locale = locale });
+            _browser = await SharedBrowser.NewContextAsync(
+                new()
+                {
+                    ViewportSize = viewport,
+                    HasTouch = true,
+                    Locale = locale,
+                }
+            );
         }
 
         Browser.SetDefaultTimeout(PatienceMs);
@@ -131,12 +149,16 @@ public sealed class Phone : IAsyncDisposable
     public Task PictureAsync(string name)
     {
         var folder = Environment.GetEnvironmentVariable("ACTORS_PICTURES");
-        return folder is null ? Task.CompletedTask : Page.ScreenshotAsync(new() { Path = Path.Combine(folder, name + ".png") });
+        return folder is null
+            ? Task.CompletedTask
+            : Page.ScreenshotAsync(new() { Path = Path.Combine(folder, name + ".png") });
     }
 
     /// <summary>Closes the browser; the phone keeps its storage.</summary>
     public Task CloseAsync() =>
-        _hasProfile ? Browser.CloseAsync() : throw new InvalidOperationException("A context of the shared browser would lose its storage.");
+        _hasProfile
+            ? Browser.CloseAsync()
+            : throw new InvalidOperationException("A context of the shared browser would lose its storage.");
 
     public async ValueTask DisposeAsync()
     {
@@ -151,11 +173,19 @@ public sealed class Phone : IAsyncDisposable
 
     /// <summary>The command line of a browser that has this many cameras.</summary>
     internal static string[] ArgumentsFor(int cameras) =>
-    [
-        "--no-sandbox", "--disable-gpu", "--disable-software-rasterizer", "--disable-quic", "--no-first-run", "--disable-background-networking",
-        "--disable-component-update", "--disable-sync", "--use-fake-ui-for-media-stream", UnusedFeatures,
-        $"--use-fake-device-for-media-stream=device-count={cameras},fps=5",
-    ];
+        [
+            "--no-sandbox",
+            "--disable-gpu",
+            "--disable-software-rasterizer",
+            "--disable-quic",
+            "--no-first-run",
+            "--disable-background-networking",
+            "--disable-component-update",
+            "--disable-sync",
+            "--use-fake-ui-for-media-stream",
+            UnusedFeatures,
+            $"--use-fake-device-for-media-stream=device-count={cameras},fps=5",
+        ];
 
     private async Task<IBrowserContext> LaunchAsync(string locale, int cameras, ViewportSize viewport)
     {
@@ -163,16 +193,19 @@ public sealed class Phone : IAsyncDisposable
         string[] film = cameras == 1 ? [$"--use-file-for-fake-video-capture={FilmPath}"] : [];
         var network = _host is null ? NoLocalNetwork : [];
         var program = UsesFullBrowser ? ChromiumPath : HeadlessShellPath;
-        return await _playwright.Chromium.LaunchPersistentContextAsync(Path.Combine(_profile, "chromium"), new()
-        {
-            ExecutablePath = _host is null ? program : await _host.WrapAsync(program),
-            Headless = true,
-            Timeout = PatienceMs,
-            ViewportSize = viewport,
-            HasTouch = true,
-            Locale = locale,
-            Permissions = cameras > 0 ? ["camera"] : [],
-            Args = [.. ArgumentsFor(cameras), .. film, .. network],
-        });
+        return await _playwright.Chromium.LaunchPersistentContextAsync(
+            Path.Combine(_profile, "chromium"),
+            new()
+            {
+                ExecutablePath = _host is null ? program : await _host.WrapAsync(program),
+                Headless = true,
+                Timeout = PatienceMs,
+                ViewportSize = viewport,
+                HasTouch = true,
+                Locale = locale,
+                Permissions = cameras > 0 ? ["camera"] : [],
+                Args = [.. ArgumentsFor(cameras), .. film, .. network],
+            }
+        );
     }
 }

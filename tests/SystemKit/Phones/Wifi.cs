@@ -21,11 +21,13 @@ public sealed class Wifi : IAsyncDisposable
         Prerequisites.Require(Prerequisite.Network, Prerequisite.Root);
         var wifi = new Wifi(server.Port);
         wifi._namespaces.Add(wifi._name);
-        await RunAsync($"""
+        await RunAsync(
+            $"""
             ip netns add {wifi._name} || (echo "Network namespaces need root."; exit 1)
             ip -n {wifi._name} link add air up type bridge mcast_snooping 0
             ip -n {wifi._name} address add 192.168.77.1/24 dev air
-            """);
+            """
+        );
         return wifi;
     }
 
@@ -33,15 +35,23 @@ public sealed class Wifi : IAsyncDisposable
     public async Task<WifiHost> AddHostAsync()
     {
         var number = _namespaces.Count;
-        var host = new WifiHost(this, $"{_name}-{number}", _name, $"port{number}", Path.Combine(_folder, $"run{number}"));
+        var host = new WifiHost(
+            this,
+            $"{_name}-{number}",
+            _name,
+            $"port{number}",
+            Path.Combine(_folder, $"run{number}")
+        );
         _namespaces.Add(host.Name);
-        await RunAsync($"""
+        await RunAsync(
+            $"""
             ip netns add {host.Name}
             ip -n {host.Name} link set lo up
             ip -n {_name} link add port{number} master air up type veth peer name wlan0 netns {host.Name}
             # an IPv6 address would come seconds later, and Chromium ends its requests when addresses change
             ip -n {host.Name} link set wlan0 addrgenmode none
-            """);
+            """
+        );
         await host.JoinAsync(10 + number);
         await RelayAsync(from: host.Name, to: null, _serverPort);
         return host;
@@ -60,8 +70,11 @@ public sealed class Wifi : IAsyncDisposable
         Directory.Delete(_folder, recursive: true);
     }
 
-    internal static Task<string> RunAsync(string commands) => new Shell { Variables = { ["PATH"] = $"{Environment.GetEnvironmentVariable("PATH")}:/usr/sbin" } }
-        .RunAsync(commands, CancellationToken.None);
+    internal static Task<string> RunAsync(string commands) =>
+        new Shell { Variables = { ["PATH"] = $"{Environment.GetEnvironmentVariable("PATH")}:/usr/sbin" } }.RunAsync(
+            commands,
+            CancellationToken.None
+        );
 
     /// <summary>Makes a loopback port of one namespace lead to the same port of another; null is this process's.</summary>
     internal async Task RelayAsync(string? from, string? to, int port)
@@ -69,7 +82,9 @@ public sealed class Wifi : IAsyncDisposable
         var socket = Path.Combine(_folder, $"relay{_relays.Count}");
         Start(to, $"UNIX-LISTEN:{socket},fork", $"TCP:127.0.0.1:{port},nodelay");
         Start(from, $"TCP-LISTEN:{port},bind=127.0.0.1,fork,reuseaddr,nodelay,backlog=64", $"UNIX-CONNECT:{socket}");
-        await RunAsync($"timeout 120 sh -c 'until [ -S {socket} ] && {Inside(from)} ss -Hltn sport = {port} | grep -q .; do sleep 0.05; done'");
+        await RunAsync(
+            $"timeout 120 sh -c 'until [ -S {socket} ] && {Inside(from)} ss -Hltn sport = {port} | grep -q .; do sleep 0.05; done'"
+        );
 
         static string Inside(string? name) => name is null ? "" : $"ip netns exec {name}";
 
@@ -88,7 +103,9 @@ public sealed class WifiHost(Wifi wifi, string name, string bridge, string port,
     public async Task<string> WrapAsync(string program)
     {
         // written by another process: a file that this one had open could not be run while it starts others
-        await Wifi.RunAsync($"""printf '#!/bin/sh\nexec ip netns exec {name} {program} "$@"\n' >{script}; chmod +x {script}""");
+        await Wifi.RunAsync(
+            $"""printf '#!/bin/sh\nexec ip netns exec {name} {program} "$@"\n' >{script}; chmod +x {script}"""
+        );
         return script;
     }
 
@@ -96,20 +113,25 @@ public sealed class WifiHost(Wifi wifi, string name, string bridge, string port,
     public Task ExposeAsync(int loopbackPort) => wifi.RelayAsync(from: null, to: name, loopbackPort);
 
     /// <summary>The access point passes nothing between two devices that are isolated.</summary>
-    public Task IsolateAsync(bool isIsolated = true) => Wifi.RunAsync($"bridge -n {bridge} link set dev {port} isolated {(isIsolated ? "on" : "off")}");
+    public Task IsolateAsync(bool isIsolated = true) =>
+        Wifi.RunAsync($"bridge -n {bridge} link set dev {port} isolated {(isIsolated ? "on" : "off")}");
 
     /// <summary>Its packets get lost, or arrive again; it does not notice either.</summary>
-    public Task SetOutOfReachAsync(bool isOut) => Wifi.RunAsync($"ip -n {bridge} link set {port} {(isOut ? "nomaster" : "master air")}");
+    public Task SetOutOfReachAsync(bool isOut) =>
+        Wifi.RunAsync($"ip -n {bridge} link set {port} {(isOut ? "nomaster" : "master air")}");
 
     /// <summary>It loses the Wi-Fi and its address.</summary>
     public Task LeaveAsync() => Wifi.RunAsync($"ip -n {name} address flush wlan0; ip -n {name} link set wlan0 down");
 
     /// <summary>It comes into the Wi-Fi, as 192.168.77.<paramref name="address"/>.</summary>
-    public Task JoinAsync(int address) => Wifi.RunAsync($"""
-        ip -n {name} link set wlan0 up
-        ip -n {name} address add 192.168.77.{address}/24 dev wlan0
-        ip -n {name} route add default via 192.168.77.1
-        """);
+    public Task JoinAsync(int address) =>
+        Wifi.RunAsync(
+            $"""
+            ip -n {name} link set wlan0 up
+            ip -n {name} address add 192.168.77.{address}/24 dev wlan0
+            ip -n {name} route add default via 192.168.77.1
+            """
+        );
 
     /// <summary>What it has sent into the Wi-Fi so far.</summary>
     public async Task<(long Packets, long Bytes)> ReadSentAsync()
@@ -120,5 +142,7 @@ public sealed class WifiHost(Wifi wifi, string name, string bridge, string port,
 
     /// <summary>The processes that run on it.</summary>
     public async Task<IEnumerable<int>> ListProcessesAsync() =>
-        (await Wifi.RunAsync($"ip netns pids {name}")).Split('\n').Select(id => int.Parse(id, CultureInfo.InvariantCulture));
+        (await Wifi.RunAsync($"ip netns pids {name}"))
+            .Split('\n')
+            .Select(id => int.Parse(id, CultureInfo.InvariantCulture));
 }

@@ -43,7 +43,8 @@ public sealed class PostgresServer : IAsyncDisposable
     }
 
     /// <summary>How to connect to a database of this server.</summary>
-    public string ConnectionString(string database) => $"Host=127.0.0.1;Port={_port};Username=actors;Database={database};Timeout=120;Command Timeout=120";
+    public string ConnectionString(string database) =>
+        $"Host=127.0.0.1;Port={_port};Username=actors;Database={database};Timeout=120;Command Timeout=120";
 
     /// <summary>Makes an empty database and tells how to connect to it.</summary>
     public async Task<string> CreateDatabaseAsync(string? name = null)
@@ -69,8 +70,18 @@ public sealed class PostgresServer : IAsyncDisposable
     /// <summary>Starts it again on the same folder and port.</summary>
     public Task StartAgainAsync() =>
         RunAsync(
-            PostgresPrograms.Find("pg_ctl"), "start", "-D", Data, "-w", "-t", "60", "-l", Path.Combine(_folder, "log"), "-o",
-            $"-c listen_addresses=127.0.0.1 -c port={_port} -c unix_socket_directories={_folder} -c max_connections=200 -c shared_buffers=128MB {_options}");
+            PostgresPrograms.Find("pg_ctl"),
+            "start",
+            "-D",
+            Data,
+            "-w",
+            "-t",
+            "60",
+            "-l",
+            Path.Combine(_folder, "log"),
+            "-o",
+            $"-c listen_addresses=127.0.0.1 -c port={_port} -c unix_socket_directories={_folder} -c max_connections=200 -c shared_buffers=128MB {_options}"
+        );
 
     /// <summary>Copies the stopped server's files, as a backup of the file system does.</summary>
     public Task BackUpAsync() => RunAsync("cp", "-a", Data, Path.Combine(_folder, "backup"));
@@ -103,27 +114,68 @@ public sealed class PostgresServer : IAsyncDisposable
 
         // Its standard input ends with this process, however that ends; in a session of its own, so that a signal to this
         // process's whole group leaves it alive.
-        var start = Start("sh", ["-c", "cat >/dev/null; \"$0\" stop -D \"$1/data\" -m immediate -w >/dev/null 2>&1; rm -rf \"$1\"", PostgresPrograms.Find("pg_ctl"), _folder]);
-        var apart = new ProcessStartInfo("setsid", ["--wait", start.FileName, .. start.ArgumentList]) { WorkingDirectory = _folder, RedirectStandardInput = true, UseShellExecute = false };
+        var start = Start(
+            "sh",
+            [
+                "-c",
+                "cat >/dev/null; \"$0\" stop -D \"$1/data\" -m immediate -w >/dev/null 2>&1; rm -rf \"$1\"",
+                PostgresPrograms.Find("pg_ctl"),
+                _folder,
+            ]
+        );
+        var apart = new ProcessStartInfo("setsid", ["--wait", start.FileName, .. start.ArgumentList])
+        {
+            WorkingDirectory = _folder,
+            RedirectStandardInput = true,
+            UseShellExecute = false,
+        };
         _watchdog = Process.Start(apart)!;
-        await RunAsync(PostgresPrograms.Find("initdb"), "-D", Data, "-U", "actors", "-A", "trust", "-E", "UTF8", "--locale=C", "--no-instructions", "--no-sync");
+        await RunAsync(
+            PostgresPrograms.Find("initdb"),
+            "-D",
+            Data,
+            "-U",
+            "actors",
+            "-A",
+            "trust",
+            "-E",
+            "UTF8",
+            "--locale=C",
+            "--no-instructions",
+            "--no-sync"
+        );
     }
 
-    private static string User => File.ReadLines("/etc/passwd").Any(line => line.StartsWith("postgres:", StringComparison.Ordinal)) ? "postgres" : "nobody";
+    private static string User =>
+        File.ReadLines("/etc/passwd").Any(line => line.StartsWith("postgres:", StringComparison.Ordinal))
+            ? "postgres"
+            : "nobody";
 
     private Task RunAsync(string program, params string[] arguments) => RunAsync(Start(program, arguments));
 
-    private Task RunPlainAsync(string program, params string[] arguments) => RunAsync(new ProcessStartInfo(program, arguments));
+    private Task RunPlainAsync(string program, params string[] arguments) =>
+        RunAsync(new ProcessStartInfo(program, arguments));
 
-    private ProcessStartInfo Start(string program, string[] arguments) => Environment.IsPrivilegedProcess
-        ? new ProcessStartInfo("runuser", ["-u", User, "--", program, .. arguments]) { WorkingDirectory = _folder }
-        : new ProcessStartInfo(program, arguments) { WorkingDirectory = _folder };
+    private ProcessStartInfo Start(string program, string[] arguments) =>
+        Environment.IsPrivilegedProcess
+            ? new ProcessStartInfo("runuser", ["-u", User, "--", program, .. arguments]) { WorkingDirectory = _folder }
+            : new ProcessStartInfo(program, arguments) { WorkingDirectory = _folder };
 
     private async Task RunAsync(ProcessStartInfo start)
     {
         // Into a file: the server that pg_ctl leaves behind would keep a pipe open.
         var output = Path.Combine(_folder, "output");
-        var shell = new ProcessStartInfo("sh", ["-c", "out=$1; shift; exec \"$@\" >>\"$out\" 2>&1 </dev/null", "sh", output, start.FileName, .. start.ArgumentList])
+        var shell = new ProcessStartInfo(
+            "sh",
+            [
+                "-c",
+                "out=$1; shift; exec \"$@\" >>\"$out\" 2>&1 </dev/null",
+                "sh",
+                output,
+                start.FileName,
+                .. start.ArgumentList,
+            ]
+        )
         {
             WorkingDirectory = _folder,
         };
@@ -133,7 +185,8 @@ public sealed class PostgresServer : IAsyncDisposable
         {
             var log = Path.Combine(_folder, "log");
             throw new InvalidOperationException(
-                $"{start.FileName} {string.Join(' ', start.ArgumentList)} failed:\n{await File.ReadAllTextAsync(output)}\n{(File.Exists(log) ? await File.ReadAllTextAsync(log) : "")}");
+                $"{start.FileName} {string.Join(' ', start.ArgumentList)} failed:\n{await File.ReadAllTextAsync(output)}\n{(File.Exists(log) ? await File.ReadAllTextAsync(log) : "")}"
+            );
         }
     }
 }

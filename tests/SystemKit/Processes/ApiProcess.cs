@@ -74,7 +74,10 @@ public sealed class ApiProcess : IAsyncDisposable
     }
 
     /// <summary>The same, but it is given no admin token, so that it makes one if there is none.</summary>
-    public static async Task<ApiProcess> StartWithoutTokenAsync(CancellationToken cancellationToken, params string[] arguments)
+    public static async Task<ApiProcess> StartWithoutTokenAsync(
+        CancellationToken cancellationToken,
+        params string[] arguments
+    )
     {
         var api = new ApiProcess { _makesToken = true };
         await api.RestartAsync(cancellationToken, arguments);
@@ -102,14 +105,25 @@ public sealed class ApiProcess : IAsyncDisposable
     /// <summary>Starts the process again on the same data folder and port.</summary>
     public async Task RestartAsync(CancellationToken cancellationToken, params string[] arguments)
     {
-        var start = new ProcessStartInfo(Environment.ProcessPath is { } path && Path.GetFileNameWithoutExtension(path) == "dotnet" ? path : "dotnet")
+        var start = new ProcessStartInfo(
+            Environment.ProcessPath is { } path && Path.GetFileNameWithoutExtension(path) == "dotnet" ? path : "dotnet"
+        )
         {
             WorkingDirectory = DataPath,
             UseShellExecute = false,
             RedirectStandardOutput = true,
             RedirectStandardError = true,
         };
-        string[] all = [Path.Combine(ProgramPath, "Actors.Api.dll"), "--urls", BaseAddress.ToString(), "--Data:Path", DataPath, .. _makesToken ? (string[])[] : ["--Admin:Token", AdminToken], .. arguments];
+        string[] all =
+        [
+            Path.Combine(ProgramPath, "Actors.Api.dll"),
+            "--urls",
+            BaseAddress.ToString(),
+            "--Data:Path",
+            DataPath,
+            .. _makesToken ? (string[])[] : ["--Admin:Token", AdminToken],
+            .. arguments,
+        ];
         foreach (var argument in all)
         {
             start.ArgumentList.Add(argument);
@@ -161,19 +175,22 @@ public sealed class ApiProcess : IAsyncDisposable
     }
 
     /// <summary>A client without a token that comes from another address of this machine, such as 127.0.0.7.</summary>
-    public HttpClient CreateClientFrom(string address) => new(new SocketsHttpHandler
-    {
-        ConnectCallback = async (context, cancellationToken) =>
+    public HttpClient CreateClientFrom(string address) =>
+        new(
+            new SocketsHttpHandler
+            {
+                ConnectCallback = async (context, cancellationToken) =>
+                {
+                    var socket = new Socket(SocketType.Stream, ProtocolType.Tcp);
+                    socket.Bind(new IPEndPoint(IPAddress.Parse(address), 0));
+                    await socket.ConnectAsync(context.DnsEndPoint, cancellationToken);
+                    return new NetworkStream(socket, ownsSocket: true);
+                },
+            }
+        )
         {
-            var socket = new Socket(SocketType.Stream, ProtocolType.Tcp);
-            socket.Bind(new IPEndPoint(IPAddress.Parse(address), 0));
-            await socket.ConnectAsync(context.DnsEndPoint, cancellationToken);
-            return new NetworkStream(socket, ownsSocket: true);
-        },
-    })
-    {
-        BaseAddress = BaseAddress,
-    };
+            BaseAddress = BaseAddress,
+        };
 
     public async ValueTask DisposeAsync()
     {
@@ -213,7 +230,10 @@ public sealed class ApiProcess : IAsyncDisposable
             }
             catch (HttpRequestException failure)
             {
-                throw new InvalidOperationException($"The api ended with code {_process?.ExitCode} before it was ready. It printed:\n{Output}", failure);
+                throw new InvalidOperationException(
+                    $"The api ended with code {_process?.ExitCode} before it was ready. It printed:\n{Output}",
+                    failure
+                );
             }
             catch (OperationCanceledException failure)
             {

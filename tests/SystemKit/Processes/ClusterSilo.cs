@@ -28,12 +28,15 @@ public sealed class ClusterSilo : IAsyncDisposable
 
     /// <summary>What its process is started with.</summary>
     public string[] Arguments =>
-    [
-        "--Cluster:Endpoint", Name,
-        "--Cluster:Listen", string.Create(CultureInfo.InvariantCulture, $"{_listen}"),
-        "--Cluster:Gateway", string.Create(CultureInfo.InvariantCulture, $"{_gateway.Port}"),
-        .. _settings,
-    ];
+        [
+            "--Cluster:Endpoint",
+            Name,
+            "--Cluster:Listen",
+            string.Create(CultureInfo.InvariantCulture, $"{_listen}"),
+            "--Cluster:Gateway",
+            string.Create(CultureInfo.InvariantCulture, $"{_gateway.Port}"),
+            .. _settings,
+        ];
 
     /// <summary>Where it really listens: for silos, and for servers.</summary>
     public IPEndPoint[] Listens => [_listen, _gateway];
@@ -57,7 +60,8 @@ public sealed class ClusterSilo : IAsyncDisposable
     public Task StartAsync(CancellationToken cancellationToken) => _silo.StartAsync(cancellationToken);
 
     /// <inheritdoc cref="SupervisedSilo.StartWithRetriesAsync"/>
-    public Task StartWithRetriesAsync(CancellationToken cancellationToken) => _silo.StartWithRetriesAsync(cancellationToken);
+    public Task StartWithRetriesAsync(CancellationToken cancellationToken) =>
+        _silo.StartWithRetriesAsync(cancellationToken);
 
     public async ValueTask DisposeAsync()
     {
@@ -68,5 +72,6 @@ public sealed class ClusterSilo : IAsyncDisposable
         Database.Dispose();
     }
 
-    private Task<SiloProcess> StartProcessAsync(CancellationToken cancellationToken) => SiloProcess.StartAsync(_database, cancellationToken, Arguments);
+    private Task<SiloProcess> StartProcessAsync(CancellationToken cancellationToken) =>
+        SiloProcess.StartAsync(_database, cancellationToken, Arguments);
 }

@@ -32,7 +32,13 @@ public sealed class FaultRun : IAsyncDisposable
     {
         var deadline = CancellationTokenSource.CreateLinkedTokenSource(cancellationToken);
         deadline.CancelAfter(s_timeout);
-        var venue = await Venue.OpenAsync(cluster.Apis[0].Process.BaseAddress, ApiProcess.AdminToken, $"door-{Guid.NewGuid():N}", Doors, deadline.Token);
+        var venue = await Venue.OpenAsync(
+            cluster.Apis[0].Process.BaseAddress,
+            ApiProcess.AdminToken,
+            $"door-{Guid.NewGuid():N}",
+            Doors,
+            deadline.Token
+        );
         var run = new FaultRun(cluster, venue, deadline);
         await run.WaitUntilServedAsync();
         run._warmUpFailures = run._load.History.Failures.Count;
@@ -82,11 +88,17 @@ public sealed class FaultRun : IAsyncDisposable
             return;
         }
 
-        var causes = _cluster.Apis.Select(api => api.Process.Output)
+        var causes = _cluster
+            .Apis.Select(api => api.Process.Output)
             .Concat(_cluster.Silos.Select(silo => silo.Output))
             .SelectMany(output => output.Split('\n'))
-            .Where(line => line.Contains("could not be served", StringComparison.Ordinal) || line.Contains("did not decide", StringComparison.Ordinal));
-        throw new InvalidOperationException($"{failures.Count} requests failed:\n{string.Join('\n', failures.Concat(causes))}");
+            .Where(line =>
+                line.Contains("could not be served", StringComparison.Ordinal)
+                || line.Contains("did not decide", StringComparison.Ordinal)
+            );
+        throw new InvalidOperationException(
+            $"{failures.Count} requests failed:\n{string.Join('\n', failures.Concat(causes))}"
+        );
     }
 
     public async ValueTask DisposeAsync()

@@ -14,8 +14,14 @@ public sealed class ProcessCluster : IAsyncDisposable
     private ProcessCluster(PostgresServer server, string database, int silos, int apis, string[] settings)
     {
         (Server, Database) = (server, database);
-        Silos = [.. Enumerable.Range(0, silos).Select(_ => Relayed((text, relay) => new ClusterSilo(text, relay, settings)))];
-        Apis = [.. Enumerable.Range(0, apis).Select(_ => Relayed((text, relay) => new ClusterApi(text, relay, settings)))];
+        Silos =
+        [
+            .. Enumerable.Range(0, silos).Select(_ => Relayed((text, relay) => new ClusterSilo(text, relay, settings))),
+        ];
+        Apis =
+        [
+            .. Enumerable.Range(0, apis).Select(_ => Relayed((text, relay) => new ClusterApi(text, relay, settings))),
+        ];
     }
 
     /// <summary>The database's server, which nobody else uses.</summary>
@@ -33,7 +39,12 @@ public sealed class ProcessCluster : IAsyncDisposable
     /// <param name="apis">How many servers.</param>
     /// <param name="cancellationToken">Ends the wait.</param>
     /// <param name="settings">What every process is given.</param>
-    public static async Task<ProcessCluster> StartAsync(int silos, int apis, CancellationToken cancellationToken, params string[] settings)
+    public static async Task<ProcessCluster> StartAsync(
+        int silos,
+        int apis,
+        CancellationToken cancellationToken,
+        params string[] settings
+    )
     {
         var server = await PostgresServer.StartAsync();
         var cluster = new ProcessCluster(server, await server.CreateDatabaseAsync("actors"), silos, apis, settings);
@@ -58,24 +69,39 @@ public sealed class ProcessCluster : IAsyncDisposable
         await connection.OpenAsync(cancellationToken);
         await using var command = new NpgsqlCommand(
             "SELECT Address || ':' || Port, Generation, Status, IAmAliveTime > now() - interval '15 seconds' FROM silo WHERE Status <> 6 ORDER BY 1",
-            connection);
+            connection
+        );
         await using var rows = await command.ExecuteReaderAsync(cancellationToken);
         var members = ImmutableArray.CreateBuilder<ClusterMemberRow>();
         while (await rows.ReadAsync(cancellationToken))
         {
-            members.Add(new ClusterMemberRow(rows.GetString(0), rows.GetInt32(1), (SiloStatus)rows.GetInt32(2), rows.GetBoolean(3)));
+            members.Add(
+                new ClusterMemberRow(
+                    rows.GetString(0),
+                    rows.GetInt32(1),
+                    (SiloStatus)rows.GetInt32(2),
+                    rows.GetBoolean(3)
+                )
+            );
         }
 
         return members.DrainToImmutable();
     }
 
     /// <summary>Ends when a condition holds for the members.</summary>
-    public Task UntilMembersAsync(Func<ImmutableArray<ClusterMemberRow>, bool> condition, string what, CancellationToken cancellationToken) =>
-        UntilAsync(async token => condition(await MembersAsync(token)), what, cancellationToken);
+    public Task UntilMembersAsync(
+        Func<ImmutableArray<ClusterMemberRow>, bool> condition,
+        string what,
+        CancellationToken cancellationToken
+    ) => UntilAsync(async token => condition(await MembersAsync(token)), what, cancellationToken);
 
     /// <summary>Waits until the other silos have declared this one dead.</summary>
-    public Task UntilEvictedAsync(ClusterSilo silo, CancellationToken cancellationToken) => UntilMembersAsync(
-        members => !members.Any(member => member.Id == silo.Name && member.Status is SiloStatus.Active), "the silo is evicted", cancellationToken);
+    public Task UntilEvictedAsync(ClusterSilo silo, CancellationToken cancellationToken) =>
+        UntilMembersAsync(
+            members => !members.Any(member => member.Id == silo.Name && member.Status is SiloStatus.Active),
+            "the silo is evicted",
+            cancellationToken
+        );
 
     /// <summary>Cuts the network between a silo and the other running silos. One that starts later gets through.</summary>
     public void Partition(ClusterSilo silo)
@@ -103,10 +129,15 @@ public sealed class ProcessCluster : IAsyncDisposable
     {
         var names = Silos.Select(silo => silo.Name).Order(StringComparer.Ordinal).ToList();
         await UntilMembersAsync(
-            members => members.All(member => member is { Status: SiloStatus.Active, IsSeen: true })
-                && members.Select(member => member.Id).Order(StringComparer.Ordinal).SequenceEqual(names, StringComparer.Ordinal),
+            members =>
+                members.All(member => member is { Status: SiloStatus.Active, IsSeen: true })
+                && members
+                    .Select(member => member.Id)
+                    .Order(StringComparer.Ordinal)
+                    .SequenceEqual(names, StringComparer.Ordinal),
             "all silos are active members",
-            cancellationToken);
+            cancellationToken
+        );
         foreach (var api in Apis)
         {
             using var client = api.Process.CreateClient(admin: false);
@@ -117,7 +148,8 @@ public sealed class ProcessCluster : IAsyncDisposable
                     return answer.IsSuccessStatusCode;
                 },
                 "every server is ready",
-                cancellationToken);
+                cancellationToken
+            );
         }
     }
 
@@ -136,7 +168,11 @@ public sealed class ProcessCluster : IAsyncDisposable
         await Server.DisposeAsync();
     }
 
-    private async Task UntilAsync(Func<CancellationToken, Task<bool>> condition, string what, CancellationToken cancellationToken)
+    private async Task UntilAsync(
+        Func<CancellationToken, Task<bool>> condition,
+        string what,
+        CancellationToken cancellationToken
+    )
     {
         using var bound = CancellationTokenSource.CreateLinkedTokenSource(cancellationToken);
         bound.CancelAfter(Patience);
@@ -151,8 +187,9 @@ public sealed class ProcessCluster : IAsyncDisposable
         {
             throw new TimeoutException(
                 $"Not in {Patience.TotalSeconds} s: {what}. Members: {string.Join("; ", await MembersAsync(cancellationToken))}.\n"
-                + string.Join('\n', Silos.Select(silo => $"--- {silo.Name}\n{silo.Process.Output}")),
-                late);
+                    + string.Join('\n', Silos.Select(silo => $"--- {silo.Name}\n{silo.Process.Output}")),
+                late
+            );
         }
     }
 

@@ -14,7 +14,9 @@ public sealed class Shell(string? folder = null)
     public async Task<string> RunAsync(string commands, CancellationToken cancellationToken)
     {
         var (code, output) = await TryAsync(commands, cancellationToken);
-        return code == 0 ? output : throw new InvalidOperationException($"'{commands}' ended with code {code}:\n{output}");
+        return code == 0
+            ? output
+            : throw new InvalidOperationException($"'{commands}' ended with code {code}:\n{output}");
     }
 
     /// <summary>Stops at the first command that fails. What is left running in the background must write elsewhere.</summary>

@@ -26,7 +26,15 @@ public sealed class SiloProcess : IAsyncDisposable
             RedirectStandardOutput = true,
             RedirectStandardError = true,
         };
-        string[] all = [Programs.PathOf(program), "--ConnectionStrings:Actors", database, "--Data:Path", _folder, .. arguments];
+        string[] all =
+        [
+            Programs.PathOf(program),
+            "--ConnectionStrings:Actors",
+            database,
+            "--Data:Path",
+            _folder,
+            .. arguments,
+        ];
         foreach (var argument in all)
         {
             start.ArgumentList.Add(argument);
@@ -57,7 +65,11 @@ public sealed class SiloProcess : IAsyncDisposable
     }
 
     /// <summary>Starts a silo and returns once it holds grains.</summary>
-    public static async Task<SiloProcess> StartAsync(string database, CancellationToken cancellationToken, params string[] arguments)
+    public static async Task<SiloProcess> StartAsync(
+        string database,
+        CancellationToken cancellationToken,
+        params string[] arguments
+    )
     {
         var silo = Start(database, arguments);
         try
@@ -73,13 +85,15 @@ public sealed class SiloProcess : IAsyncDisposable
     }
 
     /// <summary>Starts a silo and waits for nothing.</summary>
-    public static SiloProcess Start(string database, params string[] arguments) => new(Programs.Silo, database, arguments);
+    public static SiloProcess Start(string database, params string[] arguments) =>
+        new(Programs.Silo, database, arguments);
 
     /// <summary>Starts another program that takes the settings of a silo, and waits for nothing.</summary>
     public static SiloProcess StartProgram(string program, string database) => new(program, database, []);
 
     /// <summary>Waits until the silo has joined the cluster.</summary>
-    public Task WaitUntilActiveAsync(CancellationToken cancellationToken) => PrintsAsync(ActiveMark).WaitAsync(cancellationToken);
+    public Task WaitUntilActiveAsync(CancellationToken cancellationToken) =>
+        PrintsAsync(ActiveMark).WaitAsync(cancellationToken);
 
     /// <summary>Completes when the output contains these words; fails if the process exits without printing them.</summary>
     public Task PrintsAsync(string words)

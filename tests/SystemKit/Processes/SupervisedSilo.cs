@@ -21,7 +21,8 @@ public sealed class SupervisedSilo(Func<CancellationToken, Task<SiloProcess>> st
     public Task StartAsync(CancellationToken cancellationToken) => ReplaceAsync(_process, start, cancellationToken);
 
     /// <summary>Starts processes until one joins. A start may fail while another fault is in effect.</summary>
-    public Task StartWithRetriesAsync(CancellationToken cancellationToken) => ReplaceAsync(_process, RetryStartAsync, cancellationToken);
+    public Task StartWithRetriesAsync(CancellationToken cancellationToken) =>
+        ReplaceAsync(_process, RetryStartAsync, cancellationToken);
 
     public async ValueTask DisposeAsync()
     {
@@ -33,7 +34,11 @@ public sealed class SupervisedSilo(Func<CancellationToken, Task<SiloProcess>> st
     }
 
     /// <summary>Unless somebody else has replaced it meanwhile.</summary>
-    private async Task ReplaceAsync(SiloProcess? before, Func<CancellationToken, Task<SiloProcess>> startNext, CancellationToken cancellationToken)
+    private async Task ReplaceAsync(
+        SiloProcess? before,
+        Func<CancellationToken, Task<SiloProcess>> startNext,
+        CancellationToken cancellationToken
+    )
     {
         await _turn.WaitAsync(cancellationToken);
         try

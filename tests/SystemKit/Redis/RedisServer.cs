@@ -6,7 +6,8 @@ namespace Actors.SystemKit;
 public sealed class RedisServer : IAsyncDisposable
 {
     /// <summary>The shell's standard input closes when this process ends, however it ends.</summary>
-    private const string Script = """redis-server --bind 127.0.0.1 --port "$0" --save '' >/dev/null & cat >/dev/null; kill $!; wait""";
+    private const string Script =
+        """redis-server --bind 127.0.0.1 --port "$0" --save '' >/dev/null & cat >/dev/null; kill $!; wait""";
 
     private readonly int _port = LoopbackPorts.Next();
     private readonly Process _shell;
@@ -32,7 +33,10 @@ public sealed class RedisServer : IAsyncDisposable
         var server = new RedisServer();
         try
         {
-            await new Shell().RunAsync($"timeout 60 sh -c 'until redis-cli -p {server._port} ping; do sleep 0.05; done'", cancellationToken);
+            await new Shell().RunAsync(
+                $"timeout 60 sh -c 'until redis-cli -p {server._port} ping; do sleep 0.05; done'",
+                cancellationToken
+            );
             return server;
         }
         catch

@@ -6,7 +6,10 @@ namespace Actors.SystemKit;
 internal sealed class RelayLink(Socket client) : IDisposable
 {
     private const int BufferBytes = 64 << 10;
-    private readonly Socket _server = new(AddressFamily.InterNetwork, SocketType.Stream, ProtocolType.Tcp) { NoDelay = true };
+    private readonly Socket _server = new(AddressFamily.InterNetwork, SocketType.Stream, ProtocolType.Tcp)
+    {
+        NoDelay = true,
+    };
     private volatile TaskCompletionSource? _held;
     private long _passed;
 
@@ -17,7 +20,12 @@ internal sealed class RelayLink(Socket client) : IDisposable
     public long Passed => Volatile.Read(ref _passed);
 
     /// <summary>Nothing passes until it is released.</summary>
-    public void Hold() => Interlocked.CompareExchange(ref _held, new TaskCompletionSource(TaskCreationOptions.RunContinuationsAsynchronously), null);
+    public void Hold() =>
+        Interlocked.CompareExchange(
+            ref _held,
+            new TaskCompletionSource(TaskCreationOptions.RunContinuationsAsynchronously),
+            null
+        );
 
     public void Release() => Interlocked.Exchange(ref _held, null)?.TrySetResult();
 
@@ -65,7 +73,7 @@ internal sealed class RelayLink(Socket client) : IDisposable
                 }
 
                 Interlocked.Add(ref _passed, count);
-                for (var sent = 0; sent < count;)
+                for (var sent = 0; sent < count; )
                 {
                     sent += await to.SendAsync(buffer.AsMemory(sent, count - sent));
                 }

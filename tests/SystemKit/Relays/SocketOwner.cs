@@ -9,15 +9,20 @@ internal static class SocketOwner
 
     /// <summary>Whether a process has the end of a connection that is at one port and leads to another.</summary>
     public static bool IsOf(int processId, int port, int remotePort) =>
-        Inode(port, remotePort) is { } inode && Sockets(processId).Contains($"socket:[{inode}]", StringComparer.Ordinal);
+        Inode(port, remotePort) is { } inode
+        && Sockets(processId).Contains($"socket:[{inode}]", StringComparer.Ordinal);
 
     private static string? Inode(int port, int remotePort)
     {
         var (local, remote) = ($":{port:X4}", $":{remotePort:X4}");
-        return new[] { "/proc/net/tcp6", "/proc/net/tcp" }.Where(File.Exists)
+        return new[] { "/proc/net/tcp6", "/proc/net/tcp" }
+            .Where(File.Exists)
             .SelectMany(table => File.ReadLines(table).Skip(1))
             .Select(line => line.Split(' ', StringSplitOptions.RemoveEmptyEntries))
-            .FirstOrDefault(columns => columns[LocalColumn].EndsWith(local, StringComparison.Ordinal) && columns[RemoteColumn].EndsWith(remote, StringComparison.Ordinal))
+            .FirstOrDefault(columns =>
+                columns[LocalColumn].EndsWith(local, StringComparison.Ordinal)
+                && columns[RemoteColumn].EndsWith(remote, StringComparison.Ordinal)
+            )
             ?[InodeColumn];
     }
 
@@ -25,7 +30,12 @@ internal static class SocketOwner
     {
         try
         {
-            return [.. Directory.EnumerateFileSystemEntries(string.Create(CultureInfo.InvariantCulture, $"/proc/{processId}/fd")).Select(file => new FileInfo(file).LinkTarget)];
+            return
+            [
+                .. Directory
+                    .EnumerateFileSystemEntries(string.Create(CultureInfo.InvariantCulture, $"/proc/{processId}/fd"))
+                    .Select(file => new FileInfo(file).LinkTarget),
+            ];
         }
         catch (IOException)
         {

@@ -43,14 +43,17 @@ public sealed class TcpRelay : IDisposable
     {
         lock (_lock)
         {
-            return _links.Where(link => SocketOwner.IsOf(process, link.ClientPort, Endpoint.Port)).Sum(link => link.Passed);
+            return _links
+                .Where(link => SocketOwner.IsOf(process, link.ClientPort, Endpoint.Port))
+                .Sum(link => link.Passed);
         }
     }
 
     /// <summary>Starts one.</summary>
     /// <param name="target">Where everything goes; nobody has to listen there yet.</param>
     /// <param name="port">Its own port; 0 takes a free one.</param>
-    public static TcpRelay Start(IPEndPoint target, int port = 0) => Start(target, new IPEndPoint(IPAddress.Loopback, port));
+    public static TcpRelay Start(IPEndPoint target, int port = 0) =>
+        Start(target, new IPEndPoint(IPAddress.Loopback, port));
 
     /// <summary>The same at another address of this machine.</summary>
     public static TcpRelay Start(IPEndPoint target, IPEndPoint endpoint) => new(target, endpoint);
@@ -101,7 +104,11 @@ public sealed class TcpRelay : IDisposable
             {
                 _ = RunAsync(await _listener.AcceptAsync());
             }
-            catch (Exception failure) when (failure is ObjectDisposedException or SocketException { SocketErrorCode: SocketError.OperationAborted })
+            catch (Exception failure)
+                when (failure
+                        is ObjectDisposedException
+                            or SocketException { SocketErrorCode: SocketError.OperationAborted }
+                )
             {
                 return;
             }
@@ -155,7 +162,8 @@ public sealed class TcpRelay : IDisposable
     }
 
     private bool Concerns(RelayLink link) =>
-        _processes.Length == 0 || Array.Exists(_processes, process => SocketOwner.IsOf(process, link.ClientPort, Endpoint.Port));
+        _processes.Length == 0
+        || Array.Exists(_processes, process => SocketOwner.IsOf(process, link.ClientPort, Endpoint.Port));
 
     private enum Fault
     {

@@ -63,7 +63,10 @@ public sealed class IdentityProvider : IAsyncDisposable
         var payload = Encoding.UTF8.GetBytes(claims.ToJsonString());
         var content = $"{Base64Url.EncodeToString(header)}.{Base64Url.EncodeToString(payload)}";
         var signature = (key ?? _key).SignData(
-            Encoding.ASCII.GetBytes(content), HashAlgorithmName.SHA256, RSASignaturePadding.Pkcs1);
+            Encoding.ASCII.GetBytes(content),
+            HashAlgorithmName.SHA256,
+            RSASignaturePadding.Pkcs1
+        );
         return $"{content}.{Base64Url.EncodeToString(signature)}";
     }
 
@@ -79,17 +82,18 @@ public sealed class IdentityProvider : IAsyncDisposable
         _key.Dispose();
     }
 
-    private static object ToJwk(RSAParameters key) => new
-    {
-        kty = "RSA",
-        kid = KeyId,
-        n = Base64Url.EncodeToString(key.Modulus),
-        e = Base64Url.EncodeToString(key.Exponent),
-        d = Base64Url.EncodeToString(key.D),
-        p = Base64Url.EncodeToString(key.P),
-        q = Base64Url.EncodeToString(key.Q),
-        dp = Base64Url.EncodeToString(key.DP),
-        dq = Base64Url.EncodeToString(key.DQ),
-        qi = Base64Url.EncodeToString(key.InverseQ),
-    };
+    private static object ToJwk(RSAParameters key) =>
+        new
+        {
+            kty = "RSA",
+            kid = KeyId,
+            n = Base64Url.EncodeToString(key.Modulus),
+            e = Base64Url.EncodeToString(key.Exponent),
+            d = Base64Url.EncodeToString(key.D),
+            p = Base64Url.EncodeToString(key.P),
+            q = Base64Url.EncodeToString(key.Q),
+            dp = Base64Url.EncodeToString(key.DP),
+            dq = Base64Url.EncodeToString(key.DQ),
+            qi = Base64Url.EncodeToString(key.InverseQ),
+        };
 }

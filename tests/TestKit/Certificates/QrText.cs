@@ -18,11 +18,13 @@ public static class QrText
         var keyId = Base64Url.EncodeToString(message.ProtectedHeaders[CoseHeaderLabel.KeyIdentifier].GetValueAsBytes());
         foreach (var info in keys.Where(info => info.KeyId == keyId))
         {
-            using var key = ECDsa.Create(new ECParameters
-            {
-                Curve = ECCurve.NamedCurves.nistP256,
-                Q = new ECPoint { X = Base64Url.DecodeFromChars(info.X), Y = Base64Url.DecodeFromChars(info.Y) },
-            });
+            using var key = ECDsa.Create(
+                new ECParameters
+                {
+                    Curve = ECCurve.NamedCurves.nistP256,
+                    Q = new ECPoint { X = Base64Url.DecodeFromChars(info.X), Y = Base64Url.DecodeFromChars(info.Y) },
+                }
+            );
             if (message.VerifyEmbedded(key))
             {
                 return Claims(new CborReader(message.Content!.Value, CborConformanceMode.Canonical));
@@ -32,11 +34,19 @@ public static class QrText
         return null;
     }
 
-    private static byte[] Decode(string text) => [.. text.Chunk(3).SelectMany(part =>
-    {
-        var value = part.Select((character, place) => Alphabet.IndexOf(character, StringComparison.Ordinal) * (int)Math.Pow(45, place)).Sum();
-        return part.Length == 3 ? (byte[])[(byte)(value >> 8), (byte)value] : [(byte)value];
-    })];
+    private static byte[] Decode(string text) =>
+        [
+            .. text.Chunk(3)
+                .SelectMany(part =>
+                {
+                    var value = part.Select(
+                            (character, place) =>
+                                Alphabet.IndexOf(character, StringComparison.Ordinal) * (int)Math.Pow(45, place)
+                        )
+                        .Sum();
+                    return part.Length == 3 ? (byte[])[(byte)(value >> 8), (byte)value] : [(byte)value];
+                }),
+        ];
 
     private static CertificateClaims Claims(CborReader reader)
     {

@@ -35,8 +35,14 @@ public sealed class GrainCluster : IAsyncDisposable
         }
 
         TestStorage.CopyEmptyDatabase(_folder.FullName);
-        var storage = new ServiceCollection().AddSingleton(Time).AddLogging().AddActorsStorage(_folder.FullName, connectionString: null, exclusive: true);
-        _stores = [.. storage.Where(service => service.ServiceType.Namespace!.StartsWith("Actors.", StringComparison.Ordinal))];
+        var storage = new ServiceCollection()
+            .AddSingleton(Time)
+            .AddLogging()
+            .AddActorsStorage(_folder.FullName, connectionString: null, exclusive: true);
+        _stores =
+        [
+            .. storage.Where(service => service.ServiceType.Namespace!.StartsWith("Actors.", StringComparison.Ordinal)),
+        ];
         _storage = storage.BuildServiceProvider();
         _cluster = Build();
     }
@@ -69,7 +75,9 @@ public sealed class GrainCluster : IAsyncDisposable
     public async Task<bool> IsStoredAsync(IAddressable grain, string state)
     {
         var stored = new GrainState<object>();
-        await Services.GetRequiredKeyedService<IGrainStorage>(ProviderConstants.DEFAULT_STORAGE_PROVIDER_NAME).ReadStateAsync(state, grain.GetGrainId(), stored);
+        await Services
+            .GetRequiredKeyedService<IGrainStorage>(ProviderConstants.DEFAULT_STORAGE_PROVIDER_NAME)
+            .ReadStateAsync(state, grain.GetGrainId(), stored);
         return stored.RecordExists;
     }
 
@@ -77,7 +85,12 @@ public sealed class GrainCluster : IAsyncDisposable
     /// <exception cref="TimeoutException">The condition is still false after <see cref="Poll.Timeout"/> of real time.</exception>
     public Task AdvanceUntilAsync(Func<Task<bool>> condition, TimeSpan step, CancellationToken cancellationToken)
     {
-        return Poll.UntilAsync(CheckOrAdvanceAsync, () => $"the clock has reached {Clock.GetUtcNow():u}", TimeSpan.FromMilliseconds(1), cancellationToken);
+        return Poll.UntilAsync(
+            CheckOrAdvanceAsync,
+            () => $"the clock has reached {Clock.GetUtcNow():u}",
+            TimeSpan.FromMilliseconds(1),
+            cancellationToken
+        );
 
         async Task<bool> CheckOrAdvanceAsync()
         {
@@ -175,30 +188,37 @@ public sealed class GrainCluster : IAsyncDisposable
         builder.Options.ConfigureFileLogging = false;
         builder.Options.ServiceId = OrleansDatabase.ServiceId;
         builder.ConfigureHost(host => host.Logging.SetMinimumLevel(LogLevel.Warning));
-        builder.ConfigureSilo((_, silo) =>
-        {
-            silo.Services.AddSingleton(Time);
-            foreach (var store in _stores)
+        builder.ConfigureSilo(
+            (_, silo) =>
             {
-                // an instance, since the host would dispose what it makes itself
-                silo.Services.AddSingleton(store.ServiceType, _storage.GetRequiredService(store.ServiceType));
-            }
+                silo.Services.AddSingleton(Time);
+                foreach (var store in _stores)
+                {
+                    // an instance, since the host would dispose what it makes itself
+                    silo.Services.AddSingleton(store.ServiceType, _storage.GetRequiredService(store.ServiceType));
+                }
 
-            silo.Services.AddSingleton(new MailOptions()).AddMail(sends: false);
-            silo.AddActorsGrains();
-            SharedSerialization.Silos.AddTo(silo.Services);
-            // The default allocates a table for a million grains, and walks it at each change of membership.
-            silo.Configure<GrainDirectoryOptions>(directory => directory.CacheSize = DirectoryCacheSize);
-            silo.Services.UseTimeProviderForBackgroundAreas(_systemClock);
-            if (!_options.RealTime)
-            {
-                silo.Services.AddKeyedSingleton<TimeProvider>(ReminderTimeProviderNames.Reminders, new ReminderClock(Clock));
-                // the clock jumps further than reminders are looked at ahead
-                silo.Configure<ReminderOptions>(reminders => reminders.ReminderLoadingWindow = TimeSpan.FromDays(3_650));
-            }
+                silo.Services.AddSingleton(new MailOptions()).AddMail(sends: false);
+                silo.AddActorsGrains();
+                SharedSerialization.Silos.AddTo(silo.Services);
+                // The default allocates a table for a million grains, and walks it at each change of membership.
+                silo.Configure<GrainDirectoryOptions>(directory => directory.CacheSize = DirectoryCacheSize);
+                silo.Services.UseTimeProviderForBackgroundAreas(_systemClock);
+                if (!_options.RealTime)
+                {
+                    silo.Services.AddKeyedSingleton<TimeProvider>(
+                        ReminderTimeProviderNames.Reminders,
+                        new ReminderClock(Clock)
+                    );
+                    // the clock jumps further than reminders are looked at ahead
+                    silo.Configure<ReminderOptions>(reminders =>
+                        reminders.ReminderLoadingWindow = TimeSpan.FromDays(3_650)
+                    );
+                }
 
-            _options.Services(silo.Services);
-        });
+                _options.Services(silo.Services);
+            }
+        );
         builder.ConfigureClient(client =>
         {
             client.Services.AddExceptionTypes();

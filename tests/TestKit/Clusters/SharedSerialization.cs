@@ -26,6 +26,9 @@ internal sealed class SharedSerialization
         services.Configure<TypeManifestOptions>(manifest => manifest.EnableConfigurationAnalysis = isFirstHost);
         services.AddSingleton<TypeResolver>(s_resolver);
         services.AddSingleton(provider =>
-            LazyInitializer.EnsureInitialized(ref _converter, () => ActivatorUtilities.CreateInstance<TypeConverter>(provider)));
+            LazyInitializer.EnsureInitialized(ref _converter, () =>
+                ActivatorUtilities.CreateInstance<TypeConverter>(provider)
+            )
+        );
     }
 }

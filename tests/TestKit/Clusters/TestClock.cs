@@ -11,7 +11,8 @@ public sealed class TestClock() : FakeTimeProvider(new DateTimeOffset(2026, 1, 5
     private readonly ConcurrentDictionary<ITimer, DateTimeOffset> _waiting = new();
 
     /// <summary>Whether some timer is set to this time, or less than a millisecond before as Task.Delay rounds it.</summary>
-    public bool IsAwaited(DateTimeOffset time) => _waiting.Values.Any(due => due <= time && due > time.AddMilliseconds(-1));
+    public bool IsAwaited(DateTimeOffset time) =>
+        _waiting.Values.Any(due => due <= time && due > time.AddMilliseconds(-1));
 
     /// <inheritdoc/>
     public override ITimer CreateTimer(TimerCallback callback, object? state, TimeSpan dueTime, TimeSpan period)
@@ -44,7 +45,8 @@ public sealed class TestClock() : FakeTimeProvider(new DateTimeOffset(2026, 1, 5
         public bool Change(TimeSpan dueTime, TimeSpan period)
         {
             _period = period;
-            _clock._waiting[this] = dueTime == Timeout.InfiniteTimeSpan ? DateTimeOffset.MaxValue : _clock.GetUtcNow() + dueTime;
+            _clock._waiting[this] =
+                dueTime == Timeout.InfiniteTimeSpan ? DateTimeOffset.MaxValue : _clock.GetUtcNow() + dueTime;
             return _inner.Change(dueTime, Timeout.InfiniteTimeSpan);
         }
 
@@ -61,5 +63,6 @@ public sealed class TestClock() : FakeTimeProvider(new DateTimeOffset(2026, 1, 5
         }
     }
 
-    private ITimer CreateInner(TimerCallback callback) => base.CreateTimer(callback, state: null, Timeout.InfiniteTimeSpan, Timeout.InfiniteTimeSpan);
+    private ITimer CreateInner(TimerCallback callback) =>
+        base.CreateTimer(callback, state: null, Timeout.InfiniteTimeSpan, Timeout.InfiniteTimeSpan);
 }

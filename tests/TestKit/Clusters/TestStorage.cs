@@ -16,7 +16,10 @@ public static class TestStorage
     {
         var folder = Path.Combine(s_root.Value, Guid.NewGuid().ToString());
         CopyEmptyDatabase(folder);
-        var services = new ServiceCollection().AddLogging().AddSqliteStorage(folder, exclusive: false).BuildServiceProvider();
+        var services = new ServiceCollection()
+            .AddLogging()
+            .AddSqliteStorage(folder, exclusive: false)
+            .BuildServiceProvider();
         s_opened.Add(services);
         return services.GetRequiredService<T>();
     }

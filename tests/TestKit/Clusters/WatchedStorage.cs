@@ -19,17 +19,28 @@ public abstract class WatchedStorage
     /// <summary>Puts itself before the storage.</summary>
     public void Install(IServiceCollection services)
     {
-        foreach (var registered in services.Where(service => service.ServiceType == typeof(IGrainStorage) && Equals(service.ServiceKey, ProviderConstants.DEFAULT_STORAGE_PROVIDER_NAME)).ToList())
+        foreach (
+            var registered in services
+                .Where(service =>
+                    service.ServiceType == typeof(IGrainStorage)
+                    && Equals(service.ServiceKey, ProviderConstants.DEFAULT_STORAGE_PROVIDER_NAME)
+                )
+                .ToList()
+        )
         {
             services.Remove(registered);
             services.AddKeyedSingleton<IGrainStorage>(registered.ServiceKey, (provider, key) =>
-                new Storage(this, (IGrainStorage)registered.KeyedImplementationFactory!(provider, key)));
+                new Storage(this, (IGrainStorage)registered.KeyedImplementationFactory!(provider, key))
+            );
         }
     }
 
-    private sealed class Storage(WatchedStorage watcher, IGrainStorage inner) : IGrainStorage, ILifecycleParticipant<ISiloLifecycle>
+    private sealed class Storage(WatchedStorage watcher, IGrainStorage inner)
+        : IGrainStorage,
+            ILifecycleParticipant<ISiloLifecycle>
     {
-        public void Participate(ISiloLifecycle observer) => (inner as ILifecycleParticipant<ISiloLifecycle>)?.Participate(observer);
+        public void Participate(ISiloLifecycle observer) =>
+            (inner as ILifecycleParticipant<ISiloLifecycle>)?.Participate(observer);
 
         public Task ReadStateAsync<T>(string stateName, GrainId grainId, IGrainState<T> grainState)
         {
@@ -44,6 +55,7 @@ public abstract class WatchedStorage
             watcher.After(stateName);
         }
 
-        public Task ClearStateAsync<T>(string stateName, GrainId grainId, IGrainState<T> grainState) => inner.ClearStateAsync(stateName, grainId, grainState);
+        public Task ClearStateAsync<T>(string stateName, GrainId grainId, IGrainState<T> grainState) =>
+            inner.ClearStateAsync(stateName, grainId, grainState);
     }
 }

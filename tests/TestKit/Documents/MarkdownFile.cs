@@ -8,8 +8,11 @@ namespace Actors.TestKit;
 /// <summary>A parsed document and its blocks of commands.</summary>
 public sealed class MarkdownFile
 {
-    private static readonly MarkdownPipeline s_pipeline =
-        new MarkdownPipelineBuilder().UsePipeTables().UseAutoIdentifiers(AutoIdentifierOptions.GitHub).UsePreciseSourceLocation().Build();
+    private static readonly MarkdownPipeline s_pipeline = new MarkdownPipelineBuilder()
+        .UsePipeTables()
+        .UseAutoIdentifiers(AutoIdentifierOptions.GitHub)
+        .UsePreciseSourceLocation()
+        .Build();
 
     /// <param name="name">Its path, seen from the repository.</param>
     public MarkdownFile(string name)
@@ -21,12 +24,25 @@ public sealed class MarkdownFile
         {
             if (block is HeadingBlock heading)
             {
-                headings = headings.RemoveAll(above => above.Level >= heading.Level).Add((heading.Level, text.Split('\n')[heading.Line].Trim('#', ' ')));
+                headings = headings
+                    .RemoveAll(above => above.Level >= heading.Level)
+                    .Add((heading.Level, text.Split('\n')[heading.Line].Trim('#', ' ')));
             }
             else if (block is FencedCodeBlock { Info: "sh", Parent: { } parent })
             {
-                var answer = parent.ElementAtOrDefault(parent.IndexOf(block) + 1) is FencedCodeBlock { Info: "text" or "json" } next ? next : null;
-                Blocks = Blocks.Add(new CommandBlock(name, block.Line + 1, [.. headings.Select(above => above.Title)], block.Lines.ToString(), answer));
+                var answer = parent.ElementAtOrDefault(parent.IndexOf(block) + 1)
+                    is FencedCodeBlock { Info: "text" or "json" } next
+                    ? next
+                    : null;
+                Blocks = Blocks.Add(
+                    new CommandBlock(
+                        name,
+                        block.Line + 1,
+                        [.. headings.Select(above => above.Title)],
+                        block.Lines.ToString(),
+                        answer
+                    )
+                );
             }
         }
     }
@@ -38,19 +54,28 @@ public sealed class MarkdownFile
     public ImmutableArray<CommandBlock> Blocks { get; } = [];
 
     /// <summary>The documents whose commands have to run: README, CONTRIBUTING, and all below docs/ and deploy/.</summary>
-    public static IEnumerable<MarkdownFile> Guides() => Below("docs").Concat(Below("deploy")).Prepend(new("CONTRIBUTING.md")).Prepend(new("README.md"));
+    public static IEnumerable<MarkdownFile> Guides() =>
+        Below("docs").Concat(Below("deploy")).Prepend(new("CONTRIBUTING.md")).Prepend(new("README.md"));
 
     public static IEnumerable<MarkdownFile> Below(string folder) =>
-        Directory.EnumerateFiles(Repository.PathOf(folder), "*.md", SearchOption.AllDirectories)
+        Directory
+            .EnumerateFiles(Repository.PathOf(folder), "*.md", SearchOption.AllDirectories)
             .Select(path => Path.GetRelativePath(Repository.Root, path).Replace(Path.DirectorySeparatorChar, '/'))
             .Where(name => !name.Contains("node_modules", StringComparison.Ordinal))
-            .Order(StringComparer.Ordinal).Select(name => new MarkdownFile(name));
+            .Order(StringComparer.Ordinal)
+            .Select(name => new MarkdownFile(name));
 }
 
 /// <summary>A block marked <c>sh</c>.</summary>
 /// <param name="Sections">The headings above it, the outermost first.</param>
 /// <param name="Answer">The <c>text</c> or <c>json</c> block that follows it directly.</param>
-public sealed partial record CommandBlock(string Document, int Line, ImmutableArray<string> Sections, string Commands, FencedCodeBlock? Answer)
+public sealed partial record CommandBlock(
+    string Document,
+    int Line,
+    ImmutableArray<string> Sections,
+    string Commands,
+    FencedCodeBlock? Answer
+)
 {
     public string Place => $"{Document}:{Line}";
 
@@ -78,5 +103,6 @@ public sealed partial record CommandBlock(string Document, int Line, ImmutableAr
         return null;
     }
 
-    private string Loose(string text) => string.Concat((Answer?.Info == "text" ? Number.Replace(text, "0") : text).Where(c => !char.IsWhiteSpace(c)));
+    private string Loose(string text) =>
+        string.Concat((Answer?.Info == "text" ? Number.Replace(text, "0") : text).Where(c => !char.IsWhiteSpace(c)));
 }

@@ -14,7 +14,21 @@ public sealed class HubClient : IAsyncDisposable
     private static readonly TimeSpan s_patience = TimeSpan.FromMinutes(4);
 
     private static readonly string[] s_methods =
-        ["Cancelled", "Command", "Configuration", "Conflict", "Counters", "Events", "Job", "Missed", "Notification", "Removed", "State", "Token", "Unread"];
+    [
+        "Cancelled",
+        "Command",
+        "Configuration",
+        "Conflict",
+        "Counters",
+        "Events",
+        "Job",
+        "Missed",
+        "Notification",
+        "Removed",
+        "State",
+        "Token",
+        "Unread",
+    ];
 
     private readonly HubConnection _connection;
     private readonly Channel<HubEvent> _events = Channel.CreateUnbounded<HubEvent>();
@@ -31,7 +45,9 @@ public sealed class HubClient : IAsyncDisposable
 
         connection.Closed += failure =>
         {
-            Reason = failure is HubException { Message: var words } ? words.Replace(Closing, "", StringComparison.Ordinal) : null;
+            Reason = failure is HubException { Message: var words }
+                ? words.Replace(Closing, "", StringComparison.Ordinal)
+                : null;
             _events.Writer.TryComplete();
             return Task.CompletedTask;
         };
@@ -47,13 +63,21 @@ public sealed class HubClient : IAsyncDisposable
     /// <param name="address">The hub's address, with its query.</param>
     /// <param name="cancellationToken">Ends the attempt.</param>
     /// <param name="dial">Opens the websocket; null for one of the system's, not a test server's.</param>
-    public static async Task<HubClient> ConnectAsync(Uri address, CancellationToken cancellationToken, Func<Uri, CancellationToken, Task<WebSocket>>? dial = null)
+    public static async Task<HubClient> ConnectAsync(
+        Uri address,
+        CancellationToken cancellationToken,
+        Func<Uri, CancellationToken, Task<WebSocket>>? dial = null
+    )
     {
-        var connection = new HubConnectionBuilder().WithUrl(address, HttpTransportType.WebSockets, options =>
-        {
-            options.SkipNegotiation = true;
-            options.WebSocketFactory = dial is null ? null : async (context, cancelled) => await dial(context.Uri, cancelled);
-        }).Build();
+        var connection = new HubConnectionBuilder()
+            .WithUrl(address, HttpTransportType.WebSockets, options =>
+            {
+                options.SkipNegotiation = true;
+                options.WebSocketFactory = dial is null
+                    ? null
+                    : async (context, cancelled) => await dial(context.Uri, cancelled);
+            })
+            .Build();
         var client = new HubClient(connection);
         try
         {
@@ -68,8 +92,15 @@ public sealed class HubClient : IAsyncDisposable
     }
 
     /// <summary>Calls a method and returns its result; a refusal is a <see cref="HubException"/> with the server's words.</summary>
-    public async Task<JsonElement> InvokeAsync(string method, CancellationToken cancellationToken, params object?[] arguments) =>
-        await _connection.InvokeCoreAsync<JsonElement?>(method, arguments, cancellationToken).WaitAsync(s_patience, cancellationToken) ?? default;
+    public async Task<JsonElement> InvokeAsync(
+        string method,
+        CancellationToken cancellationToken,
+        params object?[] arguments
+    ) =>
+        await _connection
+            .InvokeCoreAsync<JsonElement?>(method, arguments, cancellationToken)
+            .WaitAsync(s_patience, cancellationToken)
+        ?? default;
 
     /// <summary>Ends the connection.</summary>
     public ValueTask DisposeAsync() => _connection.DisposeAsync();

@@ -62,7 +62,9 @@ public sealed class MailServer : IAsyncDisposable
         names.AddIpAddress(IPAddress.Loopback);
         server.CertificateExtensions.Add(names.Build());
         // macOS requires this of a TLS server certificate.
-        server.CertificateExtensions.Add(new X509EnhancedKeyUsageExtension([new Oid(ServerAuthentication)], critical: false));
+        server.CertificateExtensions.Add(
+            new X509EnhancedKeyUsageExtension([new Oid(ServerAuthentication)], critical: false)
+        );
         using var issued = server.Create(root, now.AddDays(-1), now.AddHours(23), [1, 2, 3, 4]);
         File.WriteAllText(authorityFile, root.ExportCertificatePem());
         settings["key"] = key.ExportPkcs8PrivateKeyPem();

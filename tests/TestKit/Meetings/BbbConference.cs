@@ -10,7 +10,13 @@ namespace Actors.TestKit;
 /// <param name="CreateTime">When it was made, in milliseconds since 1970.</param>
 /// <param name="Parameters">All that create was given.</param>
 public sealed record BbbConference(
-    string Id, string Name, string AttendeePassword, string ModeratorPassword, long CreateTime, IReadOnlyDictionary<string, string> Parameters)
+    string Id,
+    string Name,
+    string AttendeePassword,
+    string ModeratorPassword,
+    long CreateTime,
+    IReadOnlyDictionary<string, string> Parameters
+)
 {
     /// <summary>Who is in it: name and role.</summary>
     public ConcurrentQueue<(string Name, string Role)> People { get; } = new();

@@ -66,10 +66,15 @@ public sealed class BbbDouble : IAsyncDisposable
     /// <summary>Ends a conference; the callback is made as the server makes it.</summary>
     public async Task EndAsync(string id)
     {
-        if (_conferences.TryRemove(id, out var conference) && conference.Parameters.TryGetValue("meetingEndedURL", out var callback))
+        if (
+            _conferences.TryRemove(id, out var conference)
+            && conference.Parameters.TryGetValue("meetingEndedURL", out var callback)
+        )
         {
             using var http = new HttpClient();
-            using var answer = await http.GetAsync(new Uri(QueryHelpers.AddQueryString(callback, "recordingmarks", "false")));
+            using var answer = await http.GetAsync(
+                new Uri(QueryHelpers.AddQueryString(callback, "recordingmarks", "false"))
+            );
         }
     }
 
@@ -95,9 +100,19 @@ public sealed class BbbDouble : IAsyncDisposable
     {
         if (!await FailAsync(http))
         {
-            http.Response.Headers.Date = (TimeProvider.System.GetUtcNow() + ClockSkew).ToString("R", CultureInfo.InvariantCulture);
+            http.Response.Headers.Date = (TimeProvider.System.GetUtcNow() + ClockSkew).ToString(
+                "R",
+                CultureInfo.InvariantCulture
+            );
             http.Response.ContentType = "text/xml;charset=utf-8";
-            await http.Response.WriteAsync(Success(new XElement("version", "2.0"), new XElement("apiVersion", "2.0"), new XElement("bbbVersion", "3.0.4")).ToString());
+            await http.Response.WriteAsync(
+                Success(
+                        new XElement("version", "2.0"),
+                        new XElement("apiVersion", "2.0"),
+                        new XElement("bbbVersion", "3.0.4")
+                    )
+                    .ToString()
+            );
         }
     }
 
@@ -118,7 +133,15 @@ public sealed class BbbDouble : IAsyncDisposable
                 "join" => Join(http.Request.Query, out person),
                 "end" => End(http.Request.Query),
                 "getMeetings" => List(),
-                "isMeetingRunning" => Success(new XElement("running", _conferences.TryGetValue(http.Request.Query["meetingID"].ToString(), out var known) && known.IsRunning ? "true" : "false")),
+                "isMeetingRunning" => Success(
+                    new XElement(
+                        "running",
+                        _conferences.TryGetValue(http.Request.Query["meetingID"].ToString(), out var known)
+                        && known.IsRunning
+                            ? "true"
+                            : "false"
+                    )
+                ),
                 _ => Failed("unsupportedRequest", "This request is not supported."),
             }
             : Failed("checksumError", "You did not pass the checksum security check");
@@ -130,7 +153,9 @@ public sealed class BbbDouble : IAsyncDisposable
         }
 
         http.Response.ContentType = "text/html; charset=utf-8";
-        await http.Response.WriteAsync($"<!doctype html><title>BigBlueButton</title><h1 id=\"person\">{WebUtility.HtmlEncode(person)}</h1><p id=\"server\">{_port}</p>");
+        await http.Response.WriteAsync(
+            $"<!doctype html><title>BigBlueButton</title><h1 id=\"person\">{WebUtility.HtmlEncode(person)}</h1><p id=\"server\">{_port}</p>"
+        );
     }
 
     private async Task<bool> FailAsync(HttpContext http)
@@ -140,11 +165,19 @@ public sealed class BbbDouble : IAsyncDisposable
             case BbbFault.None:
                 return false;
             case BbbFault.Silent:
-                await Task.Delay(Timeout.InfiniteTimeSpan, TimeProvider.System, http.RequestAborted).ContinueWith(static _ => { }, CancellationToken.None, TaskContinuationOptions.None, TaskScheduler.Default);
+                await Task.Delay(Timeout.InfiniteTimeSpan, TimeProvider.System, http.RequestAborted)
+                    .ContinueWith(
+                        static _ => { },
+                        CancellationToken.None,
+                        TaskContinuationOptions.None,
+                        TaskScheduler.Default
+                    );
                 return true;
             case BbbFault.Html:
                 http.Response.StatusCode = (int)HttpStatusCode.OK;
-                await http.Response.WriteAsync("<!doctype html><html><body><h1>502 Bad Gateway</h1><hr>nginx</body></html>");
+                await http.Response.WriteAsync(
+                    "<!doctype html><html><body><h1>502 Bad Gateway</h1><hr>nginx</body></html>"
+                );
                 return true;
             case BbbFault.Garbage:
                 await http.Response.BodyWriter.WriteAsync(RandomNumberGenerator.GetBytes(2_000));
@@ -181,8 +214,15 @@ public sealed class BbbDouble : IAsyncDisposable
     private bool IsSigned(string call, string raw)
     {
         var parts = raw.Split('&');
-        var given = parts.FirstOrDefault(part => part.StartsWith("checksum=", StringComparison.Ordinal))?["checksum=".Length..] ?? "";
-        var text = Encoding.UTF8.GetBytes(call + string.Join('&', parts.Where(part => !part.StartsWith("checksum=", StringComparison.Ordinal))) + Secret);
+        var given = parts
+            .FirstOrDefault(part => part.StartsWith("checksum=", StringComparison.Ordinal))
+            ?["checksum=".Length..]
+            ?? "";
+        var text = Encoding.UTF8.GetBytes(
+            call
+                + string.Join('&', parts.Where(part => !part.StartsWith("checksum=", StringComparison.Ordinal)))
+                + Secret
+        );
 #pragma warning disable CA5350 // what callers may use
         var right = given.Length switch
         {
@@ -193,12 +233,21 @@ public sealed class BbbDouble : IAsyncDisposable
             _ => [],
         };
 #pragma warning restore CA5350
-        return (ChecksumLength == 0 || given.Length == ChecksumLength) && right.Length > 0 && CryptographicOperations.FixedTimeEquals(Encoding.ASCII.GetBytes(Convert.ToHexStringLower(right)), Encoding.ASCII.GetBytes(given));
+        return (ChecksumLength == 0 || given.Length == ChecksumLength)
+            && right.Length > 0
+            && CryptographicOperations.FixedTimeEquals(
+                Encoding.ASCII.GetBytes(Convert.ToHexStringLower(right)),
+                Encoding.ASCII.GetBytes(given)
+            );
     }
 
     private XElement Create(HttpRequest request)
     {
-        var parameters = request.Query.ToDictionary(pair => pair.Key, pair => pair.Value[^1] ?? "", StringComparer.Ordinal);
+        var parameters = request.Query.ToDictionary(
+            pair => pair.Key,
+            pair => pair.Value[^1] ?? "",
+            StringComparer.Ordinal
+        );
         if (!parameters.TryGetValue("meetingID", out var id) || id.Length == 0)
         {
             return Failed("missingParamMeetingID", "You must specify a meeting ID for the meeting.");
@@ -210,13 +259,29 @@ public sealed class BbbDouble : IAsyncDisposable
         }
 
         var made = new BbbConference(
-            id, name, parameters.GetValueOrDefault("attendeePW", RandomNumberGenerator.GetHexString(8)),
-            parameters.GetValueOrDefault("moderatorPW", RandomNumberGenerator.GetHexString(8)), NextCreateTime(), parameters);
+            id,
+            name,
+            parameters.GetValueOrDefault("attendeePW", RandomNumberGenerator.GetHexString(8)),
+            parameters.GetValueOrDefault("moderatorPW", RandomNumberGenerator.GetHexString(8)),
+            NextCreateTime(),
+            parameters
+        );
         var present = _conferences.GetOrAdd(id, made);
         return present == made ? Describe(present)
-            : parameters.GetValueOrDefault("attendeePW") == present.AttendeePassword && parameters.GetValueOrDefault("moderatorPW") == present.ModeratorPassword
-                ? Describe(present, new XElement("messageKey", "duplicateWarning"), new XElement("message", "This conference was already in existence and may currently be in progress."))
-                : Failed("idNotUnique", "A meeting already exists with that meeting ID.  Please use a different meeting ID.");
+            : parameters.GetValueOrDefault("attendeePW") == present.AttendeePassword
+            && parameters.GetValueOrDefault("moderatorPW") == present.ModeratorPassword
+                ? Describe(
+                    present,
+                    new XElement("messageKey", "duplicateWarning"),
+                    new XElement(
+                        "message",
+                        "This conference was already in existence and may currently be in progress."
+                    )
+                )
+            : Failed(
+                "idNotUnique",
+                "A meeting already exists with that meeting ID.  Please use a different meeting ID."
+            );
     }
 
     /// <summary>Null when he is in.</summary>
@@ -225,26 +290,42 @@ public sealed class BbbDouble : IAsyncDisposable
         person = query["fullName"].ToString();
         if (!_conferences.TryGetValue(query["meetingID"].ToString(), out var conference))
         {
-            return Failed("invalidMeetingIdentifier", "The meeting ID that you supplied did not match any existing meetings");
+            return Failed(
+                "invalidMeetingIdentifier",
+                "The meeting ID that you supplied did not match any existing meetings"
+            );
         }
 
         if (person.Length == 0)
         {
-            return Failed("missingParamFullName", "You must specify a name for the attendee who will be joining the meeting.");
+            return Failed(
+                "missingParamFullName",
+                "You must specify a name for the attendee who will be joining the meeting."
+            );
         }
 
-        if (query.TryGetValue("createTime", out var time) && time.ToString() != conference.CreateTime.ToString(CultureInfo.InvariantCulture))
+        if (
+            query.TryGetValue("createTime", out var time)
+            && time.ToString() != conference.CreateTime.ToString(CultureInfo.InvariantCulture)
+        )
         {
-            return Failed("mismatchCreateTimeParam", "The createTime parameter submitted mismatches with the current meeting.");
+            return Failed(
+                "mismatchCreateTimeParam",
+                "The createTime parameter submitted mismatches with the current meeting."
+            );
         }
 
-        var role = query["role"].ToString() is { Length: > 0 } given ? given
+        var role =
+            query["role"].ToString() is { Length: > 0 } given ? given
             : query["password"].ToString() == conference.ModeratorPassword ? "MODERATOR"
             : query["password"].ToString() == conference.AttendeePassword ? "VIEWER"
             : "";
         if (role.Length == 0)
         {
-            return Failed("invalidPassword", "You either did not supply a password or the password supplied is neither the attendee or moderator password for this conference.");
+            return Failed(
+                "invalidPassword",
+                "You either did not supply a password or the password supplied is neither the attendee or moderator password for this conference."
+            );
         }
 
         conference.People.Enqueue((person, role));
@@ -252,44 +333,60 @@ public sealed class BbbDouble : IAsyncDisposable
     }
 
     private XElement End(IQueryCollection query) =>
-        !_conferences.TryGetValue(query["meetingID"].ToString(), out var conference) ? Failed("notFound", "We could not find a meeting with that meeting ID")
-        : query["password"] == conference.ModeratorPassword && _conferences.TryRemove(conference.Id, out _) ? Success(new XElement("messageKey", "sentEndMeetingRequest"))
+        !_conferences.TryGetValue(query["meetingID"].ToString(), out var conference)
+            ? Failed("notFound", "We could not find a meeting with that meeting ID")
+        : query["password"] == conference.ModeratorPassword && _conferences.TryRemove(conference.Id, out _)
+            ? Success(new XElement("messageKey", "sentEndMeetingRequest"))
         : Failed("invalidPassword", "You must supply the moderator password for this call.");
 
-    private XElement List() => _conferences.IsEmpty
-        ? Success(new XElement("meetings"), new XElement("messageKey", "noMeetings"), new XElement("message", "no meetings were found on this server"))
-        : Success(new XElement("meetings", _conferences.Values.Select(Meeting)));
+    private XElement List() =>
+        _conferences.IsEmpty
+            ? Success(
+                new XElement("meetings"),
+                new XElement("messageKey", "noMeetings"),
+                new XElement("message", "no meetings were found on this server")
+            )
+            : Success(new XElement("meetings", _conferences.Values.Select(Meeting)));
 
-    private static XElement Meeting(BbbConference conference) => new(
-        "meeting",
-        new XElement("meetingName", conference.Name),
-        new XElement("meetingID", conference.Id),
-        new XElement("internalMeetingID", conference.InternalId),
-        new XElement("createTime", conference.CreateTime),
-        new XElement("createDate", "Tue Jul 10 16:36:25 UTC 2018"),
-        new XElement("voiceBridge", "70066"),
-        new XElement("dialNumber", "613-555-1234"),
-        new XElement("attendeePW", conference.AttendeePassword),
-        new XElement("moderatorPW", conference.ModeratorPassword),
-        new XElement("running", conference.IsRunning ? "true" : "false"),
-        new XElement("duration", "0"),
-        new XElement("hasUserJoined", conference.IsRunning ? "true" : "false"),
-        new XElement("recording", "false"),
-        new XElement("hasBeenForciblyEnded", "false"),
-        new XElement("startTime", conference.CreateTime),
-        new XElement("endTime", "0"),
-        new XElement("participantCount", conference.People.Count),
-        new XElement("listenerCount", "0"),
-        new XElement("voiceParticipantCount", "0"),
-        new XElement("videoCount", "0"),
-        new XElement("maxUsers", "20"),
-        new XElement("moderatorCount", conference.Moderators),
-        new XElement("attendees", conference.People.Select(person => new XElement("attendee", new XElement("fullName", person.Name), new XElement("role", person.Role)))),
-        new XElement("metadata"),
-        new XElement("isBreakout", "false"));
+    private static XElement Meeting(BbbConference conference) =>
+        new(
+            "meeting",
+            new XElement("meetingName", conference.Name),
+            new XElement("meetingID", conference.Id),
+            new XElement("internalMeetingID", conference.InternalId),
+            new XElement("createTime", conference.CreateTime),
+            new XElement("createDate", "Tue Jul 10 16:36:25 UTC 2018"),
+            new XElement("voiceBridge", "70066"),
+            new XElement("dialNumber", "613-555-1234"),
+            new XElement("attendeePW", conference.AttendeePassword),
+            new XElement("moderatorPW", conference.ModeratorPassword),
+            new XElement("running", conference.IsRunning ? "true" : "false"),
+            new XElement("duration", "0"),
+            new XElement("hasUserJoined", conference.IsRunning ? "true" : "false"),
+            new XElement("recording", "false"),
+            new XElement("hasBeenForciblyEnded", "false"),
+            new XElement("startTime", conference.CreateTime),
+            new XElement("endTime", "0"),
+            new XElement("participantCount", conference.People.Count),
+            new XElement("listenerCount", "0"),
+            new XElement("voiceParticipantCount", "0"),
+            new XElement("videoCount", "0"),
+            new XElement("maxUsers", "20"),
+            new XElement("moderatorCount", conference.Moderators),
+            new XElement(
+                "attendees",
+                conference.People.Select(person => new XElement(
+                    "attendee",
+                    new XElement("fullName", person.Name),
+                    new XElement("role", person.Role)
+                ))
+            ),
+            new XElement("metadata"),
+            new XElement("isBreakout", "false")
+        );
 
-    private static XElement Describe(BbbConference conference, params XElement[] more) => Success(
-        [
+    private static XElement Describe(BbbConference conference, params XElement[] more) =>
+        Success([
             new XElement("meetingID", conference.Id),
             new XElement("internalMeetingID", conference.InternalId),
             new XElement("parentMeetingID", "bbb-none"),
@@ -305,10 +402,16 @@ public sealed class BbbDouble : IAsyncDisposable
             .. more,
         ]);
 
-    private static XElement Success(params object[] elements) => new("response", new XElement("returncode", "SUCCESS"), elements);
+    private static XElement Success(params object[] elements) =>
+        new("response", new XElement("returncode", "SUCCESS"), elements);
 
     private static XElement Failed(string key, string message) =>
-        new("response", new XElement("returncode", "FAILED"), new XElement("messageKey", key), new XElement("message", message));
+        new(
+            "response",
+            new XElement("returncode", "FAILED"),
+            new XElement("messageKey", key),
+            new XElement("message", message)
+        );
 
     private long NextCreateTime()
     {

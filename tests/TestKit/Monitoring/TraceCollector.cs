@@ -7,7 +7,9 @@ namespace Actors.TestKit;
 /// <summary>Receives traces by OTLP over HTTP. The numbers of fields are those of opentelemetry/proto/trace/v1/trace.proto.</summary>
 public sealed class TraceCollector : IAsyncDisposable
 {
-    private readonly WebApplication _app = WebApplication.CreateSlimBuilder(["--urls=http://127.0.0.1:0", "--Logging:LogLevel:Default=None"]).Build();
+    private readonly WebApplication _app = WebApplication
+        .CreateSlimBuilder(["--urls=http://127.0.0.1:0", "--Logging:LogLevel:Default=None"])
+        .Build();
     private readonly ConcurrentQueue<ExportedSpan> _spans = new();
 
     /// <summary>What makes a program send here.</summary>
@@ -19,20 +21,30 @@ public sealed class TraceCollector : IAsyncDisposable
     {
         var collector = new TraceCollector();
         collector._app.MapPost("/v1/traces", async (HttpRequest request, CancellationToken cancellationToken) =>
-            collector.Read(await ByteString.FromStreamAsync(request.Body, cancellationToken)));
+            collector.Read(await ByteString.FromStreamAsync(request.Body, cancellationToken))
+        );
         await collector._app.StartAsync();
         return collector;
     }
 
     /// <summary>The ways from a span of this name down to one whose text has these words, once there are so many.</summary>
-    public async Task<ExportedSpan[][]> WaitForPathsAsync(string root, string leaf, int count, CancellationToken cancellationToken)
+    public async Task<ExportedSpan[][]> WaitForPathsAsync(
+        string root,
+        string leaf,
+        int count,
+        CancellationToken cancellationToken
+    )
     {
         for (var round = 0; round < 600; round++)
         {
             var byId = _spans.ToDictionary(span => span.Id, StringComparer.Ordinal);
-            ExportedSpan[] PathTo(ExportedSpan span) => byId.TryGetValue(span.Parent, out var parent) ? [.. PathTo(parent), span] : [span];
-            var paths = byId.Values.Where(span => span.Text.Contains(leaf, StringComparison.Ordinal)).Select(PathTo)
-                .Where(path => path[0].Name.Contains(root, StringComparison.Ordinal)).ToArray();
+            ExportedSpan[] PathTo(ExportedSpan span) =>
+                byId.TryGetValue(span.Parent, out var parent) ? [.. PathTo(parent), span] : [span];
+            var paths = byId
+                .Values.Where(span => span.Text.Contains(leaf, StringComparison.Ordinal))
+                .Select(PathTo)
+                .Where(path => path[0].Name.Contains(root, StringComparison.Ordinal))
+                .ToArray();
             if (paths.Length >= count)
             {
                 return paths;
@@ -41,7 +53,9 @@ public sealed class TraceCollector : IAsyncDisposable
             await Task.Delay(TimeSpan.FromMilliseconds(100), TimeProvider.System, cancellationToken);
         }
 
-        throw new TimeoutException($"Fewer than {count} ways lead from '{root}' to '{leaf}':\n{string.Join('\n', _spans.CountBy(span => span.Name, StringComparer.Ordinal))}");
+        throw new TimeoutException(
+            $"Fewer than {count} ways lead from '{root}' to '{leaf}':\n{string.Join('\n', _spans.CountBy(span => span.Name, StringComparer.Ordinal))}"
+        );
     }
 
     public ValueTask DisposeAsync() => _app.DisposeAsync();
@@ -62,18 +76,33 @@ public sealed class TraceCollector : IAsyncDisposable
         }
     }
 
-    private static ByteString Field(ByteString message, int number) => Fields(message, number).FirstOrDefault(ByteString.Empty);
+    private static ByteString Field(ByteString message, int number) =>
+        Fields(message, number).FirstOrDefault(ByteString.Empty);
 
     private void Read(ByteString request)
     {
         foreach (var process in Fields(request, 1))
         {
             var resource = Fields(Field(process, 1), 1)
-                .ToDictionary(pair => Field(pair, 1).ToStringUtf8(), pair => Field(Field(pair, 2), 1).ToStringUtf8(), StringComparer.Ordinal);
+                .ToDictionary(
+                    pair => Field(pair, 1).ToStringUtf8(),
+                    pair => Field(Field(pair, 2), 1).ToStringUtf8(),
+                    StringComparer.Ordinal
+                );
             foreach (var span in Fields(process, 2).SelectMany(scope => Fields(scope, 2)))
             {
                 string Hex(int number) => Convert.ToHexStringLower(Field(span, number).Span);
-                _spans.Enqueue(new(Hex(1), Hex(2), Hex(4), Field(span, 5).ToStringUtf8(), resource["role"], resource["service.instance.id"], span.ToString(Encoding.Latin1)));
+                _spans.Enqueue(
+                    new(
+                        Hex(1),
+                        Hex(2),
+                        Hex(4),
+                        Field(span, 5).ToStringUtf8(),
+                        resource["role"],
+                        resource["service.instance.id"],
+                        span.ToString(Encoding.Latin1)
+                    )
+                );
             }
         }
     }
@@ -82,4 +111,12 @@ public sealed class TraceCollector : IAsyncDisposable
 /// <summary>A span as it left its process.</summary>
 /// <param name="Parent">Empty for a root.</param>
 /// <param name="Text">All its bytes: tags, events, links and status.</param>
-public sealed record ExportedSpan(string Trace, string Id, string Parent, string Name, string Role, string Instance, string Text);
+public sealed record ExportedSpan(
+    string Trace,
+    string Id,
+    string Parent,
+    string Name,
+    string Role,
+    string Instance,
+    string Text
+);

@@ -13,7 +13,14 @@ public sealed class PushReader : IAsyncDisposable
     /// <exception cref="InvalidDataException">It cannot.</exception>
     public async Task<byte[]> ReadAsync(PushDevice device, byte[] body, CancellationToken cancellationToken)
     {
-        var question = JsonSerializer.Serialize(new { privateKey = device.PrivateKey, auth = Base64Url.EncodeToString(device.Auth), body = Base64Url.EncodeToString(body) });
+        var question = JsonSerializer.Serialize(
+            new
+            {
+                privateKey = device.PrivateKey,
+                auth = Base64Url.EncodeToString(device.Auth),
+                body = Base64Url.EncodeToString(body),
+            }
+        );
         await _turn.WaitAsync(cancellationToken);
         try
         {
@@ -23,7 +30,9 @@ public sealed class PushReader : IAsyncDisposable
             var line = await _process.StandardOutput.ReadLineAsync(cancellationToken)
                 ?? throw new InvalidOperationException("The reader of pushes ended.");
             var answer = JsonNode.Parse(line)!;
-            return (string?)answer["text"] is { } text ? Base64Url.DecodeFromChars(text) : throw new InvalidDataException((string?)answer["error"]);
+            return (string?)answer["text"] is { } text
+                ? Base64Url.DecodeFromChars(text)
+                : throw new InvalidDataException((string?)answer["error"]);
         }
         finally
         {

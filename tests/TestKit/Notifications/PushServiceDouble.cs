@@ -50,7 +50,10 @@ public sealed class PushServiceDouble : IAsyncDisposable
     /// <summary>Starts one.</summary>
     /// <param name="transport">What it speaks.</param>
     /// <param name="time">The clock by which tokens are judged.</param>
-    public static async Task<PushServiceDouble> StartAsync(PushTransport transport = PushTransport.Clear, TimeProvider? time = null)
+    public static async Task<PushServiceDouble> StartAsync(
+        PushTransport transport = PushTransport.Clear,
+        TimeProvider? time = null
+    )
     {
         var service = new PushServiceDouble(transport, time ?? TimeProvider.System);
         await service.StartAgainAsync();
@@ -88,7 +91,8 @@ public sealed class PushServiceDouble : IAsyncDisposable
     public void End(PushDevice device) => _devices.TryRemove(device.Endpoint.AbsolutePath, out _);
 
     /// <summary>The next message that was accepted.</summary>
-    public ValueTask<PushedMessage> NextAsync(CancellationToken cancellationToken) => _accepted.Reader.ReadAsync(cancellationToken);
+    public ValueTask<PushedMessage> NextAsync(CancellationToken cancellationToken) =>
+        _accepted.Reader.ReadAsync(cancellationToken);
 
     /// <summary>Whether a message was accepted that nobody asked for yet.</summary>
     public bool HasMore => _accepted.Reader.Count > 0;
@@ -109,12 +113,21 @@ public sealed class PushServiceDouble : IAsyncDisposable
     {
         using var key = ECDsa.Create(ECCurve.NamedCurves.nistP256);
         var request = new CertificateRequest($"CN={Host}", key, HashAlgorithmName.SHA256);
-        request.CertificateExtensions.Add(new X509BasicConstraintsExtension(certificateAuthority: true, hasPathLengthConstraint: false, 0, critical: true));
+        request.CertificateExtensions.Add(
+            new X509BasicConstraintsExtension(
+                certificateAuthority: true,
+                hasPathLengthConstraint: false,
+                0,
+                critical: true
+            )
+        );
         var names = new SubjectAlternativeNameBuilder();
         names.AddDnsName(Host);
         names.AddIpAddress(IPAddress.Loopback);
         request.CertificateExtensions.Add(names.Build());
-        request.CertificateExtensions.Add(new X509EnhancedKeyUsageExtension([new Oid(ServerAuthentication)], critical: false));
+        request.CertificateExtensions.Add(
+            new X509EnhancedKeyUsageExtension([new Oid(ServerAuthentication)], critical: false)
+        );
         var now = TimeProvider.System.GetUtcNow();
         using var certificate = request.CreateSelfSigned(now.AddDays(-1), now.AddDays(1));
         // TLS on Windows cannot use an ephemeral key.
@@ -147,7 +160,11 @@ public sealed class PushServiceDouble : IAsyncDisposable
             return;
         }
 
-        var headers = http.Request.Headers.ToDictionary(header => header.Key.ToLowerInvariant(), header => header.Value.ToString(), StringComparer.Ordinal);
+        var headers = http.Request.Headers.ToDictionary(
+            header => header.Key.ToLowerInvariant(),
+            header => header.Value.ToString(),
+            StringComparer.Ordinal
+        );
         if (Check(headers, body.Length) is { } wrong)
         {
             Wrong.Enqueue(wrong);
@@ -164,7 +181,13 @@ public sealed class PushServiceDouble : IAsyncDisposable
 
         if (http.Response.StatusCode == StatusCodes.Status201Created)
         {
-            _accepted.Writer.TryWrite(new PushedMessage(path, headers, text, http.Response.StatusCode) { Body = body.ToArray(), Protocol = http.Request.Protocol });
+            _accepted.Writer.TryWrite(
+                new PushedMessage(path, headers, text, http.Response.StatusCode)
+                {
+                    Body = body.ToArray(),
+                    Protocol = http.Request.Protocol,
+                }
+            );
         }
     }
 
@@ -185,17 +208,27 @@ public sealed class PushServiceDouble : IAsyncDisposable
             return "not aes128gcm";
         }
 
-        if (headers.TryGetValue("topic", out var topic) && (topic.Length is 0 or > 32 || topic.Any(character => !char.IsAsciiLetterOrDigit(character) && character is not ('-' or '_'))))
+        if (
+            headers.TryGetValue("topic", out var topic)
+            && (
+                topic.Length is 0 or > 32
+                || topic.Any(character => !char.IsAsciiLetterOrDigit(character) && character is not ('-' or '_'))
+            )
+        )
         {
             return $"topic {topic}";
         }
 
-        if (headers.TryGetValue("urgency", out var urgency) && urgency is not ("very-low" or "low" or "normal" or "high"))
+        if (
+            headers.TryGetValue("urgency", out var urgency)
+            && urgency is not ("very-low" or "low" or "normal" or "high")
+        )
         {
             return $"urgency {urgency}";
         }
 
         var proof = VapidProof.Read(headers.GetValueOrDefault("authorization"), Origin, _time.GetUtcNow());
-        return proof.Problem ?? (proof.Subject?.StartsWith("mailto:", StringComparison.Ordinal) == true ? null : $"sub {proof.Subject}");
+        return proof.Problem
+            ?? (proof.Subject?.StartsWith("mailto:", StringComparison.Ordinal) == true ? null : $"sub {proof.Subject}");
     }
 }

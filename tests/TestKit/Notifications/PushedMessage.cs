@@ -5,7 +5,12 @@ namespace Actors.TestKit;
 /// <param name="Headers">The headers of the request, by their names in lower case.</param>
 /// <param name="Text">What the browser read.</param>
 /// <param name="Status">What was answered.</param>
-public sealed record PushedMessage(string Endpoint, IReadOnlyDictionary<string, string> Headers, string Text, int Status)
+public sealed record PushedMessage(
+    string Endpoint,
+    IReadOnlyDictionary<string, string> Headers,
+    string Text,
+    int Status
+)
 {
     /// <summary>The request's body, encrypted.</summary>
     public required byte[] Body { get; init; }

@@ -11,7 +11,14 @@ namespace Actors.TestKit;
 /// <param name="Audience">For which push service it is.</param>
 /// <param name="Expires">When it ends.</param>
 /// <param name="Subject">Whom to write to.</param>
-public sealed partial record VapidProof(string? Problem, string Token, string Key, string? Audience, DateTimeOffset? Expires, string? Subject)
+public sealed partial record VapidProof(
+    string? Problem,
+    string Token,
+    string Key,
+    string? Audience,
+    DateTimeOffset? Expires,
+    string? Subject
+)
 {
     private const int PointBytes = 65;
     private const int CoordinateBytes = 32;
@@ -35,7 +42,9 @@ public sealed partial record VapidProof(string? Problem, string Token, string Ke
         var proof = new VapidProof(Problem: null, token, key, (string?)claims["aud"], expires, (string?)claims["sub"]);
         return proof with
         {
-            Problem = Json(head) is var header && ((string?)header["typ"], (string?)header["alg"]) != ("JWT", "ES256") ? "not a token of ES256"
+            Problem =
+                Json(head) is var header && ((string?)header["typ"], (string?)header["alg"]) != ("JWT", "ES256")
+                    ? "not a token of ES256"
                 : !IsSigned($"{head}.{body}", signature, key) ? "the signature is wrong"
                 : proof.Audience != origin ? $"it is for {proof.Audience}, not for {origin}"
                 : expires <= now ? "it has ended"
@@ -54,14 +63,24 @@ public sealed partial record VapidProof(string? Problem, string Token, string Ke
             return false;
         }
 
-        using var verifier = ECDsa.Create(new ECParameters
-        {
-            Curve = ECCurve.NamedCurves.nistP256,
-            Q = new ECPoint { X = point[1..(1 + CoordinateBytes)], Y = point[(1 + CoordinateBytes)..] },
-        });
-        return verifier.VerifyData(Encoding.ASCII.GetBytes(text), Base64Url.DecodeFromChars(signature), HashAlgorithmName.SHA256, DSASignatureFormat.IeeeP1363FixedFieldConcatenation);
+        using var verifier = ECDsa.Create(
+            new ECParameters
+            {
+                Curve = ECCurve.NamedCurves.nistP256,
+                Q = new ECPoint { X = point[1..(1 + CoordinateBytes)], Y = point[(1 + CoordinateBytes)..] },
+            }
+        );
+        return verifier.VerifyData(
+            Encoding.ASCII.GetBytes(text),
+            Base64Url.DecodeFromChars(signature),
+            HashAlgorithmName.SHA256,
+            DSASignatureFormat.IeeeP1363FixedFieldConcatenation
+        );
     }
 
-    [GeneratedRegex("^vapid t=(?<t>[A-Za-z0-9_.-]+), k=(?<k>[A-Za-z0-9_-]+)$", RegexOptions.ExplicitCapture | RegexOptions.NonBacktracking)]
+    [GeneratedRegex(
+        "^vapid t=(?<t>[A-Za-z0-9_.-]+), k=(?<k>[A-Za-z0-9_-]+)$",
+        RegexOptions.ExplicitCapture | RegexOptions.NonBacktracking
+    )]
     private static partial Regex Scheme();
 }

@@ -40,17 +40,57 @@ public sealed class PdfBuilder
         const int Permissions = -4;
         byte[] padding =
         [
-            0x28, 0xBF, 0x4E, 0x5E, 0x4E, 0x75, 0x8A, 0x41, 0x64, 0x00, 0x4E, 0x56, 0xFF, 0xFA, 0x01, 0x08,
-            0x2E, 0x2E, 0x00, 0xB6, 0xD0, 0x68, 0x3E, 0x80, 0x2F, 0x0C, 0xA9, 0xFE, 0x64, 0x53, 0x69, 0x7A,
+            0x28,
+            0xBF,
+            0x4E,
+            0x5E,
+            0x4E,
+            0x75,
+            0x8A,
+            0x41,
+            0x64,
+            0x00,
+            0x4E,
+            0x56,
+            0xFF,
+            0xFA,
+            0x01,
+            0x08,
+            0x2E,
+            0x2E,
+            0x00,
+            0xB6,
+            0xD0,
+            0x68,
+            0x3E,
+            0x80,
+            0x2F,
+            0x0C,
+            0xA9,
+            0xFE,
+            0x64,
+            0x53,
+            0x69,
+            0x7A,
         ];
 #pragma warning disable CA5351 // the algorithm of the format
-        var key = MD5.HashData([.. Text(password), .. padding[..^password.Length], .. owner, .. BitConverter.GetBytes(Permissions), .. id])[..5];
+        var key = MD5.HashData([
+            .. Text(password),
+            .. padding[..^password.Length],
+            .. owner,
+            .. BitConverter.GetBytes(Permissions),
+            .. id,
+        ])[..5];
         var contentKey = MD5.HashData([.. key, FirstContent, 0, 0, 0, 0])[..10];
 #pragma warning restore CA5351
         var pdf = new PdfBuilder();
         pdf.AddPages(1);
         pdf._objects[FirstContent - 1] = Stream(Flate, Rc4(contentKey, Deflate(Text(Square))));
-        var encrypt = pdf.Add(Text($"<< /Filter /Standard /V 1 /R 2 /O <{Convert.ToHexString(owner)}> /U <{Convert.ToHexString(Rc4(key, padding))}> /P {Permissions} >>"));
+        var encrypt = pdf.Add(
+            Text(
+                $"<< /Filter /Standard /V 1 /R 2 /O <{Convert.ToHexString(owner)}> /U <{Convert.ToHexString(Rc4(key, padding))}> /P {Permissions} >>"
+            )
+        );
         pdf._trailer = $"/Encrypt {encrypt} 0 R /ID [<{Convert.ToHexString(id)}> <{Convert.ToHexString(id)}>]";
         return pdf.ToBytes();
     }
@@ -89,9 +129,19 @@ public sealed class PdfBuilder
     {
         var original = Pages(1);
         var previous = original.AsSpan().IndexOf("xref"u8);
-        byte[] body = [.. original, .. Text($"{FirstContent} 0 obj\n"), .. Stream("", Text(Square.PadRight(5_000))), .. "\nendobj\n"u8];
+        byte[] body =
+        [
+            .. original,
+            .. Text($"{FirstContent} 0 obj\n"),
+            .. Stream("", Text(Square.PadRight(5_000))),
+            .. "\nendobj\n"u8,
+        ];
         var table = $"xref\n{FirstContent} 1\n{original.Length:0000000000} 00000 n \n";
-        return [.. body, .. Text($"{table}trailer\n<< /Size 6 /Root 1 0 R /Prev {previous} >>\nstartxref\n{body.Length}\n%%EOF\n")];
+        return
+        [
+            .. body,
+            .. Text($"{table}trailer\n<< /Size 6 /Root 1 0 R /Prev {previous} >>\nstartxref\n{body.Length}\n%%EOF\n"),
+        ];
     }
 
     /// <summary>What becomes of a file whose bytes went through a conversion of texts.</summary>
@@ -167,7 +217,12 @@ public sealed class PdfBuilder
         body.Write("\nendobj\n"u8);
         var table = body.Position;
         body.Write(Text("2 0 obj\n"));
-        body.Write(Stream("/Type /XRef /Size 5 /W [1 4 1] /Index [0 3 4 1] /Root 4 0 R", [0, 0, 0, 0, 0, 0, 1, .. Offset(first), 0, 1, .. Offset(table), 0, 2, 0, 0, 0, 1, 0]));
+        body.Write(
+            Stream(
+                "/Type /XRef /Size 5 /W [1 4 1] /Index [0 3 4 1] /Root 4 0 R",
+                [0, 0, 0, 0, 0, 0, 1, .. Offset(first), 0, 1, .. Offset(table), 0, 2, 0, 0, 0, 1, 0]
+            )
+        );
         body.Write(Text($"\nendobj\nstartxref\n{table}\n%%EOF\n"));
         return body.ToArray();
     }
@@ -206,7 +261,13 @@ public sealed class PdfBuilder
     private static byte[] Text(string text) => Encoding.Latin1.GetBytes(text);
 
     private static byte[] Stream(string dictionary, byte[] content) =>
-        [.. Text(string.Create(CultureInfo.InvariantCulture, $"<< {dictionary} /Length {content.Length} >>\nstream\n")), .. content, .. "\nendstream"u8];
+        [
+            .. Text(
+                string.Create(CultureInfo.InvariantCulture, $"<< {dictionary} /Length {content.Length} >>\nstream\n")
+            ),
+            .. content,
+            .. "\nendstream"u8,
+        ];
 
     private static byte[] Deflate(byte[] content)
     {
@@ -228,13 +289,32 @@ public sealed class PdfBuilder
     private void AddPages(int count)
     {
         Add(Text("<< /Type /Catalog /Pages 2 0 R >>"));
-        var kids = string.Join(' ', Enumerable.Range(0, count).Select(i => string.Create(CultureInfo.InvariantCulture, $"{4 + (2 * i)} 0 R")));
+        var kids = string.Join(
+            ' ',
+            Enumerable.Range(0, count).Select(i => string.Create(CultureInfo.InvariantCulture, $"{4 + (2 * i)} 0 R"))
+        );
         Add(Text($"<< /Type /Pages /Count {count} /Kids [{kids}] >>"));
         Add(Text("<< /Type /Font /Subtype /Type1 /BaseFont /Helvetica >>"));
         for (var i = 0; i < count; i++)
         {
-            Add(Text(string.Create(CultureInfo.InvariantCulture, $"<< /Type /Page /Parent 2 0 R /MediaBox [0 0 595 842] /Resources << /Font << /F1 3 0 R >> >> /Contents {5 + (2 * i)} 0 R >>")));
-            Add(Stream(Flate, Deflate(Text(string.Create(CultureInfo.InvariantCulture, $"BT /F1 24 Tf 72 720 Td (Page {i + 1}) Tj ET")))));
+            Add(
+                Text(
+                    string.Create(
+                        CultureInfo.InvariantCulture,
+                        $"<< /Type /Page /Parent 2 0 R /MediaBox [0 0 595 842] /Resources << /Font << /F1 3 0 R >> >> /Contents {5 + (2 * i)} 0 R >>"
+                    )
+                )
+            );
+            Add(
+                Stream(
+                    Flate,
+                    Deflate(
+                        Text(
+                            string.Create(CultureInfo.InvariantCulture, $"BT /F1 24 Tf 72 720 Td (Page {i + 1}) Tj ET")
+                        )
+                    )
+                )
+            );
         }
     }
 
@@ -242,7 +322,9 @@ public sealed class PdfBuilder
     {
         var file = new MemoryStream();
         file.Write(Text("%PDF-1.4\n%\u00e2\u00e3\u00cf\u00d3\n"));
-        var table = new StringBuilder(string.Create(CultureInfo.InvariantCulture, $"xref\n0 {_objects.Count + 1}\n0000000000 65535 f \n"));
+        var table = new StringBuilder(
+            string.Create(CultureInfo.InvariantCulture, $"xref\n0 {_objects.Count + 1}\n0000000000 65535 f \n")
+        );
         foreach (var (index, content) in _objects.Index())
         {
             table.Append(CultureInfo.InvariantCulture, $"{file.Position:0000000000} 00000 n \n");
@@ -253,7 +335,14 @@ public sealed class PdfBuilder
 
         var start = file.Position;
         file.Write(Text(table.ToString()));
-        file.Write(Text(string.Create(CultureInfo.InvariantCulture, $"trailer\n<< /Size {_objects.Count + 1} /Root 1 0 R {_trailer} >>\nstartxref\n{start}\n%%EOF\n")));
+        file.Write(
+            Text(
+                string.Create(
+                    CultureInfo.InvariantCulture,
+                    $"trailer\n<< /Size {_objects.Count + 1} /Root 1 0 R {_trailer} >>\nstartxref\n{start}\n%%EOF\n"
+                )
+            )
+        );
         return file.ToArray();
     }
 }

@@ -43,7 +43,8 @@ public sealed class KintoDouble : IAsyncDisposable
     }
 
     /// <summary>Writes a record at a time; times strictly rise, as Kinto's do.</summary>
-    public void Put(SampleDossier dossier, DateTimeOffset now) => Put(dossier.Json["id"]!.GetValue<string>(), dossier.ToString(), now);
+    public void Put(SampleDossier dossier, DateTimeOffset now) =>
+        Put(dossier.Json["id"]!.GetValue<string>(), dossier.ToString(), now);
 
     /// <summary>Writes a record as it is.</summary>
     public void Put(string id, string json, DateTimeOffset now)
@@ -100,25 +101,40 @@ public sealed class KintoDouble : IAsyncDisposable
             }
 
             // tombstones are told only to those who ask since when
-            found = [.. _records.Values.Where(record => record.Modified > since && (since > 0 || !record.Json.Contains("\"deleted\":true", StringComparison.Ordinal)))
-                .OrderBy(record => record.Modified).Select(record => record.Json)];
+            found =
+            [
+                .. _records
+                    .Values.Where(record =>
+                        record.Modified > since
+                        && (since > 0 || !record.Json.Contains("\"deleted\":true", StringComparison.Ordinal))
+                    )
+                    .OrderBy(record => record.Modified)
+                    .Select(record => record.Json),
+            ];
         }
 
         if (query.TryGetValue("in_ds_key", out var keys))
         {
-            found.RemoveAll(json => !keys.ToString().Split(',').Any(key => json.Contains($"\"{key}\"", StringComparison.Ordinal)));
+            found.RemoveAll(json =>
+                !keys.ToString().Split(',').Any(key => json.Contains($"\"{key}\"", StringComparison.Ordinal))
+            );
         }
 
         http.Response.Headers["Total-Records"] = found.Count.ToString(CultureInfo.InvariantCulture);
         if (from + limit < found.Count)
         {
             // behind a proxy it calls itself by a name that nobody else knows
-            http.Response.Headers["Next-Page"] = $"http://kinto.internal{http.Request.Path}?_since={since}&_limit={limit}&_token={from + limit}";
+            http.Response.Headers["Next-Page"] =
+                $"http://kinto.internal{http.Request.Path}?_since={since}&_limit={limit}&_token={from + limit}";
         }
 
         http.Response.ContentType = "application/json";
-        await http.Response.WriteAsync($$"""{"data":[{{string.Join(',', found.Skip(from).Take(limit))}}]}""", Encoding.UTF8);
+        await http.Response.WriteAsync(
+            $$"""{"data":[{{string.Join(',', found.Skip(from).Take(limit))}}]}""",
+            Encoding.UTF8
+        );
     }
 
-    private static long Number(string? text) => long.TryParse(text, NumberStyles.None, CultureInfo.InvariantCulture, out var number) ? number : 0;
+    private static long Number(string? text) =>
+        long.TryParse(text, NumberStyles.None, CultureInfo.InvariantCulture, out var number) ? number : 0;
 }

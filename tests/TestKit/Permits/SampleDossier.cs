@@ -3,8 +3,7 @@ namespace Actors.TestKit;
 /// <summary>A dossier as the source's records have it, accepted and without a fault, to be changed by tests.</summary>
 public sealed class SampleDossier
 {
-    private const string Text =
-        """
+    private const string Text = """
         {"id":"r1","ds_key":"123-456789","metadata":{"state":"closed","procedure_id":123,"group":{"id":"75","label":"Paris","type":"autorisation"},
         "created_at":1767261600000,"initiated_at":1767261600000,"received_at":1767348000000,"processed_at":1767693600000,"updated_at":1767693600000,
         "instructors_history":["agent@direccte.gouv.fr"]},"ds_data":{"id":456789,"etablissement":{"siret":"12345678900011"},
@@ -35,7 +34,14 @@ public sealed class SampleDossier
     {
         var time = since.ToUnixTimeMilliseconds();
         Json["metadata"]!["state"] = state;
-        Json["metadata"]![state switch { "initiated" => "initiated_at", "received" => "received_at", _ => "processed_at" }] = time;
+        Json["metadata"]![
+            state switch
+            {
+                "initiated" => "initiated_at",
+                "received" => "received_at",
+                _ => "processed_at",
+            }
+        ] = time;
         Json["metadata"]!["updated_at"] = time;
         return this;
     }
@@ -43,8 +49,14 @@ public sealed class SampleDossier
     /// <summary>Accepted from one day to another, or without one.</summary>
     public SampleDossier Lasting(DateOnly? starts, DateOnly? ends)
     {
-        Json["ds_data"]!["champs_private"]![0]!["value"] = starts?.ToString("yyyy-MM-dd", System.Globalization.CultureInfo.InvariantCulture);
-        Json["ds_data"]!["champs_private"]![1]!["value"] = ends?.ToString("yyyy-MM-dd", System.Globalization.CultureInfo.InvariantCulture);
+        Json["ds_data"]!["champs_private"]![0]!["value"] = starts?.ToString(
+            "yyyy-MM-dd",
+            System.Globalization.CultureInfo.InvariantCulture
+        );
+        Json["ds_data"]!["champs_private"]![1]!["value"] = ends?.ToString(
+            "yyyy-MM-dd",
+            System.Globalization.CultureInfo.InvariantCulture
+        );
         return this;
     }
 

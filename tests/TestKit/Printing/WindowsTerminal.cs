@@ -22,7 +22,12 @@ public sealed class WindowsTerminal : IAsyncDisposable
 
     /// <summary>Connects, as it does at its start and five seconds after every failure.</summary>
     /// <param name="handler">For https: one that trusts the server.</param>
-    public static async Task<WindowsTerminal> ConnectAsync(Uri server, string? token, CancellationToken cancellationToken, HttpMessageHandler? handler = null)
+    public static async Task<WindowsTerminal> ConnectAsync(
+        Uri server,
+        string? token,
+        CancellationToken cancellationToken,
+        HttpMessageHandler? handler = null
+    )
     {
         var http = new HttpClient(handler ?? new SocketsHttpHandler()) { BaseAddress = server };
         var terminal = new WindowsTerminal(http);
@@ -33,7 +38,11 @@ public sealed class WindowsTerminal : IAsyncDisposable
             terminal._socket.Options.SetRequestHeader("Authorization", token);
         }
 
-        var socket = new UriBuilder(server) { Scheme = server.Scheme is "https" ? "wss" : "ws", Path = "/print/qr" }.Uri;
+        var socket = new UriBuilder(server)
+        {
+            Scheme = server.Scheme is "https" ? "wss" : "ws",
+            Path = "/print/qr",
+        }.Uri;
         await terminal._socket.ConnectAsync(socket, handler is null ? null : http, cancellationToken);
         return terminal;
     }
@@ -41,14 +50,18 @@ public sealed class WindowsTerminal : IAsyncDisposable
     /// <summary>The next message; null when the connection has ended.</summary>
     public async Task<JsonNode?> ReadAsync(CancellationToken cancellationToken)
     {
-        var result = await _socket.ReceiveAsync(new ArraySegment<byte>(_buffer), cancellationToken).WaitAsync(s_patience, cancellationToken);
+        var result = await _socket
+            .ReceiveAsync(new ArraySegment<byte>(_buffer), cancellationToken)
+            .WaitAsync(s_patience, cancellationToken);
         if (result.MessageType is WebSocketMessageType.Close)
         {
             return null;
         }
 
         // it takes what comes in one read for the whole message
-        return result.EndOfMessage ? JsonNode.Parse(Encoding.UTF8.GetString(_buffer, 0, result.Count)) : throw new InvalidDataException("A message in parts.");
+        return result.EndOfMessage
+            ? JsonNode.Parse(Encoding.UTF8.GetString(_buffer, 0, result.Count))
+            : throw new InvalidDataException("A message in parts.");
     }
 
     /// <summary>Reads on until a message has a member.</summary>
@@ -56,7 +69,8 @@ public sealed class WindowsTerminal : IAsyncDisposable
     {
         while (true)
         {
-            var message = await ReadAsync(cancellationToken) ?? throw new InvalidOperationException("The connection ended.");
+            var message = await ReadAsync(cancellationToken)
+                ?? throw new InvalidOperationException("The connection ended.");
             if (message[member] is not null)
             {
                 return message;
@@ -66,7 +80,12 @@ public sealed class WindowsTerminal : IAsyncDisposable
 
     /// <summary>Sends a message, which print-winapp never does.</summary>
     public Task SendAsync(string text, CancellationToken cancellationToken) =>
-        _socket.SendAsync(Encoding.UTF8.GetBytes(text), WebSocketMessageType.Text, endOfMessage: true, cancellationToken);
+        _socket.SendAsync(
+            Encoding.UTF8.GetBytes(text),
+            WebSocketMessageType.Text,
+            endOfMessage: true,
+            cancellationToken
+        );
 
     /// <summary>Fetches what a message names, in order.</summary>
     public async Task<IReadOnlyList<byte[]>> FetchAsync(JsonNode message, CancellationToken cancellationToken)
@@ -74,7 +93,12 @@ public sealed class WindowsTerminal : IAsyncDisposable
         var contents = new List<byte[]>();
         foreach (var file in message["files"]!.AsArray())
         {
-            contents.Add(await _http.GetByteArrayAsync(new Uri($"/print/static/{(string)file!["filename"]!}", UriKind.Relative), cancellationToken));
+            contents.Add(
+                await _http.GetByteArrayAsync(
+                    new Uri($"/print/static/{(string)file!["filename"]!}", UriKind.Relative),
+                    cancellationToken
+                )
+            );
         }
 
         return contents;

@@ -35,8 +35,14 @@ public sealed class WebhookReceiver : IAsyncDisposable
     {
         using var body = new StreamReader(http.Request.Body);
         var (headers, status) = (http.Request.Headers, Status);
-        _posts.Writer.TryWrite(new(
-            headers["webhook-id"]!, headers["webhook-timestamp"]!, headers["webhook-signature"]!, await body.ReadToEndAsync(http.RequestAborted)));
+        _posts.Writer.TryWrite(
+            new(
+                headers["webhook-id"]!,
+                headers["webhook-timestamp"]!,
+                headers["webhook-signature"]!,
+                await body.ReadToEndAsync(http.RequestAborted)
+            )
+        );
         http.Response.Headers.Location = Url;
         http.Response.StatusCode = status ?? await new TaskCompletionSource<int>().Task.WaitAsync(http.RequestAborted);
     }
@@ -49,6 +55,13 @@ public sealed record WebhookPost(string Id, string Timestamp, string Signature, 
 
     public JsonNode Data => JsonNode.Parse(Body)!["data"]!;
 
-    public bool IsSignedWith(string secret) => Signature == "v1," + Convert.ToBase64String(
-        HMACSHA256.HashData(Convert.FromBase64String(secret["whsec_".Length..]), Encoding.UTF8.GetBytes($"{Id}.{Timestamp}.{Body}")));
+    public bool IsSignedWith(string secret) =>
+        Signature
+        == "v1,"
+            + Convert.ToBase64String(
+                HMACSHA256.HashData(
+                    Convert.FromBase64String(secret["whsec_".Length..]),
+                    Encoding.UTF8.GetBytes($"{Id}.{Timestamp}.{Body}")
+                )
+            );
 }

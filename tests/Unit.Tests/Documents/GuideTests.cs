@@ -8,23 +8,32 @@ public sealed class GuideTests
 {
     /// <summary>Commands in a block without a language would be neither run nor missed.</summary>
     [Fact]
-    public void Blocks_OfEveryGuide_NameTheirLanguage() => Assert.Empty(
-        from guide in MarkdownFile.Guides()
-        from block in guide.Syntax.Descendants<CodeBlock>()
-        where block is not FencedCodeBlock { Info: "sh" or "text" or "json" or "js" or "mermaid" }
-        select $"{guide.Name}:{block.Line + 1}");
+    public void Blocks_OfEveryGuide_NameTheirLanguage() =>
+        Assert.Empty(
+            from guide in MarkdownFile.Guides()
+            from block in guide.Syntax.Descendants<CodeBlock>()
+            where block is not FencedCodeBlock { Info: "sh" or "text" or "json" or "js" or "mermaid" }
+            select $"{guide.Name}:{block.Line + 1}"
+        );
 
     [Fact]
-    public void Links_OfEveryGuide_LeadToAFileAndAHeading() => Assert.Empty(
-        from guide in MarkdownFile.Guides()
-        from link in guide.Syntax.Descendants<LinkInline>()
-        where !link.Url!.Contains("://", StringComparison.Ordinal) && !Exists(guide, link.Url.Split('#'))
-        select $"{guide.Name}:{link.Line + 1} {link.Url}");
+    public void Links_OfEveryGuide_LeadToAFileAndAHeading() =>
+        Assert.Empty(
+            from guide in MarkdownFile.Guides()
+            from link in guide.Syntax.Descendants<LinkInline>()
+            where !link.Url!.Contains("://", StringComparison.Ordinal) && !Exists(guide, link.Url.Split('#'))
+            select $"{guide.Name}:{link.Line + 1} {link.Url}"
+        );
 
     private static bool Exists(MarkdownFile guide, string[] link)
     {
         var path = link[0].Length == 0 ? guide.Name : Path.Combine(Path.GetDirectoryName(guide.Name)!, link[0]);
         return Path.Exists(Repository.PathOf(path))
-            && (link.Length == 1 || new MarkdownFile(path).Syntax.Descendants<HeadingBlock>().Any(heading => heading.GetAttributes().Id == link[1]));
+            && (
+                link.Length == 1
+                || new MarkdownFile(path)
+                    .Syntax.Descendants<HeadingBlock>()
+                    .Any(heading => heading.GetAttributes().Id == link[1])
+            );
     }
 }

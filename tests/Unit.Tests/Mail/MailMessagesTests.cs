@@ -58,7 +58,10 @@ public sealed class MailMessagesTests
     [Fact]
     public void Write_AttachmentNameWithTricks_StaysOneParameter()
     {
-        var mail = Mail with { Attachments = [new("a\"; x=\r\nBcc: e@x.org/../été.pdf", "text/html\r\nBcc: e@x.org", "x"u8.ToArray())] };
+        var mail = Mail with
+        {
+            Attachments = [new("a\"; x=\r\nBcc: e@x.org/../été.pdf", "text/html\r\nBcc: e@x.org", "x"u8.ToArray())],
+        };
         var text = Write(mail, From);
 
         Assert.DoesNotContain("\nBcc", text, StringComparison.Ordinal);

@@ -9,21 +9,46 @@ public sealed class MailOptionsTests
 
     [Fact]
     public void Refusals_HostWithoutSender_NamesFrom() =>
-        Assert.Contains("Mail:From", Assert.Single(new MailOptions { Host = "mail.example.org" }.Problems()), StringComparison.Ordinal);
+        Assert.Contains(
+            "Mail:From",
+            Assert.Single(new MailOptions { Host = "mail.example.org" }.Problems()),
+            StringComparison.Ordinal
+        );
 
     [Fact]
     public void Refusals_UserWithoutPassword_NamesPassword() =>
-        Assert.Contains("Mail:Password", Assert.Single(new MailOptions { User = "u" }.Problems()), StringComparison.Ordinal);
+        Assert.Contains(
+            "Mail:Password",
+            Assert.Single(new MailOptions { User = "u" }.Problems()),
+            StringComparison.Ordinal
+        );
 
     [Fact]
     public void Refusals_PasswordInTheClear_IsRefused() =>
-        Assert.Contains("Mail:Security", Assert.Single(new MailOptions { Host = "mail.example.org", From = "a@example.org", User = "u", Password = "p", Security = MailSecurity.None }.Problems()), StringComparison.Ordinal);
+        Assert.Contains(
+            "Mail:Security",
+            Assert.Single(
+                new MailOptions
+                {
+                    Host = "mail.example.org",
+                    From = "a@example.org",
+                    User = "u",
+                    Password = "p",
+                    Security = MailSecurity.None,
+                }.Problems()
+            ),
+            StringComparison.Ordinal
+        );
 
     [Theory]
     [InlineData("nobody")]
     [InlineData("a@example.org\nBcc: b@example.org")]
     public void Refusals_SenderThatIsNoAddress_IsNamed(string from) =>
-        Assert.Contains("Mail:From", Assert.Single(new MailOptions { From = from }.Problems()), StringComparison.Ordinal);
+        Assert.Contains(
+            "Mail:From",
+            Assert.Single(new MailOptions { From = from }.Problems()),
+            StringComparison.Ordinal
+        );
 
     [Theory]
     [InlineData(MailSecurity.StartTls, 587)]
@@ -39,7 +64,12 @@ public sealed class MailOptionsTests
     [InlineData(true, 465, MailSecurity.Tls, 465)]
     [InlineData(null, 465, MailSecurity.Tls, 465)]
     [InlineData(false, null, MailSecurity.None, 25)]
-    public void EffectiveSecurity_NotGiven_FollowsUseTlsAndThePort(bool? useTls, int? port, MailSecurity security, int effectivePort)
+    public void EffectiveSecurity_NotGiven_FollowsUseTlsAndThePort(
+        bool? useTls,
+        int? port,
+        MailSecurity security,
+        int effectivePort
+    )
     {
         var options = new MailOptions { UseTls = useTls, Port = port };
 
@@ -50,7 +80,11 @@ public sealed class MailOptionsTests
     [InlineData(MailSecurity.None, true)]
     [InlineData(MailSecurity.Tls, false)]
     public void Refusals_SecurityAgainstUseTls_IsRefused(MailSecurity security, bool useTls) =>
-        Assert.Contains("contradict", Assert.Single(new MailOptions { Security = security, UseTls = useTls }.Problems()), StringComparison.Ordinal);
+        Assert.Contains(
+            "contradict",
+            Assert.Single(new MailOptions { Security = security, UseTls = useTls }.Problems()),
+            StringComparison.Ordinal
+        );
 
     [Fact]
     public void Read_NamesOfTheSeed_AreTheSettings()
@@ -58,13 +92,28 @@ public sealed class MailOptionsTests
         var services = new ServiceCollection();
         var arguments = new[]
         {
-            "--MAIL_HOST=mail.example.org", "--MAIL_PORT=465", "--MAIL_FROM=Work In France <wif@example.org>", "--MAIL_USERNAME=wif", "--MAIL_PASSWORD=secret",
-            "--MAIL_USE_TLS=true", "--MAIL_ENABLED=false",
+            "--MAIL_HOST=mail.example.org",
+            "--MAIL_PORT=465",
+            "--MAIL_FROM=Work In France <wif@example.org>",
+            "--MAIL_USERNAME=wif",
+            "--MAIL_PASSWORD=secret",
+            "--MAIL_USE_TLS=true",
+            "--MAIL_ENABLED=false",
         };
 
-        Assert.Empty(new SettingsCatalog().Add<MailOptions>().Read(new ConfigurationBuilder().AddCommandLine(arguments).Build(), services));
+        Assert.Empty(
+            new SettingsCatalog()
+                .Add<MailOptions>()
+                .Read(new ConfigurationBuilder().AddCommandLine(arguments).Build(), services)
+        );
         var options = services.Find<MailOptions>();
-        Assert.Equal(("mail.example.org", 465, "Work In France <wif@example.org>"), (options.Host, options.Port, options.From));
-        Assert.Equal(("wif", "secret", MailSecurity.Tls, false), (options.User, options.Password, options.EffectiveSecurity, options.Enabled));
+        Assert.Equal(
+            ("mail.example.org", 465, "Work In France <wif@example.org>"),
+            (options.Host, options.Port, options.From)
+        );
+        Assert.Equal(
+            ("wif", "secret", MailSecurity.Tls, false),
+            (options.User, options.Password, options.EffectiveSecurity, options.Enabled)
+        );
     }
 }

@@ -15,12 +15,27 @@ public sealed class MailSenderTests : IDisposable
     [Fact]
     public async Task Send_StartTlsAndPlain_ArrivesWhole()
     {
-        await using var server = await MailServer.StartAsync(_authority, new { user = "actors", password = "pass word", methods = new[] { "PLAIN" } });
-        await QueueAsync(new OutgoingMail("m1", [new("ada@example.org", "Ada Lovelace, née Byron")], "Réunion d'été 🎉", "Bonjour,\n.\n..fin é\n")
-        {
-            Html = "<p>Bonjour &eacute; é</p>",
-            Attachments = [new("rapport d'été.pdf", "application/pdf", new byte[5000])],
-        });
+        await using var server = await MailServer.StartAsync(
+            _authority,
+            new
+            {
+                user = "actors",
+                password = "pass word",
+                methods = new[] { "PLAIN" },
+            }
+        );
+        await QueueAsync(
+            new OutgoingMail(
+                "m1",
+                [new("ada@example.org", "Ada Lovelace, née Byron")],
+                "Réunion d'été 🎉",
+                "Bonjour,\n.\n..fin é\n"
+            )
+            {
+                Html = "<p>Bonjour &eacute; é</p>",
+                Attachments = [new("rapport d'été.pdf", "application/pdf", new byte[5000])],
+            }
+        );
 
         await SendAsync(Options(server, withAccount: true));
 
@@ -33,14 +48,26 @@ public sealed class MailSenderTests : IDisposable
         Assert.Equal("Ada Lovelace, née Byron", (string?)mail["recipients"]![0]!["name"]);
         Assert.Equal("Bonjour,\n.\n..fin é\n", ((string)mail["text"]!).ReplaceLineEndings("\n").TrimEnd('\n') + "\n");
         Assert.Contains("<p>Bonjour &eacute; é</p>", (string)mail["html"]!, StringComparison.Ordinal);
-        Assert.Equal("""{"name":"rapport d'été.pdf","type":"application/pdf","size":5000}""", Unescaped(mail["attachments"]![0]!));
+        Assert.Equal(
+            """{"name":"rapport d'été.pdf","type":"application/pdf","size":5000}""",
+            Unescaped(mail["attachments"]![0]!)
+        );
         Assert.Equal(MailState.Sent, (await ReadAsync("m1", "ada@example.org")).State);
     }
 
     [Fact]
     public async Task Send_ImplicitTlsAndLogin_Arrives()
     {
-        await using var server = await MailServer.StartAsync(_authority, new { user = "actors", password = "pass word", methods = new[] { "LOGIN" }, secure = true });
+        await using var server = await MailServer.StartAsync(
+            _authority,
+            new
+            {
+                user = "actors",
+                password = "pass word",
+                methods = new[] { "LOGIN" },
+                secure = true,
+            }
+        );
         await QueueAsync(Plain("m1", "ada@example.org"));
 
         await SendAsync(Options(server, MailSecurity.Tls, withAccount: true));
@@ -71,7 +98,11 @@ public sealed class MailSenderTests : IDisposable
 
         await SendAsync(options);
 
-        Assert.Contains("certificate is not good", (await ReadAsync("m1", "ada@example.org")).LastError, StringComparison.Ordinal);
+        Assert.Contains(
+            "certificate is not good",
+            (await ReadAsync("m1", "ada@example.org")).LastError,
+            StringComparison.Ordinal
+        );
     }
 
     [Fact]
@@ -135,7 +166,12 @@ public sealed class MailSenderTests : IDisposable
     [Fact]
     public async Task Send_ServerAway_KeepsTheWholeBatch()
     {
-        var options = new MailOptions { Host = "127.0.0.1", Port = 9, From = "counter@example.org" };
+        var options = new MailOptions
+        {
+            Host = "127.0.0.1",
+            Port = 9,
+            From = "counter@example.org",
+        };
         await QueueAsync(Plain("m1", "a@example.org", "b@example.org"));
 
         await SendAsync(options);
@@ -162,23 +198,35 @@ public sealed class MailSenderTests : IDisposable
 
     public void Dispose() => File.Delete(_authority);
 
-    private static OutgoingMail Plain(string id, params string[] to) => new(id, [.. to.Select(address => new MailParty(address))], "Subject", "Text");
+    private static OutgoingMail Plain(string id, params string[] to) =>
+        new(id, [.. to.Select(address => new MailParty(address))], "Subject", "Text");
 
     private static string Unescaped(JsonNode node) =>
-        node.ToJsonString(new System.Text.Json.JsonSerializerOptions { Encoder = System.Text.Encodings.Web.JavaScriptEncoder.UnsafeRelaxedJsonEscaping });
+        node.ToJsonString(
+            new System.Text.Json.JsonSerializerOptions
+            {
+                Encoder = System.Text.Encodings.Web.JavaScriptEncoder.UnsafeRelaxedJsonEscaping,
+            }
+        );
 
-    private MailOptions Options(MailServer server, MailSecurity security = MailSecurity.StartTls, bool withAccount = false) => new()
-    {
-        Host = "127.0.0.1",
-        Port = server.Port,
-        Security = security,
-        Authority = _authority,
-        From = "Le guichet <counter@example.org>",
-        User = withAccount ? "actors" : null,
-        Password = withAccount ? "pass word" : null,
-    };
+    private MailOptions Options(
+        MailServer server,
+        MailSecurity security = MailSecurity.StartTls,
+        bool withAccount = false
+    ) =>
+        new()
+        {
+            Host = "127.0.0.1",
+            Port = server.Port,
+            Security = security,
+            Authority = _authority,
+            From = "Le guichet <counter@example.org>",
+            User = withAccount ? "actors" : null,
+            Password = withAccount ? "pass word" : null,
+        };
 
-    private Task QueueAsync(OutgoingMail mail) => new MailQueue(_store, _signal, _time).EnqueueAsync(mail, Stop).AsTask();
+    private Task QueueAsync(OutgoingMail mail) =>
+        new MailQueue(_store, _signal, _time).EnqueueAsync(mail, Stop).AsTask();
 
     private async Task<int> SendAsync(MailOptions options)
     {
@@ -186,5 +234,6 @@ public sealed class MailSenderTests : IDisposable
         return await sender.SendDueAsync(Stop);
     }
 
-    private async Task<QueuedMail> ReadAsync(string id, string recipient) => (await _store.ReadAsync($"{id}>{recipient}", Stop))!;
+    private async Task<QueuedMail> ReadAsync(string id, string recipient) =>
+        (await _store.ReadAsync($"{id}>{recipient}", Stop))!;
 }

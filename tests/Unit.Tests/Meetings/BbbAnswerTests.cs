@@ -4,8 +4,7 @@ public sealed class BbbAnswerTests
 {
     private const int FuzzRuns = 200_000;
 
-    private const string Created =
-        """
+    private const string Created = """
         <response>
           <returncode>SUCCESS</returncode>
           <meetingID>Test</meetingID>
@@ -18,8 +17,7 @@ public sealed class BbbAnswerTests
         </response>
         """;
 
-    private const string Meetings =
-        """
+    private const string Meetings = """
         <response>
           <returncode>SUCCESS</returncode>
           <meetings>
@@ -60,7 +58,8 @@ public sealed class BbbAnswerTests
     public void Read_OfGetMeetings_HasTheConferencesAndNotWhatIsInThem() =>
         Assert.Equal(
             [new BbbMeeting("Demo Meeting", Running: true, 2, 1), new BbbMeeting("other", Running: false, 0, 0)],
-            Read(Meetings).Meetings.Select(meeting => meeting with { Attendees = [] }));
+            Read(Meetings).Meetings.Select(meeting => meeting with { Attendees = [] })
+        );
 
     [Theory]
     [InlineData("")]
@@ -68,13 +67,19 @@ public sealed class BbbAnswerTests
     [InlineData("<response/>")]
     [InlineData("<response><returncode>MAYBE</returncode></response>")]
     [InlineData("<response><returncode>SUCCESS</returncode>")]
-    [InlineData("""<!DOCTYPE r [<!ENTITY a "aaaa"><!ENTITY b "&a;&a;">]><response><returncode>SUCCESS</returncode><x>&b;</x></response>""")]
+    [InlineData(
+        """<!DOCTYPE r [<!ENTITY a "aaaa"><!ENTITY b "&a;&a;">]><response><returncode>SUCCESS</returncode><x>&b;</x></response>"""
+    )]
     [InlineData("""<!DOCTYPE r SYSTEM "file:///etc/passwd"><response><returncode>SUCCESS</returncode></response>""")]
     public void Read_OfWhatIsNoAnswer_SaysSo(string text) => Assert.Throws<IOException>(() => Read(text));
 
     [Fact]
-    public void Read_OfADeepAnswer_IsRefused() => Assert.Throws<IOException>(() => Read(
-        $"<response><returncode>SUCCESS</returncode>{string.Concat(Enumerable.Repeat("<x>", 100_000))}{string.Concat(Enumerable.Repeat("</x>", 100_000))}</response>"));
+    public void Read_OfADeepAnswer_IsRefused() =>
+        Assert.Throws<IOException>(() =>
+            Read(
+                $"<response><returncode>SUCCESS</returncode>{string.Concat(Enumerable.Repeat("<x>", 100_000))}{string.Concat(Enumerable.Repeat("</x>", 100_000))}</response>"
+            )
+        );
 
     /// <summary>Answers with bytes changed, cut and doubled: read, or refused as nonsense, and nothing else.</summary>
     [Fact]

@@ -23,7 +23,10 @@ public sealed class BbbQueryTests
     {
         ImmutableArray<MeetingParameter> parameters = [new("meta_a b", "1&2=3"), new("name", "Été à Paris + <b>")];
 
-        Assert.Equal("meta_a%20b=1%262%3D3&name=%C3%89t%C3%A9%20%C3%A0%20Paris%20%2B%20%3Cb%3E", BbbQuery.Write(parameters));
+        Assert.Equal(
+            "meta_a%20b=1%262%3D3&name=%C3%89t%C3%A9%20%C3%A0%20Paris%20%2B%20%3Cb%3E",
+            BbbQuery.Write(parameters)
+        );
     }
 
     [Theory]
@@ -31,7 +34,13 @@ public sealed class BbbQueryTests
     [InlineData("https://bbb.example.org/bigbluebutton")]
     public void Address_OfAServerWithOrWithoutASlash_IsTheSame(string server)
     {
-        Assert.Equal("https://bbb.example.org/bigbluebutton/api/create?a=b&checksum=c", BbbQuery.Address(new Uri(server), "create", "a=b", "c"));
-        Assert.Equal("https://bbb.example.org/bigbluebutton/api/getMeetings?checksum=c", BbbQuery.Address(new Uri(server), "getMeetings", "", "c"));
+        Assert.Equal(
+            "https://bbb.example.org/bigbluebutton/api/create?a=b&checksum=c",
+            BbbQuery.Address(new Uri(server), "create", "a=b", "c")
+        );
+        Assert.Equal(
+            "https://bbb.example.org/bigbluebutton/api/getMeetings?checksum=c",
+            BbbQuery.Address(new Uri(server), "getMeetings", "", "c")
+        );
     }
 }

@@ -24,19 +24,33 @@ public sealed class InvitationTests : IDisposable
 
         Assert.Equal("Rendez-vous : " + Name, (string)mail["subject"]!);
         var (text, html) = ((string)mail["text"]!, (string)mail["html"]!);
-        Assert.All([text, html], body => Assert.Contains("https://counter.example.org/bbb/visio/", body, StringComparison.Ordinal));
+        Assert.All([text, html], body =>
+            Assert.Contains("https://counter.example.org/bbb/visio/", body, StringComparison.Ordinal)
+        );
         Assert.Contains("dimanche 28 mars 2027 à 03:30 (Europe/Paris)", text, StringComparison.Ordinal);
         Assert.Contains("pièce d'identité · RIB", text, StringComparison.Ordinal);
         Assert.Contains("Marie &lt;b&gt;", html, StringComparison.Ordinal);
         var appointments = mail["appointments"]!.AsArray();
-        Assert.Equal(["text/calendar", "application/ics"], appointments.Select(appointment => (string)appointment!["type"]!));
+        Assert.Equal(
+            ["text/calendar", "application/ics"],
+            appointments.Select(appointment => (string)appointment!["type"]!)
+        );
         Assert.Equal("PUBLISH", (string)appointments[0]!["typeMethod"]!);
         Assert.All(appointments, appointment =>
         {
             Assert.Equal("PUBLISH", (string)appointment!["method"]!);
-            Assert.Equal(("2027-03-28T01:30:00.000Z", "2027-03-28T02:15:00.000Z"), ((string)appointment["start"]!, (string)appointment["end"]!));
-            Assert.Equal((Name, "Mairie, salle 2; étage 1"), ((string)appointment["summary"]!, (string)appointment["location"]!));
-            Assert.Equal(("CONFIRMED", "mailto:counter@example.org", 0), ((string)appointment["status"]!, (string)appointment["organizer"]!, (int)appointment["sequence"]!));
+            Assert.Equal(
+                ("2027-03-28T01:30:00.000Z", "2027-03-28T02:15:00.000Z"),
+                ((string)appointment["start"]!, (string)appointment["end"]!)
+            );
+            Assert.Equal(
+                (Name, "Mairie, salle 2; étage 1"),
+                ((string)appointment["summary"]!, (string)appointment["location"]!)
+            );
+            Assert.Equal(
+                ("CONFIRMED", "mailto:counter@example.org", 0),
+                ((string)appointment["status"]!, (string)appointment["organizer"]!, (int)appointment["sequence"]!)
+            );
             Assert.Equal("-PT15M", (string)appointment["alarm"]!);
             Assert.Contains(Url, (string)appointment["description"]!, StringComparison.Ordinal);
             Assert.Equal(Url, (string)appointment["url"]!);
@@ -52,26 +66,47 @@ public sealed class InvitationTests : IDisposable
         Assert.StartsWith("Annulé : ", (string)cancelled["subject"]!, StringComparison.Ordinal);
         Assert.DoesNotContain("https://", (string)cancelled["text"]!, StringComparison.Ordinal);
         var appointment = cancelled["appointments"]![0]!;
-        Assert.Equal(((string)invited["uid"]!, "CANCEL", "CANCELLED", 1), ((string)appointment["uid"]!, (string)appointment["method"]!, (string)appointment["status"]!, (int)appointment["sequence"]!));
+        Assert.Equal(
+            ((string)invited["uid"]!, "CANCEL", "CANCELLED", 1),
+            (
+                (string)appointment["uid"]!,
+                (string)appointment["method"]!,
+                (string)appointment["status"]!,
+                (int)appointment["sequence"]!
+            )
+        );
     }
 
     [Fact]
     public async Task Invitation_InEnglish_OfTheWindowOfTheLink()
     {
         var invitation = Invite("{}");
-        var mail = await SendAsync(invitation with
-        {
-            Person = invitation.Person with { Locale = "en", IsSingle = true, NotBefore = Made.AddDays(3), NotAfter = Made.AddDays(3).AddHours(1) },
-        });
+        var mail = await SendAsync(
+            invitation with
+            {
+                Person = invitation.Person with
+                {
+                    Locale = "en",
+                    IsSingle = true,
+                    NotBefore = Made.AddDays(3),
+                    NotAfter = Made.AddDays(3).AddHours(1),
+                },
+            }
+        );
 
         Assert.StartsWith("Meeting: ", (string)mail["subject"]!, StringComparison.Ordinal);
-        Assert.Contains("Monday 23 November 2026 at 09:00 (Europe/Paris)", (string)mail["text"]!, StringComparison.Ordinal);
+        Assert.Contains(
+            "Monday 23 November 2026 at 09:00 (Europe/Paris)",
+            (string)mail["text"]!,
+            StringComparison.Ordinal
+        );
         Assert.Contains("works once", (string)mail["text"]!, StringComparison.Ordinal);
         Assert.Equal("2026-11-23T09:00:00.000Z", (string)mail["appointments"]![0]!["end"]!);
     }
 
     [Fact]
-    public async Task Invitation_WithoutATime_HasNoAppointment() => Assert.Empty((await SendAsync(Invite("{}")))["appointments"]!.AsArray());
+    public async Task Invitation_WithoutATime_HasNoAppointment() =>
+        Assert.Empty((await SendAsync(Invite("{}")))["appointments"]!.AsArray());
 
     [Fact]
     public async Task Send_Repeated_IsOneMail()
@@ -81,26 +116,72 @@ public sealed class InvitationTests : IDisposable
         await invitations.SendAsync(Invite(Metadata), CancellationToken.None);
         await invitations.SendAsync(Invite(Metadata) with { Sequence = 1 }, CancellationToken.None);
 
-        Assert.Equal(2, (await _store.ClaimDueAsync(_time.GetUtcNow(), _time.GetUtcNow().AddHours(1), 10, CancellationToken.None)).Length);
+        Assert.Equal(
+            2,
+            (
+                await _store.ClaimDueAsync(_time.GetUtcNow(), _time.GetUtcNow().AddHours(1), 10, CancellationToken.None)
+            ).Length
+        );
     }
 
     public void Dispose() => File.Delete(_authority);
 
-    private const string Url = "https://counter.example.org/bbb/visio/meeting/11111111-2222-3333-4444-555555555555/join/link/1-0123456789abcdef0123456789abcdef/";
+    private const string Url =
+        "https://counter.example.org/bbb/visio/meeting/11111111-2222-3333-4444-555555555555/join/link/1-0123456789abcdef0123456789abcdef/";
 
-    private static Invitation Invite(string metadata) => new(
-        Meeting, 1, 0, IsCancelled: false,
-        new MeetingContent("visio", "form-1", Name, [], [], [], UserFullName: null, AgentFullName: null, metadata, NotBefore: null, NotAfter: null),
-        new LinkContent("marie", MeetingRole.User, "Marie <b>", "marie@example.org", User: null, IsSingle: false, NotBefore: null, NotAfter: null, "fr"),
-        Made, Made, Url);
+    private static Invitation Invite(string metadata) =>
+        new(
+            Meeting,
+            1,
+            0,
+            IsCancelled: false,
+            new MeetingContent(
+                "visio",
+                "form-1",
+                Name,
+                [],
+                [],
+                [],
+                UserFullName: null,
+                AgentFullName: null,
+                metadata,
+                NotBefore: null,
+                NotAfter: null
+            ),
+            new LinkContent(
+                "marie",
+                MeetingRole.User,
+                "Marie <b>",
+                "marie@example.org",
+                User: null,
+                IsSingle: false,
+                NotBefore: null,
+                NotAfter: null,
+                "fr"
+            ),
+            Made,
+            Made,
+            Url
+        );
 
-    private Invitations Make() => new(new MailQueue(_store, _signal, _time), new MailOptions { From = "Le guichet <counter@example.org>" }, Options.Create(new PublicOptions()));
+    private Invitations Make() =>
+        new(
+            new MailQueue(_store, _signal, _time),
+            new MailOptions { From = "Le guichet <counter@example.org>" },
+            Options.Create(new PublicOptions())
+        );
 
     private async Task<JsonNode> SendAsync(Invitation invitation)
     {
         await using var server = await MailServer.StartAsync(_authority);
         await Make().SendAsync(invitation, CancellationToken.None);
-        var options = new MailOptions { Host = "127.0.0.1", Port = server.Port, Authority = _authority, From = "Le guichet <counter@example.org>" };
+        var options = new MailOptions
+        {
+            Host = "127.0.0.1",
+            Port = server.Port,
+            Authority = _authority,
+            From = "Le guichet <counter@example.org>",
+        };
         using var sender = new MailSender(_store, options, _signal, _time, NullLogger<MailSender>.Instance);
         Assert.Equal(1, await sender.SendDueAsync(CancellationToken.None));
         return await server.NextMailAsync();

@@ -56,7 +56,12 @@ public sealed class PushConnectorTests : IAsyncLifetime
     [InlineData("::ffff:192.168.0.1")]
     public async Task Connect_PrivateLiteral_IsForbidden(string host)
     {
-        await Assert.ThrowsAsync<SocketException>(async () => await new PushConnector(_network, allowPrivate: false).ConnectAsync(new DnsEndPoint(host, 443), TestContext.Current.CancellationToken));
+        await Assert.ThrowsAsync<SocketException>(async () =>
+            await new PushConnector(_network, allowPrivate: false).ConnectAsync(
+                new DnsEndPoint(host, 443),
+                TestContext.Current.CancellationToken
+            )
+        );
 
         Assert.Empty(_network.Asked);
         Assert.Empty(_network.Dialed);
@@ -76,6 +81,9 @@ public sealed class PushConnectorTests : IAsyncLifetime
 
     private async Task ConnectAsync()
     {
-        await using var stream = await new PushConnector(_network, allowPrivate: false).ConnectAsync(new DnsEndPoint("push.example.org", _service!.Port), TestContext.Current.CancellationToken);
+        await using var stream = await new PushConnector(_network, allowPrivate: false).ConnectAsync(
+            new DnsEndPoint("push.example.org", _service!.Port),
+            TestContext.Current.CancellationToken
+        );
     }
 }

@@ -3,7 +3,9 @@ namespace Actors.Unit.Tests.Notifications;
 public sealed class PushEndpointRulesTests
 {
     [Theory]
-    [InlineData("https://fcm.googleapis.com/fcm/send/er1gwyxKNwM:APA91bHh7gYBiIcMYe209QW2Q_3umTiQMpKixzQTlFzRT9kkQxcbc0AnQHVZYOC9HWcfs_RPivcjdQzw04s8pocifnd-EVqPQZv1cYzmS84dK3iz3uu8ddvGvnm6KhwxftqmoACqJB")]
+    [InlineData(
+        "https://fcm.googleapis.com/fcm/send/er1gwyxKNwM:APA91bHh7gYBiIcMYe209QW2Q_3umTiQMpKixzQTlFzRT9kkQxcbc0AnQHVZYOC9HWcfs_RPivcjdQzw04s8pocifnd-EVqPQZv1cYzmS84dK3iz3uu8ddvGvnm6KhwxftqmoACqJB"
+    )]
     [InlineData("https://updates.push.services.mozilla.com/wpush/v2/gAAAAABh")]
     [InlineData("https://db5p.notify.windows.com/w/?token=BQYAAAD%2f")]
     [InlineData("https://web.push.apple.com/QGNq")]
@@ -74,7 +76,10 @@ public sealed class PushEndpointRulesTests
     [InlineData("ftp://127.0.0.1/x", false)]
     [InlineData("http://user@127.0.0.1/x", false)]
     public void IsAllowed_WherePrivateOnesAre_TakesThemToo(string endpoint, bool expected) =>
-        Assert.Equal(expected, Rules(new PushOptions { AllowPrivateEndpoints = true }).IsAllowed(endpoint, out _, out _));
+        Assert.Equal(
+            expected,
+            Rules(new PushOptions { AllowPrivateEndpoints = true }).IsAllowed(endpoint, out _, out _)
+        );
 
     [Theory]
     [InlineData("https://push.apple.com/x", true)]
@@ -83,7 +88,10 @@ public sealed class PushEndpointRulesTests
     [InlineData("https://push.apple.com.evil.example/x", false)]
     [InlineData("https://apple.com/x", false)]
     public void IsAllowed_WhereHostsAreNamed_TakesTheseAndThoseBelow(string endpoint, bool expected) =>
-        Assert.Equal(expected, Rules(new PushOptions { AllowedHosts = ["push.apple.com"] }).IsAllowed(endpoint, out _, out _));
+        Assert.Equal(
+            expected,
+            Rules(new PushOptions { AllowedHosts = ["push.apple.com"] }).IsAllowed(endpoint, out _, out _)
+        );
 
     [Theory]
     [InlineData("0.0.0.0", false)]
@@ -139,7 +147,9 @@ public sealed class PushEndpointRulesTests
     [InlineData("fe80::1", false)]
     [InlineData("fec0::1", false)]
     [InlineData("ff02::1", false)]
-    public void PublicAddresses_Include_IsByTheRegistries(string address, bool expected) => Assert.Equal(expected, PublicAddresses.Include(IPAddress.Parse(address)));
+    public void PublicAddresses_Include_IsByTheRegistries(string address, bool expected) =>
+        Assert.Equal(expected, PublicAddresses.Include(IPAddress.Parse(address)));
 
-    private static PushEndpointRules Rules(PushOptions? settings = null) => new(Options.Create(settings ?? new PushOptions()));
+    private static PushEndpointRules Rules(PushOptions? settings = null) =>
+        new(Options.Create(settings ?? new PushOptions()));
 }

@@ -10,12 +10,15 @@ internal sealed class PushPlant : IAsyncDisposable
         (Service, Time) = (service, time);
         var options = Options.Create(settings);
         Keys = new VapidKeys(options, TestStorage.Open<SettingStore>());
-        var trust = service.Certificate is null || !trusts ? null : new X509ChainPolicy
-        {
-            TrustMode = X509ChainTrustMode.CustomRootTrust,
-            CustomTrustStore = { service.Certificate },
-            RevocationMode = X509RevocationMode.NoCheck,
-        };
+        var trust =
+            service.Certificate is null || !trusts
+                ? null
+                : new X509ChainPolicy
+                {
+                    TrustMode = X509ChainTrustMode.CustomRootTrust,
+                    CustomTrustStore = { service.Certificate },
+                    RevocationMode = X509RevocationMode.NoCheck,
+                };
         Sender = new PushSender(Keys, new PushEndpointRules(options), Network, options, time, trust);
     }
 
@@ -29,7 +32,11 @@ internal sealed class PushPlant : IAsyncDisposable
 
     public PushSender Sender { get; }
 
-    public static async Task<PushPlant> StartAsync(PushTransport transport = PushTransport.Clear, bool allowPrivate = true, bool trusts = true)
+    public static async Task<PushPlant> StartAsync(
+        PushTransport transport = PushTransport.Clear,
+        bool allowPrivate = true,
+        bool trusts = true
+    )
     {
         var time = new FakeTimeProvider(new DateTimeOffset(2026, 1, 5, 8, 0, 0, TimeSpan.Zero));
         var settings = new PushOptions
@@ -45,19 +52,29 @@ internal sealed class PushPlant : IAsyncDisposable
     public PushMessage Message(string text = "hello")
     {
         var device = Service.Subscribe();
-        return new(device.Endpoint, device.P256dh, device.Auth, Encoding.UTF8.GetBytes(text), TtlSeconds: 60, Urgency: null, Topic: null);
+        return new(
+            device.Endpoint,
+            device.P256dh,
+            device.Auth,
+            Encoding.UTF8.GetBytes(text),
+            TtlSeconds: 60,
+            Urgency: null,
+            Topic: null
+        );
     }
 
-    public Task<PushAnswer> SendAsync(PushMessage message) => Sender.SendAsync(message, TestContext.Current.CancellationToken);
+    public Task<PushAnswer> SendAsync(PushMessage message) =>
+        Sender.SendAsync(message, TestContext.Current.CancellationToken);
 
     /// <summary>The service answers so from now on.</summary>
-    public void Answer(int status, string? retryAfter = null, string? location = null) => Service.Answer = (_, response) =>
-    {
-        response.StatusCode = status;
-        response.Headers.RetryAfter = retryAfter;
-        response.Headers.Location = location;
-        return Task.CompletedTask;
-    };
+    public void Answer(int status, string? retryAfter = null, string? location = null) =>
+        Service.Answer = (_, response) =>
+        {
+            response.StatusCode = status;
+            response.Headers.RetryAfter = retryAfter;
+            response.Headers.Location = location;
+            return Task.CompletedTask;
+        };
 
     public async ValueTask DisposeAsync()
     {

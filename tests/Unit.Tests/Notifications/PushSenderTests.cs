@@ -25,7 +25,17 @@ public sealed class PushSenderTests(PushReader reader) : IClassFixture<PushReade
         // printable, since the double reads text
         var payload = RandomNumberGenerator.GetItems("abcdefghijklmnopqrstuvwxyz0123456789"u8, length);
 
-        var answer = await plant.SendAsync(new PushMessage(device.Endpoint, device.P256dh, device.Auth, payload, TtlSeconds: 0, Urgency: null, Topic: null));
+        var answer = await plant.SendAsync(
+            new PushMessage(
+                device.Endpoint,
+                device.P256dh,
+                device.Auth,
+                payload,
+                TtlSeconds: 0,
+                Urgency: null,
+                Topic: null
+            )
+        );
 
         Assert.Equal(new PushAnswer(PushAnswerKind.Accepted, Status: 201, RetryAfter: null, Detail: null), answer);
         var push = await plant.Service.NextAsync(Cancel);
@@ -39,7 +49,14 @@ public sealed class PushSenderTests(PushReader reader) : IClassFixture<PushReade
     {
         await using var plant = await PushPlant.StartAsync();
 
-        await plant.SendAsync(plant.Message() with { TtlSeconds = 2_419_200, Urgency = "high", Topic = "Ab-_0123456789Ab-_0123456789Ab-_" });
+        await plant.SendAsync(
+            plant.Message() with
+            {
+                TtlSeconds = 2_419_200,
+                Urgency = "high",
+                Topic = "Ab-_0123456789Ab-_0123456789Ab-_",
+            }
+        );
 
         var push = await plant.Service.NextAsync(Cancel);
         Assert.Equal("2419200", push.Headers["ttl"]);
@@ -47,10 +64,14 @@ public sealed class PushSenderTests(PushReader reader) : IClassFixture<PushReade
         Assert.Equal("Ab-_0123456789Ab-_0123456789Ab-_", push.Headers["topic"]);
         Assert.Equal("aes128gcm", push.Headers["content-encoding"]);
         Assert.Equal("application/octet-stream", push.Headers["content-type"]);
-        Assert.Equal((await plant.Keys.GetAsync(Cancel)).PublicKey, VapidProof.Read(push.Headers["authorization"], plant.Service.Origin, TimeProvider.System.GetUtcNow()).Key);
+        Assert.Equal(
+            (await plant.Keys.GetAsync(Cancel)).PublicKey,
+            VapidProof.Read(push.Headers["authorization"], plant.Service.Origin, TimeProvider.System.GetUtcNow()).Key
+        );
         Assert.Equal(
             ["authorization", "content-encoding", "content-length", "content-type", "host", "topic", "ttl", "urgency"],
-            push.Headers.Keys.Order(StringComparer.Ordinal));
+            push.Headers.Keys.Order(StringComparer.Ordinal)
+        );
         Assert.Empty(plant.Service.Wrong);
     }
 
@@ -156,7 +177,10 @@ public sealed class PushSenderTests(PushReader reader) : IClassFixture<PushReade
 
         var answer = await plant.SendAsync(plant.Message());
 
-        Assert.Equal((PushAnswerKind.Wrong, status, "a redirect is not followed"), (answer.Kind, answer.Status, answer.Detail));
+        Assert.Equal(
+            (PushAnswerKind.Wrong, status, "a redirect is not followed"),
+            (answer.Kind, answer.Status, answer.Detail)
+        );
         Assert.Equal(0, inside.Requests);
     }
 
@@ -177,7 +201,10 @@ public sealed class PushSenderTests(PushReader reader) : IClassFixture<PushReade
         Assert.False(sending.IsCompleted);
         plant.Time.Advance(TimeSpan.FromMilliseconds(1));
 
-        Assert.Equal(new PushAnswer(PushAnswerKind.Retry, Status: 0, RetryAfter: null, "no answer within 10 seconds"), await sending);
+        Assert.Equal(
+            new PushAnswer(PushAnswerKind.Retry, Status: 0, RetryAfter: null, "no answer within 10 seconds"),
+            await sending
+        );
     }
 
     [Fact]
@@ -237,7 +264,12 @@ public sealed class PushSenderTests(PushReader reader) : IClassFixture<PushReade
         await using var plant = await PushPlant.StartAsync();
         plant.Network.Resolve = static _ => throw new SocketException((int)SocketError.HostNotFound);
 
-        var answer = await plant.SendAsync(plant.Message() with { Endpoint = new Uri("https://nowhere.example.test/push/secret") });
+        var answer = await plant.SendAsync(
+            plant.Message() with
+            {
+                Endpoint = new Uri("https://nowhere.example.test/push/secret"),
+            }
+        );
 
         Assert.Equal((PushAnswerKind.Retry, 0), (answer.Kind, answer.Status));
         Assert.DoesNotContain("nowhere", answer.Detail, StringComparison.Ordinal);
@@ -252,7 +284,12 @@ public sealed class PushSenderTests(PushReader reader) : IClassFixture<PushReade
         var port = ((IPEndPoint)listener.LocalEndpoint).Port;
         var speaking = SpeakAsync();
 
-        var answer = await plant.SendAsync(plant.Message() with { Endpoint = new Uri(string.Create(CultureInfo.InvariantCulture, $"http://127.0.0.1:{port}/push/secret")) });
+        var answer = await plant.SendAsync(
+            plant.Message() with
+            {
+                Endpoint = new Uri(string.Create(CultureInfo.InvariantCulture, $"http://127.0.0.1:{port}/push/secret")),
+            }
+        );
 
         Assert.Equal((PushAnswerKind.Retry, 0), (answer.Kind, answer.Status));
         Assert.DoesNotContain("secret", answer.Detail, StringComparison.Ordinal);
@@ -263,9 +300,7 @@ public sealed class PushSenderTests(PushReader reader) : IClassFixture<PushReade
             using var client = await listener.AcceptTcpClientAsync(Cancel);
             var stream = client.GetStream();
             await stream.WriteAsync("SSH-2.0-OpenSSH_9.9\r\n"u8.ToArray(), Cancel);
-            while (await stream.ReadAsync(new byte[4_096], Cancel) > 0)
-            {
-            }
+            while (await stream.ReadAsync(new byte[4_096], Cancel) > 0) { }
         }
     }
 
@@ -274,7 +309,9 @@ public sealed class PushSenderTests(PushReader reader) : IClassFixture<PushReade
     {
         await using var plant = await PushPlant.StartAsync();
 
-        await Assert.ThrowsAnyAsync<OperationCanceledException>(() => plant.Sender.SendAsync(plant.Message(), new CancellationToken(canceled: true)));
+        await Assert.ThrowsAnyAsync<OperationCanceledException>(() =>
+            plant.Sender.SendAsync(plant.Message(), new CancellationToken(canceled: true))
+        );
 
         Assert.Equal(0, plant.Service.Requests);
     }
@@ -290,7 +327,9 @@ public sealed class PushSenderTests(PushReader reader) : IClassFixture<PushReade
             await Task.Delay(Timeout.InfiniteTimeSpan, TimeProvider.System, response.HttpContext.RequestAborted);
         };
 
-        await Assert.ThrowsAnyAsync<OperationCanceledException>(() => plant.Sender.SendAsync(plant.Message(), stop.Token));
+        await Assert.ThrowsAnyAsync<OperationCanceledException>(() =>
+            plant.Sender.SendAsync(plant.Message(), stop.Token)
+        );
     }
 
     [Fact]
@@ -298,8 +337,14 @@ public sealed class PushSenderTests(PushReader reader) : IClassFixture<PushReade
     {
         await using var plant = await PushPlant.StartAsync();
 
-        Assert.Equal((PushAnswerKind.Wrong, 0), KindOf(await plant.SendAsync(plant.Message() with { P256dh = new byte[65] })));
-        Assert.Equal((PushAnswerKind.Wrong, 0), KindOf(await plant.SendAsync(plant.Message() with { Auth = new byte[15] })));
+        Assert.Equal(
+            (PushAnswerKind.Wrong, 0),
+            KindOf(await plant.SendAsync(plant.Message() with { P256dh = new byte[65] }))
+        );
+        Assert.Equal(
+            (PushAnswerKind.Wrong, 0),
+            KindOf(await plant.SendAsync(plant.Message() with { Auth = new byte[15] }))
+        );
         Assert.Equal((PushAnswerKind.Wrong, 0), KindOf(await plant.SendAsync(plant.Message(new string('x', 3_994)))));
 
         Assert.Equal(0, plant.Service.Requests);
@@ -313,7 +358,12 @@ public sealed class PushSenderTests(PushReader reader) : IClassFixture<PushReade
     {
         await using var plant = await PushPlant.StartAsync();
 
-        var answer = await plant.SendAsync(plant.Message() with { Endpoint = new Uri(endpoint, UriKind.RelativeOrAbsolute) });
+        var answer = await plant.SendAsync(
+            plant.Message() with
+            {
+                Endpoint = new Uri(endpoint, UriKind.RelativeOrAbsolute),
+            }
+        );
 
         Assert.Equal(PushAnswerKind.Forbidden, answer.Kind);
         Assert.Empty(plant.Network.Dialed);
@@ -334,7 +384,8 @@ public sealed class PushSenderTests(PushReader reader) : IClassFixture<PushReade
     public async Task Send_ToANameThatLeadsInside_IsAnsweredAsOneThatDoesNotExist()
     {
         await using var plant = await PushPlant.StartAsync(PushTransport.Tls, allowPrivate: false);
-        plant.Network.Resolve = static _ => [IPAddress.Loopback, IPAddress.Parse("10.0.0.1"), IPAddress.Parse("fe80::1")];
+        plant.Network.Resolve = static _ =>
+            [IPAddress.Loopback, IPAddress.Parse("10.0.0.1"), IPAddress.Parse("fe80::1")];
 
         var inside = await plant.SendAsync(plant.Message());
         plant.Network.Resolve = static _ => throw new SocketException((int)SocketError.HostNotFound);
@@ -394,7 +445,10 @@ public sealed class PushSenderTests(PushReader reader) : IClassFixture<PushReade
     {
         await using var plant = await PushPlant.StartAsync(PushTransport.Tls, trusts: false);
 
-        Assert.Equal(new PushAnswer(PushAnswerKind.Retry, Status: 0, RetryAfter: null, "SecureConnectionError"), await plant.SendAsync(plant.Message()));
+        Assert.Equal(
+            new PushAnswer(PushAnswerKind.Retry, Status: 0, RetryAfter: null, "SecureConnectionError"),
+            await plant.SendAsync(plant.Message())
+        );
         Assert.Equal(0, plant.Service.Requests);
     }
 
@@ -404,7 +458,12 @@ public sealed class PushSenderTests(PushReader reader) : IClassFixture<PushReade
         await using var plant = await PushPlant.StartAsync(PushTransport.Tls);
         var message = plant.Message();
 
-        var answer = await plant.SendAsync(message with { Endpoint = new UriBuilder(message.Endpoint) { Host = "other.example.test" }.Uri });
+        var answer = await plant.SendAsync(
+            message with
+            {
+                Endpoint = new UriBuilder(message.Endpoint) { Host = "other.example.test" }.Uri,
+            }
+        );
 
         Assert.Equal((PushAnswerKind.Retry, "SecureConnectionError"), (answer.Kind, answer.Detail));
     }

@@ -6,7 +6,8 @@ public sealed class VapidKeysTests
 {
     // as openssl ecparam, ec, tail, base64, tr wrote them: base64 breaks lines after 76 characters
     private const string PrivateFile = "iDScyJc6Xqha9v9k1pmCVf-0QlLjGyzVuSmYrhd8Xgo\n";
-    private const string PublicFile = "BHbrK1GRNx9S28MrDNPoFR2fE75tBvFleWKzKu8gKtlmnrje5Nykprt7NDDZ16utJkTk9SeP9fjz\nofP1bVNKus4\n";
+    private const string PublicFile =
+        "BHbrK1GRNx9S28MrDNPoFR2fE75tBvFleWKzKu8gKtlmnrje5Nykprt7NDDZ16utJkTk9SeP9fjz\nofP1bVNKus4\n";
     private static readonly string s_public = PublicFile.Replace("\n", "", StringComparison.Ordinal);
 
     private static CancellationToken Cancel => TestContext.Current.CancellationToken;
@@ -16,25 +17,41 @@ public sealed class VapidKeysTests
     {
         Assert.Empty(Problems(PublicFile, PrivateFile));
 
-        var pair = await Keys(new PushOptions { PublicKey = PublicFile, PrivateKey = PrivateFile }, TestStorage.Open<SettingStore>()).GetAsync(Cancel);
+        var pair = await Keys(
+                new PushOptions { PublicKey = PublicFile, PrivateKey = PrivateFile },
+                TestStorage.Open<SettingStore>()
+            )
+            .GetAsync(Cancel);
 
         Assert.Equal((s_public, PrivateFile.TrimEnd()), (pair.PublicKey, pair.PrivateKey));
     }
 
     [Fact]
     public void Refusals_OfAPairInPlainBase64WithPadding_AreNone() =>
-        Assert.Empty(Problems(s_public.Replace('-', '+').Replace('_', '/') + "=", PrivateFile.TrimEnd().Replace('-', '+').Replace('_', '/') + "="));
+        Assert.Empty(
+            Problems(
+                s_public.Replace('-', '+').Replace('_', '/') + "=",
+                PrivateFile.TrimEnd().Replace('-', '+').Replace('_', '/') + "="
+            )
+        );
 
     [Fact]
     public async Task Get_WithoutSettings_IsMadeOnceForAllProcesses()
     {
         var store = TestStorage.Open<SettingStore>();
 
-        var pairs = await Task.WhenAll(Enumerable.Range(0, 20).Select(_ => Task.Run(async () => await Keys(new PushOptions(), store).GetAsync(Cancel), Cancel)));
+        var pairs = await Task.WhenAll(
+            Enumerable
+                .Range(0, 20)
+                .Select(_ => Task.Run(async () => await Keys(new PushOptions(), store).GetAsync(Cancel), Cancel))
+        );
 
         var key = Assert.Single(pairs.Select(pair => (pair.PublicKey, pair.PrivateKey)).Distinct());
         Assert.True(VapidKeyPair.TryParse(key.PublicKey, key.PrivateKey, out _, out _));
-        Assert.NotEqual(key.PublicKey, (await Keys(new PushOptions(), TestStorage.Open<SettingStore>()).GetAsync(Cancel)).PublicKey);
+        Assert.NotEqual(
+            key.PublicKey,
+            (await Keys(new PushOptions(), TestStorage.Open<SettingStore>()).GetAsync(Cancel)).PublicKey
+        );
     }
 
     [Fact]
@@ -43,7 +60,9 @@ public sealed class VapidKeysTests
         var store = TestStorage.Open<SettingStore>();
         await store.GetOrCreateAsync("vapid-key", () => new byte[32], Cancel);
 
-        var failure = await Assert.ThrowsAsync<InvalidDataException>(async () => await Keys(new PushOptions(), store).GetAsync(Cancel));
+        var failure = await Assert.ThrowsAsync<InvalidDataException>(async () =>
+            await Keys(new PushOptions(), store).GetAsync(Cancel)
+        );
 
         Assert.Contains("vapid-key", failure.Message, StringComparison.Ordinal);
     }
@@ -81,25 +100,41 @@ public sealed class VapidKeysTests
     [InlineData("http://example.org")]
     [InlineData("tel:112")]
     public void Refusals_OfASubjectThatIsNoAddress_NameTheSetting(string subject) =>
-        Assert.StartsWith("Push:Subject must be", Assert.Single(Read($"--Push:Subject={subject}").Problems), StringComparison.Ordinal);
+        Assert.StartsWith(
+            "Push:Subject must be",
+            Assert.Single(Read($"--Push:Subject={subject}").Problems),
+            StringComparison.Ordinal
+        );
 
     [Fact]
     public async Task AddPushSending_AfterTheSettings_GivesAll()
     {
-        var (services, problems) = Read("--Push:AllowPrivateEndpoints=true", "--Push:AllowedHosts=push.apple.com,mozilla.com");
+        var (services, problems) = Read(
+            "--Push:AllowPrivateEndpoints=true",
+            "--Push:AllowedHosts=push.apple.com,mozilla.com"
+        );
         Assert.Empty(problems);
         services.AddLogging().AddSingleton(TestStorage.Open<SettingStore>()).AddPushSending();
 
         await using var provider = services.BuildServiceProvider(new ServiceProviderOptions { ValidateOnBuild = true });
 
         Assert.IsType<PushSender>(provider.GetRequiredService<Actors.Notifications.IPushSender>());
-        Assert.True(provider.GetRequiredService<Actors.Notifications.PushEndpointRules>().IsAllowed("http://web.push.apple.com/x", out _, out _));
-        Assert.False(provider.GetRequiredService<Actors.Notifications.PushEndpointRules>().IsAllowed("https://push.example.org/x", out _, out _));
+        Assert.True(
+            provider
+                .GetRequiredService<Actors.Notifications.PushEndpointRules>()
+                .IsAllowed("http://web.push.apple.com/x", out _, out _)
+        );
+        Assert.False(
+            provider
+                .GetRequiredService<Actors.Notifications.PushEndpointRules>()
+                .IsAllowed("https://push.example.org/x", out _, out _)
+        );
     }
 
     private static VapidKeys Keys(PushOptions settings, SettingStore store) => new(Options.Create(settings), store);
 
-    private static IReadOnlyList<string> Problems(string publicKey, string privateKey) => Read($"--Push:PublicKey={publicKey}", $"--Push:PrivateKey={privateKey}").Problems;
+    private static IReadOnlyList<string> Problems(string publicKey, string privateKey) =>
+        Read($"--Push:PublicKey={publicKey}", $"--Push:PrivateKey={privateKey}").Problems;
 
     private static (IServiceCollection Services, IReadOnlyList<string> Problems) Read(params string[] arguments)
     {

@@ -12,10 +12,14 @@ public sealed class VapidSubjectCheckTests
     {
         var log = new Lines();
 
-        await new VapidSubjectCheck(Options.Create(new PushOptions { Subject = subject }), log).StartAsync(TestContext.Current.CancellationToken);
+        await new VapidSubjectCheck(Options.Create(new PushOptions { Subject = subject }), log).StartAsync(
+            TestContext.Current.CancellationToken
+        );
 
         Assert.Equal(expected.Length, log.Warnings.Count);
-        Assert.All(expected.Zip(log.Warnings), pair => Assert.StartsWith(pair.First, pair.Second, StringComparison.Ordinal));
+        Assert.All(expected.Zip(log.Warnings), pair =>
+            Assert.StartsWith(pair.First, pair.Second, StringComparison.Ordinal)
+        );
     }
 
     private sealed class Lines : ILogger<VapidSubjectCheck>
@@ -27,7 +31,12 @@ public sealed class VapidSubjectCheckTests
 
         public bool IsEnabled(LogLevel logLevel) => logLevel == LogLevel.Warning;
 
-        public void Log<TState>(LogLevel logLevel, EventId eventId, TState state, Exception? exception, Func<TState, Exception?, string> formatter) =>
-            Warnings.Add(formatter(state, exception));
+        public void Log<TState>(
+            LogLevel logLevel,
+            EventId eventId,
+            TState state,
+            Exception? exception,
+            Func<TState, Exception?, string> formatter
+        ) => Warnings.Add(formatter(state, exception));
     }
 }

@@ -16,11 +16,26 @@ public sealed class VapidTests
         var proof = VapidProof.Read(Example, Origin, _time.GetUtcNow());
 
         Assert.Null(proof.Problem);
-        Assert.Equal((Origin, s_exampleEnds, "mailto:push@example.com"), (proof.Audience, proof.Expires, proof.Subject));
-        Assert.Equal("the signature is wrong", VapidProof.Read(Example.Replace(".i3CY", ".i3CZ", StringComparison.Ordinal), Origin, _time.GetUtcNow()).Problem);
+        Assert.Equal(
+            (Origin, s_exampleEnds, "mailto:push@example.com"),
+            (proof.Audience, proof.Expires, proof.Subject)
+        );
+        Assert.Equal(
+            "the signature is wrong",
+            VapidProof
+                .Read(Example.Replace(".i3CY", ".i3CZ", StringComparison.Ordinal), Origin, _time.GetUtcNow())
+                .Problem
+        );
         Assert.Equal("it has ended", VapidProof.Read(Example, Origin, s_exampleEnds).Problem);
-        Assert.Equal("it lasts longer than 24 hours", VapidProof.Read(Example, Origin, s_exampleEnds.AddHours(-25)).Problem);
-        Assert.StartsWith("it is for", VapidProof.Read(Example, "https://push.example.org", _time.GetUtcNow()).Problem, StringComparison.Ordinal);
+        Assert.Equal(
+            "it lasts longer than 24 hours",
+            VapidProof.Read(Example, Origin, s_exampleEnds.AddHours(-25)).Problem
+        );
+        Assert.StartsWith(
+            "it is for",
+            VapidProof.Read(Example, "https://push.example.org", _time.GetUtcNow()).Problem,
+            StringComparison.Ordinal
+        );
     }
 
     [Fact]
@@ -61,7 +76,8 @@ public sealed class VapidTests
     [InlineData("https://bücher.example/a", "https://xn--bcher-kva.example")]
     [InlineData("http://127.0.0.1:5000/a", "http://127.0.0.1:5000")]
     [InlineData("https://[2606:4700::1111]/a", "https://[2606:4700::1111]")]
-    public void OriginOf_AnEndpoint_IsAsItsServiceWritesIt(string endpoint, string origin) => Assert.Equal(origin, PushSender.OriginOf(new Uri(endpoint)));
+    public void OriginOf_AnEndpoint_IsAsItsServiceWritesIt(string endpoint, string origin) =>
+        Assert.Equal(origin, PushSender.OriginOf(new Uri(endpoint)));
 
     [Theory]
     [InlineData("mailto:it@example.org", true)]
@@ -75,5 +91,6 @@ public sealed class VapidTests
     [InlineData("https://10.0.0.1", false)]
     [InlineData("https://portal.local/", false)]
     [InlineData(VapidSubject.None, false)]
-    public void LooksReachable_OfASubject_IsWhatApplesServiceThinks(string? subject, bool expected) => Assert.Equal(expected, VapidSubject.LooksReachable(subject));
+    public void LooksReachable_OfASubject_IsWhatApplesServiceThinks(string? subject, bool expected) =>
+        Assert.Equal(expected, VapidSubject.LooksReachable(subject));
 }

@@ -48,7 +48,15 @@ public sealed class AlertRulesTests
 
         Assert.Equal(codes, Codes(record));
         Assert.Equal("", Codes(record with { Messages = [Message(isOurs: false, s_now.AddDays(-1))] }));
-        Assert.Equal("", Codes(record with { Messages = [Message(isOurs: false, s_now.AddHours(-2)), Message(isOurs: true, s_now.AddHours(-1))] }));
+        Assert.Equal(
+            "",
+            Codes(
+                record with
+                {
+                    Messages = [Message(isOurs: false, s_now.AddHours(-2)), Message(isOurs: true, s_now.AddHours(-1))],
+                }
+            )
+        );
         Assert.Equal("", Codes(record with { Messages = [] }));
     }
 
@@ -59,7 +67,10 @@ public sealed class AlertRulesTests
     public void Received_ForSevenDays(string since, string codes)
     {
         Assert.Equal(codes, Codes(Rules.Case(DossierState.Received) with { ReceivedAt = Rules.Paris(since) }));
-        Assert.Equal(codes.Replace("400", "500", StringComparison.Ordinal), Codes(Rules.Case(DossierState.Initiated) with { InitiatedAt = Rules.Paris(since) }));
+        Assert.Equal(
+            codes.Replace("400", "500", StringComparison.Ordinal),
+            Codes(Rules.Case(DossierState.Initiated) with { InitiatedAt = Rules.Paris(since) })
+        );
     }
 
     [Theory]
@@ -71,11 +82,19 @@ public sealed class AlertRulesTests
     [InlineData("2028-02-25T12:00", "2028-03-03T12:00")]
     public void Received_TheLimitIsByTheClock(string since, string limit)
     {
-        var findings = Rules.Of().Judge(Rules.Case(DossierState.Received) with { ReceivedAt = Rules.Paris(since) }, Rules.Paris(since));
+        var findings = Rules
+            .Of()
+            .Judge(Rules.Case(DossierState.Received) with { ReceivedAt = Rules.Paris(since) }, Rules.Paris(since));
 
         Assert.Equal(Rules.Paris(limit), findings.NextLook);
         Assert.Empty(findings.Codes);
-        Assert.Equal([AlertCode.ReceivedTooLong], Rules.Of().Judge(Rules.Case(DossierState.Received) with { ReceivedAt = Rules.Paris(since) }, Rules.Paris(limit)).Codes);
+        Assert.Equal(
+            [AlertCode.ReceivedTooLong],
+            Rules
+                .Of()
+                .Judge(Rules.Case(DossierState.Received) with { ReceivedAt = Rules.Paris(since) }, Rules.Paris(limit))
+                .Codes
+        );
     }
 
     [Theory]
@@ -89,20 +108,37 @@ public sealed class AlertRulesTests
     [InlineData("2026-05-13T09:00", "2026-05-26T09:00")]
     [InlineData("2026-04-03T09:00", "2026-04-15T09:00")]
     public void Received_WithWorkingDays(string since, string limit) =>
-        Assert.Equal(Rules.Paris(limit), Rules.Of(options => options.WorkingDays = true).Judge(Rules.Case(DossierState.Received) with { ReceivedAt = Rules.Paris(since) }, Rules.Paris(since)).NextLook);
+        Assert.Equal(
+            Rules.Paris(limit),
+            Rules
+                .Of(options => options.WorkingDays = true)
+                .Judge(Rules.Case(DossierState.Received) with { ReceivedAt = Rules.Paris(since) }, Rules.Paris(since))
+                .NextLook
+        );
 
     [Fact]
-    public void Received_WithAHolidayOfTheSettings() => Assert.Equal(
-        Rules.Paris("2027-01-04T09:00"),
-        Rules.Of(options => (options.WorkingDays, options.Holidays) = (true, ["2026-12-24"]))
-            .Judge(Rules.Case(DossierState.Received) with { ReceivedAt = Rules.Paris("2026-12-21T09:00") }, s_now).NextLook);
+    public void Received_WithAHolidayOfTheSettings() =>
+        Assert.Equal(
+            Rules.Paris("2027-01-04T09:00"),
+            Rules
+                .Of(options => (options.WorkingDays, options.Holidays) = (true, ["2026-12-24"]))
+                .Judge(Rules.Case(DossierState.Received) with { ReceivedAt = Rules.Paris("2026-12-21T09:00") }, s_now)
+                .NextLook
+        );
 
     [Fact]
     public void Received_WhileTheApplicantHasToAnswer_TheDelayStops()
     {
         // asked after two days, answered after ten more
-        var record = Rules.Case(DossierState.Received) with { ReceivedAt = Rules.Paris("2026-12-01T12:00"), Messages = [Message(isOurs: true, Rules.Paris("2026-12-03T12:00"))] };
-        var answered = record with { Messages = record.Messages.Add(Message(isOurs: false, Rules.Paris("2026-12-13T12:00"))) };
+        var record = Rules.Case(DossierState.Received) with
+        {
+            ReceivedAt = Rules.Paris("2026-12-01T12:00"),
+            Messages = [Message(isOurs: true, Rules.Paris("2026-12-03T12:00"))],
+        };
+        var answered = record with
+        {
+            Messages = record.Messages.Add(Message(isOurs: false, Rules.Paris("2026-12-13T12:00"))),
+        };
 
         Assert.Null(Rules.Of().Judge(record, s_now).NextLook);
         Assert.Empty(Rules.Of().Judge(record, s_now.AddYears(1)).Codes);
@@ -116,7 +152,11 @@ public sealed class AlertRulesTests
         var record = Rules.Case(DossierState.Received) with
         {
             ReceivedAt = Rules.Paris("2026-12-10T12:00"),
-            Messages = [Message(isOurs: true, Rules.Paris("2026-12-01T12:00")), Message(isOurs: false, Rules.Paris("2026-12-12T12:00"))],
+            Messages =
+            [
+                Message(isOurs: true, Rules.Paris("2026-12-01T12:00")),
+                Message(isOurs: false, Rules.Paris("2026-12-12T12:00")),
+            ],
         };
 
         Assert.Equal(Rules.Paris("2026-12-19T12:00"), Rules.Of().Judge(record, s_now).NextLook);
@@ -125,14 +165,20 @@ public sealed class AlertRulesTests
     [Fact]
     public void Received_AskedAfterTheDelayWasOver_StaysTooLong()
     {
-        var record = Rules.Case(DossierState.Received) with { ReceivedAt = Rules.Paris("2026-12-01T12:00"), Messages = [Message(isOurs: true, Rules.Paris("2026-12-09T12:00"))] };
+        var record = Rules.Case(DossierState.Received) with
+        {
+            ReceivedAt = Rules.Paris("2026-12-01T12:00"),
+            Messages = [Message(isOurs: true, Rules.Paris("2026-12-09T12:00"))],
+        };
 
         Assert.Equal([AlertCode.ReceivedTooLong], Rules.Of().Judge(record, s_now).Codes);
     }
 
     private static DossierMessages Message(bool isOurs, DateTimeOffset at) => new(isOurs, at, at);
 
-    private static string Codes(Dossier record) => string.Join(' ', Rules.Of().Judge(record, s_now).Codes.Select(code => (int)code));
+    private static string Codes(Dossier record) =>
+        string.Join(' ', Rules.Of().Judge(record, s_now).Codes.Select(code => (int)code));
 
-    private static DateOnly? Day(string? text) => text is null ? null : DateOnly.Parse(text, CultureInfo.InvariantCulture);
+    private static DateOnly? Day(string? text) =>
+        text is null ? null : DateOnly.Parse(text, CultureInfo.InvariantCulture);
 }

@@ -3,7 +3,10 @@ namespace Actors.Unit.Tests.Permits;
 /// <summary>Dossiers of which nothing is sure.</summary>
 public sealed class DossierReaderTests
 {
-    private static readonly DossierReader s_reader = new(Options.Create(new PermitOptions()), Options.Create(new PublicOptions()));
+    private static readonly DossierReader s_reader = new(
+        Options.Create(new PermitOptions()),
+        Options.Create(new PublicOptions())
+    );
 
     [Fact]
     public void Read_ARecordOfTheSource_KeepsWhatIsNeeded()
@@ -12,7 +15,10 @@ public sealed class DossierReaderTests
 
         Assert.Equal(("123-456789", 456_789L, DossierState.Closed), (record.Key, record.Number, record.State));
         Assert.Equal(new DossierGroup("75", "Paris"), record.Group);
-        Assert.Equal((new DateOnly(2026, 1, 15), new DateOnly(2026, 7, 14), new DateOnly(1990, 12, 10)), (record.Starts, record.Ends, record.BirthDate));
+        Assert.Equal(
+            (new DateOnly(2026, 1, 15), new DateOnly(2026, 7, 14), new DateOnly(1990, 12, 10)),
+            (record.Starts, record.Ends, record.BirthDate)
+        );
         Assert.Equal(("Ada", "Lovelace", "Britannique"), (record.FirstName, record.LastName, record.Nationality));
         Assert.Equal([new DossierField("Nationalité", "Britannique")], record.Fields);
         Assert.Equal(DateTimeOffset.FromUnixTimeMilliseconds(1_767_693_600_000), record.ProcessedAt);
@@ -22,21 +28,32 @@ public sealed class DossierReaderTests
     [Fact]
     public void Read_Messages_OfOneSideAreOne_AndThoseOfTheSystemNone()
     {
-        var record = Read(dossier => dossier["ds_data"]!["commentaires"] = JsonNode.Parse(
-            """
-            [{"email":"ada@example.org","created_at":"2026-01-02T10:00:00.000Z","body":"a"},{"email":"contact@demarches-simplifiees.fr","created_at":"2026-01-03T10:00:00Z"},
-             {"email":"ada@example.org","created_at":"2026-01-04T10:00:00Z"},{"email":"x@idf.Direccte.gouv.fr","created_at":"2026-01-05T10:00:00Z"}]
-            """));
+        var record = Read(dossier =>
+            dossier["ds_data"]!["commentaires"] = JsonNode.Parse(
+                """
+                [{"email":"ada@example.org","created_at":"2026-01-02T10:00:00.000Z","body":"a"},{"email":"contact@demarches-simplifiees.fr","created_at":"2026-01-03T10:00:00Z"},
+                 {"email":"ada@example.org","created_at":"2026-01-04T10:00:00Z"},{"email":"x@idf.Direccte.gouv.fr","created_at":"2026-01-05T10:00:00Z"}]
+                """
+            )
+        );
 
         Assert.Equal(
-            [new DossierMessages(false, At("2026-01-02T10:00Z"), At("2026-01-04T10:00Z")), new DossierMessages(true, At("2026-01-05T10:00Z"), At("2026-01-05T10:00Z"))], record.Messages);
+            [
+                new DossierMessages(false, At("2026-01-02T10:00Z"), At("2026-01-04T10:00Z")),
+                new DossierMessages(true, At("2026-01-05T10:00Z"), At("2026-01-05T10:00Z")),
+            ],
+            record.Messages
+        );
     }
 
     [Fact]
     public void Read_ALocalMidnightAfterAnEmptyHeading_IsThatDay()
     {
-        var record = Read(dossier => dossier["ds_data"]!["champs_private"] = JsonNode.Parse(
-            """[{"type_de_champ":{"libelle":"DATE DE FIN APT :"}},{"value":"2027-06-30T22:00:00.000Z","type_de_champ":{"libelle":"Date de fin APT"}}]"""));
+        var record = Read(dossier =>
+            dossier["ds_data"]!["champs_private"] = JsonNode.Parse(
+                """[{"type_de_champ":{"libelle":"DATE DE FIN APT :"}},{"value":"2027-06-30T22:00:00.000Z","type_de_champ":{"libelle":"Date de fin APT"}}]"""
+            )
+        );
 
         Assert.Equal(new DateOnly(2027, 7, 1), record.Ends);
     }
@@ -53,7 +70,10 @@ public sealed class DossierReaderTests
     [InlineData("Date de  début\u00a0APT")]
     [InlineData("date de de\u0301but apt :")]
     public void Read_ALabelAsPeopleWriteIt_IsTheField(string label) =>
-        Assert.Equal(new DateOnly(2026, 1, 15), Read(dossier => dossier["ds_data"]!["champs_private"]![0]!["type_de_champ"]!["libelle"] = label).Starts);
+        Assert.Equal(
+            new DateOnly(2026, 1, 15),
+            Read(dossier => dossier["ds_data"]!["champs_private"]![0]!["type_de_champ"]!["libelle"] = label).Starts
+        );
 
     [Theory]
     [InlineData("/ds_data/champs_private/0/value", "\"2026-02-30\"", "qui n'est pas une date")]
@@ -81,10 +101,16 @@ public sealed class DossierReaderTests
     [Fact]
     public void Read_AFieldThatIsThereTwice_TheFirstCounts()
     {
-        var record = Read(dossier => dossier["ds_data"]!["champs"]!.AsArray().Add(JsonNode.Parse("""{"value":"Grace","type_de_champ":{"libelle":"Prénom"}}""")));
+        var record = Read(dossier =>
+            dossier["ds_data"]!["champs"]!
+                .AsArray()
+                .Add(JsonNode.Parse("""{"value":"Grace","type_de_champ":{"libelle":"Prénom"}}"""))
+        );
 
         Assert.Equal("Ada", record.FirstName);
-        Assert.Contains(record.Faults, found => found.Contains("« Prénom » est là deux fois", StringComparison.Ordinal));
+        Assert.Contains(record.Faults, found =>
+            found.Contains("« Prénom » est là deux fois", StringComparison.Ordinal)
+        );
     }
 
     [Theory]
@@ -106,7 +132,24 @@ public sealed class DossierReaderTests
     [Fact]
     public void Read_AnyChangeOfOneValue_NeverThrows()
     {
-        string[] values = ["null", "true", "0", "-1", "1e400", "\"\"", "\"\\u0000\"", "\"\\udc00x\"", "[]", "[[]]", "{}", "[null]", "\"9999-12-31\"", "99999999999999999999", $"\"{new string('é', 5_000)}\""];
+        string[] values =
+        [
+            "null",
+            "true",
+            "0",
+            "-1",
+            "1e400",
+            "\"\"",
+            "\"\\u0000\"",
+            "\"\\udc00x\"",
+            "[]",
+            "[[]]",
+            "{}",
+            "[null]",
+            "\"9999-12-31\"",
+            "99999999999999999999",
+            $"\"{new string('é', 5_000)}\"",
+        ];
         foreach (var path in Paths(new SampleDossier().Json, ""))
         {
             foreach (var value in values)
@@ -118,14 +161,16 @@ public sealed class DossierReaderTests
         }
     }
 
-    private static IEnumerable<string> Paths(JsonNode node, string path) => node switch
-    {
-        JsonObject parent => parent.SelectMany(member => Below(member.Value, $"{path}/{member.Key}")),
-        JsonArray list => list.SelectMany((item, i) => Below(item, $"{path}/{i}")),
-        _ => [],
-    };
+    private static IEnumerable<string> Paths(JsonNode node, string path) =>
+        node switch
+        {
+            JsonObject parent => parent.SelectMany(member => Below(member.Value, $"{path}/{member.Key}")),
+            JsonArray list => list.SelectMany((item, i) => Below(item, $"{path}/{i}")),
+            _ => [],
+        };
 
-    private static IEnumerable<string> Below(JsonNode? node, string path) => node is null ? [path] : [path, .. Paths(node, path)];
+    private static IEnumerable<string> Below(JsonNode? node, string path) =>
+        node is null ? [path] : [path, .. Paths(node, path)];
 
     private static Dossier Read(Action<JsonNode> change)
     {
@@ -147,7 +192,12 @@ public sealed class DossierReaderTests
         }
 
         var names = path.Split('/')[1..];
-        var parent = names[..^1].Aggregate(dossier, (node, name) => node is JsonArray list ? list[int.Parse(name, System.Globalization.CultureInfo.InvariantCulture)]! : node[name]!);
+        var parent = names[..^1]
+            .Aggregate(dossier, (node, name) =>
+                node is JsonArray list
+                    ? list[int.Parse(name, System.Globalization.CultureInfo.InvariantCulture)]!
+                    : node[name]!
+            );
         if (parent is JsonArray items)
         {
             items[int.Parse(names[^1], System.Globalization.CultureInfo.InvariantCulture)] = mark;
@@ -162,7 +212,9 @@ public sealed class DossierReaderTests
     {
         lock (s_marks)
         {
-            return s_marks.Aggregate(dossier.ToJsonString(), (text, pair) => text.Replace($"\"{pair.Key}\"", pair.Value, StringComparison.Ordinal));
+            return s_marks.Aggregate(dossier.ToJsonString(), (text, pair) =>
+                text.Replace($"\"{pair.Key}\"", pair.Value, StringComparison.Ordinal)
+            );
         }
     }
 
@@ -173,5 +225,6 @@ public sealed class DossierReaderTests
         return Raw(node);
     }
 
-    private static DateTimeOffset At(string time) => DateTimeOffset.Parse(time, System.Globalization.CultureInfo.InvariantCulture);
+    private static DateTimeOffset At(string time) =>
+        DateTimeOffset.Parse(time, System.Globalization.CultureInfo.InvariantCulture);
 }

@@ -18,14 +18,18 @@ public sealed class ListElementsTests
 
     [Fact]
     public async Task Read_AnObjectThatIsTooLarge_IsEmptyAndTheOthersFollow() =>
-        Assert.Equal(["", """{"b":2}"""], await ReadAsync($$"""{"data":[{"a":"{{new string('x', 100)}}"},{"b":2}]}""", 7, maxBytes: 50));
+        Assert.Equal(
+            ["", """{"b":2}"""],
+            await ReadAsync($$"""{"data":[{"a":"{{new string('x', 100)}}"},{"b":2}]}""", 7, maxBytes: 50)
+        );
 
     [Theory]
     [InlineData("")]
     [InlineData("""{"data":[{"a":1}""")]
     [InlineData("[1]")]
     [InlineData("<html>}")]
-    public async Task Read_WhatIsNone_IsAnOutage(string text) => await Assert.ThrowsAsync<IOException>(() => ReadAsync(text, 5, maxBytes: 1_000));
+    public async Task Read_WhatIsNone_IsAnOutage(string text) =>
+        await Assert.ThrowsAsync<IOException>(() => ReadAsync(text, 5, maxBytes: 1_000));
 
     private static async Task<List<string>> ReadAsync(string text, int size, int maxBytes)
     {

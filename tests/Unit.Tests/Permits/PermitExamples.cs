@@ -7,23 +7,41 @@ internal static class PermitExamples
 
     public static DossierGroup Paris { get; } = new("75", "75 - Paris");
 
-    public static PermitAlert Alert(string key = "1234-567890", AlertCode code = AlertCode.StartMissing) => new()
-    {
-        Key = key,
-        Code = code,
-        Group = Paris,
-        OpenedAt = Time,
-        Mail = AlertMail.ToSend,
-        State = DossierState.Closed,
-        ProcessedAt = Time.AddHours(-1),
-        Instructors = "ada@direccte.gouv.fr, grace@direccte.gouv.fr",
-    };
+    public static PermitAlert Alert(string key = "1234-567890", AlertCode code = AlertCode.StartMissing) =>
+        new()
+        {
+            Key = key,
+            Code = code,
+            Group = Paris,
+            OpenedAt = Time,
+            Mail = AlertMail.ToSend,
+            State = DossierState.Closed,
+            ProcessedAt = Time.AddHours(-1),
+            Instructors = "ada@direccte.gouv.fr, grace@direccte.gouv.fr",
+        };
 
-    public static StoredReport Report(ReportCount? longer = null, ReportCount? shorter = null, ReportCount? refused = null) => new(
-        new MonthlyReport(Paris, new DateOnly(2026, 2, 1), longer ?? Count(0), shorter ?? Count(0), refused ?? Count(0), Count(3)),
-        Revision: 1, Time, MailedAt: null);
+    public static StoredReport Report(
+        ReportCount? longer = null,
+        ReportCount? shorter = null,
+        ReportCount? refused = null
+    ) =>
+        new(
+            new MonthlyReport(
+                Paris,
+                new DateOnly(2026, 2, 1),
+                longer ?? Count(0),
+                shorter ?? Count(0),
+                refused ?? Count(0),
+                Count(3)
+            ),
+            Revision: 1,
+            Time,
+            MailedAt: null
+        );
 
-    public static ReportCount Count(int dossiers, params IEnumerable<(string Nationality, int Count)> nationalities) => new(
-        [.. Enumerable.Range(1, dossiers).Select(number => $"1234-{number}")],
-        [.. nationalities.Select(item => new NationalityCount(item.Nationality, item.Count))]);
+    public static ReportCount Count(int dossiers, params IEnumerable<(string Nationality, int Count)> nationalities) =>
+        new(
+            [.. Enumerable.Range(1, dossiers).Select(number => $"1234-{number}")],
+            [.. nationalities.Select(item => new NationalityCount(item.Nationality, item.Count))]
+        );
 }

@@ -15,16 +15,17 @@ public sealed class PermitMailsTests : IDisposable
 
     private static CancellationToken Stop => TestContext.Current.CancellationToken;
 
-    private static Dossier Case { get; } = new()
-    {
-        Key = "1234-567890",
-        Group = Paris,
-        State = DossierState.Closed,
-        Email = "ada@example.org",
-        Instructors = ["agent@direccte.gouv.fr"],
-        Starts = new DateOnly(2026, 3, 1),
-        Ends = new DateOnly(2027, 4, 1),
-    };
+    private static Dossier Case { get; } =
+        new()
+        {
+            Key = "1234-567890",
+            Group = Paris,
+            State = DossierState.Closed,
+            Email = "ada@example.org",
+            Instructors = ["agent@direccte.gouv.fr"],
+            Starts = new DateOnly(2026, 3, 1),
+            Ends = new DateOnly(2027, 4, 1),
+        };
 
     [Fact]
     public async Task SendAlert_TooLong_TellsApplicantAndInstructors()
@@ -35,11 +36,17 @@ public sealed class PermitMailsTests : IDisposable
         Assert.Equal(2, await SendAsync(server));
 
         var mails = new[] { await server.NextMailAsync(), await server.NextMailAsync() };
-        Assert.Equal(["ada@example.org", "agent@direccte.gouv.fr"], mails.Select(mail => (string)mail["to"]![0]!).Order(StringComparer.Ordinal));
+        Assert.Equal(
+            ["ada@example.org", "agent@direccte.gouv.fr"],
+            mails.Select(mail => (string)mail["to"]![0]!).Order(StringComparer.Ordinal)
+        );
         Assert.All(mails, mail =>
         {
             Assert.Equal("Erreur sur votre APT Work In France nº 567890 / UD75", (string?)mail["subject"]);
-            Assert.Equal(("ada@example.org", "agent@direccte.gouv.fr"), ((string)mail["recipients"]![0]!["address"]!, (string)mail["copies"]![0]!["address"]!));
+            Assert.Equal(
+                ("ada@example.org", "agent@direccte.gouv.fr"),
+                ((string)mail["recipients"]![0]!["address"]!, (string)mail["copies"]![0]!["address"]!)
+            );
             Assert.Contains("à partir du 25/01/2027", (string)mail["text"]!, StringComparison.Ordinal);
             Assert.Contains("du 01/03/2026 au 01/04/2027", (string)mail["html"]!, StringComparison.Ordinal);
         });
@@ -65,15 +72,28 @@ public sealed class PermitMailsTests : IDisposable
     [InlineData(AlertCode.MessageAfterAcceptance)]
     [InlineData(AlertCode.MessageAfterRefusal)]
     [InlineData(AlertCode.ReceivedTooLong)]
-    public async Task SendAlert_KindThatIsNotTold_IsFalse(AlertCode code) => Assert.False(await Mails.SendAlertAsync(Case, Alert(code: code), Stop));
+    public async Task SendAlert_KindThatIsNotTold_IsFalse(AlertCode code) =>
+        Assert.False(await Mails.SendAlertAsync(Case, Alert(code: code), Stop));
 
     [Fact]
     public async Task SendAlert_AddressesThatNoServerTakes_AreLeftOut()
     {
         await using var server = await MailServer.StartAsync(_authority);
 
-        Assert.False(await Mails.SendAlertAsync(Case with { Email = "ada", Instructors = ["a@b>\r\nDATA", ""] }, Alert(), Stop));
-        Assert.True(await Mails.SendAlertAsync(Case with { Email = null, Instructors = ["nobody at all", "agent@direccte.gouv.fr"] }, Alert(), Stop));
+        Assert.False(
+            await Mails.SendAlertAsync(Case with { Email = "ada", Instructors = ["a@b>\r\nDATA", ""] }, Alert(), Stop)
+        );
+        Assert.True(
+            await Mails.SendAlertAsync(
+                Case with
+                {
+                    Email = null,
+                    Instructors = ["nobody at all", "agent@direccte.gouv.fr"],
+                },
+                Alert(),
+                Stop
+            )
+        );
         Assert.Equal(1, await SendAsync(server));
 
         Assert.Equal("agent@direccte.gouv.fr", (string?)(await server.NextMailAsync())["to"]![0]);
@@ -91,16 +111,26 @@ public sealed class PermitMailsTests : IDisposable
         Assert.Equal(2, await SendAsync(server));
 
         var mail = await server.NextMailAsync();
-        Assert.Equal(("head@example.org", "Work In France: rapport mensuel 75"), ((string)mail["to"]![0]!, (string)mail["subject"]!));
+        Assert.Equal(
+            ("head@example.org", "Work In France: rapport mensuel 75"),
+            ((string)mail["to"]![0]!, (string)mail["subject"]!)
+        );
         using var workbook = new MemoryStream();
         await ReportSheet.WriteAsync(report, workbook, Stop);
         var file = Assert.Single(mail["attachments"]!.AsArray())!;
         Assert.Equal(
             ("WIF_2026-02_ud75.xlsx", "application/vnd.openxmlformats-officedocument.spreadsheetml.sheet"),
-            ((string)file["name"]!, (string)file["type"]!));
+            ((string)file["name"]!, (string)file["type"]!)
+        );
         // the times in it are others, and packed to some bytes more or fewer
         Assert.InRange((long)file["size"]!, workbook.Length - 64, workbook.Length + 64);
-        Assert.Equal((MailState.Failed, MailState.Sent), (await StateAsync("permit-report-75-2026-02-1>nobody@example.org"), await StateAsync("permit-report-75-2026-02-1>head@example.org")));
+        Assert.Equal(
+            (MailState.Failed, MailState.Sent),
+            (
+                await StateAsync("permit-report-75-2026-02-1>nobody@example.org"),
+                await StateAsync("permit-report-75-2026-02-1>head@example.org")
+            )
+        );
     }
 
     [Fact]
@@ -134,7 +164,11 @@ public sealed class PermitMailsTests : IDisposable
 
         var mail = await server.NextMailAsync();
         Assert.Contains($"\n{Name}\n", ((string)mail["text"]!).ReplaceLineEndings("\n"), StringComparison.Ordinal);
-        Assert.Contains(WebUtility.HtmlEncode("<img src=x onerror=alert(1)> {{ groups }} {% raw %} &amp;"), (string)mail["html"]!, StringComparison.Ordinal);
+        Assert.Contains(
+            WebUtility.HtmlEncode("<img src=x onerror=alert(1)> {{ groups }} {% raw %} &amp;"),
+            (string)mail["html"]!,
+            StringComparison.Ordinal
+        );
         Assert.DoesNotContain("<img", (string)mail["html"]!, StringComparison.Ordinal);
         Assert.Contains("4,5", (string)mail["html"]!, StringComparison.Ordinal);
     }
@@ -144,7 +178,17 @@ public sealed class PermitMailsTests : IDisposable
     {
         await using var server = await MailServer.StartAsync(_authority);
 
-        Assert.True(await Mails.SendAlertAsync(Case with { Email = "nobody1@example.org", Instructors = ["nobody2@example.org"] }, Alert(), Stop));
+        Assert.True(
+            await Mails.SendAlertAsync(
+                Case with
+                {
+                    Email = "nobody1@example.org",
+                    Instructors = ["nobody2@example.org"],
+                },
+                Alert(),
+                Stop
+            )
+        );
         Assert.Equal(2, await SendAsync(server));
         _time.Advance(TimeSpan.FromDays(1));
 
@@ -169,12 +213,28 @@ public sealed class PermitMailsTests : IDisposable
 
     public void Dispose() => File.Delete(_authority);
 
-    private PermitMails Mails => new(new MailQueue(_store, _signal, _time), new MailTemplates(new MailOptions()), Microsoft.Extensions.Options.Options.Create(_options));
+    private PermitMails Mails =>
+        new(
+            new MailQueue(_store, _signal, _time),
+            new MailTemplates(new MailOptions()),
+            Microsoft.Extensions.Options.Options.Create(_options)
+        );
 
     private static Dashboard Week(string name) =>
-        new(new DateOnly(2026, 3, 2), new DateOnly(2026, 3, 8), [new(new DossierGroup("75", name), 1, 2, 3, 4.5, 6, 7)]);
+        new(
+            new DateOnly(2026, 3, 2),
+            new DateOnly(2026, 3, 8),
+            [new(new DossierGroup("75", name), 1, 2, 3, 4.5, 6, 7)]
+        );
 
-    private MailOptions Options(int port) => new() { Host = "127.0.0.1", Port = port, Authority = _authority, From = "Work In France <wif@example.org>" };
+    private MailOptions Options(int port) =>
+        new()
+        {
+            Host = "127.0.0.1",
+            Port = port,
+            Authority = _authority,
+            From = "Work In France <wif@example.org>",
+        };
 
     private Task<int> SendAsync(MailServer server) => SendAsync(Options(server.Port));
 

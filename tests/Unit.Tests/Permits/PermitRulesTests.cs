@@ -20,7 +20,8 @@ public sealed class PermitRulesTests
     [InlineData("", "")]
     [InlineData("A B", "* *")]
     [InlineData("𝒜𝒷c", "*𝒷*")]
-    public void Mask_LeavesTheSecondCharacterAndBlanks(string name, string masked) => Assert.Equal(masked, PermitRules.Mask(name));
+    public void Mask_LeavesTheSecondCharacterAndBlanks(string name, string masked) =>
+        Assert.Equal(masked, PermitRules.Mask(name));
 
     [Theory]
     [InlineData("2026-01-14", false)]
@@ -28,11 +29,18 @@ public sealed class PermitRulesTests
     [InlineData("2026-07-14", true)]
     [InlineData("2026-07-15", false)]
     public void HoldsOn_FromTheFirstToTheLastDay(string day, bool holds) =>
-        Assert.Equal(holds, PermitRules.Of(s_accepted)!.HoldsOn(DateOnly.Parse(day, System.Globalization.CultureInfo.InvariantCulture)));
+        Assert.Equal(
+            holds,
+            PermitRules.Of(s_accepted)!.HoldsOn(DateOnly.Parse(day, System.Globalization.CultureInfo.InvariantCulture))
+        );
 
     [Fact]
     public void HoldsOn_AnIntroduction_AlwaysDoes() =>
-        Assert.True(PermitRules.Of(s_accepted with { IsIntroduction = true, Starts = null, Ends = null })!.HoldsOn(new DateOnly(2100, 1, 1)));
+        Assert.True(
+            PermitRules
+                .Of(s_accepted with { IsIntroduction = true, Starts = null, Ends = null })!
+                .HoldsOn(new DateOnly(2100, 1, 1))
+        );
 
     [Fact]
     public void Of_WhatIsNoPermit_IsNone()

@@ -10,7 +10,13 @@ public sealed class PermitSettingsTests
 
     [Fact]
     public void Refusals_SeveralRecipients_AreNone() =>
-        Assert.Empty(new PermitOptions { ReportRecipient = "ada@example.org, The office <office@example.org>; ", DashboardRecipient = "grace@example.org" }.Problems());
+        Assert.Empty(
+            new PermitOptions
+            {
+                ReportRecipient = "ada@example.org, The office <office@example.org>; ",
+                DashboardRecipient = "grace@example.org",
+            }.Problems()
+        );
 
     [Theory]
     [InlineData("ada@example.org grace@example.org", "ada@example.org grace@example.org")]
@@ -18,9 +24,16 @@ public sealed class PermitSettingsTests
     public void Refusals_RecipientThatCannotBeWrittenTo_IsNamed(string recipients, string wrong)
     {
         Assert.Equal(
-            [$"Permits:MONTHLY_REPORT_EMAIL_RECIPIENT has '{wrong}', which is no mail address; several are written with commas between them."],
-            new PermitOptions { ReportRecipient = recipients }.Problems());
-        Assert.StartsWith($"Permits:DASHBOARD_EMAIL_RECIPIENT has '{wrong}'", Assert.Single(new PermitOptions { DashboardRecipient = recipients }.Problems()), StringComparison.Ordinal);
+            [
+                $"Permits:MONTHLY_REPORT_EMAIL_RECIPIENT has '{wrong}', which is no mail address; several are written with commas between them.",
+            ],
+            new PermitOptions { ReportRecipient = recipients }.Problems()
+        );
+        Assert.StartsWith(
+            $"Permits:DASHBOARD_EMAIL_RECIPIENT has '{wrong}'",
+            Assert.Single(new PermitOptions { DashboardRecipient = recipients }.Problems()),
+            StringComparison.Ordinal
+        );
     }
 
     [Theory]

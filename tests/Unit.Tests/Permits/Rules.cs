@@ -3,11 +3,19 @@ namespace Actors.Unit.Tests.Permits;
 /// <summary>The rules by some settings, and dossiers to judge.</summary>
 internal static class Rules
 {
-    public static WorkCalendar Calendar(Action<PermitOptions>? configure = null) => new(Options(configure), new OptionsWrapper<PublicOptions>(new()));
+    public static WorkCalendar Calendar(Action<PermitOptions>? configure = null) =>
+        new(Options(configure), new OptionsWrapper<PublicOptions>(new()));
 
-    public static AlertRules Of(Action<PermitOptions>? configure = null) => new(Calendar(configure), Options(configure));
+    public static AlertRules Of(Action<PermitOptions>? configure = null) =>
+        new(Calendar(configure), Options(configure));
 
-    public static Dossier Case(DossierState state) => new() { Key = "123-456789", Group = new DossierGroup("75", "Paris"), State = state };
+    public static Dossier Case(DossierState state) =>
+        new()
+        {
+            Key = "123-456789",
+            Group = new DossierGroup("75", "Paris"),
+            State = state,
+        };
 
     /// <summary>A time by the clocks of Paris.</summary>
     public static DateTimeOffset Paris(string time)

@@ -57,8 +57,13 @@ public sealed class PageRangesTests
     [InlineData(10, "1-5,3,2", 1, true, 4)]
     [InlineData(10, "1", 3, false, 3)]
     [InlineData(10, "1-2147483647", 10_000, false, 21_474_836_470_000)]
-    public void Sheets_OfAPrint_AreCountedAsPrintApiDoes(int pages, string text, int copies, bool twoSided, long sheets) =>
-        Assert.Equal(sheets, PageRanges.Sheets(pages, new PrintOptions(text, copies, twoSided)));
+    public void Sheets_OfAPrint_AreCountedAsPrintApiDoes(
+        int pages,
+        string text,
+        int copies,
+        bool twoSided,
+        long sheets
+    ) => Assert.Equal(sheets, PageRanges.Sheets(pages, new PrintOptions(text, copies, twoSided)));
 
     [Fact]
     public void Parse_ManyInputs_AgreesWithExpandingThem()
@@ -102,13 +107,28 @@ public sealed class PageRangesTests
         foreach (var part in text.Split(','))
         {
             var ends = part.Split('-');
-            if (ends.Length > 2 || ends.Any(end => end.Length == 0 || !end.All(char.IsAsciiDigit) || end.All(digit => digit == '0')))
+            if (
+                ends.Length > 2
+                || ends.Any(end => end.Length == 0 || !end.All(char.IsAsciiDigit) || end.All(digit => digit == '0'))
+            )
             {
                 return null;
             }
 
-            var (from, to) = (Math.Min(System.Numerics.BigInteger.Parse(ends[0], null) > int.MaxValue ? int.MaxValue : long.Parse(ends[0], null), int.MaxValue),
-                Math.Min(System.Numerics.BigInteger.Parse(ends[^1], null) > int.MaxValue ? int.MaxValue : long.Parse(ends[^1], null), int.MaxValue));
+            var (from, to) = (
+                Math.Min(
+                    System.Numerics.BigInteger.Parse(ends[0], null) > int.MaxValue
+                        ? int.MaxValue
+                        : long.Parse(ends[0], null),
+                    int.MaxValue
+                ),
+                Math.Min(
+                    System.Numerics.BigInteger.Parse(ends[^1], null) > int.MaxValue
+                        ? int.MaxValue
+                        : long.Parse(ends[^1], null),
+                    int.MaxValue
+                )
+            );
             if (from > to)
             {
                 return null;

@@ -9,12 +9,21 @@ public sealed class SettingTableTests
     public void Read_OfServersAndPools_HasThemByTheirNames()
     {
         var (options, problems) = Read(
-            ("Bbb:Servers:one:Url", "https://one.example.org/bigbluebutton/"), ("Bbb:Servers:one:Secret", "s1"), ("Bbb:Servers:one:Weight", "2.5"),
-            ("Bbb:Servers:two:Url", "https://two.example.org/bigbluebutton/"), ("Bbb:Servers:two:Secret", "s2"), ("Bbb:Servers:two:Algorithm", "SHA512"),
-            ("Bbb:Pools:all", "one, two"), ("Bbb:Pools:items:0", "two"));
+            ("Bbb:Servers:one:Url", "https://one.example.org/bigbluebutton/"),
+            ("Bbb:Servers:one:Secret", "s1"),
+            ("Bbb:Servers:one:Weight", "2.5"),
+            ("Bbb:Servers:two:Url", "https://two.example.org/bigbluebutton/"),
+            ("Bbb:Servers:two:Secret", "s2"),
+            ("Bbb:Servers:two:Algorithm", "SHA512"),
+            ("Bbb:Pools:all", "one, two"),
+            ("Bbb:Pools:items:0", "two")
+        );
 
         Assert.Empty(problems);
-        Assert.Equal((2.5, "s1", BbbAlgorithm.Sha256), (options!.Servers["one"].Weight, options.Servers["one"].Secret, options.Servers["one"].Algorithm));
+        Assert.Equal(
+            (2.5, "s1", BbbAlgorithm.Sha256),
+            (options!.Servers["one"].Weight, options.Servers["one"].Secret, options.Servers["one"].Algorithm)
+        );
         Assert.Equal(BbbAlgorithm.Sha512, options.Servers["two"].Algorithm);
         Assert.Equal(["one", "two"], options.ServersOf("all"));
         Assert.Equal(["two"], options.ServersOf("items"));
@@ -31,16 +40,24 @@ public sealed class SettingTableTests
     [InlineData("Bbb:Pools:a b", "one", "'a b'")]
     public void Read_OfWhatIsWrong_NamesIt(string name, string value, string expected)
     {
-        var (_, problems) = Read(("Bbb:Servers:one:Url", "https://one.example.org/"), ("Bbb:Servers:one:Secret", "s1"), (name, value));
+        var (_, problems) = Read(
+            ("Bbb:Servers:one:Url", "https://one.example.org/"),
+            ("Bbb:Servers:one:Secret", "s1"),
+            (name, value)
+        );
 
         Assert.Contains(problems, problem => problem.Contains(expected, StringComparison.Ordinal));
     }
 
-    private static (MeetingOptions? Options, IReadOnlyList<string> Problems) Read(params (string Name, string Value)[] settings)
+    private static (MeetingOptions? Options, IReadOnlyList<string> Problems) Read(
+        params (string Name, string Value)[] settings
+    )
     {
         var arguments = settings.SelectMany(setting => (string[])[$"--{setting.Name}", setting.Value]).ToArray();
         var services = new ServiceCollection();
-        var problems = new SettingsCatalog().Add<MeetingOptions>().Read((IConfigurationRoot)new ConfigurationBuilder().AddCommandLine(arguments).Build(), services);
+        var problems = new SettingsCatalog()
+            .Add<MeetingOptions>()
+            .Read((IConfigurationRoot)new ConfigurationBuilder().AddCommandLine(arguments).Build(), services);
         return (problems.Count == 0 ? services.Find<MeetingOptions>() : null, problems);
     }
 }

@@ -21,11 +21,21 @@ public sealed class SettingsCatalogTests
     public void Read_EveryType_IsRead()
     {
         var (options, problems) = Read(
-            "--Sample:Number=7", "--sample:flag=TRUE", "--Sample:Span=00:00:05", "--Sample:Address=https://a.example",
-            "--Sample:Color=blue", "--Sample:Items:0=a", "--Sample:Items:1=b", "--Sample:Text= x ");
+            "--Sample:Number=7",
+            "--sample:flag=TRUE",
+            "--Sample:Span=00:00:05",
+            "--Sample:Address=https://a.example",
+            "--Sample:Color=blue",
+            "--Sample:Items:0=a",
+            "--Sample:Items:1=b",
+            "--Sample:Text= x "
+        );
 
         Assert.Empty(problems);
-        Assert.Equal((7, true, TimeSpan.FromSeconds(5), Color.Blue, "x"), (options.Number, options.Flag, options.Span, options.Color, options.Text));
+        Assert.Equal(
+            (7, true, TimeSpan.FromSeconds(5), Color.Blue, "x"),
+            (options.Number, options.Flag, options.Span, options.Color, options.Text)
+        );
         Assert.Equal("https://a.example/", options.Address!.AbsoluteUri);
         Assert.Equal(["a", "b"], options.Items);
     }
@@ -68,10 +78,12 @@ public sealed class SettingsCatalogTests
         Assert.Contains(expected, Assert.Single(Read($"--{name}=1").Problems), StringComparison.Ordinal);
 
     [Fact]
-    public void Read_FrameworkSection_IsLeftToTheFramework() => Assert.Empty(Read("--Logging:LogLevel:Default=Debug").Problems);
+    public void Read_FrameworkSection_IsLeftToTheFramework() =>
+        Assert.Empty(Read("--Logging:LogLevel:Default=Debug").Problems);
 
     [Fact]
-    public void Read_SectionNameWithoutValue_SaysNothing() => Assert.Empty(Read("--Sample=", "--Sample:Number=1").Problems);
+    public void Read_SectionNameWithoutValue_SaysNothing() =>
+        Assert.Empty(Read("--Sample=", "--Sample:Number=1").Problems);
 
     [Theory]
     [InlineData("--Sample:Word=x")]
@@ -90,7 +102,11 @@ public sealed class SettingsCatalogTests
     {
         var problem = Assert.Single(Read("--Sample:Word=secret1", "--SAMPLE_TEXT=secret2").Problems);
 
-        Assert.StartsWith("Sample:Word and SAMPLE_TEXT are two names of one setting", problem, StringComparison.Ordinal);
+        Assert.StartsWith(
+            "Sample:Word and SAMPLE_TEXT are two names of one setting",
+            problem,
+            StringComparison.Ordinal
+        );
         Assert.DoesNotContain("secret", problem, StringComparison.Ordinal);
     }
 
@@ -101,7 +117,11 @@ public sealed class SettingsCatalogTests
         var configuration = new ConfigurationBuilder().AddJsonStream(json).Build();
 
         // a stream has no name to blame: only our own sections are judged in it
-        Assert.Contains("Sample:Numbr", Assert.Single(Catalog.Read(configuration, new ServiceCollection())), StringComparison.Ordinal);
+        Assert.Contains(
+            "Sample:Numbr",
+            Assert.Single(Catalog.Read(configuration, new ServiceCollection())),
+            StringComparison.Ordinal
+        );
     }
 
     [Fact]

@@ -14,8 +14,11 @@ public sealed class SettingsInForceTests
     [InlineData("Later:Plain", "https://ada:12/hush@example.org#hush", "https://*@example.org#*")]
     [InlineData("Later:Plain", "https://example.org?user=a@b&key=hush", "*")]
     [InlineData("Kestrel:Certificates:Default:Password", "hush", "*")]
-    public void Value_ThatMayBeSecret_IsMasked(string name, string value, string shown) => Assert.Equal(
-        shown.Replace("*", SettingsInForce.Mask, StringComparison.Ordinal), Read(new ConfigurationBuilder().AddCommandLine([$"--{name}={value}"]))[name].Value);
+    public void Value_ThatMayBeSecret_IsMasked(string name, string value, string shown) =>
+        Assert.Equal(
+            shown.Replace("*", SettingsInForce.Mask, StringComparison.Ordinal),
+            Read(new ConfigurationBuilder().AddCommandLine([$"--{name}={value}"]))[name].Value
+        );
 
     [Fact]
     public void Source_IsTheOneThatWon_UnderTheNameThatWasGiven()
@@ -23,8 +26,12 @@ public sealed class SettingsInForceTests
         var (file, prefix) = (Path.GetTempFileName(), $"T{Guid.NewGuid():N}_");
         File.WriteAllText(file, """{"Mail":{"From":"file@example.org","Timeout":"00:00:07","Enabled":false}}""");
         Environment.SetEnvironmentVariable(prefix + "MAIL_HOST", "smtp.example.org");
-        var settings = Read(new ConfigurationBuilder().AddJsonFile(file).AddEnvironmentVariables(prefix)
-            .AddCommandLine(["--Mail:From=argument@example.org", "--Mail:Enabled=", "--Mail:Security=tls"]));
+        var settings = Read(
+            new ConfigurationBuilder()
+                .AddJsonFile(file)
+                .AddEnvironmentVariables(prefix)
+                .AddCommandLine(["--Mail:From=argument@example.org", "--Mail:Enabled=", "--Mail:Security=tls"])
+        );
         File.Delete(file);
 
         Assert.Equal(("00:00:07", new(SettingSourceKind.File, file)), Of("Mail:Timeout"));
@@ -40,7 +47,13 @@ public sealed class SettingsInForceTests
     private static Dictionary<string, SettingInfo> Read(IConfigurationBuilder configuration)
     {
         var services = new ServiceCollection();
-        Assert.Empty(new SettingsCatalog().Add<MailOptions>().Add<LaterOptions>().AddFramework("Kestrel").Read(configuration.Build(), services));
+        Assert.Empty(
+            new SettingsCatalog()
+                .Add<MailOptions>()
+                .Add<LaterOptions>()
+                .AddFramework("Kestrel")
+                .Read(configuration.Build(), services)
+        );
         return services.Find<SettingsInForce>().All.ToDictionary(setting => setting.Name);
     }
 

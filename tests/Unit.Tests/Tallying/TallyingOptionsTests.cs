@@ -24,6 +24,11 @@ public sealed class TallyingOptionsTests
     {
         var options = new TallyingOptions();
         change(options);
-        return Validator.TryValidateObject(options, new ValidationContext(options), validationResults: null, validateAllProperties: true);
+        return Validator.TryValidateObject(
+            options,
+            new ValidationContext(options),
+            validationResults: null,
+            validateAllProperties: true
+        );
     }
 }

@@ -13,8 +13,13 @@ public abstract class DeliveryStoreConformance<THarness> : StorageConformance<TH
     public async Task ReadDue_IsByLaneThenTime_WithWhatItSays()
     {
         await AddAsync(
-            Sample.Delivery("n1", "bulk", priority: DeliveryPriority.Bulk, minutes: -9), Sample.Delivery("n1", "late", minutes: 5), Sample.Delivery("n1", "early", minutes: -1),
-            Sample.Delivery("n1", "now"), Sample.Delivery("n1", "elsewhere", queue: s_other), Sample.Delivery("n1", "part", queue: Sample.Queue with { Part = 4 }));
+            Sample.Delivery("n1", "bulk", priority: DeliveryPriority.Bulk, minutes: -9),
+            Sample.Delivery("n1", "late", minutes: 5),
+            Sample.Delivery("n1", "early", minutes: -1),
+            Sample.Delivery("n1", "now"),
+            Sample.Delivery("n1", "elsewhere", queue: s_other),
+            Sample.Delivery("n1", "part", queue: Sample.Queue with { Part = 4 })
+        );
         Storage.Restart();
 
         Assert.Equal(["early", "now", "bulk"], await DueAsync(DeliveryPriority.Bulk, 0, 10));
@@ -24,7 +29,10 @@ public abstract class DeliveryStoreConformance<THarness> : StorageConformance<TH
         var due = (await Deliveries.ReadDueAsync(Sample.Queue, DeliveryPriority.Bulk, Sample.Noon, 1, Cancel))[0];
         var expected = Sample.Delivery("n1", "early", minutes: -1);
         Assert.Equal(expected with { Target = due.Delivery.Target }, due.Delivery);
-        Assert.Equal((expected.Target.Queue, expected.Target.Endpoint), (due.Delivery.Target.Queue, due.Delivery.Target.Endpoint));
+        Assert.Equal(
+            (expected.Target.Queue, expected.Target.Endpoint),
+            (due.Delivery.Target.Queue, due.Delivery.Target.Endpoint)
+        );
         Assert.Equal(expected.Target.P256dh.ToArray(), due.Delivery.Target.P256dh.ToArray());
         Assert.Equal(expected.Target.Auth.ToArray(), due.Delivery.Target.Auth.ToArray());
         Assert.Equal("content of n1"u8.ToArray(), due.Content.ToArray());
@@ -35,18 +43,31 @@ public abstract class DeliveryStoreConformance<THarness> : StorageConformance<TH
     {
         var third = new PushQueueKey("https://third.example.org", 7);
         await AddAsync(
-            Sample.Delivery("n1", "a"), Sample.Delivery("n1", "b", priority: DeliveryPriority.Bulk, minutes: -1), Sample.Delivery("n1", "c", priority: DeliveryPriority.Bulk, queue: s_other),
-            Sample.Delivery("n1", "d", minutes: 3, queue: third));
+            Sample.Delivery("n1", "a"),
+            Sample.Delivery("n1", "b", priority: DeliveryPriority.Bulk, minutes: -1),
+            Sample.Delivery("n1", "c", priority: DeliveryPriority.Bulk, queue: s_other),
+            Sample.Delivery("n1", "d", minutes: 3, queue: third)
+        );
 
-        Assert.Equal([s_other, Sample.Queue], (await Deliveries.QueuesAsync(Sample.Noon, 10, Cancel)).OrderBy(queue => queue.Origin, StringComparer.Ordinal));
+        Assert.Equal(
+            [s_other, Sample.Queue],
+            (await Deliveries.QueuesAsync(Sample.Noon, 10, Cancel)).OrderBy(
+                queue => queue.Origin,
+                StringComparer.Ordinal
+            )
+        );
         Assert.Single(await Deliveries.QueuesAsync(Sample.Noon, 1, Cancel));
         Assert.Equal(Sample.Noon.AddMinutes(-1), await Deliveries.NextDueAsync(Sample.Queue, Cancel));
         Assert.Equal(Sample.Noon.AddMinutes(3), await Deliveries.NextDueAsync(third, Cancel));
         Assert.Null(await Deliveries.NextDueAsync(Sample.Queue with { Part = 5 }, Cancel));
         Assert.Equal(
             [new QueueLength(s_other.Origin, 1, Sample.Noon), new QueueLength(Sample.Queue.Origin, 2, Sample.Noon)],
-            await Deliveries.LengthsAsync(Sample.Noon, 10, Cancel));
-        Assert.Contains(new QueueLength(third.Origin, 1, Sample.Noon.AddMinutes(3)), await Deliveries.LengthsAsync(Sample.Noon.AddMinutes(4), 10, Cancel));
+            await Deliveries.LengthsAsync(Sample.Noon, 10, Cancel)
+        );
+        Assert.Contains(
+            new QueueLength(third.Origin, 1, Sample.Noon.AddMinutes(3)),
+            await Deliveries.LengthsAsync(Sample.Noon.AddMinutes(4), 10, Cancel)
+        );
     }
 
     [Fact]
@@ -55,18 +76,61 @@ public abstract class DeliveryStoreConformance<THarness> : StorageConformance<TH
         var (again, never) = (Sample.Delivery("n1", "again"), Sample.Delivery("n1", "never"));
         await AddAsync(again, never);
 
-        await Deliveries.RecordAsync([Sample.Result(again, DeliveryState.Retrying, 503, 0), Sample.Result(never, DeliveryState.Expired, 0, 0, isAttempt: false)], Cancel);
+        await Deliveries.RecordAsync(
+            [
+                Sample.Result(again, DeliveryState.Retrying, 503, 0),
+                Sample.Result(never, DeliveryState.Expired, 0, 0, isAttempt: false),
+            ],
+            Cancel
+        );
         Assert.Equal(Sample.Noon.AddMinutes(10), await Deliveries.NextDueAsync(Sample.Queue, Cancel));
-        Assert.Equal(1, Assert.Single(await Deliveries.ReadDueAsync(Sample.Queue, DeliveryPriority.Bulk, Sample.Noon.AddMinutes(10), 10, Cancel)).Attempts);
+        Assert.Equal(
+            1,
+            Assert
+                .Single(
+                    await Deliveries.ReadDueAsync(
+                        Sample.Queue,
+                        DeliveryPriority.Bulk,
+                        Sample.Noon.AddMinutes(10),
+                        10,
+                        Cancel
+                    )
+                )
+                .Attempts
+        );
         await Deliveries.RecordAsync([Sample.Result(again, DeliveryState.Sent, 201, 10)], Cancel);
         Storage.Restart();
-        await Deliveries.RecordAsync([Sample.Result(again, DeliveryState.Failed, 400, 20), Sample.Result(never, DeliveryState.Sent, 201, 20)], Cancel);
+        await Deliveries.RecordAsync(
+            [Sample.Result(again, DeliveryState.Failed, 400, 20), Sample.Result(never, DeliveryState.Sent, 201, 20)],
+            Cancel
+        );
 
         var listed = await Deliveries.ListAsync("n1", 10, Cancel);
-        Assert.Equal(new DeliveryInfo("n1", "ada", "again", DeliveryState.Sent, 2, 201, Sample.Noon.AddMinutes(10), Shown: null), listed[0]);
-        Assert.Equal(new DeliveryInfo("n1", "ada", "never", DeliveryState.Expired, 0, LastStatus: null, LastAttempt: null, Shown: null), listed[1]);
-        Assert.Equal([new DeviceSuccess("again", Sample.Noon.AddMinutes(10))], await Deliveries.LastSuccessAsync("ada", Cancel));
-        Assert.Equal([new DeliveryCount(DeliveryState.Sent, 1), new DeliveryCount(DeliveryState.Expired, 1)], await Deliveries.CountAsync("n1", Cancel));
+        Assert.Equal(
+            new DeliveryInfo("n1", "ada", "again", DeliveryState.Sent, 2, 201, Sample.Noon.AddMinutes(10), Shown: null),
+            listed[0]
+        );
+        Assert.Equal(
+            new DeliveryInfo(
+                "n1",
+                "ada",
+                "never",
+                DeliveryState.Expired,
+                0,
+                LastStatus: null,
+                LastAttempt: null,
+                Shown: null
+            ),
+            listed[1]
+        );
+        Assert.Equal(
+            [new DeviceSuccess("again", Sample.Noon.AddMinutes(10))],
+            await Deliveries.LastSuccessAsync("ada", Cancel)
+        );
+        Assert.Equal(
+            [new DeliveryCount(DeliveryState.Sent, 1), new DeliveryCount(DeliveryState.Expired, 1)],
+            await Deliveries.CountAsync("n1", Cancel)
+        );
         Assert.Null(await Deliveries.NextDueAsync(Sample.Queue, Cancel));
     }
 
@@ -81,8 +145,13 @@ public abstract class DeliveryStoreConformance<THarness> : StorageConformance<TH
         await Deliveries.RedirectAsync("ada", "d1", Sample.Target("new", s_other), Cancel);
         await Deliveries.RedirectAsync("grace", "d2", Sample.Target("new", s_other), Cancel);
 
-        var moved = Assert.Single(await Deliveries.ReadDueAsync(s_other, DeliveryPriority.Bulk, Sample.Noon, 10, Cancel));
-        Assert.Equal(("n1", "d1", s_other.Origin + "/new"), (moved.Delivery.Notification, moved.Delivery.Device, moved.Delivery.Target.Endpoint));
+        var moved = Assert.Single(
+            await Deliveries.ReadDueAsync(s_other, DeliveryPriority.Bulk, Sample.Noon, 10, Cancel)
+        );
+        Assert.Equal(
+            ("n1", "d1", s_other.Origin + "/new"),
+            (moved.Delivery.Notification, moved.Delivery.Device, moved.Delivery.Target.Endpoint)
+        );
         Assert.Equal(["d2"], await DueAsync(DeliveryPriority.Bulk, 0, 10));
     }
 
@@ -90,12 +159,20 @@ public abstract class DeliveryStoreConformance<THarness> : StorageConformance<TH
     public async Task Cancel_EndsWhatWaits()
     {
         await AddAsync(Sample.Delivery("n1", "d1"), Sample.Delivery("n1", "d2"));
-        await Storage.Service<WebhookStore>().AddAsync(new("crm", "CRM", "", WebhookEvent.MessageFailed, "", "", ""), Cancel);
+        await Storage
+            .Service<WebhookStore>()
+            .AddAsync(new("crm", "CRM", "", WebhookEvent.MessageFailed, "", "", ""), Cancel);
 
         await Deliveries.CancelAsync("ada", "d1", Cancel);
 
-        Assert.Matches("ada.*d1.*gone", Assert.Single(await Storage.Service<WebhookQueue>().ReadWaitingAsync("crm", 9, Cancel)).Body);
-        Assert.Equal([DeliveryState.Gone, DeliveryState.Pending], (await Deliveries.ListAsync("n1", 10, Cancel)).Select(delivery => delivery.State));
+        Assert.Matches(
+            "ada.*d1.*gone",
+            Assert.Single(await Storage.Service<WebhookQueue>().ReadWaitingAsync("crm", 9, Cancel)).Body
+        );
+        Assert.Equal(
+            [DeliveryState.Gone, DeliveryState.Pending],
+            (await Deliveries.ListAsync("n1", 10, Cancel)).Select(delivery => delivery.State)
+        );
     }
 
     [Fact]
@@ -113,7 +190,11 @@ public abstract class DeliveryStoreConformance<THarness> : StorageConformance<TH
     [Fact]
     public async Task Delete_TakesWhatIsOld_SoManyAtATime()
     {
-        await AddAsync([.. Enumerable.Range(0, 5).Select(i => Sample.Delivery("n1", $"d{i}") with { Queued = Sample.Noon.AddMinutes(i) })]);
+        await AddAsync([
+            .. Enumerable
+                .Range(0, 5)
+                .Select(i => Sample.Delivery("n1", $"d{i}") with { Queued = Sample.Noon.AddMinutes(i) }),
+        ]);
 
         Assert.Equal(2, await Deliveries.DeleteAsync(Sample.Noon.AddMinutes(3), 2, Cancel));
         Assert.Equal(1, await Deliveries.DeleteAsync(Sample.Noon.AddMinutes(3), 2, Cancel));
@@ -126,8 +207,13 @@ public abstract class DeliveryStoreConformance<THarness> : StorageConformance<TH
         var endpoint = Sample.Target("phone", Sample.Queue).Endpoint;
         await AddAsync(Sample.Delivery("n1", "phone"), Sample.Delivery("n1", "desk"));
         await AddAsync(Sample.Delivery("n2", "phone"));
-        await Storage.Service<Tables>().WriteAsync(
-            "DROP TABLE push_subscriber; DELETE FROM schemaversions WHERE scriptname LIKE '%006-push-subscribers.sql'", parameters: null, Cancel);
+        await Storage
+            .Service<Tables>()
+            .WriteAsync(
+                "DROP TABLE push_subscriber; DELETE FROM schemaversions WHERE scriptname LIKE '%006-push-subscribers.sql'",
+                parameters: null,
+                Cancel
+            );
         Storage.Restart();
 
         await Deliveries.ClaimEndpointAsync("bob", "borrowed", endpoint, Cancel);
@@ -144,11 +230,15 @@ public abstract class DeliveryStoreConformance<THarness> : StorageConformance<TH
     {
         var id = deliveries[0].Notification;
         await Storage.Service<MessageStore>().AddAsync(Sample.Message(id), [], Cancel);
-        Assert.True(await Storage.Service<NotificationStore>().AddAsync(Sample.Notification("ada", id), [.. deliveries], Cancel));
+        Assert.True(
+            await Storage.Service<NotificationStore>().AddAsync(Sample.Notification("ada", id), [.. deliveries], Cancel)
+        );
     }
 
     private async Task<IEnumerable<string>> DueAsync(DeliveryPriority maxPriority, int minutes, int limit) =>
-        (await Deliveries.ReadDueAsync(Sample.Queue, maxPriority, Sample.Noon.AddMinutes(minutes), limit, Cancel)).Select(due => due.Delivery.Device);
+        (
+            await Deliveries.ReadDueAsync(Sample.Queue, maxPriority, Sample.Noon.AddMinutes(minutes), limit, Cancel)
+        ).Select(due => due.Delivery.Device);
 }
 
 public sealed class SqliteDeliveryStoreTests : DeliveryStoreConformance<SqliteHarness>;

@@ -17,7 +17,10 @@ public abstract class MessageStoreConformance<THarness> : StorageConformance<THa
         Assert.Equal(message.Fingerprint, kept.Fingerprint);
         Assert.Equal(["ada", "Žofie 漢字"], await Messages.UsersAsync("m1", 0, 10, Cancel));
         var read = (await Messages.ReadAsync("m1", Cancel))!;
-        Assert.Equal((message.Created, message.Due, null, null, 2, message.Progress), (read.Created, read.Due, read.Group, read.User, read.Total, read.Progress));
+        Assert.Equal(
+            (message.Created, message.Due, null, null, 2, message.Progress),
+            (read.Created, read.Due, read.Group, read.User, read.Total, read.Progress)
+        );
         Assert.Equal(message.Content.ToArray(), read.Content.ToArray());
         Assert.Null(await Messages.ReadAsync("m2", Cancel));
     }
@@ -25,7 +28,15 @@ public abstract class MessageStoreConformance<THarness> : StorageConformance<THa
     [Fact]
     public async Task Add_ByManyAtOnce_OneWins()
     {
-        var kept = await Task.WhenAll(Enumerable.Range(0, 20).Select(i => Messages.AddAsync(Sample.Message("m1") with { Fingerprint = [(byte)i] }, [$"user-{i}"], Cancel).AsTask()));
+        var kept = await Task.WhenAll(
+            Enumerable
+                .Range(0, 20)
+                .Select(i =>
+                    Messages
+                        .AddAsync(Sample.Message("m1") with { Fingerprint = [(byte)i] }, [$"user-{i}"], Cancel)
+                        .AsTask()
+                )
+        );
 
         var winner = Assert.Single(kept.Select(message => message.Fingerprint[0]).Distinct());
         Assert.Equal([$"user-{winner}"], await Messages.UsersAsync("m1", 0, 10, Cancel));
@@ -50,7 +61,10 @@ public abstract class MessageStoreConformance<THarness> : StorageConformance<THa
     [Fact]
     public async Task Unfinished_AreThoseThatAreDue_TheEarliestFirst()
     {
-        foreach (var (id, minutes, done) in ((string, int, bool)[])[("late", 5, false), ("early", -5, false), ("now", 0, false), ("done", -9, true), ("future", 6, false)])
+        foreach (
+            var (id, minutes, done) in ((string, int, bool)[])
+                [("late", 5, false), ("early", -5, false), ("now", 0, false), ("done", -9, true), ("future", 6, false)]
+        )
         {
             await Messages.AddAsync(Sample.Message(id, minutes, user: "ada", done: done), [], Cancel);
         }
@@ -61,7 +75,10 @@ public abstract class MessageStoreConformance<THarness> : StorageConformance<THa
         await Messages.AdvanceAsync("early", new MessageProgress(0, null, IsDone: false), Cancel);
 
         Assert.Equal(["now", "late"], await Messages.UnfinishedAsync(Sample.Noon.AddMinutes(5), 9, Cancel));
-        Assert.Equal(new MessageProgress(1, "ada", IsDone: true), (await Messages.ReadAsync("early", Cancel))!.Progress);
+        Assert.Equal(
+            new MessageProgress(1, "ada", IsDone: true),
+            (await Messages.ReadAsync("early", Cancel))!.Progress
+        );
     }
 
     [Fact]

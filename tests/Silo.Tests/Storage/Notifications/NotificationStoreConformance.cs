@@ -12,12 +12,23 @@ public abstract class NotificationStoreConformance<THarness> : StorageConformanc
     {
         await AddMessagesAsync("n1");
 
-        Assert.True(await Notifications.AddAsync(Sample.Notification("ada", "n1"), [Sample.Delivery("n1", "d1")], Cancel));
+        Assert.True(
+            await Notifications.AddAsync(Sample.Notification("ada", "n1"), [Sample.Delivery("n1", "d1")], Cancel)
+        );
         Storage.Restart();
-        Assert.False(await Notifications.AddAsync(Sample.Notification("ada", "n1", minutes: 9), [Sample.Delivery("n1", "d2")], Cancel));
+        Assert.False(
+            await Notifications.AddAsync(
+                Sample.Notification("ada", "n1", minutes: 9),
+                [Sample.Delivery("n1", "d2")],
+                Cancel
+            )
+        );
 
         var read = (await Notifications.ReadAsync("ada", "n1", Cancel))!;
-        Assert.Equal((Sample.Notification("ada", "n1"), NotificationMark.None, null), (read.Notification, read.Mark, read.MarkedAt));
+        Assert.Equal(
+            (Sample.Notification("ada", "n1"), NotificationMark.None, null),
+            (read.Notification, read.Mark, read.MarkedAt)
+        );
         Assert.Equal("content of n1"u8.ToArray(), read.Content.ToArray());
         Assert.Equal("d1", Assert.Single(await Deliveries.ListAsync("n1", 10, Cancel)).Device);
         Assert.Null(await Notifications.ReadAsync("grace", "n1", Cancel));
@@ -28,7 +39,15 @@ public abstract class NotificationStoreConformance<THarness> : StorageConformanc
     {
         await AddMessagesAsync("n1");
 
-        var won = await Task.WhenAll(Enumerable.Range(0, 20).Select(_ => Notifications.AddAsync(Sample.Notification("ada", "n1"), [Sample.Delivery("n1", "d1")], Cancel).AsTask()));
+        var won = await Task.WhenAll(
+            Enumerable
+                .Range(0, 20)
+                .Select(_ =>
+                    Notifications
+                        .AddAsync(Sample.Notification("ada", "n1"), [Sample.Delivery("n1", "d1")], Cancel)
+                        .AsTask()
+                )
+        );
 
         Assert.Single(won, isNew => isNew);
     }
@@ -41,13 +60,20 @@ public abstract class NotificationStoreConformance<THarness> : StorageConformanc
         foreach (var id in ids)
         {
             // two of them at the same time
-            await Notifications.AddAsync(Sample.Notification("ada", id, minutes: id is "b" ? 2 : id[0] - 'a'), [], Cancel);
+            await Notifications.AddAsync(
+                Sample.Notification("ada", id, minutes: id is "b" ? 2 : id[0] - 'a'),
+                [],
+                Cancel
+            );
         }
 
         await Notifications.AddAsync(Sample.Notification("grace", "a"), [], Cancel);
         var listed = new List<string>();
         NotificationCursor? before = null;
-        while (await Notifications.ListAsync("ada", isNew: false, before, Sample.Noon, 2, Cancel) is { IsEmpty: false } part)
+        while (
+            await Notifications.ListAsync("ada", isNew: false, before, Sample.Noon, 2, Cancel)
+                is { IsEmpty: false } part
+        )
         {
             listed.AddRange(part.Select(item => item.Notification.Id));
             before = new NotificationCursor(part[^1].Notification.Created, part[^1].Notification.Id);
@@ -103,10 +129,22 @@ public abstract class NotificationStoreConformance<THarness> : StorageConformanc
         var removal = Sample.Delivery("n1", "d2", kind: DeliveryKind.Remove);
 
         await Notifications.MarkAsync("ada", "n1", NotificationMark.Acknowledged, Sample.Noon, [removal], Cancel);
-        await Notifications.MarkAsync("ada", "n1", NotificationMark.Acknowledged, Sample.Noon, [removal with { Device = "d3" }], Cancel);
+        await Notifications.MarkAsync(
+            "ada",
+            "n1",
+            NotificationMark.Acknowledged,
+            Sample.Noon,
+            [removal with { Device = "d3" }],
+            Cancel
+        );
 
-        Assert.Equal([DeliveryState.Expired, DeliveryState.Sent], (await Deliveries.ListAsync("n1", 10, Cancel)).Select(delivery => delivery.State));
-        var due = Assert.Single(await Deliveries.ReadDueAsync(Sample.Queue, DeliveryPriority.Bulk, Sample.Noon, 10, Cancel));
+        Assert.Equal(
+            [DeliveryState.Expired, DeliveryState.Sent],
+            (await Deliveries.ListAsync("n1", 10, Cancel)).Select(delivery => delivery.State)
+        );
+        var due = Assert.Single(
+            await Deliveries.ReadDueAsync(Sample.Queue, DeliveryPriority.Bulk, Sample.Noon, 10, Cancel)
+        );
         Assert.Equal((DeliveryKind.Remove, "d2"), (due.Delivery.Kind, due.Delivery.Device));
     }
 
@@ -138,7 +176,9 @@ public abstract class NotificationStoreConformance<THarness> : StorageConformanc
         Notifications.MarkAsync("ada", id, mark, Sample.Noon.AddMinutes(minutes), [], Cancel);
 
     private async Task<IEnumerable<string>> IdsAsync(bool isNew, int minutes) =>
-        (await Notifications.ListAsync("ada", isNew, before: null, Sample.Noon.AddMinutes(minutes), 10, Cancel)).Select(item => item.Notification.Id);
+        (await Notifications.ListAsync("ada", isNew, before: null, Sample.Noon.AddMinutes(minutes), 10, Cancel)).Select(
+            item => item.Notification.Id
+        );
 }
 
 public sealed class SqliteNotificationStoreTests : NotificationStoreConformance<SqliteHarness>;

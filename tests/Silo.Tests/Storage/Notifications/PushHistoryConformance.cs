@@ -6,20 +6,39 @@ public abstract class PushHistoryConformance<THarness> : StorageConformance<THar
     [Fact]
     public async Task MessageOfAnEarlierVersion_IsFound_WithItsFatesAndItsPeople()
     {
-        var (history, lists, deliveries) = (Storage.Service<PushHistory>(), Storage.Service<NotificationStore>(), Storage.Service<DeliveryStore>());
+        var (history, lists, deliveries) = (
+            Storage.Service<PushHistory>(),
+            Storage.Service<NotificationStore>(),
+            Storage.Service<DeliveryStore>()
+        );
         var content = """{"origin":"school","summary":"École fermée","body":""}"""u8.ToArray();
         await Storage.Service<GroupStore>().AddAsync("parents", ["ada", "lin"], Sample.Noon, Cancel);
-        await Storage.Service<MessageStore>().AddAsync(Sample.Message("m", group: "parents") with { Content = content }, [], Cancel);
-        await Storage.Service<Tables>().WriteAsync("UPDATE push_message SET reference = NULL, search_key = NULL", parameters: null, Cancel);
+        await Storage
+            .Service<MessageStore>()
+            .AddAsync(Sample.Message("m", group: "parents") with { Content = content }, [], Cancel);
+        await Storage
+            .Service<Tables>()
+            .WriteAsync("UPDATE push_message SET reference = NULL, search_key = NULL", parameters: null, Cancel);
         (DeliveryState State, int Status, PushFate Fate)[] cases =
         [
-            (DeliveryState.Sent, 201, PushFate.Shown), (DeliveryState.Sent, 201, PushFate.Sent), (DeliveryState.Gone, 410, PushFate.Unsubscribed),
-            (DeliveryState.Retrying, 503, PushFate.Retrying), (DeliveryState.Retrying, 403, PushFate.KeysRefused), (DeliveryState.Expired, 0, PushFate.Expired),
+            (DeliveryState.Sent, 201, PushFate.Shown),
+            (DeliveryState.Sent, 201, PushFate.Sent),
+            (DeliveryState.Gone, 410, PushFate.Unsubscribed),
+            (DeliveryState.Retrying, 503, PushFate.Retrying),
+            (DeliveryState.Retrying, 403, PushFate.KeysRefused),
+            (DeliveryState.Expired, 0, PushFate.Expired),
         ];
         var sent = cases.Select(one => Sample.Delivery("m", $"{one.Fate}")).ToImmutableArray();
         await lists.AddAsync(Sample.Notification("ada", "m"), sent, Cancel);
-        await lists.AddAsync(new("lin", "m.lin", "m", Sample.Noon, ValidTo: null, [new("d", "Phone", PushFate.DeviceOff)]), [], Cancel);
-        await deliveries.RecordAsync([.. sent.Zip(cases, (delivery, one) => Sample.Result(delivery, one.State, one.Status, 1))], Cancel);
+        await lists.AddAsync(
+            new("lin", "m.lin", "m", Sample.Noon, ValidTo: null, [new("d", "Phone", PushFate.DeviceOff)]),
+            [],
+            Cancel
+        );
+        await deliveries.RecordAsync(
+            [.. sent.Zip(cases, (delivery, one) => Sample.Result(delivery, one.State, one.Status, 1))],
+            Cancel
+        );
         await deliveries.ShownAsync("m", "Shown", Sample.Noon, Cancel);
         await deliveries.ClaimEndpointAsync("ada", "Sent", "https://push.example.org/1", Cancel);
 
@@ -28,14 +47,19 @@ public abstract class PushHistoryConformance<THarness> : StorageConformance<THar
         Assert.Equal(new MessageReport(message, 2, 2, 2), await history.FindAsync(message.Reference, Cancel));
         var received = Assert.Single((await history.ListReceivedAsync("ada", new("fermee"), Cancel)).Items);
         Assert.Equal(cases.Select(one => one.Fate).Order(), received.Devices.Select(device => device.Fate).Order());
-        var missed = Assert.Single((await history.ListRecipientsAsync(message.Reference, undelivered: true, new(), Cancel)).Items);
+        var missed = Assert.Single(
+            (await history.ListRecipientsAsync(message.Reference, undelivered: true, new(), Cancel)).Items
+        );
         Assert.Equal([new DeviceFate("Phone", PushFate.DeviceOff)], missed.Devices);
         await Storage.Service<Tables>().WriteAsync("UPDATE notification SET mark = 1", parameters: null, Cancel);
         Assert.Empty((await history.ListRecipientsAsync(message.Reference, undelivered: true, new(), Cancel)).Items);
         Assert.Equal(message, Assert.Single(await history.ListScheduledAsync("lin", Sample.Noon.AddHours(-1), Cancel)));
         Assert.Equal([new ListedUser("ada", 1)], (await history.ListUsersAsync(new("AD"), Cancel)).Items);
         Assert.Equal([new ListedGroup("parents", 2)], (await history.ListGroupsAsync(new(Limit: 1), Cancel)).Items);
-        Assert.Equal([Assert.Single(await history.ListGroupsOfAsync("lin", Cancel))], (await history.ListMembersAsync("parents", new("li", "added"), Cancel)).Items);
+        Assert.Equal(
+            [Assert.Single(await history.ListGroupsOfAsync("lin", Cancel))],
+            (await history.ListMembersAsync("parents", new("li", "added"), Cancel)).Items
+        );
     }
 }
 

@@ -21,7 +21,10 @@ public abstract class PermitStoreConformance<THarness> : StorageConformance<THar
     public async Task Delete_TakesWhatIsOver_SoManyAtATime()
     {
         var last = new DateOnly(2026, 3, 1);
-        await AddAsync([.. Enumerable.Range(0, 5).Select(i => Sample.Permit($"{i}", i, last.AddDays(i))), Sample.Permit("introduction", 9)]);
+        await AddAsync([
+            .. Enumerable.Range(0, 5).Select(i => Sample.Permit($"{i}", i, last.AddDays(i))),
+            Sample.Permit("introduction", 9),
+        ]);
 
         Assert.Equal(2, await Permits.DeleteAsync(last.AddDays(3), 2, Cancel));
         Assert.Equal(1, await Permits.DeleteAsync(last.AddDays(3), 2, Cancel));
@@ -45,9 +48,18 @@ public abstract class PermitStoreConformance<THarness> : StorageConformance<THar
         var first = await Permits.LookupsAsync(number: null, before: null, 3, Cancel);
         var second = await Permits.LookupsAsync(number: null, first[^1].Place, 3, Cancel);
 
-        Assert.Equal([Lookup(4), Lookup(3), Lookup(2), Lookup(1), Lookup(0)], first.Concat(second).Select(placed => placed.Lookup));
-        Assert.Equal([Lookup(4), Lookup(2), Lookup(0)], (await Permits.LookupsAsync(0, before: null, 10, Cancel)).Select(placed => placed.Lookup));
-        Assert.Equal([Lookup(0)], (await Permits.LookupsAsync(0, first[^1].Place, 10, Cancel)).Select(placed => placed.Lookup));
+        Assert.Equal(
+            [Lookup(4), Lookup(3), Lookup(2), Lookup(1), Lookup(0)],
+            first.Concat(second).Select(placed => placed.Lookup)
+        );
+        Assert.Equal(
+            [Lookup(4), Lookup(2), Lookup(0)],
+            (await Permits.LookupsAsync(0, before: null, 10, Cancel)).Select(placed => placed.Lookup)
+        );
+        Assert.Equal(
+            [Lookup(0)],
+            (await Permits.LookupsAsync(0, first[^1].Place, 10, Cancel)).Select(placed => placed.Lookup)
+        );
     }
 
     [Fact]
@@ -57,7 +69,10 @@ public abstract class PermitStoreConformance<THarness> : StorageConformance<THar
 
         var listed = await Permits.LookupsAsync(number: null, before: null, 1_000, Cancel);
 
-        Assert.Equal(Enumerable.Range(0, 500).Select(Lookup), listed.Select(placed => placed.Lookup).OrderBy(lookup => lookup.At));
+        Assert.Equal(
+            Enumerable.Range(0, 500).Select(Lookup),
+            listed.Select(placed => placed.Lookup).OrderBy(lookup => lookup.At)
+        );
         Assert.Equal(500, listed.Select(placed => placed.Place).Distinct().Count());
     }
 
@@ -71,7 +86,10 @@ public abstract class PermitStoreConformance<THarness> : StorageConformance<THar
 
         Assert.Equal(2, await Permits.DeleteLookupsAsync(Sample.Noon.AddMinutes(3), 2, Cancel));
         Assert.Equal(1, await Permits.DeleteLookupsAsync(Sample.Noon.AddMinutes(3), 2, Cancel));
-        Assert.Equal([Lookup(4), Lookup(3)], (await Permits.LookupsAsync(number: null, before: null, 10, Cancel)).Select(placed => placed.Lookup));
+        Assert.Equal(
+            [Lookup(4), Lookup(3)],
+            (await Permits.LookupsAsync(number: null, before: null, 10, Cancel)).Select(placed => placed.Lookup)
+        );
     }
 
     private static PermitLookup Lookup(int i) => new(Sample.Noon.AddMinutes(i), i % 2, i % 3 == 0, $"client {i}");
@@ -80,7 +98,9 @@ public abstract class PermitStoreConformance<THarness> : StorageConformance<THar
     {
         foreach (var permit in permits)
         {
-            Assert.True(await Storage.Service<DossierStore>().WriteAsync(Sample.Case(permit.Key, permit: permit), Cancel));
+            Assert.True(
+                await Storage.Service<DossierStore>().WriteAsync(Sample.Case(permit.Key, permit: permit), Cancel)
+            );
         }
     }
 }

@@ -31,10 +31,17 @@ public abstract class ReportStoreConformance<THarness> : StorageConformance<THar
     {
         foreach (var revision in (int[])[1, 2])
         {
-            var written = await Task.WhenAll(Enumerable.Range(0, 20).Select(i => Reports.WriteAsync(Report(s_march, Sample.Paris, revision, $"{i}"), Cancel).AsTask()));
+            var written = await Task.WhenAll(
+                Enumerable
+                    .Range(0, 20)
+                    .Select(i => Reports.WriteAsync(Report(s_march, Sample.Paris, revision, $"{i}"), Cancel).AsTask())
+            );
 
             Assert.Single(written, isWritten => isWritten);
-            Assert.Equal([$"{Array.IndexOf(written, true)}"], (await Reports.ReadAsync("75", s_march, Cancel))!.Report.Refused.Keys);
+            Assert.Equal(
+                [$"{Array.IndexOf(written, true)}"],
+                (await Reports.ReadAsync("75", s_march, Cancel))!.Report.Refused.Keys
+            );
         }
     }
 
@@ -55,21 +62,32 @@ public abstract class ReportStoreConformance<THarness> : StorageConformance<THar
     [Fact]
     public async Task List_IsByMonthThenDepartment()
     {
-        foreach (var (months, group) in ((int, DossierGroup)[])[(1, Sample.Paris), (0, Sample.Paris), (0, Sample.Ain), (-1, Sample.Ain), (2, Sample.Ain)])
+        foreach (
+            var (months, group) in ((int, DossierGroup)[])
+                [(1, Sample.Paris), (0, Sample.Paris), (0, Sample.Ain), (-1, Sample.Ain), (2, Sample.Ain)]
+        )
         {
             await Reports.WriteAsync(Report(s_march.AddMonths(months), group, revision: 1), Cancel);
         }
 
         var listed = await Reports.ListAsync(s_march, s_march.AddMonths(1), Cancel);
 
-        Assert.Equal([(3, "01"), (3, "75"), (4, "75")], listed.Select(report => (report.Report.Month.Month, report.Report.Group.Id)));
+        Assert.Equal(
+            [(3, "01"), (3, "75"), (4, "75")],
+            listed.Select(report => (report.Report.Month.Month, report.Report.Group.Id))
+        );
     }
 
     private static StoredReport Report(DateOnly month, DossierGroup group, int revision, params string[] keys)
     {
         var none = new ReportCount([], []);
         var some = new ReportCount([.. keys], [new NationalityCount("Côte d’Ivoire", 2), new NationalityCount("", 1)]);
-        return new StoredReport(new MonthlyReport(group, month, none, none, some, none), revision, Sample.Noon.AddTicks(revision), MailedAt: null);
+        return new StoredReport(
+            new MonthlyReport(group, month, none, none, some, none),
+            revision,
+            Sample.Noon.AddTicks(revision),
+            MailedAt: null
+        );
     }
 }
 

@@ -13,7 +13,12 @@ public abstract class RunStoreConformance<THarness> : StorageConformance<THarnes
         Storage.Restart();
         Assert.Equal([run], await Runs.ListAsync("alerts", 10, Cancel));
 
-        var ended = run with { Ended = Sample.Noon.AddMinutes(2), Done = 5_000_000_000, Error = "The source did not answer." };
+        var ended = run with
+        {
+            Ended = Sample.Noon.AddMinutes(2),
+            Done = 5_000_000_000,
+            Error = "The source did not answer.",
+        };
         await Runs.WriteAsync(ended, Cancel);
 
         Assert.Equal([ended], await Runs.ListAsync("alerts", 10, Cancel));
@@ -45,7 +50,8 @@ public abstract class RunStoreConformance<THarness> : StorageConformance<THarnes
         Assert.Equal(2, (await Runs.ListAsync("alerts", 10, Cancel)).Length);
     }
 
-    private static ScheduleRun Run(string schedule, int minutes) => new(Guid.NewGuid(), schedule, Sample.Noon.AddMinutes(minutes), Ended: null, Done: 0, Error: null);
+    private static ScheduleRun Run(string schedule, int minutes) =>
+        new(Guid.NewGuid(), schedule, Sample.Noon.AddMinutes(minutes), Ended: null, Done: 0, Error: null);
 }
 
 public sealed class SqliteRunStoreTests : RunStoreConformance<SqliteHarness>;

@@ -9,53 +9,82 @@ internal static class Sample
 
     /// <summary>A dossier of which nothing is known but what is asked for.</summary>
     public static StoredDossier Case(
-        string key, long version = 1, DossierState state = DossierState.Initiated, DossierGroup? group = null, int? look = null, int? processed = null, string? source = null,
-        ImmutableArray<string>? faults = null, ImmutableArray<PermitAlert>? alerts = null, Permit? permit = null) => new(
-        new Dossier
-        {
-            Key = key,
-            SourceId = source,
-            State = state,
-            Group = group ?? Paris,
-            ProcessedAt = processed is { } minutes ? Noon.AddMinutes(minutes) : null,
-            Faults = faults ?? [],
-        },
-        version, Noon, look is { } next ? Noon.AddMinutes(next) : null, Certificate: null, alerts ?? [], permit);
+        string key,
+        long version = 1,
+        DossierState state = DossierState.Initiated,
+        DossierGroup? group = null,
+        int? look = null,
+        int? processed = null,
+        string? source = null,
+        ImmutableArray<string>? faults = null,
+        ImmutableArray<PermitAlert>? alerts = null,
+        Permit? permit = null
+    ) =>
+        new(
+            new Dossier
+            {
+                Key = key,
+                SourceId = source,
+                State = state,
+                Group = group ?? Paris,
+                ProcessedAt = processed is { } minutes ? Noon.AddMinutes(minutes) : null,
+                Faults = faults ?? [],
+            },
+            version,
+            Noon,
+            look is { } next ? Noon.AddMinutes(next) : null,
+            Certificate: null,
+            alerts ?? [],
+            permit
+        );
 
     /// <summary>One with everything.</summary>
-    public static StoredDossier Full(string key) => new(
-        new Dossier
-        {
-            Key = key,
-            SourceId = "5d0a5b3e-" + key,
-            Number = 4_001_234_567,
-            State = DossierState.Closed,
-            Group = Paris,
-            IsIntroduction = true,
-            CreatedAt = new DateTimeOffset(2026, 1, 2, 3, 4, 5, 678, TimeSpan.FromHours(1)).AddTicks(9),
-            InitiatedAt = Noon.AddDays(-9),
-            ReceivedAt = Noon.AddDays(-5),
-            ProcessedAt = Noon.AddDays(-1),
-            UpdatedAt = Noon,
-            Siret = "12345678901234",
-            FirstName = "Žofie",
-            LastName = "漢字 😀 \"D'Arc\"\0",
-            BirthDate = new DateOnly(1996, 2, 29),
-            Nationality = "Côte d’Ivoire",
-            Starts = new DateOnly(2026, 3, 1),
-            Ends = new DateOnly(2026, 12, 31),
-            Fields = [new DossierField("Métier", "Boulanger"), new DossierField("", "")],
-            Messages = [new DossierMessages(IsOurs: true, Noon.AddDays(-2), Noon.AddDays(-1))],
-            Email = "zofie@example.org",
-            Instructors = ["a@direccte.gouv.fr"],
-            InstructorsHistory = ["a@direccte.gouv.fr", "b@direccte.gouv.fr"],
-            Faults = ["Two fields are called \"Métier\"."],
-        },
-        Version: 1, Noon.AddTicks(3), Noon.AddHours(4), new DossierCertificate(Guid.Parse("0198a1de-52a0-7d6c-b0f6-1f7d3c9a4e55"), "permits-2026", IsStale: true),
-        [Alert(key, AlertCode.TooLong, closed: 5), Alert(key, AlertCode.MessageAfterAcceptance)], Permit(key, 4_001_234_567));
+    public static StoredDossier Full(string key) =>
+        new(
+            new Dossier
+            {
+                Key = key,
+                SourceId = "5d0a5b3e-" + key,
+                Number = 4_001_234_567,
+                State = DossierState.Closed,
+                Group = Paris,
+                IsIntroduction = true,
+                CreatedAt = new DateTimeOffset(2026, 1, 2, 3, 4, 5, 678, TimeSpan.FromHours(1)).AddTicks(9),
+                InitiatedAt = Noon.AddDays(-9),
+                ReceivedAt = Noon.AddDays(-5),
+                ProcessedAt = Noon.AddDays(-1),
+                UpdatedAt = Noon,
+                Siret = "12345678901234",
+                FirstName = "Žofie",
+                LastName = "漢字 😀 \"D'Arc\"\0",
+                BirthDate = new DateOnly(1996, 2, 29),
+                Nationality = "Côte d’Ivoire",
+                Starts = new DateOnly(2026, 3, 1),
+                Ends = new DateOnly(2026, 12, 31),
+                Fields = [new DossierField("Métier", "Boulanger"), new DossierField("", "")],
+                Messages = [new DossierMessages(IsOurs: true, Noon.AddDays(-2), Noon.AddDays(-1))],
+                Email = "zofie@example.org",
+                Instructors = ["a@direccte.gouv.fr"],
+                InstructorsHistory = ["a@direccte.gouv.fr", "b@direccte.gouv.fr"],
+                Faults = ["Two fields are called \"Métier\"."],
+            },
+            Version: 1,
+            Noon.AddTicks(3),
+            Noon.AddHours(4),
+            new DossierCertificate(Guid.Parse("0198a1de-52a0-7d6c-b0f6-1f7d3c9a4e55"), "permits-2026", IsStale: true),
+            [Alert(key, AlertCode.TooLong, closed: 5), Alert(key, AlertCode.MessageAfterAcceptance)],
+            Permit(key, 4_001_234_567)
+        );
 
     public static PermitAlert Alert(
-        string key, AlertCode code = AlertCode.TooLong, int opened = 0, int? closed = null, DossierGroup? group = null, AlertMail mail = AlertMail.ToSend) => new()
+        string key,
+        AlertCode code = AlertCode.TooLong,
+        int opened = 0,
+        int? closed = null,
+        DossierGroup? group = null,
+        AlertMail mail = AlertMail.ToSend
+    ) =>
+        new()
         {
             Key = key,
             Code = code,
@@ -74,8 +103,19 @@ internal static class Sample
             Instructors = "a@direccte.gouv.fr,b@direccte.gouv.fr",
         };
 
-    public static Permit Permit(string key, long number, DateOnly? ends = null) => new(
-        number, key, new DateOnly(1996, 2, 29), IsIntroduction: ends is null, ends?.AddMonths(-3), ends, "12345678901234", "Ž****", "D****", [new DossierField("Métier", "Boulanger")]);
+    public static Permit Permit(string key, long number, DateOnly? ends = null) =>
+        new(
+            number,
+            key,
+            new DateOnly(1996, 2, 29),
+            IsIntroduction: ends is null,
+            ends?.AddMonths(-3),
+            ends,
+            "12345678901234",
+            "Ž****",
+            "D****",
+            [new DossierField("Métier", "Boulanger")]
+        );
 
     /// <summary>All that a record says, also in its lists, which compare by reference.</summary>
     public static string Text<T>(T value) => JsonSerializer.Serialize(value);

@@ -42,11 +42,22 @@ public sealed class DataFolderTests : IDisposable
     [Fact]
     public async Task Open_ByTenCommandsAtOnce_MakesOneSchemaAndOneFirstToken()
     {
-        var inserted = await Task.WhenAll(Enumerable.Range(0, 10).Select(i => Task.Run(async () =>
-        {
-            await using var command = Open(exclusive: false);
-            return await command.GetRequiredService<TokenStore>().InsertFirstAsync(Token($"{i}"), "admin", Cancel);
-        }, Cancel)));
+        var inserted = await Task.WhenAll(
+            Enumerable
+                .Range(0, 10)
+                .Select(i =>
+                    Task.Run(
+                        async () =>
+                        {
+                            await using var command = Open(exclusive: false);
+                            return await command
+                                .GetRequiredService<TokenStore>()
+                                .InsertFirstAsync(Token($"{i}"), "admin", Cancel);
+                        },
+                        Cancel
+                    )
+                )
+        );
 
         Assert.Single(inserted, won => won);
     }
@@ -59,7 +70,10 @@ public sealed class DataFolderTests : IDisposable
         await using var server = Open(exclusive: true);
         await server.GetRequiredService<TokenStore>().InsertAsync(Token("a"), Cancel);
 
-        Assert.Equal(UnixFileMode.UserRead | UnixFileMode.UserWrite | UnixFileMode.UserExecute, File.GetUnixFileMode(DataPath));
+        Assert.Equal(
+            UnixFileMode.UserRead | UnixFileMode.UserWrite | UnixFileMode.UserExecute,
+            File.GetUnixFileMode(DataPath)
+        );
         foreach (var file in Directory.GetFiles(DataPath))
         {
             Assert.Equal(UnixFileMode.UserRead | UnixFileMode.UserWrite, File.GetUnixFileMode(file));
@@ -70,19 +84,28 @@ public sealed class DataFolderTests : IDisposable
 
     [Theory]
     [InlineData("PRAGMA application_id=1", "another program")]
-    [InlineData("INSERT INTO SchemaVersions (ScriptName, Applied) VALUES ('999-later.sql', datetime())", "newer version")]
+    [InlineData(
+        "INSERT INTO SchemaVersions (ScriptName, Applied) VALUES ('999-later.sql', datetime())",
+        "newer version"
+    )]
     [InlineData("PRAGMA user_version=6", "old version")]
     public void Open_OfAnotherDatabase_IsRefused(string change, string expected)
     {
         SqliteDatabase.Open(DataPath).Dispose();
-        using (var connection = new SqliteConnection($"Data Source={Path.Combine(DataPath, "actors.db")};Pooling=false"))
+        using (
+            var connection = new SqliteConnection($"Data Source={Path.Combine(DataPath, "actors.db")};Pooling=false")
+        )
         {
             connection.Open();
             using var command = new SqliteCommand(change, connection);
             command.ExecuteNonQuery();
         }
 
-        Assert.Contains(expected, Assert.Throws<InvalidDataException>(() => SqliteDatabase.Open(DataPath)).Message, StringComparison.Ordinal);
+        Assert.Contains(
+            expected,
+            Assert.Throws<InvalidDataException>(() => SqliteDatabase.Open(DataPath)).Message,
+            StringComparison.Ordinal
+        );
     }
 
     [Fact]
@@ -94,7 +117,9 @@ public sealed class DataFolderTests : IDisposable
         Assert.Throws<IOException>(() => SqliteDatabase.Open(DataPath));
     }
 
-    private static ApiToken Token(string id) => new(id, "from the command line", ["admin"], [(byte)id[0]], DateTimeOffset.UnixEpoch, RevokedAt: null);
+    private static ApiToken Token(string id) =>
+        new(id, "from the command line", ["admin"], [(byte)id[0]], DateTimeOffset.UnixEpoch, RevokedAt: null);
 
-    private ServiceProvider Open(bool exclusive) => new ServiceCollection().AddSqliteStorage(DataPath, exclusive).BuildServiceProvider();
+    private ServiceProvider Open(bool exclusive) =>
+        new ServiceCollection().AddSqliteStorage(DataPath, exclusive).BuildServiceProvider();
 }

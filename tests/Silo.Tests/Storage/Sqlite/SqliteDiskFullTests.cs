@@ -49,7 +49,10 @@ public sealed class SqliteDiskFullTests : IDisposable
         using var room = new SqliteTables(_database.TablesConnection, new StorageHealth());
         using var again = new TallyLog(room, TimeProvider.System);
         Assert.True(await room.ProbeAsync(Cancel));
-        Assert.Equal(written, (await again.ReadAsync("expo", 0, 1_000, Cancel)).Events.Select(tallied => tallied.EventId));
+        Assert.Equal(
+            written,
+            (await again.ReadAsync("expo", 0, 1_000, Cancel)).Events.Select(tallied => tallied.EventId)
+        );
         Assert.NotNull(await again.AppendAsync(Rows.Next()));
     }
 }

@@ -19,9 +19,11 @@ public sealed class MailTemplatesTests : IDisposable
     }
 
     [Fact]
-    public void Kinds_All_AreThoseOfTheContract() => Assert.Equal(
-        ["alert-100", "alert-101", "alert-102", "alert-103", "monthly-report", "dashboard"],
-        MailTemplates.Kinds.Select(kind => kind.Name));
+    public void Kinds_All_AreThoseOfTheContract() =>
+        Assert.Equal(
+            ["alert-100", "alert-101", "alert-102", "alert-103", "monthly-report", "dashboard"],
+            MailTemplates.Kinds.Select(kind => kind.Name)
+        );
 
     [Fact]
     public void Render_OwnFile_StandsInForTheShippedOne()
@@ -46,7 +48,11 @@ public sealed class MailTemplatesTests : IDisposable
     {
         Write(file, text);
 
-        Assert.StartsWith($"{Path.Combine(_folder, file)}, line {line}: ", Assert.Single(Problems()), StringComparison.Ordinal);
+        Assert.StartsWith(
+            $"{Path.Combine(_folder, file)}, line {line}: ",
+            Assert.Single(Problems()),
+            StringComparison.Ordinal
+        );
     }
 
     [Fact]
@@ -68,11 +74,16 @@ public sealed class MailTemplatesTests : IDisposable
 
     [Fact]
     public void Refusals_NoFolder_NamesTheSetting() =>
-        Assert.StartsWith("Mail:Templates", Assert.Single(new MailOptions { Templates = Path.Combine(_folder, "none") }.Problems()), StringComparison.Ordinal);
+        Assert.StartsWith(
+            "Mail:Templates",
+            Assert.Single(new MailOptions { Templates = Path.Combine(_folder, "none") }.Problems()),
+            StringComparison.Ordinal
+        );
 
     public void Dispose() => Directory.Delete(_folder, recursive: true);
 
-    private RenderedMail Render(string name) => new MailTemplates(new MailOptions { Templates = _folder }).Render(name, MailTemplates.Find(name)!.Example());
+    private RenderedMail Render(string name) =>
+        new MailTemplates(new MailOptions { Templates = _folder }).Render(name, MailTemplates.Find(name)!.Example());
 
     private IEnumerable<string> Problems() => new MailOptions { Templates = _folder }.Problems();
 

@@ -8,26 +8,48 @@ public sealed class AlertSheetTests
 {
     private const string Name = "Dossiers en souffrance";
     private static readonly PermitAlert s_alert = PermitExamples.Alert();
-    private static readonly string[] s_header = ["A1=Identifiant", "B1=Groupe", "C1=Alerte", "D1=Instructeurs", "E1=Lien"];
+    private static readonly string[] s_header =
+    [
+        "A1=Identifiant",
+        "B1=Groupe",
+        "C1=Alerte",
+        "D1=Instructeurs",
+        "E1=Lien",
+    ];
 
     private static CancellationToken Stop => TestContext.Current.CancellationToken;
 
     [Fact]
     public async Task Write_Alerts_IsARowForEach()
     {
-        using var book = await WriteAsync(PermitExamples.Alert(), PermitExamples.Alert("1234-99", AlertCode.InitiatedTooLong) with { Instructors = "" });
+        using var book = await WriteAsync(
+            PermitExamples.Alert(),
+            PermitExamples.Alert("1234-99", AlertCode.InitiatedTooLong) with
+            {
+                Instructors = "",
+            }
+        );
 
         Assert.Equal([Name], book.SheetNames);
         Assert.Equal(
             [
                 .. s_header,
-                "A2=1234-567890", "B2=75 - Paris", "C2=dossier accepté, date de début APT manquante", "D2=ada@direccte.gouv.fr, grace@direccte.gouv.fr",
+                "A2=1234-567890",
+                "B2=75 - Paris",
+                "C2=dossier accepté, date de début APT manquante",
+                "D2=ada@direccte.gouv.fr, grace@direccte.gouv.fr",
                 "E2=https://www.demarches-simplifiees.fr/procedures/1234/dossiers/567890",
-                "A3=1234-99", "B3=75 - Paris", "C3=durée de construction de dossier dépassée",
+                "A3=1234-99",
+                "B3=75 - Paris",
+                "C3=durée de construction de dossier dépassée",
                 "E3=https://www.demarches-simplifiees.fr/procedures/1234/dossiers/99",
             ],
-            book.Cells(Name));
-        Assert.Equal("HYPERLINK(\"https://www.demarches-simplifiees.fr/procedures/1234/dossiers/567890\")", book.Sheet(Name).Cell("E2").FormulaA1);
+            book.Cells(Name)
+        );
+        Assert.Equal(
+            "HYPERLINK(\"https://www.demarches-simplifiees.fr/procedures/1234/dossiers/567890\")",
+            book.Sheet(Name).Cell("E2").FormulaA1
+        );
     }
 
     [Fact]
@@ -43,7 +65,14 @@ public sealed class AlertSheetTests
     {
         const int OnTheFirst = 1_048_575;
         using var file = new MemoryStream();
-        await AlertSheet.WriteAsync(Enumerable.Range(1, OnTheFirst + 2).Select(number => s_alert with { Key = $"1-{number}" }).ToAsyncEnumerable(), file, Stop);
+        await AlertSheet.WriteAsync(
+            Enumerable
+                .Range(1, OnTheFirst + 2)
+                .Select(number => s_alert with { Key = $"1-{number}" })
+                .ToAsyncEnumerable(),
+            file,
+            Stop
+        );
 
         file.Position = 0;
         using var document = SpreadsheetDocument.Open(file, isEditable: false);
@@ -51,7 +80,10 @@ public sealed class AlertSheetTests
         var sheets = book.Workbook!.Descendants<Sheet>().ToList();
         Assert.Equal([Name, Name + " (2)"], sheets.Select(sheet => sheet.Name!.Value));
         var second = ((WorksheetPart)book.GetPartById(sheets[1].Id!.Value!)).Worksheet!;
-        Assert.Equal(["Identifiant", "1-1048576", "1-1048577"], second.Descendants<Row>().Select(row => row.GetFirstChild<Cell>()!.InnerText));
+        Assert.Equal(
+            ["Identifiant", "1-1048576", "1-1048577"],
+            second.Descendants<Row>().Select(row => row.GetFirstChild<Cell>()!.InnerText)
+        );
     }
 
     [Theory]
@@ -73,7 +105,12 @@ public sealed class AlertSheetTests
     [Fact]
     public async Task Write_CharactersThatXmlHasNot_AreLeftOut()
     {
-        using var book = await WriteAsync(PermitExamples.Alert() with { Group = new DossierGroup("75", "a\0\u0001b\uFFFEc") });
+        using var book = await WriteAsync(
+            PermitExamples.Alert() with
+            {
+                Group = new DossierGroup("75", "a\0\u0001b\uFFFEc"),
+            }
+        );
 
         Assert.Equal("abc", book.Sheet(Name).Cell("B2").GetText());
     }
@@ -81,10 +118,12 @@ public sealed class AlertSheetTests
     [Theory]
     [InlineData("12/../34-5\"6", "https://www.demarches-simplifiees.fr/procedures/12%2F..%2F34/dossiers/5%226")]
     [InlineData("987", "https://www.demarches-simplifiees.fr/procedures//dossiers/987")]
-    public void Link_KeyThatIsNone_LeadsNowhereElse(string key, string expected) => Assert.Equal(expected, DossierLinks.Of(key));
+    public void Link_KeyThatIsNone_LeadsNowhereElse(string key, string expected) =>
+        Assert.Equal(expected, DossierLinks.Of(key));
 
     [Fact]
-    public void Texts_EveryCode_HasOne() => Assert.All(Enum.GetValues<AlertCode>(), code => Assert.NotEmpty(AlertTexts.French(code)));
+    public void Texts_EveryCode_HasOne() =>
+        Assert.All(Enum.GetValues<AlertCode>(), code => Assert.NotEmpty(AlertTexts.French(code)));
 
     private static Task<WrittenBook> WriteAsync(params PermitAlert[] alerts) =>
         WrittenBook.OfAsync(output => AlertSheet.WriteAsync(alerts.ToAsyncEnumerable(), output, Stop));

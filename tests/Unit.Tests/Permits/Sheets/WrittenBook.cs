@@ -1,8 +1,8 @@
-using Charts = DocumentFormat.OpenXml.Drawing.Charts;
 using ClosedXML.Excel;
 using DocumentFormat.OpenXml;
 using DocumentFormat.OpenXml.Packaging;
 using DocumentFormat.OpenXml.Validation;
+using Charts = DocumentFormat.OpenXml.Drawing.Charts;
 
 namespace Actors.Unit.Tests.Permits.Sheets;
 
@@ -28,7 +28,11 @@ internal sealed class WrittenBook : IDisposable
         file.Position = 0;
         using (var document = SpreadsheetDocument.Open(file, isEditable: false))
         {
-            Assert.Empty(new OpenXmlValidator(FileFormatVersions.Microsoft365).Validate(document).Select(error => $"{error.Part?.Uri} {error.Path?.XPath}: {error.Description}"));
+            Assert.Empty(
+                new OpenXmlValidator(FileFormatVersions.Microsoft365)
+                    .Validate(document)
+                    .Select(error => $"{error.Part?.Uri} {error.Path?.XPath}: {error.Description}")
+            );
         }
 
         file.Position = 0;
@@ -39,14 +43,24 @@ internal sealed class WrittenBook : IDisposable
 
     /// <summary>All cells that say something, <c>B4=Année</c>; numbers have a #.</summary>
     public string[] Cells(string name) =>
-        [.. Sheet(name).CellsUsed().Select(cell => $"{cell.Address}={(cell.DataType is XLDataType.Number ? "#" : "")}{cell.Value}")];
+        [
+            .. Sheet(name)
+                .CellsUsed()
+                .Select(cell => $"{cell.Address}={(cell.DataType is XLDataType.Number ? "#" : "")}{cell.Value}"),
+        ];
 
     /// <summary>Every chart: its title, the cells it follows, and what it shows where these are not looked at.</summary>
     public string[] ChartTexts()
     {
         _file.Position = 0;
         using var document = SpreadsheetDocument.Open(_file, isEditable: false);
-        return [.. document.WorkbookPart!.WorksheetParts.SelectMany(sheet => sheet.DrawingsPart?.ChartParts ?? []).OrderBy(part => part.Uri.ToString(), StringComparer.Ordinal).Select(Text)];
+        return
+        [
+            .. document
+                .WorkbookPart!.WorksheetParts.SelectMany(sheet => sheet.DrawingsPart?.ChartParts ?? [])
+                .OrderBy(part => part.Uri.ToString(), StringComparer.Ordinal)
+                .Select(Text),
+        ];
     }
 
     public void Dispose()

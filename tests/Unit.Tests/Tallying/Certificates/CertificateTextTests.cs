@@ -3,8 +3,13 @@ namespace Actors.Unit.Tests.Tallying.Certificates;
 public sealed class CertificateTextTests : IDisposable
 {
     private static readonly DateTimeOffset Now = DateTimeOffset.FromUnixTimeSeconds(1_700_000_000);
-    private static readonly CertificateClaims Claims =
-        new(Guid.Parse("6f9619ff-8b86-d011-b42d-00c04fc964ff"), 1_699_999_000, 1_600_000_000, 1_800_000_000, [new TextPair("name", "Zoé")]);
+    private static readonly CertificateClaims Claims = new(
+        Guid.Parse("6f9619ff-8b86-d011-b42d-00c04fc964ff"),
+        1_699_999_000,
+        1_600_000_000,
+        1_800_000_000,
+        [new TextPair("name", "Zoé")]
+    );
 
     private readonly System.Security.Cryptography.ECDsa _key = SigningKeys.Create();
     private readonly System.Security.Cryptography.ECDsa _other = SigningKeys.Create();
@@ -24,7 +29,12 @@ public sealed class CertificateTextTests : IDisposable
         Assert.Equal(Claims.Data, read.Data);
         Assert.Equal(Claims with { Data = [] }, read with { Data = [] });
         Assert.Null(QrText.Read(text, [SigningKeys.Describe(_other, Now)]));
-        Assert.Null(QrText.Read(text, [SigningKeys.Describe(_other, Now) with { KeyId = SigningKeys.Describe(_key, Now).KeyId }]));
+        Assert.Null(
+            QrText.Read(
+                text,
+                [SigningKeys.Describe(_other, Now) with { KeyId = SigningKeys.Describe(_key, Now).KeyId }]
+            )
+        );
     }
 
     [Fact]

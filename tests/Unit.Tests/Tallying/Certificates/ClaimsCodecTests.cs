@@ -3,13 +3,19 @@ namespace Actors.Unit.Tests.Tallying.Certificates;
 public sealed class ClaimsCodecTests
 {
     private static readonly CertificateClaims Claims = new(
-        Guid.Parse("00112233-4455-6677-8899-aabbccddeeff"), 1_700_000_000, 1_699_999_000, 1_800_000_000, [new("name", "Zoé")]);
+        Guid.Parse("00112233-4455-6677-8899-aabbccddeeff"),
+        1_700_000_000,
+        1_699_999_000,
+        1_800_000_000,
+        [new("name", "Zoé")]
+    );
 
     [Fact]
     public void Encode_KnownClaims_GivesTheseBytes() =>
         Assert.Equal(
             "A5041A6B49D200051A6553ED18061A6553F100075000112233445566778899AABBCCDDEEFF3A00010000A1646E616D65645A6FC3A9",
-            Convert.ToHexString(ClaimsCodec.Encode(Claims)));
+            Convert.ToHexString(ClaimsCodec.Encode(Claims))
+        );
 
     [Fact]
     public void DataLength_OfWhatIsEncoded_IsThatOrLittleMore()
@@ -18,7 +24,11 @@ public sealed class ClaimsCodecTests
         {
             ImmutableArray<TextPair> data = [new("k", new string('é', length / 2) + new string('v', length % 2))];
             var empty = ClaimsCodec.Encode(Claims with { Data = [] }).Length;
-            Assert.InRange(ClaimsCodec.DataLength(data), ClaimsCodec.Encode(Claims with { Data = data }).Length - empty, ClaimsCodec.Encode(Claims with { Data = data }).Length - empty + 2);
+            Assert.InRange(
+                ClaimsCodec.DataLength(data),
+                ClaimsCodec.Encode(Claims with { Data = data }).Length - empty,
+                ClaimsCodec.Encode(Claims with { Data = data }).Length - empty + 2
+            );
         }
     }
 }

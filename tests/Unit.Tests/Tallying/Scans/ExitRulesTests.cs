@@ -1,12 +1,21 @@
 using System.Diagnostics.CodeAnalysis;
 
-
 namespace Actors.Unit.Tests.Tallying.Scans;
 
 public sealed class ExitRulesTests
 {
     private static readonly DateTimeOffset Noon = new(2026, 1, 5, 12, 0, 0, TimeSpan.Zero);
-    private static readonly CertificateInfo Good = new(Guid.NewGuid(), "fair", [], [], ValidityStart: null, ValidityEnd: null, Version: 1, Revoked: false, "");
+    private static readonly CertificateInfo Good = new(
+        Guid.NewGuid(),
+        "fair",
+        [],
+        [],
+        ValidityStart: null,
+        ValidityEnd: null,
+        Version: 1,
+        Revoked: false,
+        ""
+    );
 
     private VisitState _stay = new();
 
@@ -53,8 +62,14 @@ public sealed class ExitRulesTests
     {
         Decide(Event(0));
         var expired = Good with { ValidityEnd = Noon.AddSeconds(5) };
-        Assert.Equal(ScanOutcome.Left, VisitRules.Decide(expired, _stay, Event(10, TallyEventType.Exit)).Answer.Outcome);
-        Assert.Equal(ScanOutcome.Foreign, VisitRules.Decide(Good with { Campaign = "other" }, _stay, Event(10, TallyEventType.Exit)).Answer.Outcome);
+        Assert.Equal(
+            ScanOutcome.Left,
+            VisitRules.Decide(expired, _stay, Event(10, TallyEventType.Exit)).Answer.Outcome
+        );
+        Assert.Equal(
+            ScanOutcome.Foreign,
+            VisitRules.Decide(Good with { Campaign = "other" }, _stay, Event(10, TallyEventType.Exit)).Answer.Outcome
+        );
     }
 
     [Fact]
@@ -126,7 +141,11 @@ public sealed class ExitRulesTests
                 var next = random.Next(4) switch
                 {
                     0 => Event(random.Next(20), TallyEventType.Exit),
-                    1 when past.Count > 0 => Event(random.Next(20), TallyEventType.Undo, past[random.Next(past.Count)].EventId),
+                    1 when past.Count > 0 => Event(
+                        random.Next(20),
+                        TallyEventType.Undo,
+                        past[random.Next(past.Count)].EventId
+                    ),
                     _ => Event(random.Next(20)),
                 };
                 inside += Decide(next) switch

@@ -5,7 +5,17 @@ namespace Actors.Unit.Tests.Tallying.Scans;
 public sealed class StayRulesTests
 {
     private static readonly DateTimeOffset Noon = new(2026, 1, 5, 12, 0, 0, TimeSpan.Zero);
-    private static readonly CertificateInfo Good = new(Guid.NewGuid(), "fair", [], [], ValidityStart: null, ValidityEnd: null, Version: 1, Revoked: false, "");
+    private static readonly CertificateInfo Good = new(
+        Guid.NewGuid(),
+        "fair",
+        [],
+        [],
+        ValidityStart: null,
+        ValidityEnd: null,
+        Version: 1,
+        Revoked: false,
+        ""
+    );
 
     [Theory]
     [InlineData(-1, ScanOutcome.Early)]
@@ -15,7 +25,10 @@ public sealed class StayRulesTests
     public void Decide_AroundTheValidity_JudgesTheTimeOfTheScan(int minutes, ScanOutcome expected)
     {
         var definition = Good with { ValidityStart = Noon, ValidityEnd = Noon.AddHours(1) };
-        Assert.Equal(expected, VisitRules.Decide(definition, new VisitState(), Scan(Noon.AddMinutes(minutes))).Answer.Outcome);
+        Assert.Equal(
+            expected,
+            VisitRules.Decide(definition, new VisitState(), Scan(Noon.AddMinutes(minutes))).Answer.Outcome
+        );
     }
 
     [Fact]
@@ -44,7 +57,8 @@ public sealed class StayRulesTests
         var random = new Random(6);
         for (var round = 0; round < 2_000; round++)
         {
-            var scans = Enumerable.Range(0, random.Next(1, 20))
+            var scans = Enumerable
+                .Range(0, random.Next(1, 20))
                 .Select(_ => Scan(Noon.AddSeconds(random.Next(5)), AnyUuid(random)))
                 .DistinctBy(scan => scan.EventId)
                 .ToArray();
@@ -57,16 +71,25 @@ public sealed class StayRulesTests
                 visit = decision.Next ?? visit;
             }
 
-            var earliest = scans.OrderBy(scan => scan.Time).ThenBy(scan => scan.EventId.ToString(), StringComparer.Ordinal).First();
+            var earliest = scans
+                .OrderBy(scan => scan.Time)
+                .ThenBy(scan => scan.EventId.ToString(), StringComparer.Ordinal)
+                .First();
             Assert.Equal(earliest.EventId, visit.First!.EventId);
-            Assert.Equal(scans[0].EventId, Assert.Single(answers, answer => answer.Value.Outcome == ScanOutcome.First).Key);
+            Assert.Equal(
+                scans[0].EventId,
+                Assert.Single(answers, answer => answer.Value.Outcome == ScanOutcome.First).Key
+            );
 
             // whatever is asked again gets its old answer and changes nothing
             Assert.All(scans, scan =>
             {
                 var again = VisitRules.Decide(Good, visit, scan);
                 Assert.Null(again.Next);
-                Assert.Equal((answers[scan.EventId].Outcome, answers[scan.EventId].Displaced), (again.Answer.Outcome, again.Answer.Displaced));
+                Assert.Equal(
+                    (answers[scan.EventId].Outcome, answers[scan.EventId].Displaced),
+                    (again.Answer.Outcome, again.Answer.Displaced)
+                );
             });
         }
     }
@@ -90,5 +113,6 @@ public sealed class StayRulesTests
         return new Guid(bytes);
     }
 
-    private static Scan Scan(DateTimeOffset time, Guid? id = null) => new(id ?? Guid.NewGuid(), Guid.NewGuid(), "Gate", "fair", time);
+    private static Scan Scan(DateTimeOffset time, Guid? id = null) =>
+        new(id ?? Guid.NewGuid(), Guid.NewGuid(), "Gate", "fair", time);
 }

@@ -17,7 +17,10 @@ public sealed class TimeCorrectionTests
     public void Correct_ByOffsetAndBounds(int scannedAt, int readerNow, int lastSync, int expected)
     {
         var offset = TimeCorrection.Offset(Noon, Noon.AddSeconds(readerNow));
-        Assert.Equal(Noon.AddSeconds(expected), TimeCorrection.Correct(Noon.AddSeconds(scannedAt), offset, Noon, Noon.AddSeconds(lastSync)));
+        Assert.Equal(
+            Noon.AddSeconds(expected),
+            TimeCorrection.Correct(Noon.AddSeconds(scannedAt), offset, Noon, Noon.AddSeconds(lastSync))
+        );
     }
 
     [Fact]
@@ -65,5 +68,6 @@ public sealed class TimeCorrectionTests
         Assert.Equal(Noon, floor.Begin(Noon.AddMinutes(3)));
     }
 
-    private static DateTimeOffset Any(Random random) => new(random.NextInt64(DateTimeOffset.MaxValue.Ticks), TimeSpan.Zero);
+    private static DateTimeOffset Any(Random random) =>
+        new(random.NextInt64(DateTimeOffset.MaxValue.Ticks), TimeSpan.Zero);
 }
