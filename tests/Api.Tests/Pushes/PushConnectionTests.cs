@@ -47,16 +47,21 @@ public sealed class PushConnectionTests
 
         _slow.SetResult();
 
-        while (await NextAsync() != states[^1])
+        var received = new List<int>();
+        while (!received.Contains(states.Count - 1))
         {
-            // older ones that still waited
+            received.Add(states.IndexOf(await NextAsync()));
         }
+
+        Assert.Equal(received.Order(), received);
+        Assert.InRange(received.Count, 1, states.Count - 1);
     }
 
     private static SerializedHubMessage Message(int number) =>
         HubRecords.Call("Told", json => json.WriteNumberValue(number));
 
-    private async Task<SerializedHubMessage> NextAsync() => await _sent.Reader.ReadAsync(Cancel);
+    private async Task<SerializedHubMessage> NextAsync() =>
+        await _sent.Reader.ReadAsync(Cancel).AsTask().WaitAsync(Poll.Timeout, TimeProvider.System, Cancel);
 
     private PushConnection Open(SerializedHubMessage? missed)
     {

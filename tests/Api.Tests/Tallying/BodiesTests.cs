@@ -30,7 +30,7 @@ public sealed class BodiesTests
     public async Task Read_BodyThatGrowsForEver_IsCutAtItsLimit()
     {
         var reading = ReadAsync();
-        while (!reading.IsCompleted)
+        for (var i = 0; i < 100 && !reading.IsCompleted; i++)
         {
             await _pipe.Writer.WriteAsync(new byte[500], TestContext.Current.CancellationToken);
         }

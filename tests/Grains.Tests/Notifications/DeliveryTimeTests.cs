@@ -66,6 +66,7 @@ public sealed class DeliveryTimeTests
         );
 
         Assert.Equal(DeliveryState.Expired, (await world.DeliveriesAsync(short1))[0].State);
+        Assert.NotEmpty(world.Sender.Sent);
         Assert.DoesNotContain(world.Sender.Sent, sent => sent.At - began > Minute * 30);
     }
 
@@ -111,6 +112,7 @@ public sealed class DeliveryTimeTests
         await Task.WhenAll(users.Select(user => world.SubscribeAsync(user)));
         await Task.WhenAll(users.Select(user => world.SendAsync(user, "Ready")));
 
+        await world.PassUntilAsync(() => Task.FromResult(world.Sender.Sent.Count > 0), Second / 2);
         var began = world.Now;
         await world.PassUntilAsync(() => Task.FromResult(world.Now - began > Minute * 10), Second * 2.5);
         var inVain = world.Sender.Sent.Count;
