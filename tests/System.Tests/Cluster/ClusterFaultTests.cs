@@ -41,6 +41,7 @@ public sealed class ClusterFaultTests(ClusterFixture fixture)
         await silo.StartAsync(run.Cancel);
         await run.AssertRecoveredAsync();
         await pages.AssertUpdatesArriveAsync(api, run.Cancel);
+        Assert.All(Cluster.Silos, member => Assert.True(member.Crashes == 0, member.Output));
     }
 
     [Fact]
@@ -85,6 +86,7 @@ public sealed class ClusterFaultTests(ClusterFixture fixture)
         await Cluster.Apis[0].StartAsync(deadline.Token);
         await Cluster.UntilWholeAsync(deadline.Token);
         await pages.AssertUpdatesArriveAsync(Cluster.Apis[0].Process, deadline.Token);
+        Assert.All(Cluster.Silos, member => Assert.True(member.Crashes == 0, member.Output));
     }
 
     [Fact]

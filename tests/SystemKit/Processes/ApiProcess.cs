@@ -203,11 +203,8 @@ public sealed class ApiProcess : IAsyncDisposable
         }
     }
 
-    private async Task SignalAsync(string signal)
-    {
-        using var kill = Process.Start("kill", [$"-{signal}", _process!.Id.ToString(CultureInfo.InvariantCulture)]);
-        await kill.WaitForExitAsync();
-    }
+    private async Task SignalAsync(string signal) =>
+        await new Shell().RunAsync($"kill -{signal} {_process!.Id}", CancellationToken.None);
 
     private async Task WaitUntilReadyAsync(CancellationToken cancellationToken)
     {

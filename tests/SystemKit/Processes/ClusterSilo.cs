@@ -59,6 +59,9 @@ public sealed class ClusterSilo : IAsyncDisposable
     /// <summary>Starts a process in this place, in the stead of the one that was there; returns once it holds grains.</summary>
     public Task StartAsync(CancellationToken cancellationToken) => _silo.StartAsync(cancellationToken);
 
+    /// <inheritdoc cref="SupervisedSilo.Crashes"/>
+    public int Crashes => _silo.Crashes;
+
     /// <inheritdoc cref="SupervisedSilo.StartWithRetriesAsync"/>
     public Task StartWithRetriesAsync(CancellationToken cancellationToken) =>
         _silo.StartWithRetriesAsync(cancellationToken);

@@ -159,11 +159,8 @@ public sealed class SiloProcess : IAsyncDisposable
         Directory.Delete(_folder, recursive: true);
     }
 
-    private async Task SignalAsync(string signal)
-    {
-        using var kill = Process.Start("kill", [$"-{signal}", _process.Id.ToString(CultureInfo.InvariantCulture)]);
-        await kill.WaitForExitAsync();
-    }
+    private async Task SignalAsync(string signal) =>
+        await new Shell().RunAsync($"kill -{signal} {_process.Id}", CancellationToken.None);
 
     private void Append(string? line)
     {

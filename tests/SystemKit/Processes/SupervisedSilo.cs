@@ -14,6 +14,9 @@ public sealed class SupervisedSilo(Func<CancellationToken, Task<SiloProcess>> st
     /// <summary>What all its processes have printed.</summary>
     public string Output => _earlier + Process.Output;
 
+    /// <summary>How often a process has exited without being asked to.</summary>
+    public int Crashes { get; private set; }
+
     /// <summary>The process of the moment.</summary>
     public SiloProcess Process => _process ?? throw new InvalidOperationException("The silo was never started.");
 
@@ -95,6 +98,7 @@ public sealed class SupervisedSilo(Func<CancellationToken, Task<SiloProcess>> st
     {
         if (await process.EndsByItselfAsync())
         {
+            Crashes++;
             await ReplaceAsync(process, RetryStartAsync, CancellationToken.None);
         }
     }
