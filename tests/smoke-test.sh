@@ -1,7 +1,7 @@
 #!/usr/bin/env bash
 # Unpacks a release archive and uses it as an operator would, without .NET or the checkout.
 #   tests/smoke-test.sh artifacts/release/actors-<version>-linux-x64.tar.gz
-set -euo pipefail
+set -Eeuo pipefail
 
 archive=$(realpath "${1:?Name the archive that deploy/release.sh made.}")
 work=$(mktemp -d)
@@ -17,26 +17,30 @@ trap finish EXIT
 trap 'echo "The smoke test failed in line $LINENO: $BASH_COMMAND" >&2' ERR
 
 start_server() {
+    : >"$work/server.log"
     env -i PATH=/nonexistent HOME="$work" ./Actors.Api --urls http://127.0.0.1:0 --Data:Path "$work/data" \
-        >"$work/server.log" 2>&1 &
+        >>"$work/server.log" 2>&1 &
     server=$!
     local deadline=$((SECONDS + 120))
-    until url=$(grep -oP '^Actors is at \K\S+' "$work/server.log"); do
+    until grep -q '^Actors is at ' "$work/server.log"; do
         kill -0 "$server"
         [ $SECONDS -lt $deadline ]
         sleep 0.2
     done
+    url=$(grep -oP '^Actors is at \K\S+' "$work/server.log")
 }
 
 stop_server() {
     kill -TERM "$server"
+    timeout 60 tail --pid "$server" --sleep-interval 0.2 --follow /dev/null
     wait "$server"
     server=
 }
 
 get() { curl --silent --show-error --fail-with-body --max-time 120 "$url$1" "${@:2}"; }
 admin() { get "$@" --header "Authorization: Bearer $(cat "$work/data/admin-token")"; }
-expect() { jq --exit-status "$1" >/dev/null; }
+# Without "input", jq 1.6 accepts an empty response.
+expect() { jq --exit-status --null-input "input | $1" >/dev/null; }
 
 cd "$(dirname "$archive")"
 sha256sum --check --quiet SHA256SUMS
@@ -54,7 +58,7 @@ env -i ./Actors.Silo --version >/dev/null
 
 start_server
 for page in /readyz / /reader.html /sw.js /console/sign-in /_framework/blazor.web.js /openapi/v1.json; do
-    get $page --output /dev/null
+    [ "$(get $page --output /dev/null --write-out '%{http_code}')" = 200 ]
 done
 
 admin /api/campaigns/fair --request PUT --json '{"name":"Fair"}' | expect '.name == "Fair"'
