@@ -18,16 +18,25 @@ for argument; do
 done
 
 is_installed() {
-    if [[ $1 == /* ]]; then
-        compgen -G "$1" >/dev/null
-    else
-        command -v "$1" >/dev/null
-    fi
+    local alternatives probe
+    IFS='|' read -ra alternatives <<<"$1"
+    for probe in "${alternatives[@]}"; do
+        if [[ $probe == /* ]]; then
+            compgen -G "$probe" >/dev/null && return
+        else
+            command -v "$probe" >/dev/null && return
+        fi
+    done
+    return 1
 }
 
 missing=()
 while read -r row_level name probe packages; do
     if [[ $row_level == system || $row_level == "$level" ]] && ! is_installed "$probe"; then
+        if [ "$packages" = - ]; then
+            echo "The $name tests need ${probe//|/ or }, which Debian does not have. Install it first." >&2
+            exit 1
+        fi
         [ ${#missing[@]} -gt 0 ] || echo "The $level tests need these packages:"
         printf '  %-12s %s\n' "$name" "$packages"
         read -ra names <<<"$packages"

@@ -23,4 +23,7 @@ public enum Prerequisite
     Nspawn,
     Podman,
     Debootstrap,
+
+    /// <summary>Compose, etcd and the Kubernetes programs, or micromamba to fetch them into <c>artifacts/</c>.</summary>
+    Kubernetes,
 }

@@ -48,9 +48,14 @@ public static class Prerequisites
             return "This test needs Linux.";
         }
 
-        if (s_rows.FirstOrDefault(row => prerequisites.Contains(row.Name) && !IsInstalled(row.Probe)) is { } missing)
+        if (
+            s_rows.FirstOrDefault(row => prerequisites.Contains(row.Name) && !row.Probe.Split('|').Any(IsInstalled)) is
+            { } missing
+        )
         {
-            return $"This test needs the package {missing.Package}. Run tests/install-prerequisites.sh {missing.Level}.";
+            return missing.Package is "-"
+                ? $"This test needs {missing.Probe.Replace("|", " or ", StringComparison.Ordinal)} on the PATH."
+                : $"This test needs the package {missing.Package}. Run tests/install-prerequisites.sh {missing.Level}.";
         }
 
         return prerequisites.Contains(Prerequisite.Root) && !Environment.IsPrivilegedProcess

@@ -10,6 +10,7 @@ public sealed class Engine : IAsyncLifetime
         Prerequisite.Root,
         Prerequisite.Podman,
         Prerequisite.Debootstrap,
+        Prerequisite.Kubernetes,
         Prerequisite.Shell,
     ];
 
