@@ -10,7 +10,12 @@ public sealed class SlowCertificateTests
     [Fact]
     public async Task Scan_DecidedOnlyAfterItsReadersGrainGaveUp_IsAnsweredInTheSameRequest()
     {
-        await using var server = await ApiServer.StartAsync("--Tally:CallTimeout", "00:00:01");
+        var clock = new TriggerClock();
+        await using var server = await ApiServer.StartAsync(
+            services => services.AddSingleton<TimeProvider>(clock),
+            "--Tally:CallTimeout",
+            "00:00:44"
+        );
         using var client = server.CreateClient();
         var (reader, certificate) = (Guid.NewGuid(), Guid.NewGuid().ToString());
         (await client.PutAsJsonAsync("/api/campaigns/fair", new { name = "Fair" }, Cancel))
@@ -31,6 +36,8 @@ public sealed class SlowCertificateTests
             await database.OpenAsync(Cancel);
             await using var writing = await database.BeginTransactionAsync(Cancel);
             scanning = ScanAsync();
+            // The timer is set to what remains of the call timeout.
+            await clock.FireAsync(due => due.TotalSeconds is > 35 and <= 44);
             await Eventually.TrueAsync(() =>
                 server.Log[logLength..].Contains("did not decide", StringComparison.Ordinal)
             );

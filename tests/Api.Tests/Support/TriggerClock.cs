@@ -1,6 +1,6 @@
 using System.Collections.Concurrent;
 
-namespace Actors.Api.Tests.Printing;
+namespace Actors.Api.Tests.Support;
 
 /// <summary>The real clock, except that a test can fire timers early. All other timers of the host are unaffected.</summary>
 internal sealed class TriggerClock : TimeProvider
@@ -15,12 +15,15 @@ internal sealed class TriggerClock : TimeProvider
     }
 
     /// <summary>Waits until a timer is set to exactly this due time, and fires all such timers once.</summary>
-    public async Task FireAsync(TimeSpan dueTime)
+    public Task FireAsync(TimeSpan dueTime) => FireAsync(due => due == dueTime);
+
+    /// <summary>Waits until a timer's due time matches, and fires all such timers once.</summary>
+    public async Task FireAsync(Predicate<TimeSpan> matches)
     {
         List<Timer> timers = [];
         await Eventually.TrueAsync(() =>
         {
-            timers = [.. _dueTimes.Where(pair => pair.Value == dueTime).Select(pair => pair.Key)];
+            timers = [.. _dueTimes.Where(pair => matches(pair.Value)).Select(pair => pair.Key)];
             return timers.Count > 0;
         });
         timers.ForEach(timer => timer.Change(TimeSpan.Zero, Timeout.InfiniteTimeSpan));
