@@ -163,11 +163,9 @@ internal static class AlertBook
         (code, record.State) switch
         {
             (_, DossierState.Closed) when Mailed.Contains(code) => "les dates de l'APT ont été corrigées",
-
-            (AlertCode.MessageAfterAcceptance, DossierState.Closed)
-            or
-            (AlertCode.MessageAfterRefusal, DossierState.Refused)
-            or (AlertCode.MessageAfterFiling, DossierState.WithoutContinuation) => "une réponse a été envoyée",
+            (AlertCode.MessageAfterAcceptance, DossierState.Closed) => "une réponse a été envoyée",
+            (AlertCode.MessageAfterRefusal, DossierState.Refused) => "une réponse a été envoyée",
+            (AlertCode.MessageAfterFiling, DossierState.WithoutContinuation) => "une réponse a été envoyée",
             (AlertCode.ReceivedTooLong, DossierState.Received)
             or (AlertCode.InitiatedTooLong, DossierState.Initiated) => "le délai a été recalculé",
             (_, DossierState.Initiated) => "le dossier est repassé en construction",

@@ -17,7 +17,11 @@ const scripts: readonly StandaloneScript[] = [
   },
   // Portals on other sites load these two.
   { folder: 'push', file: 'client.js', lib: { entry: 'src/push/client.ts', formats: ['es'] } },
-  { folder: 'push', file: 'sw.js', lib: { entry: 'src/sw/portal.ts', formats: ['iife'], name: 'actorsPush' } },
+  {
+    folder: 'push',
+    file: 'sw.js',
+    lib: { entry: 'src/sw/portal.ts', formats: ['iife'], name: 'actorsPush' },
+  },
   { folder: '.', file: 'print-worker.js', lib: { entry: 'src/sw/print.ts', formats: ['iife'], name: 'sw' } },
   // Last, because Actors.Web.proj takes this file as proof of a complete build.
   { folder: '.', file: 'sw.js', lib: { entry: 'src/sw/index.ts', formats: ['iife'], name: 'sw' } },
