@@ -3,6 +3,7 @@ using Microsoft.AspNetCore.Hosting;
 using Microsoft.AspNetCore.Mvc.Testing;
 using Microsoft.AspNetCore.TestHost;
 using Microsoft.Extensions.Hosting;
+using Orleans.Configuration;
 
 namespace Actors.Api.Tests.Support;
 
@@ -60,6 +61,10 @@ public class ApiFactory : WebApplicationFactory<NewToken>
         // the test server knows no body limits, and says so at each request
         builder.UseSetting("Logging:LogLevel:Microsoft.AspNetCore.Routing", "Error");
         builder.ConfigureServices(services => services.AddSingleton<DisposalSignal>());
+        // The default is a table of 18 MB, which the full garbage collections at every later silo start would scan.
+        builder.ConfigureServices(services =>
+            services.Configure<GrainDirectoryOptions>(directory => directory.CacheSize = 1_000)
+        );
         builder.ConfigureTestServices(ConfigureServices);
         foreach (var (name, value) in Settings)
         {
