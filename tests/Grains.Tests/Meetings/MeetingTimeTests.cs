@@ -93,6 +93,12 @@ public sealed class MeetingTimeTests
     public async Task Server_IsAskedOften_WhileSomebodyLooksOrTalks()
     {
         await using var world = await MeetingWorld.StartAsync();
+        // The first tick may still be running, and would set its timer while the clock moves.
+        await world.Cluster.AdvanceUntilAsync(
+            () => Task.FromResult(IsNextTickSet(world)),
+            MeetingWorld.PollInterval,
+            TestContext.Current.CancellationToken
+        );
         // by nobody's interest: the first two minutes count as some
         await PassTicksAsync(world, 50);
 
@@ -125,11 +131,12 @@ public sealed class MeetingTimeTests
         {
             world.Pass(MeetingWorld.PollInterval);
             // the next tick is set when this one is done
-            await MeetingWorld.UntilAsync(() =>
-                Task.FromResult(world.Cluster.Clock.IsAwaited(world.Now + MeetingWorld.PollInterval))
-            );
+            await Poll.UntilAsync(() => IsNextTickSet(world), TestContext.Current.CancellationToken);
         }
 
         return world.Bbb.Lists - before;
     }
+
+    private static bool IsNextTickSet(MeetingWorld world) =>
+        world.Cluster.Clock.IsAwaited(world.Now + MeetingWorld.PollInterval);
 }

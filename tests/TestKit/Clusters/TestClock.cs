@@ -27,6 +27,7 @@ public sealed class TestClock() : FakeTimeProvider(new DateTimeOffset(2026, 1, 5
         private readonly TestClock _clock;
         private readonly ITimer _inner;
         private TimeSpan _period;
+        private int _changes;
 
         public Timer(TestClock clock, TimerCallback callback, object? state)
         {
@@ -45,13 +46,23 @@ public sealed class TestClock() : FakeTimeProvider(new DateTimeOffset(2026, 1, 5
         public bool Change(TimeSpan dueTime, TimeSpan period)
         {
             _period = period;
-            _clock._waiting[this] =
-                dueTime == Timeout.InfiniteTimeSpan ? DateTimeOffset.MaxValue : _clock.GetUtcNow() + dueTime;
-            return _inner.Change(dueTime, Timeout.InfiniteTimeSpan);
+            var change = Interlocked.Increment(ref _changes);
+            var due = dueTime == Timeout.InfiniteTimeSpan ? DateTimeOffset.MaxValue : _clock.GetUtcNow() + dueTime;
+            var isChanged = _inner.Change(dueTime, Timeout.InfiniteTimeSpan);
+
+            // Only now, because a test advances the clock as soon as it sees the timer. A timer that was due at once
+            // has already fired, and may have been changed again or disposed.
+            if (change == Volatile.Read(ref _changes))
+            {
+                _clock._waiting[this] = due;
+            }
+
+            return isChanged;
         }
 
         public void Dispose()
         {
+            Interlocked.Increment(ref _changes);
             _clock._waiting.TryRemove(this, out _);
             _inner.Dispose();
         }
