@@ -112,7 +112,7 @@ public sealed class DeliveryTimeTests
         await Task.WhenAll(users.Select(user => world.SubscribeAsync(user)));
         await Task.WhenAll(users.Select(user => world.SendAsync(user, "Ready")));
 
-        await world.PassUntilAsync(() => Task.FromResult(world.Sender.Sent.Count > 0), Second / 2);
+        await world.PassUntilAsync(() => Task.FromResult(!world.Sender.Sent.IsEmpty), Second / 2);
         var began = world.Now;
         await world.PassUntilAsync(() => Task.FromResult(world.Now - began > Minute * 10), Second * 2.5);
         var inVain = world.Sender.Sent.Count;
