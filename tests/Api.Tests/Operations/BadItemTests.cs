@@ -60,10 +60,11 @@ public sealed class BadItemTests
         var path = await CreateWebhookAsync(client, "alert.opened");
         await api.RejectRowsAsync("mail");
 
-        // The last attempt is due, to an address that is refused without a connection.
+        // The last attempt is due, to an address that is refused without a connection. The new version keeps a tick
+        // that has already read the old row from overwriting the count.
         await api.ExecuteSqlAsync(
             """
-            UPDATE webhook SET failures = 11, url = 'https://10.0.0.1/';
+            UPDATE webhook SET failures = 11, url = 'https://10.0.0.1/', version = version + 1;
             INSERT INTO webhook_delivery (hook, id, type, at, body)
             SELECT id, 'event', 'alert.opened', 0, '{}' FROM webhook
             """
