@@ -41,6 +41,8 @@ public sealed class MeetingTimeTests
         await using var world = await MeetingWorld.StartAsync();
         await world.AddAsync(MeetingWorld.Link(email: "marie@example.org"), invites: true);
         await world.TakeMailsAsync();
+        // Another timer is due a minute after the start, and would be taken for the reminder's.
+        world.PassSeconds(1);
         world.MailFaults.Refuses = true;
         await Assert.ThrowsAnyAsync<Exception>(() => world.Meeting.EndAsync(closes: true));
         world.MailFaults.Refuses = false;

@@ -60,6 +60,9 @@ public sealed class DeliveryTimeTests
                 ValidTo = began.AddMinutes(30),
             }
         );
+        // In large steps their lives could end before a slow machine has tried them once.
+        await world.PassUntilAsync(() => IsRetryingAsync(world, short1), Moment);
+        await world.PassUntilAsync(() => IsRetryingAsync(world, short2), Moment);
         await world.PassUntilAsync(
             async () => (await world.DeliveriesAsync(short2)) is [{ State: DeliveryState.Expired }],
             Second * 10
@@ -80,8 +83,9 @@ public sealed class DeliveryTimeTests
                 ? new PushAnswer(PushAnswerKind.Retry, 429, TimeSpan.FromMinutes(20), Detail: null)
                 : ScriptedSender.Taken;
         await world.SubscribeAsync("ada");
-        await world.SendAsync("ada", "First");
-        await world.PassUntilAsync(() => Task.FromResult(world.Sender.Sent.Count == 1), Second);
+        var first = await world.SendAsync("ada", "First");
+        // The sender lists a message before the queue has the answer and tells the other parts to pause.
+        await world.PassUntilAsync(() => IsRetryingAsync(world, first), Moment);
         isBusy = false;
         var asked = world.Sender.Sent.First().At;
 
@@ -158,7 +162,9 @@ public sealed class DeliveryTimeTests
         await world.SendAsync("ada", "Tomorrow", content => content with { ValidFrom = from });
         await world.SendAsync("ada", "Now");
         await world.PassUntilTakenAsync(Moment, "Now");
-        await world.PassUntilTakenAsync(Minute, "Now", "Tomorrow");
+        await world.PassUntilAsync(() => Task.FromResult(world.Now >= from - Minute), Minute);
+        // In steps of a minute, the day after which it is given up would pass in two real seconds.
+        await world.PassUntilTakenAsync(Second, "Now", "Tomorrow");
 
         Assert.True(world.Sender.Sent.Last().At >= from, "before its time");
         Assert.Equal(
@@ -224,4 +230,7 @@ public sealed class DeliveryTimeTests
         static long Sum(ImmutableArray<PushAnswers> answers, int status) =>
             answers.Where(sum => sum.Status == status).Sum(sum => sum.Count);
     }
+
+    private static async Task<bool> IsRetryingAsync(NotificationWorld world, string message) =>
+        await world.DeliveriesAsync(message) is [{ State: DeliveryState.Retrying }];
 }

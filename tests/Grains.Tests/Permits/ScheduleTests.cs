@@ -64,7 +64,7 @@ public sealed class ScheduleTests
         var done = await world.RunAsync(PermitJobs.Checks);
         Assert.Equal("Kinto ne répond pas", (await world.RunAsync(PermitJobs.Checks)).Error);
 
-        await world.UntilAsync(() => Task.FromResult(asked.Count == 3));
+        await world.UntilAsync(async () => (await world.RunsAsync(PermitJobs.Checks)).Count >= 3);
 
         Assert.Equal([null, done.Started, done.Started], asked);
     }

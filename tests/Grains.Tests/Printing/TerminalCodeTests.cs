@@ -44,10 +44,8 @@ public sealed class TerminalCodeTests
         cluster.Clock.Advance(shown);
         var second = (await screen.NextAsync()).Text;
         // The code is pushed before the grain sets its timer again, and the timer counts from the time when it is set.
-        await Poll.UntilAsync(
-            () => cluster.Clock.IsAwaited(cluster.Clock.GetUtcNow() + shown),
-            TestContext.Current.CancellationToken
-        );
+        // A call waits for that turn to end. The clock cannot tell, because another timer has the same period.
+        await Terminal(cluster).GetAsync();
         cluster.Clock.Advance(goodAfter + aSecond);
         Assert.Equal(QueueStatus.UnknownToken, await PrintAsync(cluster, first));
 
