@@ -3,7 +3,7 @@ using Actors.Api.Tests.Tallying;
 namespace Actors.Api.Tests.Auth;
 
 /// <summary>Issuing tickets and reading personal data leave audit records.</summary>
-public sealed class AuditCoverageTests(TallyApi api) : IClassFixture<TallyApi>
+public sealed class AuditCoverageTests(AuditApi api) : IClassFixture<AuditApi>
 {
     private static CancellationToken Stop => TestContext.Current.CancellationToken;
 

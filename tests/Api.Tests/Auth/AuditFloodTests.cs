@@ -66,7 +66,7 @@ public sealed class AuditFloodTests(AuditFloodTests.Server server) : IClassFixtu
     [Fact]
     public async Task AdministrativeActions_ThatFail_AreAllRecorded()
     {
-        await using var api = new ApiFactory();
+        await using var api = new AuditApi();
         using var admin = api.CreateClientWith();
         for (var number = 0; number < 120; number++)
         {

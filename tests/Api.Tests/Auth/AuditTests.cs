@@ -1,7 +1,7 @@
 namespace Actors.Api.Tests.Auth;
 
 /// <summary>The security log.</summary>
-public sealed class AuditTests(ApiFactory api) : IClassFixture<ApiFactory>
+public sealed class AuditTests(AuditApi api) : IClassFixture<AuditApi>
 {
     private static readonly string[] AuditRead = ["audit.read"];
 

@@ -112,6 +112,8 @@ public sealed class KioskTests(PrintApi api)
         using var nothing = await api.Anyone.DeleteAsync($"/api/print/files/{pin}/job".ToUri(), Cancel);
         Assert.Equal("job_unknown", (string)(await nothing.ReadJsonAsync())["code"]!);
         var job = (string)(await kiosk.PrintAsync(pin))["id"]!;
+        // A job that is taken back before it was sent is dropped without telling the kiosk.
+        await kiosk.NextAsync("Job");
 
         using var cancelled = await api.Anyone.DeleteAsync($"/api/print/files/{pin}/job".ToUri(), Cancel);
         Assert.Equal(HttpStatusCode.NoContent, cancelled.StatusCode);
@@ -135,6 +137,8 @@ public sealed class KioskTests(PrintApi api)
         await using var kiosk = await KioskPage.OpenAsync(api.BaseAddress, token);
         var pin = await api.NewFileAsync();
         var job = (string)(await kiosk.PrintAsync(pin))["id"]!;
+        // A job that is taken back before it was sent is dropped without telling the kiosk.
+        await kiosk.NextAsync("Job");
 
         using var deleted = await api.Anyone.DeleteAsync(
             $"/print/file/{pin}?surname={PrintClient.Surname}&number={PrintClient.Number}".ToUri(),
