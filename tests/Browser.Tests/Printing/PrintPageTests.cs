@@ -193,18 +193,21 @@ public sealed class PrintPageTests
         await Expect(phone.Page.Locator("#linked")).ToBeHiddenAsync();
         await page.ExpectAsync(".job", "Hall");
 
+        // One route for both answers, so that no claim reaches the server while the route is being replaced.
+        var refusal = 0;
+        await phone.Page.RouteAsync("**/api/print/claims", route => route.FulfillAsync(new() { Status = refusal }));
         foreach (var status in (int[])[429, 503])
         {
-            await phone.Page.RouteAsync(
-                "**/api/print/claims",
-                route => route.FulfillAsync(new() { Status = status }),
-                new() { Times = 1 }
+            refusal = status;
+            await phone.Page.RunAndWaitForResponseAsync(
+                () => status == 429 ? phone.Page.GotoAsync(code) : phone.Page.ReloadAsync(),
+                response => response.Status == status
             );
-            await (status == 429 ? phone.Page.GotoAsync(code) : phone.Page.ReloadAsync());
             await Expect(phone.Page.Locator("#page-problem")).ToBeVisibleAsync();
             await Expect(phone.Page).ToHaveURLAsync(code);
         }
 
+        await phone.Page.UnrouteAsync("**/api/print/claims");
         await phone.Page.ReloadAsync();
         await page.ExpectAsync("#page-problem", "Scannez-le de nouveau");
 
