@@ -53,7 +53,7 @@ public abstract class PairedPhonesTests(bool isFirefox)
         );
         Assert.StartsWith("first", await b.ScanAsync(guests[1]), StringComparison.Ordinal);
         await a.PictureAsync("hand-6-break");
-        // longer than browsers keep a connection that nobody answers (RFC 7675); no fake clock reaches that timer
+        // Outlasts the WebRTC consent timeout (RFC 7675), which a fake clock cannot advance.
         await Task.Delay(TimeSpan.FromSeconds(35), TimeProvider.System, Token);
         await a.ExpectAsync("doors", "Connect with the other door");
         await Task.WhenAll(a.WatchSparesAsync(), b.WatchSparesAsync());

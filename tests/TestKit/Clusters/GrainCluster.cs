@@ -133,7 +133,7 @@ public sealed class GrainCluster : IAsyncDisposable
             await (orderly ? _cluster.StopSiloAsync(silo) : _cluster.KillSiloAsync(silo));
         }
 
-        // Only this removes the cluster's handler from the AppDomain. Each silo's start forces full garbage collections,
+        // StopAllSilosAsync unregisters the cluster from the AppDomain. Each silo's start forces full garbage collections,
         // so a cluster that stays reachable slows down every later test.
         await _cluster.StopAllSilosAsync();
         await _cluster.DisposeAsync();
