@@ -19,7 +19,8 @@ internal sealed partial class ScheduleGrain(
     private const int MostDoublings = 6;
     private static readonly TimeSpan FirstRetry = TimeSpan.FromMinutes(1);
 
-    private bool _isRunning;
+    /// <summary>The run in progress. It outlives <see cref="ScheduleState.Run"/> until the outcome is stored.</summary>
+    private Guid? _currentRun;
 
     private string Name => this.GetId();
 
@@ -28,7 +29,7 @@ internal sealed partial class ScheduleGrain(
     public async Task WakeAsync()
     {
         var now = time.GetUtcNow();
-        if (_isRunning)
+        if (_currentRun is not null)
         {
             return;
         }
@@ -58,32 +59,24 @@ internal sealed partial class ScheduleGrain(
         }
     }
 
-    public async Task<Guid> RunAsync()
-    {
-        if (!_isRunning)
-        {
-            await BeginAsync(time.GetUtcNow());
-        }
-
-        return state.State.Run ?? Guid.Empty;
-    }
+    public async Task<Guid> RunAsync() => _currentRun ?? await BeginAsync(time.GetUtcNow());
 
     public Task<ScheduleInfo> GetAsync() =>
         Task.FromResult(
             new ScheduleInfo(
                 Name,
                 Cron,
-                _isRunning,
+                IsRunning: _currentRun is not null,
                 state.State.Cron == Cron ? state.State.Next : NextAfter(time.GetUtcNow()),
                 state.State.LastSuccess
             )
         );
 
-    private async Task BeginAsync(DateTimeOffset now)
+    private async Task<Guid> BeginAsync(DateTimeOffset now)
     {
         var run = new ScheduleRun(Guid.NewGuid(), Name, now, Ended: null, Done: 0, Error: null);
         await StoreAsync(state.State with { Run = run.Id, Started = now, Cron = Cron, Next = NextAfter(now) });
-        _isRunning = true;
+        _currentRun = run.Id;
 
         // in turns of their own, so that callers have their answers meanwhile
         this.RegisterGrainTimer(
@@ -94,6 +87,7 @@ internal sealed partial class ScheduleGrain(
                 KeepAlive = true,
             }
         );
+        return run.Id;
     }
 
     private async Task WorkAsync(ScheduleRun run, CancellationToken cancellationToken)
@@ -118,7 +112,7 @@ internal sealed partial class ScheduleGrain(
         }
         finally
         {
-            _isRunning = false;
+            _currentRun = null;
         }
     }
 

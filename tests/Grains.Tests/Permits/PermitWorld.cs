@@ -23,7 +23,12 @@ internal sealed class PermitWorld : IAsyncDisposable
 
     /// <param name="configure">Changes the settings.</param>
     /// <param name="usesKinto">Whether dossiers come from the Kinto server in the settings instead of <see cref="Source"/>.</param>
-    public static async Task<PermitWorld> StartAsync(Action<PermitOptions>? configure = null, bool usesKinto = false)
+    /// <param name="storage">Intercepts the reads and writes of grain state.</param>
+    public static async Task<PermitWorld> StartAsync(
+        Action<PermitOptions>? configure = null,
+        bool usesKinto = false,
+        WatchedStorage? storage = null
+    )
     {
         var (mails, source) = (new RecordedMails(), new ScriptedSource());
         var settings = new PermitOptions();
@@ -34,6 +39,7 @@ internal sealed class PermitWorld : IAsyncDisposable
             {
                 services.AddSingleton(Options.Create(settings));
                 services.AddSingleton<IPermitMails>(mails);
+                storage?.Install(services);
                 if (!usesKinto)
                 {
                     services.AddSingleton<IDossierSource>(source);

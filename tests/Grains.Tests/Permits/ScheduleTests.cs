@@ -52,6 +52,21 @@ public sealed class ScheduleTests
     }
 
     [Fact]
+    public async Task Run_WhileThePreviousRunStoresItsOutcome_ReturnsThatRun()
+    {
+        var storage = new OutcomeGate(PermitJobs.Checks);
+        await using var world = await PermitWorld.StartAsync(storage: storage);
+        var schedule = world.Schedule(PermitJobs.Checks);
+        var first = await schedule.RunAsync();
+        await world.UntilAsync(() => Task.FromResult(storage.IsHoldingWrite));
+
+        var second = await schedule.RunAsync();
+        storage.Open();
+
+        Assert.Equal(first, second);
+    }
+
+    [Fact]
     public async Task Run_ThatFails_IsTriedAgainFromWhereItWas()
     {
         await using var world = await PermitWorld.StartAsync();
@@ -144,5 +159,28 @@ public sealed class ScheduleTests
         await world.RunAsync(PermitJobs.Reports);
 
         Assert.Equal(["75 2025-12 1", "75 2026-01 1", "75 2026-02 1"], world.Mails.Reports);
+    }
+
+    /// <summary>Holds back the write that ends a successful run of one schedule.</summary>
+    private sealed class OutcomeGate(string schedule) : WatchedStorage
+    {
+        private readonly TaskCompletionSource _opened = new(TaskCreationOptions.RunContinuationsAsynchronously);
+        private volatile bool _isHoldingWrite;
+
+        public bool IsHoldingWrite => _isHoldingWrite;
+
+        public void Open() => _opened.SetResult();
+
+        protected override void Before(string state, bool writes) { }
+
+        protected override async Task DelayWriteAsync(GrainId grain, object? state)
+        {
+            var isOutcome = state is ScheduleState { Run: null, LastSuccess: not null };
+            if (isOutcome && grain.Key.ToString() == $"schedule:{schedule}")
+            {
+                _isHoldingWrite = true;
+                await _opened.Task.WaitAsync(Poll.Timeout, TimeProvider.System, CancellationToken.None);
+            }
+        }
     }
 }

@@ -10,6 +10,9 @@ public abstract class WatchedStorage
     /// <summary>Called before a state of this name is read or written; what it throws is the storage's failure.</summary>
     protected abstract void Before(string state, bool writes);
 
+    /// <summary>Called before a state is written. The write waits for the returned task.</summary>
+    protected virtual Task DelayWriteAsync(GrainId grain, object? state) => Task.CompletedTask;
+
     /// <summary>Called when a state of this name was written.</summary>
     protected virtual void After(string state)
     {
@@ -51,6 +54,7 @@ public abstract class WatchedStorage
         public async Task WriteStateAsync<T>(string stateName, GrainId grainId, IGrainState<T> grainState)
         {
             watcher.Before(stateName, writes: true);
+            await watcher.DelayWriteAsync(grainId, grainState.State);
             await inner.WriteStateAsync(stateName, grainId, grainState);
             watcher.After(stateName);
         }
