@@ -97,16 +97,9 @@ public sealed class SessionTests(SharedApiFactory api)
         );
         await audit.AddAsync(caller, 200, "hid\0den");
 
-        Assert.Equal(
-            "hidden",
-            Assert
-                .Single(
-                    (
-                        await audit.SearchAsync(caller, new("hidden"), from: null, before: null, refused: false, Stop)
-                    ).Items
-                )
-                .About
-        );
+        using var admin = api.CreateClientWith();
+        var page = await admin.WaitForAuditAsync("hidden");
+        Assert.Equal("hidden", (string?)Assert.Single(page["items"]!.AsArray())!["about"]);
     }
 
     /// <summary>Signs in with the token of a client, or the administrator's, and returns the cookie.</summary>

@@ -102,8 +102,8 @@ public sealed class TicketMailTests(TicketMailTests.Servers shared) : IClassFixt
         await AddAttendeesAsync(campaign, "ada@example.org");
         await OrderAsync(campaign);
 
-        var status = await campaign.Staff.GetFromJsonAsync<JsonNode>("/api/status", Stop);
-        Assert.Equal(1, (int?)status!["stored"]!["ticketMails"]?["waiting"]);
+        var status = await campaign.Staff.GetUntilAsync("/api/status", report => report["stored"] is not null);
+        Assert.Equal(1, (int?)status["stored"]!["ticketMails"]?["waiting"]);
         Assert.Equal(0, (int?)status["stored"]!["ticketMails"]?["overdue"]);
 
         await api.ExecuteSqlAsync($"UPDATE tally_letter SET revised_at = revised_at - {TimeSpan.TicksPerHour}");

@@ -35,7 +35,7 @@ public sealed class MeetingStaffTests(MeetingApi api)
             Cancel
         );
         await MeetingApi.IsErrorAsync(link, HttpStatusCode.OK, "Closed");
-        Assert.Equal("400", (string?)(await GetAsync("/api/audit/search?search=links+late"))["items"]![0]!["outcome"]);
+        Assert.Equal("400", (string?)(await api.Admin.WaitForAuditAsync("links+late"))["items"]![0]!["outcome"]);
         Assert.True((bool)(await GetAsync($"/api/meetings/{meeting["guid"]}"))["over"]!);
         Assert.NotNull((await GetAsync("/api/meetings?search=cloture"))["items"]![0]!["closed"]);
     }

@@ -106,9 +106,9 @@ public sealed class HelpDeskTests(PrintApi api)
 
         Assert.Equal(pin, (string?)(await SendAsync(OK, "POST", $"{file}/pin"))["pin"]);
 
-        var told =
-            $"{await FindAsync("/api/audit/search?search=forgetful+/pin")} {await FindAsync("desk/files?search=forgetful")}";
-        Assert.DoesNotMatch($"{pin}|FORGETFUL-1", told);
+        var audit = await api.Admin.WaitForAuditAsync("forgetful+/pin");
+        var listed = await FindAsync("desk/files?search=forgetful");
+        Assert.DoesNotMatch($"{pin}|FORGETFUL-1", $"{audit} {listed}");
         await SendAsync(NoContent, "DELETE", file);
         await SendAsync(NotFound, "POST", $"{file}/pin");
     }

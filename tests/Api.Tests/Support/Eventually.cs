@@ -38,4 +38,10 @@ internal static class Eventually
         client.GetUntilAsync("/api/status", status =>
             status["findings"]!.ToJsonString().Contains(text, StringComparison.Ordinal)
         );
+
+    /// <summary>
+    /// Searches the audit log until a record matches. A request waits only two seconds for its own record.
+    /// </summary>
+    public static Task<JsonNode> WaitForAuditAsync(this HttpClient client, string search) =>
+        client.GetUntilAsync($"/api/audit/search?search={search}", page => (int)page["total"]! > 0);
 }

@@ -31,10 +31,16 @@ internal sealed class TriggerClock : TimeProvider
 
     private sealed class Timer(TriggerClock clock, ITimer inner) : ITimer
     {
+        private readonly Lock _lock = new();
+
         public bool Change(TimeSpan dueTime, TimeSpan period)
         {
-            clock._dueTimes[this] = dueTime;
-            return inner.Change(dueTime, period);
+            // Under a lock, so that a test that sees the new due time fires the timer only after it has been set.
+            lock (_lock)
+            {
+                clock._dueTimes[this] = dueTime;
+                return inner.Change(dueTime, period);
+            }
         }
 
         public void Dispose()

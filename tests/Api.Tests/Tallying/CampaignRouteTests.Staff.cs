@@ -233,7 +233,7 @@ public sealed partial class CampaignRouteTests
         await PostAsync(campaign, $"readers/{KeyOf(lost)}/reopen");
         await campaign.SyncAsync(KeyOf(lost), new { unsent = "many" });
         using var admin = api.CreateClientWith();
-        var log = await admin.GetStringAsync("/api/audit/search?search=reopen".ToUri(), Stop);
+        var log = (await admin.WaitForAuditAsync("reopen")).ToJsonString();
         Assert.Contains("Marie", log, StringComparison.Ordinal);
         Assert.DoesNotContain(KeyOf(lost), log, StringComparison.Ordinal);
     }

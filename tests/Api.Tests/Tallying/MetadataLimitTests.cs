@@ -25,7 +25,7 @@ public sealed class MetadataLimitTests(SharedApiFactory api)
         Assert.InRange(refused.Headers.RetryAfter!.Delta!.Value.TotalSeconds, 1, 60);
         await TallyCampaign.ShouldRefuseAsync(refused, HttpStatusCode.TooManyRequests, "too_many_reads");
         await TallyCampaign.DataAsync(await ReadAsync(otherReader, excess));
-        var audit = await campaign.Staff.GetStringAsync("/api/audit/search?search=metadata".ToUri(), Cancel);
+        var audit = (await campaign.Staff.WaitForAuditAsync("metadata")).ToJsonString();
         Assert.Contains(await campaign.PublicIdAsync(reader), audit, StringComparison.Ordinal);
         Assert.DoesNotContain(reader, audit, StringComparison.Ordinal);
 

@@ -88,13 +88,12 @@ public sealed class WebhookRouteTests(PushApi api)
         );
         await SendAsync(HttpMethod.Put, path, s_body with { Name = "Shop" });
 
-        var (list, log) = (
-            await SendAsync(HttpMethod.Get, "/api/webhooks"),
-            await SendAsync(HttpMethod.Get, "/api/audit/search?search=webhooks")
+        var list = await SendAsync(HttpMethod.Get, "/api/webhooks");
+        var log = await api.Portal.GetUntilAsync("/api/audit/search?search=webhooks", page =>
+            page.ToJsonString().Contains("crm.invalid", StringComparison.Ordinal)
         );
         Assert.Equal("Shop", (string?)list["items"]![0]!["name"]);
         Assert.DoesNotMatch("whsec_", $"{list}");
-        Assert.Matches("crm.invalid", $"{log}");
         Assert.DoesNotMatch("whsec_|receivers-key", $"{log}");
         await SendAsync(HttpMethod.Delete, path);
         Assert.Equal("webhook_unknown", (string?)(await SendAsync(HttpMethod.Get, path))["code"]);

@@ -43,6 +43,7 @@ public sealed class ReminderTests
         await PassAsync(world, TimeSpan.FromMinutes(50));
         await UntilRemindedAsync(world, "there");
         Assert.Empty(await ListAsync(world, "later"));
+        await UntilScheduledAsync(world, s_start.AddMinutes(15));
         await PassAsync(world, TimeSpan.FromMinutes(30));
 
         await UntilRemindedAsync(world, "later");
@@ -76,6 +77,15 @@ public sealed class ReminderTests
             TimeSpan.FromMilliseconds(100),
             TestContext.Current.CancellationToken
         );
+
+    /// <summary>The grain sets the next reminder relative to the current time, so the clock must not jump before.</summary>
+    private static Task UntilScheduledAsync(MeetingWorld world, DateTimeOffset due)
+    {
+        var reminders = world.Cluster.Services.GetRequiredService<IReminderTable>();
+        return MeetingWorld.UntilAsync(async () =>
+            (await reminders.ReadRow(world.Meeting.GetGrainId(), Remind))!.StartAt >= due.UtcDateTime
+        );
+    }
 
     private static async Task PassAsync(MeetingWorld world, TimeSpan time)
     {

@@ -110,19 +110,26 @@ public sealed class WebhookTests : IAsyncLifetime
         _receiver.Status = 500;
         await PrintAsync("PIN001", "first");
         await PrintAsync("PIN002", "second");
-        var posts = new List<WebhookPost>();
-        for (var hook = await Hooks.FindAsync(Hook, Cancel); hook!.Enabled; )
+        await PassUntilAsync(async () =>
         {
-            var due = hook.RetryAt ?? _world.Now;
-            _world.PassSeconds(Math.Max(0, (due - _world.Now).TotalSeconds - 5));
-            await PassUntilAsync(async () => (hook = await Hooks.FindAsync(Hook, Cancel))!.Failures > posts.Count);
+            // Skip most of each wait. The last seconds pass in steps, in which an early retry would show.
+            var hook = await Hooks.FindAsync(Hook, Cancel);
+            var remaining = (hook!.RetryAt ?? _world.Now) - _world.Now;
+            _world.PassSeconds(Math.Max(0, remaining.TotalSeconds - 5));
+            return !hook.Enabled;
+        });
+
+        var posts = new List<WebhookPost>();
+        while (_receiver.Unread > 0)
+        {
             posts.Add(await _receiver.NextAsync());
-            Assert.True(long.Parse(posts[^1].Timestamp) >= due.ToUnixTimeSeconds());
         }
 
-        Assert.Equal(12, posts.Count);
+        int[] minimumWaits = [5, 30, 120, 600, 1_800, 3_600, 7_200, 14_400, 14_400, 21_600, 25_200];
+        var times = posts.Select(post => long.Parse(post.Timestamp)).ToList();
+        Assert.Equal(minimumWaits.Length + 1, posts.Count);
         Assert.Single(posts.DistinctBy(post => (post.Id, post.Body)));
-        Assert.True(long.Parse(posts[^1].Timestamp) - long.Parse(posts[0].Timestamp) >= TimeSpan.SecondsPerDay);
+        Assert.All(minimumWaits, (wait, index) => Assert.True(times[index + 1] - times[index] >= wait));
         var mail = Assert.Single(
             await Services.GetRequiredService<MailStore>().ClaimDueAsync(_world.Now, _world.Now, 10, Cancel)
         );

@@ -120,7 +120,7 @@ public sealed class GrainCluster : IAsyncDisposable
                 next += row.Period;
             }
 
-            return Clock.IsAwaited(next);
+            return Clock.IsAwaited(next, ReminderClock.TimerState);
         }
     }
 

@@ -6,6 +6,9 @@ namespace Actors.TestKit;
 /// </summary>
 internal sealed class ReminderClock(TimeProvider inner) : TimeProvider
 {
+    /// <summary>The state of this clock's timers, which distinguishes them from other timers of the test's clock.</summary>
+    public static object TimerState { get; } = new();
+
     public override long TimestampFrequency => inner.TimestampFrequency;
 
     public override TimeZoneInfo LocalTimeZone => inner.LocalTimeZone;
@@ -15,5 +18,10 @@ internal sealed class ReminderClock(TimeProvider inner) : TimeProvider
     public override long GetTimestamp() => inner.GetTimestamp();
 
     public override ITimer CreateTimer(TimerCallback callback, object? state, TimeSpan dueTime, TimeSpan period) =>
-        inner.CreateTimer(_ => ThreadPool.QueueUserWorkItem(queued => callback(queued), state), null, dueTime, period);
+        inner.CreateTimer(
+            _ => ThreadPool.QueueUserWorkItem(queued => callback(queued), state),
+            TimerState,
+            dueTime,
+            period
+        );
 }

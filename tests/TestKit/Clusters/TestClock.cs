@@ -8,11 +8,14 @@ namespace Actors.TestKit;
 /// </summary>
 public sealed class TestClock() : FakeTimeProvider(new DateTimeOffset(2026, 1, 5, 8, 0, 0, TimeSpan.Zero))
 {
-    private readonly ConcurrentDictionary<ITimer, DateTimeOffset> _waiting = new();
+    private readonly ConcurrentDictionary<Timer, DateTimeOffset> _waiting = new();
 
     /// <summary>Whether some timer is set to this time, or less than a millisecond before as Task.Delay rounds it.</summary>
-    public bool IsAwaited(DateTimeOffset time) =>
-        _waiting.Values.Any(due => due <= time && due > time.AddMilliseconds(-1));
+    /// <param name="state">If given, only timers that were created with this state count.</param>
+    public bool IsAwaited(DateTimeOffset time, object? state = null) =>
+        _waiting.Any(timer =>
+            (state is null || timer.Key.State == state) && timer.Value <= time && timer.Value > time.AddMilliseconds(-1)
+        );
 
     /// <inheritdoc/>
     public override ITimer CreateTimer(TimerCallback callback, object? state, TimeSpan dueTime, TimeSpan period)
@@ -32,6 +35,7 @@ public sealed class TestClock() : FakeTimeProvider(new DateTimeOffset(2026, 1, 5
         public Timer(TestClock clock, TimerCallback callback, object? state)
         {
             _clock = clock;
+            State = state;
             _inner = clock.CreateInner(_ =>
             {
                 if (_period > TimeSpan.Zero)
@@ -42,6 +46,8 @@ public sealed class TestClock() : FakeTimeProvider(new DateTimeOffset(2026, 1, 5
                 callback(state);
             });
         }
+
+        public object? State { get; }
 
         public bool Change(TimeSpan dueTime, TimeSpan period)
         {
