@@ -7,7 +7,7 @@ namespace Actors.Api;
 /// starts a cell after each of its own separators. So an apostrophe is inserted before a formula character at the
 /// start of a value, and also after every possible separator or line break inside it.
 /// </summary>
-/// <remarks>Workbooks need no escaping: <see cref="Workbook.TextOf"/> writes cells of the type text.</remarks>
+/// <remarks>Workbooks need no escaping, because <see cref="Workbook.TextOf"/> writes text cells.</remarks>
 internal static class CsvFormulas
 {
     /// <summary>Every control character counts as a separator too, including tab, CR and LF.</summary>
@@ -55,7 +55,10 @@ internal static class CsvFormulas
     private static bool IsSeparator(char character) =>
         char.IsControl(character) || Separators.Contains(character, StringComparison.Ordinal);
 
-    /// <summary>What may be stripped from the start of a cell. Apostrophes count, to keep escaping reversible.</summary>
+    /// <summary>
+    /// Returns true for characters that a spreadsheet may strip from the start of a cell. Apostrophes are included to
+    /// keep escaping reversible.
+    /// </summary>
     private static bool IsPadding(char character) =>
         character is '"' or '\''
         || char.IsWhiteSpace(character)

@@ -33,10 +33,11 @@ if (arguments.Command == ChaosCommand.Command)
     return await ChaosCommand.RunAsync(arguments);
 }
 
-// settings are read once; watching their files would mean to be told of every write to a database below the same folder
 string[] https = arguments.Parsed.GetResult(Commands.Https) is { Implicit: false }
     ? [$"--Https:Enabled={arguments.Parsed.GetValue(Commands.Https)}"]
     : [];
+
+// Configuration reload is off, because its file watcher would fire on every write to a database in the same folder.
 var builder = WebApplication.CreateSlimBuilder(
     new WebApplicationOptions
     {

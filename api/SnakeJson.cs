@@ -2,18 +2,20 @@ using System.Text.Encodings.Web;
 
 namespace Actors.Api;
 
-/// <summary>Answers as the older contracts have them: members in snake case, texts as they are, and their length said before.</summary>
+/// <summary>
+/// Writes JSON responses for the legacy APIs: snake_case names, minimal escaping and a Content-Length header.
+/// </summary>
 internal static class SnakeJson
 {
     public static readonly JsonSerializerOptions Options = new()
     {
         PropertyNamingPolicy = JsonNamingPolicy.SnakeCaseLower,
-        // what was taken to a depth of 64 is answered within something
+        // Request JSON may be 64 levels deep, and a response nests it inside an envelope.
         MaxDepth = 128,
         Encoder = JavaScriptEncoder.UnsafeRelaxedJsonEscaping,
     };
 
-    public static IResult Of(object value, int status = StatusCodes.Status200OK) => new Answer(value, status);
+    public static IResult Of(object value, int status = StatusCodes.Status200OK) => new SnakeJsonResult(value, status);
 
     public static byte[] Bytes(object value) => JsonSerializer.SerializeToUtf8Bytes(value, Options);
 
@@ -25,7 +27,7 @@ internal static class SnakeJson
         await context.Response.BodyWriter.WriteAsync(body, context.RequestAborted);
     }
 
-    private sealed class Answer(object value, int status) : IResult
+    private sealed class SnakeJsonResult(object value, int status) : IResult
     {
         public Task ExecuteAsync(HttpContext httpContext)
         {

@@ -13,15 +13,17 @@ Scenario[] scenarios =
 [
     new(
         "tally-http",
-        "durable tally events acknowledged per second over HTTP, 50 readers, batches of 1 and of 100, in one campaign and in 20 (arguments: rounds; postgres, for a server and a silo on PostgreSQL)",
+        "durable tally events acknowledged per second over HTTP, 50 readers, batches of 1 and of 100, in one "
+            + "campaign and in 20 (arguments: rounds; postgres, for an API process and a silo on PostgreSQL)",
         TallyOverHttp.RunAsync
     ),
-    new("tally-growth", "what an event costs when the log holds 1,000, 10,000 and 100,000", _ =>
+    new("tally-growth", "cost per event when the log holds 1,000, 10,000 and 100,000 events", _ =>
         TallyGrowth.RunAsync()
     ),
     new(
         "tally-push",
-        "from a scan on one connection to the push on another's, at 10 to 1,000 scans per second, beside a bare hub",
+        "latency from a scan on one connection to its push on another, at 10 to 1,000 scans per second, "
+            + "compared with a bare hub",
         PushLatency.RunAsync
     ),
     new("tally-catchup", "catch-up of a reader that missed 10,000 events; growth from 1,000 to 100,000 events", _ =>
@@ -29,104 +31,120 @@ Scenario[] scenarios =
     ),
     new(
         "console",
-        "100 scans a second without and with 50 open consoles; memory per console; a table of 100,000 people (argument: rounds with consoles)",
+        "100 scans a second without and with 50 open consoles; memory per console; a table of 100,000 people "
+            + "(argument: rounds with consoles)",
         OpenConsoles.RunAsync
     ),
     new(
         "answer-on-screen",
-        "from the first camera frame with a code to the answer on the screen (arguments: online or offline; both without)",
+        "from the first camera frame with a code to the result on screen (argument: online or offline; default: both)",
         AnswerOnScreen.RunAsync
     ),
     new(
         "phones",
-        "three phones in network namespaces without a server: from a scan at one door to the answer at another, beside the way over the server; a link at rest; 10,000 events made up (needs root)",
+        "three linked phones in network namespaces: latency from a scan at one door to the result at another, "
+            + "compared with syncing through the API; cost of an idle link; catch-up of 10,000 events (needs root)",
         _ => LinkedPhones.RunAsync()
     ),
     new(
         "chaos",
-        "the programs while silos are killed, frozen and cut off and the database restarted; ends with 1 when anything was lost or first twice (arguments: --kills N, --seed S)",
+        "random faults under load: silos killed, frozen and partitioned, database restarts; exits with 1 if a "
+            + "scan was lost or a ticket was admitted twice (arguments: --kills N, --seed S)",
         Chaos.RunAsync
     ),
     new(
         "faults",
-        "each long fault once under load: freezes, partitions, outages, a rolling restart, ten processes that start at once; ends with 1 when a check fails (arguments: names of faults; all without)",
+        "each long fault once under load: freezes, partitions, outages, a rolling restart, ten processes "
+            + "starting concurrently; exits with 1 if a check fails (arguments: fault names; default: all)",
         Faults.RunAsync
     ),
     new(
         "gossip",
-        "200 readers and 10,000 certificates on 2 silos: from an acknowledgement to the other pages, beside asking every 10 s",
+        "200 readers and 10,000 certificates on 2 silos: from an acknowledgement to the other pages, compared "
+            + "with polling every 10 s",
         _ => GossipBench.RunAsync()
     ),
     new(
         "gossip-wire",
-        "bytes between two silos per event, counted by relays; processor time of 1,000 connected pages at which nothing happens",
+        "bytes between two silos per event, counted by relays; CPU time for 1,000 idle connected pages",
         _ => GossipWire.RunAsync()
     ),
     new(
         "double-entry",
-        "two pages in Chromium that both let the same person in without a network: from the return of the second until both show it, beside asking every 10 s",
+        "two offline pages in Chromium admit the same person: time from the second reconnection until both "
+            + "show the double entry, compared with polling every 10 s",
         _ => DoubleEntry.RunAsync()
     ),
     new(
         "revocation",
-        "from throwing somebody out at one server to the end of his connection at another; what 1,000 connected pages cost there",
+        "time from revoking access at one API process to the disconnection at another; idle CPU for 1,000 "
+            + "connected pages",
         _ => Revocation.RunAsync()
     ),
-    new("print-uploads", "pins, and pins with a file of 189 KB, per second over HTTP", _ => PrintUploads.RunAsync()),
+    new("print-uploads", "file registrations per second, with and without a 189 KB upload", _ =>
+        PrintUploads.RunAsync()
+    ),
     new(
         "print-terminals",
-        "from POST /qr to the frame at 1, 100 and 1,000 terminals; memory of idle ones; 500 served again after kill -9",
+        "latency from POST /qr to the terminal with 1, 100 and 1,000 terminals; memory per idle terminal; "
+            + "reconnection of 500 after kill -9",
         _ => PrintTerminals.RunAsync()
     ),
     new(
         "print-cluster",
-        "the same on two silos and two servers, asked at the server that does not have the terminal; 500 served again after a server dies",
+        "print latency on two silos and two API processes, with the job and the terminal on different "
+            + "processes; failover of 500 terminals",
         _ => PrintCluster.RunAsync()
     ),
     new(
         "pdf-corpus",
-        "how often the check of uploads agrees with Poppler's pdfinfo, and how many cut copies it takes (argument: a folder of PDF files)",
+        "how often upload validation agrees with Poppler's pdfinfo, and how many truncated copies it accepts "
+            + "(argument: a folder of PDF files)",
         PdfCorpus.RunAsync
     ),
     new(
         "meetings",
-        "is-running for 1,000 meetings and the calls made to BigBlueButton meanwhile; creating and joining beside BigBlueButton's own time",
+        "is-running for 1,000 meetings and the calls made to BigBlueButton meanwhile; creating and joining "
+            + "compared with BigBlueButton's own time",
         _ => MeetingCalls.RunAsync()
     ),
     new(
         "meeting-moves",
-        "from the death of a BigBlueButton server with two people in a meeting until their old links have led both into another",
+        "time from a BigBlueButton server failure until both participants have rejoined on another with their "
+            + "existing links",
         _ => MeetingMoves.RunAsync()
     ),
     new(
         "push-crypto",
-        "messages of 200 bytes encrypted and signed per second on one thread, beside npm's web-push",
+        "messages of 200 bytes encrypted and signed per second on one thread, compared with npm's web-push",
         _ => PushCrypto.RunAsync()
     ),
     new(
         "push-deliveries",
-        "a message to 100,000 users: until its 202, until the push service has it all, and the same after a minute without that service (arguments: users; kill, for a server that is killed meanwhile)",
+        "a notification to 100,000 users: time to the 202 and to complete delivery, also after a one-minute "
+            + "push service outage (arguments: number of users; kill, to kill the API process during delivery)",
         PushDeliveries.RunAsync
     ),
     new(
         "permits",
-        "100,000 dossiers over HTTP: imported, all looked at for alerts, a month reported; checks of permits a second (argument: how many)",
+        "100,000 dossiers over HTTP: import, alert evaluation, monthly report, permit checks per second "
+            + "(argument: number of dossiers)",
         PermitOffice.RunAsync
     ),
     new(
         "permit-delays",
-        "how late an alert comes when its delay is over, with 100,000 open dossiers and a server killed meanwhile (argument: how many)",
+        "delay of time-based alerts with 100,000 open dossiers, after the API process was killed (argument: "
+            + "number of dossiers)",
         PermitDelays.RunAsync
     ),
     new(
         "permit-sheets",
-        "time and memory for the workbooks of 100,000 dossiers, alerts and a monthly report, beside npm's exceljs",
+        "time and memory for the workbooks of 100,000 dossiers, alerts and a monthly report, compared with "
+            + "npm's exceljs",
         PermitSheets.RunAsync
     ),
-    new("cold-start", "from starting the built program to its first answer; memory when idle", _ =>
-        ColdStart.RunAsync()
-    ),
-    new("log", "rows of the log of scans stored per second by callers in one process, on SQLite and on PostgreSQL", _ =>
+    new("cold-start", "time from process start to the first response; memory when idle", _ => ColdStart.RunAsync()),
+    new("log", "scan log rows stored per second by in-process callers, on SQLite and on PostgreSQL", _ =>
         LogAppends.RunAsync()
     ),
 ];

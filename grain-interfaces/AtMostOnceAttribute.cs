@@ -1,8 +1,8 @@
 namespace Actors;
 
 /// <summary>
-/// A grain's method that would do more, or answer otherwise, the second time. When a silo leaves or dies, servers repeat the calls
-/// that were under way; these they answer with 503 instead.
+/// Marks a grain method that must not be retried, because a second call would repeat its effect or return a different
+/// result. If a silo fails or leaves during such a call, the API process responds with 503 instead of retrying.
 /// </summary>
 [AttributeUsage(AttributeTargets.Method)]
 public sealed class AtMostOnceAttribute : Attribute;

@@ -10,22 +10,25 @@ using Actors.Webhooks;
 namespace Actors;
 
 /// <summary>
-/// Grains by what people and programs call them. A key has its kind before a colon: what looks like a hexadecimal number collapses
-/// in some stores, and logs hide pins and codes by it.
+/// Gets grain references from domain identifiers. Keys have the form <c>kind:id</c>. The prefix keeps storage providers
+/// from mistaking a key for a hexadecimal number, which could make keys collide, and lets the log formatter recognize
+/// and mask pins and codes.
 /// </summary>
 public static class GrainKeys
 {
-    /// <summary>Into how many counters guessers are divided, so that none holds all; everybody's count is one more.</summary>
+    /// <summary>
+    /// The number of attempt counter grains across which callers are spread. One more grain holds the global count.
+    /// </summary>
     private const int Shards = 16;
 
     public static ICampaignGrain GetCampaignGrain(this IGrainFactory grains, string slug) =>
         grains.GetGrain<ICampaignGrain>("campaign:" + slug);
 
-    /// <summary>The directory of a campaign's readers.</summary>
+    /// <summary>Gets the directory of a campaign's readers.</summary>
     public static IReaderDirectoryGrain GetReaderDirectoryGrain(this IGrainFactory grains, string slug) =>
         grains.GetGrain<IReaderDirectoryGrain>("campaign:" + slug);
 
-    /// <summary>The directory of a campaign's phones.</summary>
+    /// <summary>Gets the directory through which a campaign's phones connect to each other.</summary>
     public static IPeerDirectoryGrain GetPeerDirectoryGrain(this IGrainFactory grains, string slug) =>
         grains.GetGrain<IPeerDirectoryGrain>("campaign:" + slug);
 
@@ -41,44 +44,37 @@ public static class GrainKeys
     public static IReaderGrain GetReaderGrain(this IGrainFactory grains, Guid id) =>
         grains.GetGrainQuickly<IReaderGrain>($"reader:{id:N}");
 
-    /// <param name="grains">Where grains are.</param>
-    /// <param name="pin">As somebody typed it: case does not count.</param>
+    /// <summary>Gets a print file by its pin, ignoring case.</summary>
     public static IPrintFileGrain GetPrintFileGrain(this IGrainFactory grains, string pin) =>
         grains.GetGrainQuickly<IPrintFileGrain>("print-file:" + pin.ToUpperInvariant());
 
-    /// <param name="grains">Where grains are.</param>
-    /// <param name="id">The public id of the token that the terminal comes with.</param>
+    /// <summary>Gets a terminal by the public id of the token that it authenticates with.</summary>
     public static ITerminalGrain GetTerminalGrain(this IGrainFactory grains, string id) =>
         grains.GetGrain<ITerminalGrain>("terminal:" + id);
 
-    /// <param name="grains">Where grains are.</param>
-    /// <param name="text">The symbols, without the prefix of the settings.</param>
+    /// <summary>Gets a QR token by its text, without the configured prefix.</summary>
     public static IQrTokenGrain GetQrTokenGrain(this IGrainFactory grains, string text) =>
         grains.GetGrain<IQrTokenGrain>("qr-token:" + text);
 
     public static IPrintQuotaGrain GetPrintQuotaGrain(this IGrainFactory grains, long member) =>
         grains.GetGrain<IPrintQuotaGrain>(string.Create(CultureInfo.InvariantCulture, $"print-quota:{member}"));
 
-    /// <param name="grains">Where grains are.</param>
-    /// <param name="code">The code on the kiosk's screen, without dashes.</param>
+    /// <summary>Gets a pairing by the code shown on the terminal's screen, without dashes.</summary>
     public static IPairingGrain GetPairingGrain(this IGrainFactory grains, string code) =>
         grains.GetGrain<IPairingGrain>("pairing:" + code);
 
     public static IMeetingGrain GetMeetingGrain(this IGrainFactory grains, Guid id) =>
         grains.GetGrain<IMeetingGrain>($"meeting:{id:D}");
 
-    /// <param name="grains">Where grains are.</param>
-    /// <param name="name">The server's name in the settings.</param>
+    /// <summary>Gets a BigBlueButton server by its configured name.</summary>
     public static IBbbServerGrain GetBbbServerGrain(this IGrainFactory grains, string name) =>
         grains.GetGrain<IBbbServerGrain>("bbb-server:" + name);
 
-    /// <param name="grains">Where grains are.</param>
-    /// <param name="id">The portal's own id of the user, 1 to 128 characters of any kind.</param>
+    /// <summary>Gets a user by the id that the portal assigned, which is any string of 1 to 128 characters.</summary>
     public static IUserGrain GetUserGrain(this IGrainFactory grains, string id) =>
         grains.GetGrain<IUserGrain>("user:" + Encode(id));
 
-    /// <param name="grains">Where grains are.</param>
-    /// <param name="id">The portal's own id of the group, 1 to 128 characters of any kind.</param>
+    /// <summary>Gets a group by the id that the portal assigned, which is any string of 1 to 128 characters.</summary>
     public static IGroupGrain GetGroupGrain(this IGrainFactory grains, string id) =>
         grains.GetGrain<IGroupGrain>("group:" + Encode(id));
 
@@ -88,12 +84,11 @@ public static class GrainKeys
     public static IPushQueueGrain GetPushQueueGrain(this IGrainFactory grains, PushQueueKey key) =>
         grains.GetGrain<IPushQueueGrain>(key.ToString());
 
-    /// <summary>The statistics, of which there is one.</summary>
+    /// <summary>Gets the singleton grain that holds push statistics.</summary>
     public static IPushStatisticsGrain GetPushStatisticsGrain(this IGrainFactory grains) =>
         grains.GetGrain<IPushStatisticsGrain>("push-statistics");
 
-    /// <param name="grains">Where grains are.</param>
-    /// <param name="key">The dossier's name at the source: <c>{procedure}-{dossier}</c>.</param>
+    /// <summary>Gets a dossier by its key in the source system, in the form <c>{procedure}-{dossier}</c>.</summary>
     public static IDossierGrain GetDossierGrain(this IGrainFactory grains, string key) =>
         grains.GetGrain<IDossierGrain>("dossier:" + key);
 
@@ -103,32 +98,28 @@ public static class GrainKeys
     public static IReportGrain GetReportGrain(this IGrainFactory grains, ReportKey key) =>
         grains.GetGrain<IReportGrain>(key.ToString());
 
-    /// <param name="grains">Where grains are.</param>
-    /// <param name="kind">What is guessed.</param>
-    /// <param name="guesser">Who guesses; null for everybody together.</param>
-    public static IAttemptCounterGrain GetAttemptCounterGrain(
-        this IGrainFactory grains,
-        string kind,
-        string? guesser
-    ) =>
-        grains.GetGrain<IAttemptCounterGrain>(
-            string.Create(
-                CultureInfo.InvariantCulture,
-                $"attempts:{kind}:{guesser?.Sum(static character => character) % Shards ?? Shards}"
-            )
+    /// <summary>Gets the shard that counts a caller's failed attempts.</summary>
+    /// <param name="kind">The kind of secret that is being guessed.</param>
+    /// <param name="guesser">Identifies the caller, or null for the global count across all callers.</param>
+    public static IAttemptCounterGrain GetAttemptCounterGrain(this IGrainFactory grains, string kind, string? guesser)
+    {
+        var shard = guesser is null ? Shards : guesser.Sum(static character => character) % Shards;
+        return grains.GetGrain<IAttemptCounterGrain>(
+            string.Create(CultureInfo.InvariantCulture, $"attempts:{kind}:{shard}")
         );
+    }
 
     public static IWebhookGrain GetWebhookGrain(this IGrainFactory grains, string id) =>
         grains.GetGrain<IWebhookGrain>("webhook:" + id);
 
-    /// <summary>What a grain's key says after its kind.</summary>
+    /// <summary>Returns the grain's key without its <c>kind:</c> prefix.</summary>
     internal static string GetId(this IAddressable grain)
     {
         var key = grain.GetPrimaryKeyString();
         return key[(key.IndexOf(':', StringComparison.Ordinal) + 1)..];
     }
 
-    /// <summary>The same, where it is a portal's own id.</summary>
+    /// <summary>Returns the portal's user or group id, which the grain's key holds in Base64url.</summary>
     internal static string GetPortalId(this IAddressable grain) =>
         Encoding.UTF8.GetString(Base64Url.DecodeFromChars(grain.GetId()));
 
@@ -136,13 +127,14 @@ public static class GrainKeys
 }
 
 /// <summary>
-/// The key of a queue of deliveries: those of one push service, divided by users so that several are sent from at once.
+/// The key of a push delivery queue. Each push service has several queues, partitioned by user, so that they can send
+/// concurrently.
 /// </summary>
 /// <param name="Origin">The origin of the service's endpoints, such as <c>https://push.example.org</c>.</param>
-/// <param name="Part">Which part, from 0.</param>
+/// <param name="Part">The zero-based partition number.</param>
 public readonly record struct PushQueueKey(string Origin, int Part)
 {
-    /// <summary>Reads the id of a grain.</summary>
+    /// <summary>Parses a grain id of the form <c>{part}:{origin}</c>.</summary>
     public static PushQueueKey Parse(string id) =>
         new(
             id[(id.IndexOf(':', StringComparison.Ordinal) + 1)..],
@@ -158,7 +150,7 @@ public readonly record struct ReportKey(string Group, DateOnly Month)
 {
     private const string MonthForm = "yyyy-MM";
 
-    /// <summary>Reads the id of a grain.</summary>
+    /// <summary>Parses a grain id of the form <c>{yyyy-MM}:{group}</c>.</summary>
     public static ReportKey Parse(string id) =>
         new(
             id[(MonthForm.Length + 1)..],
@@ -169,10 +161,13 @@ public readonly record struct ReportKey(string Group, DateOnly Month)
         $"permit-report:{Month.ToString(MonthForm, CultureInfo.InvariantCulture)}:{Group}";
 }
 
-/// <summary>References to grains that are called hundreds of times a second.</summary>
+/// <summary>Creates references to grains that are called hundreds of times per second.</summary>
 internal static class GrainReferences
 {
-    /// <summary>As <c>GetGrain</c>, which looks for the grain's type by reflection at each call, a fifteenth of a scan's time.</summary>
+    /// <summary>
+    /// Gets a grain reference using a cached grain type. <c>GetGrain</c> resolves the type by reflection on every call,
+    /// which took about 7% of the time of a scan.
+    /// </summary>
     public static TGrain GetGrainQuickly<TGrain>(this IGrainFactory grains, string key)
         where TGrain : IGrainWithStringKey
     {

@@ -1,25 +1,34 @@
 namespace Actors;
 
-/// <summary>Counts the wrong guesses of some guessers for all servers of a cluster. In memory alone: what a silo's death forgets, a guesser gains once.</summary>
+/// <summary>
+/// Counts failed guesses for one shard of callers, so that rate limits apply across all API processes. The counts are
+/// kept only in memory and are reset if the silo fails.
+/// </summary>
 [Alias("actors.limits.attempt-counter")]
 public interface IAttemptCounterGrain : IGrainWithStringKey
 {
-    [ReadOnly, Alias("count")]
+    /// <summary>Returns a caller's recent failed attempts.</summary>
+    /// <param name="guesser">Identifies the caller. Empty for the global count.</param>
+    [ReadOnly, Alias("count"), Idempotent]
     Task<AttemptTally> CountAsync(string guesser);
 
-    [Alias("add")]
+    /// <summary>Records a failed attempt. A retry may count it twice, which only makes the limit stricter.</summary>
+    /// <param name="guesser">Identifies the caller. Empty for the global count.</param>
+    [Alias("add"), Idempotent]
     Task AddAsync(string guesser);
 }
 
-/// <summary>A sliding count: that of the window before, fading out, and that of this window.</summary>
-/// <param name="Elapsed">The part of this window that has passed, 0 to 1.</param>
+/// <summary>A sliding window count of failed attempts, estimated from two consecutive fixed windows.</summary>
+/// <param name="Before">The count in the previous window.</param>
+/// <param name="Now">The count in the current window.</param>
+/// <param name="Elapsed">The fraction of the current window that has elapsed, from 0 to 1.</param>
 [GenerateSerializer, Immutable, Alias("actors.limits.attempt-tally")]
 public sealed record AttemptTally(int Before, int Now, double Elapsed)
 {
-    /// <summary>Wrong guesses of late, as if spread evenly over each window.</summary>
+    /// <summary>The estimated count in the sliding window, assuming that attempts were evenly distributed.</summary>
     public double Value => (Before * (1 - Elapsed)) + Now;
 
-    /// <summary>How many windows must pass until the count is below the limit.</summary>
+    /// <summary>Returns the time until <see cref="Value"/> drops below the limit, measured in windows.</summary>
     public double WindowsUntilBelow(int limit) =>
         Now < limit
             ? Math.Max(0, 1 - ((limit - Now) / (double)Math.Max(1, Before)) - Elapsed)

@@ -1,32 +1,38 @@
 namespace Actors;
 
-/// <summary>A grain that tells live pages what changes.</summary>
+/// <summary>A grain that pushes its changes to connected pages through observers.</summary>
 public interface IWatchedGrain : IGrainWithStringKey
 {
     /// <summary>
-    /// Tells the pages of a process from now on, for a minute. The grain keeps that in memory, so the process says it again
+    /// Subscribes an observer for one minute. Subscriptions are kept only in memory, so the API process renews them
     /// every few seconds.
     /// </summary>
-    /// <param name="observer">The process, one object for each grain that its pages watch.</param>
-    /// <param name="known">The activation that answered last; another one tells how things stand at once.</param>
-    /// <returns>This activation. What happened between two of them nobody told: pages ask for what they missed.</returns>
-    [Alias("watch"), AlwaysInterleave]
+    /// <param name="observer">The observer. An API process has one for each grain that its pages watch.</param>
+    /// <param name="known">
+    /// The activation id that the previous call returned. If it differs, the grain pushes its current state
+    /// immediately.
+    /// </param>
+    /// <returns>
+    /// The id of the current activation. If it has changed, pushes may have been missed and pages must fetch them.
+    /// </returns>
+    [Alias("watch"), Idempotent, AlwaysInterleave]
     Task<Guid> WatchAsync(IPushObserver observer, Guid known);
 
-    [Alias("unwatch"), AlwaysInterleave]
+    /// <summary>Unsubscribes an observer. Does nothing if it is not subscribed.</summary>
+    [Alias("unwatch"), Idempotent, AlwaysInterleave]
     Task UnwatchAsync(IPushObserver observer);
 }
 
-/// <summary>The pages of one process that watch a grain.</summary>
+/// <summary>Receives a grain's pushes on behalf of the pages connected to one API process.</summary>
 [Alias("actors.push-observer")]
 public interface IPushObserver : IGrainObserver
 {
-    /// <summary>Takes what they are told. It is a hint and may be lost: nothing depends on it.</summary>
-    /// <param name="push">One of the records that the grain's capability has for it.</param>
+    /// <summary>Delivers a push. Delivery is best effort, so correctness must not depend on it.</summary>
+    /// <param name="push">The update. Each capability defines its own <see cref="Push"/> types.</param>
     [Alias("push"), OneWay]
     Task OnPushAsync(Push push);
 }
 
-/// <summary>What live pages are told.</summary>
+/// <summary>The base type for live updates that grains send to connected pages.</summary>
 [GenerateSerializer, Immutable, Alias("actors.push")]
 public abstract record Push;

@@ -3,7 +3,7 @@ using System.Runtime.InteropServices;
 namespace Actors;
 
 /// <inheritdoc cref="IAttemptCounterGrain"/>
-// For as long as a guess counts: two windows, and a little.
+// An attempt counts for up to two 10-minute windows, so the activation must stay in memory slightly longer than that.
 [CollectionAgeLimit(Minutes = 25)]
 internal sealed class AttemptCounterGrain(TimeProvider time) : Grain, IAttemptCounterGrain
 {
@@ -19,8 +19,8 @@ internal sealed class AttemptCounterGrain(TimeProvider time) : Grain, IAttemptCo
     }
 }
 
-/// <summary>Wrong guesses by guesser over sliding windows, bounded in memory. Not for several threads at once.</summary>
-/// <param name="capacity">How many guessers are remembered at most.</param>
+/// <summary>Counts failed attempts per caller over a sliding window, with bounded memory. Not thread-safe.</summary>
+/// <param name="capacity">The maximum number of callers to track.</param>
 internal sealed class AttemptTable(TimeProvider time, int capacity)
 {
     public static readonly TimeSpan Window = TimeSpan.FromMinutes(10);
@@ -33,7 +33,10 @@ internal sealed class AttemptTable(TimeProvider time, int capacity)
         return _entries.GetValueOrDefault(guesser).At(window, elapsed);
     }
 
-    /// <param name="isKept">Whether it stays when there are too many guessers: a count of all of them together.</param>
+    /// <summary>Records a failed attempt.</summary>
+    /// <param name="isKept">
+    /// Whether the entry is exempt from eviction when the table is full, like a global count.
+    /// </param>
     public void Add(string guesser, bool isKept = false)
     {
         var (window, elapsed) = Position();
@@ -50,8 +53,9 @@ internal sealed class AttemptTable(TimeProvider time, int capacity)
     {
         foreach (var (guesser, entry) in _entries)
         {
-            // so many guess that the limit for all of them together holds
-            if (entry.Window < window - 1 || (_entries.Count >= capacity && !entry.IsKept))
+            // Evicting a live entry is safe: with this many callers, the global limit already applies.
+            var isExpired = entry.Window < window - 1;
+            if (isExpired || (_entries.Count >= capacity && !entry.IsKept))
             {
                 _entries.Remove(guesser);
             }

@@ -6,17 +6,21 @@ using System.Text.Unicode;
 namespace Actors;
 
 /// <summary>
-/// Turns the text of other programs into UTF-8. What is valid UTF-8 is that, since many clients declare Latin-1 whatever they send;
-/// else the declared charset counts. Without one, UTF-16 and Windows-1252 are recognised.
+/// Converts incoming text to UTF-8. Valid UTF-8 is always treated as UTF-8, because many clients declare Latin-1
+/// regardless of what they send. Otherwise the declared charset is used. If none is declared, UTF-16 and Windows-1252
+/// are detected.
 /// </summary>
 internal sealed partial class Charset(Encoding? declared)
 {
     public const string Unreadable =
-        "The text is not in UTF-8 or the declared charset. Save it as UTF-8, or name its charset in Content-Type.";
+        "The text is not in UTF-8 or the declared charset. Save it as UTF-8, or specify its charset in Content-Type.";
 
     private static readonly Encoding s_western = CodePagesEncodingProvider.Instance.GetEncoding(1252)!;
 
-    /// <summary>The charset of this name, which may be missing; null for an unknown name.</summary>
+    /// <summary>
+    /// Creates a converter for a charset name, or returns null if the name is unknown. A null or empty name means that
+    /// no charset was declared.
+    /// </summary>
     public static Charset? Named(string? name)
     {
         try
@@ -29,34 +33,39 @@ internal sealed partial class Charset(Encoding? declared)
             var encoding = string.IsNullOrEmpty(name)
                 ? null
                 : CodePagesEncodingProvider.Instance.GetEncoding(name) ?? Encoding.GetEncoding(name);
-            // as in the WHATWG Encoding standard
+            // The WHATWG Encoding Standard treats both names as Windows-1252.
             return new(encoding?.WebName is "iso-8859-1" or "us-ascii" ? s_western : encoding);
         }
-        catch (Exception failure) when (failure is ArgumentException or NotSupportedException)
+        catch (Exception exception) when (exception is ArgumentException or NotSupportedException)
         {
             return null;
         }
     }
 
-    /// <summary>The body without a byte order mark and with ASCII as ASCII, to be cut into lines or fields for <see cref="TryToUtf8"/>.</summary>
+    /// <summary>
+    /// Returns the body as an ASCII-compatible stream without a byte order mark. The caller splits it into lines or
+    /// fields and converts each with <see cref="TryToUtf8"/>.
+    /// </summary>
     public async ValueTask<Stream> OpenAsync(Stream body, CancellationToken cancellationToken)
     {
         var pipe = PipeReader.Create(body, new StreamPipeReaderOptions(bufferSize: 64 << 10, leaveOpen: true));
         var start = (await pipe.ReadAtLeastAsync(4, cancellationToken)).Buffer;
-        var (wide, mark) = Sniff(start);
-        pipe.AdvanceTo(start.GetPosition(mark));
-        return wide is null ? pipe.AsStream() : Encoding.CreateTranscodingStream(pipe.AsStream(), wide, Encoding.UTF8);
+        var (multiByte, bomLength) = Sniff(start);
+        pipe.AdvanceTo(start.GetPosition(bomLength));
+        return multiByte is null
+            ? pipe.AsStream()
+            : Encoding.CreateTranscodingStream(pipe.AsStream(), multiByte, Encoding.UTF8);
     }
 
     /// <summary>Converts a whole body.</summary>
     public bool TryRead(ReadOnlySequence<byte> body, out ReadOnlyMemory<byte> utf8)
     {
-        var (wide, mark) = Sniff(body);
-        var bytes = body.Slice(mark).ToArray();
-        return TryToUtf8(wide is null ? bytes : Encoding.Convert(wide, Encoding.UTF8, bytes), out utf8);
+        var (multiByte, bomLength) = Sniff(body);
+        var bytes = body.Slice(bomLength).ToArray();
+        return TryToUtf8(multiByte is null ? bytes : Encoding.Convert(multiByte, Encoding.UTF8, bytes), out utf8);
     }
 
-    /// <summary>Converts a line or a field; false when that would be a guess.</summary>
+    /// <summary>Converts a line or a field. Returns false if its encoding cannot be determined reliably.</summary>
     public bool TryToUtf8(ReadOnlyMemory<byte> bytes, out ReadOnlyMemory<byte> utf8)
     {
         if (Utf8.IsValid(bytes.Span))
@@ -70,8 +79,10 @@ internal sealed partial class Charset(Encoding? declared)
         return declared?.IsSingleByte ?? !NotWestern().IsMatch(text);
     }
 
-    /// <summary>The encoding if it is neither UTF-8 nor of single bytes, and the length of the byte order mark.</summary>
-    private (Encoding? Wide, int Mark) Sniff(ReadOnlySequence<byte> start) =>
+    /// <summary>
+    /// Detects the encoding and the length of the byte order mark. The encoding is null for UTF-8 and single-byte text.
+    /// </summary>
+    private (Encoding? MultiByte, int BomLength) Sniff(ReadOnlySequence<byte> start) =>
         start.Slice(0, Math.Min(4, start.Length)).ToArray() switch
         {
             [0xEF, 0xBB, 0xBF, ..] => (null, 3),
@@ -84,11 +95,13 @@ internal sealed partial class Charset(Encoding? declared)
         };
 
     /// <summary>
-    /// How other charsets look when read as Windows-1252: unassigned bytes; words of accented letters alone (Cyrillic, Greek);
-    /// signs or a capital Ž inside a word (Polish, DOS, Mac); pieces of UTF-8.
+    /// Matches typical results of decoding another charset as Windows-1252: unassigned bytes, words made only of
+    /// accented letters (Cyrillic, Greek), symbols or a capital Ž inside a word (Polish, DOS, Mac), and UTF-8
+    /// fragments.
     /// </summary>
     [GeneratedRegex(
-        @"[\u0080-\u009F]|[À-ÿ]{4}|\b([À-ÿ]{3}|[À-ÆÈ-ß][À-ÿ])\b|[A-Za-z][³¹¿±‚ƒ„†‡ˆ‰]+[a-zà-ÿ]|[£ƒ¯][a-z]{2}|[a-z]{3}[³¹]|[A-Z][ŽŸ][a-z]|[a-z][ŽŠŸ‚]|Ã[\u00A0-¿]",
+        @"[\u0080-\u009F]|[À-ÿ]{4}|\b([À-ÿ]{3}|[À-ÆÈ-ß][À-ÿ])\b|[A-Za-z][³¹¿±‚ƒ„†‡ˆ‰]+[a-zà-ÿ]|[£ƒ¯][a-z]{2}"
+            + @"|[a-z]{3}[³¹]|[A-Z][ŽŸ][a-z]|[a-z][ŽŠŸ‚]|Ã[\u00A0-¿]",
         RegexOptions.NonBacktracking | RegexOptions.ExplicitCapture
     )]
     private static partial Regex NotWestern();

@@ -2,7 +2,10 @@ using System.Diagnostics.Metrics;
 
 namespace Actors;
 
-/// <summary>Counters that exist before their first event: Prometheus sees no increase in a series that begins at 1.</summary>
+/// <summary>
+/// Creates counters that report zero before their first event. Prometheus detects no increase in a series that starts
+/// at 1.
+/// </summary>
 internal static class Counters
 {
     public static Counter<long> CreateCounterAtZero(
@@ -26,7 +29,10 @@ internal static class Counters
         return counter;
     }
 
-    /// <param name="outcome">A constant or the name of an enumeration's member, never an id.</param>
+    /// <summary>Increments the counter for an outcome.</summary>
+    /// <param name="outcome">
+    /// A constant or an enum member name. Never an id, which would create unbounded series.
+    /// </param>
     public static void Count(this Counter<long> counter, string outcome) => counter.Add(1, Tag(outcome));
 
     private static KeyValuePair<string, object?> Tag(string outcome) => new("outcome", outcome);

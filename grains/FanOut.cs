@@ -3,7 +3,11 @@ using System.Runtime.ExceptionServices;
 
 namespace Actors;
 
-/// <summary>Many calls, so many at a time. A failed call does not stop the others, but an outage ends them all.</summary>
+/// <summary>
+/// Runs a call for each of many items with bounded concurrency. A failed call does not stop the others, unless so many
+/// fail that an outage is likely.
+/// </summary>
+/// <param name="limit">The maximum number of concurrent calls.</param>
 internal sealed class FanOut(int limit)
 {
     /// <summary>No more calls start after this many failures. Bad items do not count.</summary>
@@ -14,7 +18,9 @@ internal sealed class FanOut(int limit)
     private int _outages;
     private long _count;
 
-    /// <returns>How many calls returned true.</returns>
+    /// <summary>
+    /// Runs a call for each item and counts the calls that return true. Failures are thrown at the end.
+    /// </summary>
     public static async Task<long> CountAsync<T>(
         IReadOnlyCollection<T> items,
         int limit,
@@ -48,7 +54,10 @@ internal sealed class FanOut(int limit)
     public static Task StepsAsync(IReadOnlyCollection<Func<Task>> steps, CancellationToken cancellationToken) =>
         EachAsync(steps, step => step(), cancellationToken);
 
-    /// <summary>Calls for items as they come, those of one key in their order; the first failure ends all.</summary>
+    /// <summary>
+    /// Processes a stream of items concurrently, preserving the order of items that have the same key. Stops at the
+    /// first failure.
+    /// </summary>
     public static Task InOrderAsync<T, TKey>(
         IAsyncEnumerable<T> items,
         Func<T, TKey> keyOf,
@@ -60,29 +69,37 @@ internal sealed class FanOut(int limit)
     {
         var latest = new ConcurrentDictionary<TKey, Task>();
         var started = items.Select(item =>
-            KeyValuePair.Create(
-                keyOf(item),
-                latest[keyOf(item)] = AfterAsync(latest.GetValueOrDefault(keyOf(item)), item)
-            )
-        );
+        {
+            var key = keyOf(item);
+            var task = AfterAsync(latest.GetValueOrDefault(key), item);
+            latest[key] = task;
+            return KeyValuePair.Create(key, task);
+        });
         return Parallel.ForEachAsync(
             started,
             new ParallelOptions { MaxDegreeOfParallelism = limit, CancellationToken = cancellationToken },
-            async (one, stop) =>
+            async (entry, loopCancellation) =>
             {
-                await one.Value.WaitAsync(stop);
-                latest.TryRemove(one);
+                await entry.Value.WaitAsync(loopCancellation);
+                latest.TryRemove(entry);
             }
         );
 
-        async Task AfterAsync(Task? before, T item)
+        async Task AfterAsync(Task? previous, T item)
         {
-            await (before ?? Task.CompletedTask).WaitAsync(cancellationToken);
+            if (previous is not null)
+            {
+                await previous.WaitAsync(cancellationToken);
+            }
+
             await call(item);
         }
     }
 
-    /// <summary>Calls for each item; what fails is told by <see cref="End"/>, or at once when it is an outage.</summary>
+    /// <summary>
+    /// Runs a call for each item. Failures are collected and thrown by <see cref="End"/>, unless they reach
+    /// <see cref="MaxFailures"/>, in which case this method throws.
+    /// </summary>
     public async Task RunAsync<T>(
         IReadOnlyCollection<T> items,
         Func<T, Task<bool>> call,
@@ -108,12 +125,12 @@ internal sealed class FanOut(int limit)
                         Interlocked.Increment(ref _count);
                     }
                 }
-                catch (Exception failure)
-                    when (failure is not OutOfMemoryException && !cancellationToken.IsCancellationRequested)
+                catch (Exception exception)
+                    when (exception is not OutOfMemoryException && !cancellationToken.IsCancellationRequested)
                 {
-                    Interlocked.CompareExchange(ref _first, failure, comparand: null);
+                    Interlocked.CompareExchange(ref _first, exception, comparand: null);
                     Interlocked.Increment(ref _failures);
-                    if (!Failures.IsBadItem(failure))
+                    if (!Failures.IsBadItem(exception))
                     {
                         Interlocked.Increment(ref _outages);
                     }
@@ -122,8 +139,10 @@ internal sealed class FanOut(int limit)
         }
     }
 
-    /// <summary>How many calls returned true, once all were made.</summary>
-    /// <exception cref="InvalidOperationException">Some failed; a single one is thrown as it was.</exception>
+    /// <summary>Returns how many calls returned true, or throws if any call failed.</summary>
+    /// <exception cref="InvalidOperationException">
+    /// Several calls failed. If only one failed, its exception is rethrown instead.
+    /// </exception>
     public long End()
     {
         if (_failures > 1)

@@ -1,16 +1,19 @@
 namespace Actors;
 
-/// <summary>The one way in which grains write.</summary>
+/// <summary>
+/// Helpers that grains use for all writes. A failed write deactivates the grain, so that it does not serve state that
+/// was never stored.
+/// </summary>
 internal static class GrainStateExtensions
 {
-    /// <summary>Makes <paramref name="next"/> the stored state; once that failed, no turn answers from this activation any more.</summary>
+    /// <summary>Sets the state to <paramref name="next"/> and writes it. Deactivates the grain on failure.</summary>
     public static Task StoreAsync<TState>(this IGrainBase grain, IPersistentState<TState> state, TState next)
     {
         state.State = next;
         return grain.OrDeactivateAsync(state.WriteStateAsync);
     }
 
-    /// <summary>Runs a write; a failure, whose effect is unknown, ends the activation.</summary>
+    /// <summary>Runs a write and deactivates the grain if it fails, because its outcome is then unknown.</summary>
     public static async Task OrDeactivateAsync(this IGrainBase grain, Func<Task> write)
     {
         try

@@ -3,16 +3,16 @@ using AnyAscii;
 namespace Actors;
 
 /// <summary>
-/// How names and labels are compared: by letters and digits alone, without case and accents, composed or not.
-/// Pages do the same in <c>web/src/shared/names.ts</c>; <c>tests/names.json</c> holds both to the same answers.
+/// Normalizes names and labels for comparison. Only letters and digits count. Case, accents and Unicode composition
+/// are ignored. <c>web/src/shared/names.ts</c> has the same logic, and both are tested against <c>tests/names.json</c>.
 /// </summary>
-/// <remarks>The programs run without ICU, where <see cref="string.Normalize()"/> decomposes nothing.</remarks>
+/// <remarks><see cref="string.Normalize()"/> is not used because it does not decompose text without ICU.</remarks>
 internal static class NameKey
 {
     private const string MarkedCyrillic = "ЁЙЇЎЀЍЃЌ";
     private const string PlainCyrillic = "ЕИІУЕИГК";
 
-    /// <summary>What is equal for two spellings of a name; a text without letters and digits is its own key.</summary>
+    /// <summary>Returns the comparison key of a name. Text without letters or digits is only trimmed.</summary>
     public static string Of(string text)
     {
         var key = new StringBuilder(text.Length);
@@ -32,11 +32,8 @@ internal static class NameKey
             else
             {
                 var other = letter.ToString();
-                key.Append(
-                    MarkedCyrillic.IndexOf(other, StringComparison.Ordinal) is >= 0 and var at
-                        ? PlainCyrillic.AsSpan(at, 1)
-                        : other
-                );
+                var index = MarkedCyrillic.IndexOf(other, StringComparison.Ordinal);
+                key.Append(index >= 0 ? PlainCyrillic.AsSpan(index, 1) : other);
             }
         }
 
@@ -45,7 +42,9 @@ internal static class NameKey
 
     public static bool AreSame(string one, string other) => Of(one) == Of(other);
 
-    /// <summary>With their extensions, ligatures and full-width forms.</summary>
+    /// <summary>
+    /// Returns whether a letter is Latin or Greek, including extended, ligature and full-width forms.
+    /// </summary>
     private static bool IsLatinOrGreek(Rune letter) =>
         letter.Value is < 0x400 or (>= 0x1E00 and <= 0x1FFF) or (>= 0xFB00 and <= 0xFB06) or (>= 0xFF10 and <= 0xFF5A);
 }

@@ -2,8 +2,10 @@ using Actors.Operations;
 
 namespace Actors;
 
-/// <summary>Work that a process repeats as long as it runs. A round that fails is logged, and the next one runs all the same.</summary>
-/// <param name="first">How long after the start the first round runs; null for one interval.</param>
+/// <summary>
+/// The base class for background jobs that run on a timer. A failed run is logged and the job continues.
+/// </summary>
+/// <param name="first">The delay before the first run, or null to wait for one interval.</param>
 internal abstract partial class PeriodicService(
     TimeSpan interval,
     TimeProvider time,
@@ -18,7 +20,7 @@ internal abstract partial class PeriodicService(
     private volatile JobProblem? _failing;
     private volatile JobProblem? _currentRound;
 
-    /// <summary>A round that does not finish, or repeated failures; null if the job works.</summary>
+    /// <summary>Describes a stalled run or repeated failures. Null if the job is healthy.</summary>
     public JobProblem? CurrentProblem
     {
         get
@@ -50,12 +52,12 @@ internal abstract partial class PeriodicService(
                 await RunOnceAsync(stoppingToken);
                 _failing = null;
             }
-            catch (Exception failure)
-                when (failure is not OutOfMemoryException && !stoppingToken.IsCancellationRequested)
+            catch (Exception exception)
+                when (exception is not OutOfMemoryException && !stoppingToken.IsCancellationRequested)
             {
                 var since = _failing?.Since ?? time.GetUtcNow();
                 var count = (_failing?.Count ?? 0) + 1;
-                _failing = new(GetType().Name, JobProblemKind.Failing, since, count, failure.GetType().Name);
+                _failing = new(GetType().Name, JobProblemKind.Failing, since, count, exception.GetType().Name);
 
                 // Without early retries, an hourly job would fail for hours before it is reported.
                 if (count < FailuresBeforeReport && interval > s_retryDelay)
@@ -63,7 +65,7 @@ internal abstract partial class PeriodicService(
                     timer.Period = s_retryDelay;
                 }
 
-                LogFailed(log, failure, timer.Period);
+                LogFailed(log, exception, timer.Period);
             }
             finally
             {
@@ -72,6 +74,6 @@ internal abstract partial class PeriodicService(
         }
     }
 
-    [LoggerMessage(Level = LogLevel.Warning, Message = "This round failed; the next one runs within {Interval}.")]
-    private static partial void LogFailed(ILogger logger, Exception failure, TimeSpan interval);
+    [LoggerMessage(Level = LogLevel.Warning, Message = "The background job failed and will retry within {Interval}.")]
+    private static partial void LogFailed(ILogger logger, Exception exception, TimeSpan interval);
 }

@@ -1,13 +1,19 @@
 namespace Actors;
 
-/// <summary>Repeats commands that carry an id: a lost answer says nothing about whether the command was obeyed.</summary>
+/// <summary>
+/// Retries grain calls with exponential backoff. The calls must be idempotent, because a call whose response was lost
+/// may already have been executed.
+/// </summary>
 internal static class Retry
 {
     private static readonly TimeSpan FirstPause = TimeSpan.FromMilliseconds(20);
     private static readonly TimeSpan LongestPause = TimeSpan.FromMilliseconds(250);
 
-    /// <summary>Sends until an answer comes or the time is over; then the last failure goes to the caller, who answers 503.</summary>
-    /// <param name="command">Sends the command; it must be the same each time, id included.</param>
+    /// <summary>
+    /// Retries a call after transient errors until it succeeds or the timeout expires. The last error is then thrown,
+    /// and the API reports it as 503.
+    /// </summary>
+    /// <param name="command">Makes the call. Every attempt must send the same command with the same id.</param>
     public static async Task<T> UntilAnsweredAsync<T>(
         Func<CancellationToken, Task<T>> command,
         TimeSpan deadline,
@@ -16,23 +22,24 @@ internal static class Retry
     )
     {
         var end = time.GetUtcNow() + deadline;
-        for (var pause = FirstPause; ; pause = TimeSpan.FromTicks(Math.Min(pause.Ticks * 2, LongestPause.Ticks)))
+        for (var delay = FirstPause; ; delay = TimeSpan.FromTicks(Math.Min(delay.Ticks * 2, LongestPause.Ticks)))
         {
             try
             {
-                // a call that gets no answer has the time that is left, not Orleans' own
-                var left = end - time.GetUtcNow();
+                // Limit the attempt to the remaining time instead of waiting for the Orleans response timeout.
+                var remaining = end - time.GetUtcNow();
                 return await command(cancellationToken)
-                    .WaitAsync(left > TimeSpan.Zero ? left : TimeSpan.Zero, time, cancellationToken);
+                    .WaitAsync(remaining > TimeSpan.Zero ? remaining : TimeSpan.Zero, time, cancellationToken);
             }
-            catch (Exception failure) when (IsUnknown(failure) && time.GetUtcNow() + pause < end)
+            catch (Exception exception) when (IsUnknown(exception) && time.GetUtcNow() + delay < end)
             {
-                // half to all of it, so that many callers do not come back at the same moment
-                await Task.Delay(pause * ((1 + Random.Shared.NextDouble()) / 2), time, cancellationToken);
+                // Wait for 50% to 100% of the delay, so that callers do not all retry at the same moment.
+                var jitter = (1 + Random.Shared.NextDouble()) / 2;
+                await Task.Delay(delay * jitter, time, cancellationToken);
             }
         }
     }
 
-    /// <summary>Whether it is unknown if the command was obeyed, or it was not, and may be sent again.</summary>
-    public static bool IsUnknown(Exception failure) => failure is TimeoutException or OrleansException;
+    /// <summary>Returns whether an error is transient. The failed call may or may not have been executed.</summary>
+    public static bool IsUnknown(Exception exception) => exception is TimeoutException or OrleansException;
 }

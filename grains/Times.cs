@@ -3,10 +3,13 @@ using System.Text.Json.Serialization.Metadata;
 
 namespace Actors;
 
-/// <summary>Times in requests and answers: seconds since the Unix epoch in tallies, ISO 8601 in what people enter.</summary>
+/// <summary>Parses and formats times for the API. Scans use Unix seconds, and user input uses ISO 8601.</summary>
 internal static class Times
 {
+    /// <summary>9999-12-31T23:59:59Z in Unix seconds.</summary>
     private const double MaxSeconds = 253402300799;
+    private const int MaxFractionDigits = 7;
+    private const int MaxTextLength = 40;
 
     private static readonly string[] Formats =
     [
@@ -18,26 +21,32 @@ internal static class Times
         select day + hour + offset,
     ];
 
-    /// <summary>Seconds of a reader's clock; a clock that shows an impossible time is not refused, its scans count by our clock.</summary>
+    /// <summary>
+    /// Converts Unix seconds from a reader's clock. Out-of-range values are clamped rather than rejected, so that scans
+    /// from a reader with a broken clock are still accepted.
+    /// </summary>
     public static DateTimeOffset FromSeconds(double seconds) =>
         DateTimeOffset.UnixEpoch.AddTicks(
             (long)(Math.Clamp(double.IsNaN(seconds) ? 0 : seconds, 0, MaxSeconds) * 1_000_000d)
                 * TimeSpan.TicksPerMicrosecond
         );
 
-    /// <summary>Seconds with up to six decimals.</summary>
+    /// <summary>Converts a time to Unix seconds with microsecond precision.</summary>
     public static decimal ToSeconds(DateTimeOffset time) =>
         (time - DateTimeOffset.UnixEpoch).Ticks / TimeSpan.TicksPerMicrosecond / 1_000_000m;
 
-    /// <summary>A moment in UTC to the second, as ISO 8601, or null.</summary>
+    /// <summary>Formats a time as ISO 8601 in UTC, to the second. Returns null for null.</summary>
     public static string? Format(DateTimeOffset? time) =>
         time?.UtcDateTime.ToString("yyyy-MM-dd'T'HH:mm:ss'Z'", CultureInfo.InvariantCulture);
 
-    /// <summary>What the clocks of a zone show at a moment.</summary>
+    /// <summary>Converts an instant to local time in a time zone.</summary>
     public static DateTime LocalOf(this TimeZoneInfo zone, DateTimeOffset time) =>
         TimeZoneInfo.ConvertTime(time, zone).DateTime;
 
-    /// <summary>When the clocks of a zone show a time: an hour later if they skip it in spring, the second time if they repeat it in autumn.</summary>
+    /// <summary>
+    /// Converts a local time to an instant. A time skipped by daylight saving time moves one hour forward, and an
+    /// ambiguous time resolves to its second occurrence.
+    /// </summary>
     public static DateTimeOffset InstantOf(this TimeZoneInfo zone, DateTime local)
     {
         var real = zone.IsInvalidTime(local) ? local.AddHours(1) : local;
@@ -47,9 +56,11 @@ internal static class Times
         );
     }
 
-    /// <summary>Reads ISO 8601, from 1970 on. A date alone is its first moment; empty is none.</summary>
-    /// <param name="zone">The zone of a time that has no offset.</param>
-    /// <param name="more">Formats that a source has besides.</param>
+    /// <summary>
+    /// Parses an ISO 8601 time from 1970 onwards. A date without a time means midnight, and empty text yields null.
+    /// </summary>
+    /// <param name="zone">The time zone to assume if the text has no offset.</param>
+    /// <param name="more">Additional formats to accept.</param>
     public static bool TryParse(
         string? text,
         TimeZoneInfo zone,
@@ -63,14 +74,16 @@ internal static class Times
             return true;
         }
 
-        // more than seven decimals, as some programs write them, are more than any clock here has
         text = text.Trim().ToUpperInvariant().Replace(',', '.');
+
+        // Some clients send more fractional digits than DateTime can parse, so drop the excess.
         var point = text.IndexOf('.', StringComparison.Ordinal);
         var decimals = point < 0 ? 0 : text.Skip(point + 1).TakeWhile(char.IsAsciiDigit).Count();
-        var exact = decimals > 7 ? text.Remove(point + 8, decimals - 7) : text;
+        var excessDigits = decimals - MaxFractionDigits;
+        var exact = excessDigits > 0 ? text.Remove(point + 1 + MaxFractionDigits, excessDigits) : text;
         string[] formats = [.. Formats, .. more];
         if (
-            text.Length > 40
+            text.Length > MaxTextLength
             || !DateTime.TryParseExact(
                 exact,
                 formats,
@@ -83,7 +96,7 @@ internal static class Times
             return false;
         }
 
-        // the first moment of the calendar is how some programs write none
+        // Some clients send 0001-01-01 to mean "no value". Any other time before 1970 is invalid.
         if (parsed < DateTime.UnixEpoch)
         {
             return parsed == DateTime.MinValue;
@@ -95,14 +108,16 @@ internal static class Times
     }
 }
 
-/// <summary>Times in bodies, by the same rules. Serializer options name the zone by <see cref="In"/>.</summary>
+/// <summary>
+/// Reads and writes JSON times by the rules of <see cref="Times"/>. Use <see cref="In"/> to set the default time zone.
+/// </summary>
 internal sealed class TimeConverter : JsonConverter<DateTimeOffset?>
 {
     public const string Hint = "A time is ISO 8601, such as 2027-07-01T10:00:00+02:00.";
 
     private TimeZoneInfo Zone { get; init; } = TimeZoneInfo.Utc;
 
-    /// <summary>The same contracts, in which a time without an offset is of this zone.</summary>
+    /// <summary>Returns a resolver whose converters interpret times without an offset in the given zone.</summary>
     public static IJsonTypeInfoResolver In(TimeZoneInfo zone, IJsonTypeInfoResolver contracts) =>
         contracts.WithAddedModifier(type =>
         {
@@ -112,14 +127,15 @@ internal sealed class TimeConverter : JsonConverter<DateTimeOffset?>
             }
         });
 
-    public override DateTimeOffset? Read(
-        ref Utf8JsonReader reader,
-        Type typeToConvert,
-        JsonSerializerOptions options
-    ) =>
-        reader.TokenType is JsonTokenType.String && Times.TryParse(reader.GetString(), Zone, out var time)
-            ? time
-            : throw new JsonException(Hint);
+    public override DateTimeOffset? Read(ref Utf8JsonReader reader, Type typeToConvert, JsonSerializerOptions options)
+    {
+        if (reader.TokenType is not JsonTokenType.String || !Times.TryParse(reader.GetString(), Zone, out var time))
+        {
+            throw new JsonException(Hint);
+        }
+
+        return time;
+    }
 
     public override void Write(Utf8JsonWriter writer, DateTimeOffset? value, JsonSerializerOptions options) =>
         writer.WriteStringValue(Times.Format(value));

@@ -2,10 +2,10 @@ using Orleans.Utilities;
 
 namespace Actors;
 
-/// <summary>The processes whose pages watch a grain; who does not say so again within a minute is gone.</summary>
+/// <summary>The observers that are subscribed to a grain. A subscription expires unless it is renewed.</summary>
 internal sealed class Watchers(TimeProvider time, ILogger log)
 {
-    /// <summary>How long a process is told without saying again that it watches.</summary>
+    /// <summary>How long a subscription lasts without renewal.</summary>
     public static readonly TimeSpan Lifetime = TimeSpan.FromMinutes(1);
 
     private readonly ObserverManager<IPushObserver> _observers = new(Lifetime, log)
@@ -13,7 +13,7 @@ internal sealed class Watchers(TimeProvider time, ILogger log)
         GetDateTime = () => time.GetUtcNow().UtcDateTime,
     };
 
-    /// <summary>Tells this activation of the grain from others.</summary>
+    /// <summary>A random id that lets subscribers detect that the grain was reactivated.</summary>
     public Guid Activation { get; } = Guid.NewGuid();
 
     public bool Any

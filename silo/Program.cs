@@ -7,12 +7,13 @@ using Actors.Silo.Hosting;
 using Actors.Silo.Telemetry;
 
 var catalog = SiloSettings.Create();
-var status = new Command("status", "prints the silos of the cluster: state, since when, when last heard");
+var status = new Command("status", "Lists the silos of the cluster with their state, start time and last heartbeat.");
 var root = new RootCommand(
     $"""
-    Runs a silo of a cluster, which holds grains for the servers (api). It needs ConnectionStrings:Actors.
+    Runs a silo, which hosts grains for the API processes of a cluster. Requires ConnectionStrings:Actors.
 
-    Any setting may come as an argument (--Cluster:Endpoint 10.0.0.7:11111), from the environment (Cluster__Endpoint=10.0.0.7:11111) or from appsettings.json:
+    Settings can be passed as arguments (--Cluster:Endpoint 10.0.0.7:11111), as environment variables
+    (Cluster__Endpoint=10.0.0.7:11111) or in appsettings.json. The available settings are:
     {string.Join("\n", catalog.Names.Order(StringComparer.Ordinal))}
     """
 )
@@ -20,7 +21,7 @@ var root = new RootCommand(
     status,
 };
 
-// without a command the silo runs
+// An action makes the subcommand optional. Without a subcommand, the code below runs the silo.
 root.SetAction(static _ => Exit.Done);
 if (Arguments.Read(root, args, out var code) is not { } arguments)
 {
@@ -39,7 +40,8 @@ if (connections.Actors is not { } database)
 {
     return Exit.With(
         Exit.Refused,
-        "A silo needs ConnectionStrings:Actors, the database of its cluster; without one the program api runs a silo of its own."
+        "A silo requires ConnectionStrings:Actors, the cluster's database. "
+            + "For a single-node installation, run only the api program, which hosts its own silo."
     );
 }
 
@@ -64,15 +66,15 @@ try
         ? await new SiloHealth(host.Services).ListenAsync(port)
         : null;
     await host.RunAsync();
-    // not 0 where it stopped for a reason that another start may mend
+    // The exit code is nonzero if the silo stopped because of a failure that a restart may fix.
     return Environment.ExitCode;
 }
-catch (Exception failure) when (failure is not HostAbortedException)
+catch (Exception exception) when (exception is not HostAbortedException)
 {
-    return Exit.With(Exit.Failed, failure.Message.ReplaceLineEndings(" ").Trim());
+    return Exit.With(Exit.Failed, exception.Message.ReplaceLineEndings(" ").Trim());
 }
 
-// the silos as the cluster's own list has them
+// Prints the Orleans membership table.
 static async Task PrintStatusAsync(IMembershipTable table)
 {
     await table.InitializeMembershipTableAsync(tryInitTableVersion: false, CancellationToken.None);
@@ -82,7 +84,8 @@ static async Task PrintStatusAsync(IMembershipTable table)
     {
         var age = Math.Max(0, (now - silo.IAmAliveTime).TotalSeconds);
         Console.WriteLine(
-            $"{silo.SiloAddress.Endpoint, -24}{silo.Status, -14}since {silo.StartTime:yyyy-MM-dd HH:mm:ss}Z, heard {age:0} s ago"
+            $"{silo.SiloAddress.Endpoint, -24}{silo.Status, -14}"
+                + $"since {silo.StartTime:yyyy-MM-dd HH:mm:ss}Z, last heartbeat {age:0} s ago"
         );
     }
 

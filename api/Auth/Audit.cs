@@ -4,9 +4,12 @@ using Actors.Silo.Telemetry;
 
 namespace Actors.Api.Auth;
 
-/// <summary>The security log of what administrators do, written by the pipeline and read over HTTP.</summary>
+/// <summary>Registers the audit log service and maps the endpoints that read the log.</summary>
 internal static class AuditExtensions
 {
+    private const int DefaultPageSize = 100;
+    private const int MaxPageSize = 1_000;
+
     public static void AddAudit(this IServiceCollection services)
     {
         services.AddSingleton<AuditTrail>();
@@ -19,14 +22,14 @@ internal static class AuditExtensions
             .RequireScope(Scopes.AuditRead)
             .WithTags("Tokens")
             .WithName("readAudit")
-            .WithSummary("The security log: wrong credentials, administrative actions and access to personal data.")
+            .WithSummary("Reads the audit log: invalid credentials, administrative actions and personal data access.")
             .Produces<AuditAnswer>()
             .ProducesProblem(StatusCodes.Status400BadRequest);
         app.MapGet("/api/audit/search", SearchAsync)
             .RequireScope(Scopes.AuditRead)
             .WithTags("Tokens")
             .WithName("searchAudit")
-            .WithSummary("Searches the security log, the newest first; sorts by time or who.")
+            .WithSummary("Searches the audit log, newest first. Results can be sorted by 'time' or 'who'.")
             .ProducesProblem(StatusCodes.Status400BadRequest);
     }
 
@@ -38,10 +41,15 @@ internal static class AuditExtensions
         string? before,
         bool? refused,
         HttpContext http
-    ) =>
-        Times.TryParse(from, http.Zone(), out var start) && Times.TryParse(before, http.Zone(), out var end)
-            ? trail.SearchAsync(caller, query, start, end, refused ?? false, http.RequestAborted)
-            : throw new ProblemException(Problem.Invalid, $"'from' or 'before' is wrong. {TimeConverter.Hint}");
+    )
+    {
+        if (!Times.TryParse(from, http.Zone(), out var start) || !Times.TryParse(before, http.Zone(), out var end))
+        {
+            throw new ProblemException(Problem.Invalid, $"'from' or 'before' is invalid. {TimeConverter.Hint}");
+        }
+
+        return trail.SearchAsync(caller, query, start, end, refused ?? false, http.RequestAborted);
+    }
 
     private static async Task<AuditAnswer> ReadAsync(
         Caller caller,
@@ -55,56 +63,61 @@ internal static class AuditExtensions
         {
             throw new ProblemException(
                 Problem.Invalid,
-                "'cursor' is no cursor: neither a text that was handed out nor a number of seconds."
+                "'cursor' must be a cursor from an earlier response or a number of seconds."
             );
         }
 
-        if (limit is < 1 or > 1_000)
+        if (limit is < 1 or > MaxPageSize)
         {
-            throw new ProblemException(Problem.Invalid, "'limit' is not 1 to 1000.");
+            throw new ProblemException(Problem.Invalid, $"'limit' must be between 1 and {MaxPageSize}.");
         }
 
-        var size = limit ?? 100;
+        var size = limit ?? DefaultPageSize;
         var events = await trail.ReadAsync(caller, after, size + 1, cancellationToken);
         var page = events.Take(size).ToList();
         return new AuditAnswer(
             [.. page.Select(AuditLine.Of)],
-            Cursors.Format(page is [.., var last] ? last.Place : after, kind: 'a'),
+            Cursors.Format(page is [.., var last] ? last.Position : after, kind: 'a'),
             events.Length > page.Count
         );
     }
 }
 
 /// <summary>
-/// Writes the audit log and deletes old events. Administrative actions get a row each. Refusals and routine access
-/// are summarized when they repeat.
+/// Writes the audit log and deletes old events. Each administrative action gets its own row. Rejected requests and
+/// routine access are summarized when they repeat.
 /// </summary>
-internal sealed class AuditTrail(AuditLog audited, AuditOptions options, TimeProvider time, ILogger<AuditTrail> log)
-    : PeriodicService(TimeSpan.FromSeconds(2), time, log)
+internal sealed class AuditTrail(AuditLog store, AuditOptions options, TimeProvider time, ILogger<AuditTrail> logger)
+    : PeriodicService(TimeSpan.FromSeconds(2), time, logger)
 {
-    /// <summary>From this backlog on, refusals and routine access are only counted.</summary>
+    /// <summary>At this backlog size, rejected requests and routine access are counted instead of written.</summary>
     private const int RoutineBacklog = 1_000;
 
-    /// <summary>From this backlog on, administrative actions are counted too, and listed in the process log.</summary>
+    /// <summary>At this backlog size, administrative actions are counted too, and copied to the process log.</summary>
     private const int MaxBacklog = 20_000;
 
     private static readonly TimeSpan s_summaryPeriod = TimeSpan.FromMinutes(1);
     private static readonly TimeSpan s_cleanUpPeriod = TimeSpan.FromHours(1);
 
-    private readonly AuditWriter _writer = new(audited, time, log);
-    private readonly AuditSummaries _problems = new(allowance: 100, maxKinds: 500);
-    private readonly AuditSummaries _refusals = new(allowance: 100, maxKinds: 10_000);
+    private readonly AuditWriter _writer = new(store, time, logger);
+    private readonly AuditSummaries _failedAttempts = new(allowance: 100, maxKinds: 500);
+    private readonly AuditSummaries _rejections = new(allowance: 100, maxKinds: 10_000);
     private readonly AuditSummaries _failedActions = new(allowance: 1_000, maxKinds: 10_000);
     private readonly AuditSummaries _routine = new(allowance: 0, maxKinds: 10_000);
     private readonly AuditSummaries _overflow = new(allowance: 0, maxKinds: 10_000);
     private DateTimeOffset _cleanUpAt = time.GetUtcNow() + s_cleanUpPeriod;
     private volatile bool _isStopped;
 
-    /// <summary>Does what one of the staff asks for, if he may. The log has who did it, from where and with what outcome before anybody has the answer.</summary>
-    /// <param name="about">What it is done to, such as the id of a terminal.</param>
-    /// <param name="describe">Says what was made, where something is.</param>
-    /// <param name="action">The service's method. It stands in place of the HTTP method for what is done on a page of the console.</param>
-    /// <exception cref="ProblemException">He may not, or it cannot be done.</exception>
+    /// <summary>
+    /// Checks the caller's scope and runs an administrative action. The caller, the address and the outcome are logged
+    /// before the method returns.
+    /// </summary>
+    /// <param name="about">The target of the action, such as the id of a terminal.</param>
+    /// <param name="describe">Describes the resource that the action created; null if it creates none.</param>
+    /// <param name="action">
+    /// The name of the calling service method. For console actions, it is logged instead of the HTTP method.
+    /// </param>
+    /// <exception cref="ProblemException">The caller lacks the scope, or the action was rejected.</exception>
     public async Task<T> DoAsync<T>(
         Caller caller,
         string scope,
@@ -119,16 +132,23 @@ internal sealed class AuditTrail(AuditLog audited, AuditOptions options, TimePro
         try
         {
             caller.Needs(scope);
-            var done = await act();
-            (outcome, about) = describe is null
-                ? (StatusCodes.Status200OK, about)
-                : (StatusCodes.Status201Created, describe(done));
-            return done;
+            var result = await act();
+            if (describe is null)
+            {
+                outcome = StatusCodes.Status200OK;
+            }
+            else
+            {
+                about = describe(result);
+                outcome = StatusCodes.Status201Created;
+            }
+
+            return result;
         }
-        catch (Exception failure)
+        catch (Exception exception)
         {
-            // the routes of meetings answer some refusals with 200
-            outcome = Math.Max(ProblemServices.Status(failure), StatusCodes.Status400BadRequest);
+            // The meetings API reports some errors with status 200, but the log must show them as failures.
+            outcome = Math.Max(ProblemServices.Status(exception), StatusCodes.Status400BadRequest);
             throw;
         }
         finally
@@ -136,8 +156,8 @@ internal sealed class AuditTrail(AuditLog audited, AuditOptions options, TimePro
             var isRead = caller.Route.StartsWith("GET ", StringComparison.Ordinal);
             if (outcome >= StatusCodes.Status400BadRequest && caller.HasScope(scope) && !isRead)
             {
-                var failed = EventOf(caller, outcome, about);
-                var kind = KindOf(caller, failed, about: "");
+                var failed = CreateEvent(caller, outcome, about);
+                var kind = GetEventKind(caller, failed, about: "");
                 await AddOrCountAsync(_failedActions, failed, kind, maxBacklog: MaxBacklog);
             }
             else
@@ -147,7 +167,10 @@ internal sealed class AuditTrail(AuditLog audited, AuditOptions options, TimePro
         }
     }
 
-    /// <summary>The same for what programs do by the thousand, such as sending a message: it is logged only when done at the console.</summary>
+    /// <summary>
+    /// Like <see cref="DoAsync"/>, for high-volume operations such as sending a message. The operation is logged only
+    /// if it comes from the console or the caller lacks the scope.
+    /// </summary>
     public Task<T> DoRoutineAsync<T>(
         Caller caller,
         string scope,
@@ -160,9 +183,9 @@ internal sealed class AuditTrail(AuditLog audited, AuditOptions options, TimePro
             : act();
 
     /// <summary>
-    /// Like <see cref="DoRoutineAsync"/>, but a program's first call is logged and its repeats are counted.
+    /// Like <see cref="DoRoutineAsync"/>, but an API client's first call is logged and its later calls are counted.
     /// </summary>
-    /// <param name="collection">What the calls are counted by, such as the slug of a campaign.</param>
+    /// <param name="collection">The key that the calls are counted by, such as the slug of a campaign.</param>
     public async Task<T> DoCountedAsync<T>(
         Caller caller,
         string scope,
@@ -179,22 +202,22 @@ internal sealed class AuditTrail(AuditLog audited, AuditOptions options, TimePro
 
         try
         {
-            var done = await act();
+            var result = await act();
             await AddAccessAsync(caller, collection);
-            return done;
+            return result;
         }
-        catch (Exception failure)
+        catch (Exception exception)
         {
-            await AddAsync(caller, Math.Max(ProblemServices.Status(failure), StatusCodes.Status400BadRequest), about);
+            await AddAsync(caller, Math.Max(ProblemServices.Status(exception), StatusCodes.Status400BadRequest), about);
             throw;
         }
     }
 
     /// <summary>
-    /// Records an access to personal data; call it before returning the data. The first access is written at once,
+    /// Records an access to personal data. Call it before returning the data. The first access is written immediately,
     /// and repeats are counted. The arguments must not contain personal data or search terms.
     /// </summary>
-    /// <param name="collection">What was listed, such as the slug of an existing campaign; or empty.</param>
+    /// <param name="collection">The collection that was listed, such as an existing campaign's slug, or empty.</param>
     /// <param name="subject">The id of a single record that was read, or empty.</param>
     public Task AddAccessAsync(
         Caller caller,
@@ -204,21 +227,26 @@ internal sealed class AuditTrail(AuditLog audited, AuditOptions options, TimePro
     )
     {
         caller = WithAction(caller, action);
-        var happened = EventOf(caller, StatusCodes.Status200OK, subject.Length > 0 ? subject : collection);
-        return AddOrCountAsync(_routine, happened, KindOf(caller, happened, collection), Masking.Keys(subject));
+        var auditEvent = CreateEvent(caller, StatusCodes.Status200OK, subject.Length > 0 ? subject : collection);
+        return AddOrCountAsync(
+            _routine,
+            auditEvent,
+            GetEventKind(caller, auditEvent, collection),
+            Masking.Keys(subject)
+        );
     }
 
-    /// <summary>Adds what a caller did or was refused. A flood of refusals is summarized by caller and route.</summary>
+    /// <summary>Records the outcome of a request. A flood of rejections is summarized by caller and route.</summary>
     public Task AddAsync(Caller caller, int outcome, string about = "")
     {
-        var happened = EventOf(caller, outcome, about);
+        var auditEvent = CreateEvent(caller, outcome, about);
         return outcome < StatusCodes.Status400BadRequest
-            ? AddAsync(happened)
-            : AddOrCountAsync(_refusals, happened, KindOf(caller, happened, about: ""));
+            ? AddAsync(auditEvent)
+            : AddOrCountAsync(_rejections, auditEvent, GetEventKind(caller, auditEvent, about: ""));
     }
 
-    /// <summary>What happened after a place, the oldest first.</summary>
-    public ValueTask<ImmutableArray<(long Place, AuditEvent Event)>> ReadAsync(
+    /// <summary>Returns the events after a log position, oldest first.</summary>
+    public ValueTask<ImmutableArray<(long Position, AuditEvent Event)>> ReadAsync(
         Caller caller,
         long after,
         int limit,
@@ -226,7 +254,7 @@ internal sealed class AuditTrail(AuditLog audited, AuditOptions options, TimePro
     )
     {
         caller.Needs(Scopes.AuditRead);
-        return audited.ReadAsync(after, limit, cancellationToken);
+        return store.ReadAsync(after, limit, cancellationToken);
     }
 
     public async Task<ListPage<AuditLine>> SearchAsync(
@@ -239,25 +267,25 @@ internal sealed class AuditTrail(AuditLog audited, AuditOptions options, TimePro
     )
     {
         caller.Needs(Scopes.AuditRead);
-        return (await audited.SearchAsync(query, from, before, refused, cancellationToken)).Select(AuditLine.Of);
+        return (await store.SearchAsync(query, from, before, refused, cancellationToken)).Select(AuditLine.Of);
     }
 
-    /// <summary>Adds an administrative action. If the database fails, the event is retried in the background.</summary>
-    public Task AddAsync(AuditEvent happened)
+    /// <summary>Records an administrative action. If the write fails, it is retried in the background.</summary>
+    public Task AddAsync(AuditEvent auditEvent)
     {
         if (_writer.Backlog < MaxBacklog)
         {
-            return _writer.WriteAsync(happened);
+            return _writer.WriteAsync(auditEvent);
         }
 
-        _writer.CopyToProcessLog(happened);
-        _overflow.Admit(happened with { About = "" }, subject: "", canWrite: false, Time.GetUtcNow());
+        _writer.CopyToProcessLog(auditEvent);
+        _overflow.Admit(auditEvent with { About = "" }, subject: "", canWrite: false, Time.GetUtcNow());
         return Task.CompletedTask;
     }
 
-    /// <summary>Adds a wrong credential or a guess. A flood is summarized by its Who, What and Outcome.</summary>
-    public Task AddProblemAsync(AuditEvent happened) =>
-        AddOrCountAsync(_problems, happened, happened with { About = "" });
+    /// <summary>Records an invalid credential or a wrong guess. A flood is summarized by Who, What, Outcome.</summary>
+    public Task AddProblemAsync(AuditEvent auditEvent) =>
+        AddOrCountAsync(_failedAttempts, auditEvent, auditEvent with { About = "" });
 
     public override async Task StopAsync(CancellationToken cancellationToken)
     {
@@ -284,19 +312,19 @@ internal sealed class AuditTrail(AuditLog audited, AuditOptions options, TimePro
 
         if (now >= _cleanUpAt)
         {
-            await audited.ForgetAsync(now - options.Retention, cancellationToken);
+            await store.ForgetAsync(now - options.Retention, cancellationToken);
             _cleanUpAt = now + s_cleanUpPeriod;
         }
     }
 
-    /// <summary>At the console, the service's method takes the place of the HTTP method and of the route.</summary>
+    /// <summary>Substitutes the name of the service method for the HTTP method and route of a console action.</summary>
     private static Caller WithAction(Caller caller, string action)
     {
         var name = action.Replace("Async", "", StringComparison.Ordinal);
         return caller.IsAtConsole ? caller with { Via = $"{name} {caller.Via}".TrimEnd(), Route = name } : caller;
     }
 
-    private static AuditEvent EventOf(Caller caller, int outcome, string about)
+    private static AuditEvent CreateEvent(Caller caller, int outcome, string about)
     {
         about = Masking.Keys(about);
         var isInPath = !caller.IsAtConsole && caller.Via.Contains(about, StringComparison.Ordinal);
@@ -309,8 +337,8 @@ internal sealed class AuditTrail(AuditLog audited, AuditOptions options, TimePro
         );
     }
 
-    private static AuditEvent KindOf(Caller caller, AuditEvent happened, string about) =>
-        happened with
+    private static AuditEvent GetEventKind(Caller caller, AuditEvent auditEvent, string about) =>
+        auditEvent with
         {
             What = caller.Route.Length > 0 ? caller.Route : caller.Via,
             About = about,
@@ -318,7 +346,7 @@ internal sealed class AuditTrail(AuditLog audited, AuditOptions options, TimePro
 
     private async Task AddOrCountAsync(
         AuditSummaries summaries,
-        AuditEvent happened,
+        AuditEvent auditEvent,
         AuditEvent kind,
         string subject = "",
         int maxBacklog = RoutineBacklog
@@ -327,34 +355,34 @@ internal sealed class AuditTrail(AuditLog audited, AuditOptions options, TimePro
         var canWrite = _writer.Backlog < maxBacklog;
         if (_isStopped || summaries.Admit(kind, subject, canWrite, Time.GetUtcNow()))
         {
-            await AddAsync(happened);
+            await AddAsync(auditEvent);
         }
     }
 
     private Task WriteSummariesAsync(DateTimeOffset startedBefore)
     {
-        AuditSummaries[] all = [_overflow, _failedActions, _refusals, _problems, _routine];
+        AuditSummaries[] all = [_overflow, _failedActions, _rejections, _failedAttempts, _routine];
         var summaries = all.SelectMany(counted => counted.Take(startedBefore, Time.GetUtcNow()));
         return Task.WhenAll(summaries.Select(_writer.WriteAsync));
     }
 }
 
-/// <summary>A part of the security log, the oldest first.</summary>
-/// <param name="Events">What happened.</param>
-/// <param name="Cursor">Asks for what comes after.</param>
-/// <param name="More">Whether there is more already.</param>
+/// <summary>A page of the audit log.</summary>
+/// <param name="Events">The events, oldest first.</param>
+/// <param name="Cursor">The value to pass as the cursor parameter to get the next page.</param>
+/// <param name="More">Whether more events are already available.</param>
 public sealed record AuditAnswer(IReadOnlyList<AuditLine> Events, string Cursor, bool More);
 
-/// <summary>Something that concerns security.</summary>
-/// <param name="Time">When.</param>
-/// <param name="Who">A token by its name and id, a reader, a terminal, or empty: nobody knows.</param>
-/// <param name="Address">The address he came from, or empty.</param>
-/// <param name="What">A method and a path, or what was guessed.</param>
+/// <summary>A security-relevant event.</summary>
+/// <param name="Time">When the event was written.</param>
+/// <param name="Who">The actor: a token's name and id, a reader or a terminal. Empty if unknown.</param>
+/// <param name="Address">The client's IP address, or empty.</param>
+/// <param name="What">The HTTP method and path, or the kind of secret that was guessed.</param>
 /// <param name="About">
-/// What it made or changed, where the path does not say so; or empty. A summary of repeated events begins with their
-/// count and period: <c>150 more from … to …</c>.
+/// The resource that was created or changed, if the path does not identify it. Otherwise empty. A summary of repeated
+/// events begins with their count and period: <c>150 more from … to …</c>.
 /// </param>
-/// <param name="Outcome">An HTTP status, or <c>wrong</c>.</param>
+/// <param name="Outcome">An HTTP status code, or <c>wrong</c> for a wrong guess.</param>
 public sealed record AuditLine(
     DateTimeOffset Time,
     string Who,
@@ -364,9 +392,9 @@ public sealed record AuditLine(
     string Outcome
 )
 {
-    internal static AuditLine Of((long Place, AuditEvent Event) logged) =>
+    internal static AuditLine Of((long Position, AuditEvent Event) logged) =>
         new(
-            DateTimeOffset.UnixEpoch.AddTicks(logged.Place * TimeSpan.TicksPerMicrosecond),
+            DateTimeOffset.UnixEpoch.AddTicks(logged.Position * TimeSpan.TicksPerMicrosecond),
             logged.Event.Who,
             logged.Event.Address,
             logged.Event.What,

@@ -4,8 +4,10 @@ namespace Actors.Api.Auth;
 /// Counts repeated audit events by kind, so that a flood takes bounded memory and few rows.
 /// Each kind has its own allowance, so a flood of one kind cannot hide an event of another.
 /// </summary>
-/// <param name="allowance">How many events of a kind are written in a period, besides the first of each source.</param>
-/// <param name="maxKinds">Further kinds are counted together, by outcome.</param>
+/// <param name="allowance">
+/// The number of events of one kind that are written per period. The first event of each source is written regardless.
+/// </param>
+/// <param name="maxKinds">The number of kinds to track. Further kinds are counted together, by outcome.</param>
 internal sealed class AuditSummaries(int allowance, int maxKinds)
 {
     private const int MaxSources = 20;
@@ -16,12 +18,12 @@ internal sealed class AuditSummaries(int allowance, int maxKinds)
     /// <summary>Returns true if the caller must write the event. Otherwise it has been counted for a summary.</summary>
     /// <param name="kind">The event without the parts that vary, such as its path.</param>
     /// <param name="subject">The record that was accessed, or empty. With the address it forms the source.</param>
-    /// <param name="canWrite">False to count the event in any case.</param>
+    /// <param name="canWrite">False to always count the event instead of writing it.</param>
     public bool Admit(AuditEvent kind, string subject, bool canWrite, DateTimeOffset now)
     {
         lock (_lock)
         {
-            var period = PeriodOf(kind, now);
+            var period = GetOrAddPeriod(kind, now);
             var source = new Source(kind.Address, subject);
             var isFirst = period.Sources.Count < MaxSources && period.Sources.TryAdd(source, null);
             if (canWrite && (isFirst || period.Written < allowance))
@@ -36,18 +38,13 @@ internal sealed class AuditSummaries(int allowance, int maxKinds)
                 source = new Source(address, Subject: "");
             }
 
-            period.Sources[source] = period.Sources.GetValueOrDefault(source) is { } known
-                ? known with
-                {
-                    Count = known.Count + 1,
-                    Last = now,
-                }
-                : new Repeats(Count: 1, now, now);
+            var repeats = period.Sources.GetValueOrDefault(source) ?? new Repeats(Count: 0, now, now);
+            period.Sources[source] = repeats with { Count = repeats.Count + 1, Last = now };
             return false;
         }
     }
 
-    /// <summary>Ends the periods that began before a time, and returns their summaries.</summary>
+    /// <summary>Closes the periods that began before the given time and returns their summaries.</summary>
     public List<AuditEvent> Take(DateTimeOffset startedBefore, DateTimeOffset now)
     {
         var summaries = new List<AuditEvent>();
@@ -81,7 +78,7 @@ internal sealed class AuditSummaries(int allowance, int maxKinds)
         return kind with { Address = source.Address, About = about.Length > 0 ? $"{count}: {about}" : count };
     }
 
-    private Period PeriodOf(AuditEvent kind, DateTimeOffset now)
+    private Period GetOrAddPeriod(AuditEvent kind, DateTimeOffset now)
     {
         var key = kind with { Address = "", What = AuditWriter.Clean(kind.What) };
         if (_periods.Count >= maxKinds && !_periods.ContainsKey(key))

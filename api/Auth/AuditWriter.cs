@@ -2,23 +2,23 @@ using System.Collections.Concurrent;
 
 namespace Actors.Api.Auth;
 
-/// <summary>Writes audit events, and keeps those that the database did not take until a retry succeeds.</summary>
-internal sealed partial class AuditWriter(AuditLog store, TimeProvider time, ILogger log)
+/// <summary>Writes audit events to the database, and keeps failed writes in memory until a retry succeeds.</summary>
+internal sealed partial class AuditWriter(AuditLog store, TimeProvider time, ILogger logger)
 {
-    /// <summary>Room for a token with the longest name and every scope.</summary>
+    /// <summary>The maximum length of a column value. It fits a token with the longest name and every scope.</summary>
     private const int MaxLength = 800;
     private static readonly TimeSpan s_timeout = TimeSpan.FromSeconds(2);
 
     private readonly ConcurrentQueue<AuditEvent> _failed = new();
     private int _backlog;
 
-    /// <summary>How many events are being written or wait for a retry.</summary>
+    /// <summary>The number of events that are being written or are waiting for a retry.</summary>
     public int Backlog => Volatile.Read(ref _backlog);
 
-    /// <summary>Why the most recent failed write failed.</summary>
+    /// <summary>The exception of the most recent failed write.</summary>
     public Exception? LastFailure { get; private set; }
 
-    /// <summary>Strips NUL characters and lone surrogates, which PostgreSQL refuses, and truncates.</summary>
+    /// <summary>Strips NUL characters and lone surrogates, which PostgreSQL rejects, and truncates the text.</summary>
     public static string Clean(string text)
     {
         var valid = Encoding.UTF8.GetString(Encoding.UTF8.GetBytes(ColumnText.Cut(text, MaxLength)));
@@ -26,18 +26,18 @@ internal sealed partial class AuditWriter(AuditLog store, TimeProvider time, ILo
     }
 
     /// <summary>Returns when the event is durable, or after a failure or a timeout. It never throws.</summary>
-    public async Task WriteAsync(AuditEvent happened)
+    public async Task WriteAsync(AuditEvent auditEvent)
     {
         Interlocked.Increment(ref _backlog);
         var clean = new AuditEvent(
-            Clean(happened.Who),
-            Clean(happened.Address),
-            Clean(happened.What),
-            Clean(happened.About),
-            happened.Outcome
+            Clean(auditEvent.Who),
+            Clean(auditEvent.Address),
+            Clean(auditEvent.What),
+            Clean(auditEvent.About),
+            auditEvent.Outcome
         );
 
-        // A row has the time of its write, so a retried event carries its own.
+        // A row is timestamped when it is written, so a retried event carries its original time in the text.
         var forRetry = clean with { About = $"{clean.About} (occurred {time.GetUtcNow():u})".TrimStart() };
         if (!await WaitAsync(TryWriteAsync(clean, forRetry)))
         {
@@ -45,11 +45,11 @@ internal sealed partial class AuditWriter(AuditLog store, TimeProvider time, ILo
         }
     }
 
-    /// <summary>Retries the failed events; returns whether all of them are written now.</summary>
+    /// <summary>Retries the failed writes and returns whether all of them succeeded.</summary>
     public Task<bool> RetryAsync() => WaitAsync(RetryAllAsync());
 
-    /// <summary>This copy is the only one if the process ends before the database is back.</summary>
-    public void CopyToProcessLog(AuditEvent happened) => LogNotWritten(log, happened);
+    /// <summary>Logs an unwritten event, so that a record survives if the process exits during an outage.</summary>
+    public void CopyToProcessLog(AuditEvent auditEvent) => LogNotWritten(logger, auditEvent);
 
     private async Task<bool> RetryAllAsync()
     {
@@ -62,18 +62,18 @@ internal sealed partial class AuditWriter(AuditLog store, TimeProvider time, ILo
         return !(await Task.WhenAll(writes)).Contains(false);
     }
 
-    private async Task<bool> TryWriteAsync(AuditEvent happened, AuditEvent forRetry)
+    private async Task<bool> TryWriteAsync(AuditEvent auditEvent, AuditEvent forRetry)
     {
         try
         {
-            await store.AddAsync(happened);
+            await store.AddAsync(auditEvent);
             Interlocked.Decrement(ref _backlog);
             return true;
         }
-        catch (Exception failure) when (failure is not OutOfMemoryException)
+        catch (Exception exception) when (exception is not OutOfMemoryException)
         {
             _failed.Enqueue(forRetry);
-            LastFailure = failure;
+            LastFailure = exception;
             return false;
         }
     }
@@ -93,6 +93,6 @@ internal sealed partial class AuditWriter(AuditLog store, TimeProvider time, ILo
         }
     }
 
-    [LoggerMessage(Level = LogLevel.Warning, Message = "The security log could not be written: {Event}")]
+    [LoggerMessage(Level = LogLevel.Warning, Message = "The audit log could not be written: {Event}")]
     private static partial void LogNotWritten(ILogger logger, AuditEvent @event);
 }

@@ -1,6 +1,6 @@
 namespace Actors.Api.Auth;
 
-/// <summary>Sessions of the console.</summary>
+/// <summary>Settings for console sessions.</summary>
 internal sealed class ConsoleSessionOptions : ISettings
 {
     public static string Section => "Sessions";

@@ -44,14 +44,14 @@ internal sealed class FreshLogin(SessionStore store, TimeProvider time)
             throw new AuthenticationFailureException("The sign-in was started too long ago.");
         }
 
-        // Each duration is measured on a single clock, so clock skew between the provider and us does not matter.
+        // Each duration is measured on a single clock, so clock skew relative to the provider does not matter.
         var loginAge = idToken.GetPayloadValue<long>("iat") - authTime;
         if (loginAge > duration + ToleranceSeconds)
         {
             throw new AuthenticationFailureException("The provider reused an earlier login (auth_time is too old).");
         }
 
-        // The age does not expose a sign-in that was started before the previous user logged in and finished later.
+        // The age check misses a sign-in that was started before the previous user logged in and finished afterwards.
         if (!await store.TryUseLoginAsync(subject, authTime, cancellationToken))
         {
             throw new AuthenticationFailureException("The provider reused a login that was already used here.");

@@ -3,24 +3,26 @@ using System.Collections.Concurrent;
 namespace Actors.Api.Auth;
 
 /// <summary>
-/// The connections of this process that stay open, of hubs and of terminals, each with what it came in by. Requests are
-/// judged when they come; what stays open is judged here once a second, and ended when its credential is good no more.
+/// Tracks the long-lived hub and terminal connections of this process. A request is authenticated only when it arrives,
+/// so this service revalidates each connection's credential once a second and closes the connection if it is invalid.
 /// </summary>
 internal sealed partial class OpenConnections(
     TokenService tokens,
     SessionStore sessions,
     IGrainFactory grains,
     TimeProvider time,
-    ILogger<OpenConnections> log
+    ILogger<OpenConnections> logger
 ) : BackgroundService
 {
-    private const int ParallelCalls = 32;
+    private const int MaxConcurrentChecks = 32;
     private static readonly TimeSpan Interval = TimeSpan.FromSeconds(1);
 
-    private readonly ConcurrentDictionary<string, (Credential Credential, Action End)> _open = new(
+    private readonly ConcurrentDictionary<string, (Credential Credential, Action Close)> _open = new(
         StringComparer.Ordinal
     );
 
+    /// <summary>Starts tracking a connection.</summary>
+    /// <param name="end">Closes the connection. It is called when the credential is no longer valid.</param>
     public void Add(string connection, Credential credential, Action end) => _open[connection] = (credential, end);
 
     public void Remove(string connection) => _open.TryRemove(connection, out _);
@@ -31,45 +33,58 @@ internal sealed partial class OpenConnections(
         while (await timer.WaitForNextTickAsync(stoppingToken))
         {
             var credentials = _open.Values.Select(connection => connection.Credential).ToHashSet();
-            var ids = credentials.OfType<TokenCredential>().Select(token => token.Id).ToList();
-            var signedIn = credentials.OfType<SessionCredential>().Select(session => session.Id).ToList();
-            await Task.WhenAll(
-                signedIn.Count == 0 ? Task.CompletedTask : TryAsync(() => CheckSessionsAsync(signedIn)),
-                ids.Count == 0 ? Task.CompletedTask : TryAsync(() => CheckAsync(ids)),
-                Parallel.ForEachAsync(
-                    credentials.Where(credential => credential is not (TokenCredential or SessionCredential)),
-                    new ParallelOptions { MaxDegreeOfParallelism = ParallelCalls, CancellationToken = stoppingToken },
-                    (credential, _) => new ValueTask(TryAsync(() => CheckAsync(credential)))
-                )
+            var tokenIds = credentials.OfType<TokenCredential>().Select(token => token.Id).ToList();
+            var sessionIds = credentials.OfType<SessionCredential>().Select(session => session.Id).ToList();
+            var others = credentials.Where(credential => credential is not (TokenCredential or SessionCredential));
+            var checks = new List<Task>();
+            if (sessionIds.Count > 0)
+            {
+                checks.Add(TryCheckAsync(() => CheckSessionsAsync(sessionIds)));
+            }
+
+            if (tokenIds.Count > 0)
+            {
+                checks.Add(TryCheckAsync(() => CheckTokensAsync(tokenIds)));
+            }
+
+            var checkOthers = Parallel.ForEachAsync(
+                others,
+                new ParallelOptions { MaxDegreeOfParallelism = MaxConcurrentChecks, CancellationToken = stoppingToken },
+                (credential, _) => new ValueTask(TryCheckAsync(() => CheckAsync(credential)))
             );
+            checks.Add(checkOthers);
+            await Task.WhenAll(checks);
         }
     }
 
-    /// <summary>What does not answer within the interval keeps nobody else waiting; it is asked again at the next.</summary>
-    private async Task TryAsync(Func<Task> check)
+    /// <summary>Runs a check with a timeout, so that it cannot block the others. The next tick retries it.</summary>
+    private async Task TryCheckAsync(Func<Task> check)
     {
         try
         {
             await check().WaitAsync(Interval, time);
         }
-        catch (Exception failure) when (Outages.Include(failure))
+        catch (Exception exception) when (Outages.Include(exception))
         {
-            LogNotChecked(failure.Message);
+            LogNotChecked(exception.Message);
         }
     }
 
-    private async Task CheckAsync(IReadOnlyCollection<string> ids) =>
-        End((await tokens.FindEndedAsync(ids, CancellationToken.None)).Select(id => new TokenCredential(id)));
+    private async Task CheckTokensAsync(IReadOnlyCollection<string> ids)
+    {
+        var invalid = await tokens.FindEndedAsync(ids, CancellationToken.None);
+        CloseConnections(invalid.Select(id => new TokenCredential(id)));
+    }
 
-    private async Task CheckSessionsAsync(IReadOnlyCollection<string> ids) =>
-        End(
-            ids.Except(await sessions.FindValidAsync(ids, CancellationToken.None))
-                .Select(id => new SessionCredential(id))
-        );
+    private async Task CheckSessionsAsync(IReadOnlyCollection<string> ids)
+    {
+        var valid = await sessions.FindValidAsync(ids, CancellationToken.None);
+        CloseConnections(ids.Except(valid).Select(id => new SessionCredential(id)));
+    }
 
     private async Task CheckAsync(Credential credential)
     {
-        var isGood = credential switch
+        var isValid = credential switch
         {
             ReaderCredential { Reader: var reader } => ReaderRules.MayOpen(
                 await grains.GetReaderGrain(reader).GetAsync(),
@@ -78,32 +93,36 @@ internal sealed partial class OpenConnections(
             UserCredential { Expires: var expires } => time.GetUtcNow() < expires,
             _ => true,
         };
-        if (!isGood)
+        if (!isValid)
         {
-            End([credential]);
+            CloseConnections([credential]);
         }
     }
 
-    private void End(IEnumerable<Credential> credentials)
+    private void CloseConnections(IEnumerable<Credential> credentials)
     {
-        var ended = credentials.ToHashSet();
-        foreach (var (_, connection) in _open.Where(connection => ended.Contains(connection.Value.Credential)))
+        var invalid = credentials.ToHashSet();
+        foreach (var (_, connection) in _open.Where(connection => invalid.Contains(connection.Value.Credential)))
         {
-            connection.End();
+            connection.Close();
         }
     }
 
-    [LoggerMessage(Level = LogLevel.Debug, Message = "Whether a connection may stay open could not be asked: {Reason}")]
+    [LoggerMessage(Level = LogLevel.Debug, Message = "Could not revalidate an open connection: {Reason}")]
     private partial void LogNotChecked(string reason);
 }
 
-/// <summary>What a connection came in by: a token, a session of the console, a reader's link, or a token of a user.</summary>
+/// <summary>The credential that a long-lived connection was authenticated with.</summary>
 internal abstract record Credential;
 
+/// <summary>An API token.</summary>
 internal sealed record TokenCredential(string Id) : Credential;
 
+/// <summary>A console session.</summary>
 internal sealed record SessionCredential(string Id) : Credential;
 
+/// <summary>A reader's link.</summary>
 internal sealed record ReaderCredential(Guid Reader) : Credential;
 
+/// <summary>The token of a user who receives notifications.</summary>
 internal sealed record UserCredential(string User, DateTimeOffset Expires) : Credential;

@@ -5,45 +5,51 @@ using Microsoft.IdentityModel.JsonWebTokens;
 
 namespace Actors.Api.Auth;
 
-/// <summary>The organisation's OpenID Connect provider, at which staff sign in to the console.</summary>
+/// <summary>Settings for the OpenID Connect provider that staff use to sign in to the console.</summary>
 internal sealed class OidcOptions : ISettings
 {
     public static string Section => "Oidc";
 
-    /// <summary>The provider's issuer, such as https://login.example.org/realms/staff. Default: none, staff sign in with tokens.</summary>
+    /// <summary>
+    /// The provider's issuer URL, such as https://login.example.org/realms/staff. Default: none, so staff sign in with
+    /// tokens.
+    /// </summary>
     [NotSecret]
     public Uri? Authority { get; set; }
 
-    /// <summary>This server's id at the provider, registered with the redirect address /console/oidc/callback.</summary>
+    /// <summary>The client id at the provider. Register the client with redirect URI /console/oidc/callback.</summary>
     [NotSecret]
     public string? ClientId { get; set; }
 
-    /// <summary>The secret of that client. Default: none, a public client.</summary>
+    /// <summary>The client secret. Default: none, for a public client.</summary>
     public string? ClientSecret { get; set; }
 
-    /// <summary>Scopes to ask for beside openid and profile, such as groups. Default: none.</summary>
+    /// <summary>The scopes to request in addition to openid and profile, such as groups. Default: none.</summary>
     [NotSecret]
     public IReadOnlyList<string> Scopes { get; set; } = [];
 
-    /// <summary>The claim of the ID token or the user info that lists a person's roles or groups. Default: roles.</summary>
+    /// <summary>The ID token or user info claim that lists a user's roles or groups. Default: roles.</summary>
     [NotSecret]
     public string RoleClaim { get; set; } = "roles";
 
-    /// <summary>What values of that claim grant, each as <c>value=role</c> or <c>value=scope</c>. Whoever has none of them is refused.</summary>
+    /// <summary>
+    /// Maps values of the role claim to permissions, each as <c>value=role</c> or <c>value=scope</c>. A user who has
+    /// none of these values cannot sign in.
+    /// </summary>
     [NotSecret]
     public IReadOnlyList<string> Roles { get; set; } = [];
 
     /// <summary>
     /// Whether the provider returns the browser to /console/sign-in after sign-out. Default: false, because providers
-    /// refuse the logout unless that address is registered.
+    /// reject the logout unless that URL is registered.
     /// </summary>
     public bool ReturnAfterSignOut { get; set; }
 
-    public ImmutableArray<string> ScopesOf(ClaimsPrincipal person) =>
+    public ImmutableArray<string> ScopesOf(ClaimsPrincipal user) =>
         [
             .. Roles
                 .Select(Parse)
-                .Where(role => person.HasClaim(RoleClaim, role.Value))
+                .Where(role => user.HasClaim(RoleClaim, role.Value))
                 .SelectMany(role => role.Grants)
                 .Distinct(),
         ];
@@ -55,33 +61,38 @@ internal sealed class OidcOptions : ISettings
             yield return "Oidc:Authority must be an https address.";
         }
 
-        if (
-            (Authority is not null || ClientId is not null)
-            && (Authority is null || ClientId is null || Roles.Count == 0)
-        )
+        var isConfigured = Authority is not null || ClientId is not null;
+        var isIncomplete = Authority is null || ClientId is null || Roles.Count == 0;
+        if (isConfigured && isIncomplete)
         {
-            yield return "Oidc:Authority, Oidc:ClientId and Oidc:Roles (such as it-team=admin) are needed together.";
+            yield return "Oidc:Authority, Oidc:ClientId and Oidc:Roles (such as it-team=admin) must be set together.";
         }
 
-        foreach (var wrong in Roles.Where(role => Parse(role) is { Value: "" } or { Grants: [] }))
+        foreach (var invalid in Roles.Where(role => Parse(role) is { Value: "" } or { Grants: [] }))
         {
-            yield return $"Oidc:Roles has '{wrong}', but needs a value of the claim, = and a scope or one of: {string.Join(", ", Role.All.Select(role => role.Name))}.";
+            var roleNames = string.Join(", ", Role.All.Select(role => role.Name));
+            yield return $"Oidc:Roles has '{invalid}'. Use value=scope or value=role, with one of: {roleNames}.";
         }
     }
 
     private static (string Value, string[] Grants) Parse(string text)
     {
-        var at = text.LastIndexOf('=');
-        var name = text[(at + 1)..].Trim();
-        return (
-            text[..Math.Max(at, 0)].Trim(),
-            Role.All.FirstOrDefault(role => role.Name == name)?.Grants ?? (Auth.Scopes.IsKnown(name) ? [name] : [])
-        );
+        var separator = text.LastIndexOf('=');
+        var value = text[..Math.Max(separator, 0)].Trim();
+        var name = text[(separator + 1)..].Trim();
+        if (Role.All.FirstOrDefault(role => role.Name == name) is { } knownRole)
+        {
+            return (value, knownRole.Grants);
+        }
+
+        string[] grants = Auth.Scopes.IsKnown(name) ? [name] : [];
+        return (value, grants);
     }
 }
 
 /// <summary>
-/// The authorization code flow with PKCE. It ends in a session of our own; only the ID token is kept, for sign-out.
+/// Implements the authorization code flow with PKCE. A successful sign-in creates a console session. Only the ID token
+/// is kept, for sign-out.
 /// </summary>
 internal static class OpenIdConnect
 {
@@ -93,16 +104,17 @@ internal static class OpenIdConnect
             .AddAuthentication()
             .AddOpenIdConnect(Scheme, oidc =>
             {
-                (oidc.Authority, oidc.ClientId, oidc.ClientSecret) = (
-                    provider.Authority!.AbsoluteUri,
-                    provider.ClientId,
-                    provider.ClientSecret
-                );
-                (oidc.ResponseType, oidc.ResponseMode, oidc.CallbackPath) = ("code", "query", "/console/oidc/callback");
-                (oidc.RemoteSignOutPath, oidc.SignedOutCallbackPath) = (PathString.Empty, PathString.Empty);
+                oidc.Authority = provider.Authority!.AbsoluteUri;
+                oidc.ClientId = provider.ClientId;
+                oidc.ClientSecret = provider.ClientSecret;
+                oidc.ResponseType = "code";
+                oidc.ResponseMode = "query";
+                oidc.CallbackPath = "/console/oidc/callback";
+                oidc.RemoteSignOutPath = PathString.Empty;
+                oidc.SignedOutCallbackPath = PathString.Empty;
                 oidc.RequireHttpsMetadata = !provider.Authority.IsLoopback;
                 oidc.BackchannelTimeout = TimeSpan.FromSeconds(15);
-                // computers at a counter are shared: after a sign-out the provider must not let the next person in unasked
+                // Counter computers are shared, so the provider must prompt for credentials on every sign-in.
                 oidc.Prompt = "login";
                 // max_age obliges the provider to send auth_time, which FreshLogin checks.
                 oidc.MaxAge = TimeSpan.Zero;
@@ -140,12 +152,12 @@ internal static class OpenIdConnect
 
     public static string CallerIdOf(string subject) => ColumnText.Cut($"oidc:{subject}");
 
-    /// <summary>The provider's session id in an ID token or logout token, or null.</summary>
+    /// <summary>Returns the provider's session id from an ID token or logout token, or null.</summary>
     public static string? SidOf(JsonWebToken token) =>
         token.TryGetPayloadValue("sid", out string? sid) && !string.IsNullOrEmpty(sid) ? ColumnText.Cut(sid) : null;
 
-    /// <summary>The reason goes to the security log; the visitor reads only that it failed.</summary>
-    public static Task RecordFailureAsync(HttpContext http, Exception? failure) =>
+    /// <summary>Writes the reason for a failure to the audit log. The user sees only a generic error.</summary>
+    public static Task RecordFailureAsync(HttpContext http, Exception? exception) =>
         http
             .RequestServices.GetRequiredService<AuditTrail>()
             .AddProblemAsync(
@@ -153,28 +165,28 @@ internal static class OpenIdConnect
                     "",
                     http.Connection.RemoteIpAddress?.ToString() ?? "",
                     "OpenID Connect",
-                    ColumnText.Cut(failure?.Message ?? ""),
+                    ColumnText.Cut(exception?.Message ?? ""),
                     "401"
                 )
             );
 
     private static async Task SignInAsync(TicketReceivedContext context, OidcOptions provider)
     {
-        var (http, person) = (context.HttpContext, context.Principal!);
-        var subject = person.FindFirstValue("sub")!;
-        var name = person.FindFirstValue("name")
-            ?? person.FindFirstValue("preferred_username")
-            ?? person.FindFirstValue("email")
+        var http = context.HttpContext;
+        var user = context.Principal!;
+        var subject = user.FindFirstValue("sub")!;
+        var name = user.FindFirstValue("name")
+            ?? user.FindFirstValue("preferred_username")
+            ?? user.FindFirstValue("email")
             ?? subject;
-        var caller = new Caller(CallerIdOf(subject), ColumnText.Cut(name), provider.ScopesOf(person));
+        var caller = new Caller(CallerIdOf(subject), ColumnText.Cut(name), provider.ScopesOf(user));
         context.HandleResponse();
         if (caller.Scopes.IsEmpty)
         {
-            var claimed =
-                $"{provider.RoleClaim}: {string.Join(", ", person.FindAll(provider.RoleClaim).Select(claim => claim.Value))}";
+            var claimValues = string.Join(", ", user.FindAll(provider.RoleClaim).Select(claim => claim.Value));
             await http
                 .RequestServices.GetRequiredService<AuditTrail>()
-                .AddAsync(caller.At(http), StatusCodes.Status403Forbidden, claimed);
+                .AddAsync(caller.At(http), StatusCodes.Status403Forbidden, $"{provider.RoleClaim}: {claimValues}");
             http.Response.Redirect(SessionService.SignInPath + "?problem=role");
             return;
         }
@@ -186,10 +198,10 @@ internal static class OpenIdConnect
             await http.RequestServices.GetRequiredService<SessionService>().SignInAsync(http, caller, login);
             http.Response.Redirect(context.ReturnUri!);
         }
-        catch (AuthenticationFailureException failure)
+        catch (AuthenticationFailureException exception)
         {
             var audit = http.RequestServices.GetRequiredService<AuditTrail>();
-            await audit.AddAsync(caller.At(http), StatusCodes.Status401Unauthorized, failure.Message);
+            await audit.AddAsync(caller.At(http), StatusCodes.Status401Unauthorized, exception.Message);
             http.Response.Redirect(Failed);
         }
     }

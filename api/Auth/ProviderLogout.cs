@@ -7,7 +7,7 @@ using Microsoft.IdentityModel.Tokens;
 
 namespace Actors.Api.Auth;
 
-/// <summary>OpenID Connect RP-Initiated Logout 1.0 and Back-Channel Logout 1.0.</summary>
+/// <summary>Implements OpenID Connect RP-Initiated Logout 1.0 and Back-Channel Logout 1.0.</summary>
 internal sealed class ProviderLogout(
     OidcOptions provider,
     IOptionsMonitor<OpenIdConnectOptions> handlerOptions,
@@ -19,12 +19,12 @@ internal sealed class ProviderLogout(
 {
     private const string LogoutEvent = "http://schemas.openid.net/event/backchannel-logout";
 
-    /// <summary>How far the <c>iat</c> of a logout token may be from our clock: skew and delayed delivery.</summary>
+    /// <summary>The tolerance for a logout token's <c>iat</c>, which covers clock skew and delayed delivery.</summary>
     private const int MaxAgeSeconds = 10 * 60;
 
     private OpenIdConnectOptions Handler => handlerOptions.Get(OpenIdConnect.Scheme);
 
-    /// <summary>The URL that ends the provider's session; null if it has none or cannot be reached.</summary>
+    /// <summary>Returns the provider's end-session URL, or null if the provider has none or is unreachable.</summary>
     public async Task<string?> GetEndSessionUrlAsync(HttpContext http, string idToken)
     {
         if (provider.Authority is null)
@@ -37,9 +37,9 @@ internal sealed class ProviderLogout(
         {
             configuration = await Handler.ConfigurationManager!.GetConfigurationAsync(http.RequestAborted);
         }
-        catch (InvalidOperationException failure)
+        catch (InvalidOperationException exception)
         {
-            await OpenIdConnect.RecordFailureAsync(http, failure);
+            await OpenIdConnect.RecordFailureAsync(http, exception);
             return null;
         }
 
@@ -57,7 +57,7 @@ internal sealed class ProviderLogout(
         return QueryHelpers.AddQueryString(configuration.EndSessionEndpoint, query);
     }
 
-    /// <summary>Ends the sessions that a logout token names. Their pages close within a second.</summary>
+    /// <summary>Ends the sessions that a logout token names. Their open pages disconnect within a second.</summary>
     /// <exception cref="AuthenticationFailureException">The token is invalid.</exception>
     public async Task EndSessionsAsync(HttpContext http, string logoutToken)
     {
@@ -87,7 +87,7 @@ internal sealed class ProviderLogout(
         && events.TryGetProperty(LogoutEvent, out var logout)
         && logout.ValueKind is JsonValueKind.Object;
 
-    /// <summary>Back-Channel Logout 1.0, section 2.6.</summary>
+    /// <summary>Validates a logout token as specified in Back-Channel Logout 1.0, section 2.6.</summary>
     private async Task<JsonWebToken> ValidateAsync(string logoutToken)
     {
         var result = await new JsonWebTokenHandler().ValidateTokenAsync(

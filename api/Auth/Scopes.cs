@@ -2,10 +2,10 @@ using Microsoft.AspNetCore.Authentication;
 
 namespace Actors.Api.Auth;
 
-/// <summary>What a token may be good for: a closed list, so that a typing error is no token that opens nothing.</summary>
+/// <summary>The scopes that a token can have. The list is closed, so a typo is rejected on token creation.</summary>
 internal static class Scopes
 {
-    /// <summary>Everything, tokens included.</summary>
+    /// <summary>Grants every scope, and allows managing tokens.</summary>
     public const string Admin = "admin";
     public const string AuditRead = "audit.read";
     public const string TallyAdmin = "tally.admin";
@@ -58,8 +58,8 @@ internal static class Scopes
     public static bool IsKnown(string scope) => All.Contains(scope, StringComparer.Ordinal);
 }
 
-/// <summary>A job at the counter, and the scopes that it takes.</summary>
-/// <param name="Name">As it is written in the setting Oidc:Roles.</param>
+/// <summary>A staff role and the scopes that it grants.</summary>
+/// <param name="Name">The name that is used in the Oidc:Roles setting.</param>
 internal sealed record Role(string Name, string English, string French, params string[] Grants)
 {
     public static IReadOnlyList<Role> All { get; } =
@@ -111,10 +111,10 @@ internal sealed record Role(string Name, string English, string French, params s
     ];
 }
 
-/// <summary>Endpoint metadata: a token with this scope, or with the scope admin.</summary>
+/// <summary>Endpoint metadata: the caller needs this scope or the admin scope.</summary>
 internal sealed record RequiredScope(string Scope);
 
-/// <summary>Tokens with scopes.</summary>
+/// <summary>Registers token authentication and scope-based authorization.</summary>
 internal static class AuthExtensions
 {
     public static void AddTokens(this IServiceCollection services)
@@ -144,7 +144,7 @@ internal static class AuthExtensions
         }
     }
 
-    /// <summary>Only callers with a token of this scope (or admin) get in.</summary>
+    /// <summary>Restricts an endpoint to callers that have this scope or the admin scope.</summary>
     public static TBuilder RequireScope<TBuilder>(this TBuilder builder, string scope)
         where TBuilder : IEndpointConventionBuilder
     {
@@ -156,7 +156,7 @@ internal static class AuthExtensions
         return builder.WithMetadata(new RequiredScope(scope)).RequireAuthorization(scope);
     }
 
-    /// <summary>A browser that opens the address is asked for a password, which is a token.</summary>
+    /// <summary>Adds a Basic authentication challenge, so that a browser prompts for a token as the password.</summary>
     public static TBuilder AsksForPassword<TBuilder>(this TBuilder builder)
         where TBuilder : IEndpointConventionBuilder => builder.WithMetadata(new BasicPassword());
 }

@@ -2,10 +2,13 @@ using System.Security.Claims;
 
 namespace Actors.Api.Auth;
 
-/// <summary>Endpoint metadata: a page or the connection of the console, which a session opens and a token does not.</summary>
+/// <summary>Endpoint metadata: a console page or connection, which accepts a session cookie but not a token.</summary>
 internal sealed record RequiresSession;
 
-/// <summary>Sessions of the console: a random cookie whose hash is stored, so that any process can check it and end it.</summary>
+/// <summary>
+/// Manages console sessions. The cookie is a random secret whose hash is stored in the database, so any API process can
+/// validate or revoke it.
+/// </summary>
 internal sealed partial class SessionService(
     SessionStore store,
     TokenService tokens,
@@ -13,7 +16,7 @@ internal sealed partial class SessionService(
     PublicAddress address,
     ConsoleSessionOptions options,
     TimeProvider time,
-    ILogger<SessionService> log
+    ILogger<SessionService> logger
 )
 {
     public const string SignInPath = "/console/sign-in";
@@ -26,33 +29,38 @@ internal sealed partial class SessionService(
 
     public static string? IdOf(ClaimsPrincipal user) => user.FindFirst(ClaimTypes.Sid)?.Value;
 
-    /// <summary>
-    /// Who is signed in, or null. The cookie counts at the console, and where its pages read from the API: downloads and pictures.
-    /// It never counts for a change over HTTP, nor for a request that another site caused, except for a link to a page.
-    /// </summary>
+    /// <summary>Returns the user of the session cookie, or null.</summary>
+    /// <remarks>
+    /// The cookie is accepted for the console and for API reads by its pages, such as downloads and images. To prevent
+    /// CSRF, it is never accepted for API writes, nor for cross-site requests other than a link to a console page.
+    /// </remarks>
     public async ValueTask<ClaimsPrincipal?> AuthenticateAsync(HttpContext http)
     {
-        var (request, route) = (http.Request, http.GetEndpoint()?.Metadata);
-        if (request.Headers.Cookie.Count == 0 || request.Cookies[CookieName(request)] is not { Length: > 0 } secret)
+        var request = http.Request;
+        var route = http.GetEndpoint()?.Metadata;
+        if (request.Headers.Cookie.Count == 0 || request.Cookies[GetCookieName(request)] is not { Length: > 0 } secret)
         {
             return null;
         }
 
-        var isOwnRead =
+        var isSameOriginRead =
             HttpMethods.IsGet(request.Method)
             && route?.GetMetadata<RequiredScope>() is not null
             && route.GetMetadata<HubMetadata>() is null
             && request.Headers["Sec-Fetch-Site"].ToString() is "" or "none" or "same-origin";
-        if (
-            !(isOwnRead || route?.GetMetadata<RequiresSession>() is not null)
-            || IsFromAnotherSite(request)
-            || await store.FindAsync([.. TokenSecret.Hash(secret)], http.RequestAborted) is not { } session
-        )
+        var isConsole = route?.GetMetadata<RequiresSession>() is not null;
+        if (!(isSameOriginRead || isConsole) || IsFromAnotherSite(request))
         {
             return null;
         }
 
-        // Opening a page is activity. Images, reconnection probes and websockets are requested without the user.
+        var session = await store.FindAsync([.. TokenSecret.Hash(secret)], http.RequestAborted);
+        if (session is null)
+        {
+            return null;
+        }
+
+        // Only navigation counts as activity. Images, reconnection probes and WebSockets need no user action.
         if (SmallPage.IsNavigation(http))
         {
             await RecordActivityAsync(session.Id);
@@ -69,28 +77,28 @@ internal sealed partial class SessionService(
         return user;
     }
 
-    /// <summary>Restarts the idle timeout. A failure is only logged, because the next activity tries again.</summary>
+    /// <summary>Restarts the idle timeout. A failure is only logged, because the next activity retries.</summary>
     public async Task RecordActivityAsync(string id)
     {
         try
         {
             await store.ExtendAsync(id, time.GetUtcNow() + options.IdleTimeout, CancellationToken.None);
         }
-        catch (Exception failure) when (Outages.Include(failure))
+        catch (Exception exception) when (Outages.Include(exception))
         {
-            LogActivityNotRecorded(failure.Message);
+            LogActivityNotRecorded(exception.Message);
         }
     }
 
-    /// <summary>Behind a proxy that rewrites the host, our own origin is Public:Url.</summary>
+    /// <summary>Detects a cross-site request. Public:Url is accepted too, in case a proxy rewrites the host.</summary>
     public bool IsFromAnotherSite(HttpRequest request) =>
         BasicPassword.IsSentByAnotherSite(request) && request.Headers.Origin != address.Of(request);
 
     public async Task SignInAsync(HttpContext http, Caller caller, ProviderLogin? login = null)
     {
-        // other tabs may still run on the session that this cookie replaces, and signing out would no longer reach them
+        // Delete the session that the new cookie replaces. Other tabs may still use it, and a sign-out would miss them.
         if (
-            http.Request.Cookies[CookieName(http.Request)] is { } old
+            http.Request.Cookies[GetCookieName(http.Request)] is { } old
             && await store.FindAsync([.. TokenSecret.Hash(old)], http.RequestAborted) is { } replaced
         )
         {
@@ -110,7 +118,7 @@ internal sealed partial class SessionService(
             StatusCodes.Status200OK,
             $"session {session.Id}: {string.Join(' ', caller.Scopes)}"
         );
-        http.Response.Cookies.Append(CookieName(http.Request), secret, Cookie(http.Request));
+        http.Response.Cookies.Append(GetCookieName(http.Request), secret, Cookie(http.Request));
     }
 
     /// <summary>Ends the request's session and returns the ID token that opened it, if there is one.</summary>
@@ -123,7 +131,7 @@ internal sealed partial class SessionService(
 
         var idToken = await store.DeleteAndGetIdTokenAsync(id, http.RequestAborted);
         await audit.AddAsync(Caller.Of(http.User).At(http), StatusCodes.Status200OK, $"session {id}");
-        http.Response.Cookies.Delete(CookieName(http.Request), Cookie(http.Request));
+        http.Response.Cookies.Delete(GetCookieName(http.Request), Cookie(http.Request));
         return idToken;
     }
 
@@ -133,17 +141,17 @@ internal sealed partial class SessionService(
         return store.ListAsync(query, cancellationToken);
     }
 
-    /// <summary>Signs somebody out, for an administrator; his pages close within a second.</summary>
+    /// <summary>Ends a session for an administrator. The session's open pages disconnect within a second.</summary>
     public Task EndAsync(Caller caller, string id, CancellationToken cancellationToken) =>
         audit.DoAsync(caller, Scopes.Admin, id, async () =>
             await store.DeleteAsync(id, cancellationToken) ? true : throw new ProblemException(Problem.NotFound)
         );
 
-    /// <summary>Also where a proxy that is not in Proxy:Known ends TLS.</summary>
+    /// <summary>Returns true for HTTPS, also if a proxy that is not listed in Proxy:Known terminates TLS.</summary>
     private bool IsSecure(HttpRequest request) => request.IsHttps || address.Of(request) == $"https://{request.Host}";
 
     /// <summary>The prefix keeps sibling hosts and plain HTTP from setting the cookie (RFC 6265bis, 4.1.3).</summary>
-    private string CookieName(HttpRequest request) => IsSecure(request) ? "__Host-actors-session" : "actors-session";
+    private string GetCookieName(HttpRequest request) => IsSecure(request) ? "__Host-actors-session" : "actors-session";
 
     private CookieOptions Cookie(HttpRequest request) =>
         new()

@@ -4,10 +4,11 @@ using Microsoft.AspNetCore.Authentication;
 
 namespace Actors.Api.Auth;
 
-/// <summary>
-/// <c>Authorization: Bearer …</c> (also <c>token …</c>, the bare token, or as the password of <c>Basic …</c>), or for hubs, whose
-/// browser clients cannot set headers, <c>?access_token=…</c>. The console has the cookie of a session in their place.
-/// </summary>
+/// <summary>Authenticates a request by its token or, for the console, by its session cookie.</summary>
+/// <remarks>
+/// The <c>Authorization</c> header may hold <c>Bearer …</c>, <c>token …</c>, the bare token, or the token as a
+/// <c>Basic</c> password. Hubs also accept <c>?access_token=…</c>, because their browser clients cannot set headers.
+/// </remarks>
 internal sealed class TokenAuthenticationHandler(
     IOptionsMonitor<AuthenticationSchemeOptions> options,
     ILoggerFactory loggers,
@@ -21,12 +22,12 @@ internal sealed class TokenAuthenticationHandler(
     public const string SchemeName = "Bearer";
     public const string HubPrefix = "/hubs";
 
-    // print-api's clients write "token", or nothing at all before it
+    // Clients of print-api send the scheme "token", or no scheme at all.
     private static readonly string[] s_schemes = ["Bearer ", "token "];
 
     private bool IsConsole => Context.GetEndpoint()?.Metadata.GetMetadata<RequiresSession>() is not null;
 
-    /// <summary>What a request says to be a token, unless it is a user's.</summary>
+    /// <summary>Returns the request's unverified API token, or null if there is none or it is a user token.</summary>
     public static string? ReadSecret(HttpRequest request) =>
         Read(request) is { } secret && !secret.StartsWith(UserTokens.Prefix, StringComparison.Ordinal) ? secret : null;
 
@@ -39,7 +40,8 @@ internal sealed class TokenAuthenticationHandler(
                 : AuthenticateResult.NoResult();
         }
 
-        // first the token: too long to be guessed, it must not be locked out by others behind the same address
+        // Look up the token before applying the rate limit. Tokens are too long to guess, and a valid one must not be
+        // locked out by other clients behind the same IP address.
         if (await tokens.FindAsync(secret, Context.RequestAborted) is { } caller)
         {
             uses.Add(caller.Id, Request);
@@ -75,7 +77,7 @@ internal sealed class TokenAuthenticationHandler(
             && !Request.Headers.Authorization.ToString().StartsWith("Bearer", StringComparison.OrdinalIgnoreCase)
         )
         {
-            // pages send the header themselves, and want no dialog
+            // Our pages send a Bearer header themselves and must not trigger the browser's password dialog.
             Response.Headers.Append("WWW-Authenticate", "Basic realm=\"actors\", charset=\"UTF-8\"");
         }
 
@@ -89,17 +91,16 @@ internal sealed class TokenAuthenticationHandler(
     {
         await audit.AddAsync((await Caller.BindAsync(Context))!, StatusCodes.Status403Forbidden);
         var needed = Context.GetEndpoint()?.Metadata.GetOrderedMetadata<RequiredScope>() ?? [];
-        if (
-            needed.FirstOrDefault(required => !Caller.HasScope(Context.User, required.Scope))
-            is not { Scope: var scope }
-        )
+        var missing = needed.FirstOrDefault(required => !Caller.HasScope(Context.User, required.Scope));
+        if (missing is null)
         {
             await Context.WriteProblemAsync(Problem.Forbidden);
             return;
         }
 
+        var scope = missing.Scope;
         Response.Headers.WWWAuthenticate = $"Bearer realm=\"actors\", error=\"insufficient_scope\", scope=\"{scope}\"";
-        await Context.WriteProblemAsync(Problem.MissingScope, $"The token has no scope {scope}.", ("scope", scope));
+        await Context.WriteProblemAsync(Problem.MissingScope, $"The token lacks the scope {scope}.", ("scope", scope));
     }
 
     private static string? Read(HttpRequest request)
@@ -115,22 +116,25 @@ internal sealed class TokenAuthenticationHandler(
             return BasicPassword.IsSentByAnotherSite(request) ? null : password;
         }
 
-        return header.Length > 0 && !header.Contains(' ', StringComparison.Ordinal) ? header
-            : request.Path.StartsWithSegments(HubPrefix, StringComparison.Ordinal)
-            && request.Query["access_token"] is [{ Length: > 0 } token]
-                ? token
-            : null;
+        var isBareToken = header.Length > 0 && !header.Contains(' ', StringComparison.Ordinal);
+        if (isBareToken)
+        {
+            return header;
+        }
+
+        var isHub = request.Path.StartsWithSegments(HubPrefix, StringComparison.Ordinal);
+        return isHub && request.Query["access_token"] is [{ Length: > 0 } token] ? token : null;
     }
 }
 
-/// <summary>Endpoint metadata: a browser that opens the address is asked for a password, which is a token (RFC 7617).</summary>
+/// <summary>Endpoint metadata: a browser is prompted for a token as a Basic password (RFC 7617).</summary>
 internal sealed record BasicPassword
 {
     private const string Scheme = "Basic ";
 
     /// <summary>
-    /// Whether another site had a browser send this request: the browser adds the password by itself (Fetch Metadata, and the
-    /// origin for browsers without it). A link that somebody follows is his own doing.
+    /// Detects a cross-site request, to which a browser would add the password automatically. The check uses Fetch
+    /// Metadata, or the Origin header for older browsers. Following a link is the user's own action and is allowed.
     /// </summary>
     public static bool IsSentByAnotherSite(HttpRequest request)
     {
@@ -150,12 +154,18 @@ internal sealed record BasicPassword
 
     public static string? Read(string header)
     {
+        if (!header.StartsWith(Scheme, StringComparison.OrdinalIgnoreCase))
+        {
+            return null;
+        }
+
         var bytes = new byte[header.Length];
-        return
-            header.StartsWith(Scheme, StringComparison.OrdinalIgnoreCase)
-            && Convert.TryFromBase64String(header[Scheme.Length..].Trim(), bytes, out var count)
-            && Encoding.UTF8.GetString(bytes, 0, count).Split(':', 2) is [_, var password]
-            ? password
-            : null;
+        if (!Convert.TryFromBase64String(header[Scheme.Length..].Trim(), bytes, out var count))
+        {
+            return null;
+        }
+
+        var userAndPassword = Encoding.UTF8.GetString(bytes, 0, count).Split(':', 2);
+        return userAndPassword is [_, var password] ? password : null;
     }
 }

@@ -2,7 +2,7 @@ using System.Text.Json.Serialization;
 
 namespace Actors.Api.Auth;
 
-/// <summary>Tokens over HTTP, for admins.</summary>
+/// <summary>The administrative endpoints for tokens and console sessions.</summary>
 internal static class TokenEndpoints
 {
     public static void MapTokens(this IEndpointRouteBuilder app)
@@ -11,18 +11,18 @@ internal static class TokenEndpoints
         tokens
             .MapPost("", CreateAsync)
             .WithName("createToken")
-            .WithSummary("Makes a token; its secret is in this answer and nowhere else.")
+            .WithSummary("Creates a token. Its secret is returned only in this response.")
             .Produces<CreatedToken>(StatusCodes.Status201Created)
             .ProducesValidationProblem();
         tokens
             .MapGet("", ListAsync)
             .WithName("listTokens")
-            .WithSummary("The tokens in force, without their secrets.")
+            .WithSummary("Lists the active tokens, without their secrets.")
             .Produces<TokenList>();
         tokens
             .MapDelete("{id}", RevokeAsync)
             .WithName("revokeToken")
-            .WithSummary("Ends a token at once.")
+            .WithSummary("Revokes a token immediately.")
             .Produces(StatusCodes.Status204NoContent)
             .ProducesProblem(StatusCodes.Status404NotFound);
 
@@ -38,11 +38,11 @@ internal static class TokenEndpoints
                 ) => service.ListAsync(caller, query, cancellationToken)
             )
             .WithName("listSessions")
-            .WithSummary("Who is signed in at the console.");
+            .WithSummary("Lists the active console sessions.");
         sessions
             .MapDelete("{id}", EndSessionAsync)
             .WithName("endSession")
-            .WithSummary("Signs somebody out of the console at once.")
+            .WithSummary("Ends a console session immediately.")
             .Produces(StatusCodes.Status204NoContent)
             .ProducesProblem(StatusCodes.Status404NotFound);
     }
@@ -88,22 +88,24 @@ internal static class TokenEndpoints
     }
 }
 
-/// <summary>A token to make.</summary>
-/// <param name="Name">What its owner calls it.</param>
-/// <param name="Scopes">What it may do.</param>
-/// <param name="ExpiresAt">When it expires (ISO 8601), at the latest with the caller's token. Default: never.</param>
+/// <summary>A request to create a token.</summary>
+/// <param name="Name">A display name: 1 to 100 characters on one line.</param>
+/// <param name="Scopes">The scopes to grant. At least one is required, and admin includes all others.</param>
+/// <param name="ExpiresAt">
+/// The expiry (ISO 8601), which must be in the future. Default: none. A token never outlives the token that creates it.
+/// </param>
 public sealed record NewToken(
     [property: Required, StringLength(TokenService.MaxNameLength, MinimumLength = 1)] string Name,
     [property: Required, MinLength(1), MaxLength(32)] IReadOnlyList<string> Scopes,
     [property: JsonConverter(typeof(TimeConverter))] DateTimeOffset? ExpiresAt = null
 );
 
-/// <summary>A token that was just made; its secret is shown this once.</summary>
-/// <param name="Id">Its public id.</param>
-/// <param name="Token">The secret.</param>
-/// <param name="Name">Its name.</param>
-/// <param name="Scopes">What it may do.</param>
-/// <param name="ExpiresAt">When it expires, or null for never.</param>
+/// <summary>A newly created token. Its secret cannot be retrieved later.</summary>
+/// <param name="Id">The public id, which is used to revoke the token.</param>
+/// <param name="Token">The secret to send in the Authorization header.</param>
+/// <param name="Name">The display name.</param>
+/// <param name="Scopes">The granted scopes.</param>
+/// <param name="ExpiresAt">The expiry, or null if the token does not expire.</param>
 public sealed record CreatedToken(
     string Id,
     string Token,
@@ -112,15 +114,17 @@ public sealed record CreatedToken(
     DateTimeOffset? ExpiresAt
 );
 
-/// <summary>A token in force.</summary>
-/// <param name="Id">Its public id.</param>
-/// <param name="Name">Its name.</param>
-/// <param name="Scopes">What it may do.</param>
-/// <param name="CreatedAt">When it was made.</param>
-/// <param name="UsedAt">When it was last used, or null; uses at other processes show within ten seconds.</param>
-/// <param name="UsedFor">The method and path of that request, without keys; or null.</param>
-/// <param name="ExpiresAt">When it expires, or null for never.</param>
-/// <param name="CreatedBy">Who created it, or null if that was not recorded.</param>
+/// <summary>A token that has neither expired nor been revoked.</summary>
+/// <param name="Id">The public id, which is used to revoke the token.</param>
+/// <param name="Name">The display name.</param>
+/// <param name="Scopes">The granted scopes.</param>
+/// <param name="CreatedAt">When the token was created.</param>
+/// <param name="UsedAt">
+/// When the token was last used, or null if never. A use on another API process appears within ten seconds.
+/// </param>
+/// <param name="UsedFor">The method and path of the last request, with secret keys masked, or null.</param>
+/// <param name="ExpiresAt">The expiry, or null if the token does not expire.</param>
+/// <param name="CreatedBy">The creator, or null if none was recorded.</param>
 public sealed record TokenInfo(
     string Id,
     string Name,
@@ -132,6 +136,6 @@ public sealed record TokenInfo(
     string? CreatedBy
 );
 
-/// <summary>The tokens in force.</summary>
-/// <param name="Tokens">The oldest first.</param>
+/// <summary>The active tokens.</summary>
+/// <param name="Tokens">The tokens, oldest first.</param>
 public sealed record TokenList(IReadOnlyList<TokenInfo> Tokens);

@@ -3,9 +3,11 @@ using Actors.Silo.Telemetry;
 
 namespace Actors.Api.Auth;
 
-/// <summary>What each token was last used for. It is stored every ten seconds, so that no request waits for it.</summary>
-internal sealed class TokenUses(TokenStore store, TimeProvider time, ILogger<TokenUses> log)
-    : PeriodicService(TimeSpan.FromSeconds(10), time, log)
+/// <summary>
+/// Tracks the last use of each token. Uses are buffered and saved every ten seconds, so requests do not wait for it.
+/// </summary>
+internal sealed class TokenUses(TokenStore store, TimeProvider time, ILogger<TokenUses> logger)
+    : PeriodicService(TimeSpan.FromSeconds(10), time, logger)
 {
     private readonly ConcurrentDictionary<string, (DateTimeOffset At, string What)> _unsaved = new(
         StringComparer.Ordinal
@@ -14,7 +16,7 @@ internal sealed class TokenUses(TokenStore store, TimeProvider time, ILogger<Tok
     public void Add(string token, HttpRequest request) =>
         _unsaved[token] = (Time.GetUtcNow(), $"{request.Method} {request.Path.Value}");
 
-    /// <summary>A stored token with its last use in this process, if that is not stored yet.</summary>
+    /// <summary>Returns the stored token, updated with any unsaved use in this process.</summary>
     public ApiToken Complete(ApiToken token) =>
         _unsaved.TryGetValue(token.Id, out var use)
             ? token with

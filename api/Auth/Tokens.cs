@@ -5,7 +5,7 @@ using Actors.Silo.Telemetry;
 
 namespace Actors.Api.Auth;
 
-/// <summary>Makes, finds and ends tokens.</summary>
+/// <summary>Creates, validates and revokes API tokens.</summary>
 internal sealed class TokenService(
     TokenStore store,
     TokenUses uses,
@@ -14,7 +14,10 @@ internal sealed class TokenService(
     TimeProvider time
 )
 {
-    /// <summary>How long an ended token may still open another process: the price of not reading the store at each request.</summary>
+    /// <summary>
+    /// How long a validated token is cached to avoid a database read per request. Other API processes may accept a
+    /// revoked token for this long.
+    /// </summary>
     public static readonly TimeSpan CacheTime = TimeSpan.FromSeconds(1);
     public const int MaxNameLength = 100;
     private const int MaxCached = 10_000;
@@ -22,7 +25,8 @@ internal sealed class TokenService(
         StringComparer.Ordinal
     );
 
-    /// <summary>The caller behind a secret, or null. Only hits are cached: a flood of wrong ones must not fill the memory.</summary>
+    /// <summary>Returns the caller that a secret identifies, or null.</summary>
+    /// <remarks>Only valid tokens are cached, so a flood of invalid ones cannot fill memory.</remarks>
     public async ValueTask<Caller?> FindAsync(string secret, CancellationToken cancellationToken)
     {
         if (secret.Length is 0 or > TokenSecret.MaxLength)
@@ -61,18 +65,18 @@ internal sealed class TokenService(
         return caller;
     }
 
-    /// <summary>For the security log.</summary>
+    /// <summary>Describes a token for the audit log.</summary>
     public static string Describe(ApiToken token)
     {
         var expiry = token.ExpiresAt is null ? "" : $", expires {Times.Format(token.ExpiresAt)}";
         return $"{token.Name} ({token.Id}): {string.Join(' ', token.Scopes)}{expiry}";
     }
 
-    /// <summary>Whether a token may be called so: lists show a token a line.</summary>
+    /// <summary>Validates a token name. Line breaks are not allowed, because lists show one token per line.</summary>
     public static bool IsName(string name) =>
         !string.IsNullOrWhiteSpace(name) && name.Length <= MaxNameLength && !name.Any(char.IsControl);
 
-    /// <summary>Makes a token for an administrator.</summary>
+    /// <summary>Creates a token for an administrator and records it in the audit log.</summary>
     public Task<(ApiToken Token, string Secret)> CreateAsync(
         Caller caller,
         NewToken token,
@@ -84,9 +88,9 @@ internal sealed class TokenService(
             about: "",
             async () =>
             {
-                if (Check(token) is { } problems)
+                if (Validate(token) is { } errors)
                 {
-                    throw new ProblemException(problems);
+                    throw new ProblemException(errors);
                 }
 
                 var origin = await GetOriginAsync(caller, cancellationToken);
@@ -98,10 +102,10 @@ internal sealed class TokenService(
 
                 return await CreateAsync(token.Name, token.Scopes, origin, cancellationToken);
             },
-            static made => Describe(made.Token)
+            static created => Describe(created.Token)
         );
 
-    /// <summary>The origin of a credential that a caller creates: it must not outlive the caller's own token.</summary>
+    /// <summary>Returns the origin for a new credential, which must not outlive the caller's own token.</summary>
     public async ValueTask<TokenOrigin> GetOriginAsync(Caller caller, CancellationToken cancellationToken) =>
         new($"{caller.Name} ({caller.Id})", await store.FindExpiryAsync(caller.Id, cancellationToken));
 
@@ -114,31 +118,34 @@ internal sealed class TokenService(
     )
     {
         var secret = TokenSecret.Create();
-        var token = NewToken(name, scopes, secret, origin);
-        return await store.InsertAsync(token, cancellationToken)
-            ? (token, secret)
-            : throw new InvalidOperationException("A random token id was taken.");
+        var token = BuildToken(name, scopes, secret, origin);
+        if (!await store.InsertAsync(token, cancellationToken))
+        {
+            throw new InvalidOperationException("The randomly generated token id is already in use.");
+        }
+
+        return (token, secret);
     }
 
     public async ValueTask<bool> HasAdminAsync(CancellationToken cancellationToken) =>
         await store.CountActiveAsync(Scopes.Admin, cancellationToken) > 0;
 
-    /// <summary>Makes the first admin token with this secret, unless there is an admin token already.</summary>
+    /// <summary>Creates the first admin token with this secret. Returns false if an admin token exists.</summary>
     public ValueTask<bool> CreateFirstAdminAsync(string secret, CancellationToken cancellationToken) =>
         store.InsertFirstAsync(
-            NewToken(AdminToken.Name, [Scopes.Admin], secret, new("server start")),
+            BuildToken(AdminToken.Name, [Scopes.Admin], secret, new("server start")),
             Scopes.Admin,
             cancellationToken
         );
 
-    /// <summary>Makes sure that this secret, which the settings gave, is an admin token.</summary>
+    /// <summary>Stores the secret from the Admin:Token setting as an admin token, unless it is stored.</summary>
     public async ValueTask EnsureAdminAsync(string secret, CancellationToken cancellationToken) =>
         await store.InsertAsync(
-            NewToken(AdminToken.Name, [Scopes.Admin], secret, new("Admin:Token")),
+            BuildToken(AdminToken.Name, [Scopes.Admin], secret, new("Admin:Token")),
             cancellationToken
         );
 
-    /// <summary>The tokens in force, for an administrator.</summary>
+    /// <summary>Lists the active tokens for an administrator.</summary>
     public async Task<IReadOnlyList<TokenInfo>> ListAsync(Caller caller, CancellationToken cancellationToken)
     {
         caller.Needs(Auth.Scopes.Admin);
@@ -162,7 +169,7 @@ internal sealed class TokenService(
     public async ValueTask<ImmutableArray<ApiToken>> ListAsync(CancellationToken cancellationToken) =>
         [.. (await store.ListAsync(cancellationToken)).Where(token => token.IsValidAt(time.GetUtcNow()))];
 
-    /// <summary>Ends a token at once, for an administrator.</summary>
+    /// <summary>Revokes a token for an administrator and records it in the audit log.</summary>
     public Task<bool> RevokeAsync(Caller caller, string id, CancellationToken cancellationToken) =>
         audit.DoAsync(caller, Scopes.Admin, about: id, async () =>
             await RevokeAsync(id, cancellationToken) ? true : throw new ProblemException(Problem.NotFound)
@@ -176,7 +183,7 @@ internal sealed class TokenService(
         CancellationToken cancellationToken
     ) => store.FindEndedAsync(ids, cancellationToken);
 
-    /// <summary>Ends a token at once in this process; false when there is none of this id.</summary>
+    /// <summary>Revokes a token and evicts it from the local cache. Returns false if it was not found.</summary>
     public async ValueTask<bool> RevokeAsync(string id, CancellationToken cancellationToken)
     {
         var revoked = await store.RevokeAsync(id, time.GetUtcNow(), cancellationToken);
@@ -191,17 +198,28 @@ internal sealed class TokenService(
         return revoked;
     }
 
-    private static Dictionary<string, string[]>? Check(NewToken token)
+    private static Dictionary<string, string[]>? Validate(NewToken token)
     {
         var unknown = token
             .Scopes.Where(scope => !Auth.Scopes.IsKnown(scope))
             .Select(scope => $"There is no scope '{scope}'.")
             .ToArray();
-        return !IsName(token.Name) ? new() { ["name"] = [$"1 to {MaxNameLength} characters in one line."] }
-            : token.Scopes.Count == 0 ? new() { ["scopes"] = ["A token needs at least one scope."] }
-            : unknown.Length > 0
-                ? new() { ["scopes"] = [.. unknown, $"The scopes are: {string.Join(", ", Auth.Scopes.All)}."] }
-            : null;
+        if (!IsName(token.Name))
+        {
+            return new() { ["name"] = [$"The name must be 1 to {MaxNameLength} characters on one line."] };
+        }
+
+        if (token.Scopes.Count == 0)
+        {
+            return new() { ["scopes"] = ["A token needs at least one scope."] };
+        }
+
+        if (unknown.Length > 0)
+        {
+            return new() { ["scopes"] = [.. unknown, $"The scopes are: {string.Join(", ", Auth.Scopes.All)}."] };
+        }
+
+        return null;
     }
 
     private void CheckExpiry(DateTimeOffset expiresAt)
@@ -213,7 +231,7 @@ internal sealed class TokenService(
         }
     }
 
-    private ApiToken NewToken(string name, IEnumerable<string> scopes, string secret, TokenOrigin origin) =>
+    private ApiToken BuildToken(string name, IEnumerable<string> scopes, string secret, TokenOrigin origin) =>
         new(
             TokenSecret.CreateId(),
             name,
@@ -226,10 +244,10 @@ internal sealed class TokenService(
         );
 }
 
-/// <summary>Who calls: a token in force, or somebody who is signed in at the console.</summary>
-/// <param name="Address">Where from, or empty.</param>
-/// <param name="Via">By what, for the security log: a method and a path without keys; or empty.</param>
-/// <param name="Site">The beginning of our addresses as he reaches us, without a slash at the end.</param>
+/// <summary>The identity behind a request: an API token or a user who is signed in to the console.</summary>
+/// <param name="Address">The client's IP address, or empty.</param>
+/// <param name="Via">The HTTP method and path for the audit log, with secret keys masked, or empty.</param>
+/// <param name="Site">The base URL of the API as this caller reaches it, without a trailing slash.</param>
 internal sealed record Caller(
     string Id,
     string Name,
@@ -241,13 +259,13 @@ internal sealed record Caller(
 {
     private const string ScopeClaim = "scope";
 
-    /// <summary>Whether he acts on a page of the console; <see cref="Via"/> is then the page's path.</summary>
+    /// <summary>Whether the call comes from a console page. <see cref="Via"/> is then the page's path.</summary>
     public bool IsAtConsole { get; init; }
 
     /// <summary>The method and the route template. Unlike <see cref="Via"/>, it has a fixed set of values.</summary>
     public string Route { get; init; } = "";
 
-    /// <summary>For auditing a route whose path has a portal's user id, which may be a name or an address.</summary>
+    /// <summary>Hides the path from the audit log. Use it if the path has a user id, which may be personal.</summary>
     public Caller WithoutPath() => this with { Via = IsAtConsole ? "" : Route };
 
     public ClaimsPrincipal ToPrincipal(string scheme) =>
@@ -262,7 +280,7 @@ internal sealed record Caller(
             )
         );
 
-    /// <summary>The caller of a request, without scopes where nobody needs a token; endpoints take him as a parameter.</summary>
+    /// <summary>Binds the caller as an endpoint parameter. An anonymous caller has no scopes.</summary>
     public static ValueTask<Caller?> BindAsync(HttpContext http) =>
         ValueTask.FromResult<Caller?>(Of(http.User).At(http));
 
@@ -273,22 +291,23 @@ internal sealed record Caller(
             [.. user.FindAll(ScopeClaim).Select(claim => claim.Value)]
         );
 
-    /// <summary>The same caller as the sender of a request.</summary>
+    /// <summary>Returns a copy with the IP address, path, route and base URL of a request.</summary>
     public Caller At(HttpContext http) =>
         this with
         {
             Address = http.Connection.RemoteIpAddress?.ToString() ?? "",
             Via = $"{http.Request.Method} {Masking.Keys(http.Request.Path.Value ?? "")}",
-            Route = RouteOf(http),
+            Route = GetRoute(http),
             Site = http.RequestServices.GetRequiredService<PublicAddress>().Of(http.Request),
         };
 
-    /// <exception cref="ProblemException">The caller lacks this scope.</exception>
+    /// <summary>Throws unless the caller has this scope or the admin scope.</summary>
+    /// <exception cref="ProblemException">The caller lacks the scope.</exception>
     public void Needs(string scope)
     {
         if (!HasScope(scope))
         {
-            throw new ProblemException(Problem.MissingScope, $"The token has no scope {scope}.");
+            throw new ProblemException(Problem.MissingScope, $"The token lacks the scope {scope}.");
         }
     }
 
@@ -300,7 +319,7 @@ internal sealed record Caller(
 
     public static string? IdOf(ClaimsPrincipal user) => user.FindFirst(ClaimTypes.NameIdentifier)?.Value;
 
-    private static string RouteOf(HttpContext http)
+    private static string GetRoute(HttpContext http)
     {
         if (http.GetEndpoint() is not RouteEndpoint endpoint)
         {
@@ -313,7 +332,7 @@ internal sealed record Caller(
     }
 }
 
-/// <summary>The secret text of a token. 256 random bits need no salt and no slow hash.</summary>
+/// <summary>Generates and hashes token secrets. A secret has 256 random bits, so an unsalted hash is enough.</summary>
 internal static class TokenSecret
 {
     public const int MaxLength = 512;
@@ -329,8 +348,8 @@ internal static class TokenSecret
 }
 
 /// <summary>
-/// A key of this run of the server, kept in the data folder for its owner alone: by it the command <c>demo</c> on this
-/// machine finds and fills the running server without asking for a token.
+/// An admin key that is valid until this process exits. It is written to the data folder, readable only by the owner,
+/// so that the <c>demo</c> command can call the running API process without a token.
 /// </summary>
 internal sealed class MachineKey
 {
@@ -345,35 +364,39 @@ internal sealed class MachineKey
     public bool IsKey(ImmutableArray<byte> hash) => TokenSecret.Equal(hash, _hash);
 }
 
-/// <summary>The first way in: made at the first start and kept in the data folder, or given by the settings.</summary>
+/// <summary>
+/// Bootstraps the first admin token. It comes from the Admin:Token setting, or is generated at the first start and
+/// saved in the data folder.
+/// </summary>
 internal sealed class AdminToken(TokenService tokens, DataOptions data, AdminOptions admin)
 {
     public const string Name = "admin";
     private const string FileName = "admin-token";
 
-    /// <summary>After a restore: removes the file of a token that the restored database does not know.</summary>
+    /// <summary>Deletes the token file after a restore if the restored database does not contain its token.</summary>
     public static async Task ForgetUnknownAsync(DataOptions data, TokenStore store)
     {
         var path = Path.Combine(data.FullPath, FileName);
-        if (
-            File.Exists(path)
-            && await store.FindByHashAsync(
-                TokenSecret.Hash((await File.ReadAllTextAsync(path)).Trim()).AsMemory(),
-                CancellationToken.None
-            )
-                is null
-        )
+        if (!File.Exists(path))
+        {
+            return;
+        }
+
+        var secret = (await File.ReadAllTextAsync(path)).Trim();
+        var token = await store.FindByHashAsync(TokenSecret.Hash(secret).AsMemory(), CancellationToken.None);
+        if (token is null)
         {
             File.Delete(path);
         }
     }
 
-    /// <summary>What to tell the person who started the server, or null when there is nothing new.</summary>
+    /// <summary>Ensures that an admin token exists.</summary>
+    /// <returns>A message for the operator if a token was generated, otherwise null.</returns>
     public async Task<string?> EnsureAsync(CancellationToken cancellationToken)
     {
-        if (admin.Token is { } given)
+        if (admin.Token is { } configured)
         {
-            await tokens.EnsureAdminAsync(given, cancellationToken);
+            await tokens.EnsureAdminAsync(configured, cancellationToken);
             return null;
         }
 
@@ -384,20 +407,22 @@ internal sealed class AdminToken(TokenService tokens, DataOptions data, AdminOpt
 
         var secret = TokenSecret.Create();
         var path = Path.Combine(data.FullPath, FileName);
-        // on disk before it counts: a token that nobody knows would lock everybody out; under a name of its own, since
-        // another process that makes one at the same moment may keep its token in the same folder
-        var draft = $"{path}.{Environment.ProcessId}";
-        OwnerFile.Write(draft, secret + "\n");
+
+        // Write the file before the database row, because an admin token with a lost secret would lock everyone out.
+        // The temporary name is unique, because another process may be creating a token in the same folder.
+        var tempPath = $"{path}.{Environment.ProcessId}";
+        OwnerFile.Write(tempPath, secret + "\n");
         if (!await tokens.CreateFirstAdminAsync(secret, cancellationToken))
         {
-            File.Delete(draft);
+            File.Delete(tempPath);
             return null;
         }
 
-        File.Move(draft, path, overwrite: true);
-        // a log is read by more people than a terminal
+        File.Move(tempPath, path, overwrite: true);
+
+        // Redirected output usually ends up in a log, which must not contain the secret.
         return Console.IsOutputRedirected
-            ? $"An admin token was made; it is kept in {path}"
-            : $"The admin token, shown this once and kept in {path}:\n  {secret}";
+            ? $"An admin token was created and saved in {path}"
+            : $"The admin token is shown only once. It is also saved in {path}:\n  {secret}";
     }
 }

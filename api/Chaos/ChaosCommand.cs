@@ -5,48 +5,50 @@ using System.Runtime.InteropServices;
 namespace Actors.Api.Chaos;
 
 /// <summary>
-/// <c>api chaos</c>: doors scan at a running installation while the operator's own commands break it; then all that they were told is
-/// compared with the log. No route of the server kills anything.
+/// The <c>api chaos</c> command. It runs a scan load against a deployment while operator-supplied shell commands
+/// inject faults, then checks every response against the event log. The API itself has no fault injection endpoints.
 /// </summary>
 internal static class ChaosCommand
 {
     private const string TokenVariable = "ACTORS_TOKEN";
 
-    /// <summary>So many scans at every door show that a fault is over.</summary>
+    /// <summary>The number of acknowledged scans per reader after which the cluster counts as recovered.</summary>
     private const int ScansAfter = 20;
 
     private static readonly Option<string[]> s_urls = new("--url")
     {
-        Description = "of the load balancer; several times for servers without one",
+        Description = "URL of the load balancer. Without one, repeat the option for each API process.",
         Required = true,
     };
     private static readonly Option<string[]> s_faults = new("--fault")
     {
-        Description =
-            "a shell command that kills, scales or upgrades something and ends when that is done; several run in turn",
+        Description = "Shell command that injects a fault (kill, scale, upgrade) and then exits. Repeat for several.",
         Required = true,
     };
 
-    private static readonly Option<int> s_rounds = Number("--rounds", "how often the faults run", 1, 1_000);
+    private static readonly Option<int> s_rounds = Number("--rounds", "Number of times to run the faults.", 1, 1_000);
     private static readonly Option<int> s_doors = Number(
         "--doors",
-        "readers that scan at the same time, each up to 60 times a second",
+        "Number of concurrent readers. Each scans up to 60 times per second.",
         8,
         500
     );
     private static readonly Option<int> s_timeout = Number(
         "--timeout",
-        "seconds for one fault, until all doors are served again",
+        "Seconds allowed for each fault and the recovery from it.",
         600,
         86_400
     );
     private static readonly Option<bool> s_strict = new("--strict")
     {
-        Description = "fails, too, when any request had to be sent again",
+        Description = "Also fail if any request had to be retried.",
     };
 
     public static Command Command { get; } =
-        new("chaos", $"scans at a staging cluster while faults run, and reports what was lost (token: {TokenVariable})")
+        new(
+            "chaos",
+            $"Scan against a staging cluster while injecting faults, and report data loss. Set {TokenVariable}."
+        )
         {
             s_urls,
             s_faults,
@@ -58,18 +60,10 @@ internal static class ChaosCommand
 
     public static async Task<int> RunAsync(Silo.Hosting.Arguments arguments)
     {
-        var (parsed, token) = (arguments.Parsed, Environment.GetEnvironmentVariable(TokenVariable)?.Trim());
+        var parsed = arguments.Parsed;
+        var token = Environment.GetEnvironmentVariable(TokenVariable)?.Trim();
         var urls = parsed.GetRequiredValue(s_urls);
-        var problem =
-            arguments.Settings is [var setting, ..] ? $"chaos has no option {setting.Split('=')[0]}. See chaos --help."
-            : Array.Find(urls, url =>
-                !Uri.TryCreate(url, UriKind.Absolute, out var address) || address.Scheme is not ("http" or "https")
-            )
-                is { } wrong
-                ? $"--url '{wrong}' is no address such as https://staging.example.org."
-            : string.IsNullOrEmpty(token) || token.Any(char.IsWhiteSpace)
-                ? $"Set the variable {TokenVariable} to a token of that cluster with the scopes tally.admin, tally.write and tally.read."
-            : null;
+        var problem = Validate(arguments, urls, token);
         if (problem is not null)
         {
             return Exit.With(Exit.Refused, problem);
@@ -79,14 +73,39 @@ internal static class ChaosCommand
         {
             return await RunAsync(parsed, [.. urls.Select(url => new Uri($"{url.TrimEnd('/')}/"))], token!);
         }
-        catch (IOException failure)
+        catch (IOException exception)
         {
             return Exit.With(
                 Exit.Failed,
-                $"Nothing could be checked: {failure.Message}",
-                $"See to --url and {TokenVariable}, and that /readyz answers 200 there."
+                $"The test could not be completed: {exception.Message}",
+                $"Check --url and {TokenVariable}, and that /readyz returns 200."
             );
         }
+    }
+
+    /// <summary>Returns the error in the arguments, or null if they are valid.</summary>
+    private static string? Validate(Silo.Hosting.Arguments arguments, string[] urls, string? token)
+    {
+        if (arguments.Settings is [var setting, ..])
+        {
+            return $"chaos has no option {setting.Split('=')[0]}. See chaos --help.";
+        }
+
+        foreach (var url in urls)
+        {
+            if (!Uri.TryCreate(url, UriKind.Absolute, out var address) || address.Scheme is not ("http" or "https"))
+            {
+                return $"--url '{url}' is not an HTTP URL such as https://staging.example.org.";
+            }
+        }
+
+        if (string.IsNullOrEmpty(token) || token.Any(char.IsWhiteSpace))
+        {
+            return $"Set the variable {TokenVariable} to a token for that cluster "
+                + "with the scopes tally.admin, tally.write and tally.read.";
+        }
+
+        return null;
     }
 
     private static async Task<int> RunAsync(ParseResult parsed, IReadOnlyList<Uri> servers, string token)
@@ -99,8 +118,9 @@ internal static class ChaosCommand
             parsed.GetValue(s_doors),
             CancellationToken.None
         );
-        Console.WriteLine($"{venue.Readers.Length} doors scan in the campaign {campaign}.");
-        var (history, gaps) = (new ScanHistory(), new List<TimeSpan>());
+        Console.WriteLine($"Scanning with {venue.Readers.Length} readers in the campaign {campaign}.");
+        var history = new ScanHistory();
+        var gaps = new List<TimeSpan>();
         string? problem;
         await using (var load = ScanLoad.Start(venue, servers, history))
         {
@@ -117,13 +137,16 @@ internal static class ChaosCommand
         }
 
         var violations = history.Check(await venue.ReadLogAsync(servers, CancellationToken.None));
-        var passed =
-            problem is null && violations.IsEmpty && !(parsed.GetValue(s_strict) && history.Failures.Count > 0);
+        var failedStrictCheck = parsed.GetValue(s_strict) && history.Failures.Count > 0;
+        var passed = problem is null && violations.IsEmpty && !failedStrictCheck;
         Console.WriteLine($"\n{history.Report(violations, gaps.Max())}\n{(passed ? "PASSED" : "FAILED")}");
         return passed ? Exit.Done : Exit.Failed;
     }
 
-    /// <summary>Prints a line for each fault and adds its longest gap; returns why it ended early, or null.</summary>
+    /// <summary>
+    /// Runs each fault, prints its statistics and records its longest service gap. Returns the reason if the run
+    /// stopped early, otherwise null.
+    /// </summary>
     private static async Task<string?> MakeFaultsAsync(
         ScanLoad load,
         IEnumerable<string> faults,
@@ -133,10 +156,11 @@ internal static class ChaosCommand
     {
         using var stop = new CancellationTokenSource(timeout, TimeProvider.System);
         var reason =
-            $"A fault did not end, or the doors were not served again, within {timeout.TotalSeconds} s (--timeout).";
+            $"A fault did not finish, or the cluster did not recover, within {timeout.TotalSeconds} s (--timeout).";
         using var interruption = PosixSignalRegistration.Create(PosixSignal.SIGINT, signal =>
         {
-            (signal.Cancel, reason) = (true, "Interrupted.");
+            signal.Cancel = true;
+            reason = "Interrupted.";
             stop.Cancel();
         });
         try
@@ -146,25 +170,22 @@ internal static class ChaosCommand
             foreach (var fault in faults)
             {
                 stop.CancelAfter(timeout);
-                var (began, requests, failures) = (
-                    TimeProvider.System.GetTimestamp(),
-                    load.History.Requests,
-                    load.History.Failures.Count
-                );
-                if (await ExecuteAsync(fault, stop.Token) is not 0 and var code)
+                var started = TimeProvider.System.GetTimestamp();
+                var requestsBefore = load.History.Requests;
+                var failuresBefore = load.History.Failures.Count;
+                var exitCode = await ExecuteAsync(fault, stop.Token);
+                if (exitCode != 0)
                 {
-                    return $"The fault '{fault}' ended with code {code}.";
+                    return $"The fault '{fault}' ended with code {exitCode}.";
                 }
 
                 await load.UntilServedAsync(ScansAfter, stop.Token);
-                gaps.Add(load.History.Gaps.TakeLongest().Length);
-                var (seconds, failed) = (
-                    TimeProvider.System.GetElapsedTime(began).TotalSeconds,
-                    load.History.Failures.Count - failures
-                );
-                Console.WriteLine(
-                    $"{seconds, 9:0}{load.History.Requests - requests, 10}{failed, 10}{gaps[^1].TotalSeconds, 11:0.00} s  {fault}"
-                );
+                var gap = load.History.Gaps.TakeLongest().Length;
+                gaps.Add(gap);
+                var seconds = TimeProvider.System.GetElapsedTime(started).TotalSeconds;
+                var failed = load.History.Failures.Count - failuresBefore;
+                var requests = load.History.Requests - requestsBefore;
+                Console.WriteLine($"{seconds, 9:0}{requests, 10}{failed, 10}{gap.TotalSeconds, 11:0.00} s  {fault}");
             }
 
             await load.StopAsync(stop.Token);
@@ -176,7 +197,7 @@ internal static class ChaosCommand
         }
     }
 
-    /// <summary>What the command prints goes to the error output, so that the standard output is the report alone.</summary>
+    /// <summary>Runs a shell command with its output redirected to stderr, so stdout has only the report.</summary>
     private static async Task<int> ExecuteAsync(string command, CancellationToken cancellationToken)
     {
         using var shell = Process.Start("/bin/sh", ["-c", $"exec >&2\n{command}"]);
@@ -192,16 +213,16 @@ internal static class ChaosCommand
         }
     }
 
-    private static Option<int> Number(string name, string description, int preset, int most) =>
+    private static Option<int> Number(string name, string description, int defaultValue, int max) =>
         new(name)
         {
             Description = description,
-            DefaultValueFactory = _ => preset,
-            CustomParser = given =>
+            DefaultValueFactory = _ => defaultValue,
+            CustomParser = result =>
             {
-                if (!int.TryParse(given.Tokens[0].Value, out var number) || number < 1 || number > most)
+                if (!int.TryParse(result.Tokens[0].Value, out var number) || number < 1 || number > max)
                 {
-                    given.AddError($"{name} must be a whole number from 1 to {most}.");
+                    result.AddError($"{name} must be a whole number from 1 to {max}.");
                 }
 
                 return number;

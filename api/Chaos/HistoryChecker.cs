@@ -1,14 +1,15 @@
 namespace Actors.Api.Chaos;
 
 /// <summary>
-/// Compares what clients were told with what is stored. Knows nothing of how scans are decided: of the scans of one
-/// certificate answered online at most one says first, every acknowledged scan is in the log exactly once, and an answer
-/// does not change when the scan is repeated.
+/// Checks the responses that clients received against the event log, independently of the scan rules. It verifies
+/// three invariants: at most one online scan of a certificate is first, every acknowledged scan is in the log exactly
+/// once, and a retried scan keeps its outcome.
 /// </summary>
 internal static class HistoryChecker
 {
-    /// <param name="answers">Every answer that a client got, unconfirmed ones left out.</param>
-    /// <param name="log">Every scan in the log, read after the last answer.</param>
+    /// <summary>Returns the violations of the invariants.</summary>
+    /// <param name="answers">Every response that a client received, excluding unconfirmed ones.</param>
+    /// <param name="log">Every scan in the log, read after the last response.</param>
     public static ImmutableArray<Violation> Check(
         IReadOnlyCollection<AnsweredScan> answers,
         IReadOnlyCollection<StoredScan> log
@@ -18,7 +19,7 @@ internal static class HistoryChecker
         return
         [
             .. DoubleFirsts(
-                "answers",
+                "the responses",
                 answers
                     .Where(answer => answer.IsOnline)
                     .Select(answer => (answer.Certificate, answer.Event, answer.Outcome))
@@ -45,53 +46,55 @@ internal static class HistoryChecker
         where events.Count > 1
         select new Violation(
             ViolationKind.DoubleFirst,
-            $"In {place}, certificate {certificate.Key} was first by scans {string.Join(" and ", events)}."
+            $"In {place}, certificate {certificate.Key} has several first scans: {string.Join(", ", events)}."
         );
 
     private static IEnumerable<Violation> CheckScan(AnsweredScan[] answers, StoredScan[] rows)
     {
-        var (id, certificate) = (answers[0].Event, answers[0].Certificate);
+        var id = answers[0].Event;
+        var certificate = answers[0].Certificate;
         if (!Array.Exists(rows, row => row.Certificate == certificate))
         {
             yield return new Violation(
                 ViolationKind.LostWrite,
-                $"Scan {id} of certificate {certificate} was answered {answers[0].Outcome} and is not in the log."
+                $"Scan {id} of certificate {certificate} returned {answers[0].Outcome} but is not in the log."
             );
         }
 
-        var told = answers.Select(answer => answer.Outcome).Distinct().ToList();
-        var kept = rows.Select(row => row.Outcome).Distinct().ToList();
-        if (told.Count > 1 || kept.Except(told).Any())
+        var returned = answers.Select(answer => answer.Outcome).Distinct().ToList();
+        var stored = rows.Select(row => row.Outcome).Distinct().ToList();
+        if (returned.Count > 1 || stored.Except(returned).Any())
         {
             yield return new Violation(
                 ViolationKind.OutcomeChanged,
-                $"Scan {id} of certificate {certificate} was answered {string.Join(", then ", told)} and is stored as {string.Join(", ", kept)}."
+                $"Scan {id} of certificate {certificate} returned {string.Join(", then ", returned)} "
+                    + $"and is stored as {string.Join(", ", stored)}."
             );
         }
     }
 }
 
-/// <summary>An answer that a client got for a scan; one that is repeated has several.</summary>
-/// <param name="Certificate">What was scanned.</param>
-/// <param name="Event">The scan's own id, kept when it is handed in again.</param>
-/// <param name="Outcome">The answer, as on the wire.</param>
-/// <param name="IsOnline">Whether somebody waited for it at the door; false for what was scanned offline and handed in later.</param>
+/// <summary>A response that a client received for a scan. A retried scan can have several.</summary>
+/// <param name="Certificate">The scanned certificate.</param>
+/// <param name="Event">The scan's event ID, which stays the same across retries.</param>
+/// <param name="Outcome">The wire name of the outcome.</param>
+/// <param name="IsOnline">True for a live scan, false for an offline scan that was uploaded later.</param>
 internal sealed record AnsweredScan(Guid Certificate, Guid Event, string Outcome, bool IsOnline)
 {
-    /// <summary>Who gets it may come in.</summary>
+    /// <summary>The outcome that admits the attendee.</summary>
     public const string First = "first";
 
-    /// <summary>No answer at all: the client hands the scan in again.</summary>
+    /// <summary>The outcome that means the scan may not have been stored and must be retried.</summary>
     public const string Unconfirmed = "unconfirmed";
 }
 
-/// <summary>A scan as the log has it.</summary>
-/// <param name="Certificate">What was scanned.</param>
-/// <param name="Event">The scan's own id.</param>
-/// <param name="Outcome">The decision; <see cref="AnsweredScan.Unconfirmed"/> while there is none.</param>
+/// <summary>A scan as stored in the event log.</summary>
+/// <param name="Certificate">The scanned certificate.</param>
+/// <param name="Event">The scan's event ID.</param>
+/// <param name="Outcome">The outcome, or <see cref="AnsweredScan.Unconfirmed"/> if it is undecided.</param>
 internal sealed record StoredScan(Guid Certificate, Guid Event, string Outcome);
 
-/// <summary>What must never happen.</summary>
+/// <summary>The ways in which an invariant can be violated.</summary>
 internal enum ViolationKind
 {
     /// <summary>An acknowledged scan is not in the log.</summary>
@@ -100,22 +103,22 @@ internal enum ViolationKind
     /// <summary>A scan is in the log more than once.</summary>
     StoredTwice,
 
-    /// <summary>Two scans of one certificate were both the first.</summary>
+    /// <summary>Two scans of one certificate both had the outcome "first".</summary>
     DoubleFirst,
 
-    /// <summary>A scan was answered in two ways, or not as it is stored.</summary>
+    /// <summary>A scan returned different outcomes, or an outcome other than the stored one.</summary>
     OutcomeChanged,
 
-    /// <summary>A client got neither an answer that it can use nor the request to try again.</summary>
+    /// <summary>A response was neither a success nor a retryable error.</summary>
     BadAnswer,
 
-    /// <summary>A client got nothing for as long as a page waits.</summary>
+    /// <summary>No response arrived within the reader page's timeout.</summary>
     NoAnswer,
 }
 
-/// <summary>Something that must never happen and did.</summary>
-/// <param name="Kind">What.</param>
-/// <param name="What">The details, for whoever looks for the cause.</param>
+/// <summary>An observed violation of an invariant.</summary>
+/// <param name="Kind">The kind of violation.</param>
+/// <param name="What">The details needed to diagnose it.</param>
 internal sealed record Violation(ViolationKind Kind, string What)
 {
     public override string ToString() => $"{Kind}: {What}";

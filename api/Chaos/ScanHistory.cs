@@ -2,7 +2,7 @@ using System.Collections.Concurrent;
 
 namespace Actors.Api.Chaos;
 
-/// <summary>What clients saw, written down as it happens by any number of them.</summary>
+/// <summary>A thread-safe record of the responses and failures that load clients observe.</summary>
 internal sealed class ScanHistory
 {
     private readonly ConcurrentQueue<AnsweredScan> _answers = new();
@@ -10,21 +10,22 @@ internal sealed class ScanHistory
     private readonly ConcurrentQueue<string> _failures = new();
     private long _requests;
 
-    /// <summary>Every acknowledgement so far.</summary>
+    /// <summary>All acknowledgements received so far.</summary>
     public IReadOnlyCollection<AnsweredScan> Answers => _answers;
 
-    /// <summary>Requests made, repeated ones included.</summary>
+    /// <summary>The number of requests sent, including retries.</summary>
     public long Requests => Volatile.Read(ref _requests);
 
-    /// <summary>When and why a request had to be sent again.</summary>
+    /// <summary>The time and reason of each failed request.</summary>
     public IReadOnlyCollection<string> Failures => _failures;
 
-    /// <summary>How long each door goes between two acknowledgements.</summary>
+    /// <summary>Tracks the time between consecutive acknowledgements for each reader.</summary>
     public Gaps Gaps { get; } = new();
 
     public void CountRequest() => Interlocked.Increment(ref _requests);
 
-    /// <param name="violation">What it is, unless it is a failure that an outage may cause.</param>
+    /// <summary>Records a failed request.</summary>
+    /// <param name="violation">The kind of violation, or null if the failure is acceptable during an outage.</param>
     public void Fail(string why, ViolationKind? violation = null)
     {
         _failures.Enqueue($"{TimeProvider.System.GetUtcNow():HH:mm:ss.fff}Z {why}");
@@ -34,7 +35,7 @@ internal sealed class ScanHistory
         }
     }
 
-    /// <summary>A scan was answered; true when that is an acknowledgement.</summary>
+    /// <summary>Records the response to a scan. Returns false, and records nothing, if it is unconfirmed.</summary>
     public bool Answer(AnsweredScan answer)
     {
         if (answer.Outcome == AnsweredScan.Unconfirmed)
@@ -46,7 +47,7 @@ internal sealed class ScanHistory
         return true;
     }
 
-    /// <summary>Everything that went wrong, compared with the log as it is after the last answer.</summary>
+    /// <summary>Returns all violations. The log must have been read after the last response.</summary>
     public ImmutableArray<Violation> Check(IEnumerable<(Guid Certificate, Guid Event, string Outcome)> log) =>
         [
             .. HistoryChecker.Check(
@@ -56,7 +57,7 @@ internal sealed class ScanHistory
             .. _badAnswers,
         ];
 
-    /// <summary>The totals, and the first few of what went wrong.</summary>
+    /// <summary>Formats the totals and the first few violations and failures.</summary>
     public string Report(ImmutableArray<Violation> violations, TimeSpan longestGap)
     {
         const int Shown = 10;
@@ -65,10 +66,10 @@ internal sealed class ScanHistory
             failed requests  {Failures.Count, 9}
             acknowledged     {Answers.DistinctBy(answer => answer.Event).Count(), 9}
             lost             {Count(ViolationKind.LostWrite), 9}
-            first twice      {Count(ViolationKind.DoubleFirst), 9}
+            admitted twice   {Count(ViolationKind.DoubleFirst), 9}
             stored twice     {Count(ViolationKind.StoredTwice), 9}
-            changed answers  {Count(ViolationKind.OutcomeChanged), 9}
-            bad or no answer {Count(ViolationKind.BadAnswer) + Count(ViolationKind.NoAnswer), 9}
+            changed outcomes {Count(ViolationKind.OutcomeChanged), 9}
+            errors, timeouts {Count(ViolationKind.BadAnswer) + Count(ViolationKind.NoAnswer), 9}
             longest gap      {longestGap.TotalSeconds, 9:0.00} s
             """;
         return string.Join(
@@ -84,14 +85,14 @@ internal sealed class ScanHistory
     }
 }
 
-/// <summary>The longest that anybody went without, of any number who are served again and again.</summary>
+/// <summary>Tracks the longest time that any client went without a successful response.</summary>
 internal sealed class Gaps
 {
     private readonly ConcurrentDictionary<object, DateTimeOffset> _served = new();
     private readonly Lock _lock = new();
     private Gap _longest = Gap.None;
 
-    /// <summary>Somebody is served now.</summary>
+    /// <summary>Records a successful response to a client.</summary>
     public void Served(object client)
     {
         var now = TimeProvider.System.GetUtcNow();
@@ -103,10 +104,10 @@ internal sealed class Gaps
         _served[client] = now;
     }
 
-    /// <summary>Whether everybody was served after this time.</summary>
+    /// <summary>Returns whether every client has had a successful response after the given time.</summary>
     public bool AllServedSince(DateTimeOffset time) => _served.Values.All(served => served > time);
 
-    /// <summary>The longest since this was last asked, of those that go on included.</summary>
+    /// <summary>Returns the longest gap since the previous call, including ongoing gaps, and resets it.</summary>
     public Gap TakeLongest()
     {
         var now = TimeProvider.System.GetUtcNow();
@@ -132,10 +133,10 @@ internal sealed class Gaps
     }
 }
 
-/// <summary>A time in which somebody went without.</summary>
+/// <summary>An interval in which a client received no successful response.</summary>
 internal sealed record Gap(object Client, DateTimeOffset From, DateTimeOffset To)
 {
-    internal static readonly Gap None = new("nobody", DateTimeOffset.UnixEpoch, DateTimeOffset.UnixEpoch);
+    internal static readonly Gap None = new("none", DateTimeOffset.UnixEpoch, DateTimeOffset.UnixEpoch);
 
     public TimeSpan Length => To - From;
 

@@ -1,6 +1,6 @@
 namespace Actors.Api.Chaos;
 
-/// <summary>The doors of a venue, one per reader, that scan until they are told to stop.</summary>
+/// <summary>Generates scan load with one simulated door per reader, until it is stopped.</summary>
 internal sealed class ScanLoad : IAsyncDisposable
 {
     private static readonly TimeSpan s_pause = TimeSpan.FromMilliseconds(20);
@@ -26,17 +26,17 @@ internal sealed class ScanLoad : IAsyncDisposable
         );
     }
 
-    /// <summary>What the doors saw.</summary>
+    /// <summary>The responses and failures that the doors observed.</summary>
     public ScanHistory History { get; }
 
-    /// <summary>Opens the doors.</summary>
+    /// <summary>Starts scanning at every door.</summary>
     public static ScanLoad Start(Venue venue, IReadOnlyList<Uri> servers, ScanHistory history) =>
         new(venue, servers, history);
 
-    /// <summary>Ends when every door has had so many more of its scans acknowledged.</summary>
-    /// <param name="scans">How many.</param>
-    /// <param name="cancellationToken">Ends the wait.</param>
-    /// <param name="by">Only the doors that ask this server at the moment.</param>
+    /// <summary>Waits until every door has received a number of additional acknowledgements.</summary>
+    /// <param name="scans">The number of acknowledgements to wait for at each door.</param>
+    /// <param name="cancellationToken">Cancels the wait.</param>
+    /// <param name="by">If set, waits only for the doors that currently use this API process.</param>
     public async Task UntilServedAsync(int scans, CancellationToken cancellationToken, Uri? by = null)
     {
         var goals = _doors
@@ -50,12 +50,12 @@ internal sealed class ScanLoad : IAsyncDisposable
             if (_running.IsCompleted)
             {
                 await _running.WaitAsync(cancellationToken);
-                throw new InvalidOperationException("The doors are closed.");
+                throw new InvalidOperationException("The scan load has stopped.");
             }
         }
     }
 
-    /// <summary>Closes the doors; the scans that are under way are handed in until they are acknowledged.</summary>
+    /// <summary>Stops gracefully. Scans in flight are retried until they are acknowledged.</summary>
     public async Task StopAsync(CancellationToken cancellationToken)
     {
         await _enough.CancelAsync();
@@ -72,7 +72,7 @@ internal sealed class ScanLoad : IAsyncDisposable
         }
         catch (OperationCanceledException)
         {
-            // What was under way is given up.
+            // Requests in flight are abandoned.
         }
 
         Array.ForEach(_doors, door => door.Client.Dispose());
@@ -81,26 +81,28 @@ internal sealed class ScanLoad : IAsyncDisposable
     }
 }
 
-/// <summary>One reader as its page behaves: what is not acknowledged is handed in again under the same id.</summary>
+/// <summary>Simulates a reader page, which retries each scan with the same event ID until it is acknowledged.</summary>
 internal sealed class ScanDoor(Venue venue, Guid reader, LoadClient client, ScanHistory history)
 {
     private const int OfflineLot = 3;
     private const int Remembered = 50;
 
-    /// <summary>Between two people.</summary>
+    /// <summary>The delay between two scans.</summary>
     private static readonly TimeSpan s_pace = TimeSpan.FromMilliseconds(15);
 
     private readonly List<DoorScan> _known = [];
     private int _acknowledged;
 
-    /// <summary>How many of its scans were acknowledged.</summary>
+    /// <summary>The number of acknowledged scans.</summary>
     public int Acknowledged => Volatile.Read(ref _acknowledged);
 
     public LoadClient Client => client;
 
     private static double Seconds => TimeProvider.System.GetUtcNow().ToUnixTimeMilliseconds() / 1000.0;
 
-    /// <summary>Scans until it is enough; then what is under way is handed in, unless it shall end now.</summary>
+    /// <summary>Scans in a loop.</summary>
+    /// <param name="enough">Stops the loop after the current scan is acknowledged.</param>
+    /// <param name="now">Aborts the request in flight.</param>
     public async Task ScanAsync(CancellationToken enough, CancellationToken now)
     {
         while (!enough.IsCancellationRequested)
@@ -110,7 +112,7 @@ internal sealed class ScanDoor(Venue venue, Guid reader, LoadClient client, Scan
         }
     }
 
-    // Mostly one at the door; now and then one whose answer got lost, or a few that were scanned offline.
+    // Picks a repeated scan that simulates a lost response (10%), an offline batch (5%), or a new online scan.
     private DoorScan[] Choose() =>
         Random.Shared.Next(20) switch
         {
@@ -139,35 +141,32 @@ internal sealed class ScanDoor(Venue venue, Guid reader, LoadClient client, Scan
         });
         while (true)
         {
-            if (
-                await client.TryAsync(
-                    HttpMethod.Post,
-                    $"pointage/?uuid={reader}",
-                    new
-                    {
-                        events,
-                        now = Seconds,
-                        limit = 1,
-                    },
-                    cancellationToken
-                )
-                is not { } answer
-            )
+            var body = new
+            {
+                events,
+                now = Seconds,
+                limit = 1,
+            };
+            var response = await client.TryAsync(HttpMethod.Post, $"pointage/?uuid={reader}", body, cancellationToken);
+            if (response is null)
             {
                 continue;
             }
 
-            var outcomes = answer.GetProperty("data").GetProperty("outcomes");
-            if (
-                scans.Count(scan =>
-                    Take(scan, outcomes.GetProperty(scan.Event.ToString()).GetProperty("outcome").GetString()!)
-                ) == scans.Length
-            )
+            var outcomes = response.Value.GetProperty("data").GetProperty("outcomes");
+            var allAcknowledged = true;
+            foreach (var scan in scans)
+            {
+                var outcome = outcomes.GetProperty(scan.Event.ToString()).GetProperty("outcome").GetString()!;
+                allAcknowledged &= Take(scan, outcome);
+            }
+
+            if (allAcknowledged)
             {
                 return;
             }
 
-            await client.FailAsync("a scan was answered as not confirmed", violation: null, cancellationToken);
+            await client.FailAsync("A scan was unconfirmed.", violation: null, cancellationToken);
         }
     }
 
@@ -181,7 +180,7 @@ internal sealed class ScanDoor(Venue venue, Guid reader, LoadClient client, Scan
         if (outcome is not (AnsweredScan.First or "duplicate"))
         {
             history.Fail(
-                $"Certificate {scan.Certificate} was saved, and its scan was answered {outcome}.",
+                $"Certificate {scan.Certificate} was saved, but scanning it returned {outcome}.",
                 ViolationKind.LostWrite
             );
         }

@@ -2,7 +2,7 @@ using System.Net;
 
 namespace Actors.Api.Chaos;
 
-/// <summary>A campaign with its readers, whose office makes certificates for as long as people come.</summary>
+/// <summary>A test campaign with its readers and a continuously replenished supply of certificates.</summary>
 internal sealed class Venue
 {
     private const int Lot = 100;
@@ -15,8 +15,12 @@ internal sealed class Venue
     private readonly string _token;
     private int _scans;
 
-    private Venue(string campaign, string token, ImmutableArray<Guid> readers) =>
-        (Campaign, _token, Readers) = (campaign, token, readers);
+    private Venue(string campaign, string token, ImmutableArray<Guid> readers)
+    {
+        Campaign = campaign;
+        _token = token;
+        Readers = readers;
+    }
 
     public string Campaign { get; }
 
@@ -33,8 +37,8 @@ internal sealed class Venue
         }
     }
 
-    /// <summary>Makes the campaign, its readers and the first certificates.</summary>
-    /// <exception cref="IOException">The server refuses, or does not answer.</exception>
+    /// <summary>Creates the campaign, its readers and the initial certificates.</summary>
+    /// <exception cref="IOException">The API rejected a request or is unreachable.</exception>
     public static async Task<Venue> OpenAsync(
         Uri server,
         string token,
@@ -51,7 +55,7 @@ internal sealed class Venue
             new { name = campaign },
             cancellationToken
         );
-        // a token that cannot read the log is refused before the load, not after it
+        // Fail before the load starts if the token cannot read the log.
         await office.InsistAsync(HttpMethod.Get, $"api/campaigns/{campaign}/events", body: null, cancellationToken);
         foreach (var reader in venue.Readers)
         {
@@ -73,7 +77,10 @@ internal sealed class Venue
         return venue;
     }
 
-    /// <summary>The next to be scanned: a few scans of each, at about the same time; those seen last when no new ones are left.</summary>
+    /// <summary>
+    /// Returns the next certificate to scan. Each is returned several times in a row, so that doors race for it.
+    /// If the supply runs out, a recent certificate is reused.
+    /// </summary>
     public Guid Next()
     {
         lock (_certificates)
@@ -89,7 +96,7 @@ internal sealed class Venue
         }
     }
 
-    /// <summary>Makes certificates as they are used up, until it is enough.</summary>
+    /// <summary>Creates certificates as they are used up, until the load is stopped.</summary>
     public async Task SupplyAsync(
         IReadOnlyList<Uri> servers,
         ScanHistory history,
@@ -100,15 +107,18 @@ internal sealed class Venue
         using var office = new LoadClient(servers, 0, history, _token);
         while (!enough.IsCancellationRequested)
         {
-            await (
-                NeedsCertificates
-                    ? MakeLotAsync((path, lot) => office.TryAsync(HttpMethod.Post, path, lot, now))
-                    : Task.Delay(s_pause, TimeProvider.System, now)
-            );
+            if (NeedsCertificates)
+            {
+                await MakeLotAsync((path, lot) => office.TryAsync(HttpMethod.Post, path, lot, now));
+            }
+            else
+            {
+                await Task.Delay(s_pause, TimeProvider.System, now);
+            }
         }
     }
 
-    /// <summary>All scans of the campaign, as the database has them.</summary>
+    /// <summary>Reads all of the campaign's entry scans from the event log.</summary>
     public async Task<List<(Guid Certificate, Guid Event, string Outcome)>> ReadLogAsync(
         IReadOnlyList<Uri> servers,
         CancellationToken cancellationToken
@@ -116,7 +126,8 @@ internal sealed class Venue
     {
         using var office = new LoadClient(servers, 0, new ScanHistory(), _token);
         var scans = new List<(Guid Certificate, Guid Event, string Outcome)>();
-        for (var page = new Tallying.EventsAnswer([], "", More: true); page.More; )
+        var page = new Tallying.EventsAnswer([], "", More: true);
+        while (page.More)
         {
             var answer = await office.InsistAsync(
                 HttpMethod.Get,
@@ -151,14 +162,17 @@ internal sealed class Venue
     }
 }
 
-/// <summary>Asks one server and writes down what fails. A server that cannot be reached is left for the next, as by a load balancer.</summary>
+/// <summary>
+/// An HTTP client that records failures. Like a load balancer, it fails over to the next API process when the current
+/// one is unreachable.
+/// </summary>
 internal sealed class LoadClient(IReadOnlyList<Uri> servers, int first, ScanHistory history, string? token = null)
     : IDisposable
 {
     private const int Attempts = 25;
     private const int ShownCharacters = 300;
 
-    /// <summary>What a reader's page waits at most.</summary>
+    /// <summary>The same request timeout that the reader page uses.</summary>
     private static readonly TimeSpan s_deadline = TimeSpan.FromSeconds(15);
     private static readonly TimeSpan s_afterFailure = TimeSpan.FromMilliseconds(200);
 
@@ -168,12 +182,12 @@ internal sealed class LoadClient(IReadOnlyList<Uri> servers, int first, ScanHist
         DefaultRequestHeaders = { Authorization = token is null ? null : new("Bearer", token) },
     };
     private int _server = first;
-    private (string Why, ViolationKind? Violation) _failure;
+    private (string Reason, ViolationKind? Violation) _failure;
 
-    /// <summary>The server that it asks at the moment.</summary>
+    /// <summary>The API process that currently receives the requests.</summary>
     public Uri Server => servers[_server % servers.Count];
 
-    /// <summary>The answer; null, after a pause, when the request failed.</summary>
+    /// <summary>Sends a request and returns the JSON response. On failure, returns null after a short delay.</summary>
     public async Task<JsonElement?> TryAsync(
         HttpMethod method,
         string path,
@@ -198,37 +212,41 @@ internal sealed class LoadClient(IReadOnlyList<Uri> servers, int first, ScanHist
                 return JsonSerializer.Deserialize<JsonElement>(text);
             }
 
-            // what is no JSON comes from a proxy
+            // A response that is not JSON comes from a proxy.
             var isOutage = isJson
                 ? answer is { StatusCode: HttpStatusCode.ServiceUnavailable, Headers.RetryAfter: not null }
                 : answer.StatusCode
                     is HttpStatusCode.BadGateway
                         or HttpStatusCode.ServiceUnavailable
                         or HttpStatusCode.GatewayTimeout;
-            _failure = isOutage
-                ? ($"{what}: {(int)answer.StatusCode}", null)
-                : (
-                    $"{what}: {(int)answer.StatusCode} {text[..Math.Min(text.Length, ShownCharacters)].ReplaceLineEndings(" ")}",
-                    ViolationKind.BadAnswer
-                );
+            var status = (int)answer.StatusCode;
+            if (isOutage)
+            {
+                _failure = ($"{what}: {status}", null);
+            }
+            else
+            {
+                var excerpt = text[..Math.Min(text.Length, ShownCharacters)].ReplaceLineEndings(" ");
+                _failure = ($"{what}: {status} {excerpt}", ViolationKind.BadAnswer);
+            }
         }
-        catch (HttpRequestException failure)
+        catch (HttpRequestException exception)
         {
-            _failure = ($"{what}: {failure.GetBaseException().Message}", null);
+            _failure = ($"{what}: {exception.GetBaseException().Message}", null);
             _server++;
         }
         catch (TaskCanceledException) when (!cancellationToken.IsCancellationRequested)
         {
-            _failure = ($"{what}: no answer within {s_deadline.TotalSeconds} s", ViolationKind.NoAnswer);
+            _failure = ($"{what}: no response within {s_deadline.TotalSeconds} s", ViolationKind.NoAnswer);
             _server++;
         }
 
-        await FailAsync(_failure.Why, _failure.Violation, cancellationToken);
+        await FailAsync(_failure.Reason, _failure.Violation, cancellationToken);
         return null;
     }
 
-    /// <summary>The answer, for which it asks again during a short outage.</summary>
-    /// <exception cref="IOException">The server refuses, or does not answer.</exception>
+    /// <summary>Sends a request and returns the JSON response, retrying during a short outage.</summary>
+    /// <exception cref="IOException">The API rejected the request or is unreachable.</exception>
     public async Task<JsonElement> InsistAsync(
         HttpMethod method,
         string path,
@@ -245,12 +263,12 @@ internal sealed class LoadClient(IReadOnlyList<Uri> servers, int first, ScanHist
 
             if (_failure.Violation is not null || attempt == Attempts)
             {
-                throw new IOException(_failure.Why);
+                throw new IOException(_failure.Reason);
             }
         }
     }
 
-    /// <summary>Writes a failure down, and pauses.</summary>
+    /// <summary>Records a failure and waits for the retry delay.</summary>
     public Task FailAsync(string why, ViolationKind? violation, CancellationToken cancellationToken)
     {
         history.Fail(why, violation);

@@ -4,56 +4,55 @@ using Actors.Silo.Hosting;
 
 namespace Actors.Api.Cli;
 
-/// <summary><c>api backup FILE</c> and <c>api restore FILE</c>, on the database of the settings.</summary>
+/// <summary>The commands <c>api backup FILE</c> and <c>api restore FILE</c>, on the configured database.</summary>
 internal static class BackupCommands
 {
     private const string Pipe = "-";
 
     private static readonly Argument<string> s_file = new("file")
     {
-        Description = "the backup; - is the standard output or input",
+        Description = "The backup file, or - for standard output or input.",
     };
-    private static readonly Option<bool> s_replace = new("--replace")
-    {
-        Description = "replaces the data that are there",
-    };
+    private static readonly Option<bool> s_replace = new("--replace") { Description = "Overwrite the existing data." };
     private static readonly Option<bool> s_allowUnencrypted = new("--allow-unencrypted")
     {
-        Description = "accepts an unencrypted backup although Backup:Passphrase is set",
+        Description = "Accept an unencrypted backup even though Backup:Passphrase is set.",
     };
 
     public static Command Backup { get; } =
         new(
             "backup",
-            "writes data, uploads and keys into one file, while the server runs (encrypted with Backup:Passphrase)"
+            "Write data, uploads and keys to one file. The server can keep running. Set Backup:Passphrase to encrypt."
         )
         {
             s_file,
         };
 
     public static Command Restore { get; } =
-        new("restore", "restores a backup of either database into this one (stop all processes first)")
+        new("restore", "Restore a SQLite or PostgreSQL backup to the configured database. Stop all processes first.")
         {
             s_file,
             s_replace,
             s_allowUnencrypted,
         };
 
-    /// <summary>Builds no host: its log would get into a backup on the standard output.</summary>
+    /// <summary>Runs either command without a host, whose logs would corrupt a backup on standard output.</summary>
     public static async Task<int> RunAsync(
         ParseResult parsed,
         IServiceCollection settings,
         IConfiguration configuration
     )
     {
-        // Other blank settings count as not given. Here a missing secret file would silently turn encryption off.
-        if (configuration["Backup:Passphrase"] is { } given && string.IsNullOrWhiteSpace(given))
+        // Other blank settings count as unset. Here, a missing secret file would then silently turn encryption off.
+        if (configuration["Backup:Passphrase"] is { } configured && string.IsNullOrWhiteSpace(configured))
         {
             return Exit.With(Exit.Refused, "Backup:Passphrase is set but empty. Give it a value, or remove it.");
         }
 
-        var (data, database) = (settings.Find<DataOptions>(), settings.Find<ConnectionStringsOptions>().Actors);
-        var (printing, passphrase) = (settings.Find<PrintingOptions>(), settings.Find<BackupOptions>().Passphrase);
+        var data = settings.Find<DataOptions>();
+        var database = settings.Find<ConnectionStringsOptions>().Actors;
+        var printing = settings.Find<PrintingOptions>();
+        var passphrase = settings.Find<BackupOptions>().Passphrase;
         var backups = new Backups(
             data.FullPath,
             database,
@@ -64,8 +63,9 @@ internal static class BackupCommands
         {
             AllowUnencrypted = parsed.GetValue(s_allowUnencrypted),
         };
-        var (file, isBackup) = (parsed.GetRequiredValue(s_file), parsed.CommandResult.Command == Backup);
-        if (ProblemOf(file, isBackup) is { } problem)
+        var file = parsed.GetRequiredValue(s_file);
+        var isBackup = parsed.CommandResult.Command == Backup;
+        if (ValidateFile(file, isBackup) is { } problem)
         {
             return Exit.With(Exit.Refused, problem);
         }
@@ -76,11 +76,9 @@ internal static class BackupCommands
         BackupContents contents;
         try
         {
-            contents = await (
-                isBackup
-                    ? WriteAsync(backups, file, stop.Token)
-                    : ReadAsync(backups, file, parsed.GetValue(s_replace), stop.Token)
-            );
+            contents = isBackup
+                ? await WriteAsync(backups, file, stop.Token)
+                : await RestoreAsync(backups, file, parsed.GetValue(s_replace), stop.Token);
         }
         catch (OperationCanceledException) when (stop.IsCancellationRequested)
         {
@@ -90,20 +88,16 @@ internal static class BackupCommands
             );
         }
 
-        var summary =
-            $"{contents.Rows:N0} rows and {contents.Uploads:N0} uploads as of {contents.MadeAt:yyyy-MM-dd HH:mm:ss} UTC";
-        await (isBackup && file == Pipe ? Console.Error : Console.Out).WriteLineAsync(
-            !isBackup
-                ? $"Restored and compared: {summary}.\nTokens are as they were then: revoke again those that were revoked since."
-            : passphrase is null
-                ? $"Backed up: {summary}.\nIt holds the signing keys and is not encrypted: guard it, or set Backup:Passphrase."
-            : $"Backed up and encrypted: {summary}."
-        );
+        var counts = $"{contents.Rows:N0} rows and {contents.Uploads:N0} uploads";
+        var summary = $"{counts} as of {contents.MadeAt:yyyy-MM-dd HH:mm:ss} UTC";
+        var output = isBackup && file == Pipe ? Console.Error : Console.Out;
+        await output.WriteLineAsync(FormatResult(summary, isBackup, isEncrypted: passphrase is not null));
 
         if (contents.MissingUploads > 0)
         {
             await Console.Error.WriteLineAsync(
-                $"It lacks {contents.MissingUploads:N0} uploads that wait to be printed. A backup needs the server's STATIC_FOLDER, if that is set."
+                $"The backup is missing {contents.MissingUploads:N0} uploads that are waiting to be printed. "
+                    + "If the server sets STATIC_FOLDER, set it for the backup command too."
             );
         }
 
@@ -111,15 +105,18 @@ internal static class BackupCommands
             .AddActorsStorage(data.FullPath, database, exclusive: false)
             .BuildServiceProvider();
         await ToolCommands.RecordBackupAsync(stores, contents.MadeAt);
-        await (
-            isBackup ? Task.CompletedTask : AdminToken.ForgetUnknownAsync(data, stores.GetRequiredService<TokenStore>())
-        );
+        if (!isBackup)
+        {
+            await AdminToken.ForgetUnknownAsync(data, stores.GetRequiredService<TokenStore>());
+        }
+
         await stores
             .GetRequiredService<AuditLog>()
             .AddAsync(ToolCommands.Here(parsed.CommandResult.Command.Name, summary));
         return Exit.Done;
 
-        // a second signal ends the process at once; so does the first where a pipe may keep it waiting
+        // The first signal cancels gracefully and a second one kills the process. With a pipe, which can block
+        // indefinitely, the first signal kills it.
         void Stop(PosixSignalContext signal)
         {
             signal.Cancel = !stop.IsCancellationRequested && file != Pipe;
@@ -127,24 +124,58 @@ internal static class BackupCommands
         }
     }
 
-    private static string? ProblemOf(string file, bool isBackup) =>
-        file == Pipe
-            ? (isBackup ? Console.IsOutputRedirected : Console.IsInputRedirected)
-                ? null
-                : "A backup is not for a terminal: name a file, or redirect it (docker: -T)."
-            : file.StartsWith('-')
-                ? $"There is no option {file} here. See --help."
-                : !isBackup
-                    ? File.Exists(file)
-                        ? null
-                        : $"There is no file '{file}'."
-                    : Path.Exists(file)
-                        ? $"'{file}' exists already. Name a new file."
-                        : file.Length == 0 || !Directory.Exists(Path.GetDirectoryName(Path.GetFullPath(file)))
-                            ? $"There is no folder for the file '{file}'."
-                            : null;
+    private static string FormatResult(string summary, bool isBackup, bool isEncrypted)
+    {
+        if (!isBackup)
+        {
+            return $"Restored and compared: {summary}.\n"
+                + "Tokens that were revoked after the backup are valid again. Revoke them again.";
+        }
 
-    private static async Task<BackupContents> ReadAsync(
+        if (isEncrypted)
+        {
+            return $"Backed up and encrypted: {summary}.";
+        }
+
+        return $"Backed up: {summary}.\n"
+            + "The backup contains the signing keys and is not encrypted. Store it securely, or set Backup:Passphrase.";
+    }
+
+    /// <summary>Returns an error message, or null if the file argument is valid.</summary>
+    private static string? ValidateFile(string file, bool isBackup)
+    {
+        if (file == Pipe)
+        {
+            var isRedirected = isBackup ? Console.IsOutputRedirected : Console.IsInputRedirected;
+            return isRedirected
+                ? null
+                : "A backup cannot go to or come from a terminal. Name a file, or redirect the stream (docker: -T).";
+        }
+
+        if (file.StartsWith('-'))
+        {
+            return $"This command has no option {file}. See --help.";
+        }
+
+        if (!isBackup)
+        {
+            return File.Exists(file) ? null : $"There is no file '{file}'.";
+        }
+
+        if (Path.Exists(file))
+        {
+            return $"'{file}' exists already. Name a new file.";
+        }
+
+        if (file.Length == 0 || !Directory.Exists(Path.GetDirectoryName(Path.GetFullPath(file))))
+        {
+            return $"The folder for '{file}' does not exist.";
+        }
+
+        return null;
+    }
+
+    private static async Task<BackupContents> RestoreAsync(
         Backups backups,
         string file,
         bool replace,
@@ -155,7 +186,7 @@ internal static class BackupCommands
         return await backups.RestoreAsync(input, replace, cancellationToken);
     }
 
-    /// <summary>The file gets its name when it is whole and on the disk.</summary>
+    /// <summary>Writes the backup to a temporary file, and renames it once it is complete and flushed.</summary>
     private static async Task<BackupContents> WriteAsync(
         Backups backups,
         string file,
@@ -164,7 +195,7 @@ internal static class BackupCommands
     {
         if (file == Pipe)
         {
-            // not Console's stream, which takes a closed pipe for success
+            // Console's own stream is not used, because it ignores a broken pipe.
             await using var pipe = new FileStream(
                 new Microsoft.Win32.SafeHandles.SafeFileHandle(1, ownsHandle: false),
                 FileAccess.Write
@@ -172,23 +203,23 @@ internal static class BackupCommands
             return await backups.WriteAsync(pipe, cancellationToken);
         }
 
-        var draft = $"{file}.{Environment.ProcessId}.part";
+        var tempPath = $"{file}.{Environment.ProcessId}.part";
         try
         {
             BackupContents contents;
-            await using (var output = OwnerFile.Open(draft, FileShare.None))
+            await using (var output = OwnerFile.Open(tempPath, FileShare.None))
             {
                 contents = await backups.WriteAsync(output, cancellationToken);
             }
 
-            await FileFlush.FileAsync(draft);
-            File.Move(draft, file);
+            await FileFlush.FileAsync(tempPath);
+            File.Move(tempPath, file);
             FileFlush.Folder(Path.GetDirectoryName(Path.GetFullPath(file))!);
             return contents;
         }
         finally
         {
-            File.Delete(draft);
+            File.Delete(tempPath);
         }
     }
 }

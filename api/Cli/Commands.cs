@@ -3,50 +3,50 @@ using Actors.Silo.Hosting;
 
 namespace Actors.Api.Cli;
 
-/// <summary>What the program can be asked to do; without a command it serves.</summary>
+/// <summary>Defines the command line. Without a command, the program starts the API.</summary>
 internal static class Commands
 {
     public static readonly Option<string> Name = new("--name")
     {
-        Description = "what the token is called",
+        Description = "The display name of the token.",
         Required = true,
     };
     public static readonly Option<string[]> Scope = new("--scope")
     {
-        Description = $"what it may do; admin is every scope: {string.Join(", ", Auth.Scopes.All)}",
+        Description = $"The scopes to grant (admin includes all others): {string.Join(", ", Auth.Scopes.All)}",
         Required = true,
         AllowMultipleArgumentsPerToken = true,
     };
 
     public static readonly Option<string> Expires = new("--expires")
     {
-        Description = "when it expires, such as 2027-07-01 or 2027-07-01T18:00 (default: never)",
+        Description = "The expiry, such as 2027-07-01 or 2027-07-01T18:00. Default: never.",
     };
 
-    public static readonly Argument<string> Id = new("id") { Description = "of the token, see token list" };
+    public static readonly Argument<string> Id = new("id") { Description = "The token id, as shown by 'token list'." };
 
     public static readonly Option<bool> Https = new("--https")
     {
-        Description = $"adds https on port {HttpsOptions.DefaultPort}, by a local authority that phones can trust",
+        Description = $"Also serve HTTPS on port {HttpsOptions.DefaultPort}, using a local CA that phones can trust.",
         Recursive = true,
     };
 
     public static readonly Command Demo = new(
         "demo",
-        "adds a demo campaign and prints its links (starts the server if none runs)"
+        "Create a demo campaign and print its links. Starts the server if it is not running."
     );
-    public static readonly Command TokenCreate = new("create", "prints a new token") { Name, Scope, Expires };
-    public static readonly Command TokenList = new("list", "the tokens, without their secrets");
-    public static readonly Command TokenRevoke = new("revoke", "ends a token") { Id };
+    public static readonly Command TokenCreate = new("create", "Create and print a token.") { Name, Scope, Expires };
+    public static readonly Command TokenList = new("list", "List the active tokens, without their secrets.");
+    public static readonly Command TokenRevoke = new("revoke", "Revoke a token.") { Id };
     public static readonly Command CheckStatus = new(
         "check-status",
-        "tries the BigBlueButton servers of the settings: address, secret, clock"
+        "Check the URL, secret and clock of each configured BigBlueButton server."
     );
     public static readonly Command RecordBackup = new(
         "record-backup",
-        "tells the status page of a backup that was made by other means, such as pg_dump"
+        "Record a backup made with another tool, such as pg_dump, for the status page."
     );
-    public static readonly Command Vapid = new("vapid", "prints a new key pair for web push, as settings");
+    public static readonly Command Vapid = new("vapid", "Generate a Web Push key pair and print it as settings.");
 
     public static RootCommand Root { get; } = Create();
 
@@ -56,18 +56,20 @@ internal static class Commands
     {
         var root = new RootCommand(
             $"""
-            The back end of a public counter. Without a command the server starts.
+            The back end of a public counter. Without a command, the server starts.
 
-            --urls http://0.0.0.0:5080 says where it listens (default http://localhost:{Hosting.Addresses.DefaultPort}).
+            Use --urls http://0.0.0.0:5080 to set the listen address.
+            The default is http://localhost:{Hosting.Addresses.DefaultPort}.
 
-            Any setting may come as an argument (--Data:Path x), from the environment (Data__Path=x) or from appsettings.json:
+            Any setting can be given as an argument (--Data:Path x), as an environment variable (Data__Path=x)
+            or in appsettings.json:
             {string.Join("\n", KnownSettings.Catalog.Names.Order(StringComparer.Ordinal))}
             """
         )
         {
             Chaos.ChaosCommand.Command,
             Demo,
-            new Command("token", "token create, token list, token revoke: what programs and staff sign in with")
+            new Command("token", "Manage the tokens of API clients and staff: token create, token list, token revoke.")
             {
                 TokenCreate,
                 TokenList,

@@ -5,10 +5,10 @@ using Microsoft.AspNetCore.Connections;
 
 namespace Actors.Api.Cli;
 
-/// <summary>Runs the command that was asked for; what fails at the start is said in one sentence.</summary>
+/// <summary>Runs the selected command, and reports a startup failure as a one-line message.</summary>
 internal static class Runner
 {
-    private static readonly TimeSpan s_stopPatience = TimeSpan.FromSeconds(5);
+    private static readonly TimeSpan s_stopTimeout = TimeSpan.FromSeconds(5);
 
     public static async Task<int> RunAsync(
         Arguments arguments,
@@ -19,7 +19,7 @@ internal static class Runner
         var data = builder.Services.Find<DataOptions>();
         try
         {
-            MakeFolder(data);
+            EnsureDataFolder(data);
             if (arguments.Command == BackupCommands.Backup || arguments.Command == BackupCommands.Restore)
             {
                 return await BackupCommands.RunAsync(arguments.Parsed, builder.Services, builder.Configuration);
@@ -47,22 +47,23 @@ internal static class Runner
             await StartAsync(app);
             if (arguments.Command == Commands.Demo)
             {
-                using var own = await RunningServer.FindAsync(data, CancellationToken.None)
-                    ?? throw new InvalidOperationException("the server that was just started does not answer");
-                await DemoCommand.RunAsync(own, data, TimeProvider.System, CancellationToken.None);
+                using var started = await RunningServer.FindAsync(data, CancellationToken.None)
+                    ?? throw new InvalidOperationException("The server started but does not respond.");
+                await DemoCommand.RunAsync(started, data, TimeProvider.System, CancellationToken.None);
             }
 
             await app.WaitForShutdownAsync();
-            // not 0 where it stopped for a reason that another start may mend
+
+            // The exit code is nonzero if the host stopped because of a failure that a restart may fix.
             return Environment.ExitCode;
         }
-        catch (Exception failure) when (failure is not HostAbortedException)
+        catch (Exception exception) when (exception is not HostAbortedException)
         {
-            return Exit.With(Exit.Failed, Explain(failure));
+            return Exit.With(Exit.Failed, Explain(exception));
         }
     }
 
-    private static void MakeFolder(DataOptions data)
+    private static void EnsureDataFolder(DataOptions data)
     {
         try
         {
@@ -74,57 +75,60 @@ internal static class Runner
                 )
                 .Dispose();
         }
-        catch (Exception failure) when (failure is IOException or UnauthorizedAccessException)
+        catch (Exception exception) when (exception is IOException or UnauthorizedAccessException)
         {
             throw new IOException(
                 $"The data folder {data.FullPath} cannot be written to (setting Data:Path).",
-                failure
+                exception
             );
         }
     }
 
-    /// <summary>What was started before the failure is stopped in order: disposing it in mid-work would be logged as failures of their own.</summary>
+    /// <summary>
+    /// Starts the host. If that fails, the services that did start are stopped gracefully, because disposing them while
+    /// they run would log unrelated errors.
+    /// </summary>
     private static async Task StartAsync(WebApplication app)
     {
         try
         {
             await app.StartAsync();
         }
-        catch (Exception start) when (start is not HostAbortedException)
+        catch (Exception startException) when (startException is not HostAbortedException)
         {
             try
             {
-                using var patience = new CancellationTokenSource(s_stopPatience, TimeProvider.System);
-                await app.StopAsync(patience.Token);
+                using var timeout = new CancellationTokenSource(s_stopTimeout, TimeProvider.System);
+                await app.StopAsync(timeout.Token);
             }
-            catch (Exception failure)
-                when (failure
+            catch (Exception exception)
+                when (exception
                         is ArgumentNullException
                             or InvalidOperationException
                             or OperationCanceledException
                             or AggregateException
                 )
             {
-                // a host that failed before it started its services has nothing to stop; why it failed is said by the caller
+                // A host that failed before starting its services has nothing to stop. The caller reports the cause.
             }
 
             throw;
         }
     }
 
-    private static string Explain(Exception failure)
+    private static string Explain(Exception exception)
     {
-        var text = failure.Message.ReplaceLineEndings(" ").Trim();
-        for (var cause = failure; cause is not null; cause = cause.InnerException)
+        var text = exception.Message.ReplaceLineEndings(" ").Trim();
+        for (var cause = exception; cause is not null; cause = cause.InnerException)
         {
             switch (cause)
             {
                 case AddressInUseException or SocketException { SocketErrorCode: SocketError.AddressAlreadyInUse }:
-                    return $"{text.TrimEnd('.')}: another program listens there; choose another address by --urls.";
+                    return $"{text.TrimEnd('.')}: another program is using the port. Choose another one with --urls.";
                 case SocketException { SocketErrorCode: SocketError.AccessDenied }:
-                    return "The address may not be used by this user: ports below 1024 need rights; choose another one by --urls.";
+                    return "Permission denied: ports below 1024 require privileges. Choose another port with --urls.";
                 case SocketException { SocketErrorCode: SocketError.AddressNotAvailable }:
-                    return "The address does not belong to this machine: choose another one by --urls.";
+                    return "The address does not belong to this machine. Choose another one with --urls.";
             }
         }
 

@@ -4,11 +4,14 @@ using Actors.Api.Https;
 
 namespace Actors.Api.Cli;
 
-/// <summary>The file by which commands find the server that runs on a data folder: its addresses and the key of this run.</summary>
+/// <summary>
+/// Manages server.json in the data folder. The file holds the addresses and the <see cref="MachineKey"/> of the running
+/// API process, so that CLI commands can connect to it.
+/// </summary>
 internal sealed class RunningServer(DataOptions data, MachineKey key)
 {
     private const string FileName = "server.json";
-    private static readonly TimeSpan s_answerTime = TimeSpan.FromSeconds(10);
+    private static readonly TimeSpan s_requestTimeout = TimeSpan.FromSeconds(10);
     private bool _written;
 
     public void Write(IReadOnlyList<string> addresses, string publicUrl)
@@ -17,29 +20,32 @@ internal sealed class RunningServer(DataOptions data, MachineKey key)
         {
             _written = true;
             OwnerFile.Write(
-                PathIn(data),
+                GetFilePath(data),
                 JsonSerializer.SerializeToUtf8Bytes(new Content(addresses, publicUrl, key.Secret))
             );
         }
     }
 
-    /// <summary>Takes the file away; one of another server, whose folder this one could not have, stays.</summary>
+    /// <summary>Deletes the file only if this process wrote it, because another process may own the folder.</summary>
     public void Delete()
     {
         if (_written)
         {
-            File.Delete(PathIn(data));
+            File.Delete(GetFilePath(data));
         }
     }
 
-    /// <summary>A connection to the server that runs on this folder, or null when none does.</summary>
+    /// <summary>Connects to the API process that uses this data folder. Returns null if none is running.</summary>
     public static async Task<ServerConnection?> FindAsync(DataOptions data, CancellationToken cancellationToken)
     {
-        if (
-            !File.Exists(PathIn(data))
-            || JsonSerializer.Deserialize<Content>(await File.ReadAllBytesAsync(PathIn(data), cancellationToken))
-                is not { } content
-        )
+        if (!File.Exists(GetFilePath(data)))
+        {
+            return null;
+        }
+
+        var json = await File.ReadAllBytesAsync(GetFilePath(data), cancellationToken);
+        var content = JsonSerializer.Deserialize<Content>(json);
+        if (content is null)
         {
             return null;
         }
@@ -51,16 +57,16 @@ internal sealed class RunningServer(DataOptions data, MachineKey key)
             var client = CreateClient(data, address, content.Key);
             try
             {
-                // an ended run leaves its file behind, and its port may be another program's by now: only our key proves it is ours
-                using var answer = await client.GetAsync(new Uri("/api/tokens", UriKind.Relative), cancellationToken);
-                if (answer.IsSuccessStatusCode)
+                // The file may be stale and the port reused by another program, so check that the key is accepted.
+                using var response = await client.GetAsync(new Uri("/api/tokens", UriKind.Relative), cancellationToken);
+                if (response.IsSuccessStatusCode)
                 {
                     return new ServerConnection(client, content.PublicUrl);
                 }
             }
-            catch (Exception failure) when (failure is HttpRequestException or OperationCanceledException)
+            catch (Exception exception) when (exception is HttpRequestException or OperationCanceledException)
             {
-                // nobody there: the next address, or no server
+                // This address does not respond. Try the next one.
             }
 
             client.Dispose();
@@ -72,7 +78,8 @@ internal sealed class RunningServer(DataOptions data, MachineKey key)
     private static HttpClient CreateClient(DataOptions data, string address, string secret)
     {
         var handler = new SocketsHttpHandler();
-        if (LocalAuthority.In(data, TimeProvider.System).CertificatePath is var authority && File.Exists(authority))
+        var authority = LocalAuthority.In(data, TimeProvider.System).CertificatePath;
+        if (File.Exists(authority))
         {
             handler.SslOptions.CertificateChainPolicy = new X509ChainPolicy
             {
@@ -92,7 +99,7 @@ internal sealed class RunningServer(DataOptions data, MachineKey key)
         var client = new HttpClient(handler)
         {
             BaseAddress = new Uri($"{binding.Scheme}://{host}:{binding.Port}"),
-            Timeout = s_answerTime,
+            Timeout = s_requestTimeout,
         };
         client.DefaultRequestHeaders.Authorization = new AuthenticationHeaderValue(
             TokenAuthenticationHandler.SchemeName,
@@ -101,13 +108,13 @@ internal sealed class RunningServer(DataOptions data, MachineKey key)
         return client;
     }
 
-    private static string PathIn(DataOptions data) => Path.Combine(data.FullPath, FileName);
+    private static string GetFilePath(DataOptions data) => Path.Combine(data.FullPath, FileName);
 
     private sealed record Content(IReadOnlyList<string> Addresses, string PublicUrl, string Key);
 }
 
-/// <summary>A way to the server that runs on a data folder, with every right.</summary>
-/// <param name="PublicUrl">The address for links, without a slash at its end.</param>
+/// <summary>An HTTP client with admin rights for the API process that uses a data folder.</summary>
+/// <param name="PublicUrl">The base URL for links, without a trailing slash.</param>
 internal sealed record ServerConnection(HttpClient Client, string PublicUrl) : IDisposable
 {
     public void Dispose() => Client.Dispose();

@@ -2,7 +2,7 @@ using System.CommandLine;
 
 namespace Actors.Api.Cli;
 
-/// <summary>The commands that need no running server: tokens, in the data folder itself; keys and checks.</summary>
+/// <summary>The commands that need no running API process: token management, key generation and checks.</summary>
 internal static class ToolCommands
 {
     public static async Task<int> RunAsync(ParseResult parsed, Func<WebApplication> build)
@@ -11,7 +11,7 @@ internal static class ToolCommands
         var scopes = (parsed.GetValue(Commands.Scope) ?? [])
             .SelectMany(text => text.Split([',', ' '], StringSplitOptions.RemoveEmptyEntries))
             .ToArray();
-        if (command == Commands.TokenCreate && ProblemOf(parsed.GetRequiredValue(Commands.Name), scopes) is { } problem)
+        if (command == Commands.TokenCreate && Validate(parsed.GetRequiredValue(Commands.Name), scopes) is { } problem)
         {
             return Exit.With(Exit.Refused, problem);
         }
@@ -22,10 +22,8 @@ internal static class ToolCommands
             return Print(await app.Services.GetRequiredService<BbbCheck>().RunAsync(CancellationToken.None));
         }
 
-        var (tokens, audit) = (
-            app.Services.GetRequiredService<TokenService>(),
-            app.Services.GetRequiredService<AuditLog>()
-        );
+        var tokens = app.Services.GetRequiredService<TokenService>();
+        var audit = app.Services.GetRequiredService<AuditLog>();
         if (command == Commands.TokenCreate)
         {
             if (!TryReadExpiry(parsed.GetValue(Commands.Expires), app.Services, out var expiresAt))
@@ -70,21 +68,23 @@ internal static class ToolCommands
         await audit.AddAsync(
             Here("token revoke", id, revoked ? StatusCodes.Status200OK : StatusCodes.Status404NotFound)
         );
-        return revoked ? Exit.Done : Exit.With(Exit.Failed, $"No token in force has the id '{id}' (see 'token list').");
+        return revoked ? Exit.Done : Exit.With(Exit.Failed, $"No active token has the id '{id}' (see 'token list').");
     }
 
-    /// <summary>Makes a key pair by which push services know us, and writes it as settings; nothing is stored.</summary>
+    /// <summary>Generates a VAPID key pair for Web Push and prints it as settings. Nothing is stored.</summary>
     public static int Vapid()
     {
         var pair = VapidKeyPair.Create();
         Console.WriteLine($"Push:PublicKey={pair.PublicKey}");
         Console.WriteLine($"Push:PrivateKey={pair.PrivateKey}");
-        // beside the settings, so that > file has nothing but these
+
+        // The notes go to standard error, so that redirecting standard output to a file captures only the settings.
         Console.Error.WriteLine(
-            "A browser's subscription belongs to the pair it was made with: with another pair all of them end, and everybody has to subscribe again."
+            "Push subscriptions are tied to the key pair. If you replace the pair, all users must subscribe again."
         );
         Console.Error.WriteLine(
-            "Without these settings a pair is made and kept in the database. Whoever has the private key can send in your name."
+            "Without these settings, a key pair is generated and stored in the database. "
+                + "Keep the private key secret: it allows sending notifications in your name."
         );
         return Exit.Done;
     }
@@ -94,16 +94,27 @@ internal static class ToolCommands
             .GetRequiredService<StatusStore>()
             .RecordBackupAsync($"{Environment.UserName}@{Environment.MachineName}", CancellationToken.None, madeAt);
 
-    /// <summary>A line of the security log for what a command did.</summary>
+    /// <summary>Creates the audit event for a CLI command, attributed to the operating system user.</summary>
     public static AuditEvent Here(string what, string about, int status = StatusCodes.Status200OK) =>
         new($"{Environment.UserName} at the server's machine", "", what, about, $"{status}");
 
-    private static string? ProblemOf(string name, string[] scopes) =>
-        !TokenService.IsName(name) ? $"A token's name has 1 to {TokenService.MaxNameLength} characters in one line."
-        : scopes.Length == 0 ? $"A token needs a scope: --scope with one or more of {string.Join(", ", Scopes.All)}."
-        : Array.Find(scopes, scope => !Scopes.IsKnown(scope)) is { } unknown
-            ? $"There is no scope '{unknown}'. The scopes are: {string.Join(", ", Scopes.All)}."
-        : null;
+    /// <summary>Returns an error message, or null if the name and scopes of a new token are valid.</summary>
+    private static string? Validate(string name, string[] scopes)
+    {
+        if (!TokenService.IsName(name))
+        {
+            return $"The token name must be 1 to {TokenService.MaxNameLength} characters on one line.";
+        }
+
+        var knownScopes = string.Join(", ", Scopes.All);
+        if (scopes.Length == 0)
+        {
+            return $"A token needs a scope. Use --scope with one or more of: {knownScopes}.";
+        }
+
+        var unknown = Array.Find(scopes, scope => !Scopes.IsKnown(scope));
+        return unknown is null ? null : $"There is no scope '{unknown}'. The scopes are: {knownScopes}.";
+    }
 
     private static bool TryReadExpiry(string? text, IServiceProvider services, out DateTimeOffset? expiresAt)
     {
@@ -118,7 +129,7 @@ internal static class ToolCommands
         {
             return Exit.With(
                 Exit.Failed,
-                "The settings name no BigBlueButton server (Bbb:Servers:{name}:Url and :Secret)."
+                "No BigBlueButton server is configured. Set Bbb:Servers:{name}:Url and Bbb:Servers:{name}:Secret."
             );
         }
 
@@ -131,11 +142,12 @@ internal static class ToolCommands
             }
 
             var version = result.Version is null ? "" : $", BigBlueButton {result.Version}";
-            var secret = result.Secret == "previous" ? ", still knows the previous secret" : "";
+            var secret = result.Secret == "previous" ? ", still uses the previous secret" : "";
             var drained = result.Drained ? ", drained" : "";
             Console.WriteLine($"{result.Name}  good  {result.Url}");
             Console.WriteLine(
-                $"  answers in {result.Milliseconds:0} ms{version}{secret}{drained}; {result.Meetings} conferences, {result.Participants} people"
+                $"  responds in {result.Milliseconds:0} ms{version}{secret}{drained}; "
+                    + $"{result.Meetings} conferences, {result.Participants} people"
             );
         }
 

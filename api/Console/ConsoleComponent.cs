@@ -2,7 +2,7 @@ using Microsoft.AspNetCore.Components;
 
 namespace Actors.Api.StaffConsole;
 
-/// <summary>The base of every component of the console: the caller, texts in the user's language, times and numbers as the user writes them.</summary>
+/// <summary>The base class of all console components. It provides the caller, localization and formatting.</summary>
 public abstract class ConsoleComponent : ComponentBase, IHandleEvent, IDisposable
 {
     private CancellationTokenSource? _closed;
@@ -16,8 +16,20 @@ public abstract class ConsoleComponent : ComponentBase, IHandleEvent, IDisposabl
 
     private protected Caller Caller => State.Caller;
 
-    /// <summary>Cancelled when the component has left the page.</summary>
-    protected CancellationToken Closed => _isDisposed ? new(canceled: true) : (_closed ??= new()).Token;
+    /// <summary>A token that is cancelled when the component is disposed.</summary>
+    protected CancellationToken Closed
+    {
+        get
+        {
+            if (_isDisposed)
+            {
+                return new CancellationToken(canceled: true);
+            }
+
+            _closed ??= new CancellationTokenSource();
+            return _closed.Token;
+        }
+    }
 
     public virtual void Dispose()
     {
@@ -26,7 +38,10 @@ public abstract class ConsoleComponent : ComponentBase, IHandleEvent, IDisposabl
         GC.SuppressFinalize(this);
     }
 
-    /// <summary>As the base class does, except that it would let a handler that was cancelled or timed out pass for a success.</summary>
+    /// <summary>
+    /// Handles a UI event. Unlike <see cref="ComponentBase"/>, it does not treat a cancelled or timed-out handler as a
+    /// success.
+    /// </summary>
     async Task IHandleEvent.HandleEventAsync(EventCallbackWorkItem item, object? arg)
     {
         State.RecordActivity();
@@ -45,25 +60,35 @@ public abstract class ConsoleComponent : ComponentBase, IHandleEvent, IDisposabl
     protected string Day(DateOnly? day) =>
         day?.ToString(State.Language == "en-US" ? "MMM d, yyyy" : L("d MMM yyyy", "dd/MM/yyyy", "dd.MM.yyyy")) ?? "–";
 
-    /// <summary>The time of day in the organisation's zone.</summary>
+    /// <summary>Formats the time of day in the organisation's time zone.</summary>
     protected string Hour(DateTimeOffset time) =>
         Organisation.Zone.LocalOf(time).ToString(State.Language == "en-US" ? "h:mm tt" : "HH:mm");
 
-    /// <summary>Day and time in the organisation's zone; a dash for none.</summary>
-    protected string Time(DateTimeOffset? time) =>
-        time is { } known
-            ? $"{Day(DateOnly.FromDateTime(Organisation.Zone.LocalOf(known))).Replace(' ', '\u00a0')} {Hour(known).Replace(' ', '\u00a0')}"
-            : "–";
+    /// <summary>Formats a date and time in the organisation's time zone, or returns a dash for null.</summary>
+    protected string Time(DateTimeOffset? time)
+    {
+        const char NonBreakingSpace = '\u00a0';
+        if (time is not { } value)
+        {
+            return "–";
+        }
+
+        var date = DateOnly.FromDateTime(Organisation.Zone.LocalOf(value));
+        return $"{Day(date).Replace(' ', NonBreakingSpace)} {Hour(value).Replace(' ', NonBreakingSpace)}";
+    }
 }
 
-/// <summary>What surrounds the pages. It stays in the user's language where a page falls back to English.</summary>
+/// <summary>A layout component. It stays in the user's language even if the page falls back to English.</summary>
 public abstract class ShellComponent : ConsoleComponent
 {
     protected override string L(string english, string french, string? russian = null) =>
         ConsoleState.TextIn(State.Language, english, french, russian);
 }
 
-/// <summary>A page, or a part of one, that shows what changes. Where loading fails, the layout says why and what was loaded before stays.</summary>
+/// <summary>
+/// A component that reloads its data periodically. If a load fails, the layout shows the error and the component keeps
+/// its previous data.
+/// </summary>
 public abstract class LiveComponent : ConsoleComponent
 {
     private Task _loading = Task.CompletedTask;
@@ -79,7 +104,7 @@ public abstract class LiveComponent : ConsoleComponent
         GC.SuppressFinalize(this);
     }
 
-    /// <summary>One load at a time, so that an older answer never replaces a newer one.</summary>
+    /// <summary>Reloads the data. Loads run sequentially, so an older result never replaces a newer one.</summary>
     internal virtual Task RefreshAsync() => _loading = LoadAfterAsync(_loading);
 
     protected sealed override Task OnInitializedAsync()
@@ -88,7 +113,9 @@ public abstract class LiveComponent : ConsoleComponent
         return RefreshAsync();
     }
 
-    /// <summary>Reads what is shown: at first, every few seconds, and after each action. It must not write to the fields of a form.</summary>
+    /// <summary>
+    /// Loads the data on initialization, every few seconds and after each action. It must not overwrite form fields.
+    /// </summary>
     protected abstract Task LoadAsync();
 
     protected void Report(string? problem)

@@ -6,16 +6,16 @@ using Microsoft.AspNetCore.DataProtection;
 using Microsoft.AspNetCore.DataProtection.KeyManagement;
 using Microsoft.AspNetCore.DataProtection.Repositories;
 
-// not Actors.Api.Console, which would hide System.Console
+// The namespace is not Actors.Api.Console, because that would hide System.Console.
 namespace Actors.Api.StaffConsole;
 
-/// <summary>The staff's pages at /console: Blazor's interactive server components.</summary>
+/// <summary>Hosts the staff console at /console, using Blazor interactive server components.</summary>
 internal static class ConsoleExtensions
 {
-    /// <summary>Comes before AddHubs, which replaces the JSON protocol that Blazor registers.</summary>
+    /// <summary>Registers the console. Call it before AddHubs, which replaces Blazor's JSON hub protocol.</summary>
     public static void AddStaffConsole(this IServiceCollection services)
     {
-        // events and the pieces of an upload must arrive in order
+        // UI events and upload chunks must be processed in order.
         services
             .AddRazorComponents()
             .AddInteractiveServerComponents()
@@ -32,9 +32,11 @@ internal static class ConsoleExtensions
         services
             .AddOptions<KeyManagementOptions>()
             .Configure<SettingStore>((keys, store) => keys.XmlRepository = new SharedKey(store));
-        // it warns that the key is not encrypted; the database holds the other keys in the same way
+
+        // Suppress the warning that the key is unencrypted. The database stores the other keys unencrypted too.
         services.AddLogging(logging => logging.AddFilter(typeof(XmlKeyManager).FullName, LogLevel.Error));
-        // the key is read when the first page is opened, not at each start
+
+        // Load the key when the first page is opened instead of at startup.
         services.Remove(services.Single(service => service.ImplementationType?.Name == "DataProtectionHostedService"));
     }
 
@@ -43,11 +45,13 @@ internal static class ConsoleExtensions
         app.MapSignIn();
         app.MapRazorComponents<App>()
             .AddInteractiveServerRenderMode(server =>
-                (server.DisableWebSocketCompression, server.ContentSecurityFrameAncestorsPolicy) = (true, null)
-            )
+            {
+                server.DisableWebSocketCompression = true;
+                server.ContentSecurityFrameAncestorsPolicy = null;
+            })
             .WithMetadata(new RequiresSession())
             .RequireAuthorization()
-            // no form is posted to a page: all that it does goes over its websocket
+            // Pages accept no form posts. All their actions go over the WebSocket.
             .DisableAntiforgery()
             .Add(endpoint =>
             {
@@ -58,7 +62,10 @@ internal static class ConsoleExtensions
             });
     }
 
-    /// <summary>The data protection key of all processes, so that one may serve a page and another its websocket. The first one stored wins.</summary>
+    /// <summary>
+    /// Shares one data protection key between all API processes, so that a page and its WebSocket can be served by
+    /// different ones. The first key that is stored wins.
+    /// </summary>
     private sealed class SharedKey(SettingStore store) : IXmlRepository
     {
         private const string Name = "data-protection-key";
@@ -73,7 +80,7 @@ internal static class ConsoleExtensions
                 store.GetOrCreateAsync(Name, () => Encoding.UTF8.GetBytes(element.ToString()), CancellationToken.None)
             );
 
-#pragma warning disable VSTHRD002 // the interface is synchronous, and is called once a day
+#pragma warning disable VSTHRD002 // IXmlRepository is synchronous, and is called only once a day.
         private static T Wait<T>(Func<ValueTask<T>> call) => Task.Run(() => call().AsTask()).GetAwaiter().GetResult();
 #pragma warning restore VSTHRD002
     }

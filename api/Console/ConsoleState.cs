@@ -6,31 +6,40 @@ using Microsoft.AspNetCore.Components.Server.Circuits;
 
 namespace Actors.Api.StaffConsole;
 
-/// <summary>One open console: who uses it, in which language, its messages, and the components that keep themselves up to date.</summary>
+/// <summary>The state of one console circuit: its user, language, notices and live components.</summary>
 internal sealed partial class ConsoleState(
     AuthenticationStateProvider authentication,
     NavigationManager navigation,
     SessionService sessions,
     TimeProvider time,
-    ILogger<ConsoleState> log
+    ILogger<ConsoleState> logger
 ) : CircuitHandler
 {
-    private static int s_polling;
+    private const int MinPollSeconds = 2;
+    private const int MaxPollSeconds = 30;
+
+    /// <summary>The ratio of waiting time to refresh time, summed over all consoles in this process.</summary>
+    private const int WaitToRefreshRatio = 5;
+
+    private static int s_pollingConsoles;
     private ClaimsPrincipal _user = new();
     private bool _isConnected;
     private DateTimeOffset _activityRecordedAt;
 
-    /// <summary>Renders the messages anew.</summary>
+    /// <summary>Invoked when the notice or a load error changes, so that the layout renders again.</summary>
     public Action? Changed { get; set; }
 
-    /// <summary>fr, ru, en, or en-US for those who write the month first.</summary>
+    /// <summary>The user's language: fr, ru, en, or en-US for month-first dates.</summary>
     public string Language { get; set; } = "fr";
 
     public string Path => new Uri(navigation.Uri).AbsolutePath;
 
     public bool IsAtPrinting => Path.StartsWith("/console/print/", StringComparison.OrdinalIgnoreCase);
 
-    /// <summary>Only the start page and those of printing have Russian; the others are then in English, their tables and forms included.</summary>
+    /// <summary>
+    /// The language of the current page. Only the start page and the printing pages are translated into Russian. The
+    /// others fall back to English, including their tables and forms.
+    /// </summary>
     public string PageLanguage =>
         Language == "ru" && !IsAtPrinting && Path.TrimEnd('/') != "/console" ? "en" : Language;
 
@@ -45,10 +54,10 @@ internal sealed partial class ConsoleState(
 
     public List<LiveComponent> Live { get; } = [];
 
-    /// <summary>While a dialog is open, the rows behind it stay as they are.</summary>
+    /// <summary>The number of open dialogs. Polling pauses while a dialog is open.</summary>
     public int OpenDialogs { get; set; }
 
-    /// <summary>What came of the last action.</summary>
+    /// <summary>The message that reports the result of the last action.</summary>
     public (string Text, bool IsProblem)? Notice { get; private set; }
 
     public static string TextIn(string language, string english, string french, string? russian) =>
@@ -61,8 +70,8 @@ internal sealed partial class ConsoleState(
 
     public override async Task OnCircuitOpenedAsync(Circuit circuit, CancellationToken cancellationToken)
     {
-        // a page that reconnects does so with the cookie that its browser has by then, which may be somebody else's
-        authentication.AuthenticationStateChanged += state => _ = EndIfAnotherAsync(state);
+        // A page reconnects with the browser's current cookie, which may belong to another user by then.
+        authentication.AuthenticationStateChanged += state => _ = ReloadIfSessionChangedAsync(state);
         _user = (await authentication.GetAuthenticationStateAsync()).User;
         navigation.LocationChanged += (_, _) => RecordActivity();
     }
@@ -78,16 +87,22 @@ internal sealed partial class ConsoleState(
         }
     }
 
-    public override Task OnConnectionUpAsync(Circuit circuit, CancellationToken cancellationToken) =>
-        Task.FromResult(_isConnected = true);
+    public override Task OnConnectionUpAsync(Circuit circuit, CancellationToken cancellationToken)
+    {
+        _isConnected = true;
+        return Task.CompletedTask;
+    }
 
-    public override Task OnConnectionDownAsync(Circuit circuit, CancellationToken cancellationToken) =>
-        Task.FromResult(_isConnected = false);
+    public override Task OnConnectionDownAsync(Circuit circuit, CancellationToken cancellationToken)
+    {
+        _isConnected = false;
+        return Task.CompletedTask;
+    }
 
     public string L(string english, string french, string? russian = null) =>
         TextIn(PageLanguage, english, french, russian);
 
-    /// <summary>The lang attribute of a text that falls back to English for lack of Russian, or null.</summary>
+    /// <summary>Returns the lang attribute for a text whose Russian translation is missing, otherwise null.</summary>
     public string? FallbackOf(string? russian) => Language == "ru" && russian is null ? "en" : null;
 
     public void Notify(string? text, bool isProblem = false)
@@ -96,7 +111,7 @@ internal sealed partial class ConsoleState(
         Changed?.Invoke();
     }
 
-    /// <summary>Shows what an action changed, then its notice, if it has one.</summary>
+    /// <summary>Refreshes the page after a successful action, then shows its notice, if any.</summary>
     public async Task SucceedAsync(string? notice)
     {
         await RefreshAsync();
@@ -106,35 +121,44 @@ internal sealed partial class ConsoleState(
         }
     }
 
-    /// <summary>Loads everything on the page again.</summary>
+    /// <summary>Reloads all live components of the page.</summary>
     public Task RefreshAsync() => Task.WhenAll(Live.ToList().Select(component => component.RefreshAsync()));
 
-    /// <summary>Refreshes every two seconds, or as seldom as every thirty, so that all consoles together load for a fifth of the time at most.</summary>
+    /// <summary>
+    /// Refreshes the page every two seconds. Under load it backs off to as much as thirty seconds, so that all consoles
+    /// together spend at most a fifth of the time refreshing.
+    /// </summary>
     public async Task PollAsync(CancellationToken cancellationToken)
     {
-        Interlocked.Increment(ref s_polling);
+        Interlocked.Increment(ref s_pollingConsoles);
         try
         {
-            // the quicker of two refreshes counts: one alone may have met a pause of the process
-            for (var (last, previous) = (0d, 0d); ; )
+            var lastSeconds = 0d;
+            var previousSeconds = 0d;
+            while (true)
             {
-                await Task.Delay(
-                    TimeSpan.FromSeconds(Math.Clamp(Math.Min(last, previous) * 5 * s_polling, 2, 30)),
-                    time,
-                    cancellationToken
-                );
-                var began = time.GetTimestamp();
-                await (_isConnected && OpenDialogs == 0 ? RefreshAsync() : Task.CompletedTask);
-                (last, previous) = (time.GetElapsedTime(began).TotalSeconds, last);
+                // Use the faster of the last two refreshes, because a single one may have hit a process pause.
+                var waitSeconds = Math.Min(lastSeconds, previousSeconds) * WaitToRefreshRatio * s_pollingConsoles;
+                var delay = TimeSpan.FromSeconds(Math.Clamp(waitSeconds, MinPollSeconds, MaxPollSeconds));
+                await Task.Delay(delay, time, cancellationToken);
+
+                var started = time.GetTimestamp();
+                if (_isConnected && OpenDialogs == 0)
+                {
+                    await RefreshAsync();
+                }
+
+                previousSeconds = lastSeconds;
+                lastSeconds = time.GetElapsedTime(started).TotalSeconds;
             }
         }
         finally
         {
-            Interlocked.Decrement(ref s_polling);
+            Interlocked.Decrement(ref s_pollingConsoles);
         }
     }
 
-    /// <summary>Null if the action succeeded, else what happened and what to do, in the user's language.</summary>
+    /// <summary>Runs an action. Returns null on success, or an error message in the user's language.</summary>
     public async Task<string?> TryAsync(Func<Task> action)
     {
         try
@@ -142,28 +166,25 @@ internal sealed partial class ConsoleState(
             await action();
             return null;
         }
-        catch (ProblemException refused)
+        catch (ProblemException exception)
         {
-            return L(
-                refused.Message,
-                refused.French
-                    ?? (refused.Problem.French ?? FrenchOf(refused.Problem.Status))
-                        + (refused.Detail is null ? "" : $" ({refused.Detail})"),
-                refused.Russian ?? refused.Problem.Russian
-            );
+            var problem = exception.Problem;
+            var detailSuffix = exception.Detail is null ? "" : $" ({exception.Detail})";
+            var frenchFallback = (problem.French ?? GetFrenchMessage(problem.Status)) + detailSuffix;
+            return L(exception.Message, exception.French ?? frenchFallback, exception.Russian ?? problem.Russian);
         }
-        catch (Exception failure) when (Outages.Include(failure) || failure is OperationCanceledException)
+        catch (Exception exception) when (Outages.Include(exception) || exception is OperationCanceledException)
         {
             return L(
                 "The service does not answer at the moment. Try again shortly.",
-                FrenchOf(StatusCodes.Status503ServiceUnavailable),
+                GetFrenchMessage(StatusCodes.Status503ServiceUnavailable),
                 "Сервис сейчас не отвечает. Попробуйте чуть позже."
             );
         }
-        catch (Exception failure)
+        catch (Exception exception)
         {
             var reference = TokenSecret.CreateId();
-            LogFailure(failure, Caller.Via, reference);
+            LogFailure(exception, Caller.Via, reference);
             return L(
                 $"Something went wrong. If it happens again, give your administrator the reference {reference}.",
                 $"Une erreur est survenue. Si elle se répète, donnez la référence {reference} à votre administrateur.",
@@ -172,7 +193,7 @@ internal sealed partial class ConsoleState(
         }
     }
 
-    private static string FrenchOf(int status) =>
+    private static string GetFrenchMessage(int status) =>
         status switch
         {
             401 or 403 => "Vous n’avez pas ce droit. Demandez-le à votre administrateur.",
@@ -183,7 +204,7 @@ internal sealed partial class ConsoleState(
             _ => "Une valeur n’est pas acceptée. Corrigez-la, puis réessayez.",
         };
 
-    private async Task EndIfAnotherAsync(Task<AuthenticationState> state)
+    private async Task ReloadIfSessionChangedAsync(Task<AuthenticationState> state)
     {
         if (SessionService.IdOf((await state).User) != SessionService.IdOf(_user))
         {
@@ -193,5 +214,5 @@ internal sealed partial class ConsoleState(
     }
 
     [LoggerMessage(Level = LogLevel.Error, Message = "The console failed at {Page}, reference {Reference}")]
-    private partial void LogFailure(Exception failure, string page, string reference);
+    private partial void LogFailure(Exception exception, string page, string reference);
 }

@@ -1,7 +1,7 @@
 namespace Actors.Api.StaffConsole;
 
-/// <summary>An entry of the menu and of the start page, for those who have the scope of its page.</summary>
-/// <param name="Path">Below /console/.</param>
+/// <summary>An entry in the menu and on the start page. It is shown only to users who have its scope.</summary>
+/// <param name="Path">The page's path, relative to /console/.</param>
 internal sealed record MenuEntry(
     string Path,
     string Scope,
@@ -13,7 +13,7 @@ internal sealed record MenuEntry(
     string? RussianHint = null
 );
 
-/// <summary>The console's table of contents.</summary>
+/// <summary>A section of the console's menu.</summary>
 internal sealed record MenuGroup(string English, string French, MenuEntry[] Entries, string? Russian = null)
 {
     private static readonly MenuGroup[] s_all =

@@ -5,7 +5,7 @@ using Microsoft.AspNetCore.Mvc;
 
 namespace Actors.Api.StaffConsole;
 
-/// <summary>What sets the session's cookie, which a page cannot do over its websocket.</summary>
+/// <summary>The endpoints that set and clear the session cookie, which Blazor cannot do over its WebSocket.</summary>
 internal static class SignInEndpoints
 {
     private const int MaxSignInBytes = 4_096;
@@ -15,7 +15,7 @@ internal static class SignInEndpoints
     {
         var console = app.MapGroup("/console").WithMetadata(new RequiresSession()).ExcludeFromDescription();
         console.MapGet("sign-in", IResult (string? next, string? problem) =>
-            new RazorComponentResult<SignInPage>(new { Next = Local(next), Problem = problem })
+            new RazorComponentResult<SignInPage>(new { Next = GetSafeReturnUrl(next), Problem = problem })
         );
         console.MapPost("sign-in", SignInAsync);
         console.MapGet("oidc", ChallengeAsync);
@@ -35,8 +35,8 @@ internal static class SignInEndpoints
             return Results.Redirect(SessionService.SignInPath);
         }
 
-        // A page that refreshes, not a redirect: CSP's form-action also applies to every redirect after a form.
-        return new RazorComponentResult<SignInPage>(new { Next = Local(next: null), EndSessionUrl = url });
+        // Use a page that refreshes instead of a redirect. CSP form-action also applies to redirects after a form post.
+        return new RazorComponentResult<SignInPage>(new { Next = GetSafeReturnUrl(next: null), EndSessionUrl = url });
     }
 
     private static async Task<IResult> BackchannelLogoutAsync(
@@ -55,9 +55,9 @@ internal static class SignInEndpoints
             await logout.EndSessionsAsync(http, await ReadFieldAsync(http.Request, "logout_token") ?? "");
             return Results.Ok();
         }
-        catch (AuthenticationFailureException failure)
+        catch (AuthenticationFailureException exception)
         {
-            await OpenIdConnect.RecordFailureAsync(http, failure);
+            await OpenIdConnect.RecordFailureAsync(http, exception);
             return Results.BadRequest(new { Error = "invalid_request" });
         }
     }
@@ -72,7 +72,7 @@ internal static class SignInEndpoints
     {
         if (sessions.IsFromAnotherSite(http.Request))
         {
-            return Problem.Forbidden.ToResult("Sign in on the console's own page.");
+            return Problem.Forbidden.ToResult("Cross-site sign-in is not allowed. Use the console's sign-in page.");
         }
 
         if (
@@ -87,13 +87,13 @@ internal static class SignInEndpoints
         {
             var problem = await http.CountFailedAttemptAsync(GuessKind.Tokens) is null ? "token" : "attempts";
             return Results.Redirect(
-                SessionService.SignInPath + QueryString.Create("next", Local(next)).Add("problem", problem)
+                SessionService.SignInPath + QueryString.Create("next", GetSafeReturnUrl(next)).Add("problem", problem)
             );
         }
 
         uses.Add(caller.Id, http.Request);
         await sessions.SignInAsync(http, caller);
-        return Results.Redirect(Local(next));
+        return Results.Redirect(GetSafeReturnUrl(next));
     }
 
     private static async Task<string?> ReadFieldAsync(HttpRequest request, string name)
@@ -104,7 +104,7 @@ internal static class SignInEndpoints
                 ? (await request.ReadFormAsync(request.HttpContext.RequestAborted))[name].FirstOrDefault()
                 : null;
         }
-        catch (Exception failure) when (failure is InvalidDataException or IOException or NotSupportedException)
+        catch (Exception exception) when (exception is InvalidDataException or IOException or NotSupportedException)
         {
             return null;
         }
@@ -119,21 +119,24 @@ internal static class SignInEndpoints
 
         try
         {
-            await http.ChallengeAsync(OpenIdConnect.Scheme, new AuthenticationProperties { RedirectUri = Local(next) });
+            await http.ChallengeAsync(
+                OpenIdConnect.Scheme,
+                new AuthenticationProperties { RedirectUri = GetSafeReturnUrl(next) }
+            );
             return Results.Empty;
         }
-        catch (Exception failure) when (!http.RequestAborted.IsCancellationRequested)
+        catch (Exception exception) when (!http.RequestAborted.IsCancellationRequested)
         {
-            await OpenIdConnect.RecordFailureAsync(http, failure);
+            await OpenIdConnect.RecordFailureAsync(http, exception);
             return Results.Redirect(OpenIdConnect.Failed);
         }
     }
 
-    /// <summary>Where to go after signing in: a page of the console, never another site.</summary>
-    private static string Local(string? next) =>
+    /// <summary>Returns the redirect target after sign-in. Only console paths pass, to avoid open redirects.</summary>
+    private static string GetSafeReturnUrl(string? next) =>
         next is not null
         && next.StartsWith("/console/", StringComparison.Ordinal)
-        && next.All(sign => sign is > ' ' and <= '~')
+        && next.All(character => character is > ' ' and <= '~')
             ? next
             : "/console";
 }

@@ -1,13 +1,13 @@
 namespace Actors.Api.Demo;
 
 /// <summary>
-/// A BigBlueButton server that is simulated in this process, where the settings name none. Its join links are signed as a real one's;
-/// its conferences are in memory: few, small, and gone when nobody is in them.
+/// An in-process BigBlueButton simulator, used when no server is configured. Join links are signed like real ones.
+/// Conferences are kept in memory, limited in number and size, and removed when empty.
 /// </summary>
-/// <param name="real">Serves the servers that were added at run time.</param>
+/// <param name="real">The client for real BigBlueButton servers that are added at run time.</param>
 internal sealed class DemoBbb(BbbClient real, TimeProvider time) : IBbbApi
 {
-    /// <summary>The name of the simulated server, and its slug.</summary>
+    /// <summary>The name and slug of the simulated server.</summary>
     public const string Server = "demo";
 
     public const string Path = "/demo/bbb/api/join";
@@ -15,14 +15,18 @@ internal sealed class DemoBbb(BbbClient real, TimeProvider time) : IBbbApi
     private const int MaxRooms = 50;
     private const int MaxPeople = 50;
 
-    /// <summary>As a real server does (facts.md, section 1.3): one that nobody joined goes after five minutes, one that all left after one.</summary>
+    // Like a real server (facts.md, section 1.3), remove a conference after five minutes if it was never joined, or
+    // one minute after the last participant leaves.
     private static readonly TimeSpan Unused = TimeSpan.FromMinutes(5);
     private static readonly TimeSpan Left = TimeSpan.FromMinutes(1);
 
-    /// <summary>A page says every few seconds that it is still open; browsers let one in the background do so once a minute.</summary>
+    /// <summary>
+    /// How long a participant stays without polling. The page polls every few seconds, but browsers throttle
+    /// background tabs to once a minute.
+    /// </summary>
     private static readonly TimeSpan Silent = TimeSpan.FromSeconds(90);
 
-    // links of a conference end with it, and conferences with the process
+    // The secret need not be persisted, because conferences and their links do not outlive the process.
     private readonly string _secret = Convert.ToHexStringLower(RandomNumberGenerator.GetBytes(32));
     private readonly Lock _lock = new();
     private readonly Dictionary<string, DemoRoom> _rooms = new(StringComparer.Ordinal);
@@ -39,45 +43,47 @@ internal sealed class DemoBbb(BbbClient real, TimeProvider time) : IBbbApi
         }
 
         string ValueOf(string name) => parameters.FirstOrDefault(parameter => parameter.Name == name)?.Value ?? "";
-        var (id, attendee, moderator) = (ValueOf("meetingID"), ValueOf("attendeePW"), ValueOf("moderatorPW"));
+        var id = ValueOf("meetingID");
+        var attendee = ValueOf("attendeePW");
+        var moderator = ValueOf("moderatorPW");
         lock (_lock)
         {
             Tidy();
-            if (!_rooms.TryGetValue(id, out var room) && _rooms.Count < MaxRooms)
+            if (!_rooms.TryGetValue(id, out var room))
             {
+                if (_rooms.Count >= MaxRooms)
+                {
+                    return Task.FromResult(Rejected("tooManyMeetings"));
+                }
+
                 var now = time.GetUtcNow();
                 var createTime = $"{now.ToUnixTimeMilliseconds()}";
-                _rooms[id] = room = new DemoRoom(
-                    id,
-                    ValueOf("name"),
-                    attendee,
-                    moderator,
-                    createTime,
-                    ValueOf("meetingEndedURL")
-                )
+                room = new DemoRoom(id, ValueOf("name"), attendee, moderator, createTime, ValueOf("meetingEndedURL"))
                 {
                     EmptySince = now,
                 };
+                _rooms[id] = room;
             }
 
-            var problem =
-                room is null ? "tooManyMeetings"
-                : room.AttendeePassword != attendee || room.ModeratorPassword != moderator ? "idNotUnique"
-                : null;
-            return Task.FromResult(
-                problem is null
-                    ? new BbbCreated(
-                        null,
-                        [
-                            new("meetingID", id),
-                            new("createTime", room!.CreateTime),
-                            new("attendeePW", attendee),
-                            new("moderatorPW", moderator),
-                        ]
-                    )
-                    : new BbbCreated(new BbbProblem(problem, "The simulated server refuses it."), [])
+            if (room.AttendeePassword != attendee || room.ModeratorPassword != moderator)
+            {
+                return Task.FromResult(Rejected("idNotUnique"));
+            }
+
+            var created = new BbbCreated(
+                null,
+                [
+                    new("meetingID", id),
+                    new("createTime", room.CreateTime),
+                    new("attendeePW", attendee),
+                    new("moderatorPW", moderator),
+                ]
             );
+            return Task.FromResult(created);
         }
+
+        static BbbCreated Rejected(string key) =>
+            new(new BbbProblem(key, "The simulated BigBlueButton server rejected the request."), []);
     }
 
     public Task<ImmutableArray<BbbMeeting>> GetMeetingsAsync(string server, CancellationToken cancellationToken)
@@ -125,7 +131,7 @@ internal sealed class DemoBbb(BbbClient real, TimeProvider time) : IBbbApi
         }
     }
 
-    /// <summary>Relative: at whichever address the visitor has found us.</summary>
+    /// <summary>Returns a join URL. For the simulated server it is relative, so it works on any host name.</summary>
     public Uri JoinUrl(string server, ImmutableArray<MeetingParameter> parameters)
     {
         if (server != Server)
@@ -137,7 +143,7 @@ internal sealed class DemoBbb(BbbClient real, TimeProvider time) : IBbbApi
         return new Uri($"{Path}?{query}&checksum={Checksum(query)}", UriKind.Relative);
     }
 
-    /// <summary>Whether a query was signed here: cut out of what came, never written anew.</summary>
+    /// <summary>Verifies the checksum against the raw query string, without parsing and re-encoding it.</summary>
     public bool IsSigned(string query)
     {
         const string name = "&checksum=";
@@ -149,7 +155,7 @@ internal sealed class DemoBbb(BbbClient real, TimeProvider time) : IBbbApi
             );
     }
 
-    /// <summary>Somebody comes in; his id, or null when there is no such conference any more, or it is full.</summary>
+    /// <summary>Adds a participant and returns their ID, or null if the conference has ended or is full.</summary>
     public string? Join(string id, string createTime, string name, bool isModerator)
     {
         lock (_lock)
@@ -171,7 +177,9 @@ internal sealed class DemoBbb(BbbClient real, TimeProvider time) : IBbbApi
         }
     }
 
-    /// <summary>His page is still open: the room's name, himself and all in it, or null when he is in none any more.</summary>
+    /// <summary>
+    /// Marks a participant as still connected and returns their room, or null if they are no longer in one.
+    /// </summary>
     public (string Name, DemoPerson Self, IReadOnlyList<DemoPerson> People)? Look(string person)
     {
         lock (_lock)
@@ -182,7 +190,8 @@ internal sealed class DemoBbb(BbbClient real, TimeProvider time) : IBbbApi
                 return null;
             }
 
-            var self = room.People[person] = room.People[person] with { Seen = time.GetUtcNow() };
+            var self = room.People[person] with { Seen = time.GetUtcNow() };
+            room.People[person] = self;
             return (
                 room.Name,
                 self,
@@ -199,14 +208,18 @@ internal sealed class DemoBbb(BbbClient real, TimeProvider time) : IBbbApi
         }
     }
 
-    /// <summary>A moderator ends it for all; the address by which we are told, or null when he may not.</summary>
+    /// <summary>Ends a moderator's conference and returns its end callback URL, or null for a non-moderator.</summary>
     public string? End(string person)
     {
         lock (_lock)
         {
-            return RoomOf(person) is { } room && room.People[person].IsModerator && _rooms.Remove(room.Id)
-                ? room.EndedUrl
-                : null;
+            if (RoomOf(person) is not { } room || !room.People[person].IsModerator)
+            {
+                return null;
+            }
+
+            _rooms.Remove(room.Id);
+            return room.EndedUrl;
         }
     }
 
@@ -252,5 +265,5 @@ internal sealed class DemoBbb(BbbClient real, TimeProvider time) : IBbbApi
     }
 }
 
-/// <summary>Somebody in a simulated conference.</summary>
+/// <summary>A participant in a simulated conference.</summary>
 internal sealed record DemoPerson(string Name, bool IsModerator, DateTimeOffset Seen);

@@ -4,7 +4,7 @@ using Actors.Api.Cli;
 
 namespace Actors.Api.Demo;
 
-/// <summary>Fills the demo over HTTP, in a server that was running or was started for it, with some of everything that a reader can meet; prints the links.</summary>
+/// <summary>The <c>demo</c> command. It creates sample data through the HTTP API and prints links to it.</summary>
 internal static class DemoCommand
 {
     private const string Campaign = "demo";
@@ -17,11 +17,9 @@ internal static class DemoCommand
         CancellationToken cancellationToken
     )
     {
-        var (server, url, now) = (
-            new DemoServer(connection.Client, cancellationToken),
-            connection.PublicUrl,
-            time.GetUtcNow()
-        );
+        var server = new DemoServer(connection.Client, cancellationToken);
+        var url = connection.PublicUrl;
+        var now = time.GetUtcNow();
         DemoCertificate[] certificates =
         [
             new("Ada Lovelace", "valid"),
@@ -58,11 +56,11 @@ internal static class DemoCommand
         var permits = await DemoContents.PermitsAsync(server, url, now);
         Console.WriteLine();
         Print(
-            "The demo campaign is ready. Readers, each for a phone or a tab:",
+            "The demo campaign is ready. Open each reader on a phone or in a browser tab:",
             [.. s_readers.Zip(links.Readers, (name, reader) => ($"{url}/qrcode/{Campaign}/open-reader/{reader}", name))]
         );
         Print(
-            "Certificates, to be shown to a reader:",
+            "Certificates to scan with a reader:",
             [
                 .. certificates.Zip(codes, (certificate, code) =>
                     ($"{url}{code}&label=1", $"{certificate.Name} ({certificate.State})")
@@ -70,7 +68,7 @@ internal static class DemoCommand
             ]
         );
         Print(
-            "A terminal that shows what it prints, and the page to print from:",
+            "A simulated print terminal, and the page to print from:",
             [
                 ($"{url}/terminal#token={links.Terminal}&simulate", ""),
                 ($"{url}/print", $"({DemoContents.Surname}, {DemoContents.Number})"),
@@ -79,18 +77,18 @@ internal static class DemoCommand
         Print(
             "A meeting on a simulated BigBlueButton server:",
             meeting,
-            "No demo meeting: this server has BigBlueButton servers of its own, or Bbb:Demo is false."
+            "The demo meeting was skipped: real BigBlueButton servers are configured, or Bbb:Demo is false."
         );
         Print(
-            "A user of a portal, who is notified:",
+            "Notifications for a portal user:",
             notifications,
-            "No demo device: this server is part of a cluster, or Push:Demo is false."
+            "The demo device was skipped: this API process is part of a cluster, or Push:Demo is false."
         );
         Print("Work permits:", permits);
-        Print("All of it as the staff see it:", [($"{url}/console", "(sign in with the admin token)")]);
+        Print("The staff console:", [($"{url}/console", "(sign in with the admin token)")]);
     }
 
-    /// <summary>Saves a certificate; the path of its QR code.</summary>
+    /// <summary>Saves a certificate and returns the path of its QR code.</summary>
     private static async Task<string> SaveAsync(DemoServer server, DemoCertificate certificate, Guid uuid)
     {
         var body = new
@@ -101,7 +99,7 @@ internal static class DemoCommand
             validity_end = certificate.End,
         };
         var isRevoked = certificate.State == "revoked";
-        // a revoked one cannot be saved again: it is there from the time before
+        // On later runs the certificate is already revoked, so saving it returns 409.
         HttpStatusCode? unless = isRevoked ? HttpStatusCode.Conflict : null;
         var saved = await server.SendAsync(
             HttpMethod.Post,
@@ -130,10 +128,11 @@ internal static class DemoCommand
     private sealed record DemoCertificate(string Name, string State, string? Start = null, string? End = null);
 }
 
-/// <summary>The server that the demo fills.</summary>
+/// <summary>The HTTP client with which the demo command calls the API.</summary>
 internal sealed class DemoServer(HttpClient client, CancellationToken cancellationToken)
 {
-    /// <summary>What it answers; null when that is the status <paramref name="unless"/>. Every other problem is an exception.</summary>
+    /// <summary>Sends a request and returns the JSON response.</summary>
+    /// <param name="unless">An expected error status, for which the method returns null. Other errors throw.</param>
     public async Task<JsonNode?> SendAsync(
         HttpMethod method,
         string path,
@@ -157,16 +156,21 @@ internal sealed class DemoServer(HttpClient client, CancellationToken cancellati
 
         var isJson = answer.Content.Headers.ContentType?.MediaType?.EndsWith("json", StringComparison.Ordinal) is true;
         var json = isJson ? await answer.Content.ReadFromJsonAsync<JsonNode>(cancellationToken) : null;
-        var problem = json is JsonObject members ? members["err_desc"] ?? members["detail"] ?? members["title"] : null;
-        return answer.IsSuccessStatusCode && (json as JsonObject)?["err_class"] is null
-            ? json ?? new JsonObject()
-            : throw new InvalidOperationException(
-                $"the server answered {(int)answer.StatusCode} to {method} {path}: {problem}"
-            );
+        var members = json as JsonObject;
+        if (answer.IsSuccessStatusCode && members?["err_class"] is null)
+        {
+            return json ?? new JsonObject();
+        }
+
+        var problem = members?["err_desc"] ?? members?["detail"] ?? members?["title"];
+        throw new InvalidOperationException($"{method} {path} returned {(int)answer.StatusCode}: {problem}");
     }
 }
 
-/// <summary>The keys of the demo: random, since they open readers and a terminal, and kept, so that asking again gives the same links.</summary>
+/// <summary>
+/// The demo's IDs and tokens. They are random because they are credentials, and saved so that every run prints the
+/// same links.
+/// </summary>
 internal sealed record DemoLinks(
     IReadOnlyList<Guid> Readers,
     IReadOnlyList<Guid> Certificates,
@@ -178,15 +182,13 @@ internal sealed record DemoLinks(
 
     public static DemoLinks LoadOrCreate(DataOptions data, int readers, int certificates)
     {
-        if (
-            Exist(data)
-            && JsonSerializer.Deserialize<DemoLinks>(File.ReadAllBytes(Path.Combine(data.FullPath, FileName)))
-                is { } kept
-            && kept.Readers.Count == readers
-            && kept.Certificates.Count == certificates
-        )
+        if (Exist(data))
         {
-            return kept;
+            var saved = JsonSerializer.Deserialize<DemoLinks>(File.ReadAllBytes(Path.Combine(data.FullPath, FileName)));
+            if (saved is not null && saved.Readers.Count == readers && saved.Certificates.Count == certificates)
+            {
+                return saved;
+            }
         }
 
         var links = new DemoLinks(Random(readers), Random(certificates));
@@ -194,10 +196,10 @@ internal sealed record DemoLinks(
         return links;
     }
 
-    /// <summary>Whether the demo was ever asked for on this folder.</summary>
+    /// <summary>Returns whether the demo command has been run on this data directory.</summary>
     public static bool Exist(DataOptions data) => File.Exists(Path.Combine(data.FullPath, FileName));
 
-    /// <summary>Keeps them, for this account only.</summary>
+    /// <summary>Saves the links to a file that only the current OS user can read.</summary>
     public void Save(DataOptions data) =>
         OwnerFile.Write(Path.Combine(data.FullPath, FileName), JsonSerializer.SerializeToUtf8Bytes(this));
 

@@ -3,7 +3,10 @@ using System.Net;
 
 namespace Actors.Api.Demo;
 
-/// <summary>What the demo shows beside its campaign. Each makes its part, once, and answers with what to print; null where the server has no such part.</summary>
+/// <summary>
+/// Creates the demo data for printing, meetings, notifications and permits. A method that returns links to print
+/// returns null if its simulator is unavailable.
+/// </summary>
 internal static class DemoContents
 {
     public const string Surname = "Lovelace";
@@ -16,7 +19,7 @@ internal static class DemoContents
     private const string BirthDate = "1990-12-10";
     private static readonly string[] s_instructors = ["agent@direccte.gouv.fr"];
 
-    /// <summary>A member who may print, and a terminal that shows on a page what it prints; the keys with the terminal's token.</summary>
+    /// <summary>Creates a member and a print terminal. Returns the links, including the terminal's token.</summary>
     public static async Task<DemoLinks> PrintingAsync(DemoServer server, DataOptions data, DemoLinks links)
     {
         var configuration = await server.SendAsync(HttpMethod.Get, "/api/print/configuration");
@@ -33,26 +36,32 @@ internal static class DemoContents
             },
         };
         await server.SendAsync(HttpMethod.Post, $"{configuration!["prefix"]}/is_union_member", members);
-        if (
-            links.Terminal is { } kept
-            && await server.SendAsync(HttpMethod.Get, "/auth/me", token: kept, unless: HttpStatusCode.Unauthorized)
-                is not null
-        )
+        if (links.Terminal is { } token)
         {
-            return links;
+            var identity = await server.SendAsync(
+                HttpMethod.Get,
+                "/auth/me",
+                token: token,
+                unless: HttpStatusCode.Unauthorized
+            );
+            if (identity is not null)
+            {
+                // The terminal from an earlier run is still valid.
+                return links;
+            }
         }
 
-        var made = await server.SendAsync(
+        var created = await server.SendAsync(
             HttpMethod.Post,
             "/api/print/terminals",
             new { name = "Borne de démonstration / Demo terminal" }
         );
-        var next = links with { Terminal = (string)made!["token"]! };
+        var next = links with { Terminal = (string)created!["token"]! };
         next.Save(data);
         return next;
     }
 
-    /// <summary>A meeting on the simulated server: its page, and links for an agent and one person.</summary>
+    /// <summary>Creates a simulated meeting and returns the links for its lobby, an agent and a participant.</summary>
     public static async Task<IReadOnlyList<(string Url, string Text)>?> MeetingAsync(DemoServer server, string url)
     {
         var body = new
@@ -65,20 +74,18 @@ internal static class DemoContents
                 place = "En ligne / On line",
             },
         };
-        if (
-            await server.SendAsync(
-                HttpMethod.Post,
-                $"/bbb/{DemoBbb.Server}/meeting/",
-                body,
-                unless: HttpStatusCode.NotFound
-            )
-            is not { } made
-        )
+        var created = await server.SendAsync(
+            HttpMethod.Post,
+            $"/bbb/{DemoBbb.Server}/meeting/",
+            body,
+            unless: HttpStatusCode.NotFound
+        );
+        if (created is null)
         {
             return null;
         }
 
-        var meeting = made["data"]!;
+        var meeting = created["data"]!;
         var link = await server.SendAsync(
             HttpMethod.Post,
             PathOf(meeting["url"]!) + "links/",
@@ -86,16 +93,16 @@ internal static class DemoContents
         );
         return
         [
-            ($"{url}/meeting/{meeting["guid"]}", "the page on which users wait"),
+            ($"{url}/meeting/{meeting["guid"]}", "the waiting room"),
             (url + PathOf(meeting["join_agent_url"]!), "the agent's link"),
             (url + PathOf(link!["data"]!["url"]!), $"the personal link of {Person}"),
         ];
 
-        // this command asked at another address than the one for links
+        // Use only the path, because this command may reach the API at an address other than its public URL.
         static string PathOf(object link) => new Uri(link.ToString()!).AbsolutePath;
     }
 
-    /// <summary>A user of a portal with a simulated device, and something that he is notified of.</summary>
+    /// <summary>Subscribes a simulated device for a portal user and sends it a notification.</summary>
     public static async Task<IReadOnlyList<(string Url, string Text)>?> NotificationsAsync(
         DemoServer server,
         string url,
@@ -111,7 +118,8 @@ internal static class DemoContents
             return null;
         }
 
-        var token = (string)(await server.SendAsync(HttpMethod.Post, $"/api/users/{User}/tokens"))!["token"]!;
+        var tokenResponse = await server.SendAsync(HttpMethod.Post, $"/api/users/{User}/tokens");
+        var token = (string)tokenResponse!["token"]!;
         if (links.Device is null)
         {
             using var key = ECDiffieHellman.Create(ECCurve.NamedCurves.nistP256);
@@ -145,12 +153,12 @@ internal static class DemoContents
         );
         return
         [
-            ($"{url}/notifications#token={token}", "his page, for an hour"),
-            ($"{url}{DemoDevices.Prefix}{device}", "what his device shows"),
+            ($"{url}/notifications#token={token}", "the user's notification page (valid for one hour)"),
+            ($"{url}{DemoDevices.Prefix}{device}", "the simulated device"),
         ];
     }
 
-    /// <summary>Dossiers of the back office: a permit to check, alerts, and a month to report.</summary>
+    /// <summary>Imports sample dossiers that produce a valid permit, alerts and data for a monthly report.</summary>
     public static async Task<IReadOnlyList<(string Url, string Text)>> PermitsAsync(
         DemoServer server,
         string url,
@@ -177,9 +185,9 @@ internal static class DemoContents
         [
             (
                 string.Create(CultureInfo.InvariantCulture, $"{url}/permit#{ValidPermit}/{BirthDate}"),
-                "a valid permit, checked as anybody can"
+                "the public check of a valid permit"
             ),
-            ($"{url}/console/permits", "the staff's page, for the admin token: alerts, reports, schedules"),
+            ($"{url}/console/permits", "alerts, reports and schedules (sign in with the admin token)"),
         ];
     }
 

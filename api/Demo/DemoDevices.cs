@@ -4,7 +4,7 @@ using System.Text.Json.Nodes;
 
 namespace Actors.Api.Demo;
 
-/// <summary>Simulated devices of this process for those who try notifications, and the page that is their screen; as long as it lives.</summary>
+/// <summary>In-memory simulated devices that receive push notifications and display them on a web page.</summary>
 internal sealed class DemoDevices(TimeProvider time)
 {
     public const string Prefix = "/demo/device/";
@@ -14,7 +14,7 @@ internal sealed class DemoDevices(TimeProvider time)
 
     private readonly ConcurrentDictionary<string, List<DemoNotice>> _devices = new(StringComparer.Ordinal);
 
-    /// <summary>A push arrives: it shows what its service worker would.</summary>
+    /// <summary>Handles a push message as the device's service worker would.</summary>
     public void Take(string device, ReadOnlyMemory<byte> payload)
     {
         if (_devices.Count >= MaxDevices && !_devices.ContainsKey(device))
@@ -27,7 +27,7 @@ internal sealed class DemoDevices(TimeProvider time)
         var shown = _devices.GetOrAdd(device, static _ => []);
         lock (shown)
         {
-            // another one of the same tag takes its place
+            // A notification replaces any earlier one with the same tag.
             shown.RemoveAll(notice => notice.Tag == tag);
             if ((bool?)json["remove"] is not true)
             {
@@ -49,15 +49,16 @@ internal sealed class DemoDevices(TimeProvider time)
     public IResult Show(HttpContext http, string id)
     {
         var isFrench = SmallPage.IsFrench(http);
+        var openLabel = isFrench ? "Ouvrir" : "Open";
         var items = new StringBuilder();
         foreach (var notice in Look(id))
         {
-            var open = notice.Url is null
-                ? ""
-                : $" <a href=\"{WebUtility.HtmlEncode(notice.Url)}\">{(isFrench ? "Ouvrir" : "Open")}</a>";
+            var open = notice.Url is null ? "" : $" <a href=\"{WebUtility.HtmlEncode(notice.Url)}\">{openLabel}</a>";
+            var summary = WebUtility.HtmlEncode(notice.Summary);
+            var body = WebUtility.HtmlEncode(notice.Body);
             items.Append(
                 CultureInfo.InvariantCulture,
-                $"<li><strong>{WebUtility.HtmlEncode(notice.Summary)}</strong> <small>{notice.At:HH:mm:ss} UTC</small>\n{WebUtility.HtmlEncode(notice.Body)}{open}</li>"
+                $"<li><strong>{summary}</strong> <small>{notice.At:HH:mm:ss} UTC</small>\n{body}{open}</li>"
             );
         }
 
@@ -72,7 +73,7 @@ internal sealed class DemoDevices(TimeProvider time)
         );
     }
 
-    /// <summary>What a device shows, the newest first.</summary>
+    /// <summary>Returns a device's notifications, newest first.</summary>
     private DemoNotice[] Look(string device)
     {
         if (!_devices.TryGetValue(device, out var shown))
@@ -89,10 +90,10 @@ internal sealed class DemoDevices(TimeProvider time)
     private sealed record DemoNotice(string Tag, string Summary, string Body, string? Url, DateTimeOffset At);
 }
 
-/// <summary>Hands what goes to a simulated device to it, and everything else to the sender.</summary>
+/// <summary>Delivers pushes to simulated devices and delegates all other pushes to the real sender.</summary>
 internal sealed class DemoPushSender(PushSender sender, DemoDevices devices, DemoSwitch demo) : IPushSender
 {
-    /// <summary>Where simulated devices are subscribed; no name of the internet ends so (RFC 2606).</summary>
+    /// <summary>The host of simulated push endpoints. The <c>.invalid</c> domain is reserved (RFC 2606).</summary>
     public const string Host = "device.demo.invalid";
 
     public Task<PushAnswer> SendAsync(PushMessage message, CancellationToken cancellationToken)

@@ -3,11 +3,12 @@ using Actors.Api.Meetings;
 
 namespace Actors.Api.Demo;
 
-/// <summary>The rooms of the simulated server, as pages.</summary>
+/// <summary>Serves the conference rooms of the simulated BigBlueButton server as HTML pages.</summary>
 internal static class DemoRoomEndpoints
 {
     private const string Prefix = "/demo/bbb/room/";
     private const string Meeting = "meeting";
+    private const int MaxPersonIdLength = 64;
 
     public static void MapDemoRooms(this IEndpointRouteBuilder app)
     {
@@ -20,26 +21,20 @@ internal static class DemoRoomEndpoints
     private static IResult Join(HttpContext http, DemoBbb bbb)
     {
         var query = http.Request.Query;
-        if (
-            !bbb.IsSigned(http.Request.QueryString.Value?.TrimStart('?') ?? "")
-            || bbb.Join(
-                query["meetingID"].ToString(),
-                query["createTime"].ToString(),
-                query["fullName"].ToString(),
-                query["role"] == "MODERATOR"
-            )
-                is not { } person
-        )
+        if (!bbb.IsSigned(http.Request.QueryString.Value?.TrimStart('?') ?? ""))
         {
             return Gone(http);
         }
 
-        return Results.Redirect($"{Prefix}{person}{Back(query["meetingID"].ToString())}");
+        var meetingId = query["meetingID"].ToString();
+        var isModerator = query["role"] == "MODERATOR";
+        var person = bbb.Join(meetingId, query["createTime"].ToString(), query["fullName"].ToString(), isModerator);
+        return person is null ? Gone(http) : Results.Redirect($"{Prefix}{person}{Back(meetingId)}");
     }
 
     private static IResult Room(HttpContext http, DemoBbb bbb, string person)
     {
-        if (person.Length > 64 || bbb.Look(person) is not { } view)
+        if (person.Length > MaxPersonIdLength || bbb.Look(person) is not { } view)
         {
             return Gone(http);
         }
@@ -47,12 +42,10 @@ internal static class DemoRoomEndpoints
         var isFrench = SmallPage.IsFrench(http);
         var back = Back(http.Request.Query[Meeting].ToString());
         var people = new StringBuilder();
+        var userRole = isFrench ? "usager" : "user";
         foreach (var other in view.People)
         {
-            var role =
-                other.IsModerator ? "agent"
-                : isFrench ? "usager"
-                : "user";
+            var role = other.IsModerator ? "agent" : userRole;
             var mark = other == view.Self ? " class=\"self\"" : "";
             people.Append(
                 CultureInfo.InvariantCulture,
@@ -60,22 +53,21 @@ internal static class DemoRoomEndpoints
             );
         }
 
+        var introduction = isFrench
+            ? "Salle de démonstration : sans image ni son. Y sont :"
+            : "A demonstration room, without picture or sound. In it are:";
+        var leaveLabel = isFrench ? "Quitter" : "Leave";
+        var endLabel = isFrench ? "Terminer pour tous" : "End for all";
         var end = view.Self.IsModerator
-            ? $"<form method=\"post\" action=\"{Prefix}{person}/end{back}\"><button>{(isFrench ? "Terminer pour tous" : "End for all")}</button></form>"
+            ? $"<form method=\"post\" action=\"{Prefix}{person}/end{back}\"><button>{endLabel}</button></form>"
             : "";
         return SmallPage.Of(
             http,
             WebUtility.HtmlEncode(view.Name),
             $"""
-            <p>{(
-                isFrench
-                    ? "Salle de démonstration : sans image ni son. Y sont :"
-                    : "A demonstration room, without picture or sound. In it are:"
-            )}</p>
+            <p>{introduction}</p>
             <ul id="people">{people}</ul>
-            <form method="post" action="{Prefix}{person}/leave{back}"><button>{(
-                isFrench ? "Quitter" : "Leave"
-            )}</button></form>{end}
+            <form method="post" action="{Prefix}{person}/leave{back}"><button>{leaveLabel}</button></form>{end}
             """,
             refreshSeconds: 4
         );
@@ -87,10 +79,10 @@ internal static class DemoRoomEndpoints
         return Gone(http);
     }
 
-    /// <summary>Ends it, and tells the meeting as a real server does by its end callback.</summary>
+    /// <summary>Ends the conference and notifies the meeting grain, as BigBlueButton's end callback would.</summary>
     private static async Task<IResult> EndAsync(HttpContext http, DemoBbb bbb, IGrainFactory grains, string person)
     {
-        // …/meeting/{guid}/ended/{token}/
+        // The callback URL has the form …/meeting/{guid}/ended/{token}/.
         if (
             bbb.End(person)?.TrimEnd('/').Split('/') is [.., var guid, "ended", var token]
             && MeetingEndpoints.GuidOf(guid) is { } meeting
@@ -105,17 +97,22 @@ internal static class DemoRoomEndpoints
     private static IResult Gone(HttpContext http)
     {
         var isFrench = SmallPage.IsFrench(http);
+        var backLabel = isFrench ? "Revenir à la page du rendez-vous" : "Back to the meeting's page";
+        var hint = isFrench ? "Pour y revenir, ouvrez de nouveau votre lien." : "To come back, open your link again.";
         var lobby = MeetingEndpoints.GuidOf(http.Request.Query[Meeting].ToString()) is { } meeting
-            ? $"<p><a href=\"/meeting/{meeting:D}\">{(isFrench ? "Revenir à la page du rendez-vous" : "Back to the meeting's page")}</a></p>"
+            ? $"<p><a href=\"/meeting/{meeting:D}\">{backLabel}</a></p>"
             : "";
         return SmallPage.Of(
             http,
             isFrench ? "Vous n'êtes plus dans la salle" : "You are not in the room any more",
-            $"<p>{(isFrench ? "Pour y revenir, ouvrez de nouveau votre lien." : "To come back, open your link again.")}</p>{lobby}"
+            $"<p>{hint}</p>{lobby}"
         );
     }
 
-    /// <summary>Has the pages know the meeting even when its room is gone; what is no guid is dropped.</summary>
+    /// <summary>
+    /// Returns a query string with the meeting ID, so that pages can link back to the meeting after the room has
+    /// closed. Returns an empty string if the ID is not a GUID.
+    /// </summary>
     private static string Back(string meeting) =>
         MeetingEndpoints.GuidOf(meeting) is { } guid ? $"?{Meeting}={guid:D}" : "";
 }

@@ -2,22 +2,34 @@ using Microsoft.Extensions.DependencyInjection.Extensions;
 
 namespace Actors.Api.Demo;
 
-/// <summary>The parts of the demo are there once somebody has run the command <c>demo</c> on this data folder, or where a setting asks for them.</summary>
+/// <summary>
+/// Decides whether the simulators are enabled. Unless a setting overrides it, they are enabled once the <c>demo</c>
+/// command has been run on the data directory.
+/// </summary>
 internal sealed class DemoSwitch(DataOptions data, MeetingOptions meetings, PushOptions notifications)
 {
-    private bool _wasAsked;
+    private bool _demoHasRun;
 
-    public bool HasConferences => meetings.Demo ?? WasAsked;
+    public bool HasConferences => meetings.Demo ?? DemoHasRun();
 
-    public bool HasDevices => notifications.Demo ?? WasAsked;
+    public bool HasDevices => notifications.Demo ?? DemoHasRun();
 
-    private bool WasAsked => _wasAsked || (_wasAsked = DemoLinks.Exist(data));
+    private bool DemoHasRun()
+    {
+        if (!_demoHasRun)
+        {
+            _demoHasRun = DemoLinks.Exist(data);
+        }
+
+        return _demoHasRun;
+    }
 }
 
-/// <summary>Simulated servers and devices for those who try, while this process is alone.</summary>
+/// <summary>Registers the simulated BigBlueButton server and push devices, in single-node mode only.</summary>
 internal static class DemoExtensions
 {
-    /// <param name="serves">Whether this process serves; commands run beside it.</param>
+    /// <summary>Adds the demo services.</summary>
+    /// <param name="serves">True if this process serves HTTP, false if it only runs a CLI command.</param>
     public static void AddDemo(this IServiceCollection services, bool serves)
     {
         services.AddSingleton<DemoSwitch>();
@@ -29,7 +41,7 @@ internal static class DemoExtensions
         var meetings = services.Find<MeetingOptions>();
         if (meetings.Demo is not false && meetings.Servers.Count == 0)
         {
-            // without an address: nothing leads there but what is simulated
+            // The server has no URL because its calls never leave this process.
             meetings.Servers = new Dictionary<string, BbbServerOptions>(StringComparer.Ordinal)
             {
                 [DemoBbb.Server] = new(),
@@ -47,7 +59,10 @@ internal static class DemoExtensions
         }
     }
 
-    /// <summary>What nobody asked for is not there; a real server of the name demo is.</summary>
+    /// <summary>
+    /// Returns 404 for the simulators' routes while they are disabled. A real BigBlueButton server named "demo" is
+    /// not affected.
+    /// </summary>
     public static void UseDemoSwitch(this WebApplication app)
     {
         var demo = app.Services.GetRequiredService<DemoSwitch>();
@@ -57,17 +72,15 @@ internal static class DemoExtensions
         app.Use(
             (http, next) =>
             {
-                var isMissing = http.Request.Path.StartsWithSegments(
-                    DemoDevices.Prefix.TrimEnd('/'),
-                    StringComparison.OrdinalIgnoreCase
-                )
+                var isDisabled = IsUnder(http, DemoDevices.Prefix.TrimEnd('/'))
                     ? !demo.HasDevices
-                    : Array.Exists(conferences, path =>
-                        http.Request.Path.StartsWithSegments(path, StringComparison.OrdinalIgnoreCase)
-                    ) && !demo.HasConferences;
-                return isMissing ? http.WriteProblemAsync(Problem.NotFound) : next(http);
+                    : Array.Exists(conferences, path => IsUnder(http, path)) && !demo.HasConferences;
+                return isDisabled ? http.WriteProblemAsync(Problem.NotFound) : next(http);
             }
         );
+
+        static bool IsUnder(HttpContext context, string prefix) =>
+            context.Request.Path.StartsWithSegments(prefix, StringComparison.OrdinalIgnoreCase);
     }
 
     public static void MapDemo(this WebApplication app)

@@ -4,55 +4,58 @@ using Microsoft.AspNetCore.Server.Kestrel.Transport.Sockets;
 
 namespace Actors.Api.Hosting;
 
-/// <summary>Where the server listens.</summary>
+/// <summary>Configures Kestrel's listen addresses and connection limits.</summary>
 internal static class Addresses
 {
     public const int DefaultPort = 5080;
 
     /// <summary>
-    /// What a connection buffers while its request is not being read. The default of 1 MiB would add up over many
-    /// connections, outside the <see cref="BodyBudget"/>.
+    /// The number of bytes that a connection buffers while its request is not being read. The default of 1 MiB would
+    /// add up over many connections, outside the <see cref="BodyBudget"/>.
     /// </summary>
     private const int ReadAheadBytes = 64 << 10;
 
-    /// <summary>The same for HTTP/2, where it also limits an upload to this much per round trip.</summary>
+    /// <summary>The equivalent for HTTP/2. It also limits an upload to this many bytes per round trip.</summary>
     private const int Http2WindowBytes = 256 << 10;
 
-    private static readonly string[] OtherKeys = ["http_ports", "https_ports", "Kestrel:Endpoints"];
+    private static readonly string[] OtherAddressKeys = ["http_ports", "https_ports", "Kestrel:Endpoints"];
 
-    /// <summary>Settles the addresses; with <c>--https</c> one for https is added. Says what is wrong with those given.</summary>
+    /// <summary>Sets the listen addresses, and adds an HTTPS address for <c>--https</c>.</summary>
+    /// <returns>An error message for each invalid address.</returns>
     public static IReadOnlyList<string> AddAddresses(this WebApplicationBuilder builder, HttpsOptions https)
     {
         var configuration = builder.Configuration;
-        var given = configuration[WebHostDefaults.ServerUrlsKey];
-        var elsewhere = OtherKeys.Any(key => configuration.GetSection(key).Exists());
-        if (given is null && elsewhere && !https.Enabled)
+        var configured = configuration[WebHostDefaults.ServerUrlsKey];
+        var isConfiguredElsewhere = OtherAddressKeys.Any(key => configuration.GetSection(key).Exists());
+        if (configured is null && isConfiguredElsewhere && !https.Enabled)
         {
             return [];
         }
 
-        // phones must reach a server that was made for them; without https only this machine has use for it
-        var urls = (given ?? $"http://{(https.Enabled ? "*" : "localhost")}:{DefaultPort}")
+        // --https is meant for phones, so it listens on all interfaces. Without HTTPS, only localhost is useful.
+        var defaultHost = https.Enabled ? "*" : "localhost";
+        var urls = (configured ?? $"http://{defaultHost}:{DefaultPort}")
             .Split(';', StringSplitOptions.RemoveEmptyEntries | StringSplitOptions.TrimEntries)
             .ToList();
         var problems = urls.Where(url => !IsAddress(url))
-            .Select(url => $"urls has '{url}', which is no address such as http://localhost:{DefaultPort}.")
+            .Select(url => $"urls has '{url}', which is not a valid address. Example: http://localhost:{DefaultPort}.")
             .ToList();
         if (problems.Count > 0)
         {
             return problems;
         }
 
-        var secure = urls.Exists(url => url.StartsWith("https:", StringComparison.OrdinalIgnoreCase));
-        if (https.Enabled && !secure)
+        var hasHttpsUrl = urls.Exists(url => url.StartsWith("https:", StringComparison.OrdinalIgnoreCase));
+        if (https.Enabled && !hasHttpsUrl)
         {
             urls.Add($"https://{BindingAddress.Parse(urls[0]).Host}:{https.Port}");
         }
-        else if (secure && !https.Enabled && !configuration.GetSection("Kestrel:Certificates:Default").Exists())
+        else if (hasHttpsUrl && !https.Enabled && !configuration.GetSection("Kestrel:Certificates:Default").Exists())
         {
             return
             [
-                "urls has an https address, but there is no certificate: name one by Kestrel:Certificates:Default:Path, or let --https make one.",
+                "urls has an https address, but no certificate is configured. "
+                    + "Set Kestrel:Certificates:Default:Path, or use --https to generate one.",
             ];
         }
 
@@ -60,11 +63,12 @@ internal static class Addresses
         return [];
     }
 
-    /// <summary>What one connection may cost.</summary>
+    /// <summary>Configures Kestrel's size limits, timeouts and certificate.</summary>
     public static void AddKestrel(this WebApplicationBuilder builder)
     {
         builder.WebHost.UseKestrelHttpsConfiguration();
-        // a request that has not ended by then is cut: whoever stops a process kills it after some 10 to 30 seconds
+
+        // Abort unfinished requests well before a process manager kills the process, typically after 10 to 30 seconds.
         builder.Services.Configure<HostOptions>(host => host.ShutdownTimeout = TimeSpan.FromSeconds(5));
         builder.Services.Configure<SocketTransportOptions>(sockets => sockets.MaxReadBufferSize = ReadAheadBytes);
         builder
@@ -78,7 +82,7 @@ internal static class Addresses
                     kestrel.Limits.Http2.InitialStreamWindowSize = Http2WindowBytes / 2;
                     kestrel.Limits.MaxRequestHeadersTotalSize = 16 << 10;
                     kestrel.Limits.RequestHeadersTimeout = TimeSpan.FromSeconds(15);
-                    // a body that trickles for ever ends here
+                    // Drop clients that send the body very slowly.
                     kestrel.Limits.MinRequestBodyDataRate = new MinDataRate(240, gracePeriod: TimeSpan.FromSeconds(10));
                     if (https.Enabled)
                     {
@@ -106,10 +110,11 @@ internal static class Addresses
     }
 }
 
-/// <summary>The address by which the world reaches this server, without a slash at its end.</summary>
+/// <summary>Provides the public base URL of the API, without a trailing slash.</summary>
 internal sealed class PublicAddress(PublicOptions options)
 {
-    /// <summary>The setting's, or else the one by which this request came; a proxy may hand on any scheme that a visitor made up.</summary>
+    /// <summary>Returns Public:Url if it is set, otherwise the origin of the request.</summary>
+    /// <remarks>The request's scheme is not copied, because a proxy may forward any value that a client sent.</remarks>
     public string Of(HttpRequest request) =>
         options.Url?.GetLeftPart(UriPartial.Authority)
         ?? $"{(request.IsHttps ? "https" : "http")}://{request.Host.ToUriComponent()}";

@@ -6,7 +6,10 @@ using QRCoder;
 
 namespace Actors.Api.Hosting;
 
-/// <summary>Once the server listens: tells people where, and how phones can trust it, and commands on this machine how to reach it.</summary>
+/// <summary>
+/// Runs once the API is listening. It prints the addresses and the certificate instructions for phones, and writes the
+/// file that CLI commands use to find this process.
+/// </summary>
 internal sealed class Announcement(
     IServer server,
     AdminToken adminToken,
@@ -24,19 +27,25 @@ internal sealed class Announcement(
     {
         var addresses = server.Features.Get<IServerAddressesFeature>()?.Addresses.ToArray() ?? [];
         var bindings = Array.ConvertAll(addresses, BindingAddress.Parse);
-        var admin = await adminToken.EnsureAsync(cancellationToken);
-        running.Write(addresses, PublicUrl(bindings));
-        string[] lines =
-        [
-            // nobody can open http://[::]:5080
-            .. bindings.Zip(addresses, (binding, address) =>
-                $"Actors is at {(IsEverywhere(binding) ? $"{binding.Scheme}://localhost:{binding.Port} (and every address of this machine)" : address)}"
-            ),
-            .. bindings.Take(1).Select(_ => $"Staff sign in at {PublicUrl(bindings)}/console"),
-            .. admin is null ? Array.Empty<string>() : [admin],
-            .. https.Enabled && bindings.Length > 0 ? TrustLines(bindings) : [],
-        ];
-        // in one piece, so that logs do not come in between
+        var adminMessage = await adminToken.EnsureAsync(cancellationToken);
+        running.Write(addresses, GetPublicUrl(bindings));
+        var lines = bindings.Zip(addresses, DescribeAddress).ToList();
+        if (bindings.Length > 0)
+        {
+            lines.Add($"Staff sign in at {GetPublicUrl(bindings)}/console");
+        }
+
+        if (adminMessage is not null)
+        {
+            lines.Add(adminMessage);
+        }
+
+        if (https.Enabled && bindings.Length > 0)
+        {
+            lines.AddRange(GetTrustInstructions(bindings));
+        }
+
+        // A single write keeps log lines from being interleaved.
         await Console.Out.WriteLineAsync(string.Join(Environment.NewLine, lines));
     }
 
@@ -50,20 +59,29 @@ internal sealed class Announcement(
 
     public Task StoppedAsync(CancellationToken cancellationToken) => Task.CompletedTask;
 
-    private string[] TrustLines(BindingAddress[] bindings)
+    private static string DescribeAddress(BindingAddress binding, string address)
     {
-        // made now and not at the first connection: the file is there once its path is told, and what prevents it stops the start
+        // A wildcard address such as http://[::]:5080 cannot be opened in a browser.
+        return IsWildcard(binding)
+            ? $"Actors is at {binding.Scheme}://localhost:{binding.Port} (and every address of this machine)"
+            : $"Actors is at {address}";
+    }
+
+    private string[] GetTrustInstructions(BindingAddress[] bindings)
+    {
+        // Create the certificate now instead of on the first connection, so that the file exists when its path is
+        // printed and an error fails the startup.
         _ = certificate.Current;
         if (Array.Find(bindings, binding => binding.Scheme == "http") is not { } plain)
         {
             return [$"Phones must trust the certificate {certificate.AuthorityPath} once."];
         }
 
-        var page = $"http://{OwnHost()}:{plain.Port}/ca";
+        var page = $"http://{GetReachableHost()}:{plain.Port}/ca";
         return
         [
             "",
-            $"On a phone of this network, open {page} once, to trust this server; from then on use {PublicUrl(bindings)}",
+            $"On each phone in this network, open {page} once to trust this server. Then use {GetPublicUrl(bindings)}",
             $"Before you trust it, compare the certificate's SHA-256 fingerprint: {certificate.AuthorityFingerprint}",
             new AsciiQRCode(QRCodeGenerator.GenerateQrCode(page, QRCodeGenerator.ECCLevel.L)).GetGraphicSmall(
                 drawQuietZones: true
@@ -71,18 +89,35 @@ internal sealed class Announcement(
         ];
     }
 
-    /// <summary>The address for links: the setting's, with <c>--https</c> one that phones can open, else this machine's own.</summary>
-    private string PublicUrl(BindingAddress[] bindings) =>
-        publicOptions.Url is { } url ? url.GetLeftPart(UriPartial.Authority)
-        : https.Enabled && Array.Find(bindings, binding => binding.Scheme == "https") is { } secure
-            ? $"https://{OwnHost()}:{secure.Port}"
-        : bindings is [var first, ..]
-            ? $"{first.Scheme}://{(IsEverywhere(first) ? "localhost" : first.Host)}:{first.Port}"
-        : "";
+    /// <summary>
+    /// Returns the base URL for links: Public:Url if it is set, a URL that phones can open for <c>--https</c>, or else
+    /// the first listen address.
+    /// </summary>
+    private string GetPublicUrl(BindingAddress[] bindings)
+    {
+        if (publicOptions.Url is { } url)
+        {
+            return url.GetLeftPart(UriPartial.Authority);
+        }
 
-    private static bool IsEverywhere(BindingAddress binding) => binding.Host is "*" or "+" or "[::]" or "0.0.0.0";
+        if (https.Enabled && Array.Find(bindings, binding => binding.Scheme == "https") is { } secure)
+        {
+            return $"https://{GetReachableHost()}:{secure.Port}";
+        }
 
-    private string OwnHost()
+        if (bindings.Length == 0)
+        {
+            return "";
+        }
+
+        var first = bindings[0];
+        var host = IsWildcard(first) ? "localhost" : first.Host;
+        return $"{first.Scheme}://{host}:{first.Port}";
+    }
+
+    private static bool IsWildcard(BindingAddress binding) => binding.Host is "*" or "+" or "[::]" or "0.0.0.0";
+
+    private string GetReachableHost()
     {
         var host = MachineNames.Current(https, publicOptions).Reachable.FirstOrDefault()?.ToString() ?? "localhost";
         return host.Contains(':', StringComparison.Ordinal) ? $"[{host}]" : host;

@@ -21,16 +21,17 @@ internal static class ApiDocs
                         Title = "Actors",
                         Version = "v1",
                         Description =
-                            "The back end of a public counter: certificates, readers, tallying, printing, meetings, notifications.",
+                            "The back end of a public counter: certificates, readers, tallying, printing, meetings, "
+                            + "notifications.",
                     };
                     document.Components ??= new OpenApiComponents();
                     var schemes = document.Components.SecuritySchemes ??=
                         new Dictionary<string, IOpenApiSecurityScheme>();
                     schemes[TokenAuthenticationHandler.SchemeName] = Bearer(
-                        "A token of POST /api/tokens or of the command 'token create'."
+                        "An API token, created with POST /api/tokens or the command 'token create'."
                     );
                     schemes[UserScheme] = Bearer(
-                        "A token of POST /api/users/{id}/tokens, for one user; or of one of his devices."
+                        "A token for one user, created with POST /api/users/{id}/tokens, or a device token of the user."
                     );
                     ErrorAnswers.AddSchemas(document);
                     return Task.CompletedTask;
@@ -40,26 +41,20 @@ internal static class ApiDocs
                 (operation, context, _) =>
                 {
                     var metadata = context.Description.ActionDescriptor.EndpointMetadata;
-                    if (
-                        metadata.OfType<RequiredScope>().Select(required => required.Scope).Distinct().ToList() is
-                        { Count: > 0 } scopes
-                    )
+                    var scopes = metadata.OfType<RequiredScope>().Select(item => item.Scope).Distinct().ToList();
+                    if (scopes.Count > 0)
                     {
-                        var needs =
-                            $"Needs a token of scope {string.Join(" and ", scopes.Select(scope => $"`{scope}`"))}.";
+                        var scopeList = string.Join(" and ", scopes.Select(scope => $"`{scope}`"));
+                        var requirement = $"Requires a token with scope {scopeList}.";
                         operation.Description = operation.Description is { Length: > 0 } text
-                            ? $"{text}\n\n{needs}"
-                            : needs;
+                            ? $"{text}\n\n{requirement}"
+                            : requirement;
                         operation.Security = Secured(TokenAuthenticationHandler.SchemeName, scopes);
                     }
 
-                    // those of a ListQuery are named after its properties
-                    foreach (
-                        var parameter in operation
-                            .Parameters?.OfType<OpenApiParameter>()
-                            .Where(parameter => parameter.In is ParameterLocation.Query)
-                            ?? []
-                    )
+                    // The parameters of a ListQuery take the PascalCase names of its properties.
+                    var parameters = operation.Parameters?.OfType<OpenApiParameter>() ?? [];
+                    foreach (var parameter in parameters.Where(item => item.In is ParameterLocation.Query))
                     {
                         parameter.Name = JsonNamingPolicy.CamelCase.ConvertName(parameter.Name ?? "");
                     }
@@ -76,13 +71,13 @@ internal static class ApiDocs
                             operation.RequestBody = new OpenApiRequestBody { Required = true, Content = Json(body) };
                         }
 
-                        if (example.Answer is { } answer)
+                        if (example.Response is { } response)
                         {
                             operation.Responses ??= [];
                             operation.Responses["200"] = new OpenApiResponse
                             {
                                 Description = "OK",
-                                Content = Json(answer),
+                                Content = Json(response),
                             };
                         }
                     }
@@ -109,7 +104,9 @@ internal static class ApiDocs
             ui.SwaggerEndpoint("/openapi/v1.json", "Actors");
         });
 
-    /// <summary>For a route that reads and writes its JSON itself: what it is sent and answers, or null when that is no JSON.</summary>
+    /// <summary>Adds OpenAPI examples to a route that reads and writes JSON without model binding.</summary>
+    /// <param name="body">An example request body, or null if the request is not JSON.</param>
+    /// <param name="answer">An example response body, or null if the response is not JSON.</param>
     public static TBuilder WithExample<TBuilder>(this TBuilder builder, string? body = null, string? answer = null)
         where TBuilder : IEndpointConventionBuilder => builder.WithMetadata(new ContractExample(body, answer));
 
@@ -131,10 +128,10 @@ internal static class ApiDocs
             },
         };
 
-    private sealed record ContractExample(string? Body, string? Answer);
+    private sealed record ContractExample(string? Body, string? Response);
 }
 
-/// <summary>Adds to each operation the problems that it has in common with others, and gives all of them their bodies.</summary>
+/// <summary>Adds the common error responses and their schemas to the OpenAPI document.</summary>
 internal static class ErrorAnswers
 {
     private const string ProblemSchema = "Problem";
@@ -149,19 +146,27 @@ internal static class ErrorAnswers
         }
 
         var metadata = context.Description.ActionDescriptor.EndpointMetadata;
-        var answers = operation.Responses ??= [];
-        string[] common =
-        [
-            .. operation.RequestBody is null ? (string[])[] : ["400", "408", "413", "415"],
-            .. operation.Parameters?.Any(parameter => parameter.In == ParameterLocation.Query) is true
-                ? (string[])["400"]
-                : [],
-            .. metadata.Any(item => item is RequiredScope or RequiredUser) ? (string[])["401", "403", "429"] : [],
-            "503",
-        ];
-        foreach (var status in common)
+        var responses = operation.Responses ??= [];
+        var commonStatuses = new List<string>();
+        if (operation.RequestBody is not null)
         {
-            answers.TryAdd(status, new OpenApiResponse());
+            commonStatuses.AddRange(["400", "408", "413", "415"]);
+        }
+
+        if (operation.Parameters?.Any(parameter => parameter.In == ParameterLocation.Query) is true)
+        {
+            commonStatuses.Add("400");
+        }
+
+        if (metadata.Any(item => item is RequiredScope or RequiredUser))
+        {
+            commonStatuses.AddRange(["401", "403", "429"]);
+        }
+
+        commonStatuses.Add("503");
+        foreach (var status in commonStatuses)
+        {
+            responses.TryAdd(status, new OpenApiResponse());
         }
 
         var (type, schema) = metadata.OfType<IErrorShape>().LastOrDefault() switch
@@ -170,10 +175,10 @@ internal static class ErrorAnswers
             StatusBody => ("application/json", StatusSchema),
             _ => ("application/json", EnvelopeSchema),
         };
-        foreach (var (status, answer) in answers)
+        foreach (var (status, response) in responses)
         {
             if (
-                answer is OpenApiResponse problem
+                response is OpenApiResponse problem
                 && int.TryParse(status, out var code)
                 && code >= StatusCodes.Status400BadRequest
             )
@@ -191,7 +196,7 @@ internal static class ErrorAnswers
     {
         document.AddComponent(
             ProblemSchema,
-            ObjectOf(
+            CreateObjectSchema(
                 "Problem details (RFC 9457).",
                 ("type", JsonSchemaType.String),
                 ("title", JsonSchemaType.String),
@@ -204,8 +209,8 @@ internal static class ErrorAnswers
         );
         document.AddComponent(
             EnvelopeSchema,
-            ObjectOf(
-                "The envelope of a problem.",
+            CreateObjectSchema(
+                "An error in the legacy envelope format.",
                 ("err", JsonSchemaType.Integer),
                 ("err_class", JsonSchemaType.String),
                 ("err_desc", JsonSchemaType.String),
@@ -214,8 +219,8 @@ internal static class ErrorAnswers
         );
         document.AddComponent(
             StatusSchema,
-            ObjectOf(
-                "A problem of printing, in English and Russian.",
+            CreateObjectSchema(
+                "A printing error, with messages in English and Russian.",
                 ("status", JsonSchemaType.String),
                 ("message", JsonSchemaType.String),
                 ("ru", JsonSchemaType.String)
@@ -223,7 +228,10 @@ internal static class ErrorAnswers
         );
     }
 
-    private static OpenApiSchema ObjectOf(string description, params (string Name, JsonSchemaType Type)[] members) =>
+    private static OpenApiSchema CreateObjectSchema(
+        string description,
+        params (string Name, JsonSchemaType Type)[] members
+    ) =>
         new()
         {
             Type = JsonSchemaType.Object,

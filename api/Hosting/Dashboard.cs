@@ -2,13 +2,13 @@ using Orleans.Dashboard;
 
 namespace Actors.Api.Hosting;
 
-/// <summary>Orleans' own dashboard, for administrators: silos, grains, calls and reminders.</summary>
+/// <summary>Serves the Orleans dashboard (silos, grains, calls and reminders) to administrators.</summary>
 internal static class Dashboard
 {
     private const string Prefix = "/orleans";
 
-    /// <summary>What grains store holds signing keys and people's data, and the logs what the console masks.</summary>
-    private static readonly PathString[] s_closed = [$"{Prefix}/GrainState", $"{Prefix}/Trace"];
+    /// <summary>Grain state contains signing keys and personal data, and the trace shows unmasked logs.</summary>
+    private static readonly PathString[] s_blockedPaths = [$"{Prefix}/GrainState", $"{Prefix}/Trace"];
 
     public static void MapDashboard(this WebApplication app)
     {
@@ -20,8 +20,8 @@ internal static class Dashboard
     }
 
     /// <summary>
-    /// Routes of its own, built when somebody asks: ASP.NET Core compiles the package's handlers at run time, which would cost each
-    /// start 0.6 s and 60 MB.
+    /// Builds the dashboard's pipeline on the first request. ASP.NET Core compiles the package's handlers at run time,
+    /// which would add 0.6 s and 60 MB to every startup.
     /// </summary>
     private static RequestDelegate Build(IApplicationBuilder app)
     {
@@ -33,7 +33,7 @@ internal static class Dashboard
 
     private static async Task ServeAsync(HttpContext http, Lazy<RequestDelegate> dashboard)
     {
-        if (s_closed.Any(path => http.Request.Path.StartsWithSegments(path, StringComparison.OrdinalIgnoreCase)))
+        if (s_blockedPaths.Any(path => http.Request.Path.StartsWithSegments(path, StringComparison.OrdinalIgnoreCase)))
         {
             http.Response.StatusCode = StatusCodes.Status404NotFound;
             return;
@@ -44,10 +44,13 @@ internal static class Dashboard
         {
             await dashboard.Value(http);
         }
-        catch (Exception failure)
-            when (failure is not OperationCanceledException && !Outages.Include(failure) && !http.Response.HasStarted)
+        catch (Exception exception)
+            when (exception is not OperationCanceledException
+                && !Outages.Include(exception)
+                && !http.Response.HasStarted
+            )
         {
-            // it does not look at addresses before it uses them
+            // The dashboard does not validate its route values, so an invalid one throws.
             http.Response.StatusCode = StatusCodes.Status404NotFound;
         }
     }

@@ -10,12 +10,12 @@ using Microsoft.AspNetCore.ResponseCompression;
 
 namespace Actors.Api.Hosting;
 
-/// <summary>JSON, compression, other origins, proxies, the log of requests: what every route has in common.</summary>
+/// <summary>Configures what all routes share: JSON, compression, CORS, proxies and request logging.</summary>
 internal static partial class Front
 {
-    /// <summary>Two dots, both escaped.</summary>
-    private const int MaxDots = 6;
-    private static readonly object s_headersAlone = new();
+    /// <summary>The length of the longest dot segment, <c>%2E%2E</c>.</summary>
+    private const int MaxDotSegmentLength = 6;
+    private static readonly object s_headRequestKey = new();
 
     public static void AddFront(this IServiceCollection services)
     {
@@ -39,8 +39,9 @@ internal static partial class Front
                         JsonTypeInfoResolver.Combine([.. json.SerializerOptions.TypeInfoResolverChain])
                     )
             );
-        // compressing over https tells secrets only to those who can make a victim's browser send its own; another site can do
-        // that only with the console's pages, which are empty until their websocket, which is not compressed, fills them
+
+        // Compression over HTTPS leaks secrets (BREACH) only if another site can make a browser send its credentials.
+        // That is possible only for console pages, which get all their data over an uncompressed WebSocket.
         services.AddResponseCompression(compression =>
         {
             compression.EnableForHttps = true;
@@ -77,11 +78,9 @@ internal static partial class Front
         services.AddSingleton<ReadinessChecks>();
         services.AddSingleton(provider =>
         {
-            var (data, https, publicOptions) = (
-                services.Find<DataOptions>(),
-                services.Find<HttpsOptions>(),
-                services.Find<PublicOptions>()
-            );
+            var data = services.Find<DataOptions>();
+            var https = services.Find<HttpsOptions>();
+            var publicOptions = services.Find<PublicOptions>();
             var time = provider.GetRequiredService<TimeProvider>();
             return new LocalCertificate(
                 LocalAuthority.In(data, time),
@@ -93,7 +92,7 @@ internal static partial class Front
         services.AddHostedService<Announcement>();
     }
 
-    /// <summary>Without a known proxy nobody's X-Forwarded headers count.</summary>
+    /// <summary>Applies X-Forwarded-* headers. They are ignored unless Proxy:Known lists a proxy.</summary>
     public static void UseProxies(this WebApplication app)
     {
         if (app.Services.GetRequiredService<ProxyOptions>().Known.Count > 0)
@@ -103,22 +102,20 @@ internal static partial class Front
     }
 
     /// <summary>
-    /// Refuses paths with dot segments, which the server takes out (RFC 3986, 5.2.4): a proxy in front that opens only some
-    /// paths has judged another one. No browser and no library sends them.
+    /// Rejects paths with dot segments. Kestrel removes them (RFC 3986, 5.2.4), so a proxy that allows only certain
+    /// paths would have checked a different path than the one that is served. Browsers and libraries never send them.
     /// </summary>
     public static void UseWrittenPaths(this WebApplication app) =>
         app.Use(
             (http, next) =>
             {
                 var target = http.Features.GetRequiredFeature<IHttpRequestFeature>().RawTarget;
-                var path = target.AsSpan(
-                    0,
-                    target.IndexOf('?', StringComparison.Ordinal) is >= 0 and var end ? end : target.Length
-                );
+                var queryStart = target.IndexOf('?', StringComparison.Ordinal);
+                var path = target.AsSpan(0, queryStart >= 0 ? queryStart : target.Length);
                 foreach (var segment in path.Split('/'))
                 {
                     if (
-                        path[segment].Length is > 0 and <= MaxDots
+                        path[segment].Length is > 0 and <= MaxDotSegmentLength
                         && Uri.UnescapeDataString(path[segment]) is "." or ".."
                     )
                     {
@@ -130,7 +127,10 @@ internal static partial class Front
             }
         );
 
-    /// <summary>Not with a local authority: a browser that lost its trust could then not even reach the page that explains it.</summary>
+    /// <summary>
+    /// Enables HSTS, except with the local CA. A browser that no longer trusted that CA could not reach the page that
+    /// explains how to trust it.
+    /// </summary>
     public static void UseStrictTransport(this WebApplication app)
     {
         if (!app.Services.GetRequiredService<HttpsOptions>().Enabled)
@@ -139,7 +139,7 @@ internal static partial class Front
         }
     }
 
-    /// <summary>Whatever can be read can be asked for its headers alone; the server leaves out the body by itself.</summary>
+    /// <summary>Routes HEAD requests to GET endpoints. Kestrel omits the response body.</summary>
     public static void UseHeadAsGet(this WebApplication app) =>
         app.Use(
             async (context, next) =>
@@ -151,14 +151,14 @@ internal static partial class Front
                 }
 
                 context.Request.Method = HttpMethods.Get;
-                context.Items[s_headersAlone] = s_headersAlone;
+                context.Items[s_headRequestKey] = s_headRequestKey;
                 await next(context);
                 context.Request.Method = HttpMethods.Head;
             }
         );
 
-    /// <summary>Whether nothing of the body will be sent: where reading it has an effect, it has none then.</summary>
-    public static bool IsAskedForHeadersAlone(this HttpContext context) => context.Items.ContainsKey(s_headersAlone);
+    /// <summary>Returns true if the original method was HEAD. A GET endpoint must then skip its side effects.</summary>
+    public static bool IsAskedForHeadersAlone(this HttpContext context) => context.Items.ContainsKey(s_headRequestKey);
 
     public static void UseOtherOrigins(this WebApplication app)
     {
@@ -174,7 +174,7 @@ internal static partial class Front
         }
     }
 
-    /// <summary>One line per request: Debug, and Warning when the server failed.</summary>
+    /// <summary>Logs one line per request, at Warning level for a 5xx status and at Debug level otherwise.</summary>
     public static void UseRequestLog(this WebApplication app)
     {
         var logger = app.Services.GetRequiredService<ILoggerFactory>().CreateLogger("Actors.Requests");
@@ -189,14 +189,14 @@ internal static partial class Front
                 {
                     var path = Masking.Keys(context.Request.Path.Value ?? "");
                     var milliseconds = Stopwatch.GetElapsedTime(started).TotalMilliseconds;
-                    Answered(logger, level, context.Request.Method, path, status, milliseconds);
+                    LogRequest(logger, level, context.Request.Method, path, status, milliseconds);
                 }
             }
         );
     }
 
     [LoggerMessage(EventId = 1, Message = "{Method} {Path} {Status} in {Milliseconds:0.0} ms")]
-    private static partial void Answered(
+    private static partial void LogRequest(
         ILogger logger,
         LogLevel level,
         string method,
@@ -206,12 +206,12 @@ internal static partial class Front
     );
 }
 
-/// <summary>What browsers may do with our answers.</summary>
+/// <summary>Sets the Content Security Policy and the other security headers of responses.</summary>
 internal static class SecurityHeaders
 {
     private const string OwnStyles = "style-src 'self'";
 
-    // wasm-unsafe-eval: the QR decoder; blob: its worker and the pictures that pages make themselves
+    // The QR decoder needs 'wasm-unsafe-eval'. Its worker and the images that pages generate need blob:.
     private const string Policy =
         "default-src 'self'; script-src 'self' 'wasm-unsafe-eval'; "
         + OwnStyles
@@ -219,35 +219,38 @@ internal static class SecurityHeaders
         + "connect-src 'self'; worker-src 'self' blob:; manifest-src 'self'; font-src 'self'; object-src 'none'; "
         + "base-uri 'none'; form-action 'self'; frame-ancestors 'none'";
 
-    /// <summary>Blazor needs a base element; and without a referrer, browsers send forms with the origin "null".</summary>
+    /// <summary>
+    /// Relaxes two headers for the console. Blazor needs a base element, and with <c>no-referrer</c> browsers post
+    /// forms with the origin "null".
+    /// </summary>
     public static void SetForConsole(IHeaderDictionary headers)
     {
         headers.ContentSecurityPolicy = Policy.Replace("base-uri 'none'", "base-uri 'self'", StringComparison.Ordinal);
         headers["Referrer-Policy"] = "same-origin";
     }
 
-    /// <summary>The policy of a page that carries this style sheet in itself.</summary>
-    public static string WithStyle(string sheet) =>
-        Policy.Replace(
-            OwnStyles,
-            $"{OwnStyles} 'sha256-{Convert.ToBase64String(SHA256.HashData(Encoding.UTF8.GetBytes(sheet)))}'",
-            StringComparison.Ordinal
-        );
+    /// <summary>Returns the policy for a page that has this inline style sheet.</summary>
+    public static string WithStyle(string sheet)
+    {
+        var hash = Convert.ToBase64String(SHA256.HashData(Encoding.UTF8.GetBytes(sheet)));
+        return Policy.Replace(OwnStyles, $"{OwnStyles} 'sha256-{hash}'", StringComparison.Ordinal);
+    }
 
     public static void UseSecurityHeaders(this IApplicationBuilder app) =>
         app.Use(
             (context, next) =>
             {
-                // the exception handler clears headers that were set before it
+                // The headers are set when the response starts, because the exception handler clears earlier ones.
                 context.Response.OnStarting(
                     static state =>
                     {
                         var headers = ((HttpContext)state).Response.Headers;
                         headers.TryAdd("Content-Security-Policy", Policy);
-                        // Most responses hold personal data or keys. Static files and public routes opt out by setting the header.
+                        // Most responses contain personal data or keys. Static files and public routes opt out by
+                        // setting the header.
                         headers.TryAdd("Cache-Control", "no-store");
                         headers.TryAdd("X-Content-Type-Options", "nosniff");
-                        // the uuids in our addresses are keys
+                        // The UUIDs in our URLs are secrets and must not leak through the Referer header.
                         headers.TryAdd("Referrer-Policy", "no-referrer");
                         headers.TryAdd(
                             "Permissions-Policy",

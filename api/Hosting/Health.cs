@@ -1,6 +1,6 @@
 namespace Actors.Api.Hosting;
 
-/// <summary>/healthz: the process lives. /readyz: it can do its work.</summary>
+/// <summary>The liveness probe /healthz and the readiness probe /readyz.</summary>
 internal static class HealthEndpoints
 {
     public static void MapHealth(this IEndpointRouteBuilder app)
@@ -8,7 +8,7 @@ internal static class HealthEndpoints
         app.MapGet("/healthz", () => Results.Ok(new Liveness("ok")))
             .WithTags("Health")
             .WithName("health")
-            .WithSummary("Always ok while the process lives.")
+            .WithSummary("Liveness probe. Always succeeds while the process is running.")
             .Produces<Liveness>();
         app.MapGet(
                 "/readyz",
@@ -19,10 +19,8 @@ internal static class HealthEndpoints
                     CancellationToken cancellationToken
                 ) =>
                 {
-                    var (storage, grains) = (
-                        await checks.StorageProblemAsync(cancellationToken),
-                        await checks.GrainsProblemAsync(cancellationToken)
-                    );
+                    var storage = await checks.StorageProblemAsync(cancellationToken);
+                    var grains = await checks.GrainsProblemAsync(cancellationToken);
                     ReadinessResult[] results =
                     [
                         new("storage", storage is null, storage),
@@ -43,13 +41,15 @@ internal static class HealthEndpoints
             )
             .WithTags("Health")
             .WithName("ready")
-            .WithSummary("Whether storage takes writes and grains answer.")
+            .WithSummary("Readiness probe. Checks that the database accepts writes and that grains respond.")
             .Produces<Readiness>()
             .Produces<Readiness>(StatusCodes.Status503ServiceUnavailable);
     }
 }
 
-/// <summary>What this process cannot do its work without. Each says why it fails, without anything secret; null when it is fine.</summary>
+/// <summary>
+/// Checks the dependencies of this process. Each check returns null if it passes, or else a reason without secrets.
+/// </summary>
 internal sealed partial class ReadinessChecks(
     Tables storage,
     IGrainFactory grains,
@@ -58,17 +58,20 @@ internal sealed partial class ReadinessChecks(
     ILogger<ReadinessChecks> logger
 )
 {
-    private const string Nobody = "readyz";
+    private const string ProbeGrainKey = "readyz";
     private static readonly TimeSpan s_probeInterval = TimeSpan.FromSeconds(1);
-    private static readonly TimeSpan s_patience = TimeSpan.FromMilliseconds(500);
+    private static readonly TimeSpan s_grainTimeout = TimeSpan.FromMilliseconds(500);
 
-    /// <summary>A silo that hangs is replaced by then; the grain of this check may be in it, while others answer.</summary>
-    private static readonly TimeSpan s_tolerance = TimeSpan.FromSeconds(6);
+    /// <summary>
+    /// How long grain failures are ignored. The probe grain may be on a hung silo while other grains respond, and such
+    /// a silo is replaced within this time.
+    /// </summary>
+    private static readonly TimeSpan s_gracePeriod = TimeSpan.FromSeconds(6);
 
     private DateTimeOffset _probedAt = DateTimeOffset.MinValue;
-    private DateTimeOffset _answeredAt = DateTimeOffset.MinValue;
+    private DateTimeOffset _grainRespondedAt = DateTimeOffset.MinValue;
 
-    /// <summary>One real write, at most once a second however often it is asked.</summary>
+    /// <summary>Checks the database with a real write. A successful result is cached for one second.</summary>
     public async ValueTask<string?> StorageProblemAsync(CancellationToken cancellationToken)
     {
         var now = time.GetUtcNow();
@@ -81,7 +84,7 @@ internal sealed partial class ReadinessChecks(
         return storage.Problem;
     }
 
-    /// <summary>One real call of a grain that has nothing to do.</summary>
+    /// <summary>Checks the silos with a real call to an idle grain.</summary>
     public async ValueTask<string?> GrainsProblemAsync(CancellationToken cancellationToken)
     {
         if (lifetime.ApplicationStopping.IsCancellationRequested)
@@ -91,36 +94,40 @@ internal sealed partial class ReadinessChecks(
 
         try
         {
-            await grains.GetCampaignGrain(Nobody).GetAsync().WaitAsync(s_patience, time, cancellationToken);
-            _answeredAt = time.GetUtcNow();
+            await grains.GetCampaignGrain(ProbeGrainKey).GetAsync().WaitAsync(s_grainTimeout, time, cancellationToken);
+            _grainRespondedAt = time.GetUtcNow();
             return null;
         }
-        catch (Exception failure) when (failure is not OperationCanceledException)
+        catch (Exception exception) when (exception is not OperationCanceledException)
         {
-            if (time.GetUtcNow() - _answeredAt < s_tolerance)
+            if (time.GetUtcNow() - _grainRespondedAt < s_gracePeriod)
             {
                 return null;
             }
 
-            NoAnswer(logger, failure);
-            return "Grains do not answer.";
+            LogProbeFailed(logger, exception);
+            return "Grains are not responding.";
         }
     }
 
-    [LoggerMessage(EventId = 1, Level = LogLevel.Warning, Message = "A grain that has nothing to do did not answer")]
-    private static partial void NoAnswer(ILogger logger, Exception failure);
+    [LoggerMessage(EventId = 1, Level = LogLevel.Warning, Message = "The readiness probe's grain call failed")]
+    private static partial void LogProbeFailed(ILogger logger, Exception exception);
 }
 
-/// <summary>Whether the process lives.</summary>
+/// <summary>The response of the liveness probe.</summary>
+/// <param name="Status">Always <c>ok</c>.</param>
 internal sealed record Liveness(string Status);
 
-/// <summary>Whether the process can do its work.</summary>
-/// <param name="Printing">What it can print; a missing converter makes no process unready.</param>
+/// <summary>The response of the readiness probe.</summary>
+/// <param name="Status"><c>ready</c> or <c>unready</c>.</param>
+/// <param name="Printing">The printable formats. A missing converter does not affect readiness.</param>
 internal sealed record Readiness(
     string Status,
     IReadOnlyList<ReadinessResult> Checks,
     Printing.PrintableFormats Printing
 );
 
-/// <summary>One of the things it needs.</summary>
+/// <summary>The result of one readiness check.</summary>
+/// <param name="Name"><c>storage</c> or <c>grains</c>.</param>
+/// <param name="Reason">Why the check failed, or null if it passed.</param>
 internal sealed record ReadinessResult(string Name, bool Ok, string? Reason);

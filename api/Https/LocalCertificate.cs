@@ -5,26 +5,26 @@ using System.Security.Cryptography.X509Certificates;
 
 namespace Actors.Api.Https;
 
-/// <summary>The certificate in use, made anew when the machine's addresses change or its end nears.</summary>
+/// <summary>The TLS certificate for <c>--https</c>, reissued near expiry or when host names or IPs change.</summary>
 internal sealed class LocalCertificate(LocalAuthority authority, Func<MachineNames> names, TimeProvider time)
     : IDisposable
 {
-    private static readonly TimeSpan s_checkEvery = TimeSpan.FromMinutes(1);
+    private static readonly TimeSpan s_checkInterval = TimeSpan.FromMinutes(1);
     private static readonly TimeSpan s_renewBefore = TimeSpan.FromDays(30);
 
     private readonly Lock _lock = new();
     private X509Certificate2? _certificate;
-    private string _certified = "";
+    private string _certifiedNames = "";
     private DateTimeOffset _checkAt;
 
     public string AuthorityPath => authority.CertificatePath;
 
-    /// <summary>SHA-256 of the authority's certificate, as phones and browsers show it.</summary>
+    /// <summary>The SHA-256 fingerprint of the CA certificate, formatted as phones and browsers show it.</summary>
     public string AuthorityFingerprint
     {
         get
         {
-            // makes the authority where there is none
+            // Creates the CA if it does not exist yet.
             _ = Current;
             using var trusted = X509CertificateLoader.LoadCertificateFromFile(AuthorityPath);
             return string.Join(':', trusted.GetCertHash(HashAlgorithmName.SHA256).Select(part => $"{part:X2}"));
@@ -40,8 +40,8 @@ internal sealed class LocalCertificate(LocalAuthority authority, Func<MachineNam
                 var now = time.GetUtcNow();
                 if (_certificate is null || now >= _checkAt)
                 {
-                    _checkAt = now + s_checkEvery;
-                    Renew(now);
+                    _checkAt = now + s_checkInterval;
+                    RenewIfNeeded(now);
                 }
 
                 return _certificate!;
@@ -51,32 +51,33 @@ internal sealed class LocalCertificate(LocalAuthority authority, Func<MachineNam
 
     public void Dispose() => _certificate?.Dispose();
 
-    private void Renew(DateTimeOffset now)
+    private void RenewIfNeeded(DateTimeOffset now)
     {
         var wanted = names();
         var text = string.Join(' ', [.. wanted.Dns, .. wanted.Addresses.Select(address => address.ToString())]);
         if (
             _certificate is null
-            || text != _certified
+            || text != _certifiedNames
             || _certificate.NotAfter.ToUniversalTime() <= (now + s_renewBefore).UtcDateTime
         )
         {
             using var signer = authority.OpenOrCreate(wanted);
-            // connections that hold the old one may still be in their handshake: the collector ends it, not we
+
+            // The old certificate is left to the garbage collector, because a TLS handshake may still be using it.
             _certificate = authority.Issue(signer, wanted);
-            _certified = text;
+            _certifiedNames = text;
         }
     }
 }
 
-/// <summary>A certificate authority of this machine, kept in the data folder; phones that trust it trust this server.</summary>
+/// <summary>A certificate authority (CA) for this machine, stored in the data folder and installed on phones.</summary>
 internal sealed class LocalAuthority(string folder, TimeProvider time)
 {
     private const string ServerAuthentication = "1.3.6.1.5.5.7.3.1";
-    private static readonly TimeSpan AuthorityLife = TimeSpan.FromDays(10 * 365);
-    private static readonly TimeSpan ClockSlack = TimeSpan.FromDays(1);
+    private static readonly TimeSpan AuthorityLifetime = TimeSpan.FromDays(10 * 365);
+    private static readonly TimeSpan ClockSkew = TimeSpan.FromDays(1);
 
-    /// <summary>How long a certificate is good; browsers take none of over 398 days.</summary>
+    /// <summary>The validity period of an issued certificate. Browsers reject more than 398 days.</summary>
     public static readonly TimeSpan CertificateLife = TimeSpan.FromDays(200);
 
     public static LocalAuthority In(DataOptions data, TimeProvider time) =>
@@ -86,21 +87,21 @@ internal sealed class LocalAuthority(string folder, TimeProvider time)
 
     private string KeyPath => Path.Combine(folder, "ca.key");
 
-    /// <summary>The authority, made anew when there is none, it nears its end, or it may not certify these names.</summary>
+    /// <summary>Loads the CA, or creates one if it is missing, expires soon or does not permit these names.</summary>
     public X509Certificate2 OpenOrCreate(MachineNames names)
     {
         if (File.Exists(KeyPath) && File.Exists(CertificatePath))
         {
-            var kept = X509Certificate2.CreateFromPemFile(CertificatePath, KeyPath);
+            var existing = X509Certificate2.CreateFromPemFile(CertificatePath, KeyPath);
             if (
-                kept.NotAfter.ToUniversalTime() > time.GetUtcNow().UtcDateTime + CertificateLife
-                && NameConstraints.Permit(kept, names)
+                existing.NotAfter.ToUniversalTime() > time.GetUtcNow().UtcDateTime + CertificateLife
+                && NameConstraints.Permit(existing, names)
             )
             {
-                return kept;
+                return existing;
             }
 
-            kept.Dispose();
+            existing.Dispose();
         }
 
         return Create(names);
@@ -139,11 +140,11 @@ internal sealed class LocalAuthority(string folder, TimeProvider time)
         );
         var now = time.GetUtcNow();
         var serial = RandomNumberGenerator.GetBytes(16);
-        // a positive number
+        // The serial number must be positive.
         serial[0] = (byte)((serial[0] & 0x7F) | 0x40);
-        using var issued = request.Create(authority, now - ClockSlack, now + CertificateLife, serial);
+        using var issued = request.Create(authority, now - ClockSkew, now + CertificateLife, serial);
         using var withKey = issued.CopyWithPrivateKey(key);
-        // Windows' TLS wants a key that came with its certificate
+        // TLS on Windows cannot use an ephemeral key, so reload the certificate and its key from PKCS #12.
         return X509CertificateLoader.LoadPkcs12(withKey.Export(X509ContentType.Pkcs12), password: null);
     }
 
@@ -159,28 +160,28 @@ internal sealed class LocalAuthority(string folder, TimeProvider time)
         request.CertificateExtensions.Add(new X509SubjectKeyIdentifierExtension(request.PublicKey, critical: false));
         request.CertificateExtensions.Add(NameConstraints.Create(names));
         var now = time.GetUtcNow();
-        var authority = request.CreateSelfSigned(now - ClockSlack, now + AuthorityLife);
+        var authority = request.CreateSelfSigned(now - ClockSkew, now + AuthorityLifetime);
         OwnerFile.Write(KeyPath, key.ExportPkcs8PrivateKeyPem());
         OwnerFile.Write(CertificatePath, authority.ExportCertificatePem());
         return authority;
     }
 }
 
-/// <summary>By what names and addresses other devices reach this machine.</summary>
+/// <summary>The DNS names and IP addresses under which other devices can reach this machine.</summary>
 internal sealed record MachineNames(IReadOnlyList<string> Dns, IReadOnlyList<IPAddress> Addresses)
 {
     public static MachineNames Current(HttpsOptions options, PublicOptions publicOptions)
     {
         var host = System.Net.Dns.GetHostName().ToLowerInvariant();
-        var given = options.Names.Concat(publicOptions.Url is { } url ? [url.Host] : []).ToArray();
+        var configured = options.Names.Concat(publicOptions.Url is { } url ? [url.Host] : []).ToArray();
         string[] dns =
         [
             "localhost",
             host,
             host.Contains('.', StringComparison.Ordinal) ? host : $"{host}.local",
-            .. given,
+            .. configured,
         ];
-        var addresses = given
+        var addresses = configured
             .Select(name => IPAddress.TryParse(name, out var address) ? address : null)
             .OfType<IPAddress>();
         return new MachineNames(
@@ -205,10 +206,10 @@ internal sealed record MachineNames(IReadOnlyList<string> Dns, IReadOnlyList<IPA
     private static IEnumerable<IPAddress> InterfaceAddresses() =>
         NetworkInterface
             .GetAllNetworkInterfaces()
-            .Where(card => card.OperationalStatus is OperationalStatus.Up or OperationalStatus.Unknown)
-            .SelectMany(card => card.GetIPProperties().UnicastAddresses)
+            .Where(adapter => adapter.OperationalStatus is OperationalStatus.Up or OperationalStatus.Unknown)
+            .SelectMany(adapter => adapter.GetIPProperties().UnicastAddresses)
             .Select(unicast => unicast.Address)
-            // link-local IPv6 addresses need a zone, which no browser takes
+            // Link-local IPv6 addresses need a zone index, which browsers do not support.
             .Where(address =>
                 address.AddressFamily is AddressFamily.InterNetwork
                 || (address.AddressFamily is AddressFamily.InterNetworkV6 && !address.IsIPv6LinkLocal)

@@ -6,8 +6,8 @@ using System.Security.Cryptography.X509Certificates;
 namespace Actors.Api.Https;
 
 /// <summary>
-/// The extension that binds an authority to some names (RFC 5280 §4.2.1.10): whoever trusts it on a phone trusts it
-/// for this machine and for private networks, not for the whole web.
+/// Writes and reads the X.509 name constraints extension (RFC 5280 §4.2.1.10). It limits the local CA to this machine
+/// and to private networks, so a phone that installs the CA does not trust it for the whole web.
 /// </summary>
 internal static class NameConstraints
 {
@@ -29,7 +29,7 @@ internal static class NameConstraints
         IPNetwork.Parse("fe80::/10"),
     ];
 
-    /// <summary>The extension that permits these names, and addresses of private networks whatever they are.</summary>
+    /// <summary>Creates an extension that permits these names and all private IP addresses.</summary>
     public static X509Extension Create(MachineNames names)
     {
         var writer = new AsnWriter(AsnEncodingRules.DER);
@@ -56,6 +56,7 @@ internal static class NameConstraints
         return new X509Extension(Oid, writer.Encode(), critical: true);
     }
 
+    /// <summary>Returns true if the CA's name constraints permit all of these names and addresses.</summary>
     public static bool Permit(X509Certificate2 authority, MachineNames names)
     {
         if (authority.Extensions[Oid] is not { } extension)

@@ -1,6 +1,6 @@
 namespace Actors.Api.Https;
 
-/// <summary>The authority's certificate, and a page that says what to do with it; only with <c>--https</c>.</summary>
+/// <summary>Serves the local CA certificate and its installation instructions. Requires <c>--https</c>.</summary>
 internal static class TrustEndpoints
 {
     public static void MapTrust(this WebApplication app)
@@ -56,23 +56,23 @@ internal static class TrustEndpoints
     private static IResult Page(
         HttpContext http,
         string title,
-        string why,
-        string link,
+        string introduction,
+        string linkText,
         string[] steps,
-        string compare,
+        string warning,
         string fingerprint,
-        string end
+        string footer
     ) =>
         SmallPage.Of(
             http,
             title,
             $"""
-            <p>{why}</p>
-            <p><a class="go" href="/ca.crt" download>{link}</a></p>
+            <p>{introduction}</p>
+            <p><a class="go" href="/ca.crt" download>{linkText}</a></p>
             <ul>{string.Concat(steps.Select(step => $"<li>{step}</li>"))}</ul>
-            <p>{compare}</p>
+            <p>{warning}</p>
             <p><code>{fingerprint.Replace(":", ":<wbr>", StringComparison.Ordinal)}</code></p>
-            <p>{end}</p>
+            <p>{footer}</p>
             """
         );
 }

@@ -6,12 +6,12 @@ using Microsoft.AspNetCore.SignalR.Protocol;
 namespace Actors.Api.Hubs;
 
 /// <summary>
-/// The JSON hub protocol whose errors begin with their code. The framework puts words of its own before the message of
-/// a <see cref="HubException"/>, and has no code at all for calls that it refuses itself.
+/// Wraps the JSON hub protocol so that every error starts with an error code. SignalR adds its own prefix to the
+/// message of a <see cref="HubException"/>, and provides no code for calls that it rejects itself.
 /// </summary>
 internal sealed class CodedHubProtocol(IOptions<JsonHubProtocolOptions> options) : IHubProtocol
 {
-    /// <summary>Larger than any synchronisation that a page makes over the hub; more goes by HTTP.</summary>
+    /// <summary>Exceeds the largest sync batch that a page sends over the hub. Larger batches use HTTP.</summary>
     public const int MaxMessageBytes = 1 << 20;
 
     private const string Marker = "HubException: ";
@@ -33,7 +33,10 @@ internal sealed class CodedHubProtocol(IOptions<JsonHubProtocolOptions> options)
     public void WriteMessage(HubMessage message, IBufferWriter<byte> output) =>
         _json.WriteMessage(WithCode(message), output);
 
-    /// <summary>Ends the connection of who sends too much or no message: what follows could not be told from the rest of it.</summary>
+    /// <summary>
+    /// Parses the next message. An oversized or malformed message closes the connection, because the start of the
+    /// following message cannot be determined.
+    /// </summary>
     public bool TryParseMessage(
         ref ReadOnlySequence<byte> input,
         IInvocationBinder binder,
@@ -44,7 +47,7 @@ internal sealed class CodedHubProtocol(IOptions<JsonHubProtocolOptions> options)
         {
             throw HubProblems.Refuse(
                 Problem.TooLarge,
-                $"A message has {MaxMessageBytes} bytes at most; hand in more scans by HTTP."
+                $"A message must not exceed {MaxMessageBytes} bytes. Send larger batches of scans over HTTP."
             );
         }
 
@@ -91,13 +94,13 @@ internal sealed class CodedHubProtocol(IOptions<JsonHubProtocolOptions> options)
     }
 }
 
-/// <summary>Records of the JSON hub protocol, written once and sent to any number of connections.</summary>
+/// <summary>Serializes JSON hub messages once, so that they can be sent to any number of connections.</summary>
 internal static class HubRecords
 {
     public const string Protocol = "json";
     public const byte Separator = 0x1E;
 
-    /// <summary>A call of a method of the page, whose one argument is an object.</summary>
+    /// <summary>Creates a client method invocation whose single argument is an object with the given members.</summary>
     public static SerializedHubMessage Invocation(string target, Action<Utf8JsonWriter> members) => Call(target, json =>
         {
             json.WriteStartObject();
@@ -105,7 +108,7 @@ internal static class HubRecords
             json.WriteEndObject();
         });
 
-    /// <summary>A call of a method of the page with one argument, whose members are in camel case.</summary>
+    /// <summary>Creates a client method invocation with one argument, serialized with camel-case names.</summary>
     public static SerializedHubMessage Call(string target, object argument) =>
         Call(target, json => JsonSerializer.Serialize(json, argument, JsonSerializerOptions.Web));
 

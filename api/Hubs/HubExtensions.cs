@@ -6,7 +6,7 @@ using Microsoft.Extensions.DependencyInjection.Extensions;
 
 namespace Actors.Api.Hubs;
 
-/// <summary>What all hubs share.</summary>
+/// <summary>Configures the SignalR services and limits that all hubs share.</summary>
 internal static class HubExtensions
 {
     public static void AddHubs(this IServiceCollection services)
@@ -23,7 +23,7 @@ internal static class HubExtensions
         );
         services.AddSignalR(hubs =>
         {
-            // the protocol refuses by its own, smaller limit, and says so
+            // CodedHubProtocol enforces the actual, lower limit and reports it with an error code.
             hubs.MaximumReceiveMessageSize = CodedHubProtocol.MaxMessageBytes * 2;
             hubs.MaximumParallelInvocationsPerClient = 4;
             hubs.AddFilter<HubFailures>();
@@ -60,16 +60,19 @@ internal static class HubExtensions
     }
 }
 
-/// <summary>Problems of hubs: the message starts with the same code as on HTTP.</summary>
+/// <summary>Creates hub exceptions whose message starts with the same error code as the HTTP problem.</summary>
 internal static class HubProblems
 {
     public static HubException Refuse(Problem problem, string? detail = null) =>
         new($"{problem.Code}: {detail ?? problem.Title}");
 }
 
-/// <summary>Lets a hub reach its connections themselves, which take bytes that are written already.</summary>
-internal sealed class HubLifetimes<THub>(ILogger<DefaultHubLifetimeManager<THub>> log)
-    : DefaultHubLifetimeManager<THub>(log)
+/// <summary>
+/// Exposes each <see cref="HubConnectionContext"/> as a connection feature, so that hubs can write pre-serialized
+/// messages to it.
+/// </summary>
+internal sealed class HubLifetimes<THub>(ILogger<DefaultHubLifetimeManager<THub>> logger)
+    : DefaultHubLifetimeManager<THub>(logger)
     where THub : Hub
 {
     public override Task OnConnectedAsync(HubConnectionContext connection)
@@ -80,10 +83,11 @@ internal sealed class HubLifetimes<THub>(ILogger<DefaultHubLifetimeManager<THub>
 }
 
 /// <summary>
-/// Problems are answers and not logged; outages are told by their code; what is neither is a bug and logged as one.
-/// The framework's own log of failed calls, which knows no difference, is off.
+/// Converts exceptions from hub methods to error codes. Expected problems are not logged, outages are logged as
+/// warnings and all other exceptions as errors. SignalR's own logging of failed calls makes no such distinction and is
+/// disabled.
 /// </summary>
-internal sealed partial class HubFailures(ILogger<HubFailures> log) : IHubFilter
+internal sealed partial class HubFailures(ILogger<HubFailures> logger) : IHubFilter
 {
     public async ValueTask<object?> InvokeMethodAsync(
         HubInvocationContext invocationContext,
@@ -98,26 +102,26 @@ internal sealed partial class HubFailures(ILogger<HubFailures> log) : IHubFilter
         {
             throw HubProblems.Refuse(refused.Problem, refused.Detail);
         }
-        catch (Exception failure) when (Outages.Include(failure))
+        catch (Exception exception) when (Outages.Include(exception))
         {
-            LogOutage(failure, invocationContext.HubMethodName);
+            LogOutage(exception, invocationContext.HubMethodName);
             throw HubProblems.Refuse(Problem.Unavailable);
         }
-        catch (Exception failure) when (failure is not (HubException or OperationCanceledException))
+        catch (Exception exception) when (exception is not (HubException or OperationCanceledException))
         {
-            LogBug(failure, invocationContext.HubMethodName);
+            LogBug(exception, invocationContext.HubMethodName);
             throw HubProblems.Refuse(Problem.Internal);
         }
     }
 
     [LoggerMessage(Level = LogLevel.Warning, Message = "{Method} could not be served.")]
-    private partial void LogOutage(Exception failure, string method);
+    private partial void LogOutage(Exception exception, string method);
 
     [LoggerMessage(Level = LogLevel.Error, Message = "{Method} failed.")]
-    private partial void LogBug(Exception failure, string method);
+    private partial void LogBug(Exception exception, string method);
 }
 
-/// <summary>Has every hub's connections ended when what they came in by is good no more.</summary>
+/// <summary>Tracks each hub connection's credential, so that it is closed on expiry or revocation.</summary>
 internal sealed class HubCredentials(OpenConnections connections) : IHubFilter
 {
     public async Task OnConnectedAsync(HubLifetimeContext context, Func<HubLifetimeContext, Task> next)
@@ -139,13 +143,28 @@ internal sealed class HubCredentials(OpenConnections connections) : IHubFilter
         return next(context, exception);
     }
 
-    /// <summary>What let it in; null for what cannot be taken back, such as the guid of a meeting.</summary>
-    private static Credential? CredentialOf(HttpContext http) =>
-        http.Items.TryGetValue(typeof(UserCaller), out var caller) && caller is UserCaller { Expires: { } expires } user
-            ? new UserCredential(user.User, expires)
-        : SessionService.IdOf(http.User) is { } session ? new SessionCredential(session)
-        : http.GetEndpoint()?.Metadata.GetMetadata<RequiredScope>() is not null && Caller.IdOf(http.User) is { } token
-            ? new TokenCredential(token)
-        : Uuids.TryParse(http.Request.Query["reader"], out var reader) ? new ReaderCredential(reader)
-        : null;
+    /// <summary>Returns the connection's credential, or null if it cannot be revoked, like a meeting's GUID.</summary>
+    private static Credential? CredentialOf(HttpContext http)
+    {
+        if (
+            http.Items.TryGetValue(typeof(UserCaller), out var caller)
+            && caller is UserCaller { Expires: { } expires } user
+        )
+        {
+            return new UserCredential(user.User, expires);
+        }
+
+        if (SessionService.IdOf(http.User) is { } session)
+        {
+            return new SessionCredential(session);
+        }
+
+        var requiresScope = http.GetEndpoint()?.Metadata.GetMetadata<RequiredScope>() is not null;
+        if (requiresScope && Caller.IdOf(http.User) is { } token)
+        {
+            return new TokenCredential(token);
+        }
+
+        return Uuids.TryParse(http.Request.Query["reader"], out var reader) ? new ReaderCredential(reader) : null;
+    }
 }

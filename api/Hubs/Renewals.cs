@@ -4,19 +4,19 @@ using Actors.Silo.Hosting;
 namespace Actors.Api.Hubs;
 
 /// <summary>
-/// Renews what grains hold weakly, in their memory: every few seconds, because any of them may have been put away, and at
-/// once when silos come or go, which moves grains.
+/// Renews subscriptions that grains keep only in memory. Runs every few seconds, because a grain can be deactivated at
+/// any time, and immediately when a silo joins or leaves, because that moves grains.
 /// </summary>
 internal sealed class Renewals(SiloLosses losses, TimeProvider time)
 {
     private static readonly TimeSpan s_interval = TimeSpan.FromSeconds(5);
 
-    /// <param name="all">What is to be renewed now.</param>
-    /// <param name="renew">Renews one; what fails is its own affair, and is tried again in the next round.</param>
-    /// <param name="cancellationToken">Ends it.</param>
+    /// <summary>Runs the renewal loop until it is canceled.</summary>
+    /// <param name="all">Returns the current subscriptions.</param>
+    /// <param name="renew">Renews one subscription. It must handle its own errors. The next round retries.</param>
     public async Task RunAsync<T>(Func<IEnumerable<T>> all, Func<T, Task> renew, CancellationToken cancellationToken)
     {
-        // many reasons at a time are one
+        // A capacity of one coalesces triggers that arrive during a round.
         var reasons = Channel.CreateBounded<bool>(
             new BoundedChannelOptions(1) { FullMode = BoundedChannelFullMode.DropWrite }
         );

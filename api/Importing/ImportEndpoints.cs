@@ -5,7 +5,7 @@ using Microsoft.AspNetCore.Mvc;
 
 namespace Actors.Api.Importing;
 
-/// <summary>Imports of CSV and XLSX files as ticket shops and spreadsheets write them.</summary>
+/// <summary>The HTTP endpoints that import CSV and XLSX exports from ticket shops and spreadsheets.</summary>
 internal static class ImportEndpoints
 {
     private const int MaxRefused = 1_000;
@@ -17,7 +17,7 @@ internal static class ImportEndpoints
             .ProducesProblem(StatusCodes.Status404NotFound)
             .WithTags("Certificates")
             .WithName("importPeople")
-            .WithSummary("Imports people from the CSV or XLSX file in the body; importing again updates them.");
+            .WithSummary("Imports attendees from the CSV or XLSX file in the body. Existing attendees are updated.");
 
     public static void MapMemberImport(this IEndpointRouteBuilder api) =>
         api.MapPost("/members/import", ImportMembersAsync)
@@ -26,9 +26,7 @@ internal static class ImportEndpoints
             .RequireScope(Scopes.PrintUserUpdate)
             .RequireScope(Scopes.PrintUserDelete)
             .WithName("importMembers")
-            .WithSummary(
-                "Imports members from the CSV or XLSX file in the body, each in place of those that have one of its numbers."
-            );
+            .WithSummary("Creates or replaces members by number from the CSV or XLSX file in the body.");
 
     private static RouteHandlerBuilder TakesFile(this RouteHandlerBuilder route) =>
         route
@@ -47,10 +45,10 @@ internal static class ImportEndpoints
     )
     {
         var table = await ReadAsync(http, query, PersonRow.Fields);
-        var running = query.Preview is true
-            ? people.PreviewAsync(caller, slug, table, http.RequestAborted)
-            : people.ImportPeopleAsync(caller, slug, table, progress: null, http.RequestAborted);
-        return await AnswerAsync(http, query, await running);
+        var result = query.Preview is true
+            ? await people.PreviewAsync(caller, slug, table, http.RequestAborted)
+            : await people.ImportPeopleAsync(caller, slug, table, progress: null, http.RequestAborted);
+        return await AnswerAsync(http, query, result);
     }
 
     private static async Task<IResult> ImportMembersAsync(
@@ -61,11 +59,8 @@ internal static class ImportEndpoints
     )
     {
         var table = await ReadAsync(http, query, MemberImport.Fields);
-        return await AnswerAsync(
-            http,
-            query,
-            query.Preview is true ? MemberImport.Preview(table) : await members.ImportAsync(caller, table)
-        );
+        var result = query.Preview is true ? MemberImport.Preview(table) : await members.ImportAsync(caller, table);
+        return await AnswerAsync(http, query, result);
     }
 
     private static async Task<ImportTable> ReadAsync(
@@ -84,99 +79,107 @@ internal static class ImportEndpoints
         );
         return table with
         {
-            Columns = table.Columns.SetItems(
-                Split(query.Columns)
-                    .Select(pair =>
-                        pair.Split(':') is [var name, var column]
-                        && fields.FirstOrDefault(one => one.Name == name) is { } field
-                            ? KeyValuePair.Create(field, column == "0" ? 0 : ColumnOf(column))
-                            : throw new ProblemException(
-                                Problem.Invalid,
-                                $"'columns' is a list of field:number; fields are {string.Join(", ", fields.Select(one => one.Name))}."
-                            )
-                    )
-            ),
-            Keep = [.. Split(query.Keep).Select(ColumnOf)],
+            Columns = table.Columns.SetItems(Split(query.Columns).Select(ParseMapping)),
+            Keep = [.. Split(query.Keep).Select(ParseColumn)],
             Dates = Enum.TryParse<DateOrder>(query.Dates, ignoreCase: true, out var order) ? order : DateOrder.Unknown,
             Revoke = query.Revoke is true,
         };
 
         static string[] Split(string? list) => list?.Split(',', StringSplitOptions.RemoveEmptyEntries) ?? [];
 
-        int ColumnOf(string text) =>
-            int.TryParse(text, out var column) && column >= 1 && column <= table.Headers.Length
-                ? column
-                : throw new ProblemException(
+        KeyValuePair<ImportField, int> ParseMapping(string mapping)
+        {
+            var parts = mapping.Split(':');
+            var field = parts.Length == 2 ? fields.FirstOrDefault(candidate => candidate.Name == parts[0]) : null;
+            if (field is null)
+            {
+                var names = string.Join(", ", fields.Select(candidate => candidate.Name));
+                throw new ProblemException(
                     Problem.Invalid,
-                    $"A column in 'columns' or 'keep' is not 1 to {table.Headers.Length}."
+                    $"'columns' must be a list of field:number pairs. The fields are {names}."
                 );
+            }
+
+            return KeyValuePair.Create(field, parts[1] == "0" ? 0 : ParseColumn(parts[1]));
+        }
+
+        int ParseColumn(string text)
+        {
+            if (!int.TryParse(text, out var column) || column < 1 || column > table.Headers.Length)
+            {
+                throw new ProblemException(
+                    Problem.Invalid,
+                    $"Column numbers in 'columns' and 'keep' must be between 1 and {table.Headers.Length}."
+                );
+            }
+
+            return column;
+        }
     }
 
-    private static async Task<IResult> AnswerAsync(HttpContext http, ImportQuery query, ImportResult result) =>
-        query.Format == "xlsx"
-            ? Results.File(
-                await result.WriteRefusedAsync(isFrench: false, http.RequestAborted),
-                Workbook.ContentType,
-                "refused.xlsx"
-            )
-            : Results.Ok(
-                new ImportAnswer(
-                    result.Table.Sheet,
-                    result.Table.HeaderLine,
-                    result.Table.Headers,
-                    result
-                        .Table.Columns.Where(column => column.Value > 0)
-                        .OrderBy(column => column.Value)
-                        .ToDictionary(column => column.Key.Name, column => column.Value),
-                    result.Counts,
-                    [
-                        .. result
-                            .Refused.Take(MaxRefused)
-                            .Select(row => new RefusedLine(row.Source.Line, row.Problem!.Code, row.Problem.English)),
-                    ],
-                    [
-                        .. result
-                            .Warnings.Take(MaxRefused)
-                            .Select(row => new RefusedLine(row.Source.Line, row.Warning!.Code, row.Warning.English)),
-                    ]
-                )
-            );
+    private static async Task<IResult> AnswerAsync(HttpContext http, ImportQuery query, ImportResult result)
+    {
+        if (query.Format == "xlsx")
+        {
+            var file = await result.WriteRefusedAsync(isFrench: false, http.RequestAborted);
+            return Results.File(file, Workbook.ContentType, "refused.xlsx");
+        }
+
+        var table = result.Table;
+        var columns = table
+            .Columns.Where(column => column.Value > 0)
+            .OrderBy(column => column.Value)
+            .ToDictionary(column => column.Key.Name, column => column.Value);
+        var refused = result
+            .Refused.Take(MaxRefused)
+            .Select(row => new RefusedLine(row.Source.Line, row.Problem!.Code, row.Problem.English))
+            .ToList();
+        var warnings = result
+            .Warnings.Take(MaxRefused)
+            .Select(row => new RefusedLine(row.Source.Line, row.Warning!.Code, row.Warning.English))
+            .ToList();
+        return Results.Ok(
+            new ImportAnswer(table.Sheet, table.HeaderLine, table.Headers, columns, result.Counts, refused, warnings)
+        );
+    }
 }
 
-/// <summary>How to import a file; what is left out is recognised.</summary>
+/// <summary>The options of an import. The sheet, header row and columns are detected if they are omitted.</summary>
 public sealed class ImportQuery
 {
-    /// <summary>Whether nothing is stored.</summary>
+    /// <summary>Whether to report the outcome without storing anything.</summary>
     public bool? Preview { get; set; }
 
-    /// <summary>The name of a workbook's sheet.</summary>
+    /// <summary>The name of the worksheet to import.</summary>
     public string? Sheet { get; set; }
 
-    /// <summary>The line of the column names; 0 if there is none.</summary>
+    /// <summary>The number of the header row, from 1 to 30, or 0 if the file has none.</summary>
     public int? HeaderLine { get; set; }
 
-    /// <summary>Fields with their columns, counted from 1; 0 for none: <c>name:2,email:0</c>.</summary>
+    /// <summary>Maps fields to columns, numbered from 1, as in <c>name:2,email:0</c>. 0 ignores the field.</summary>
     public string? Columns { get; set; }
 
-    /// <summary>Of people, other columns to store as metadata: <c>5,6</c>.</summary>
+    /// <summary>For attendee imports, the additional columns to store as metadata, such as <c>5,6</c>.</summary>
     public string? Keep { get; set; }
 
-    /// <summary><c>dayFirst</c> or <c>monthFirst</c>; without it, dates must begin with the year.</summary>
+    /// <summary>The date order: <c>dayFirst</c> or <c>monthFirst</c>. If omitted, the year must come first.</summary>
     [RegularExpression("dayFirst|monthFirst")]
     public string? Dates { get; set; }
 
-    /// <summary>Whether the codes of cancelled tickets are revoked.</summary>
+    /// <summary>Whether to revoke the QR codes of tickets that are cancelled in the file.</summary>
     public bool? Revoke { get; set; }
 
-    /// <summary><c>xlsx</c> to be answered with the refused rows as a file.</summary>
+    /// <summary>The response format: <c>json</c> (default), or <c>xlsx</c> for a file of the rejected rows.</summary>
     [RegularExpression("json|xlsx")]
     public string? Format { get; set; }
 }
 
-/// <summary>What an import did, or would do.</summary>
-/// <param name="Columns">The column of each field that has one, counted from 1.</param>
-/// <param name="Counts">Rows by outcome; one that no row has is left out.</param>
-/// <param name="Refused">The first 1,000 refused rows.</param>
+/// <summary>The result of an import or of its preview.</summary>
+/// <param name="Sheet">The name of the imported worksheet, or CSV for a CSV file.</param>
+/// <param name="HeaderLine">The number of the header row, or 0 if the file has none.</param>
+/// <param name="Columns">The column of each mapped field, numbered from 1.</param>
+/// <param name="Counts">The number of rows per outcome. Outcomes without rows are omitted.</param>
+/// <param name="Refused">The first 1,000 rejected rows.</param>
 /// <param name="Warnings">The first 1,000 rows that are imported but should be checked.</param>
 public sealed record ImportAnswer(
     string Sheet,

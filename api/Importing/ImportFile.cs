@@ -5,18 +5,18 @@ using ExcelDataReader;
 
 namespace Actors.Api.Importing;
 
-/// <summary>A row of a file that is not empty.</summary>
-/// <param name="Line">Its number as a spreadsheet shows it, from 1.</param>
+/// <summary>A non-empty row of an imported file.</summary>
+/// <param name="Line">The row number that a spreadsheet shows, starting at 1.</param>
 public sealed record SheetRow(int Line, ImmutableArray<string> Cells)
 {
-    /// <summary>The cell of a column, counted from 1; empty where there is none.</summary>
+    /// <summary>The cell in a column, numbered from 1, or an empty string if the row has no such cell.</summary>
     public string this[int column] => column >= 1 && column <= Cells.Length ? Cells[column - 1] : "";
 }
 
 /// <summary>A sheet of a workbook, or a whole CSV file.</summary>
 public sealed record Sheet(string Name, IReadOnlyList<SheetRow> Rows);
 
-/// <summary>Reads CSV and XLSX files, told apart by their content, into texts of one line each.</summary>
+/// <summary>Reads a CSV or XLSX file into rows of single-line strings. The content determines the format.</summary>
 internal sealed partial class ImportFile(CancellationToken cancellationToken)
 {
     public const int MaxBytes = 32 << 20;
@@ -25,20 +25,25 @@ internal sealed partial class ImportFile(CancellationToken cancellationToken)
     private const int MaxColumns = 1_024;
     private const int MaxCellLength = 32_767;
     private const int MaxCells = 6_000_000;
+    private const int MaxCharacters = 2 * MaxBytes;
+    private const int DelimiterSampleLength = 64 << 10;
 
-    /// <summary>Rows of a sheet up to its last value, empty ones included.</summary>
+    /// <summary>Limits the rows of a sheet up to its last value, including empty rows.</summary>
     private const int MaxLines = 2 * MaxRows;
 
-    /// <summary>Cell positions that are visited in all sheets together, empty ones included.</summary>
+    /// <summary>Limits the cells visited across all sheets, including empty cells.</summary>
     private const int MaxPositions = 5 * MaxCells;
 
-    /// <summary>ExcelDataReader clears all formatted columns for each row. This many cost as much as one visit.</summary>
+    /// <summary>
+    /// ExcelDataReader clears all formatted columns for each row. This many cost as much as one cell.
+    /// </summary>
     private const int FormattedColumnsPerPosition = 64;
 
     public static readonly Problem TooLarge = new(
         "too_large",
         413,
-        "The file is too large: at most 32 MB and 100,000 rows. Split it, or remove the columns and sheets that you do not need.",
+        "The file is too large: at most 32 MB and 100,000 rows. "
+            + "Split it, or remove the columns and sheets that you do not need.",
         "Le fichier est trop volumineux : 32 Mo et 100 000 lignes au plus. Découpez-le, ou retirez les colonnes et les feuilles inutiles.",
         "Файл слишком велик: допустимо до 32 МБ и 100 000 строк. Разделите его или удалите ненужные столбцы и листы."
     );
@@ -54,22 +59,23 @@ internal sealed partial class ImportFile(CancellationToken cancellationToken)
     private static readonly Problem s_unreadable = new(
         "file_unreadable",
         400,
-        "The file is empty, damaged, or neither CSV nor XLSX. Open it in a spreadsheet and save it as XLSX, without a password.",
+        "The file is empty, damaged, or neither CSV nor XLSX. "
+            + "Open it in a spreadsheet and save it as XLSX, without a password.",
         "Le fichier est vide, abîmé, ou n’est ni un CSV ni un XLSX. Ouvrez-le dans un tableur et enregistrez-le en XLSX, sans mot de passe.",
         "Файл пуст, повреждён или не в формате CSV или XLSX. Откройте его в редакторе таблиц и сохраните как XLSX без пароля."
     );
 
-    /// <summary>A last resort for files that stay within all limits and are slow all the same.</summary>
+    /// <summary>A last resort for files that are within all limits but still slow to read.</summary>
     private static readonly TimeSpan s_timeout = TimeSpan.FromMinutes(2);
 
     private static readonly SemaphoreSlim s_turns = new(2);
     private long _positions;
     private (int Lines, long Cells, long Characters) _read;
 
-    // ExcelDataReader asks for Windows-1252 whatever it reads
+    // ExcelDataReader requests the Windows-1252 encoding for every file.
     static ImportFile() => Encoding.RegisterProvider(CodePagesEncodingProvider.Instance);
 
-    /// <summary>The visible sheets that have rows, at least one.</summary>
+    /// <summary>Returns the visible sheets that have rows. There is always at least one.</summary>
     /// <exception cref="ProblemException">The file is too large or cannot be read.</exception>
     public static async Task<Sheet[]> ReadAsync(byte[] content, Charset charset, CancellationToken cancellationToken)
     {
@@ -79,9 +85,13 @@ internal sealed partial class ImportFile(CancellationToken cancellationToken)
             using var timeout = CancellationTokenSource.CreateLinkedTokenSource(cancellationToken);
             timeout.CancelAfter(s_timeout);
             var sheets = await Task.Run(() => new ImportFile(timeout.Token).Read(content, charset), cancellationToken);
-            return sheets.Where(sheet => sheet.Rows.Count > 0).ToArray() is [_, ..] filled
-                ? filled
-                : throw new ProblemException(s_unreadable);
+            var nonEmpty = sheets.Where(sheet => sheet.Rows.Count > 0).ToArray();
+            if (nonEmpty.Length == 0)
+            {
+                throw new ProblemException(s_unreadable);
+            }
+
+            return nonEmpty;
         }
         catch (Exception failure) when (failure is not ProblemException)
         {
@@ -97,8 +107,11 @@ internal sealed partial class ImportFile(CancellationToken cancellationToken)
         }
     }
 
-    private List<Sheet> Read(byte[] content, Charset charset) =>
-        content is [0x50, 0x4B, 3, 4, ..] ? ReadWorkbook(content) : [ReadText(content, charset)];
+    private List<Sheet> Read(byte[] content, Charset charset)
+    {
+        var hasZipSignature = content is [0x50, 0x4B, 3, 4, ..];
+        return hasZipSignature ? ReadWorkbook(content) : [ReadText(content, charset)];
+    }
 
     private List<Sheet> ReadWorkbook(byte[] content)
     {
@@ -161,7 +174,7 @@ internal sealed partial class ImportFile(CancellationToken cancellationToken)
         {
             null => "",
             DateTime time => time.ToString(time == time.Date ? "yyyy-MM-dd" : "yyyy-MM-dd HH:mm:ss"),
-            // a format of zeros shows 7 as 007
+            // Preserve leading zeros: the number format "000" displays 7 as 007.
             double number => number.ToString(
                 book.GetNumberFormatString(column) is ['0', ..] format && format.All(sign => sign == '0')
                     ? format
@@ -174,12 +187,15 @@ internal sealed partial class ImportFile(CancellationToken cancellationToken)
     {
         var isKnown = charset.TryRead(new(content), out var utf8);
         var isBinary = utf8.Span.Contains((byte)0) || utf8.Span.StartsWith("%PDF"u8);
-        var text =
-            isKnown && !isBinary
-                ? Encoding.UTF8.GetString(utf8.Span)
-                : throw new ProblemException(isBinary ? s_unreadable : CharsetUnknown);
-        // CsvHelper's own detection wants the delimiter in every line, which title rows do not have
-        var sample = Quoted().Replace(text[..Math.Min(text.Length, 64 << 10)], "").Split('\r', '\n');
+        if (!isKnown || isBinary)
+        {
+            throw new ProblemException(isBinary ? s_unreadable : CharsetUnknown);
+        }
+
+        var text = Encoding.UTF8.GetString(utf8.Span);
+
+        // CsvHelper's delimiter detection needs the delimiter in every line, so it fails on files with title rows.
+        var sample = Quoted().Replace(text[..Math.Min(text.Length, DelimiterSampleLength)], "").Split('\r', '\n');
         var delimiter = "\t;,".MaxBy(sign => sample.Count(line => line.Contains(sign, StringComparison.Ordinal)));
         foreach (var line in text.AsSpan().EnumerateLines())
         {
@@ -214,7 +230,7 @@ internal sealed partial class ImportFile(CancellationToken cancellationToken)
         return new("CSV", rows);
     }
 
-    /// <summary>A stray quote inside a name is kept; one that is never closed would swallow the rows after it.</summary>
+    /// <summary>Rejects an unclosed quote, which would swallow later rows. Other stray quotes are kept.</summary>
     private static void RefuseOpenQuote(BadDataFoundArgs bad)
     {
         if (bad.Field.AsSpan().ContainsAny('\r', '\n'))
@@ -240,9 +256,10 @@ internal sealed partial class ImportFile(CancellationToken cancellationToken)
             _read.Cells += texts.Length;
         }
 
-        // a formatted sheet may end in a million empty rows
+        // The line limit is generous, because a formatted sheet may end in a million empty rows.
+        _read.Lines++;
         CheckSize(
-            ++_read.Lines <= 2 * Workbook.MaxRows
+            _read.Lines <= 2 * Workbook.MaxRows
                 && _read.Cells <= MaxCells
                 && texts.Length <= MaxColumns
                 && rows.Count <= MaxRows + ImportTable.MaxHeaderLine
@@ -251,10 +268,12 @@ internal sealed partial class ImportFile(CancellationToken cancellationToken)
 
     private string Clean(string cell)
     {
-        CheckSize(cell.Length <= MaxCellLength && (_read.Characters += cell.Length) <= 2 * MaxBytes);
+        _read.Characters += cell.Length;
+        CheckSize(cell.Length <= MaxCellLength && _read.Characters <= MaxCharacters);
         return cell.Length == 0 ? cell : Blanks().Replace(cell, " ").Trim();
     }
 
+    /// <summary>Throws <see cref="TooLarge"/> unless the condition holds.</summary>
     /// <exception cref="ProblemException">A limit is exceeded.</exception>
     public static void CheckSize(bool isWithin)
     {

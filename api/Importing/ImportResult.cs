@@ -2,30 +2,30 @@ using SpreadCheetah.Worksheets;
 
 namespace Actors.Api.Importing;
 
-/// <summary>What becomes of a row.</summary>
+/// <summary>The outcome of importing a row.</summary>
 public enum ImportOutcome
 {
     New,
     Updated,
     Unchanged,
 
-    /// <summary>A member: added, or put in the place of the one who had the number.</summary>
+    /// <summary>A member was added, or replaced the member with the same number.</summary>
     Accepted,
 
-    /// <summary>A cancelled ticket that has no valid code here.</summary>
+    /// <summary>The ticket is cancelled in the file and has no valid QR code to revoke.</summary>
     Cancelled,
 
-    /// <summary>A cancelled ticket whose code this import revokes.</summary>
+    /// <summary>The ticket is cancelled in the file, and the import revokes its QR code.</summary>
     Revoked,
     Refused,
 }
 
-/// <summary>Why a row is refused or should be checked, and what to do.</summary>
-/// <param name="Code">What programs compare.</param>
+/// <summary>An error or warning for a row, with advice on how to fix it.</summary>
+/// <param name="Code">The machine-readable error code.</param>
 public sealed record ImportProblem(string Code, string English, string French, string? Russian = null);
 
-/// <summary>A row and what becomes of it.</summary>
-/// <param name="Details">The other values as they were understood.</param>
+/// <summary>A row of the file and its import outcome.</summary>
+/// <param name="Details">The row's other parsed values, formatted for display.</param>
 public sealed record ImportRow(
     SheetRow Source,
     string Name,
@@ -34,7 +34,7 @@ public sealed record ImportRow(
     ImportProblem? Problem = null
 )
 {
-    /// <summary>What to check of a row that is not refused.</summary>
+    /// <summary>A warning for a row that is imported but should be reviewed, or null.</summary>
     public ImportProblem? Warning { get; init; }
 
     internal static string Join(params string?[] values) =>
@@ -44,7 +44,7 @@ public sealed record ImportRow(
         problem is null ? this : this with { Outcome = ImportOutcome.Refused, Problem = problem };
 }
 
-/// <summary>What an import did, or would do.</summary>
+/// <summary>The result of an import or of its preview.</summary>
 public sealed record ImportResult(ImportTable Table, IReadOnlyList<ImportRow> Rows)
 {
     public IReadOnlyDictionary<ImportOutcome, int> Counts { get; } =
@@ -54,7 +54,10 @@ public sealed record ImportResult(ImportTable Table, IReadOnlyList<ImportRow> Ro
 
     public IReadOnlyList<ImportRow> Warnings { get; } = [.. Rows.Where(row => row.Warning is not null)];
 
-    /// <summary>The refused rows with their reasons, to be corrected and imported. XLSX with text cells keeps leading zeros and runs no formula.</summary>
+    /// <summary>
+    /// Writes the rejected rows and their errors to a workbook that the user can correct and import. XLSX text cells
+    /// preserve leading zeros and are never evaluated as formulas.
+    /// </summary>
     internal async Task<Stream> WriteRefusedAsync(bool isFrench, CancellationToken cancellationToken)
     {
         var file = new MemoryStream();
@@ -78,13 +81,8 @@ public sealed record ImportResult(ImportTable Table, IReadOnlyList<ImportRow> Ro
                             .. row.Source.Cells,
                         ]
                 );
-                foreach (
-                    var row in rows.Prepend([
-                        isFrench ? "Ligne" : "Line",
-                        isFrench ? "Problème" : "Problem",
-                        .. Table.Headers,
-                    ])
-                )
+                string[] header = [isFrench ? "Ligne" : "Line", isFrench ? "Problème" : "Problem", .. Table.Headers];
+                foreach (var row in rows.Prepend(header))
                 {
                     await book.AddRowAsync(
                         Array.ConvertAll(row, text => Workbook.TextOf(text, style)),

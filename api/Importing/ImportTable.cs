@@ -2,9 +2,9 @@ using System.Text.RegularExpressions;
 
 namespace Actors.Api.Importing;
 
-/// <summary>Something that an import takes from a column.</summary>
-/// <param name="Name">Its name in the API.</param>
-/// <param name="Headers">The column names by which it is recognised, separated by commas, the most telling first.</param>
+/// <summary>A field that an import reads from a column.</summary>
+/// <param name="Name">The field's name in the API.</param>
+/// <param name="Headers">The comma-separated column headers that identify the field, in order of preference.</param>
 public sealed record ImportField(
     string Name,
     string English,
@@ -14,7 +14,7 @@ public sealed record ImportField(
     string? Russian = null
 );
 
-/// <summary>How a file writes dates that do not begin with the year.</summary>
+/// <summary>The order of day and month in dates that do not begin with the year.</summary>
 public enum DateOrder
 {
     Unknown,
@@ -22,9 +22,9 @@ public enum DateOrder
     MonthFirst,
 }
 
-/// <summary>The rows of a sheet below its column names, and how they are to be imported. Columns are counted from 1.</summary>
-/// <param name="HeaderLine">The line of the column names; 0 if there is none.</param>
-/// <param name="Columns">The column of each field; 0 for none.</param>
+/// <summary>The data rows of a sheet and the settings for importing them. Columns are numbered from 1.</summary>
+/// <param name="HeaderLine">The number of the header row, or 0 if there is none.</param>
+/// <param name="Columns">The column of each field, or 0 if the field is not mapped.</param>
 public sealed partial record ImportTable(
     string Sheet,
     int HeaderLine,
@@ -35,22 +35,22 @@ public sealed partial record ImportTable(
 {
     internal const int MaxHeaderLine = 30;
 
-    /// <summary>Other columns that are stored under their own names.</summary>
+    /// <summary>The additional columns to store as metadata, keyed by their headers.</summary>
     public ImmutableSortedSet<int> Keep { get; init; } = [];
 
     public DateOrder Dates { get; init; }
 
-    /// <summary>Whether the codes of cancelled tickets are revoked.</summary>
+    /// <summary>Whether to revoke the QR codes of tickets that are cancelled in the file.</summary>
     public bool Revoke { get; init; }
 
-    /// <summary>A date of the file that cannot be read without <see cref="Dates"/>, or null.</summary>
+    /// <summary>A date from the file that is ambiguous without <see cref="Dates"/>, or null.</summary>
     internal string? SampleDate =>
         Columns
             .Where(column => column.Key.IsDate && column.Value > 0)
             .SelectMany(column => Rows.Select(row => row[column.Value]))
             .FirstOrDefault(text => YearLast().IsMatch(text));
 
-    /// <summary>Finds the sheet and the line that name the most fields, unless they are given.</summary>
+    /// <summary>Selects the sheet and header row that match the most fields, unless they are specified.</summary>
     /// <exception cref="ProblemException">There is no such sheet or line.</exception>
     internal static ImportTable Recognize(
         Sheet[] sheets,
@@ -64,40 +64,50 @@ public sealed partial record ImportTable(
             .MaxBy(table => table.Columns.Values.Count(column => column > 0))
         ?? throw new ProblemException(
             Problem.Invalid,
-            $"'sheet' is not in the file, or 'headerLine' is not 0 to {MaxHeaderLine}."
+            $"'sheet' must name a sheet in the file, and 'headerLine' must be between 0 and {MaxHeaderLine}."
         );
 
-    /// <summary>A, B … Z, AA: as a spreadsheet calls a column.</summary>
+    /// <summary>Returns a column's spreadsheet name: A, B, …, Z, AA and so on.</summary>
     internal static string LetterOf(int column) => SpreadCheetah.SpreadsheetUtility.GetColumnName(column);
 
     internal string Cell(SheetRow row, ImportField field) => row[Columns[field]];
 
-    /// <summary>What is wrong with a row whatever is imported, or null.</summary>
-    /// <param name="numbers">The fields that hold numbers by which rows are told apart.</param>
-    internal ImportProblem? ProblemOf(SheetRow row, params ImportField[] numbers) =>
-        row.Cells.Skip(Headers.Length).Any(cell => cell.Length > 0)
-            ? new(
+    /// <summary>Runs the checks that all imports share. Returns the row's problem, or null if it is valid.</summary>
+    /// <param name="numbers">The fields that contain identifying numbers, which must not have been rounded.</param>
+    internal ImportProblem? ProblemOf(SheetRow row, params ImportField[] numbers)
+    {
+        if (row.Cells.Skip(Headers.Length).Any(cell => cell.Length > 0))
+        {
+            return new(
                 "too_many_cells",
                 "More cells than columns. Put texts with a comma or semicolon in quotes.",
-                "Plus de cellules que de colonnes. Mettez entre guillemets les textes contenant une virgule ou un point-virgule."
-            )
-        : numbers.Any(field => Rounded().IsMatch(Cell(row, field)))
-            ? new(
+                "Plus de cellules que de colonnes. "
+                    + "Mettez entre guillemets les textes contenant une virgule ou un point-virgule."
+            );
+        }
+
+        if (numbers.Any(field => Rounded().IsMatch(Cell(row, field))))
+        {
+            return new(
                 "number_rounded",
                 "A spreadsheet has rounded the number. Import the original file.",
                 "Un tableur a arrondi le numéro. Importez le fichier d’origine."
-            )
-        : null;
+            );
+        }
 
-    /// <summary>Reads a time in ISO 8601 or in the file's order; an empty cell is none.</summary>
-    /// <param name="isEnd">Whether a day without a time means the end of that day.</param>
+        return null;
+    }
+
+    /// <summary>Parses a time in ISO 8601 or in the file's date order. An empty cell yields null.</summary>
+    /// <param name="isEnd">Whether a date without a time means the end of that day.</param>
     internal bool TryReadTime(string text, TimeZoneInfo zone, bool isEnd, out DateTimeOffset? time)
     {
         if (Dates is not DateOrder.Unknown && YearLast().Match(text) is { Success: true, Groups: var parts })
         {
             var (month, day) =
                 Dates is DateOrder.DayFirst ? (parts["second"], parts["first"]) : (parts["first"], parts["second"]);
-            text = $"{(parts["year"].Length == 2 ? "20" : "")}{parts["year"]}-{month}-{day} {parts["time"]}".Trim();
+            var century = parts["year"].Length == 2 ? "20" : "";
+            text = $"{century}{parts["year"]}-{month}-{day} {parts["time"]}".Trim();
         }
 
         var isRead = Times.TryParse(
@@ -125,7 +135,7 @@ public sealed partial record ImportTable(
         var rows = sheet.Rows.Where(row => row.Line > headerLine).ToList();
         var names = sheet.Rows.FirstOrDefault(row => row.Line == headerLine)?.Cells
             ?? [.. Enumerable.Repeat("", sheet.Rows.Max(row => row.Cells.Length))];
-        // shops export columns that nobody was asked to fill in
+        // Ticket shops export unused columns. Do not map a field to a column that has no values.
         var filled = names.Select(
             (name, index) => rows.Count == 0 || rows.Exists(row => row[index + 1].Length > 0) ? name : ""
         );
@@ -138,7 +148,10 @@ public sealed partial record ImportTable(
         );
     }
 
-    /// <summary>Where no name is known it is the first of the fullest rows, unless that has a mail address or a number.</summary>
+    /// <summary>
+    /// Returns the row that matches the most fields. If none matches, takes the first row with the most values, unless
+    /// it contains an email address or a number. Returns 0 if there is no header row.
+    /// </summary>
     private static int FindHeader(Sheet sheet, IReadOnlyList<ImportField> fields) =>
         sheet
             .Rows.TakeWhile(row => row.Line <= MaxHeaderLine)
@@ -165,10 +178,16 @@ public sealed partial record ImportTable(
         );
     }
 
-    /// <summary>"N° de billet" and "Numéro billet" are one name, as are "Ticket #" and "Ticket number", or "Adresse de courriel" and "E-mail".</summary>
-    private static string KeyOf(string name) =>
-        MailWords()
-            .Replace(NameKey.Of(Articles().Replace(NumberSigns().Replace(ColumnText.Cut(name), " no "), "")), "EMAIL");
+    /// <summary>
+    /// Normalizes a header, so that "N° de billet" matches "Numéro billet", "Ticket #" matches "Ticket number", and
+    /// "Adresse de courriel" matches "E-mail".
+    /// </summary>
+    private static string KeyOf(string name)
+    {
+        var withNumberWord = NumberSigns().Replace(ColumnText.Cut(name), " no ");
+        var withoutArticles = Articles().Replace(withNumberWord, "");
+        return MailWords().Replace(NameKey.Of(withoutArticles), "EMAIL");
+    }
 
     [GeneratedRegex(
         "(ADRESSE)?(E?MAIL|COURRIEL|ELECTRONIQUE)(ADDRESS)?",

@@ -6,8 +6,8 @@ namespace Actors.Api.Importing;
 
 /// <summary>
 /// A streaming pass over an XLSX file before ExcelDataReader opens it. The library has no limits of its own, and it
-/// returns every position between A1 and the last formatted cell. This pass refuses what would exhaust its time or
-/// memory, and finds where the values end.
+/// returns every position between A1 and the last formatted cell. This pass rejects files that would take too much time
+/// or memory, and finds the last cell that has a value.
 /// </summary>
 internal sealed class WorkbookScan
 {
@@ -27,7 +27,7 @@ internal sealed class WorkbookScan
     /// <summary>The library copies a formatted text once for each of its runs. This bounds the sum.</summary>
     private const long MaxCopiedCharacters = 2L * MaxUnpackedBytes;
 
-    /// <summary>Styles, column widths and merged ranges, all of which the library keeps in memory.</summary>
+    /// <summary>Limits styles, column widths and merged ranges, all of which the library keeps in memory.</summary>
     private const int MaxFormats = 500_000;
 
     private readonly List<string> _sheetIds = [];
@@ -45,6 +45,7 @@ internal sealed class WorkbookScan
 
     private WorkbookScan() { }
 
+    /// <summary>Scans a workbook and enforces the limits.</summary>
     /// <exception cref="ProblemException">The workbook exceeds a limit.</exception>
     /// <exception cref="RecordTooLongException">A single XML node exceeds its limit.</exception>
     /// <exception cref="InvalidDataException">The file is not a zip archive.</exception>
@@ -70,7 +71,7 @@ internal sealed class WorkbookScan
         return scan;
     }
 
-    /// <summary>Where the values of a sheet end; null if its part was not found.</summary>
+    /// <summary>Returns the range of a sheet that has values, or null if the sheet's part was not found.</summary>
     /// <param name="index">The sheet's position in the workbook, from 0.</param>
     public SheetExtent? ExtentOf(int index) =>
         index < _sheetIds.Count
@@ -119,7 +120,7 @@ internal sealed class WorkbookScan
         }
         catch (XmlException)
         {
-            // An image, for example. If the library needs this part, it fails at the same position.
+            // The part is not XML, such as an image. If the library needs the part, it fails at the same position.
         }
     }
 
@@ -136,7 +137,8 @@ internal sealed class WorkbookScan
                 _partsById[xml.GetAttribute("Id") ?? ""] = PartOf(xml.GetAttribute("Target") ?? "");
                 break;
             case "xf" or "numFmt" or "col" or "mergeCell":
-                ImportFile.CheckSize(++_formats <= MaxFormats);
+                _formats++;
+                ImportFile.CheckSize(_formats <= MaxFormats);
                 break;
             case "si" when IsSpreadsheetElement(xml, depth: 1):
                 _textLength = 0;
@@ -166,7 +168,7 @@ internal sealed class WorkbookScan
 
     private bool IsPart(string name) => _part.Equals(name, StringComparison.OrdinalIgnoreCase);
 
-    /// <summary>Like the library, takes a row without a number or out of order to be the next one.</summary>
+    /// <summary>Starts a row. As in the library, a missing or out-of-order row number means the next row.</summary>
     private void StartRow(string? reference)
     {
         var number = int.TryParse(reference, CultureInfo.InvariantCulture, out var parsed) ? parsed : 0;
@@ -178,7 +180,8 @@ internal sealed class WorkbookScan
     private void StartCell(string? reference)
     {
         _column = ColumnOf(reference) ?? _column + 1;
-        ImportFile.CheckSize(_column <= MaxColumn && ++_cellsInRow <= MaxColumn);
+        _cellsInRow++;
+        ImportFile.CheckSize(_column <= MaxColumn && _cellsInRow <= MaxColumn);
     }
 
     /// <summary>Returns 28 for "AB7", or null if the text is not a cell reference.</summary>

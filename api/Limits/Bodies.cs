@@ -6,16 +6,16 @@ using System.Text.Json.Serialization.Metadata;
 
 namespace Actors.Api.Limits;
 
-/// <summary>Reads whole bodies within a size and a time.</summary>
+/// <summary>Buffers and parses request bodies, with a size limit and a timeout.</summary>
 internal static class Bodies
 {
-    /// <summary>A synchronisation's body at most: 10,000 events in a careless writing.</summary>
+    /// <summary>The maximum size of a sync request. It fits 10,000 events in verbose JSON.</summary>
     public const int MaxSyncBytes = 8 << 20;
 
-    /// <summary>The body of one certificate or reader at most.</summary>
+    /// <summary>The maximum size of a request that contains one certificate or reader.</summary>
     public const int MaxEntityBytes = 256 << 10;
 
-    /// <summary>Members in snake case, each once, and by the other names that they have (<see cref="AlsoNamedAttribute"/>).</summary>
+    /// <summary>Reads snake_case JSON. Rejects duplicates and accepts <see cref="AlsoNamedAttribute"/> names.</summary>
     public static readonly JsonSerializerOptions Snake = new()
     {
         PropertyNamingPolicy = JsonNamingPolicy.SnakeCaseLower,
@@ -23,22 +23,24 @@ internal static class Bodies
         AllowDuplicateProperties = false,
         RespectNullableAnnotations = true,
         RespectRequiredConstructorParameters = true,
-        TypeInfoResolver = new DefaultJsonTypeInfoResolver { Modifiers = { AddOtherNames } },
+        TypeInfoResolver = new DefaultJsonTypeInfoResolver { Modifiers = { AddAliases } },
     };
 
     private static readonly ConcurrentDictionary<
         (JsonSerializerOptions Options, TimeZoneInfo Zone),
         JsonSerializerOptions
-    > s_zoned = new();
+    > s_optionsByZone = new();
 
-    /// <summary>The same options, by which a time without an offset is of this zone.</summary>
+    /// <summary>Returns a cached copy of the options that reads times without an offset in this time zone.</summary>
     public static JsonSerializerOptions In(this JsonSerializerOptions options, TimeZoneInfo zone) =>
-        s_zoned.GetOrAdd((options, zone), static key =>
+        s_optionsByZone.GetOrAdd((options, zone), static key =>
             new(key.Options) { TypeInfoResolver = TimeConverter.In(key.Zone, key.Options.TypeInfoResolver!) }
         );
 
-    /// <summary>Reads a body and hands it over; the bytes are gone once <paramref name="use"/> returns.</summary>
-    /// <exception cref="ProblemException">It is too large, does not end, or does not fit the <see cref="BodyBudget"/>.</exception>
+    /// <summary>Buffers the body and passes it to <paramref name="use"/>. The bytes are valid only during it.</summary>
+    /// <exception cref="ProblemException">
+    /// The body is too large, times out or exceeds the <see cref="BodyBudget"/>.
+    /// </exception>
     public static async Task<T> ReadAsync<T>(HttpContext http, int maxBytes, Func<ReadOnlySequence<byte>, T> use)
     {
         if (http.Request.ContentLength > maxBytes)
@@ -51,9 +53,17 @@ internal static class Bodies
         var result = await FillAsync(http, reader, maxBytes);
         try
         {
-            return result.IsCanceled ? throw new ProblemException(Problem.RequestTimeout)
-                : result.Buffer.Length > maxBytes ? throw new ProblemException(Problem.TooLarge)
-                : use(result.Buffer);
+            if (result.IsCanceled)
+            {
+                throw new ProblemException(Problem.RequestTimeout);
+            }
+
+            if (result.Buffer.Length > maxBytes)
+            {
+                throw new ProblemException(Problem.TooLarge);
+            }
+
+            return use(result.Buffer);
         }
         finally
         {
@@ -61,17 +71,17 @@ internal static class Bodies
         }
     }
 
-    /// <summary>The charset that a request declares, or that is to be recognised.</summary>
-    /// <exception cref="ProblemException">Its name is unknown.</exception>
+    /// <summary>Returns the charset that the request declares. If it declares none, the charset is detected.</summary>
+    /// <exception cref="ProblemException">The declared charset is unknown.</exception>
     public static Charset CharsetOf(HttpContext http) =>
         Charset.Named(http.Request.GetTypedHeaders().ContentType?.Charset.Value)
         ?? throw new ProblemException(
             Problem.UnsupportedType,
-            "The charset is unknown; known are utf-8, utf-16, windows-1252 and their like."
+            "The charset is unknown. Use a charset such as utf-8, utf-16 or windows-1252."
         );
 
-    /// <summary>Reads a JSON object, whose members are in snake case, and has it check itself.</summary>
-    /// <exception cref="ProblemException">It cannot be read, or has values that are not allowed.</exception>
+    /// <summary>Deserializes and validates a snake_case JSON object.</summary>
+    /// <exception cref="ProblemException">The body is malformed or fails validation.</exception>
     public static Task<T> BindAsync<T>(HttpContext http, int maxBytes)
         where T : class => ReadAsync(http, maxBytes, body =>
         {
@@ -79,50 +89,53 @@ internal static class Bodies
             {
                 var reader = new Utf8JsonReader(body);
                 var value = JsonSerializer.Deserialize<T>(ref reader, Snake.In(http.Zone()))
-                    ?? throw new ProblemException(Problem.Invalid, "The body is no object.");
+                    ?? throw new ProblemException(Problem.Invalid, "The body must be a JSON object.");
                 if (reader.Read())
                 {
-                    throw new JsonException("Something comes after it.");
+                    throw new JsonException("Unexpected data follows the JSON value.");
                 }
 
-                return WrongOf(value, http.RequestServices) is { } wrong
-                    ? throw new ProblemException(Problem.Invalid, wrong)
-                    : value;
+                if (WrongOf(value, http.RequestServices) is { } error)
+                {
+                    throw new ProblemException(Problem.Invalid, error);
+                }
+
+                return value;
             }
-            catch (JsonException failure) when (failure.InnerException is not JsonException)
+            catch (JsonException exception) when (exception.InnerException is not JsonException)
             {
                 throw new ProblemException(
                     Problem.Invalid,
-                    JsonFaults.Of(failure) ?? "The body is not what it should be."
+                    JsonFaults.Of(exception) ?? "The body does not have the expected structure."
                 );
             }
-            catch (Exception failure) when (failure is JsonException or InvalidOperationException)
+            catch (Exception exception) when (exception is JsonException or InvalidOperationException)
             {
-                // no JSON, or a text with half a surrogate pair
+                // A syntax error, or a string with a lone surrogate.
                 throw new ProblemException(
                     Problem.Malformed,
-                    "The body is no JSON, too deep, or has a text that is no Unicode."
+                    "The body is not valid JSON, is nested too deeply, or contains invalid Unicode."
                 );
             }
         });
 
-    /// <summary>What is wrong with the values of an object, by its attributes and its own check; null when nothing is.</summary>
+    /// <summary>Validates an object with data annotations. Returns the first error, or null if it is valid.</summary>
     public static string? WrongOf(object value, IServiceProvider? services = null)
     {
-        var wrong = new List<ValidationResult>();
+        var errors = new List<ValidationResult>();
         var context = new ValidationContext(value, services, items: null);
-        return Validator.TryValidateObject(value, context, wrong, validateAllProperties: true)
+        return Validator.TryValidateObject(value, context, errors, validateAllProperties: true)
             ? null
-            : wrong[0].ErrorMessage;
+            : errors[0].ErrorMessage;
     }
 
     private static async ValueTask<ReadResult> FillAsync(HttpContext http, PipeReader reader, int maxBytes)
     {
-        // most bodies are there with their headers: they need neither a wait nor a clock
+        // Fast path: most bodies arrive with the headers, so they need no await and no timer.
         if (reader.TryRead(out var result))
         {
             Charge(http, reader, result);
-            if (IsEnough(result, maxBytes))
+            if (ShouldStopReading(result, maxBytes))
             {
                 return result;
             }
@@ -134,8 +147,10 @@ internal static class Bodies
             BodyTimes.Of(http.Request.ContentLength),
             http.RequestServices.GetRequiredService<TimeProvider>()
         );
-        // a cancelled token would leave the server's own read under way; a client that goes away ends it by itself
-        await using var cut = timeout.Token.UnsafeRegister(
+
+        // CancelPendingRead is used because cancelling by token would leave Kestrel's own read pending. A client
+        // disconnect ends the read without a token.
+        await using var registration = timeout.Token.UnsafeRegister(
             static pending => ((PipeReader)pending!).CancelPendingRead(),
             reader
         );
@@ -143,7 +158,7 @@ internal static class Bodies
         {
             result = await reader.ReadAsync();
             Charge(http, reader, result);
-            if (IsEnough(result, maxBytes))
+            if (ShouldStopReading(result, maxBytes))
             {
                 return result;
             }
@@ -152,7 +167,7 @@ internal static class Bodies
         }
     }
 
-    /// <summary>Charges a body without a declared length as it arrives. A refused body is released at once.</summary>
+    /// <summary>Charges the bytes read so far to the budget. A rejected body is released immediately.</summary>
     private static void Charge(HttpContext http, PipeReader reader, ReadResult result)
     {
         try
@@ -166,10 +181,10 @@ internal static class Bodies
         }
     }
 
-    private static bool IsEnough(ReadResult result, int maxBytes) =>
+    private static bool ShouldStopReading(ReadResult result, int maxBytes) =>
         result.IsCompleted || result.IsCanceled || result.Buffer.Length > maxBytes;
 
-    private static void AddOtherNames(JsonTypeInfo type)
+    private static void AddAliases(JsonTypeInfo type)
     {
         foreach (var property in type.Properties.ToList())
         {
@@ -177,21 +192,23 @@ internal static class Bodies
                 ?? [];
             foreach (var name in named.Cast<AlsoNamedAttribute>().SelectMany(attribute => attribute.Names))
             {
-                var other = type.CreateJsonPropertyInfo(property.PropertyType, name);
-                (other.Set, other.CustomConverter) = (property.Set, property.CustomConverter);
-                type.Properties.Add(other);
+                var aliasProperty = type.CreateJsonPropertyInfo(property.PropertyType, name);
+                aliasProperty.Set = property.Set;
+                aliasProperty.CustomConverter = property.CustomConverter;
+                type.Properties.Add(aliasProperty);
             }
         }
     }
 }
 
-/// <summary>Reads a body line by line; a line that is too long is told, not kept.</summary>
+/// <summary>Reads a body line by line. A line that is too long is flagged and its content is discarded.</summary>
 internal static class Lines
 {
     private const int ChunkBytes = 64 << 10;
 
+    /// <summary>Streams the lines that are not blank.</summary>
     /// <param name="hold">Called with the size of the line buffer before it grows.</param>
-    /// <returns>The lines that are not blank; the text of each is good until the next is asked for.</returns>
+    /// <returns>The lines. The bytes of each are valid only until the next line is requested.</returns>
     public static async IAsyncEnumerable<BodyLine> ReadAsync(
         Stream body,
         int maxBytes,
@@ -199,7 +216,8 @@ internal static class Lines
         [EnumeratorCancellation] CancellationToken cancellationToken
     )
     {
-        var (line, isTooLong) = (1, false);
+        var line = 1;
+        var isTooLong = false;
         var text = new ArrayBufferWriter<byte>();
         var longest = 0;
         var chunk = new byte[ChunkBytes];
@@ -228,7 +246,9 @@ internal static class Lines
                 }
 
                 text.ResetWrittenCount();
-                (line, isTooLong, rest) = (line + 1, false, rest[(end + 1)..]);
+                line++;
+                isTooLong = false;
+                rest = rest[(end + 1)..];
             }
         }
 
@@ -241,6 +261,7 @@ internal static class Lines
     private static bool IsBlank(ReadOnlySpan<byte> text) => !text.ContainsAnyExcept(" \t\r"u8);
 }
 
-/// <summary>A line.</summary>
-/// <param name="Text">Its bytes; none when it is too long.</param>
+/// <summary>One line of a request body.</summary>
+/// <param name="Number">The line number, starting at 1.</param>
+/// <param name="Text">The bytes of the line; empty if it is too long.</param>
 internal readonly record struct BodyLine(int Number, ReadOnlyMemory<byte> Text, bool IsTooLong);

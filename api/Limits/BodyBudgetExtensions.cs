@@ -3,7 +3,7 @@ namespace Actors.Api.Limits;
 /// <summary>Connects requests to the <see cref="BodyBudget"/>.</summary>
 internal static class BodyBudgetExtensions
 {
-    /// <summary>Gives each request a lease until it is answered, because the parsed body lives that long.</summary>
+    /// <summary>Gives each request a lease until it completes, because the parsed body lives that long.</summary>
     public static void UseBodyBudget(this IApplicationBuilder app)
     {
         var budget = app.ApplicationServices.GetRequiredService<BodyBudget>();

@@ -1,6 +1,6 @@
 namespace Actors.Api.Limits;
 
-/// <summary>What one request or hub connection holds of the <see cref="BodyBudget"/>. Not thread-safe.</summary>
+/// <summary>The part of the <see cref="BodyBudget"/> held by one request or hub connection. Not thread-safe.</summary>
 internal sealed class BodyLease(BodyBudget budget, HttpContext http) : IDisposable
 {
     private const string Anonymous = "anonymous";
@@ -14,9 +14,9 @@ internal sealed class BodyLease(BodyBudget budget, HttpContext http) : IDisposab
     /// <summary>Charges the request's body to a reader, whose link the route has just verified.</summary>
     public static void ChargeToReader(HttpContext http, Guid reader) => http.Items[s_readerKey] = reader;
 
-    /// <summary>Sets how many bytes are held from now on, which may be more or fewer than before.</summary>
+    /// <summary>Sets the number of bytes that the lease holds, which may be more or fewer than before.</summary>
     /// <exception cref="ProblemException">
-    /// 503 if the budget is used up; 413 if a caller without a credential sends a large body.
+    /// 503 if the budget is exhausted, or 413 if an anonymous caller sends a large body.
     /// </exception>
     public void Hold(long bytes)
     {
@@ -45,7 +45,7 @@ internal sealed class BodyLease(BodyBudget budget, HttpContext http) : IDisposab
 
     public void Dispose() => Hold(0);
 
-    /// <summary>The reader or token whose share a request uses. All other callers have the same key.</summary>
+    /// <summary>Returns the budget key of the request's reader or token. Anonymous callers share one key.</summary>
     public static string CallerOf(HttpContext http)
     {
         if (http.Items.TryGetValue(s_readerKey, out var reader))

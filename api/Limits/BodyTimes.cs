@@ -5,33 +5,41 @@ using Microsoft.AspNetCore.Http.Features;
 namespace Actors.Api.Limits;
 
 /// <summary>
-/// How long a request's body may take in all: the server's own rule is a rate, which a body that trickles can meet for
-/// hours.
+/// Enforces a total timeout for request bodies. Kestrel enforces only a minimum data rate, which a slow client can
+/// satisfy for hours.
 /// </summary>
 internal static class BodyTimes
 {
-    /// <summary>For a small body, or one that does not say how large it is.</summary>
+    /// <summary>The timeout for a small body or a body of unknown length.</summary>
     public static readonly TimeSpan Least = TimeSpan.FromSeconds(30);
     public static readonly TimeSpan Most = TimeSpan.FromMinutes(15);
     private const int BytesPerSecond = 16 << 10;
 
-    public static TimeSpan Of(long? length) =>
-        length is { } bytes
-            ? TimeSpan.FromSeconds(Math.Min(Least.TotalSeconds + (bytes / (double)BytesPerSecond), Most.TotalSeconds))
-            : Least;
+    /// <summary>Returns the timeout for a body of this length in bytes, which is null if unknown.</summary>
+    public static TimeSpan Of(long? length)
+    {
+        if (length is not { } bytes)
+        {
+            return Least;
+        }
+
+        var seconds = Least.TotalSeconds + (bytes / (double)BytesPerSecond);
+        return TimeSpan.FromSeconds(Math.Min(seconds, Most.TotalSeconds));
+    }
 
     /// <summary>
     /// Marks a route that streams its body. The body gets the longest timeout if it declares no length, and the route
     /// itself charges what it keeps in memory to the <see cref="BodyBudget"/>.
     /// </summary>
     public static TBuilder ExpectLongBodies<TBuilder>(this TBuilder builder)
-        where TBuilder : IEndpointConventionBuilder => builder.WithMetadata(new LongBodies());
+        where TBuilder : IEndpointConventionBuilder => builder.WithMetadata(new StreamedBodyMetadata());
 
+    /// <summary>Marks a route that enforces its own body timeout, so that the middleware skips it.</summary>
     public static TBuilder TimesBodiesItself<TBuilder>(this TBuilder builder)
-        where TBuilder : IEndpointConventionBuilder => builder.WithMetadata(new OwnTimes());
+        where TBuilder : IEndpointConventionBuilder => builder.WithMetadata(new OwnTimeoutMetadata());
 
     /// <summary>
-    /// Answers 408 to bodies that do not end in time, and charges buffered bodies to the <see cref="BodyBudget"/>.
+    /// Returns 408 for bodies that time out, and charges buffered bodies to the <see cref="BodyBudget"/>.
     /// Must come after routing and before authentication, whose handlers read forms.
     /// </summary>
     public static void UseBodyTimes(this IApplicationBuilder app) =>
@@ -39,17 +47,17 @@ internal static class BodyTimes
             async (context, next) =>
             {
                 var route = context.GetEndpoint()?.Metadata;
-                if (route?.GetMetadata<OwnTimes>() is not null || !HasBody(context))
+                if (route?.GetMetadata<OwnTimeoutMetadata>() is not null || !HasBody(context))
                 {
                     await next(context);
                     return;
                 }
 
                 var length = context.Request.ContentLength;
-                var isStreamed = route?.GetMetadata<LongBodies>() is not null;
-                var allowed = length is null && isStreamed ? Most : Of(length);
+                var isStreamed = route?.GetMetadata<StreamedBodyMetadata>() is not null;
+                var timeout = length is null && isStreamed ? Most : Of(length);
                 using var deadline = new CancellationTokenSource(
-                    allowed,
+                    timeout,
                     context.RequestServices.GetRequiredService<TimeProvider>()
                 );
                 await using var body = new TimedBody(
@@ -58,25 +66,28 @@ internal static class BodyTimes
                     isBuffered: !isStreamed,
                     deadline.Token
                 );
-                await using var cut = deadline.Token.UnsafeRegister(static timed => ((TimedBody)timed!).Cut(), body);
+                await using var registration = deadline.Token.UnsafeRegister(
+                    static timed => ((TimedBody)timed!).Cut(),
+                    body
+                );
                 context.Request.Body = body;
                 await next(context);
             }
         );
 
-    /// <summary>The stream of a websocket is no body: it lasts as long as the connection.</summary>
+    /// <summary>Returns true if the request has a body. The stream of an HTTP/2 WebSocket does not count.</summary>
     public static bool HasBody(HttpContext context) =>
         context.Features.Get<IHttpRequestBodyDetectionFeature>() is { CanHaveBody: true }
         && context.Features.Get<IHttpExtendedConnectFeature>() is not { IsExtendedConnect: true };
 
-    private sealed record LongBodies;
+    private sealed record StreamedBodyMetadata;
 
-    private sealed record OwnTimes;
+    private sealed record OwnTimeoutMetadata;
 }
 
 /// <summary>
-/// A request's body until a deadline. A read is ended by way of the reader: a cancelled token would leave the server's
-/// own read under way.
+/// A request body stream with a deadline. A read is cancelled through <see cref="PipeReader.CancelPendingRead"/>,
+/// because cancelling by token would leave Kestrel's own read pending.
 /// </summary>
 internal sealed class TimedBody(PipeReader reader, HttpContext http, bool isBuffered, CancellationToken deadline)
     : ReadStream
@@ -84,7 +95,7 @@ internal sealed class TimedBody(PipeReader reader, HttpContext http, bool isBuff
     private long _received;
     private volatile bool _ended;
 
-    /// <summary>Ends a read that is under way; a reader that has come to its end belongs to the connection's next request.</summary>
+    /// <summary>Cancels a pending read, unless the body has ended and the reader now serves the next request.</summary>
     public void Cut()
     {
         if (!_ended)
@@ -101,11 +112,11 @@ internal sealed class TimedBody(PipeReader reader, HttpContext http, bool isBuff
             reader.AdvanceTo(result.Buffer.Start);
             if (!http.Response.HasStarted)
             {
-                // nothing more can be read from this connection
+                // The body is incomplete, so the connection cannot be reused.
                 http.Response.Headers.Connection = "close";
             }
 
-            throw new BadHttpRequestException("The body did not end in time.", StatusCodes.Status408RequestTimeout);
+            throw new BadHttpRequestException("The request body timed out.", StatusCodes.Status408RequestTimeout);
         }
 
         var count = (int)Math.Min(result.Buffer.Length, buffer.Length);
@@ -124,26 +135,27 @@ internal sealed class TimedBody(PipeReader reader, HttpContext http, bool isBuff
 }
 
 /// <summary>
-/// Most clients read no answer before they have sent their whole body. A refusal that comes earlier is lost to them when the
-/// connection is closed behind it (RFC 9112, section 9.6), so what they still send is taken for a while, and thrown away.
+/// Drains the request body after an early error response. Most clients read the response only after sending the whole
+/// body, so they would lose it if the connection were closed first (RFC 9112, section 9.6).
 /// </summary>
 internal static class LingeringClose
 {
-    private const int ShortBytes = 64 << 10;
-    private static readonly TimeSpan Time = TimeSpan.FromSeconds(30);
+    private const int SmallBodyBytes = 64 << 10;
+    private static readonly TimeSpan DrainTimeout = TimeSpan.FromSeconds(30);
 
     public static void UseLingeringClose(this IApplicationBuilder app) =>
         app.Use(
-            (context, next) => IsLong(context) ? AnswerAsync(context, next, context.Request.BodyReader) : next(context)
+            (context, next) =>
+                MayNeedDraining(context) ? InvokeAsync(context, next, context.Request.BodyReader) : next(context)
         );
 
-    private static bool IsLong(HttpContext context) =>
+    private static bool MayNeedDraining(HttpContext context) =>
         HttpProtocol.IsHttp11(context.Request.Protocol)
-        && context.Request.ContentLength is null or > ShortBytes
+        && context.Request.ContentLength is null or > SmallBodyBytes
         && context.Features.Get<IHttpRequestBodyDetectionFeature>() is { CanHaveBody: true };
 
-    /// <param name="body">The server's own reader, which others may wrap.</param>
-    private static async Task AnswerAsync(HttpContext context, RequestDelegate next, PipeReader body)
+    /// <param name="body">Kestrel's reader, captured before later middleware wraps it.</param>
+    private static async Task InvokeAsync(HttpContext context, RequestDelegate next, PipeReader body)
     {
         await next(context);
         if (
@@ -162,20 +174,21 @@ internal static class LingeringClose
                 size.MaxRequestBodySize = null;
             }
 
-            await DropAsync(body);
+            await DrainAsync(body);
         }
-        catch (Exception failure)
-            when (failure is IOException or OperationCanceledException or InvalidOperationException)
+        catch (Exception exception)
+            when (exception is IOException or OperationCanceledException or InvalidOperationException)
         {
-            // the client is gone, or nothing more can be read from it: it was answered
+            // The client disconnected or the body is unreadable. The response has already been sent.
         }
     }
 
-    private static async Task DropAsync(PipeReader body)
+    private static async Task DrainAsync(PipeReader body)
     {
-        using var end = new CancellationTokenSource(Time);
-        // a cancelled token would leave the server's own read under way
-        await using var cut = end.Token.UnsafeRegister(
+        using var timeout = new CancellationTokenSource(DrainTimeout);
+
+        // CancelPendingRead is used because cancelling by token would leave Kestrel's own read pending.
+        await using var registration = timeout.Token.UnsafeRegister(
             static pending => ((PipeReader)pending!).CancelPendingRead(),
             body
         );

@@ -7,10 +7,11 @@ using Microsoft.AspNetCore.Http.HttpResults;
 
 namespace Actors.Api.Limits;
 
-/// <summary>
-/// The limiter of everything that can be guessed. Only wrong guesses count, and only against whoever made them: what many
-/// strangers do to one member or one permit makes answers about it slower, by two seconds at most, and locks nobody out.
-/// </summary>
+/// <summary>Rate-limits attempts to guess secrets such as tokens, PINs and codes.</summary>
+/// <remarks>
+/// Only failed attempts count, and only against the requester that made them. Many failures against one target, such as
+/// a member or a permit, delay responses for that target by up to two seconds but never lock it.
+/// </remarks>
 internal sealed class GuessLimiter(
     AttemptCounter counter,
     LimitsOptions limits,
@@ -18,36 +19,45 @@ internal sealed class GuessLimiter(
     AuditTrail? audit = null
 ) : IDisposable
 {
-    /// <summary>Guesses of one asker that are judged at once: a flood cannot be over before it is counted.</summary>
-    private const int AtOnce = 4;
-    private const int MaxWaiting = 1_000;
+    /// <summary>Limits concurrency per requester, so that a burst cannot finish before it is counted.</summary>
+    private const int MaxConcurrentAttempts = 4;
+    private const int MaxQueuedAttempts = 1_000;
 
-    /// <summary>Wrong guesses about one thing that are nothing unusual.</summary>
-    private const int Unhurried = 5;
-    private static readonly TimeSpan SlowerEach = TimeSpan.FromMilliseconds(200);
-    private static readonly TimeSpan Slowest = TimeSpan.FromSeconds(2);
+    /// <summary>The number of failed attempts against one target that cause no delay.</summary>
+    private const int FailuresBeforeDelay = 5;
+    private static readonly TimeSpan DelayPerFailure = TimeSpan.FromMilliseconds(200);
+    private static readonly TimeSpan MaxDelay = TimeSpan.FromSeconds(2);
 
-    private readonly PartitionedRateLimiter<string> _turns = PartitionedRateLimiter.Create<string, string>(asker =>
-        RateLimitPartition.GetConcurrencyLimiter(asker, static _ => new ConcurrencyLimiterOptions
+    private readonly PartitionedRateLimiter<string> _concurrency = PartitionedRateLimiter.Create<string, string>(key =>
+        RateLimitPartition.GetConcurrencyLimiter(key, static _ => new ConcurrencyLimiterOptions
         {
-            PermitLimit = AtOnce,
-            QueueLimit = MaxWaiting,
+            PermitLimit = MaxConcurrentAttempts,
+            QueueLimit = MaxQueuedAttempts,
         })
     );
 
-    public void Dispose() => _turns.Dispose();
+    public void Dispose() => _concurrency.Dispose();
 
-    /// <summary>The token of a request, or else the address it comes from.</summary>
-    public Asker AskerOf(HttpContext http, GuessKind kind) =>
-        kind.Scopes.Any(scope => Caller.HasScope(http.User, scope)) ? Asker.Trusted
-        : Caller.IdOf(http.User) is { } token ? new Asker("token " + token, limits.Misses, AddressOf(http))
-        : new Asker(Network(http.Connection.RemoteIpAddress), limits.Misses, AddressOf(http));
+    /// <summary>Identifies the requester by its token, or else by its IP address.</summary>
+    public Asker AskerOf(HttpContext http, GuessKind kind)
+    {
+        if (kind.Scopes.Any(scope => Caller.HasScope(http.User, scope)))
+        {
+            return Asker.Trusted;
+        }
 
-    /// <summary>A reader: who guesses through it has its key, wherever the phone is.</summary>
-    public Asker ReaderOf(Guid reader, HttpContext http) => new($"reader {reader:N}", limits.Misses, AddressOf(http));
+        var key = Caller.IdOf(http.User) is { } token ? "token " + token : Network(http.Connection.RemoteIpAddress);
+        return new Asker(key, limits.Misses, GetIpAddress(http));
+    }
 
-    /// <summary>Has a guess judged, unless there were too many; a wrong one is counted.</summary>
-    /// <param name="about">Of what there are few enough answers to try them all, such as one permit; or null.</param>
+    /// <summary>Identifies the requester by its reader, so that changing IP address does not reset the limit.</summary>
+    public Asker ReaderOf(Guid reader, HttpContext http) =>
+        new($"reader {reader:N}", limits.Misses, GetIpAddress(http));
+
+    /// <summary>Evaluates a guess unless the requester is rate-limited, and records it if it is wrong.</summary>
+    /// <param name="about">
+    /// The target, if it has few enough possible values for a brute-force attack, such as one permit. Otherwise null.
+    /// </param>
     public async Task<Guess<T>> JudgeAsync<T>(
         GuessKind kind,
         Asker asker,
@@ -62,68 +72,83 @@ internal sealed class GuessLimiter(
             return new(Wait: null, await ask());
         }
 
-        var tried = kind.Name + "-about";
-        if (
-            about is not null
-            && (await counter.CountAsync(tried, about, cancellationToken)).Value - Unhurried
-                is > 0
-                    and var failedAttempts
-        )
+        var targetKind = kind.Name + "-about";
+        if (about is not null)
         {
-            await Task.Delay(
-                failedAttempts * SlowerEach < Slowest ? failedAttempts * SlowerEach : Slowest,
-                time,
-                cancellationToken
-            );
+            var targetFailures = await counter.CountAsync(targetKind, about, cancellationToken);
+            var excessFailures = targetFailures.Value - FailuresBeforeDelay;
+            if (excessFailures > 0)
+            {
+                var delay = excessFailures * DelayPerFailure;
+                await Task.Delay(delay < MaxDelay ? delay : MaxDelay, time, cancellationToken);
+            }
         }
 
-        using var turn = await _turns.AcquireAsync(asker.Key, permitCount: 1, cancellationToken);
-        if ((turn.IsAcquired ? await WaitAsync(kind, asker, cancellationToken) : Slowest) is { } wait)
+        using var lease = await _concurrency.AcquireAsync(asker.Key, permitCount: 1, cancellationToken);
+        if (!lease.IsAcquired)
         {
-            return new(wait, default);
+            return new(MaxDelay, default);
         }
 
-        var answer = await ask();
-        if (isFailedAttempt(answer))
+        if (await WaitAsync(kind, asker, cancellationToken) is { } retryAfter)
+        {
+            return new(retryAfter, default);
+        }
+
+        var result = await ask();
+        if (isFailedAttempt(result))
         {
             await CountAsync(kind, asker, cancellationToken);
             if (about is not null)
             {
-                await counter.AddAsync(tried, about, cancellationToken);
+                await counter.AddAsync(targetKind, about, cancellationToken);
             }
         }
 
-        return new(Wait: null, answer);
+        return new(Wait: null, result);
     }
 
-    public async ValueTask<TimeSpan?> WaitAsync(GuessKind kind, Asker asker, CancellationToken cancellationToken) =>
-        !asker.IsTrusted
-        && await counter.CountAsync(kind.Name, asker.Key, cancellationToken) is var count
-        && count.Value >= asker.Limit
-            ? Until(count, asker.Limit)
-            : null;
+    /// <summary>Returns how long the requester must wait, or null if it is not rate-limited.</summary>
+    public async ValueTask<TimeSpan?> WaitAsync(GuessKind kind, Asker asker, CancellationToken cancellationToken)
+    {
+        if (asker.IsTrusted)
+        {
+            return null;
+        }
 
+        var count = await counter.CountAsync(kind.Name, asker.Key, cancellationToken);
+        return count.Value >= asker.Limit ? Until(count, asker.Limit) : null;
+    }
+
+    /// <summary>Counts a failed attempt and writes it to the audit log, unless the requester is trusted.</summary>
     public async ValueTask CountAsync(GuessKind kind, Asker asker, CancellationToken cancellationToken)
     {
-        if (!asker.IsTrusted)
+        if (asker.IsTrusted)
         {
-            await counter.AddAsync(kind.Name, asker.Key, cancellationToken);
-            // an address says where somebody is, not who
+            return;
+        }
+
+        await counter.AddAsync(kind.Name, asker.Key, cancellationToken);
+        if (audit is not null)
+        {
+            // A key without a space is an IP address, which is not an identity.
             var who = asker.Key.Contains(' ', StringComparison.Ordinal) ? Masking.Keys(asker.Key) : "";
-            await (
-                audit?.AddProblemAsync(
-                    new AuditEvent(who, asker.Address, $"guess {kind.Name}", About: "", Outcome: "wrong")
-                ) ?? Task.CompletedTask
+            await audit.AddProblemAsync(
+                new AuditEvent(who, asker.Address, $"guess {kind.Name}", About: "", Outcome: "wrong")
             );
         }
     }
 
+    /// <summary>Returns the time until the count falls below the limit, rounded up to the next second.</summary>
     public static TimeSpan Until(AttemptTally count, int limit) =>
         TimeSpan.FromSeconds(1 + Math.Floor(count.WindowsUntilBelow(limit) * AttemptTable.Window.TotalSeconds));
 
-    private static string AddressOf(HttpContext http) => http.Connection.RemoteIpAddress?.ToString() ?? "";
+    private static string GetIpAddress(HttpContext http) => http.Connection.RemoteIpAddress?.ToString() ?? "";
 
-    /// <summary>An IPv4 address; of IPv6 the first 64 bits, since whoever has one address has all of those.</summary>
+    /// <summary>
+    /// Returns the rate limit key of an IP address. For IPv6 it is the /64 prefix, because one client controls all
+    /// addresses in it.
+    /// </summary>
     public static string Network(IPAddress? address)
     {
         if (address is { AddressFamily: AddressFamily.InterNetworkV6, IsIPv4MappedToIPv6: false })
@@ -137,27 +162,27 @@ internal sealed class GuessLimiter(
     }
 }
 
-/// <summary>Who guesses, and how often he may be wrong in ten minutes.</summary>
-/// <param name="Key">A token, a reader, a terminal or an address.</param>
-/// <param name="Limit">Wrong guesses after which he is refused.</param>
-/// <param name="Address">Where he is, for the security log; or empty.</param>
+/// <summary>The party whose failed attempts are counted.</summary>
+/// <param name="Key">Identifies a token, a reader, a terminal or an IP address.</param>
+/// <param name="Limit">The number of failed attempts in ten minutes after which requests are rejected.</param>
+/// <param name="Address">The IP address for the audit log, or empty.</param>
 [StructLayout(LayoutKind.Auto)]
 internal readonly record struct Asker(string Key, int Limit, string Address = "")
 {
-    /// <summary>Somebody with a token whose scope is the kind's: never refused.</summary>
+    /// <summary>A caller with one of the <see cref="GuessKind.Scopes"/>. It is never rate-limited.</summary>
     public static readonly Asker Trusted = new("trusted", int.MaxValue);
 
     public bool IsTrusted => Limit == int.MaxValue;
 }
 
-/// <summary>What came of a guess.</summary>
-/// <param name="Wait">How long to wait, when it was not judged.</param>
-/// <param name="Problem">Why it was not judged; null for too many wrong ones.</param>
+/// <summary>The result of a rate-limited attempt.</summary>
+/// <param name="Wait">How long to wait before a retry if the attempt was rejected; null if it was evaluated.</param>
+/// <param name="Problem">Why the attempt was rejected; null for the default, too many failed attempts.</param>
 [StructLayout(LayoutKind.Auto)]
 internal readonly record struct Guess<T>(TimeSpan? Wait, T? Value, Problem? Problem = null);
 
-/// <summary>Something that can be guessed. Who was wrong too often is refused for the whole kind, whichever single one he tried.</summary>
-/// <param name="Scopes">Tokens with one of these may ask as much as they like.</param>
+/// <summary>A category of guessable secrets. The rate limit applies to the category, not to each secret.</summary>
+/// <param name="Scopes">Tokens with one of these scopes are exempt from the limit.</param>
 internal sealed record GuessKind(string Name, params string[] Scopes)
 {
     public static readonly GuessKind Tokens = new("tokens");
@@ -169,12 +194,12 @@ internal sealed record GuessKind(string Name, params string[] Scopes)
     public static readonly GuessKind Codes = new("codes", Auth.Scopes.TallyRead, Auth.Scopes.TallyWrite);
     public static readonly GuessKind Pins = new("pins", Auth.Scopes.PrintFileSend);
 
-    /// <summary>Pins of files, typed at a terminal.</summary>
+    /// <summary>PINs of files, typed at a terminal.</summary>
     public static readonly GuessKind TerminalPins = new("terminal-pins");
     public static readonly GuessKind QrTokens = new("qr-tokens", Auth.Scopes.PrintFileSend);
     public static readonly GuessKind Terminals = new("terminals");
 
-    /// <summary>Codes of kiosks that have no token yet; each one that is asked for counts.</summary>
+    /// <summary>Pairing codes of kiosks that have no token yet. Every request for a code counts as a failure.</summary>
     public static readonly GuessKind Pairings = new("pairings", Auth.Scopes.PrintTerminalService);
     public static readonly GuessKind Members = new(
         "members",
@@ -194,41 +219,44 @@ internal sealed record GuessKind(string Name, params string[] Scopes)
     public static readonly GuessKind Meetings = new("meetings", Auth.Scopes.MeetingsRead, Auth.Scopes.MeetingsWrite);
 }
 
-/// <summary>
-/// Counts wrong guesses, as if spread evenly over each window: in this process, and in grains that all servers of a cluster share.
-/// Only who guesses waits for those. Where they do not answer, this process's own count goes on, so that an outage is no licence to guess.
-/// </summary>
-/// <param name="cluster">Reaches the grains; null where this process is alone.</param>
+/// <summary>Counts failed attempts in a sliding window, both in this process and in cluster-wide grains.</summary>
+/// <remarks>
+/// Only rate-limited operations wait for the grains. If the grains do not respond, the local count still applies, so an
+/// outage does not disable the limit.
+/// </remarks>
+/// <param name="cluster">The grain factory, or null in single-node mode.</param>
 internal sealed class AttemptCounter(TimeProvider time, IGrainFactory? cluster = null)
 {
     private const int MaxGuessers = 100_000;
-    private static readonly TimeSpan Patience = TimeSpan.FromSeconds(2);
+    private static readonly TimeSpan GrainTimeout = TimeSpan.FromSeconds(2);
 
     private readonly Lock _lock = new();
-    private readonly AttemptTable _own = new(time, MaxGuessers);
+    private readonly AttemptTable _local = new(time, MaxGuessers);
 
-    /// <param name="guesser">Who guesses; null for everybody together.</param>
+    /// <summary>Returns the higher of the local and the cluster-wide count.</summary>
+    /// <param name="guesser">The requester's key, or null for the total of all requesters.</param>
     public async ValueTask<AttemptTally> CountAsync(string kind, string? guesser, CancellationToken cancellationToken)
     {
-        AttemptTally own;
+        AttemptTally local;
         lock (_lock)
         {
-            own = _own.Count($"{kind} {guesser}");
+            local = _local.Count($"{kind} {guesser}");
         }
 
-        var shared = await AskAsync(kind, guesser, grain => grain.CountAsync(guesser ?? ""), cancellationToken);
-        return shared?.Value >= own.Value ? shared : own;
+        var shared = await TryCallAsync(kind, guesser, grain => grain.CountAsync(guesser ?? ""), cancellationToken);
+        return shared?.Value >= local.Value ? shared : local;
     }
 
-    /// <inheritdoc cref="CountAsync"/>
+    /// <summary>Adds a failed attempt to the local and the cluster-wide count.</summary>
+    /// <param name="guesser">The requester's key, or null for the total of all requesters.</param>
     public async ValueTask AddAsync(string kind, string? guesser, CancellationToken cancellationToken)
     {
         lock (_lock)
         {
-            _own.Add($"{kind} {guesser}", isKept: guesser is null);
+            _local.Add($"{kind} {guesser}", isKept: guesser is null);
         }
 
-        await AskAsync(
+        await TryCallAsync(
             kind,
             guesser,
             async grain =>
@@ -240,42 +268,46 @@ internal sealed class AttemptCounter(TimeProvider time, IGrainFactory? cluster =
         );
     }
 
-    private async ValueTask<T?> AskAsync<T>(
+    private async ValueTask<T?> TryCallAsync<T>(
         string kind,
         string? guesser,
-        Func<IAttemptCounterGrain, Task<T>> ask,
+        Func<IAttemptCounterGrain, Task<T>> call,
         CancellationToken cancellationToken
     )
     {
+        if (cluster is null)
+        {
+            return default;
+        }
+
         try
         {
-            return cluster is null
-                ? default
-                : await ask(cluster.GetAttemptCounterGrain(kind, guesser)).WaitAsync(Patience, time, cancellationToken);
+            var grain = cluster.GetAttemptCounterGrain(kind, guesser);
+            return await call(grain).WaitAsync(GrainTimeout, time, cancellationToken);
         }
-        catch (Exception failure) when (Outages.Include(failure))
+        catch (Exception exception) when (Outages.Include(exception))
         {
             return default;
         }
     }
 }
 
-/// <summary>Limits on guessing.</summary>
+/// <summary>Registers the <see cref="GuessLimiter"/> and applies it to endpoints.</summary>
 internal static class LimitExtensions
 {
     public static void AddAttemptLimits(this IServiceCollection services)
     {
-        var isAlone = services.Find<ConnectionStringsOptions>().Actors is null;
+        var isSingleNode = services.Find<ConnectionStringsOptions>().Actors is null;
         services.AddSingleton(provider => new AttemptCounter(
             provider.GetRequiredService<TimeProvider>(),
-            isAlone ? null : provider.GetRequiredService<IGrainFactory>()
+            isSingleNode ? null : provider.GetRequiredService<IGrainFactory>()
         ));
         services.AddSingleton<GuessLimiter>();
     }
 
     /// <summary>
-    /// Answers that tell this problem are wrong guesses: they are counted by address, and after too many the caller
-    /// hears only that. What exists is always answered, for all the phones at a door share one address.
+    /// Counts each response with the <paramref name="miss"/> problem as a failed attempt, and replaces it with 429 once
+    /// the limit is reached. Successful requests are never blocked, because all phones at a door share one IP address.
     /// </summary>
     public static TBuilder LimitAttempts<TBuilder>(this TBuilder builder, GuessKind kind, Problem miss)
         where TBuilder : IEndpointConventionBuilder =>
@@ -289,22 +321,26 @@ internal static class LimitExtensions
                     {
                         result = await next(context);
                     }
-                    catch (ProblemException refused) when (refused.Problem == miss)
+                    catch (ProblemException exception) when (exception.Problem == miss)
                     {
-                        result = miss.ToResult(refused.Detail);
+                        result = miss.ToResult(exception.Detail);
                     }
 
-                    return
+                    var isMiss =
                         result is ProblemHttpResult problem
                         && problem.ProblemDetails.Extensions.TryGetValue("code", out var code)
-                        && miss.Code.Equals(code)
-                        && await context.HttpContext.CountFailedAttemptAsync(kind) is { } wait
-                        ? context.HttpContext.TooManyAttempts(wait)
-                        : result;
+                        && miss.Code.Equals(code);
+                    if (isMiss && await context.HttpContext.CountFailedAttemptAsync(kind) is { } wait)
+                    {
+                        return context.HttpContext.TooManyAttempts(wait);
+                    }
+
+                    return result;
                 }
             );
 
-    /// <summary>A wrong guess: how long the caller has to wait when it was one too many, else it is counted.</summary>
+    /// <summary>Counts a failed attempt, unless the caller is already rate-limited.</summary>
+    /// <returns>How long a rate-limited caller must wait, otherwise null.</returns>
     public static async ValueTask<TimeSpan?> CountFailedAttemptAsync(this HttpContext context, GuessKind kind)
     {
         var limiter = context.RequestServices.GetRequiredService<GuessLimiter>();

@@ -2,7 +2,8 @@ using Actors.Api.Demo;
 
 namespace Actors.Api.Meetings;
 
-/// <summary>What staff do with BigBlueButton servers. Those of the settings are only shown and tested; no secret is ever returned.</summary>
+/// <summary>Lets staff list, test, add, change and remove BigBlueButton servers.</summary>
+/// <remarks>Servers from the settings are read-only. Secrets are never returned.</remarks>
 internal sealed class BbbServerService(
     IGrainFactory grains,
     BbbServers servers,
@@ -13,9 +14,9 @@ internal sealed class BbbServerService(
     AuditTrail audit
 )
 {
-    private const int MaxAdded = 100;
+    private const int MaxAddedServers = 100;
 
-    private static readonly Problem s_taken = new(
+    private static readonly Problem s_nameTaken = new(
         "name_taken",
         409,
         "This name is taken or reserved. Choose another.",
@@ -40,7 +41,7 @@ internal sealed class BbbServerService(
         "Des conférences sont en cours sur ce serveur. Suspendez-le, puis retirez-le une fois qu’elles sont terminées."
     );
 
-    /// <summary>The servers as they were last seen; none is asked for this.</summary>
+    /// <summary>Lists the BigBlueButton servers with their cached status, without contacting them.</summary>
     public async Task<ListPage<ListedServer>> ListAsync(
         Caller caller,
         ListQuery query,
@@ -74,51 +75,68 @@ internal sealed class BbbServerService(
         audit.DoAsync(caller, Scopes.Admin, Describe(name, body), async () =>
         {
             var server = Apply(body, new AddedBbbServer(name, Pool: null, new()));
-            if ((await store.ListAsync(cancellationToken)).Count(other => other.Name != name) >= MaxAdded)
+            if ((await store.ListAsync(cancellationToken)).Count(other => other.Name != name) >= MaxAddedServers)
             {
                 throw new ProblemException(s_tooMany);
             }
 
-            return settings.ServersOf(name).Count == 0 && await store.AddAsync(server, cancellationToken)
-                ? name
-                : throw new ProblemException(s_taken);
+            var isReserved = settings.ServersOf(name).Count > 0;
+            if (isReserved || !await store.AddAsync(server, cancellationToken))
+            {
+                throw new ProblemException(s_nameTaken);
+            }
+
+            return name;
         });
 
     public Task ChangeAsync(Caller caller, string name, BbbServerBody body, CancellationToken cancellationToken) =>
         audit.DoAsync(caller, Scopes.Admin, Describe(name, body), async () =>
-            await store.UpdateAsync(Apply(body, await FindAddedAsync(name, cancellationToken)), cancellationToken)
-                ? name
-                : throw new ProblemException(Problem.NotFound)
-        );
+        {
+            var server = Apply(body, await FindAddedAsync(name, cancellationToken));
+            if (!await store.UpdateAsync(server, cancellationToken))
+            {
+                throw new ProblemException(Problem.NotFound);
+            }
+
+            return name;
+        });
 
     public Task RemoveAsync(Caller caller, string name, CancellationToken cancellationToken) =>
         audit.DoAsync(caller, Scopes.Admin, name, async () =>
         {
-            var server = grains.GetBbbServerGrain((await FindAddedAsync(name, cancellationToken)).Name);
-            return (await server.DoubtAsync()).Answers && !(await server.GetRunningAsync()).IsEmpty
-                ? throw new ProblemException(s_inUse)
-                : await store.RemoveAsync(name, cancellationToken);
+            var server = await FindAddedAsync(name, cancellationToken);
+            var grain = grains.GetBbbServerGrain(server.Name);
+            var status = await grain.DoubtAsync();
+            if (status.Answers && !(await grain.GetRunningAsync()).IsEmpty)
+            {
+                throw new ProblemException(s_inUse);
+            }
+
+            return await store.RemoveAsync(name, cancellationToken);
         });
 
     public Task<ServerCheck> TestAsync(Caller caller, string name, CancellationToken cancellationToken) =>
         audit.DoAsync(caller, Scopes.MeetingsManage, name, async () =>
         {
-            if (
-                (await servers.ReadAsync(cancellationToken)).All.GetValueOrDefault(name) is not { Url: not null } server
-            )
+            var serverSet = await servers.ReadAsync(cancellationToken);
+            if (serverSet.All.GetValueOrDefault(name) is not { Url: not null } server)
             {
                 throw new ProblemException(Problem.NotFound);
             }
 
             var test = check.RunAsync(name, server, cancellationToken);
-            // brings the list up to date as well; a doubt may be answered from before a change of the settings
+
+            // Also update the cached status. The probe can return a result from before a settings change, so force a
+            // new poll if it disagrees with the test.
             var grain = grains.GetBbbServerGrain(name);
-            if ((await grain.DoubtAsync()).Answers != (await test).Good)
+            var status = await grain.DoubtAsync();
+            var result = await test;
+            if (status.Answers != result.Good)
             {
                 await grain.RefreshAsync();
             }
 
-            return await test;
+            return result;
         });
 
     private static string Describe(string name, BbbServerBody body) =>
@@ -130,6 +148,7 @@ internal sealed class BbbServerService(
         (await servers.ReadAsync(cancellationToken)).Added.GetValueOrDefault(name)
         ?? throw new ProblemException(settings.Servers.ContainsKey(name) ? s_fromSettings : Problem.NotFound);
 
+    /// <summary>Validates a request body and merges it into a server's current values.</summary>
     private AddedBbbServer Apply(BbbServerBody body, AddedBbbServer server)
     {
         ProblemException.ThrowIfInvalid(body);
@@ -142,37 +161,53 @@ internal sealed class BbbServerService(
             );
         }
 
-        // the simulated server shares its meetings with no real one
-        return pool is not null && settings.Servers.GetValueOrDefault(pool) is { Url: null }
-            ? throw new ProblemException(s_taken)
-            : new(
-                server.Name,
-                pool,
-                new()
-                {
-                    Url = (body.Url is null ? server.Settings.Url : body.Address)
-                        ?? throw Invalid(
-                            "Give an address such as https://bbb.example.org/bigbluebutton/.",
-                            "Indiquez une adresse comme https://bbb.example.org/bigbluebutton/."
-                        ),
-                    Secret = body.Secret
-                        ?? server.Settings.Secret
-                        ?? throw Invalid("Give the server's secret.", "Indiquez le secret du serveur."),
-                    Algorithm = body.Algorithm ?? server.Settings.Algorithm,
-                    Weight = body.Weight ?? server.Settings.Weight,
-                }
+        // A real server cannot be pooled with the simulated demo server.
+        if (pool is not null && settings.Servers.GetValueOrDefault(pool) is { Url: null })
+        {
+            throw new ProblemException(s_nameTaken);
+        }
+
+        var url = body.Url is null ? server.Settings.Url : body.Address;
+        if (url is null)
+        {
+            throw Invalid(
+                "Give an address such as https://bbb.example.org/bigbluebutton/.",
+                "Indiquez une adresse comme https://bbb.example.org/bigbluebutton/."
             );
+        }
+
+        var secret = body.Secret ?? server.Settings.Secret;
+        if (secret is null)
+        {
+            throw Invalid("Give the server's secret.", "Indiquez le secret du serveur.");
+        }
+
+        return new(
+            server.Name,
+            pool,
+            new()
+            {
+                Url = url,
+                Secret = secret,
+                Algorithm = body.Algorithm ?? server.Settings.Algorithm,
+                Weight = body.Weight ?? server.Settings.Weight,
+            }
+        );
 
         static ProblemException Invalid(string english, string french) =>
             new(Problem.Invalid, english) { French = french };
     }
 }
 
-/// <summary>A BigBlueButton server. A new one needs url and secret; in a change, what is left out stays.</summary>
-/// <param name="Url">Its address, usually ending with /bigbluebutton/.</param>
-/// <param name="Secret">What bbb-conf --secret prints.</param>
-/// <param name="Pool">The slug whose meetings it shares; empty for none.</param>
-/// <param name="Weight">How much it carries compared with others of its pool; 0 drains it.</param>
+/// <summary>
+/// The request body for adding or changing a BigBlueButton server. Adding requires <c>url</c> and <c>secret</c>. In a
+/// change, omitted properties keep their values.
+/// </summary>
+/// <param name="Url">The HTTP or HTTPS URL, usually ending with /bigbluebutton/.</param>
+/// <param name="Secret">The shared secret, as printed by bbb-conf --secret.</param>
+/// <param name="Pool">The slug of the pool to join, or an empty string for no pool.</param>
+/// <param name="Weight">The relative capacity within the pool, 0 to 1,000. Weight 0 drains the server.</param>
+/// <param name="Algorithm">The checksum algorithm. The default for a new server is SHA-256.</param>
 public sealed record BbbServerBody(
     [property: StringLength(500)] string? Url = null,
     [property:
@@ -192,9 +227,9 @@ public sealed record BbbServerBody(
             : null;
 }
 
-/// <summary>A BigBlueButton server in the list.</summary>
-/// <param name="Url">Null for the simulated one.</param>
-/// <param name="Slugs">The pools that it is in, or else its own name.</param>
+/// <summary>A row in the list of BigBlueButton servers.</summary>
+/// <param name="Url">The server's URL, or null for the simulated demo server.</param>
+/// <param name="Slugs">The pools that contain the server, or its own name if it is in no pool.</param>
 internal sealed record ListedServer(
     string Name,
     string? Url,

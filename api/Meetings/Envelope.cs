@@ -2,7 +2,10 @@ using Microsoft.AspNetCore.Mvc;
 
 namespace Actors.Api.Meetings;
 
-/// <summary>What these routes answer (seed 003): <c>{"err":0,"data":…}</c>, or <c>{"err":1,"err_class":…,"err_desc":…,"data":null}</c>.</summary>
+/// <summary>
+/// The response format of the <c>/bbb</c> endpoints (protocols/meetings.md): <c>{"err":0,"data":…}</c> on success, and
+/// <c>{"err":1,"err_class":…,"err_desc":…,"data":null}</c> on failure.
+/// </summary>
 internal sealed class Envelope : IErrorShape
 {
     public static IResult Of(object? data) => SnakeJson.Of(new { Err = 0, Data = data });
@@ -10,8 +13,9 @@ internal sealed class Envelope : IErrorShape
     public ValueTask WriteAsync(HttpContext context, ProblemDetails problem)
     {
         var code = problem.Extensions.TryGetValue("code", out var value) ? value as string ?? "error" : "error";
-        // a class's name as the seed's are: IdNotUnique
-        var kind = string.Concat(
+
+        // The protocol uses PascalCase class names, so id_not_unique becomes IdNotUnique.
+        var errorClass = string.Concat(
             code.Split('_', StringSplitOptions.RemoveEmptyEntries)
                 .Select(word => char.ToUpperInvariant(word[0]) + word[1..])
         );
@@ -21,7 +25,7 @@ internal sealed class Envelope : IErrorShape
                 new
                 {
                     Err = 1,
-                    ErrClass = kind,
+                    ErrClass = errorClass,
                     ErrDesc = problem.Detail ?? problem.Title ?? "",
                     Data = (object?)null,
                 }
@@ -31,28 +35,28 @@ internal sealed class Envelope : IErrorShape
 }
 
 /// <summary>
-/// What the routes of meetings and their personal links refuse. The status of what no repetition changes is 200 unless what is
-/// meant is unknown: callers that repeat on HTTP errors stop.
+/// The errors of the meeting and link endpoints. Most permanent errors use HTTP 200, as the protocol requires, so that
+/// clients that retry on HTTP errors stop retrying. Unknown resources use 404.
 /// </summary>
 internal static class MeetingProblems
 {
-    public static readonly Problem Invalid = new("invalid", 200, "The request has values that are not allowed.");
+    public static readonly Problem Invalid = new("invalid", 200, "The request contains invalid values.");
     public static readonly Problem UnknownServer = new(
         "unknown_server",
         404,
-        "The settings know no BigBlueButton server of this name."
+        "No BigBlueButton server or pool with this name is configured."
     );
     public static readonly Problem UnknownMeeting = new("unknown_meeting", 404, "There is no such meeting.");
     public static readonly Problem NotUnique = new(
         "id_not_unique",
         200,
-        "This idempotent_id belongs to a meeting with another name or other parameters; there is no update: make one with another id."
+        "This idempotent_id belongs to a meeting with different content. Meetings cannot be updated, so use a new id."
     );
     public static readonly Problem UnknownLink = new("unknown_link", 404, "The meeting has no such link.");
     public static readonly Problem LinkNotUnique = new(
         "id_not_unique",
         200,
-        "This id belongs to a link with another content; there is no update: revoke it, or make one with another id."
+        "This id belongs to a link with different content. Revoke that link first, or use a new id."
     );
     public static readonly Problem TooManyLinks = new(
         "too_many_links",
@@ -63,19 +67,19 @@ internal static class MeetingProblems
     public static readonly Problem NoEmail = new(
         "no_email",
         200,
-        "The link was made without an email: make one with another id."
+        "The link has no email address. Create a new link that has one."
     );
     public static readonly Problem NeedsConfirmation = new(
         "needs_confirmation",
         409,
-        "This link leads in once: send POST to the same address to use it."
+        "This is a single-use link. Send a POST request to the same URL to use it."
     );
     public static readonly Problem Used = new(
         "used",
         410,
-        "This link led in once, and does no more: ask for a new one."
+        "This single-use link has already been used. Ask for a new one."
     );
-    public static readonly Problem Revoked = new("revoked", 410, "This link was revoked: ask for a new one.");
+    public static readonly Problem Revoked = new("revoked", 410, "This link has been revoked. Ask for a new one.");
     public static readonly Problem TooEarly = new("too_early", 403, "The meeting is not open yet.");
     public static readonly Problem TooLate = new("too_late", 403, "The meeting is closed.");
     public static readonly Problem Unavailable = new(
@@ -87,8 +91,10 @@ internal static class MeetingProblems
     public static readonly Problem ClosedOnly = new(
         "unavailable",
         503,
-        "The meeting is closed, but its server does not answer: if people are still in it, end the conference again later.",
-        "La réunion est close, mais son serveur ne répond pas : s’il reste des participants, terminez la conférence plus tard."
+        "The meeting is closed, but its server does not answer: "
+            + "if people are still in it, end the conference again later.",
+        "La réunion est close, mais son serveur ne répond pas : "
+            + "s’il reste des participants, terminez la conférence plus tard."
     );
     public static readonly Problem Closed = new(
         "closed",
@@ -97,7 +103,7 @@ internal static class MeetingProblems
         "La réunion est close : créez-en une nouvelle."
     );
 
-    /// <summary>A problem of BigBlueButton, under its own name.</summary>
+    /// <summary>Converts a BigBlueButton error to a problem, using its message key as the error code.</summary>
     public static Problem Of(BbbProblem problem) =>
         new(
             problem.Key.Length > 0 ? problem.Key : "refused",

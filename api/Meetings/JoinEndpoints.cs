@@ -2,14 +2,14 @@ using System.Buffers.Text;
 
 namespace Actors.Api.Meetings;
 
-/// <summary>Links by which people come in, and the address by which BigBlueButton says that they have gone.</summary>
+/// <summary>The join links, and the callback that BigBlueButton calls when a conference ends.</summary>
 internal static class JoinEndpoints
 {
-    private const int MaxKey = 64;
-    private const int MaxFullName = 250;
+    private const int MaxKeyLength = 64;
+    private const int MaxFullNameLength = 250;
 
-    /// <summary>Leading somebody in takes as long as a conference server does, and a silo may be lost or leave meanwhile; it can be asked again.</summary>
-    private static readonly TimeSpan s_patience = TimeSpan.FromSeconds(10);
+    /// <summary>How long a join is retried. It must cover a slow BigBlueButton server and the loss of a silo.</summary>
+    private static readonly TimeSpan s_joinTimeout = TimeSpan.FromSeconds(10);
 
     public static void MapJoins(this IEndpointRouteBuilder meetings)
     {
@@ -19,47 +19,48 @@ internal static class JoinEndpoints
                 (HttpContext http, IGrainFactory grains, string slug, string guid, string key) =>
                     JoinAsync(http, grains, guid, MeetingRole.User, key)
             )
-            .Leads()
+            .ProducesJoinResponses()
             .WithName("joinAsUser")
-            .WithSummary("Leads a user into the conference, which is made when need be.");
+            .WithSummary("Redirects a user to the conference, creating it if necessary.");
         meetings
             .MapGet(
                 "{guid}/join/agent/{key}",
                 (HttpContext http, IGrainFactory grains, string slug, string guid, string key) =>
                     JoinAsync(http, grains, guid, MeetingRole.Agent, key)
             )
-            .Leads()
+            .ProducesJoinResponses()
             .WithName("joinAsAgent")
-            .WithSummary("Leads an agent into the conference, which is made when need be.");
+            .WithSummary("Redirects an agent to the conference as a moderator, creating it if necessary.");
         meetings
             .MapGet(
                 "{guid}/join/link/{key}",
                 (HttpContext http, IGrainFactory grains, string slug, string guid, string key) =>
-                    JoinByLinkAsync(http, grains, guid, key, confirms: false)
+                    JoinByLinkAsync(http, grains, guid, key, isConfirmed: false)
             )
-            .Leads()
+            .ProducesJoinResponses()
             .Produces(StatusCodes.Status200OK, contentType: "text/html")
             .ProducesProblem(StatusCodes.Status409Conflict)
             .ProducesProblem(StatusCodes.Status410Gone)
             .WithName("openMeetingLink")
             .WithSummary(
-                "Leads the person of a link into the conference; for a link of one use a page with a button, which posts."
+                "Redirects the holder of a personal link to the conference. "
+                    + "For a single-use link, returns a confirmation page instead."
             );
         meetings
             .MapPost(
                 "{guid}/join/link/{key}",
                 (HttpContext http, IGrainFactory grains, string slug, string guid, string key) =>
-                    JoinByLinkAsync(http, grains, guid, key, confirms: true)
+                    JoinByLinkAsync(http, grains, guid, key, isConfirmed: true)
             )
-            .Leads()
+            .ProducesJoinResponses()
             .Produces(StatusCodes.Status200OK, contentType: "text/html")
             .ProducesProblem(StatusCodes.Status410Gone)
             .WithName("useMeetingLink")
-            .WithSummary("Leads the person of a link into the conference, and uses up a link of one use.");
-        meetings.MapGet("{guid}/ended/{token}", EndedAsync).ExcludeFromDescription();
+            .WithSummary("Joins the conference through a personal link, and consumes the link if it is single-use.");
+        meetings.MapGet("{guid}/ended/{token}", HandleEndedCallbackAsync).ExcludeFromDescription();
     }
 
-    private static RouteHandlerBuilder Leads(this RouteHandlerBuilder join) =>
+    private static RouteHandlerBuilder ProducesJoinResponses(this RouteHandlerBuilder join) =>
         join.Produces(StatusCodes.Status302Found)
             .ProducesProblem(StatusCodes.Status403Forbidden)
             .ProducesProblem(StatusCodes.Status404NotFound)
@@ -72,8 +73,8 @@ internal static class JoinEndpoints
         MeetingRole role,
         string key
     ) =>
-        LeadInAsync(http, grains, guid, key, confirms: false, async meeting =>
-            new(await meeting.JoinAsync(new JoinMeeting(role, key, FullNameOf(http))), Link: null)
+        HandleJoinAsync(http, grains, guid, key, isConfirmed: false, async meeting =>
+            new(await meeting.JoinAsync(new JoinMeeting(role, key, GetFullName(http))), Link: null)
         );
 
     private static Task<IResult> JoinByLinkAsync(
@@ -81,60 +82,63 @@ internal static class JoinEndpoints
         IGrainFactory grains,
         string guid,
         string key,
-        bool confirms
+        bool isConfirmed
     )
     {
+        // Cache the hash across retries, because computing it can set a new cookie.
         string? visitor = null;
-        return LeadInAsync(http, grains, guid, key, confirms, meeting =>
-            meeting.JoinByLinkAsync(new JoinByLink(key, visitor ??= Visitor.Of(http), confirms))
-        );
+        return HandleJoinAsync(http, grains, guid, key, isConfirmed, meeting =>
+        {
+            visitor ??= Visitor.Of(http);
+            return meeting.JoinByLinkAsync(new JoinByLink(key, visitor, isConfirmed));
+        });
     }
 
-    /// <summary>Leads somebody in, or says why not: by a page to browsers, by the envelope to programs.</summary>
-    private static async Task<IResult> LeadInAsync(
+    /// <summary>Redirects to the conference, or returns the error as HTML to browsers and as JSON otherwise.</summary>
+    private static async Task<IResult> HandleJoinAsync(
         HttpContext http,
         IGrainFactory grains,
         string guid,
         string key,
-        bool confirms,
+        bool isConfirmed,
         Func<IMeetingGrain, Task<LinkJoinOutcome>> join
     )
     {
         http.Response.Headers.Vary = "Accept, Accept-Language";
         var page = MeetingPage.For(http);
-        var found = new LinkJoinOutcome(new(MeetingStatus.Unknown), Link: null);
+        var result = new LinkJoinOutcome(new(MeetingStatus.Unknown), Link: null);
         try
         {
-            if (MeetingEndpoints.GuidOf(guid) is { } id && key.Length <= MaxKey)
+            if (MeetingEndpoints.GuidOf(guid) is { } id && key.Length <= MaxKeyLength)
             {
-                found = await Retry.UntilAnsweredAsync(
+                result = await Retry.UntilAnsweredAsync(
                     _ => join(grains.GetMeetingGrain(id)),
-                    s_patience,
+                    s_joinTimeout,
                     http.RequestServices.GetRequiredService<TimeProvider>(),
                     http.RequestAborted
                 );
             }
         }
-        catch (Exception failure) when (page is not null && Outages.Include(failure))
+        catch (Exception exception) when (page is not null && Outages.Include(exception))
         {
             return page.Unavailable();
         }
 
-        var outcome = found.Outcome;
+        var outcome = result.Outcome;
         switch (outcome.Status)
         {
             case MeetingStatus.Done:
-                return confirms && page is not null ? page.LeadIn(outcome.Url!) : Results.Redirect(outcome.Url!);
+                return isConfirmed && page is not null ? page.LeadIn(outcome.Url!) : Results.Redirect(outcome.Url!);
             case MeetingStatus.NeedsConfirmation:
-                return page?.Confirm(found.Link!.Content.Name) ?? MeetingProblems.NeedsConfirmation.ToResult();
+                return page?.Confirm(result.Link!.Content.Name) ?? MeetingProblems.NeedsConfirmation.ToResult();
             case MeetingStatus.Used:
                 return page?.Used() ?? MeetingProblems.Used.ToResult();
             case MeetingStatus.Revoked:
                 return page?.Revoked() ?? MeetingProblems.Revoked.ToResult();
             case MeetingStatus.Unavailable:
                 return page?.Unavailable() ?? MeetingProblems.Unavailable.ToResult(outcome.Problem?.Message);
-            case MeetingStatus.TooEarly when page is not null && found.Link is not null:
-                // there the button appears when the time has come; what stands behind # reaches no server and no log
+            case MeetingStatus.TooEarly when page is not null && result.Link is not null:
+                // The lobby shows the join button at the opening time. The key is in the fragment, which is not logged.
                 return Results.Redirect($"/meeting/{guid}#link={key}");
             case MeetingStatus.TooEarly:
                 return page?.TooEarly(outcome.At!.Value)
@@ -147,43 +151,47 @@ internal static class JoinEndpoints
             case MeetingStatus.NoServer:
                 return page?.Refused() ?? MeetingProblems.UnknownServer.ToResult();
             default:
-                // keys are too long to be guessed; who tries is refused all the same
-                return await http.CountFailedAttemptAsync(GuessKind.Meetings) is { } wait
-                    ? http.TooManyAttempts(wait)
-                    : page?.Unknown() ?? MeetingProblems.UnknownMeeting.ToResult();
+                // Keys are too long to guess, but failed attempts are rate limited anyway.
+                if (await http.CountFailedAttemptAsync(GuessKind.Meetings) is { } wait)
+                {
+                    return http.TooManyAttempts(wait);
+                }
+
+                return page?.Unknown() ?? MeetingProblems.UnknownMeeting.ToResult();
         }
     }
 
-    /// <summary>As whom the visitor wants to come in; BigBlueButton takes no control characters.</summary>
-    private static string? FullNameOf(HttpContext http)
+    /// <summary>Returns the requested display name without control characters, which BigBlueButton rejects.</summary>
+    private static string? GetFullName(HttpContext http)
     {
-        var name = new string([
-            .. http
-                .Request.Query["fullName"]
-                .ToString()
-                .Where(character => !char.IsControl(character))
-                .Take(MaxFullName),
-        ]).Trim();
+        var requested = http.Request.Query["fullName"].ToString();
+        var characters = requested.Where(character => !char.IsControl(character)).Take(MaxFullNameLength);
+        var name = new string([.. characters]).Trim();
         return name.Length == 0 ? null : name;
     }
 
-    private static async Task<IResult> EndedAsync(IGrainFactory grains, string slug, string guid, string token) =>
+    private static async Task<IResult> HandleEndedCallbackAsync(
+        IGrainFactory grains,
+        string slug,
+        string guid,
+        string token
+    ) =>
         MeetingEndpoints.GuidOf(guid) is { } id
-        && token.Length <= MaxKey
+        && token.Length <= MaxKeyLength
         && await grains.GetMeetingGrain(id).EndedAsync(token)
             ? Envelope.Of(data: null)
             : MeetingProblems.UnknownMeeting.ToResult();
 }
 
-/// <summary>Knows a browser again for a few minutes: whose network lost the way in may press the button once more.</summary>
+/// <summary>Identifies a browser by a short-lived cookie, so that it can retry a single-use link.</summary>
 internal static class Visitor
 {
     private const string Cookie = "actors-visitor";
 
-    /// <summary>A cookie of this name is set by this very host over https, or by nobody (RFC 6265bis, 4.1.3.2).</summary>
+    /// <summary>Only this host can set a <c>__Host-</c> cookie, and only over HTTPS (RFC 6265bis, 4.1.3.2).</summary>
     private const string SecureCookie = "__Host-" + Cookie;
 
-    /// <summary>A hash of the browser's cookie, which it gets where it has none, and of the link.</summary>
+    /// <summary>Returns a hash of the cookie and the request path. Sets the cookie if it is missing.</summary>
     public static string Of(HttpContext http)
     {
         var name = http.Request.IsHttps ? SecureCookie : Cookie;
@@ -205,8 +213,7 @@ internal static class Visitor
             );
         }
 
-        return Convert.ToHexStringLower(
-            SHA256.HashData(Encoding.UTF8.GetBytes($"{value} {http.Request.Path}")).AsSpan(0, 8)
-        );
+        var hash = SHA256.HashData(Encoding.UTF8.GetBytes($"{value} {http.Request.Path}"));
+        return Convert.ToHexStringLower(hash.AsSpan(0, 8));
     }
 }

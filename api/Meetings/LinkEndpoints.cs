@@ -2,7 +2,7 @@ using System.Text.Json.Serialization;
 
 namespace Actors.Api.Meetings;
 
-/// <summary>Personal links of a meeting: for whoever organises it.</summary>
+/// <summary>The endpoints with which an organizer manages a meeting's personal links.</summary>
 internal static class LinkEndpoints
 {
     public static void MapLinks(this IEndpointRouteBuilder meetings)
@@ -13,25 +13,25 @@ internal static class LinkEndpoints
             .RequireScope(Scopes.MeetingsWrite)
             .WithExample(MeetingExamples.AddLink, MeetingExamples.Link)
             .WithName("addMeetingLink")
-            .WithSummary("Makes a link for one person, once for an id; with \"invite\": true it goes there by mail.");
+            .WithSummary("Creates a personal link, idempotently by id. With \"invite\": true, also emails it.");
         links
             .MapGet("", ListAsync)
             .RequireScope(Scopes.MeetingsRead)
             .WithExample(answer: MeetingExamples.Links)
             .WithName("listMeetingLinks")
-            .WithSummary("The personal links, revoked ones too while there is room.");
+            .WithSummary("Lists a meeting's personal links, including recently revoked ones.");
         links
             .MapDelete("{id}", RevokeAsync)
             .RequireScope(Scopes.MeetingsWrite)
             .WithExample(answer: MeetingExamples.Link)
             .WithName("revokeMeetingLink")
-            .WithSummary("Revokes a link; whoever was invited by mail is told so.");
+            .WithSummary("Revokes a link and emails a cancellation if an invitation was sent.");
         links
             .MapPost("{id}/invitation", InviteAsync)
             .RequireScope(Scopes.MeetingsWrite)
             .WithExample(answer: MeetingExamples.Link)
             .WithName("inviteToMeeting")
-            .WithSummary("Sends a link's invitation once more; asked again within a minute it is the same mail.");
+            .WithSummary("Resends a link's invitation. Requests within one minute are deduplicated.");
     }
 
     private static async Task<IResult> AddAsync(
@@ -44,19 +44,12 @@ internal static class LinkEndpoints
     {
         try
         {
-            return Answer(
-                await meetings.AddLinkAsync(
-                    caller,
-                    slug,
-                    guid,
-                    await Bodies.BindAsync<LinkBody>(http, LinkBody.MaxBytes)
-                ),
-                caller
-            );
+            var body = await Bodies.BindAsync<LinkBody>(http, LinkBody.MaxBytes);
+            return ToResult(await meetings.AddLinkAsync(caller, slug, guid, body), caller);
         }
-        catch (ProblemException wrong) when (wrong.Problem.Status == StatusCodes.Status400BadRequest)
+        catch (ProblemException exception) when (exception.Problem.Status == StatusCodes.Status400BadRequest)
         {
-            throw new ProblemException(MeetingProblems.Invalid, wrong.Detail);
+            throw new ProblemException(MeetingProblems.Invalid, exception.Detail);
         }
     }
 
@@ -72,7 +65,7 @@ internal static class LinkEndpoints
         string slug,
         string guid,
         string id
-    ) => Answer(await meetings.RevokeLinkAsync(caller, slug, guid, id), caller);
+    ) => ToResult(await meetings.RevokeLinkAsync(caller, slug, guid, id), caller);
 
     private static async Task<IResult> InviteAsync(
         Caller caller,
@@ -80,10 +73,10 @@ internal static class LinkEndpoints
         string slug,
         string guid,
         string id
-    ) => Answer(await meetings.InviteAsync(caller, slug, guid, id), caller);
+    ) => ToResult(await meetings.InviteAsync(caller, slug, guid, id), caller);
 
-    private static IResult Answer((MeetingInfo Meeting, LinkInfo Link) done, Caller caller) =>
-        Envelope.Of(Describe(done.Link, done.Meeting, caller.Site));
+    private static IResult ToResult((MeetingInfo Meeting, LinkInfo Link) result, Caller caller) =>
+        Envelope.Of(Describe(result.Link, result.Meeting, caller.Site));
 
     private static object Describe(LinkInfo link, MeetingInfo meeting, string address) =>
         new
@@ -106,15 +99,17 @@ internal static class LinkEndpoints
         };
 }
 
-/// <summary>A personal link to make, as its caller writes it.</summary>
-/// <param name="Id">The caller's own id of it.</param>
-/// <param name="User">The user whose devices are notified.</param>
-/// <param name="Role"><c>user</c> or <c>agent</c>.</param>
-/// <param name="Use"><c>multi</c> or <c>single</c>.</param>
-/// <param name="Locale"><c>fr</c> or <c>en</c>.</param>
-/// <param name="NotBefore">From when on it leads in.</param>
-/// <param name="NotAfter">Until when.</param>
-/// <param name="Invite">Whether it is sent by mail.</param>
+/// <summary>The request body for creating a personal link.</summary>
+/// <param name="Id">The caller's ID for the link, which makes the request idempotent.</param>
+/// <param name="Name">The participant's display name.</param>
+/// <param name="Email">The recipient of the invitation. Required if <c>invite</c> is true.</param>
+/// <param name="User">The user who receives a push reminder before the meeting.</param>
+/// <param name="Role"><c>user</c> (the default) or <c>agent</c>, who joins as a moderator.</param>
+/// <param name="Use"><c>multi</c> (the default) or <c>single</c> for a link that works only once.</param>
+/// <param name="Locale">The language of the invitation: <c>fr</c> (the default) or <c>en</c>.</param>
+/// <param name="NotBefore">When the link becomes valid.</param>
+/// <param name="NotAfter">When the link expires.</param>
+/// <param name="Invite">Whether to email an invitation.</param>
 internal sealed record LinkBody(
     [property:
         JsonConverter(typeof(TrimmedConverter)),
@@ -149,10 +144,12 @@ internal sealed record LinkBody(
 
     public IEnumerable<ValidationResult> Validate(ValidationContext validationContext)
     {
-        if (Given(Email) is { } email ? !MailAddresses.IsValid(email) : Invite is true)
+        var email = NullIfEmpty(Email);
+        var isEmailValid = email is null ? Invite is not true : MailAddresses.IsValid(email);
+        if (!isEmailValid)
         {
             yield return new ValidationResult(
-                "email must be one mail address, such as ada@example.org; invite needs one."
+                "email must be a single email address, such as ada@example.org. It is required if invite is true."
             );
         }
 
@@ -167,19 +164,19 @@ internal sealed record LinkBody(
             Id,
             Role is "agent" ? MeetingRole.Agent : MeetingRole.User,
             Name,
-            Given(Email),
-            Given(User),
+            NullIfEmpty(Email),
+            NullIfEmpty(User),
             Use is "single",
             NotBefore,
             NotAfter,
             Locale ?? "fr"
         );
 
-    /// <summary>An empty field of a form is none.</summary>
-    private static string? Given(string? text) => string.IsNullOrEmpty(text) ? null : text;
+    /// <summary>Treats an empty form field as missing.</summary>
+    private static string? NullIfEmpty(string? text) => string.IsNullOrEmpty(text) ? null : text;
 }
 
-/// <summary>Texts of forms, without the blanks around them.</summary>
+/// <summary>Trims leading and trailing white space when reading JSON strings.</summary>
 internal sealed class TrimmedConverter : JsonConverter<string>
 {
     public override string? Read(ref Utf8JsonReader reader, Type typeToConvert, JsonSerializerOptions options) =>

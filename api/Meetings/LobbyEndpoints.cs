@@ -2,30 +2,30 @@ using Microsoft.AspNetCore.Http.Features;
 
 namespace Actors.Api.Meetings;
 
-/// <summary>The page of a meeting, for whoever has its guid.</summary>
+/// <summary>The lobby page of a meeting and its data endpoint. The meeting's GUID is the only credential.</summary>
 internal static class LobbyEndpoints
 {
     public static readonly Problem UnknownMeeting = new("meeting_unknown", 404, "There is no such meeting.");
 
     private const string LinkHeader = "X-Meeting-Link";
-    private const int MaxKey = 64;
-    private static readonly Problem UnknownLink = new("link_unknown", 404, "This link leads to no meeting.");
+    private const int MaxKeyLength = 64;
+    private static readonly Problem UnknownLink = new("link_unknown", 404, "This meeting link is not valid.");
     private static readonly Problem UsedLink = new(
         "link_used",
         410,
-        "This link has been used; ask whoever sent it for a new one."
+        "This link has already been used. Ask the organizer for a new one."
     );
     private static readonly Problem RevokedLink = new(
         "link_revoked",
         410,
-        "This link was withdrawn; ask whoever sent it."
+        "This link has been revoked. Contact the organizer."
     );
 
     public static void MapLobby(this IEndpointRouteBuilder app)
     {
         app.MapGet("/api/meetings/{guid}", GetAsync)
             .WithName("getLobby")
-            .WithSummary("A meeting as its visitors see it.")
+            .WithSummary("Returns the data shown on a meeting's lobby page.")
             .Produces<LobbyBody>()
             .ProducesProblem(StatusCodes.Status404NotFound)
             .ProducesProblem(StatusCodes.Status410Gone);
@@ -49,42 +49,50 @@ internal static class LobbyEndpoints
             return UnknownMeeting.ToResult();
         }
 
-        // in a header: addresses are written into logs
+        // The key is sent in a header because URLs end up in logs.
         if (http.Request.Headers[LinkHeader].ToString() is not { Length: > 0 } key)
         {
             return Results.Ok(LobbyBody.Of(meeting, presence, address.Of(http.Request), time.GetUtcNow(), http.Zone()));
         }
 
-        if (key.Length > MaxKey || await grains.GetMeetingGrain(id).FindLinkAsync(key) is not { } link)
+        if (key.Length > MaxKeyLength || await grains.GetMeetingGrain(id).FindLinkAsync(key) is not { } link)
         {
             return await http.CountFailedAttemptAsync(GuessKind.Meetings) is { } wait
                 ? http.TooManyAttempts(wait)
                 : UnknownLink.ToResult();
         }
 
-        return link.Revoked is not null ? RevokedLink.ToResult()
-            : link.Content.IsSingle && link.FirstUsed is not null ? UsedLink.ToResult()
-            : Results.Ok(
-                LobbyBody.Of(meeting, presence, address.Of(http.Request), time.GetUtcNow(), http.Zone(), link)
-            );
+        if (link.Revoked is not null)
+        {
+            return RevokedLink.ToResult();
+        }
+
+        if (link.Content.IsSingle && link.FirstUsed is not null)
+        {
+            return UsedLink.ToResult();
+        }
+
+        return Results.Ok(
+            LobbyBody.Of(meeting, presence, address.Of(http.Request), time.GetUtcNow(), http.Zone(), link)
+        );
     }
 }
 
-/// <summary>A meeting as its visitors see it.</summary>
-/// <param name="Id">Its guid.</param>
-/// <param name="Start">When it begins, or null.</param>
-/// <param name="Duration">How many minutes it takes, or null.</param>
-/// <param name="Place">Where else it is, or null.</param>
-/// <param name="Prepare">What to have at hand.</param>
-/// <param name="Opens">When the button appears, or null when it is there always.</param>
-/// <param name="Closes">When the links end, or null.</param>
-/// <param name="Over">Whether it has taken place, or its time is over.</param>
-/// <param name="Running">Whether somebody is in it.</param>
-/// <param name="AsksName">Whether visitors say as whom they come in.</param>
-/// <param name="JoinUrl">The users' link, or the visitor's own.</param>
-/// <param name="Person">As whom the visitor comes in, when his link is his own; else null.</param>
-/// <param name="OpensStrictly">Whether the visitor has to wait for <paramref name="Opens"/> though somebody is in it already.</param>
-/// <param name="Now">The server's clock.</param>
+/// <summary>The data shown on a meeting's lobby page.</summary>
+/// <param name="Id">The meeting's GUID.</param>
+/// <param name="Start">The planned start, or null.</param>
+/// <param name="Duration">The planned duration in minutes, or null.</param>
+/// <param name="Place">The physical location, or null.</param>
+/// <param name="Prepare">What participants should have ready, such as documents.</param>
+/// <param name="Opens">When the join button appears, or null if it is always shown.</param>
+/// <param name="Closes">When the link expires, or null if it does not.</param>
+/// <param name="Over">Whether the meeting has taken place, has expired or is closed.</param>
+/// <param name="Running">Whether the conference is running.</param>
+/// <param name="AsksName">Whether the page must prompt for a display name.</param>
+/// <param name="JoinUrl">The visitor's personal join URL, or else the shared join URL for users.</param>
+/// <param name="Person">The display name on the visitor's personal link, or null without a personal link.</param>
+/// <param name="OpensStrictly">Whether the opening time applies even if the conference is already running.</param>
+/// <param name="Now">The current time according to the API process.</param>
 public sealed record LobbyBody(
     Guid Id,
     string Name,
@@ -104,11 +112,12 @@ public sealed record LobbyBody(
     DateTimeOffset Now
 )
 {
-    /// <summary>How long before the beginning people may come in when nobody said.</summary>
-    private static readonly TimeSpan Early = TimeSpan.FromMinutes(10);
+    /// <summary>How long before the start the join button appears if no opening time is set.</summary>
+    private static readonly TimeSpan DefaultEarlyEntry = TimeSpan.FromMinutes(10);
 
-    /// <param name="address">The beginning of our addresses, without a slash at the end.</param>
-    /// <param name="link">The visitor's own link, or null.</param>
+    /// <summary>Creates the lobby data for one visitor.</summary>
+    /// <param name="address">The public base URL of this service, without a trailing slash.</param>
+    /// <param name="link">The visitor's personal link, or null.</param>
     internal static LobbyBody Of(
         MeetingInfo meeting,
         MeetingPresence presence,
@@ -121,6 +130,12 @@ public sealed record LobbyBody(
         var content = meeting.Content with { NotAfter = meeting.Closed ?? meeting.Content.NotAfter };
         var plan = MeetingPlan.Of(content.Metadata, zone);
         var url = meeting.UrlAt(address);
+        var closes = link?.Content.NotAfter;
+        if (closes is null || content.NotAfter < closes)
+        {
+            closes = content.NotAfter;
+        }
+
         return new LobbyBody(
             meeting.Id,
             content.Name,
@@ -128,8 +143,8 @@ public sealed record LobbyBody(
             plan.Minutes,
             plan.Place,
             plan.Prepare,
-            OpensOf(content, plan.Start, link?.Content),
-            link?.Content.NotAfter is { } end && !(content.NotAfter < end) ? end : content.NotAfter,
+            GetOpeningTime(content, plan.Start, link?.Content),
+            closes,
             meeting.Closed is not null || IsOver(meeting, presence, plan, now),
             presence.Running,
             presence.Participants,
@@ -141,28 +156,47 @@ public sealed record LobbyBody(
         );
     }
 
-    /// <summary>Agents are not bound by the meeting's opening; and a link's own time says more than that people come a little early.</summary>
-    private static DateTimeOffset? OpensOf(MeetingContent meeting, DateTimeOffset? start, LinkContent? link) =>
-        link is { Role: MeetingRole.Agent } ? link.NotBefore
-        : link?.NotBefore is { } own
-            ? meeting.NotBefore > own ? meeting.NotBefore
-                : own
-        : meeting.NotBefore ?? start - Early;
+    /// <summary>Returns when the join button appears, or null if it is always shown.</summary>
+    private static DateTimeOffset? GetOpeningTime(MeetingContent meeting, DateTimeOffset? start, LinkContent? link)
+    {
+        // The meeting's opening time does not apply to agents.
+        if (link is { Role: MeetingRole.Agent })
+        {
+            return link.NotBefore;
+        }
 
-    /// <summary>The time of its links is over, or somebody was in it and its planned end has passed.</summary>
-    private static bool IsOver(MeetingInfo meeting, MeetingPresence presence, MeetingPlan plan, DateTimeOffset now) =>
-        !presence.Running
-        && (
-            now > meeting.Content.NotAfter
-            || (
-                meeting.LastTimeRunning is not null
-                && plan.Minutes is { } minutes
-                && now > plan.Start?.AddMinutes(minutes)
-            )
-        );
+        // A link's own opening time replaces the default early entry.
+        if (link?.NotBefore is { } linkOpens)
+        {
+            return meeting.NotBefore > linkOpens ? meeting.NotBefore : linkOpens;
+        }
+
+        return meeting.NotBefore ?? start - DefaultEarlyEntry;
+    }
+
+    /// <summary>Returns whether an idle meeting has expired, or has taken place and is past its planned end.</summary>
+    private static bool IsOver(MeetingInfo meeting, MeetingPresence presence, MeetingPlan plan, DateTimeOffset now)
+    {
+        if (presence.Running)
+        {
+            return false;
+        }
+
+        if (now > meeting.Content.NotAfter)
+        {
+            return true;
+        }
+
+        return meeting.LastTimeRunning is not null
+            && plan.Minutes is { } minutes
+            && now > plan.Start?.AddMinutes(minutes);
+    }
 }
 
-/// <summary>Pages of people who wait: <c>State({running,participants,opens,closes,over})</c> at once and whenever it changes (protocols/hubs.md).</summary>
+/// <summary>
+/// The SignalR hub for lobby pages. It sends <c>State({running,participants,opens,closes,over})</c> on connection and
+/// after every change (protocols/hubs.md).
+/// </summary>
 internal sealed class MeetingsHub(
     PushGroups groups,
     IGrainFactory grains,
@@ -172,10 +206,8 @@ internal sealed class MeetingsHub(
 {
     public override async Task OnConnectedAsync()
     {
-        var meeting = MeetingEndpoints.GuidOf(Context.GetHttpContext()?.Request.Query["guid"].ToString() ?? "")
-            is { } guid
-            ? grains.GetMeetingGrain(guid)
-            : null;
+        var guid = Context.GetHttpContext()?.Request.Query["guid"].ToString() ?? "";
+        var meeting = MeetingEndpoints.GuidOf(guid) is { } id ? grains.GetMeetingGrain(id) : null;
         if (meeting is null || await meeting.GetAsync() is null)
         {
             throw HubProblems.Refuse(LobbyEndpoints.UnknownMeeting);
@@ -191,7 +223,7 @@ internal sealed class MeetingsHub(
     public override Task OnDisconnectedAsync(Exception? exception) => groups.LeaveAsync(Context.ConnectionId);
 }
 
-/// <summary>Always how things stand, so that nothing can be missed.</summary>
+/// <summary>Converts presence pushes to hub messages. Each has the full state, so a missed one does no harm.</summary>
 internal sealed class LobbyPushes(IMeetingGrain meeting, TimeProvider time, TimeZoneInfo zone) : IPushWriter
 {
     public SerializedHubMessage? Missed => null;

@@ -3,10 +3,13 @@ using System.Text.Json.Serialization;
 
 namespace Actors.Api.Meetings;
 
-/// <summary>A meeting to make, as its caller writes it: nested, or flattened with slashes (<c>"create_parameters/logoutURL"</c>).</summary>
+/// <summary>
+/// The request body for creating a meeting. Nested properties can also be flattened with slashes, as in
+/// <c>"create_parameters/logoutURL"</c>. <see cref="MeetingContent"/> describes the values.
+/// </summary>
 internal sealed record MeetingBody(
     [property: Display(Name = "name"), Required(ErrorMessage = "{0} is missing.")]
-    [property: StringLength(MeetingBody.MaxText, MinimumLength = 1, ErrorMessage = MeetingBody.TextWords)]
+    [property: StringLength(MeetingBody.MaxTextLength, MinimumLength = 1, ErrorMessage = MeetingBody.LengthMessage)]
     [property: RegularExpression(Patterns.Line, ErrorMessage = Patterns.LineWords)]
         string? Name = null,
     JsonElement IdempotentId = default,
@@ -15,13 +18,13 @@ internal sealed record MeetingBody(
     Dictionary<string, JsonElement>? JoinAgentParameters = null,
     [property:
         Display(Name = "user_full_name"),
-        StringLength(MeetingBody.MaxText, ErrorMessage = MeetingBody.TextWords)
+        StringLength(MeetingBody.MaxTextLength, ErrorMessage = MeetingBody.LengthMessage)
     ]
     [property: RegularExpression(Patterns.Line, ErrorMessage = Patterns.LineWords)]
         string? UserFullName = null,
     [property:
         Display(Name = "agent_full_name"),
-        StringLength(MeetingBody.MaxText, ErrorMessage = MeetingBody.TextWords)
+        StringLength(MeetingBody.MaxTextLength, ErrorMessage = MeetingBody.LengthMessage)
     ]
     [property: RegularExpression(Patterns.Line, ErrorMessage = Patterns.LineWords)]
         string? AgentFullName = null,
@@ -32,15 +35,15 @@ internal sealed record MeetingBody(
 {
     public const int MaxBytes = 64 << 10;
 
-    private const int MaxText = 250;
+    private const int MaxTextLength = 250;
     private const int MaxParameters = 100;
     private const int MaxMetadataBytes = 16 << 10;
-    private const string TextWords = "{0} must be a text of {2} to {1} characters.";
+    private const string LengthMessage = "{0} must be a string of {2} to {1} characters.";
 
-    /// <summary>Web servers take addresses of 8 KiB; the rest is for our own parameters.</summary>
+    /// <summary>Web servers accept URLs of up to 8 KiB. The remainder is left for the reserved parameters.</summary>
     private const int MaxQueryLength = 7_000;
 
-    /// <summary>What only we may say, in a call or in a join.</summary>
+    /// <summary>The create and join parameters that this service controls. A caller's values are ignored.</summary>
     private static readonly ImmutableHashSet<string> s_reserved = ImmutableHashSet.Create(
         StringComparer.OrdinalIgnoreCase,
         "meetingID",
@@ -58,53 +61,56 @@ internal sealed record MeetingBody(
 
     private static readonly JsonSerializerOptions s_options = new(Bodies.Snake) { MaxDepth = 64 };
 
-    /// <exception cref="ProblemException">It has values that are not allowed.</exception>
-    /// <exception cref="JsonException">A member is of another type.</exception>
+    /// <summary>Validates a request body and converts it to the normalized content of a meeting.</summary>
+    /// <exception cref="ProblemException">A value is invalid.</exception>
+    /// <exception cref="JsonException">A property has the wrong type.</exception>
     public static MeetingContent Read(string slug, JsonObject body, TimeZoneInfo zone)
     {
-        var read = Unflatten(body).Deserialize<MeetingBody>(s_options.In(zone))!;
-        return Bodies.WrongOf(read) is { } wrong
-            ? throw new ProblemException(MeetingProblems.Invalid, wrong)
-            : new MeetingContent(
-                slug,
-                TextOf(read.IdempotentId)!,
-                read.Name!,
-                Parameters(read.CreateParameters),
-                Parameters(read.JoinUserParameters),
-                Parameters(read.JoinAgentParameters),
-                NullIfBlank(read.UserFullName),
-                NullIfBlank(read.AgentFullName),
-                TextOf(read.Metadata),
-                read.NotBefore,
-                read.NotAfter
-            );
+        var parsed = Unflatten(body).Deserialize<MeetingBody>(s_options.In(zone))!;
+        if (Bodies.WrongOf(parsed) is { } error)
+        {
+            throw new ProblemException(MeetingProblems.Invalid, error);
+        }
+
+        return new MeetingContent(
+            slug,
+            ToText(parsed.IdempotentId)!,
+            parsed.Name!,
+            ToParameters(parsed.CreateParameters),
+            ToParameters(parsed.JoinUserParameters),
+            ToParameters(parsed.JoinAgentParameters),
+            NullIfBlank(parsed.UserFullName),
+            NullIfBlank(parsed.AgentFullName),
+            ToText(parsed.Metadata),
+            parsed.NotBefore,
+            parsed.NotAfter
+        );
     }
 
     public IEnumerable<ValidationResult> Validate(ValidationContext validationContext)
     {
-        if (TextOf(IdempotentId) is not { Length: > 0 and <= MaxText } id || id.Any(char.IsControl))
+        if (ToText(IdempotentId) is not { Length: > 0 and <= MaxTextLength } id || id.Any(char.IsControl))
         {
-            yield return new($"idempotent_id must be a text of 1 to {MaxText} characters in one line.");
+            yield return new($"idempotent_id must be a string of 1 to {MaxTextLength} characters on a single line.");
         }
 
-        foreach (
-            var (name, parameters) in new[]
-            {
-                ("create_parameters", CreateParameters),
-                ("join_user_parameters", JoinUserParameters),
-                ("join_agent_parameters", JoinAgentParameters),
-            }
-        )
+        var parameterSets = new[]
         {
-            foreach (var problem in ProblemsOf(name, parameters ?? []))
+            ("create_parameters", CreateParameters),
+            ("join_user_parameters", JoinUserParameters),
+            ("join_agent_parameters", JoinAgentParameters),
+        };
+        foreach (var (name, parameters) in parameterSets)
+        {
+            foreach (var problem in ValidateParameters(name, parameters ?? []))
             {
                 yield return new(problem);
             }
         }
 
-        if (Encoding.UTF8.GetByteCount(TextOf(Metadata)) > MaxMetadataBytes)
+        if (Encoding.UTF8.GetByteCount(ToText(Metadata)) > MaxMetadataBytes)
         {
-            yield return new($"metadata must be {MaxMetadataBytes} bytes at most.");
+            yield return new($"metadata must not exceed {MaxMetadataBytes} bytes.");
         }
 
         if (NotBefore > NotAfter)
@@ -113,35 +119,37 @@ internal sealed record MeetingBody(
         }
     }
 
-    /// <summary>Members with slashes in their names become nested ones; what is nested already stays.</summary>
+    /// <summary>Expands property names that contain slashes into nested objects, merging with existing ones.</summary>
     private static JsonObject Unflatten(JsonObject body)
     {
-        var whole = new JsonObject();
+        var nested = new JsonObject();
         foreach (var (name, value) in body)
         {
-            Put(whole, name.Split('/'), value);
+            Put(nested, name.Split('/'), value);
         }
 
-        return whole;
+        return nested;
     }
 
     private static void Put(JsonObject target, ReadOnlySpan<string> path, JsonNode? value)
     {
-        var (name, there) = (path[0], target[path[0]] as JsonObject);
+        var name = path[0];
+        var child = target[name] as JsonObject;
         if (path.Length > 1)
         {
-            if (there is null)
+            if (child is null)
             {
-                target[name] = there = [];
+                child = [];
+                target[name] = child;
             }
 
-            Put(there, path[1..], value);
+            Put(child, path[1..], value);
         }
-        else if (there is not null && value is JsonObject more)
+        else if (child is not null && value is JsonObject properties)
         {
-            foreach (var (inner, item) in more)
+            foreach (var (propertyName, propertyValue) in properties)
             {
-                Put(there, [inner], item);
+                Put(child, [propertyName], propertyValue);
             }
         }
         else
@@ -150,53 +158,62 @@ internal sealed record MeetingBody(
         }
     }
 
-    private static ImmutableArray<MeetingParameter> Parameters(Dictionary<string, JsonElement>? given) =>
+    private static ImmutableArray<MeetingParameter> ToParameters(Dictionary<string, JsonElement>? members) =>
         [
-            .. (given ?? [])
-                .Where(IsPassedOn)
-                .Select(static member => new MeetingParameter(member.Key, TextOf(member.Value) ?? ""))
+            .. (members ?? [])
+                .Where(IsForwarded)
+                .Select(static member => new MeetingParameter(member.Key, ToText(member.Value) ?? ""))
                 .OrderBy(static parameter => parameter.Name, StringComparer.Ordinal),
         ];
 
-    private static bool IsPassedOn(KeyValuePair<string, JsonElement> member) =>
+    private static bool IsForwarded(KeyValuePair<string, JsonElement> member) =>
         !s_reserved.Contains(member.Key) && member.Value.ValueKind is not JsonValueKind.Null;
 
-    private static IEnumerable<string> ProblemsOf(string name, Dictionary<string, JsonElement> given)
+    private static IEnumerable<string> ValidateParameters(string name, Dictionary<string, JsonElement> members)
     {
-        if (given.Count > MaxParameters)
+        if (members.Count > MaxParameters)
         {
-            return [$"{name} must have {MaxParameters} members at most."];
+            return [$"{name} must not have more than {MaxParameters} properties."];
         }
 
-        var parameters = Parameters(given);
-        if (BbbQuery.Write(parameters).Length is > MaxQueryLength and var length)
+        var parameters = ToParameters(members);
+        var length = BbbQuery.Write(parameters).Length;
+        if (length > MaxQueryLength)
         {
             var longest = parameters.MaxBy(static parameter => BbbQuery.Write([parameter]).Length)!.Name;
             return
             [
-                $"{name}.{longest} is too long for an address: URL-encoded, {name} has {length} characters of {MaxQueryLength} at most.",
+                $"{name}.{longest} is too long. When URL-encoded, {name} has {length} characters, "
+                    + $"but the limit is {MaxQueryLength}.",
             ];
         }
 
-        return given
-            .Where(IsPassedOn)
-            .Select(member =>
-                TextOf(member.Value) switch
-                {
-                    _ when member.Key.Length == 0 || member.Key.Any(char.IsControl) =>
-                        $"{name} has a name that is empty or has a control character.",
-                    null => $"{name}.{member.Key} must be a text, a number or a boolean.",
-                    var text
-                        when text.Any(static character => char.IsControl(character) && !char.IsWhiteSpace(character)) =>
-                        $"{name}.{member.Key} has a control character other than a line break or a tab.",
-                    _ => null,
-                }
-            )
-            .OfType<string>();
+        return members.Where(IsForwarded).Select(member => ValidateParameter(name, member)).OfType<string>();
     }
 
-    /// <summary>A text, a number or a boolean as text; null for anything else.</summary>
-    private static string? TextOf(JsonElement value) =>
+    private static string? ValidateParameter(string name, KeyValuePair<string, JsonElement> member)
+    {
+        var text = ToText(member.Value);
+        if (member.Key.Length == 0 || member.Key.Any(char.IsControl))
+        {
+            return $"{name} has a name that is empty or has a control character.";
+        }
+
+        if (text is null)
+        {
+            return $"{name}.{member.Key} must be a string, a number or a boolean.";
+        }
+
+        if (text.Any(static character => char.IsControl(character) && !char.IsWhiteSpace(character)))
+        {
+            return $"{name}.{member.Key} has a control character other than a line break or a tab.";
+        }
+
+        return null;
+    }
+
+    /// <summary>Converts a JSON string, number or Boolean to text. Returns null for any other kind of value.</summary>
+    private static string? ToText(JsonElement value) =>
         value.ValueKind switch
         {
             JsonValueKind.String => value.GetString(),
@@ -204,12 +221,12 @@ internal sealed record MeetingBody(
             _ => null,
         };
 
-    private static string TextOf(JsonObject? metadata) => Sort(metadata)?.ToJsonString(SnakeJson.Options) ?? "{}";
+    private static string ToText(JsonObject? metadata) => Sort(metadata)?.ToJsonString(SnakeJson.Options) ?? "{}";
 
-    /// <summary>An empty field of a form is none.</summary>
+    /// <summary>Treats a blank form field as missing.</summary>
     private static string? NullIfBlank(string? text) => string.IsNullOrWhiteSpace(text) ? null : text;
 
-    /// <summary>The same content in another order is the same content.</summary>
+    /// <summary>Sorts properties recursively, so that their order does not affect the idempotency check.</summary>
     private static JsonNode? Sort(JsonNode? node) =>
         node switch
         {

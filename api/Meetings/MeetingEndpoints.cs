@@ -3,7 +3,7 @@ using System.Text.Json.Serialization;
 
 namespace Actors.Api.Meetings;
 
-/// <summary>Making, reading and ending a meeting.</summary>
+/// <summary>The endpoints for creating, reading and ending a meeting.</summary>
 internal static class MeetingEndpoints
 {
     private static readonly JsonDocumentOptions s_options = new() { MaxDepth = 16 };
@@ -16,26 +16,26 @@ internal static class MeetingEndpoints
             .WithName("createMeeting")
             .WithExample(MeetingExamples.Create, MeetingExamples.Meeting)
             .ProducesProblem(StatusCodes.Status404NotFound)
-            .WithSummary("Makes a meeting, once for an idempotent_id; the same content again is the same meeting.");
+            .WithSummary("Creates a meeting. Repeating the request with the same idempotent_id returns that meeting.");
         meetings
             .MapGet("{guid}", GetAsync)
             .WithName("getMeeting")
             .WithExample(answer: MeetingExamples.Meeting)
             .ProducesProblem(StatusCodes.Status404NotFound)
-            .WithSummary("A meeting; without the scope meetings.read without what participants may not know.");
+            .WithSummary("Returns a meeting. The agent link and the passwords require the meetings.read scope.");
         meetings
             .MapGet("{guid}/is-running", IsRunningAsync)
             .WithName("isMeetingRunning")
             .WithExample(answer: MeetingExamples.Running)
             .ProducesProblem(StatusCodes.Status404NotFound)
-            .WithSummary("Whether somebody is in it, from memory.");
+            .WithSummary("Returns whether the conference is running, from cached data.");
         meetings
             .MapGet("{guid}/attendance", GetAttendanceAsync)
             .RequireScope(Scopes.MeetingsManage)
             .WithName("getMeetingAttendance")
             .WithExample(answer: MeetingExamples.Attendance)
             .ProducesProblem(StatusCodes.Status404NotFound)
-            .WithSummary("Who is in it, by name, and what became of the invitations by mail.");
+            .WithSummary("Returns the current attendees and the delivery status of the email invitations.");
         meetings
             .MapPost("{guid}/end", EndAsync)
             .RequireScope(Scopes.MeetingsWrite)
@@ -43,11 +43,12 @@ internal static class MeetingEndpoints
             .WithExample(answer: MeetingExamples.Ended)
             .ProducesProblem(StatusCodes.Status404NotFound)
             .WithSummary(
-                "Ends the conference for everybody. With close=true no link leads in any more, and appointments ahead are cancelled."
+                "Ends the conference for all participants. "
+                    + "With close=true, also disables all links and cancels upcoming invitations."
             );
     }
 
-    /// <summary>A guid as it is written in our addresses; anything else leads nowhere.</summary>
+    /// <summary>Parses a GUID in the hyphenated format used in meeting URLs. Returns null for anything else.</summary>
     public static Guid? GuidOf(string text) => Guid.TryParseExact(text, "D", out var guid) ? guid : null;
 
     private static async Task<IResult> CreateAsync(
@@ -61,38 +62,32 @@ internal static class MeetingEndpoints
         {
             try
             {
-                return
-                    JsonNode.Parse(
-                        JsonDocument.Parse(body, s_options).RootElement.GetRawText(),
-                        documentOptions: s_options
-                    )
-                        is JsonObject whole
-                    ? MeetingBody.Read(slug, whole, http.Zone())
-                    : throw new ProblemException(MeetingProblems.Invalid, "The body is no object.");
+                var json = JsonDocument.Parse(body, s_options).RootElement.GetRawText();
+                if (JsonNode.Parse(json, documentOptions: s_options) is not JsonObject root)
+                {
+                    throw new ProblemException(MeetingProblems.Invalid, "The body must be a JSON object.");
+                }
+
+                return MeetingBody.Read(slug, root, http.Zone());
             }
-            catch (Exception failure) when (failure is JsonException or InvalidOperationException or ArgumentException)
+            catch (Exception exception)
+                when (exception is JsonException or InvalidOperationException or ArgumentException)
             {
-                // no JSON, a member twice or of another type, or a text with half a surrogate pair
+                // Covers invalid JSON, duplicate properties, values of the wrong type and unpaired surrogates.
                 throw new ProblemException(
                     MeetingProblems.Invalid,
-                    JsonFaults.Of(failure as JsonException) ?? "The body is no JSON."
+                    JsonFaults.Of(exception as JsonException) ?? "The body is not valid JSON."
                 );
             }
         });
-        return Envelope.Of(
-            MeetingAnswer.Of(
-                await meetings.CreateAsync(caller, content, http.RequestAborted),
-                caller.Site,
-                isWhole: true
-            )
-        );
+        var meeting = await meetings.CreateAsync(caller, content, http.RequestAborted);
+        return Envelope.Of(MeetingAnswer.Of(meeting, caller.Site, isWhole: true));
     }
 
     private static async Task<IResult> GetAsync(Caller caller, MeetingService meetings, string slug, string guid)
     {
-        return Envelope.Of(
-            MeetingAnswer.Of(await meetings.GetAsync(slug, guid), caller.Site, caller.HasScope(Scopes.MeetingsRead))
-        );
+        var meeting = await meetings.GetAsync(slug, guid);
+        return Envelope.Of(MeetingAnswer.Of(meeting, caller.Site, caller.HasScope(Scopes.MeetingsRead)));
     }
 
     private static async Task<IResult> GetAttendanceAsync(
@@ -103,8 +98,8 @@ internal static class MeetingEndpoints
         string guid
     )
     {
-        var found = await meetings.GetAttendanceAsync(caller, slug, guid, http.RequestAborted);
-        var invitations = found.Invitations.Select(mail => new
+        var attendance = await meetings.GetAttendanceAsync(caller, slug, guid, http.RequestAborted);
+        var invitations = attendance.Invitations.Select(mail => new
         {
             mail.Email,
             State = $"{mail.State}".ToLowerInvariant(),
@@ -113,9 +108,9 @@ internal static class MeetingEndpoints
         return Envelope.Of(
             new
             {
-                found.Server,
-                found.ServerAnswers,
-                found.Attendees,
+                attendance.Server,
+                attendance.ServerAnswers,
+                attendance.Attendees,
                 Invitations = invitations,
             }
         );
@@ -140,13 +135,15 @@ internal static class MeetingEndpoints
             return MeetingProblems.UnknownMeeting.ToResult();
         }
 
-        // many pages of people who wait behind one proxy ask once
+        // Many waiting pages poll this endpoint, so let a shared proxy cache the response briefly.
         http.Response.Headers.CacheControl = "public, max-age=2";
         return Envelope.Of(presence.Running);
     }
 }
 
-/// <summary>A meeting as its caller reads it; what participants may not know is left out for them.</summary>
+/// <summary>The response body that describes a meeting.</summary>
+/// <param name="JoinAgentUrl">The shared join URL for agents. Omitted for callers without access to secrets.</param>
+/// <param name="BbbMeetingInfo">The values returned by BigBlueButton's <c>create</c>, with snake_case names.</param>
 internal sealed record MeetingAnswer(
     Guid Guid,
     string IdempotentId,
@@ -163,22 +160,22 @@ internal sealed record MeetingAnswer(
     Dictionary<string, object?> BbbMeetingInfo
 )
 {
-    private static readonly string[] s_numbers = ["createTime", "duration"];
-    private static readonly string[] s_flags = ["hasUserJoined", "hasBeenForciblyEnded"];
+    private static readonly string[] s_numberFields = ["createTime", "duration"];
+    private static readonly string[] s_booleanFields = ["hasUserJoined", "hasBeenForciblyEnded"];
 
-    /// <param name="address">The beginning of our addresses, without a slash at the end.</param>
-    /// <param name="isWhole">Whether the caller may know what participants may not.</param>
+    /// <summary>Creates the response body for a meeting.</summary>
+    /// <param name="address">The public base URL of this service, without a trailing slash.</param>
+    /// <param name="isWhole">Whether to include the agent link, the passwords and the logout URL.</param>
     public static MeetingAnswer Of(MeetingInfo meeting, string address, bool isWhole)
     {
         var url = meeting.UrlAt(address);
         var info = new Dictionary<string, object?>(StringComparer.Ordinal);
-        foreach (
-            var (name, value) in meeting.CreateAnswer.Where(value =>
-                isWhole || !value.Name.EndsWith("PW", StringComparison.Ordinal)
-            )
-        )
+        var visibleValues = meeting.CreateAnswer.Where(parameter =>
+            isWhole || !parameter.Name.EndsWith("PW", StringComparison.Ordinal)
+        );
+        foreach (var (name, value) in visibleValues)
         {
-            info.TryAdd(JsonNamingPolicy.SnakeCaseLower.ConvertName(name), ValueOf(name, value));
+            info.TryAdd(JsonNamingPolicy.SnakeCaseLower.ConvertName(name), ParseValue(name, value));
         }
 
         if (isWhole)
@@ -205,10 +202,22 @@ internal sealed record MeetingAnswer(
         );
     }
 
-    private static object ValueOf(string name, string value) =>
-        s_numbers.Contains(name)
-        && long.TryParse(value, NumberStyles.None, CultureInfo.InvariantCulture, out var number)
-            ? number
-        : s_flags.Contains(name) && value is "true" or "false" ? value is "true"
-        : value;
+    /// <summary>Converts BigBlueButton's known numeric and Boolean fields. Other values remain strings.</summary>
+    private static object ParseValue(string name, string value)
+    {
+        if (
+            s_numberFields.Contains(name)
+            && long.TryParse(value, NumberStyles.None, CultureInfo.InvariantCulture, out var number)
+        )
+        {
+            return number;
+        }
+
+        if (s_booleanFields.Contains(name) && value is "true" or "false")
+        {
+            return value is "true";
+        }
+
+        return value;
+    }
 }

@@ -2,17 +2,22 @@ using System.Net;
 
 namespace Actors.Api.Meetings;
 
-/// <summary>What somebody sees whose link does not lead into the conference now, in his language.</summary>
+/// <summary>Renders the localized status pages that a browser gets when a join link does not redirect.</summary>
 internal sealed class MeetingPage
 {
     private const int RetrySeconds = 5;
+    private const int TooEarlyRetrySeconds = 30;
 
     private readonly HttpContext _http;
     private readonly bool _isFrench;
 
-    private MeetingPage(HttpContext http) => (_http, _isFrench) = (http, SmallPage.IsFrench(http));
+    private MeetingPage(HttpContext http)
+    {
+        _http = http;
+        _isFrench = SmallPage.IsFrench(http);
+    }
 
-    /// <summary>The page, for browsers; null for programs.</summary>
+    /// <summary>Returns a renderer if the request accepts HTML, otherwise null.</summary>
     public static MeetingPage? For(HttpContext http) =>
         http.Request.GetTypedHeaders().Accept.Any(type => type.MediaType == "text/html" && type.Quality is not 0)
             ? new MeetingPage(http)
@@ -45,7 +50,7 @@ internal sealed class MeetingPage
             ),
             ("The meeting has not begun yet", $"It opens on {time}. Leave this page open: it will lead you in."),
             StatusCodes.Status403Forbidden,
-            RetrySeconds * 6
+            TooEarlyRetrySeconds
         );
     }
 
@@ -73,22 +78,29 @@ internal sealed class MeetingPage
             StatusCodes.Status502BadGateway
         );
 
-    /// <summary>A button: programs that look where links lead press none.</summary>
-    public IResult Confirm(string name) =>
-        Write(
+    /// <summary>Renders the confirmation form for a single-use link. Link scanners do not submit forms.</summary>
+    public IResult Confirm(string name)
+    {
+        var label = WebUtility.HtmlEncode((_isFrench ? "Entrer en tant que " : "Enter as ") + name);
+        return Write(
             ("Votre lien personnel", "Il ne sert qu'une fois. Quand vous êtes prêt(e), entrez."),
             ("Your personal link", "It works once. Enter when you are ready."),
-            more: $"<form method=\"post\"><button>{WebUtility.HtmlEncode((_isFrench ? "Entrer en tant que " : "Enter as ") + name)}</button></form>"
+            extraHtml: $"<form method=\"post\"><button>{label}</button></form>"
         );
+    }
 
-    /// <summary>A form may lead to our own pages only (form-action), so the answer to one is a page that leads on.</summary>
+    /// <summary>
+    /// Renders a page that forwards to the conference with a <c>Refresh</c> header. The CSP <c>form-action</c>
+    /// directive would block an HTTP redirect to another origin after a form is submitted.
+    /// </summary>
     public IResult LeadIn(string url)
     {
         _http.Response.Headers["Refresh"] = "0;url=" + url;
+        var label = _isFrench ? "Entrer" : "Enter";
         return Write(
             ("Un instant…", "Vous êtes conduit(e) dans la salle."),
             ("One moment…", "You are being led into the room."),
-            more: $"<p><a class=\"go\" href=\"{WebUtility.HtmlEncode(url)}\">{(_isFrench ? "Entrer" : "Enter")}</a></p>"
+            extraHtml: $"<p><a class=\"go\" href=\"{WebUtility.HtmlEncode(url)}\">{label}</a></p>"
         );
     }
 
@@ -96,12 +108,13 @@ internal sealed class MeetingPage
         Write(
             (
                 "Ce lien a déjà servi",
-                "Il ne menait qu'une seule personne, une seule fois. Si vous avez été déconnecté(e), ou si ce n'était pas vous, "
-                    + "demandez un nouveau lien à la personne qui vous l'a envoyé."
+                "Il ne menait qu'une seule personne, une seule fois. Si vous avez été déconnecté(e), "
+                    + "ou si ce n'était pas vous, demandez un nouveau lien à la personne qui vous l'a envoyé."
             ),
             (
                 "This link has been used",
-                "It led one person in, once. If you were disconnected, or if it was not you, ask whoever sent you the link for a new one."
+                "It led one person in, once. If you were disconnected, or if it was not you, "
+                    + "ask whoever sent you the link for a new one."
             ),
             StatusCodes.Status410Gone
         );
@@ -118,10 +131,10 @@ internal sealed class MeetingPage
         (string Title, string Text) english,
         int status = 200,
         int? retrySeconds = null,
-        string more = ""
+        string extraHtml = ""
     )
     {
         var (title, text) = _isFrench ? french : english;
-        return SmallPage.Of(_http, title, $"<p>{text}</p>{more}", retrySeconds, status);
+        return SmallPage.Of(_http, title, $"<p>{text}</p>{extraHtml}", retrySeconds, status);
     }
 }

@@ -1,10 +1,12 @@
 namespace Actors.Api.Meetings;
 
-/// <summary>Finding meetings, watching and ending them. The list has a scope of its own, because a meeting's guid lets people in.</summary>
+// Staff operations: listing, monitoring and ending meetings. Listing requires its own scope, because it reveals the
+// GUIDs that grant access to the meetings.
 internal sealed partial class MeetingService
 {
-    /// <param name="running">Only those in which somebody is.</param>
-    /// <param name="upcoming">Only open ones from today on, the next first.</param>
+    /// <summary>Returns a page of meetings with their current participant counts.</summary>
+    /// <param name="running">Whether to list only meetings whose conference is running.</param>
+    /// <param name="upcoming">Whether to list only open meetings that start today or later, earliest first.</param>
     public async Task<ListPage<ListedMeeting>> ListAsync(
         Caller caller,
         ListQuery query,
@@ -18,17 +20,22 @@ internal sealed partial class MeetingService
         var zone = organisation.Zone;
         await list.BackfillAsync(zone, cancellationToken);
         var names = (await servers.ReadAsync(cancellationToken)).All.Keys;
-        var present = (await Task.WhenAll(names.Select(name => grains.GetBbbServerGrain(name).GetRunningAsync())))
+        var conferences = await Task.WhenAll(names.Select(name => grains.GetBbbServerGrain(name).GetRunningAsync()));
+        var participants = conferences
             .SelectMany(server => server)
             .DistinctBy(conference => conference.Meeting)
-            .ToDictionary(one => one.Meeting, one => one.Participants);
+            .ToDictionary(conference => conference.Meeting, conference => conference.Participants);
         var today = zone.InstantOf(zone.LocalOf(time.GetUtcNow()).Date);
-        return (
-            await list.ListAsync(query, running ? present.Keys : null, upcoming ? today : null, cancellationToken)
-        ).Select(meeting => meeting with { Participants = present.GetValueOrDefault(meeting.Guid) });
+        var page = await list.ListAsync(
+            query,
+            running ? participants.Keys : null,
+            upcoming ? today : null,
+            cancellationToken
+        );
+        return page.Select(meeting => meeting with { Participants = participants.GetValueOrDefault(meeting.Guid) });
     }
 
-    /// <summary>A meeting by its number in the list.</summary>
+    /// <summary>Returns a meeting by the number that identifies it in console URLs.</summary>
     public async Task<MeetingInfo> FindAsync(Caller caller, long number, CancellationToken cancellationToken)
     {
         caller.Needs(Scopes.MeetingsManage);
@@ -62,23 +69,26 @@ internal sealed partial class MeetingService
         );
     }
 
-    /// <summary>Disconnects everybody.</summary>
-    /// <param name="close">Whether no link leads in afterwards; appointments that lie ahead are cancelled by mail.</param>
+    /// <summary>Ends the conference for all participants.</summary>
+    /// <param name="close">Whether to also disable all links and email cancellations for upcoming invitations.</param>
     public Task EndAsync(Caller caller, string slug, string guid, bool close) =>
         audit.DoAsync(caller, Scopes.MeetingsWrite, close ? "close" : "", async () =>
-            await grains.GetMeetingGrain((await GetAsync(slug, guid)).Id).EndAsync(close) switch
+        {
+            var meeting = await GetAsync(slug, guid);
+            var status = await grains.GetMeetingGrain(meeting.Id).EndAsync(close);
+            return status switch
             {
                 MeetingStatus.Done => true,
                 MeetingStatus.Unavailable => throw new ProblemException(
                     close ? MeetingProblems.ClosedOnly : MeetingProblems.Unavailable
                 ),
                 _ => throw new ProblemException(MeetingProblems.UnknownMeeting),
-            }
-        );
+            };
+        });
 }
 
-/// <summary>Who is in a meeting, and what became of its invitations.</summary>
-/// <param name="ServerAnswers">If not, the attendees are those who were last seen.</param>
+/// <summary>A meeting's current attendees and the delivery status of its invitations.</summary>
+/// <param name="ServerAnswers">Whether BigBlueButton is reachable. If not, the attendees may be out of date.</param>
 internal sealed record MeetingAttendance(
     string Server,
     bool ServerAnswers,

@@ -2,7 +2,7 @@ using System.Runtime.CompilerServices;
 
 namespace Actors.Api.Meetings;
 
-/// <summary>What those who organise do with meetings and their personal links.</summary>
+/// <summary>Authorizes, audits and runs the operations on meetings and their personal links.</summary>
 internal sealed partial class MeetingService(
     IGrainFactory grains,
     MeetingSecrets secrets,
@@ -14,7 +14,7 @@ internal sealed partial class MeetingService(
     AuditTrail audit
 )
 {
-    /// <summary>Makes a meeting, once for an idempotent id; the same content again is the same meeting.</summary>
+    /// <summary>Creates a meeting, or returns the existing one with the same idempotency key and content.</summary>
     public Task<MeetingInfo> CreateAsync(Caller caller, MeetingContent content, CancellationToken cancellationToken) =>
         audit.DoAsync(
             caller,
@@ -22,7 +22,8 @@ internal sealed partial class MeetingService(
             caller.IsAtConsole ? content.Name : content.IdempotentId,
             async () =>
             {
-                if ((await servers.ReadAsync(cancellationToken)).ServersOf(content.Slug).Count == 0)
+                var serverSet = await servers.ReadAsync(cancellationToken);
+                if (serverSet.ServersOf(content.Slug).Count == 0)
                 {
                     throw new ProblemException(MeetingProblems.UnknownServer);
                 }
@@ -40,15 +41,19 @@ internal sealed partial class MeetingService(
             }
         );
 
-    /// <summary>A meeting, for whoever has its guid.</summary>
-    public async Task<MeetingInfo> GetAsync(string slug, string guid) =>
-        MeetingEndpoints.GuidOf(guid) is { } id
-        && await grains.GetMeetingGrain(id).GetAsync() is { } meeting
-        && meeting.Content.Slug == slug
-            ? meeting
-            : throw new ProblemException(MeetingProblems.UnknownMeeting);
+    /// <summary>Returns a meeting. No scope is required, because the GUID itself grants access.</summary>
+    public async Task<MeetingInfo> GetAsync(string slug, string guid)
+    {
+        var meeting = MeetingEndpoints.GuidOf(guid) is { } id ? await grains.GetMeetingGrain(id).GetAsync() : null;
+        if (meeting is null || meeting.Content.Slug != slug)
+        {
+            throw new ProblemException(MeetingProblems.UnknownMeeting);
+        }
 
-    /// <summary>Makes a link for one person, once for an id; it goes there by mail when that is asked for.</summary>
+        return meeting;
+    }
+
+    /// <summary>Creates a personal link, idempotently by its ID, and emails an invitation if requested.</summary>
     public Task<(MeetingInfo Meeting, LinkInfo Link)> AddLinkAsync(
         Caller caller,
         string slug,
@@ -60,7 +65,7 @@ internal sealed partial class MeetingService(
             return meeting.AddLinkAsync(new AddLink(link.ToContent(), link.Invite is true, caller.Site));
         });
 
-    /// <summary>Revokes a link; whoever was invited by mail is told so.</summary>
+    /// <summary>Revokes a link and emails a cancellation if an invitation was sent.</summary>
     public Task<(MeetingInfo Meeting, LinkInfo Link)> RevokeLinkAsync(
         Caller caller,
         string slug,
@@ -68,7 +73,7 @@ internal sealed partial class MeetingService(
         string id
     ) => ChangeAsync(caller, slug, guid, id, meeting => meeting.RevokeLinkAsync(id));
 
-    /// <summary>Sends a link's invitation once more; asked again within a minute it is the same mail.</summary>
+    /// <summary>Resends a link's invitation. Calls within one minute are deduplicated.</summary>
     public Task<(MeetingInfo Meeting, LinkInfo Link)> InviteAsync(Caller caller, string slug, string guid, string id) =>
         ChangeAsync(caller, slug, guid, id, meeting => meeting.InviteAsync(id, caller.Site));
 
@@ -81,14 +86,12 @@ internal sealed partial class MeetingService(
         caller.Needs(Scopes.MeetingsRead);
         var meeting = await GetAsync(slug, guid);
         await audit.AddAccessAsync(caller, subject: $"{meeting.Id}");
-        return (
-            meeting,
-            await grains.GetMeetingGrain(meeting.Id).GetLinksAsync()
-                ?? throw new ProblemException(MeetingProblems.UnknownMeeting)
-        );
+        var links = await grains.GetMeetingGrain(meeting.Id).GetLinksAsync()
+            ?? throw new ProblemException(MeetingProblems.UnknownMeeting);
+        return (meeting, links);
     }
 
-    /// <summary>Tries the BigBlueButton servers.</summary>
+    /// <summary>Tests the connectivity, secret and clock of every BigBlueButton server.</summary>
     public Task<ImmutableArray<ServerCheck>> CheckServersAsync(Caller caller, CancellationToken cancellationToken)
     {
         caller.Needs(Scopes.MeetingsRead);

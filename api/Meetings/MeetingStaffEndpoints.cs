@@ -2,7 +2,7 @@ using Microsoft.AspNetCore.Http.HttpResults;
 
 namespace Actors.Api.Meetings;
 
-/// <summary>The list of meetings, and the BigBlueButton servers.</summary>
+/// <summary>The staff endpoints for listing meetings and managing BigBlueButton servers.</summary>
 internal static class MeetingStaffEndpoints
 {
     public static void MapMeetingStaff(this IEndpointRouteBuilder app)
@@ -13,50 +13,68 @@ internal static class MeetingStaffEndpoints
             .RequireScope(Scopes.MeetingsManage)
             .WithName("listMeetings")
             .WithSummary(
-                "All meetings, the newest first; searches name and idempotent_id, sorts by name, start or created."
+                "Lists meetings, newest first. Searches name and idempotent_id, and sorts by name, start or created."
             );
         routes
             .MapGet(
                 "meetings/servers/status",
-                (Caller caller, BbbServerService servers, [AsParameters] ListQuery query, CancellationToken stop) =>
-                    servers.ListAsync(caller, query, stop)
+                (
+                    Caller caller,
+                    BbbServerService servers,
+                    [AsParameters] ListQuery query,
+                    CancellationToken cancellationToken
+                ) => servers.ListAsync(caller, query, cancellationToken)
             )
             .RequireScope(Scopes.MeetingsManage)
             .WithName("listMeetingServers")
-            .WithSummary("The BigBlueButton servers as they were last seen.");
+            .WithSummary("Lists the BigBlueButton servers with their last known status.");
 
         var server = routes.MapGroup("meetings/servers/{name}").ProducesProblem(StatusCodes.Status404NotFound);
         server
-            .MapPost("test", (Caller caller, BbbServerService servers, string name, CancellationToken stop) =>
-                servers.TestAsync(caller, name, stop)
+            .MapPost(
+                "test",
+                (Caller caller, BbbServerService servers, string name, CancellationToken cancellationToken) =>
+                    servers.TestAsync(caller, name, cancellationToken)
             )
             .RequireScope(Scopes.MeetingsManage)
             .WithName("testMeetingServer")
-            .WithSummary("Tries one server: address, secret, clock; and says what to do.");
+            .WithSummary("Tests the URL, secret and clock of one BigBlueButton server, and suggests a fix.");
 
         var changes = server.MapGroup("").RequireScope(Scopes.Admin).ProducesProblem(StatusCodes.Status409Conflict);
         changes
             .MapPut(
                 "",
-                (Caller caller, BbbServerService servers, string name, BbbServerBody body, CancellationToken stop) =>
-                    NoContentAsync(servers.AddAsync(caller, name, body, stop))
+                (
+                    Caller caller,
+                    BbbServerService servers,
+                    string name,
+                    BbbServerBody body,
+                    CancellationToken cancellationToken
+                ) => NoContentAsync(servers.AddAsync(caller, name, body, cancellationToken))
             )
             .WithName("addMeetingServer")
-            .WithSummary("Adds a server; the same values again are the same server.");
+            .WithSummary("Adds a BigBlueButton server. Repeating the request with the same values has no effect.");
         changes
             .MapPatch(
                 "",
-                (Caller caller, BbbServerService servers, string name, BbbServerBody body, CancellationToken stop) =>
-                    NoContentAsync(servers.ChangeAsync(caller, name, body, stop))
+                (
+                    Caller caller,
+                    BbbServerService servers,
+                    string name,
+                    BbbServerBody body,
+                    CancellationToken cancellationToken
+                ) => NoContentAsync(servers.ChangeAsync(caller, name, body, cancellationToken))
             )
             .WithName("changeMeetingServer")
-            .WithSummary("Changes a server that was added; the weight 0 drains it.");
+            .WithSummary("Updates a BigBlueButton server that was added at run time. Weight 0 drains it.");
         changes
-            .MapDelete("", (Caller caller, BbbServerService servers, string name, CancellationToken stop) =>
-                NoContentAsync(servers.RemoveAsync(caller, name, stop))
+            .MapDelete(
+                "",
+                (Caller caller, BbbServerService servers, string name, CancellationToken cancellationToken) =>
+                    NoContentAsync(servers.RemoveAsync(caller, name, cancellationToken))
             )
             .WithName("removeMeetingServer")
-            .WithSummary("Removes a server that was added, unless conferences run on it.");
+            .WithSummary("Removes a BigBlueButton server that was added at run time, unless conferences are running.");
     }
 
     private static Task<ListPage<ListedMeeting>> ListAsync(

@@ -1,6 +1,6 @@
 namespace Actors.Api.Meetings;
 
-/// <summary>The front of meetings.</summary>
+/// <summary>Registers the services, middleware and endpoints for meetings in the API process.</summary>
 internal static class MeetingsExtensions
 {
     private const string Prefix = "/bbb";
@@ -12,7 +12,7 @@ internal static class MeetingsExtensions
             .AddSingleton<BbbServerService>()
             .AddSingleton(new ErrorShapePath(Prefix, new Envelope()));
 
-    /// <summary>Pages of any site may ask whether a meeting runs: its guid is all that they need.</summary>
+    /// <summary>Allows CORS requests from any origin to <c>is-running</c>, which needs only the GUID.</summary>
     public static void UseMeetingsOrigins(this WebApplication app) =>
         app.UseWhen(
             static context =>
@@ -35,7 +35,7 @@ internal static class MeetingsExtensions
             .MapGet("/api/meetings/servers", CheckAsync)
             .RequireScope(Scopes.MeetingsRead)
             .WithName("checkMeetingServers")
-            .WithSummary("Tries the BigBlueButton servers: address, secret, clock; and says what to do.")
+            .WithSummary("Tests the URL, secret and clock of every BigBlueButton server, and suggests fixes.")
             .Produces<IReadOnlyList<ServerCheck>>();
         routes.MapMeetingStaff();
         routes.MapLobby();

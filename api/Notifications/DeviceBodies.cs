@@ -3,15 +3,15 @@ using System.Text.Json.Serialization;
 
 namespace Actors.Api.Notifications;
 
-/// <summary>The key with which pages subscribe.</summary>
-/// <param name="PublicKey">65 bytes as base64url.</param>
+/// <summary>The VAPID public key that browsers need to subscribe.</summary>
+/// <param name="PublicKey">An uncompressed P-256 point: 65 bytes, encoded as base64url.</param>
 internal sealed record KeyBody(string PublicKey);
 
-/// <summary>A PushSubscription, as its <c>toJSON</c> gives it.</summary>
-/// <param name="Endpoint">The browser's address at its push service.</param>
-/// <param name="Keys">With what messages are encrypted.</param>
-/// <param name="ExpirationTime">When it ends, in milliseconds since 1970, or null.</param>
-/// <param name="Replaces">The id of the device whose place it takes, or null.</param>
+/// <summary>A browser's push subscription, as returned by <c>PushSubscription.toJSON()</c>.</summary>
+/// <param name="Endpoint">The URL at which the push service accepts messages for this browser.</param>
+/// <param name="Keys">The keys used to encrypt messages.</param>
+/// <param name="ExpirationTime">When the subscription expires, in milliseconds since the Unix epoch, or null.</param>
+/// <param name="Replaces">The id of the device whose subscription is being renewed, or null.</param>
 [JsonUnmappedMemberHandling(JsonUnmappedMemberHandling.Skip)]
 public sealed record NewSubscription(
     string Endpoint,
@@ -30,7 +30,7 @@ public sealed record NewSubscription(
         if (!EcPoints.IsPoint(BytesOf(Keys.P256dh)))
         {
             yield return new ValidationResult(
-                "keys.p256dh must be a point of P-256: 65 bytes as base64url.",
+                "keys.p256dh must be a P-256 point: 65 bytes as base64url.",
                 [nameof(Keys)]
             );
         }
@@ -49,7 +49,7 @@ public sealed record NewSubscription(
             ExpirationTime is { } time ? DateTimeOffset.FromUnixTimeMilliseconds((long)time) : null
         );
 
-    /// <summary>Browsers write base64url without padding; some libraries write base64.</summary>
+    /// <summary>Decodes base64url (sent by browsers) or base64 (sent by some libraries). Empty if invalid.</summary>
     private static byte[] BytesOf(string text)
     {
         var url = text.TrimEnd('=').Replace('+', '-').Replace('/', '_');
@@ -57,23 +57,25 @@ public sealed record NewSubscription(
     }
 }
 
-/// <summary>The keys of a subscription, as base64url.</summary>
+/// <summary>The encryption keys of a subscription, encoded as base64url.</summary>
 /// <param name="P256dh">The browser's public key: 65 bytes.</param>
-/// <param name="Auth">Its secret: 16 bytes.</param>
+/// <param name="Auth">The authentication secret: 16 bytes.</param>
 [JsonUnmappedMemberHandling(JsonUnmappedMemberHandling.Skip)]
 public sealed record SubscriptionKeys(string P256dh, string Auth);
 
-/// <summary>A device, as its user sees it.</summary>
-/// <param name="Name">What its user calls it, or null.</param>
-/// <param name="Label">What browser it is.</param>
-/// <param name="Origin">The origin of its push service.</param>
-/// <param name="EndpointHash">The first 16 hexadecimal digits of the SHA-256 of its endpoint: by it a page finds itself.</param>
-/// <param name="LastSuccess">When its push service last took something, or null.</param>
-/// <param name="Strikes">How many refusals followed since.</param>
-/// <param name="LastStatus">The last of them, or null.</param>
-/// <param name="On">Whether it is notified of anything.</param>
-/// <param name="MutedOrigins">Services of the portal that it is not notified of.</param>
-/// <param name="Quiet">When only what is urgent comes, or null.</param>
+/// <summary>A browser that is subscribed to the user's notifications.</summary>
+/// <param name="Name">The name that the user gave the device, or null.</param>
+/// <param name="Label">The browser and operating system, such as <c>Firefox, Linux</c>.</param>
+/// <param name="Origin">The origin of the device's push service.</param>
+/// <param name="EndpointHash">
+/// The first 16 hexadecimal digits of the endpoint's SHA-256 hash. A page uses it to identify its own device.
+/// </param>
+/// <param name="LastSuccess">When the push service last accepted a message for the device, or null.</param>
+/// <param name="Strikes">The number of rejected deliveries, or 0 if a later delivery succeeded.</param>
+/// <param name="LastStatus">The HTTP status of the last rejection, or null if there is none to report.</param>
+/// <param name="On">Whether the device receives notifications.</param>
+/// <param name="MutedOrigins">The portal services that are muted on this device.</param>
+/// <param name="Quiet">The hours in which only urgent notifications are delivered, or null.</param>
 internal sealed record DeviceBody(
     string Id,
     string? Name,
@@ -106,34 +108,37 @@ internal sealed record DeviceBody(
         );
 }
 
-/// <summary>A device that was just subscribed.</summary>
-/// <param name="Token">By it the device renews its subscription, acknowledges and forgets when no page is open; it ends with the device.</param>
+/// <summary>A newly subscribed device and its token.</summary>
+/// <param name="Token">
+/// Lets the service worker renew the subscription and acknowledge or dismiss notifications while no page is open. It is
+/// valid until the device is removed.
+/// </param>
 internal sealed record SubscribedBody(DeviceBody Device, string Token);
 
-/// <summary>A user's devices, the oldest first.</summary>
-/// <param name="Expired">The ids of former devices that their push services dropped; their pages subscribe anew.</param>
+/// <summary>A user's devices, oldest first.</summary>
+/// <param name="Expired">The ids of devices whose subscriptions expired. Their browsers should resubscribe.</param>
 internal sealed record DeviceList(IReadOnlyList<DeviceBody> Items, IReadOnlyList<string> Expired);
 
-/// <summary>How many devices were removed.</summary>
+/// <summary>The number of devices that were removed.</summary>
 internal sealed record RemovedBody(int Removed);
 
-/// <summary>A test that is under way.</summary>
-/// <param name="Id">The id of its notification.</param>
+/// <summary>A queued test notification.</summary>
+/// <param name="Id">The notification id.</param>
 internal sealed record TestBody(string Id);
 
-/// <summary>What a user wants on all devices.</summary>
-/// <param name="MutedOrigins">Services of the portal that he is not notified of.</param>
-/// <param name="Quiet">When only what is urgent comes, or null.</param>
+/// <summary>The preferences that apply to all of a user's devices.</summary>
+/// <param name="MutedOrigins">The portal services that the user has muted.</param>
+/// <param name="Quiet">The hours in which only urgent notifications are delivered, or null.</param>
 internal sealed record PreferencesBody(IReadOnlyList<string> MutedOrigins, QuietBody? Quiet)
 {
     public static PreferencesBody Of(PushPreferences preferences) =>
         new(preferences.MutedOrigins, QuietBody.Of(preferences.Quiet));
 }
 
-/// <summary>Hours of the day.</summary>
-/// <param name="From">The first minute, <c>22:00</c>.</param>
-/// <param name="To">The first minute after them, <c>07:00</c>.</param>
-/// <param name="TimeZone">Whose day it is: an IANA name.</param>
+/// <summary>A daily period in which only urgent notifications are delivered. It can span midnight.</summary>
+/// <param name="From">The inclusive start time, such as <c>22:00</c>.</param>
+/// <param name="To">The exclusive end time, such as <c>07:00</c>.</param>
+/// <param name="TimeZone">An IANA time zone name, such as <c>Europe/Paris</c>.</param>
 [JsonUnmappedMemberHandling(JsonUnmappedMemberHandling.Skip)]
 public sealed record QuietBody(
     [property:
@@ -150,7 +155,7 @@ public sealed record QuietBody(
 ) : IValidatableObject
 {
     private const string Hour = "([01][0-9]|2[0-3]):[0-5][0-9]";
-    private const string HourWords = "{0} must be a time of the day, such as 22:00.";
+    private const string HourWords = "{0} must be a time of day, such as 22:00.";
 
     public IEnumerable<ValidationResult> Validate(ValidationContext validationContext) =>
         TimeZones.TryFind(TimeZone, out _)
@@ -169,22 +174,31 @@ public sealed record QuietBody(
         (int)TimeOnly.Parse(clock, CultureInfo.InvariantCulture).ToTimeSpan().TotalMinutes;
 }
 
-/// <summary>What a user wants to be notified of; what is not given stays as it is on a device.</summary>
+/// <summary>New notification preferences. When updating a device, omitted properties are left unchanged.</summary>
 [JsonUnmappedMemberHandling(JsonUnmappedMemberHandling.Skip)]
 public class PreferenceChange : IValidatableObject
 {
+    /// <summary>The portal services to mute: at most 50 names of 1 to 64 characters.</summary>
     [MaxLength(50)]
     public IReadOnlyList<string>? MutedOrigins
     {
         get;
-        set => (field, HasMuted) = (value, true);
+        set
+        {
+            field = value;
+            HasMuted = true;
+        }
     }
 
-    /// <summary>Quiet hours, or null for none.</summary>
+    /// <summary>The quiet hours, or null for none.</summary>
     public QuietBody? Quiet
     {
         get;
-        set => (field, HasQuiet) = (value, true);
+        set
+        {
+            field = value;
+            HasQuiet = true;
+        }
     }
 
     internal bool HasMuted { get; private set; }
@@ -193,17 +207,17 @@ public class PreferenceChange : IValidatableObject
 
     public IEnumerable<ValidationResult> Validate(ValidationContext validationContext) =>
         MutedOrigins?.All(static origin => origin is { Length: > 0 and <= 64 } && !origin.Any(char.IsControl)) is false
-            ? [new ValidationResult("Each has 1 to 64 characters, in one line.", [nameof(MutedOrigins)])]
+            ? [new ValidationResult("Each origin must have 1 to 64 characters, in one line.", [nameof(MutedOrigins)])]
             : [];
 
     internal PushPreferences ToPreferences() =>
         new([.. (MutedOrigins ?? []).Distinct(StringComparer.Ordinal)], Quiet?.ToHours());
 }
 
-/// <summary>What is to change in a device.</summary>
+/// <summary>A partial update of a device. Omitted properties are left unchanged.</summary>
 public sealed class DeviceChange : PreferenceChange
 {
-    /// <summary>What its user calls it; null or empty for nothing.</summary>
+    /// <summary>The device's new name. Null or an empty string removes the name.</summary>
     [StringLength(100), RegularExpression(Patterns.Line, ErrorMessage = Patterns.LineWords)]
     public string? Name
     {
@@ -211,7 +225,7 @@ public sealed class DeviceChange : PreferenceChange
         set => field = value?.Trim() ?? "";
     }
 
-    /// <summary>Whether it is to be notified.</summary>
+    /// <summary>Whether the device receives notifications.</summary>
     public bool? On { get; set; }
 
     internal ChangeDevice ToCommand(string id) =>

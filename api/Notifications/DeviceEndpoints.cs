@@ -2,20 +2,23 @@ using Microsoft.AspNetCore.Mvc;
 
 namespace Actors.Api.Notifications;
 
-/// <summary>The browsers by which a user wants to be notified.</summary>
+/// <summary>Endpoints for managing the current user's devices and notification preferences.</summary>
 internal static class DeviceEndpoints
 {
     private const int TestSeconds = 3_600;
 
     private const string Subscription = """
         {"endpoint":"https://push.example.org/wpush/v2/gAAAA","expirationTime":null,"replaces":null,
-        "keys":{"p256dh":"BCVxsr7N_eNgVRqvHtD0zTZsEc6-VV-JvLexhqUzORcxaOzi6-AYWXvTBHm4bjyPjs7Vd8pZGH6SRpkNtoIAiw4","auth":"BTBZMqHH6r4Tts7J_aSIgg"}}
+        "keys":{"p256dh":"BCVxsr7N_eNgVRqvHtD0zTZsEc6-VV-JvLexhqUzORcxaOzi6-AYWXvTBHm4bjyPjs7Vd8pZGH6SRpkNtoIAiw4",
+        "auth":"BTBZMqHH6r4Tts7J_aSIgg"}}
         """;
 
-    private const string Change =
-        """{"name":"Phone","on":true,"mutedOrigins":["library"],"quiet":{"from":"22:00","to":"07:00","timeZone":"Europe/Paris"}}""";
+    private const string Change = """
+        {"name":"Phone","on":true,"mutedOrigins":["library"],
+        "quiet":{"from":"22:00","to":"07:00","timeZone":"Europe/Paris"}}
+        """;
 
-    // who claims to be several is the first of these
+    // A User-Agent header often names several browsers, so the order matters: the first match wins.
     private static readonly (string Mark, string Name)[] s_browsers =
     [
         ("Edg", "Edge"),
@@ -43,7 +46,7 @@ internal static class DeviceEndpoints
     {
         app.MapGet("/push/public-key", KeyAsync)
             .WithName("getPushKey")
-            .WithSummary("The key with which pages subscribe.")
+            .WithSummary("Returns the VAPID public key that browsers need to subscribe.")
             .Produces<KeyBody>();
         var own = app.MapGroup("/push")
             .WithMetadata(new WrongBodyIsInvalid(), new RequestSizeLimitAttribute(Bodies.MaxEntityBytes))
@@ -55,27 +58,28 @@ internal static class DeviceEndpoints
             .WithExample(Subscription)
             .WithName("subscribe")
             .WithSummary(
-                "Adds this browser to the user's devices, or brings it up to date. Beyond the limit the oldest device goes."
+                "Adds this browser to the user's devices or renews its subscription. "
+                    + "Removes the oldest device if the user has too many."
             )
             .Produces<SubscribedBody>(StatusCodes.Status201Created)
             .ProducesProblem(StatusCodes.Status409Conflict);
         devices
             .MapGet("", ListAsync)
             .WithName("listDevices")
-            .WithSummary("The user's devices, the oldest first.")
+            .WithSummary("Lists the user's devices, oldest first.")
             .Produces<DeviceList>();
         devices
             .MapPatch("{id}", ChangeAsync)
             .WithExample(Change)
             .WithName("changeDevice")
-            .WithSummary("Names a device, switches it on or off, mutes services, sets its quiet hours.")
+            .WithSummary("Updates a device's name, on/off state, muted origins or quiet hours.")
             .Produces<DeviceBody>()
             .ProducesProblem(StatusCodes.Status404NotFound);
         devices
             .MapPost("{id}/test", TestAsync)
             .WithName("testDevice")
             .WithSummary(
-                "Sends a notification to this device alone; how it went is in GET /push/notifications/{id}/deliveries."
+                "Sends a test notification to one device. Get the result from GET /push/notifications/{id}/deliveries."
             )
             .Produces<TestBody>(StatusCodes.Status202Accepted)
             .ProducesProblem(StatusCodes.Status404NotFound)
@@ -84,7 +88,7 @@ internal static class DeviceEndpoints
             .MapDelete("{id}", RemoveAsync)
             .OrDevice()
             .WithName("removeDevice")
-            .WithSummary("Removes a device; what was not sent to it yet is not sent any more.")
+            .WithSummary("Removes a device and cancels its pending deliveries.")
             .Produces(StatusCodes.Status204NoContent)
             .ProducesProblem(StatusCodes.Status404NotFound);
         devices
@@ -96,13 +100,13 @@ internal static class DeviceEndpoints
         preferences
             .MapGet("", PreferencesAsync)
             .WithName("getPreferences")
-            .WithSummary("What the user wants on all devices.")
+            .WithSummary("Returns the muted origins and quiet hours that apply to all of the user's devices.")
             .Produces<PreferencesBody>();
         preferences
             .MapPut("", SetPreferencesAsync)
             .WithExample("""{"mutedOrigins":["library"],"quiet":null}""")
             .WithName("setPreferences")
-            .WithSummary("Mutes services and sets quiet hours on all devices; what is urgent passes.")
+            .WithSummary("Sets the muted origins and quiet hours for all devices. Urgent notifications bypass both.")
             .Produces<PreferencesBody>();
     }
 
@@ -119,8 +123,9 @@ internal static class DeviceEndpoints
     {
         var caller = http.CallerOf();
         var subscription = body.ToSubscription();
+        var owner = await deliveries.OwnerAsync(subscription.Endpoint, http.RequestAborted);
         if (
-            await deliveries.OwnerAsync(subscription.Endpoint, http.RequestAborted) is { } owner
+            owner is not null
             && owner != caller.User
             && await grains.GetUserGrain(owner).HasOtherSecretAsync(subscription)
         )
@@ -128,7 +133,7 @@ internal static class DeviceEndpoints
             return PushProblems.EndpointTaken.ToResult();
         }
 
-        // a device may only take its own place
+        // A device token can renew only its own device, so it overrides the Replaces property.
         var device = await grains
             .GrainOf(http)
             .SubscribeDeviceAsync(
@@ -139,10 +144,9 @@ internal static class DeviceEndpoints
                 )
             );
 
-        // not in the grain: two users' grains that call each other would deadlock
-        foreach (
-            var (user, former) in await deliveries.FormerOwnersAsync(subscription.Endpoint, CancellationToken.None)
-        )
+        // Remove former owners here and not in the grain, because two user grains calling each other could deadlock.
+        var formerOwners = await deliveries.FormerOwnersAsync(subscription.Endpoint, CancellationToken.None);
+        foreach (var (user, former) in formerOwners)
         {
             await grains.GetUserGrain(user).DeviceGoneAsync(former, subscription.Endpoint);
         }
@@ -167,10 +171,11 @@ internal static class DeviceEndpoints
         HttpContext http,
         IGrainFactory grains,
         string id
-    ) =>
-        (await grains.GrainOf(http).ChangeDeviceAsync(change.ToCommand(id))).Device is { } device
-            ? Results.Ok(DeviceBody.Of(device))
-            : PushProblems.DeviceUnknown.ToResult();
+    )
+    {
+        var outcome = await grains.GrainOf(http).ChangeDeviceAsync(change.ToCommand(id));
+        return outcome.Device is { } device ? Results.Ok(DeviceBody.Of(device)) : PushProblems.DeviceUnknown.ToResult();
+    }
 
     private static async Task<IResult> TestAsync(HttpContext http, IGrainFactory grains, TimeProvider time, string id)
     {
@@ -205,11 +210,17 @@ internal static class DeviceEndpoints
             : PushProblems.Of(outcome.Status, PushProblems.DeviceUnknown);
     }
 
-    /// <summary>A browser that its user switches off may say so by itself.</summary>
-    private static async Task<IResult> RemoveAsync(HttpContext http, IGrainFactory grains, string id) =>
-        http.CallerOf().Device is { } self && self != id ? PushProblems.DeviceTokenOnly.ToResult()
-        : await grains.GrainOf(http).RemoveDevicesAsync(id) > 0 ? Results.NoContent()
-        : PushProblems.DeviceUnknown.ToResult();
+    private static async Task<IResult> RemoveAsync(HttpContext http, IGrainFactory grains, string id)
+    {
+        // A device token can remove only its own device.
+        if (http.CallerOf().Device is { } callingDevice && callingDevice != id)
+        {
+            return PushProblems.DeviceTokenOnly.ToResult();
+        }
+
+        var removed = await grains.GrainOf(http).RemoveDevicesAsync(id);
+        return removed > 0 ? Results.NoContent() : PushProblems.DeviceUnknown.ToResult();
+    }
 
     private static async Task<IResult> RemoveAllAsync(HttpContext http, IGrainFactory grains) =>
         Results.Ok(new RemovedBody(await grains.GrainOf(http).RemoveDevicesAsync(device: null)));
@@ -228,7 +239,7 @@ internal static class DeviceEndpoints
         return Results.Ok(PreferencesBody.Of(preferences));
     }
 
-    /// <summary>What browser it is, such as <c>Firefox, Linux</c>: the user agent's own words are for nobody.</summary>
+    /// <summary>Converts a User-Agent header to a readable label, such as <c>Firefox, Linux</c>.</summary>
     private static string LabelOf(string userAgent)
     {
         var names = new[] { s_browsers, s_systems }.Select(known =>

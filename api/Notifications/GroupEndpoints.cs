@@ -3,7 +3,7 @@ using Microsoft.AspNetCore.Mvc;
 
 namespace Actors.Api.Notifications;
 
-/// <summary>Groups of users.</summary>
+/// <summary>Endpoints for managing the members of user groups.</summary>
 internal static class GroupEndpoints
 {
     private const string Example = """{"users":["ada","grace"]}""";
@@ -21,7 +21,7 @@ internal static class GroupEndpoints
             .Produces<MembersBody>()
             .WithExample(Example)
             .WithName("replaceGroup")
-            .WithSummary("Makes these the members of the group.");
+            .WithSummary("Replaces all members of the group.");
         members
             .MapPost("", (GroupMembers body, Caller caller, NotificationService notifications, HttpContext http) =>
                 CountAsync(notifications.AddToGroupAsync(caller, Ids.FromRoute(http), body))
@@ -35,12 +35,12 @@ internal static class GroupEndpoints
             .Produces<MembersBody>()
             .WithExample(Example)
             .WithName("removeFromGroup")
-            .WithSummary("Removes members from the group; without a body, all of them.");
+            .WithSummary("Removes members from the group. A request without a body removes all members.");
         members
             .MapGet("", ListAsync)
             .Produces<MembersBody>()
             .WithName("listGroup")
-            .WithSummary("The members of the group in the order of their ids.");
+            .WithSummary("Lists the members of the group, ordered by user id.");
     }
 
     private static Task<MembersBody> RemoveAsync(
@@ -50,18 +50,19 @@ internal static class GroupEndpoints
         HttpContext http
     )
     {
-        // a body that is null asks for nothing, and least of all for an empty group
-        var isWhole =
-            members is null
-            && http.Request.ContentLength is null or 0
-            && http.Request.Headers.TransferEncoding.Count == 0;
-        return members is null && !isWhole
-            ? throw new ProblemException(Problem.Invalid, "The body is no object.")
-            : CountAsync(
-                members is null
-                    ? notifications.ReplaceGroupAsync(caller, Ids.FromRoute(http), new([]))
-                    : notifications.RemoveFromGroupAsync(caller, Ids.FromRoute(http), members)
-            );
+        if (members is not null)
+        {
+            return CountAsync(notifications.RemoveFromGroupAsync(caller, Ids.FromRoute(http), members));
+        }
+
+        // Only a missing body clears the group. A JSON null also binds to null, but is rejected.
+        var hasBody = http.Request.ContentLength is not (null or 0) || http.Request.Headers.TransferEncoding.Count > 0;
+        if (hasBody)
+        {
+            throw new ProblemException(Problem.Invalid, "The body must be a JSON object.");
+        }
+
+        return CountAsync(notifications.ReplaceGroupAsync(caller, Ids.FromRoute(http), new([])));
     }
 
     private static async Task<MembersBody> CountAsync(Task<int> change) => new(Users: null, await change);
@@ -76,7 +77,10 @@ internal static class GroupEndpoints
     {
         if (Ids.FromRoute(http) is not { } id || limit is < 1 or > MaxLimit || after is not null && !Ids.IsUser(after))
         {
-            throw new ProblemException(Problem.Invalid, "limit must be 1 to 1000, ids have 1 to 128 characters.");
+            throw new ProblemException(
+                Problem.Invalid,
+                "limit must be 1 to 1000, and ids must be 1 to 128 characters."
+            );
         }
 
         var page = await notifications.ListGroupAsync(caller, id, after, limit);
@@ -84,20 +88,20 @@ internal static class GroupEndpoints
     }
 }
 
-/// <summary>Users to add to a group, or to take out of it.</summary>
-/// <param name="Users">Their ids, at most 100,000.</param>
+/// <summary>The users to add to or remove from a group.</summary>
+/// <param name="Users">At most 100,000 user ids.</param>
 [JsonUnmappedMemberHandling(JsonUnmappedMemberHandling.Skip)]
 public sealed record GroupMembers([property: MaxLength(100_000)] IReadOnlyList<string> Users) : IValidatableObject
 {
     internal ImmutableArray<string> Members => [.. Users.Distinct(StringComparer.Ordinal)];
 
     public IEnumerable<ValidationResult> Validate(ValidationContext validationContext) =>
-        Users.All(Ids.IsUser) ? [] : [new ValidationResult("Ids have 1 to 128 characters.", [nameof(Users)])];
+        Users.All(Ids.IsUser) ? [] : [new ValidationResult("Ids must have 1 to 128 characters.", [nameof(Users)])];
 }
 
-/// <summary>Members of a group.</summary>
-/// <param name="Users">Their ids; the next part comes after the last of them.</param>
-/// <param name="Count">How many members there are in all.</param>
+/// <summary>The members of a group.</summary>
+/// <param name="Users">A page of user ids, only when listing. Pass the last one as <c>after</c> to continue.</param>
+/// <param name="Count">The total number of members.</param>
 internal sealed record MembersBody(
     [property: JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)] IReadOnlyList<string>? Users,
     int Count

@@ -2,21 +2,23 @@ using System.Buffers.Text;
 
 namespace Actors.Api.Notifications;
 
-/// <summary>A user's notifications.</summary>
+/// <summary>Endpoints for reading and marking the current user's notifications.</summary>
 internal static class ListEndpoints
 {
+    private const int MaxCursorLength = 200;
+
     public static void MapLists(this IEndpointRouteBuilder app)
     {
         var notifications = app.MapGroup("/push/notifications").RequireUser();
         notifications
             .MapGet("", ListAsync)
             .WithName("listNotifications")
-            .WithSummary("The user's notifications, the newest first; with new=true those that he did nothing with.")
+            .WithSummary("Lists the user's notifications, newest first. With new=true, lists only unread ones.")
             .Produces<NotificationList>();
         notifications
             .MapGet("{id}/deliveries", DeliveriesAsync)
             .WithName("listDeliveries")
-            .WithSummary("What became of a notification on the user's devices.")
+            .WithSummary("Returns the delivery state of a notification on each of the user's devices.")
             .Produces<DeliveryList>();
         var marks = notifications.MapGroup("{id}");
         marks
@@ -25,15 +27,19 @@ internal static class ListEndpoints
             )
             .Marks()
             .WithName("acknowledgeNotification")
-            .WithSummary("The user knows; it disappears from his other devices.");
+            .WithSummary("Marks a notification as read and removes it from the user's other devices.");
         marks
             .MapPost("forget", (HttpContext http, IGrainFactory grains, string id) =>
                 MarkAsync(http, grains, id, NotificationMark.Forgotten)
             )
             .Marks()
             .WithName("forgetNotification")
-            .WithSummary("The user wants to see it no more.");
-        marks.MapPost("shown", ShownAsync).Marks().WithName("notificationShown").WithSummary("The device shows it.");
+            .WithSummary("Dismisses a notification, which removes it from the user's list and other devices.");
+        marks
+            .MapPost("shown", ShownAsync)
+            .Marks()
+            .WithName("notificationShown")
+            .WithSummary("Records that the device has displayed a notification. Requires a device token.");
     }
 
     private static RouteHandlerBuilder Marks(this RouteHandlerBuilder route) =>
@@ -49,7 +55,7 @@ internal static class ListEndpoints
     {
         if (!TryRead(cursor, out var before))
         {
-            return Problem.Invalid.ToResult("cursor must be one that was given with a list.");
+            return Problem.Invalid.ToResult("cursor must be a value returned with a previous page.");
         }
 
         if (limit is < 1 or > 100)
@@ -83,19 +89,28 @@ internal static class ListEndpoints
         IGrainFactory grains,
         string id,
         NotificationMark mark
-    ) =>
-        Ids.IsNotification(id)
-            ? PushProblems.Of(
-                await grains.GrainOf(http).MarkAsync(id, mark, http.CallerOf().Device),
-                PushProblems.NotificationUnknown
-            )
-            : PushProblems.NotificationUnknown.ToResult();
+    )
+    {
+        if (!Ids.IsNotification(id))
+        {
+            return PushProblems.NotificationUnknown.ToResult();
+        }
 
-    /// <summary>Said by the device itself, whose token names it.</summary>
-    private static async Task<IResult> ShownAsync(HttpContext http, IGrainFactory grains, string id) =>
-        http.CallerOf().Device is { } device && Ids.IsNotification(id)
-            ? PushProblems.Of(await grains.GrainOf(http).ShownAsync(id, device), PushProblems.NotificationUnknown)
-            : PushProblems.NotificationUnknown.ToResult();
+        var status = await grains.GrainOf(http).MarkAsync(id, mark, http.CallerOf().Device);
+        return PushProblems.Of(status, PushProblems.NotificationUnknown);
+    }
+
+    private static async Task<IResult> ShownAsync(HttpContext http, IGrainFactory grains, string id)
+    {
+        // Only a device token identifies the device that displayed the notification.
+        if (http.CallerOf().Device is not { } device || !Ids.IsNotification(id))
+        {
+            return PushProblems.NotificationUnknown.ToResult();
+        }
+
+        var status = await grains.GrainOf(http).ShownAsync(id, device);
+        return PushProblems.Of(status, PushProblems.NotificationUnknown);
+    }
 
     private static string? Write(NotificationCursor? cursor) =>
         cursor is null
@@ -114,10 +129,14 @@ internal static class ListEndpoints
             return true;
         }
 
+        if (text.Length > MaxCursorLength || !Base64Url.IsValid(text))
+        {
+            return false;
+        }
+
+        var parts = Encoding.UTF8.GetString(Base64Url.DecodeFromChars(text)).Split(':', 2);
         if (
-            text.Length > 200
-            || !Base64Url.IsValid(text)
-            || Encoding.UTF8.GetString(Base64Url.DecodeFromChars(text)).Split(':', 2) is not [var ticks, var id]
+            parts is not [var ticks, var id]
             || !long.TryParse(ticks, NumberStyles.None, CultureInfo.InvariantCulture, out var number)
             || number > DateTimeOffset.MaxValue.UtcTicks
         )
@@ -130,18 +149,18 @@ internal static class ListEndpoints
     }
 }
 
-/// <summary>A notification, as its user sees it.</summary>
-/// <param name="Origin">Which service of the portal says it.</param>
-/// <param name="Url">What a click opens, or null.</param>
-/// <param name="Icon">An image's address, or null.</param>
-/// <param name="Image">A large image's address, or null.</param>
+/// <summary>A notification in a user's list.</summary>
+/// <param name="Origin">The portal service that sent the notification.</param>
+/// <param name="Url">The URL that a click opens, or null.</param>
+/// <param name="Icon">The URL of an icon, or null.</param>
+/// <param name="Image">The URL of a large image, or null.</param>
 /// <param name="Locale">The language of the texts, or null.</param>
-/// <param name="Actions">Buttons; the action is <c>ack</c>, <c>forget</c>, or the caller's own, which opens its url.</param>
+/// <param name="Actions">The buttons: <c>ack</c>, <c>forget</c>, or a custom action that opens its URL.</param>
 /// <param name="Urgency"><c>very-low</c>, <c>low</c>, <c>normal</c> or <c>high</c>.</param>
-/// <param name="ValidFrom">From when it holds, or null.</param>
-/// <param name="ValidTo">Until when, or null.</param>
-/// <param name="Acked">Whether the user acknowledged it.</param>
-/// <param name="Forgotten">Whether he wants to see it no more.</param>
+/// <param name="ValidFrom">The time that the notification was scheduled for, or null.</param>
+/// <param name="ValidTo">When the notification expires, or null.</param>
+/// <param name="Acked">Whether the user has acknowledged or dismissed the notification.</param>
+/// <param name="Forgotten">Whether the user has dismissed the notification.</param>
 internal sealed record NotificationBody(
     string Id,
     string Origin,
@@ -183,20 +202,22 @@ internal sealed record NotificationBody(
     }
 }
 
-/// <summary>A part of a user's list, the newest first.</summary>
-/// <param name="Unread">How many he did nothing with, at most 1,000 counted.</param>
-/// <param name="Cursor">Where the next part begins, or null at the end.</param>
+/// <summary>A page of a user's notifications, newest first.</summary>
+/// <param name="Unread">The user's total number of unread notifications, capped at 1,000.</param>
+/// <param name="Cursor">The cursor for the next page, or null on the last page.</param>
 internal sealed record NotificationList(IReadOnlyList<NotificationBody> Items, int Unread, string? Cursor);
 
-/// <summary>What became of a notification on the user's devices.</summary>
+/// <summary>The deliveries of a notification to the user's devices.</summary>
 internal sealed record DeliveryList(IReadOnlyList<DeliveryBody> Items);
 
-/// <summary>What became of a notification on one device.</summary>
-/// <param name="Device">The device's id.</param>
-/// <param name="State"><c>pending</c>, <c>retrying</c>, <c>sent</c>, <c>failed</c>, <c>expired</c> or <c>gone</c>.</param>
-/// <param name="Attempts">How often it was sent.</param>
-/// <param name="LastStatus">The push service's last answer, 0 when there was none; null before the first.</param>
-/// <param name="Shown">When the device said that it shows it, or null.</param>
+/// <summary>The delivery of a notification to one device.</summary>
+/// <param name="Device">The device id.</param>
+/// <param name="State">
+/// <c>pending</c>, <c>retrying</c>, <c>sent</c>, <c>failed</c>, <c>expired</c> or <c>gone</c>.
+/// </param>
+/// <param name="Attempts">The number of delivery attempts.</param>
+/// <param name="LastStatus">The last attempt's HTTP status: 0 without a response, null before any attempt.</param>
+/// <param name="Shown">When the device confirmed that it displayed the notification, or null.</param>
 internal sealed record DeliveryBody(
     string Device,
     string State,

@@ -3,7 +3,7 @@ using System.Runtime.CompilerServices;
 
 namespace Actors.Api.Notifications;
 
-/// <summary>What a portal's programs and the staff do: messages, groups of users, push services.</summary>
+/// <summary>The operations for portals and staff: user tokens, messages, groups and push service statistics.</summary>
 internal sealed class NotificationService(
     IGrainFactory grains,
     DeliveryStore deliveries,
@@ -18,7 +18,7 @@ internal sealed class NotificationService(
     private const int KeyBytes = 24;
     private const int MaxWaiting = 1_000;
 
-    /// <summary>Makes a short-lived token for a user's pages.</summary>
+    /// <summary>Creates a short-lived token for a user's pages.</summary>
     public async Task<UserTokenBody> CreateUserTokenAsync(
         Caller caller,
         string user,
@@ -30,7 +30,7 @@ internal sealed class NotificationService(
         {
             throw new ProblemException(
                 Problem.Invalid,
-                $"Ids that begin with '{PersonalPrinter.UserPrefix}' are those of personal printers."
+                $"Ids that begin with '{PersonalPrinter.UserPrefix}' are reserved for personal printers."
             );
         }
 
@@ -40,9 +40,12 @@ internal sealed class NotificationService(
         return new UserTokenBody(await tokens.ForUserAsync(user, expires, cancellationToken), expires);
     }
 
-    /// <summary>Notifies a user, users or a group; the same id, or the same key of the same caller, is the same message.</summary>
-    /// <param name="key">The caller's Idempotency-Key, or empty.</param>
-    /// <returns>The message's id.</returns>
+    /// <summary>
+    /// Sends a message to a user, a list of users or a group. Requests are deduplicated by message id, or else by
+    /// caller and idempotency key.
+    /// </summary>
+    /// <param name="key">The Idempotency-Key header, or an empty string.</param>
+    /// <returns>The message id.</returns>
     public Task<string> SendAsync(Caller caller, NewNotification message, SendMessage command, string key) =>
         audit.DoRoutineAsync(
             caller,
@@ -50,35 +53,34 @@ internal sealed class NotificationService(
             message.Group is { } group ? $"group {group}" : $"user {message.User}",
             async () =>
             {
-                if (Bodies.WrongOf(message, services) is { } wrong)
+                if (Bodies.WrongOf(message, services) is { } error)
                 {
-                    throw new ProblemException(Problem.Invalid, wrong);
+                    throw new ProblemException(Problem.Invalid, error);
                 }
 
-                var id = message.Id
-                    ?? (
-                        key.Length > 0
-                            ? Base64Url.EncodeToString(
-                                SHA256.HashData(Encoding.UTF8.GetBytes($"{caller.Id}\n{key}")).AsSpan(0, KeyBytes)
-                            )
-                            : Base64Url.EncodeToString(RandomNumberGenerator.GetBytes(KeyBytes))
-                    );
-                return await grains.GetMessageGrain(id).SendAsync(command) is SendStatus.NotUnique
-                    ? throw new ProblemException(PushProblems.NotUnique)
-                    : id;
+                var id = message.Id ?? CreateMessageId(caller, key);
+                var status = await grains.GetMessageGrain(id).SendAsync(command);
+                if (status is SendStatus.NotUnique)
+                {
+                    throw new ProblemException(PushProblems.NotUnique);
+                }
+
+                return id;
             }
         );
 
-    /// <summary>How a message, or one of its notifications, stands.</summary>
+    /// <summary>Returns a message's progress and the deliveries of the notification with the given id.</summary>
     public async Task<(MessageInfo Message, ImmutableArray<DeliveryInfo> Deliveries)> GetAsync(Caller caller, string id)
     {
         caller.Needs(Scopes.PushSend);
-        return
-            Ids.IsNotification(id)
-            && grains.GetMessageGrain(NotificationIds.MessageOf(id)) is var message
-            && await message.GetAsync() is { } found
-            ? (found, await message.GetDeliveriesAsync(id))
-            : throw new ProblemException(PushProblems.NotificationUnknown);
+        if (!Ids.IsNotification(id))
+        {
+            throw new ProblemException(PushProblems.NotificationUnknown);
+        }
+
+        var grain = grains.GetMessageGrain(NotificationIds.MessageOf(id));
+        var message = await grain.GetAsync() ?? throw new ProblemException(PushProblems.NotificationUnknown);
+        return (message, await grain.GetDeliveriesAsync(id));
     }
 
     public Task<int> ReplaceGroupAsync(Caller caller, string? group, GroupMembers users) =>
@@ -90,7 +92,7 @@ internal sealed class NotificationService(
     public Task<int> RemoveFromGroupAsync(Caller caller, string? group, GroupMembers users) =>
         ChangeGroupAsync(caller, group, users, grain => grain.RemoveAsync(users.Members));
 
-    /// <summary>Members of a group in the order of their ids.</summary>
+    /// <summary>Returns a page of a group's members, ordered by user id.</summary>
     public async Task<GroupPage> ListGroupAsync(Caller caller, string group, string? after, int limit)
     {
         caller.Needs(Scopes.PushSend);
@@ -98,7 +100,7 @@ internal sealed class NotificationService(
         return await grains.GetGroupGrain(group).ListAsync(after, limit);
     }
 
-    /// <summary>What waits for the push services, and what they answered in the last hours.</summary>
+    /// <summary>Returns the backlog of each push service and its response statistics for the last hours.</summary>
     public async Task<(ImmutableArray<QueueLength> Waiting, ImmutableArray<PushAnswers> Answers)> ReadServicesAsync(
         Caller caller,
         int hours,
@@ -107,14 +109,25 @@ internal sealed class NotificationService(
     {
         caller.Needs(Scopes.ConsoleRead);
         var waiting = await deliveries.LengthsAsync(time.GetUtcNow(), MaxWaiting, cancellationToken);
-        // the hour that is under way, and so many before it
-        return (
-            waiting,
-            await grains.GetPushStatisticsGrain().ReadAsync(time.GetUtcNow() - TimeSpan.FromHours(hours + 1))
-        );
+
+        // Include the current partial hour in addition to the requested full hours.
+        var since = time.GetUtcNow() - TimeSpan.FromHours(hours + 1);
+        return (waiting, await grains.GetPushStatisticsGrain().ReadAsync(since));
     }
 
-    /// <summary>Changes a group, and says how many members it has then.</summary>
+    /// <summary>Derives a message id from the idempotency key, or generates a random id if the key is empty.</summary>
+    private static string CreateMessageId(Caller caller, string key)
+    {
+        if (key.Length == 0)
+        {
+            return Base64Url.EncodeToString(RandomNumberGenerator.GetBytes(KeyBytes));
+        }
+
+        var hash = SHA256.HashData(Encoding.UTF8.GetBytes($"{caller.Id}\n{key}"));
+        return Base64Url.EncodeToString(hash.AsSpan(0, KeyBytes));
+    }
+
+    /// <summary>Applies a change to a group and returns the new member count.</summary>
     private Task<int> ChangeGroupAsync(
         Caller caller,
         string? group,

@@ -2,7 +2,7 @@ using Microsoft.AspNetCore.Http.Features;
 
 namespace Actors.Api.Notifications;
 
-/// <summary>The front of notifications.</summary>
+/// <summary>Registers the notification services and endpoints in the API process.</summary>
 internal static class NotificationsExtensions
 {
     public static void AddNotificationsServices(this IServiceCollection services)
@@ -23,12 +23,15 @@ internal static class NotificationsExtensions
         routes.MapServices();
         routes.MapPushHistory();
         app.MapPage("/notifications", "notifications.html");
-        // a device is told by push what is for it, and gets no connection
+        // The hub rejects device tokens, because devices receive their notifications through Web Push.
         app.MapLimitedHub<NotificationsHub>("/hubs/notifications").WithMetadata(new RequiredUser());
     }
 }
 
-/// <summary>Open pages of users (protocols/hubs.md): Notification, Unread, Removed; and Missed, after which a page asks for its list.</summary>
+/// <summary>
+/// The hub for users' open pages (protocols/hubs.md). It sends Notification, Unread and Removed messages, and Missed
+/// when a page must reload its list.
+/// </summary>
 internal sealed class NotificationsHub(PushGroups groups, IGrainFactory grains) : Microsoft.AspNetCore.SignalR.Hub
 {
     private IUserGrain User => grains.GrainOf(Context.GetHttpContext()!);
@@ -54,6 +57,7 @@ internal sealed class NotificationsHub(PushGroups groups, IGrainFactory grains) 
     }
 }
 
+/// <summary>Converts a user grain's pushes to hub messages.</summary>
 internal sealed class UserPushes : IPushWriter
 {
     private static readonly SerializedHubMessage s_missed = HubRecords.Call("Missed", true);

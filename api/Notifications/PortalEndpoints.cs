@@ -3,17 +3,19 @@ using Microsoft.AspNetCore.Mvc;
 
 namespace Actors.Api.Notifications;
 
-/// <summary>What a portal's server does: tokens for its users, messages to them.</summary>
+/// <summary>Endpoints that a portal's back end calls to create user tokens and send messages.</summary>
 internal static class PortalEndpoints
 {
     private const string Example = """
-        {"id":"permit-4711-ready","user":"ada","origin":"permits","summary":"Your permit is ready","body":"Bring your passport.",
-        "url":"https://portal.example.org/permits/4711","actions":[{"action":"ack","title":"OK"}],"ttl":86400,"urgency":"normal","topic":"permit-4711"}
+        {"id":"permit-4711-ready","user":"ada","origin":"permits","summary":"Your permit is ready",
+        "body":"Bring your passport.","url":"https://portal.example.org/permits/4711",
+        "actions":[{"action":"ack","title":"OK"}],"ttl":86400,"urgency":"normal","topic":"permit-4711"}
         """;
 
     private const int MaxListedIds = 1_000;
+    private const int MaxIdempotencyKeyLength = 256;
 
-    /// <summary>100,000 users of the longest ids, and a text.</summary>
+    /// <summary>The body size limit, which fits 100,000 user ids of maximum length plus the content.</summary>
     internal const int MaxBytes = 20 << 20;
 
     public static void MapPortal(this IEndpointRouteBuilder app)
@@ -22,7 +24,7 @@ internal static class PortalEndpoints
             .RequireScope(Scopes.PushUser)
             .WithName("createUserToken")
             .WithSummary(
-                "Makes a short-lived token with which a user's pages subscribe his browsers and show his notifications."
+                "Creates a short-lived token that lets a user's pages subscribe devices and read notifications."
             )
             .Produces<UserTokenBody>()
             .ProducesProblem(StatusCodes.Status400BadRequest);
@@ -33,14 +35,15 @@ internal static class PortalEndpoints
             .WithExample(Example)
             .WithName("sendNotification")
             .WithSummary(
-                "Notifies a user, up to 100,000 users, or the members of a group. The same id, or the same Idempotency-Key, is the same notification."
+                "Notifies a user, up to 100,000 users, or the members of a group. "
+                    + "Repeating a request with the same id or Idempotency-Key does not send it again."
             )
             .Produces<SentBody>(StatusCodes.Status202Accepted)
             .ProducesProblem(StatusCodes.Status409Conflict);
         messages
             .MapGet("{id}", GetAsync)
             .WithName("getNotification")
-            .WithSummary("How a notification stands: told, delivered, failed, by device.")
+            .WithSummary("Returns the progress of a message and the delivery state on each device.")
             .Produces<MessageBody>()
             .ProducesProblem(StatusCodes.Status404NotFound);
     }
@@ -52,7 +55,7 @@ internal static class PortalEndpoints
     )
     {
         var id = Ids.FromRoute(http)
-            ?? throw new ProblemException(Problem.Invalid, "A user's id has 1 to 128 characters.");
+            ?? throw new ProblemException(Problem.Invalid, "A user id must have 1 to 128 characters.");
         return await notifications.CreateUserTokenAsync(caller, id, http.RequestAborted);
     }
 
@@ -64,9 +67,9 @@ internal static class PortalEndpoints
     )
     {
         var key = http.Request.Headers["Idempotency-Key"].ToString();
-        if (key.Length > 256)
+        if (key.Length > MaxIdempotencyKeyLength)
         {
-            throw new ProblemException(Problem.Invalid, "An Idempotency-Key has 256 characters at most.");
+            throw new ProblemException(Problem.Invalid, "Idempotency-Key must have at most 256 characters.");
         }
 
         var command = message.ToCommand();
@@ -88,24 +91,24 @@ internal static class PortalEndpoints
 /// <summary>A token for a user's pages.</summary>
 internal sealed record UserTokenBody(string Token, DateTimeOffset Expires);
 
-/// <summary>A message that will be said.</summary>
-/// <param name="Ids">The ids of its notifications, in the order of the users, for a list of 1,000 at most.</param>
+/// <summary>A message that was accepted for delivery.</summary>
+/// <param name="Ids">The notification ids, in recipient order. Present only for a list of up to 1,000 users.</param>
 internal sealed record SentBody(
     string Id,
     [property: JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)] IReadOnlyList<string>? Ids
 );
 
-/// <summary>How a message, or one of its notifications, stands.</summary>
-/// <param name="Id">The id that was asked for.</param>
-/// <param name="Origin">Which service of the portal says it.</param>
-/// <param name="Url">What a click opens, or null.</param>
-/// <param name="User">The one user it is for, or null.</param>
-/// <param name="Group">The group it is for, or null.</param>
-/// <param name="Total">For how many users it is; 0 for a group.</param>
-/// <param name="Told">How many have it on their lists.</param>
-/// <param name="Done">Whether all have.</param>
-/// <param name="Counts">How the message's deliveries stand.</param>
-/// <param name="Deliveries">The deliveries of this notification; none for a message to many.</param>
+/// <summary>The delivery progress of a message or of one of its notifications.</summary>
+/// <param name="Id">The requested message or notification id.</param>
+/// <param name="Origin">The portal service that sent the message.</param>
+/// <param name="Url">The URL that a click opens, or null.</param>
+/// <param name="User">The id of the single recipient, or null.</param>
+/// <param name="Group">The id of the recipient group, or null.</param>
+/// <param name="Total">The number of recipients, or 0 for a message to a group.</param>
+/// <param name="Told">The number of recipients notified so far.</param>
+/// <param name="Done">Whether all recipients have been processed. Deliveries can still be pending.</param>
+/// <param name="Counts">The number of the message's deliveries in each state.</param>
+/// <param name="Deliveries">The notification's deliveries. Empty for the id of a message to a list or group.</param>
 internal sealed record MessageBody(
     string Id,
     string Origin,
@@ -144,23 +147,24 @@ internal sealed record MessageBody(
         );
 }
 
-/// <summary>A message, as a portal writes it, for one of a user, a list of users and a group.</summary>
-/// <param name="Origin">Which service of the portal says it.</param>
+/// <summary>A message to send. Exactly one of <c>user</c>, <c>users</c> and <c>group</c> must be set.</summary>
+/// <param name="Origin">The portal service that sends the message. Users can mute an origin.</param>
+/// <param name="Summary">The title.</param>
 /// <param name="Body">The text, or null.</param>
-/// <param name="Id">The message's id, or null when the portal gives none.</param>
-/// <param name="User">The one user it is for.</param>
-/// <param name="Users">The users it is for.</param>
-/// <param name="Group">The group it is for.</param>
-/// <param name="Url">What a click opens.</param>
-/// <param name="Icon">An image's address.</param>
-/// <param name="Image">A large image's address.</param>
+/// <param name="Id">The message id, which makes the request idempotent. If null, an id is generated.</param>
+/// <param name="User">The id of a single recipient.</param>
+/// <param name="Users">The ids of up to 100,000 recipients.</param>
+/// <param name="Group">The id of the recipient group.</param>
+/// <param name="Url">The URL that a click opens.</param>
+/// <param name="Icon">The URL of an icon.</param>
+/// <param name="Image">The URL of a large image.</param>
 /// <param name="Locale">The language of the texts.</param>
-/// <param name="Actions">Buttons, at most 2.</param>
-/// <param name="Ttl">For how many seconds a push service may keep it; a day when null.</param>
-/// <param name="Urgency"><c>very-low</c>, <c>low</c>, <c>normal</c> or <c>high</c>.</param>
-/// <param name="Topic">A newer one of the same topic replaces it where it was not delivered yet.</param>
-/// <param name="ValidFrom">Before this nobody hears of it.</param>
-/// <param name="ValidTo">After this nobody hears of it any more.</param>
+/// <param name="Actions">At most two buttons.</param>
+/// <param name="Ttl">How long a push service may store the message, in seconds. Defaults to one day.</param>
+/// <param name="Urgency"><c>very-low</c>, <c>low</c>, <c>normal</c> (the default) or <c>high</c>.</param>
+/// <param name="Topic">A newer message with the same topic replaces this one if it is still undelivered.</param>
+/// <param name="ValidFrom">When to send the message. If null, it is sent immediately.</param>
+/// <param name="ValidTo">When the message expires. After that it is neither delivered nor listed.</param>
 [JsonUnmappedMemberHandling(JsonUnmappedMemberHandling.Skip)]
 public sealed record NewNotification(
     [property: StringLength(64, MinimumLength = 1), RegularExpression(Patterns.Line, ErrorMessage = Patterns.LineWords)]
@@ -202,26 +206,28 @@ public sealed record NewNotification(
     [property: JsonConverter(typeof(TimeConverter))] DateTimeOffset? ValidTo = null
 ) : IValidatableObject
 {
+    private const int DefaultTtlSeconds = 86_400;
+
     public IEnumerable<ValidationResult> Validate(ValidationContext validationContext)
     {
         if (new object?[] { User, Users, Group }.Count(given => given is not null) != 1)
         {
-            yield return new ValidationResult("Give one of user, users and group.", [nameof(User)]);
+            yield return new ValidationResult("Specify exactly one of user, users and group.", [nameof(User)]);
         }
 
         if (Users?.All(Ids.IsUser) is false)
         {
-            yield return new ValidationResult("Ids have 1 to 128 characters.", [nameof(Users)]);
+            yield return new ValidationResult("Ids must have 1 to 128 characters.", [nameof(Users)]);
         }
 
         if (Actions?.Contains(null!) is true)
         {
-            yield return new ValidationResult("actions has one that is null.", [nameof(Actions)]);
+            yield return new ValidationResult("actions must not contain null.", [nameof(Actions)]);
         }
 
         if (ValidTo <= ValidFrom || ValidTo <= validationContext.GetRequiredService<TimeProvider>().GetUtcNow())
         {
-            yield return new ValidationResult("It is over before it begins.", [nameof(ValidTo)]);
+            yield return new ValidationResult("validTo must be in the future and after validFrom.", [nameof(ValidTo)]);
         }
     }
 
@@ -236,38 +242,30 @@ public sealed record NewNotification(
             Image,
             Locale,
             [.. (Actions ?? []).Select(action => new NotificationAction(action.Action, action.Title, action.Url))],
-            Ttl ?? 86_400,
+            Ttl ?? DefaultTtlSeconds,
             Urgencies.Parse(Urgency ?? "normal"),
             Topic,
             ValidFrom,
             ValidTo
         );
         ImmutableArray<string> users = [.. (Users ?? []).Distinct(StringComparer.Ordinal)];
-        return new SendMessage(
-            [
-                .. SHA256.HashData(
-                    JsonSerializer.SerializeToUtf8Bytes(
-                        new
-                        {
-                            content,
-                            User,
-                            users,
-                            Group,
-                        }
-                    )
-                ),
-            ],
-            content,
-            User,
-            users,
-            Group
+        var request = JsonSerializer.SerializeToUtf8Bytes(
+            new
+            {
+                content,
+                User,
+                users,
+                Group,
+            }
         );
+        ImmutableArray<byte> fingerprint = [.. SHA256.HashData(request)];
+        return new SendMessage(fingerprint, content, User, users, Group);
     }
 }
 
-/// <summary>A button of a notification.</summary>
-/// <param name="Action"><c>ack</c>, <c>forget</c>, or the portal's own, which opens <paramref name="Url"/>.</param>
-/// <param name="Url">What it opens, or null.</param>
+/// <summary>A button on a notification.</summary>
+/// <param name="Action"><c>ack</c>, <c>forget</c>, or a custom name. A custom action opens the URL.</param>
+/// <param name="Url">The URL that a custom action opens, or null.</param>
 [JsonUnmappedMemberHandling(JsonUnmappedMemberHandling.Skip)]
 public sealed record NewAction(
     [property: StringLength(32, MinimumLength = 1), RegularExpression(Patterns.Line, ErrorMessage = Patterns.LineWords)]

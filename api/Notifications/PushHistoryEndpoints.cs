@@ -1,6 +1,6 @@
 namespace Actors.Api.Notifications;
 
-/// <summary>Messages, people and groups, for staff.</summary>
+/// <summary>Staff endpoints for looking up messages, users and groups.</summary>
 internal static class PushHistoryEndpoints
 {
     public static void MapPushHistory(this IEndpointRouteBuilder app)
@@ -11,19 +11,23 @@ internal static class PushHistoryEndpoints
         routes
             .MapGet(
                 "messages",
-                (Caller caller, PushHistoryService history, [AsParameters] ListQuery query, CancellationToken stop) =>
-                    history.ListMessagesAsync(caller, query, stop)
+                (
+                    Caller caller,
+                    PushHistoryService history,
+                    [AsParameters] ListQuery query,
+                    CancellationToken cancellationToken
+                ) => history.ListMessagesAsync(caller, query, cancellationToken)
             )
             .WithName("listPushMessages")
-            .WithSummary("The messages of all senders, the newest first; sorts by created or summary.");
+            .WithSummary("Lists the messages of all senders, newest first. Can be sorted by created or summary.");
         routes
             .MapGet(
                 "messages/{reference}",
-                (Caller caller, PushHistoryService history, string reference, CancellationToken stop) =>
-                    history.GetMessageAsync(caller, reference, stop)
+                (Caller caller, PushHistoryService history, string reference, CancellationToken cancellationToken) =>
+                    history.GetMessageAsync(caller, reference, cancellationToken)
             )
             .WithName("getPushMessage")
-            .WithSummary("A message, and its deliveries counted by device.")
+            .WithSummary("Returns a message with its numbers of sent, pending and undelivered deliveries.")
             .ProducesProblem(StatusCodes.Status404NotFound);
         routes
             .MapGet(
@@ -34,25 +38,29 @@ internal static class PushHistoryEndpoints
                     string reference,
                     bool? undelivered,
                     [AsParameters] ListQuery query,
-                    CancellationToken stop
-                ) => history.ListRecipientsAsync(caller, reference, undelivered ?? false, query, stop)
+                    CancellationToken cancellationToken
+                ) => history.ListRecipientsAsync(caller, reference, undelivered ?? false, query, cancellationToken)
             )
             .WithName("listPushRecipients")
-            .WithSummary("The recipients of a message, with its fate on each of their devices.");
+            .WithSummary("Lists the recipients of a message, with the delivery outcome on each of their devices.");
         routes
             .MapGet(
                 "users",
-                (Caller caller, PushHistoryService history, [AsParameters] ListQuery query, CancellationToken stop) =>
-                    history.ListUsersAsync(caller, query, stop)
+                (
+                    Caller caller,
+                    PushHistoryService history,
+                    [AsParameters] ListQuery query,
+                    CancellationToken cancellationToken
+                ) => history.ListUsersAsync(caller, query, cancellationToken)
             )
             .WithName("listPushUsers")
-            .WithSummary("The users who have a device.");
+            .WithSummary("Lists the users who have at least one device.");
         routes
             .MapGet("users/{id}", (Caller caller, PushHistoryService history, HttpContext http) =>
                 history.GetUserAsync(caller, Ids.FromRoute(http), http.RequestAborted)
             )
             .WithName("getPushUser")
-            .WithSummary("A user's devices, mutes, quiet hours, groups and scheduled messages.");
+            .WithSummary("Returns a user's devices, muted origins, quiet hours, groups and scheduled messages.");
         routes
             .MapGet(
                 "users/{id}/messages",
@@ -60,15 +68,19 @@ internal static class PushHistoryEndpoints
                     history.ListReceivedAsync(caller, Ids.FromRoute(http), query, http.RequestAborted)
             )
             .WithName("listReceivedPushMessages")
-            .WithSummary("A user's messages, the newest first, with their fate on each device.");
+            .WithSummary("Lists a user's messages, newest first, with the delivery outcome on each device.");
         routes
             .MapGet(
                 "groups",
-                (Caller caller, PushHistoryService history, [AsParameters] ListQuery query, CancellationToken stop) =>
-                    history.ListGroupsAsync(caller, query, stop)
+                (
+                    Caller caller,
+                    PushHistoryService history,
+                    [AsParameters] ListQuery query,
+                    CancellationToken cancellationToken
+                ) => history.ListGroupsAsync(caller, query, cancellationToken)
             )
             .WithName("listPushGroups")
-            .WithSummary("The groups, with how many members they have.");
+            .WithSummary("Lists the groups and their member counts.");
         routes
             .MapGet(
                 "groups/{id}",
@@ -76,6 +88,6 @@ internal static class PushHistoryEndpoints
                     history.ListMembersAsync(caller, Ids.FromRoute(http), query, http.RequestAborted)
             )
             .WithName("listPushGroupMembers")
-            .WithSummary("Searches the members of a group; sorts by user or added.");
+            .WithSummary("Searches the members of a group. Can be sorted by user or added.");
     }
 }

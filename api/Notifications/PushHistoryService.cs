@@ -2,7 +2,7 @@ using System.Runtime.CompilerServices;
 
 namespace Actors.Api.Notifications;
 
-/// <summary>What staff look up: the messages of all senders, people with their devices, and groups.</summary>
+/// <summary>Authorizes and audits staff queries for messages, users, devices and groups.</summary>
 internal sealed class PushHistoryService(IGrainFactory grains, PushHistory history, AuditTrail audit, TimeProvider time)
 {
     public Task<ListPage<ListedMessage>> ListMessagesAsync(
@@ -87,8 +87,8 @@ internal sealed class PushHistoryService(IGrainFactory grains, PushHistory histo
     }
 }
 
-/// <summary>What decides whether a user is reached.</summary>
-/// <param name="ExpiredDevices">How many former devices their push services dropped.</param>
+/// <summary>The devices, preferences and groups that determine which notifications reach a user.</summary>
+/// <param name="ExpiredDevices">The number of former devices whose subscriptions the push service ended.</param>
 /// <param name="Scheduled">Messages that are not due yet.</param>
 internal sealed record UserReport(
     string Id,

@@ -3,19 +3,19 @@ using Microsoft.AspNetCore.Http.Features;
 
 namespace Actors.Api.Notifications;
 
-/// <summary>What the routes of notifications refuse.</summary>
+/// <summary>The problem responses of the notification endpoints.</summary>
 internal static class PushProblems
 {
-    public static readonly Problem UserTokenNeeded = new("user_token_needed", 401, "A user's token is needed.");
+    public static readonly Problem UserTokenNeeded = new("user_token_needed", 401, "A user token is required.");
     public static readonly Problem UserTokenExpired = new(
         "user_token_expired",
         401,
-        "The user's token has expired; the portal makes a new one."
+        "The user token has expired. Request a new one from the portal."
     );
     public static readonly Problem DeviceTokenOnly = new(
         "device_token_only",
         403,
-        "A device's token is good for that device alone."
+        "A device token cannot be used for this request. Use a user token."
     );
     public static readonly Problem DeviceUnknown = new("device_unknown", 404, "The user has no such device.");
     public static readonly Problem NotificationUnknown = new(
@@ -27,10 +27,10 @@ internal static class PushProblems
     public static readonly Problem EndpointTaken = new(
         "endpoint_taken",
         409,
-        "Another user has this endpoint with another auth secret."
+        "This endpoint is registered to another user with a different auth secret."
     );
     public static readonly Problem NotUnique = new("not_unique", 409, "This id belongs to another notification.");
-    public static readonly Problem TooOften = new("too_often", 429, "A device can be tested five times a minute.");
+    public static readonly Problem TooOften = new("too_often", 429, "At most five tests per minute are allowed.");
 
     public static IResult Of(NotificationStatus status, Problem unknown) =>
         status switch
@@ -42,7 +42,7 @@ internal static class PushProblems
         };
 }
 
-/// <summary>Ids as callers write them.</summary>
+/// <summary>Validates the message, notification, user and group ids that callers supply.</summary>
 internal static class Ids
 {
     private static readonly SearchValues<char> s_characters = SearchValues.Create(
@@ -52,7 +52,7 @@ internal static class Ids
     public static bool IsMessage(ReadOnlySpan<char> id) =>
         id.Length is > 0 and <= 64 && !id.ContainsAnyExcept(s_characters);
 
-    /// <summary>Whether a notification may have this id: its message's, or that, a point and a hash.</summary>
+    /// <summary>Returns whether the text is a message id, optionally followed by a dot and a 16-digit hash.</summary>
     public static bool IsNotification(string id)
     {
         var end = id.IndexOf('.', StringComparison.Ordinal);
@@ -61,26 +61,28 @@ internal static class Ids
             : IsMessage(id.AsSpan(0, end)) && id.Length - end - 1 == 16 && IsMessage(id.AsSpan(end + 1));
     }
 
-    /// <summary>
-    /// A portal's id in the route. The server leaves %2F as it is, so that an id with a slash could not be told from one with
-    /// those three characters: then it is read from what was sent, but for a target in absolute form (RFC 9112, 3.2.2), of which the
-    /// server decodes everything. Null when it cannot be the id of a user or group.
-    /// </summary>
+    /// <summary>Returns the user or group id in the route, or null if it is invalid.</summary>
+    /// <remarks>
+    /// Kestrel does not decode %2F, so an id with a slash looks the same as an id with those three characters. In that
+    /// case the id is decoded from the raw request target. A target in absolute form (RFC 9112, section 3.2.2) needs no
+    /// such handling, because Kestrel decodes it completely.
+    /// </remarks>
     public static string? FromRoute(HttpContext http)
     {
         var id = (string)http.Request.RouteValues["id"]!;
         var target = http.Features.GetRequiredFeature<IHttpRequestFeature>().RawTarget;
         if (id.Contains("%2F", StringComparison.OrdinalIgnoreCase) && target.StartsWith('/'))
         {
-            id = Uri.UnescapeDataString(
-                target.Split('?')[0].Split('/')[Array.IndexOf(http.Request.Path.Value!.Split('/'), id)]
-            );
+            var segmentIndex = Array.IndexOf(http.Request.Path.Value!.Split('/'), id);
+            var rawSegments = target.Split('?')[0].Split('/');
+            id = Uri.UnescapeDataString(rawSegments[segmentIndex]);
         }
 
         return IsUser(id) ? id : null;
     }
 
-    /// <exception cref="ProblemException">It cannot be the id of a user or group.</exception>
+    /// <summary>Returns the id if it is a valid user or group id.</summary>
+    /// <exception cref="ProblemException">The id is invalid.</exception>
     public static string Checked(string? id) =>
         IsUser(id)
             ? id!
@@ -89,6 +91,6 @@ internal static class Ids
                 French = "Un identifiant compte 1 à 128 caractères, sur une ligne.",
             };
 
-    /// <summary>Whether a portal's id of a user or group can be taken.</summary>
+    /// <summary>Returns whether the text is a valid user or group id.</summary>
     public static bool IsUser(string? id) => id is { Length: > 0 and <= 128 } && !id.Any(char.IsControl);
 }

@@ -1,6 +1,6 @@
 namespace Actors.Api.Notifications;
 
-/// <summary>Push services, for operators.</summary>
+/// <summary>Operator endpoints for monitoring push services.</summary>
 internal static class ServiceEndpoints
 {
     private const int Day = 24;
@@ -13,7 +13,7 @@ internal static class ServiceEndpoints
             .RequireScope(Scopes.ConsoleRead)
             .WithName("listPushServices")
             .WithSummary(
-                "What waits for which push service and for how long; what it answered in the last hours, and how fast."
+                "Lists each push service's backlog, and its response statuses and latencies over the last hours."
             )
             .Produces<IReadOnlyList<ServiceBody>>();
     }
@@ -30,17 +30,18 @@ internal static class ServiceEndpoints
             throw new ProblemException(Problem.Invalid, "hours must be 1 to 24.");
         }
 
-        var (waiting, answers) = await notifications.ReadServicesAsync(caller, hours, http.RequestAborted);
-        return ServiceBody.ListOf(waiting, answers);
+        var (waiting, statistics) = await notifications.ReadServicesAsync(caller, hours, http.RequestAborted);
+        return ServiceBody.ListOf(waiting, statistics);
     }
 }
 
-/// <summary>A push service.</summary>
-/// <param name="Service">Its origin.</param>
-/// <param name="Waiting">How many deliveries wait for it, without those held for quiet hours.</param>
-/// <param name="Oldest">Since when the oldest of them waits, or null.</param>
-/// <param name="Sent">How many it took in the hours that were asked for.</param>
-/// <param name="Failed">How often it did not.</param>
+/// <summary>The backlog and response statistics of a push service.</summary>
+/// <param name="Service">The origin of the push service.</param>
+/// <param name="Waiting">The number of pending deliveries, excluding those deferred by quiet hours.</param>
+/// <param name="Oldest">When the oldest pending delivery was queued, or null if there is none.</param>
+/// <param name="Sent">The number of messages that the service accepted in the requested period.</param>
+/// <param name="Failed">The number of failed requests in the requested period.</param>
+/// <param name="Answers">The response statistics for each HTTP status.</param>
 internal sealed record ServiceBody(
     string Service,
     long Waiting,
@@ -52,47 +53,48 @@ internal sealed record ServiceBody(
 {
     public static IEnumerable<ServiceBody> ListOf(
         ImmutableArray<QueueLength> waiting,
-        ImmutableArray<PushAnswers> answers
+        ImmutableArray<PushAnswers> statistics
     ) =>
         waiting
             .Select(queue => queue.Origin)
-            .Union(answers.Select(answer => answer.Service), StringComparer.Ordinal)
+            .Union(statistics.Select(entry => entry.Service), StringComparer.Ordinal)
             .Order(StringComparer.Ordinal)
-            .Select(service => Of(service, waiting.FirstOrDefault(queue => queue.Origin == service), answers));
+            .Select(service => Of(service, waiting.FirstOrDefault(queue => queue.Origin == service), statistics));
 
-    public static ServiceBody Of(string service, QueueLength? queue, ImmutableArray<PushAnswers> answers)
+    public static ServiceBody Of(string service, QueueLength? queue, ImmutableArray<PushAnswers> statistics)
     {
-        var own = answers.Where(answer => answer.Service == service).ToList();
-        var sent = own.Where(answer => answer.Status is >= 200 and < 300).Sum(answer => answer.Count);
+        var entries = statistics.Where(entry => entry.Service == service).ToList();
+        var sent = entries.Where(entry => entry.Status is >= 200 and < 300).Sum(entry => entry.Count);
         return new(
             service,
             queue?.Waiting ?? 0,
             queue?.Oldest,
             sent,
-            own.Sum(answer => answer.Count) - sent,
+            entries.Sum(entry => entry.Count) - sent,
             [
-                .. own.GroupBy(answer => answer.Status)
-                    .OrderBy(same => same.Key)
-                    .Select(same => AnswerBody.Of(same.Key, [.. same])),
+                .. entries
+                    .GroupBy(entry => entry.Status)
+                    .OrderBy(group => group.Key)
+                    .Select(group => AnswerBody.Of(group.Key, [.. group])),
             ]
         );
     }
 }
 
-/// <summary>An answer of a push service.</summary>
-/// <param name="Status">The HTTP status; 0 when there was none.</param>
-/// <param name="Average">Seconds until it came, on average.</param>
-/// <param name="Longest">Seconds until the slowest came.</param>
+/// <summary>The count and latency of a push service's responses with one HTTP status.</summary>
+/// <param name="Status">The HTTP status, or 0 for requests without a response.</param>
+/// <param name="Average">The average response time, in seconds.</param>
+/// <param name="Longest">The longest response time, in seconds.</param>
 internal sealed record AnswerBody(int Status, long Count, double Average, double Longest)
 {
-    public static AnswerBody Of(int status, IReadOnlyList<PushAnswers> answers)
+    public static AnswerBody Of(int status, IReadOnlyList<PushAnswers> entries)
     {
-        var count = answers.Sum(answer => answer.Count);
+        var count = entries.Sum(entry => entry.Count);
         return new(
             status,
             count,
-            Seconds(answers.Sum(answer => answer.Took.TotalSeconds) / count),
-            Seconds(answers.Max(answer => answer.Longest.TotalSeconds))
+            Seconds(entries.Sum(entry => entry.Took.TotalSeconds) / count),
+            Seconds(entries.Max(entry => entry.Longest.TotalSeconds))
         );
     }
 

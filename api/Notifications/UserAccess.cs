@@ -2,28 +2,29 @@ using System.Buffers.Text;
 
 namespace Actors.Api.Notifications;
 
-/// <summary>Endpoint metadata: needs a token of a user, or also one of his devices.</summary>
+/// <summary>Endpoint metadata that requires a user token.</summary>
+/// <param name="OrDevice">Whether a device token is also accepted.</param>
 internal sealed record RequiredUser(bool OrDevice = false);
 
-/// <summary>Who calls the routes of users.</summary>
-/// <param name="Device">The device whose token it is, or null when it is the portal's for the user.</param>
-/// <param name="Expires">Until when the token is good; null for a device's, which ends with the device.</param>
+/// <summary>The user that a user token or device token authenticates.</summary>
+/// <param name="Device">The device id for a device token, or null for a user token.</param>
+/// <param name="Expires">When the token expires. Null for a device token, which lasts as long as the device.</param>
 internal sealed record UserCaller(string User, string? Device, DateTimeOffset? Expires);
 
-/// <summary>Lets users in by their tokens.</summary>
+/// <summary>Authenticates requests with user tokens and device tokens.</summary>
 internal static class UserAccess
 {
     private const string Bearer = "Bearer ";
 
-    /// <summary>Only users get in; <see cref="CallerOf"/> tells who.</summary>
+    /// <summary>Requires a user token. Handlers get the user from <see cref="CallerOf"/>.</summary>
     public static TBuilder RequireUser<TBuilder>(this TBuilder builder)
         where TBuilder : IEndpointConventionBuilder => builder.WithMetadata(new RequiredUser());
 
-    /// <summary>A device may act for itself, too.</summary>
+    /// <summary>Allows a device token in addition to a user token.</summary>
     public static RouteHandlerBuilder OrDevice(this RouteHandlerBuilder route) =>
         route.WithMetadata(new RequiredUser(OrDevice: true));
 
-    /// <summary>Turns away whoever is no user, before anything of his is read. Needs the route.</summary>
+    /// <summary>Adds middleware that checks the token before the body is read. Must run after routing.</summary>
     public static void UseUsers(this IApplicationBuilder app) =>
         app.Use(
             async (context, next) =>
@@ -46,13 +47,13 @@ internal static class UserAccess
     public static IUserGrain GrainOf(this IGrainFactory grains, HttpContext http) =>
         grains.GetUserGrain(http.CallerOf().User);
 
-    /// <summary>Finds out who calls; a problem when that is nobody, or a device where it must not.</summary>
+    /// <summary>Authenticates and authorizes the caller. Returns a problem response, or null on success.</summary>
     private static async ValueTask<IResult?> AdmitAsync(HttpContext http, RequiredUser required)
     {
         if (TokenOf(http.Request) is not { } token)
         {
             return PushProblems.UserTokenNeeded.ToResult(
-                "Send a token of POST /api/users/{id}/tokens: Authorization: Bearer usr_…"
+                "Create a token with POST /api/users/{id}/tokens and send it as Authorization: Bearer usr_…"
             );
         }
 
@@ -63,7 +64,7 @@ internal static class UserAccess
         {
             return await http.CountFailedAttemptAsync(GuessKind.UserTokens) is { } wait
                 ? http.TooManyAttempts(wait)
-                : PushProblems.UserTokenNeeded.ToResult("This is no token of a user.");
+                : PushProblems.UserTokenNeeded.ToResult("The token is not a valid user token.");
         }
 
         if (isExpired)
@@ -72,34 +73,45 @@ internal static class UserAccess
         }
 
         http.Items[typeof(UserCaller)] = caller;
+        if (caller.Device is not { } device)
+        {
+            return null;
+        }
+
         var grains = http.RequestServices.GetRequiredService<IGrainFactory>();
-        return caller.Device is not { } device ? null
-            : !await grains.GrainOf(http).HasDeviceAsync(device)
-                ? PushProblems.UserTokenExpired.ToResult("The device was removed.")
-            : !required.OrDevice ? PushProblems.DeviceTokenOnly.ToResult()
-            : null;
+        if (!await grains.GrainOf(http).HasDeviceAsync(device))
+        {
+            return PushProblems.UserTokenExpired.ToResult("The device was removed.");
+        }
+
+        return required.OrDevice ? null : PushProblems.DeviceTokenOnly.ToResult();
     }
 
     private static string? TokenOf(HttpRequest request)
     {
         var header = request.Headers.Authorization.ToString();
-        return header.StartsWith(Bearer, StringComparison.OrdinalIgnoreCase) ? header[Bearer.Length..].Trim()
-            : request.Path.StartsWithSegments(TokenAuthenticationHandler.HubPrefix, StringComparison.Ordinal)
-            && request.Query["access_token"] is [{ Length: > 0 } token]
-                ? token
-            : null;
+        if (header.StartsWith(Bearer, StringComparison.OrdinalIgnoreCase))
+        {
+            return header[Bearer.Length..].Trim();
+        }
+
+        // Browsers cannot set headers on a WebSocket request, so hubs also accept the token in the query string.
+        var isHub = request.Path.StartsWithSegments(TokenAuthenticationHandler.HubPrefix, StringComparison.Ordinal);
+        return isHub && request.Query["access_token"] is [{ Length: > 0 } token] ? token : null;
     }
 }
 
 /// <summary>
-/// Tokens that a portal has made for its users' pages, and those by which a device acts when no page is open. They carry
-/// whose they are, signed (HMAC-SHA-256, RFC 2104), so that none of them is stored; a device's ends with the device.
+/// Issues and validates user tokens, which a portal requests for its users' pages, and device tokens, which a service
+/// worker uses while no page is open. Tokens are not stored: they contain their claims, signed with HMAC-SHA-256
+/// (RFC 2104). A device token is valid until the device is removed.
 /// </summary>
 internal sealed class UserTokens(SettingStore settings, TimeProvider time)
 {
     public const string Prefix = "usr_";
 
     private const char Separator = '\n';
+    private const int MaxTokenLength = 1_024;
 
     private byte[]? _key;
 
@@ -112,30 +124,33 @@ internal sealed class UserTokens(SettingStore settings, TimeProvider time)
     public ValueTask<string> ForDeviceAsync(string user, string device, CancellationToken cancellationToken) =>
         SignAsync($"0{Separator}{device}{Separator}{user}", cancellationToken);
 
-    /// <summary>Whose token it is, or null; and whether it has expired.</summary>
+    /// <summary>Validates a token. Returns its caller (null if it is invalid) and whether it has expired.</summary>
     public async ValueTask<(UserCaller? Caller, bool IsExpired)> ReadAsync(
         string token,
         CancellationToken cancellationToken
     )
     {
-        if (
-            token.Length > 1_024
-            || !token.StartsWith(Prefix, StringComparison.Ordinal)
-            || token.IndexOf('.', StringComparison.Ordinal) is not (> 0 and var end)
-            || !Base64Url.IsValid(token.AsSpan(Prefix.Length, end - Prefix.Length))
-            || !Base64Url.IsValid(token.AsSpan(end + 1))
-        )
+        if (token.Length > MaxTokenLength || !token.StartsWith(Prefix, StringComparison.Ordinal))
         {
             return default;
         }
 
-        var claims = Base64Url.DecodeFromChars(token.AsSpan(Prefix.Length, end - Prefix.Length));
-        if (
-            !CryptographicOperations.FixedTimeEquals(
-                await HashAsync(claims, cancellationToken),
-                Base64Url.DecodeFromChars(token.AsSpan(end + 1))
-            )
-        )
+        var dot = token.IndexOf('.', StringComparison.Ordinal);
+        if (dot < 0)
+        {
+            return default;
+        }
+
+        var encodedClaims = token[Prefix.Length..dot];
+        var encodedSignature = token[(dot + 1)..];
+        if (!Base64Url.IsValid(encodedClaims) || !Base64Url.IsValid(encodedSignature))
+        {
+            return default;
+        }
+
+        var claims = Base64Url.DecodeFromChars(encodedClaims);
+        var expectedSignature = await HashAsync(claims, cancellationToken);
+        if (!CryptographicOperations.FixedTimeEquals(expectedSignature, Base64Url.DecodeFromChars(encodedSignature)))
         {
             return default;
         }
@@ -143,7 +158,8 @@ internal sealed class UserTokens(SettingStore settings, TimeProvider time)
         var parts = Encoding.UTF8.GetString(claims).Split(Separator, 3);
         var seconds = long.Parse(parts[0], CultureInfo.InvariantCulture);
         DateTimeOffset? expires = seconds > 0 ? DateTimeOffset.FromUnixTimeSeconds(seconds) : null;
-        return (new UserCaller(parts[2], parts[1].Length > 0 ? parts[1] : null, expires), time.GetUtcNow() >= expires);
+        var device = parts[1].Length > 0 ? parts[1] : null;
+        return (new UserCaller(parts[2], device, expires), time.GetUtcNow() >= expires);
     }
 
     private async ValueTask<string> SignAsync(string claims, CancellationToken cancellationToken)

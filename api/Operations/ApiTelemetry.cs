@@ -4,7 +4,7 @@ using OpenTelemetry.Trace;
 
 namespace Actors.Api.Operations;
 
-/// <summary>What the front adds to the telemetry of every process: requests, and the status.</summary>
+/// <summary>Adds the telemetry that is specific to API processes: request traces and status metrics.</summary>
 internal static class ApiTelemetry
 {
     private static readonly PathString[] s_untraced =
@@ -20,13 +20,9 @@ internal static class ApiTelemetry
 
     public static void AddApiTelemetry(this IHostApplicationBuilder builder)
     {
-        if (
-            builder.AddTelemetry(
-                builder.Services.Find<ConnectionStringsOptions>().Actors is null
-                    ? ProcessRole.Standalone
-                    : ProcessRole.Api
-            )
-        )
+        var isStandalone = builder.Services.Find<ConnectionStringsOptions>().Actors is null;
+        var isEnabled = builder.AddTelemetry(isStandalone ? ProcessRole.Standalone : ProcessRole.Api);
+        if (isEnabled)
         {
             builder.Services.ConfigureOpenTelemetryTracerProvider(traces =>
                 traces.AddAspNetCoreInstrumentation(requests => requests.Filter = IsTraced)
@@ -35,7 +31,10 @@ internal static class ApiTelemetry
         }
     }
 
-    /// <summary>Neither probes nor connections, which last for days. Each call of a hub has a trace of its own.</summary>
+    /// <summary>
+    /// Excludes health probes, static assets and connections that can stay open for days. Each hub invocation has its
+    /// own trace.
+    /// </summary>
     private static bool IsTraced(HttpContext http) =>
         http.Request.Headers.SecWebSocketVersion.Count == 0
         && !Array.Exists(s_untraced, path =>
@@ -43,7 +42,10 @@ internal static class ApiTelemetry
         );
 }
 
-/// <summary>The status page as gauges. It is read in the background, so that a scrape never waits for the database; what is unknown has no value.</summary>
+/// <summary>
+/// Publishes the system status as gauges. The status is polled in the background, so that a scrape never waits for the
+/// database. A gauge whose value is unknown reports no measurement.
+/// </summary>
 internal sealed class StatusMetrics(
     StatusService service,
     IMeterFactory meters,
@@ -55,25 +57,25 @@ internal sealed class StatusMetrics(
 
     public override Task StartAsync(CancellationToken cancellationToken)
     {
-        Gauge("actors.database.up", null, "1 while this process can read and write.", status =>
+        Gauge("actors.database.up", null, "1 if this process can read from and write to the database.", status =>
             [new(status is { Stored: not null, WriteProblem: null } ? 1 : 0)]
         );
-        Gauge("actors.grains.up", null, "1 while grains answer this process.", status =>
+        Gauge("actors.grains.up", null, "1 if grain calls from this process succeed.", status =>
             [new(status.GrainsAnswer ? 1 : 0)]
         );
-        Gauge("actors.silos", null, "Silos that were heard lately, and those that were not.", status =>
+        Gauge("actors.silos", null, "Silos with and without a recent heartbeat.", status =>
             status.Stored is null ? [] : Silos(status)
         );
         Stored("actors.database.size", "By", "Size of the database.", stored => [new(stored.DatabaseBytes)]);
-        Stored("actors.backup.time", "s", "The last recorded backup, since 1970; 0 for none.", stored =>
+        Stored("actors.backup.time", "s", "Unix time of the last recorded backup, or 0 if there is none.", stored =>
             [new(stored.LastBackup?.At.ToUnixTimeSeconds() ?? 0)]
         );
         Stored("actors.permits.failed_schedules", null, "Schedules whose last run failed.", stored =>
             [new(stored.FailedSchedules.Count)]
         );
-        Queues("actors.queue.waiting", "All that is still to be sent.", queue => queue.Waiting);
-        Queues("actors.queue.retrying", "What has failed before and is tried again.", queue => queue.Retrying);
-        Queues("actors.queue.overdue", "What was due more than 15 minutes ago.", queue => queue.Overdue);
+        Queues("actors.queue.waiting", "Items that have not been sent yet.", queue => queue.Waiting);
+        Queues("actors.queue.retrying", "Items that have failed and will be retried.", queue => queue.Retrying);
+        Queues("actors.queue.overdue", "Items that were due more than 15 minutes ago.", queue => queue.Overdue);
         return base.StartAsync(cancellationToken);
     }
 

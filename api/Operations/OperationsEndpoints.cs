@@ -2,7 +2,7 @@ using Actors.Silo.Hosting;
 
 namespace Actors.Api.Operations;
 
-/// <summary>The status, the settings in force and their tests over HTTP.</summary>
+/// <summary>The endpoints for the system status, the effective settings and the connection tests.</summary>
 internal static class OperationsEndpoints
 {
     public static void AddOperationsServices(this IServiceCollection services)
@@ -23,19 +23,19 @@ internal static class OperationsEndpoints
             )
             .RequireScope(Scopes.ConsoleRead)
             .WithName("getStatus")
-            .WithSummary("Processes, storage, queues and the last backup; what is wrong, and what to do.");
+            .WithSummary("Returns the status of processes, storage, queues and backups, with problems and remedies.");
         status
             .MapPost("backup", (Caller caller, StatusService service, CancellationToken cancellationToken) =>
                 service.RecordBackupAsync(caller, cancellationToken)
             )
             .RequireScope(Scopes.Admin)
             .WithName("recordBackup")
-            .WithSummary("Records that a backup was just made; it makes none.");
+            .WithSummary("Records that a backup has just completed. This does not create a backup.");
         status
             .MapDelete("processes/{name}", ForgetAsync)
             .RequireScope(Scopes.Admin)
             .WithName("forgetProcess")
-            .WithSummary("Takes a process off the list; one that still runs comes back.")
+            .WithSummary("Removes a process from the status list. A running process reappears with its next heartbeat.")
             .Produces(StatusCodes.Status204NoContent);
 
         var settings = app.MapGroup("/api/settings")
@@ -47,7 +47,8 @@ internal static class OperationsEndpoints
             .WithName("listSettings")
             .ProducesProblem(StatusCodes.Status404NotFound)
             .WithSummary(
-                "Settings in force and their sources, without secrets: of the process that answers, or of one that the status names."
+                "Lists the effective settings and their sources, with secrets masked. "
+                    + "'process' takes a name from the status and defaults to the process that handles the request."
             );
         settings
             .MapPost("tests/mail", (Caller caller, SettingsService service, MailTest test) =>
@@ -55,18 +56,18 @@ internal static class OperationsEndpoints
             )
             .WithExample("""{"to":"ada@example.org"}""")
             .WithName("testMail")
-            .WithSummary("Has each silo send a mail, and says what came of it.");
+            .WithSummary("Sends a test email from each silo and returns the results.");
         settings
             .MapPost("tests/push", (Caller caller, SettingsService service, PushTest test) =>
                 service.TestPushAsync(caller, test)
             )
             .WithExample("""{"user":"ada"}""")
             .WithName("testPush")
-            .WithSummary("Notifies each device of a user, and says what its push service answered.");
+            .WithSummary("Sends a test notification to each enabled device of a user and returns the results.");
         settings
             .MapPost("tests/bbb", (Caller caller, SettingsService service) => service.TestBbbAsync(caller))
             .WithName("testBbb")
-            .WithSummary("Has each silo ask each BigBlueButton server.");
+            .WithSummary("Tests the connection from each silo to each BigBlueButton server.");
     }
 
     private static Task<ListPage<SettingInfo>> ListAsync(
@@ -90,8 +91,8 @@ internal static class OperationsEndpoints
     }
 }
 
-/// <summary>The address that a test mail goes to.</summary>
+/// <summary>A request to send a test email to an address.</summary>
 internal sealed record MailTest(string? To);
 
-/// <summary>The user whose devices get a test notification.</summary>
+/// <summary>A request to send a test notification to a user's devices.</summary>
 internal sealed record PushTest(string? User);

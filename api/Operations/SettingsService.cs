@@ -4,7 +4,10 @@ using static Actors.Operations.FindingLevel;
 
 namespace Actors.Api.Operations;
 
-/// <summary>The settings in force, and tests of mail, push and BigBlueButton. The tests run in the silos, as the real work does.</summary>
+/// <summary>
+/// Lists the effective settings and tests mail, push and BigBlueButton. The tests run in the silos, because that is
+/// where real traffic is sent from.
+/// </summary>
 internal sealed class SettingsService(
     IGrainFactory grains,
     SettingsInForce own,
@@ -15,13 +18,16 @@ internal sealed class SettingsService(
     TimeProvider time
 )
 {
-    /// <summary>The user under whom administrators subscribe a device for the test of push.</summary>
+    /// <summary>The user id under which administrators subscribe a device for the push test.</summary>
     public const string TestUser = "console-test";
     private const int SilosAtOnce = 16;
+    private const int MaxAddressLength = 254;
     private const int PushSeconds = 60;
-    private static readonly TimeSpan s_pushPatience = TimeSpan.FromSeconds(20);
+    private static readonly TimeSpan s_pushTimeout = TimeSpan.FromSeconds(20);
+    private static readonly TimeSpan s_pushPollInterval = TimeSpan.FromMilliseconds(200);
 
-    /// <param name="given">Whether defaults are left out.</param>
+    /// <summary>Returns a page of the effective settings of a process.</summary>
+    /// <param name="given">True to omit the settings that were not configured explicitly.</param>
     public async Task<ListPage<SettingInfo>> ListSettingsAsync(
         Caller caller,
         string process,
@@ -46,7 +52,7 @@ internal sealed class SettingsService(
 
     public Task<Finding[]> TestMailAsync(Caller caller, MailTest test) =>
         audit.DoAsync(caller, Scopes.Admin, ColumnText.Cut(test.To ?? ""), () =>
-            test.To is { Length: <= 254 } to && MailAddresses.IsValid(to)
+            test.To is { Length: <= MaxAddressLength } to && MailAddresses.IsValid(to)
                 ? AskEachSiloAsync(async probe => [await probe.TestMailAsync(to)])
                 : throw new ProblemException(Problem.Invalid, "Give an address such as ada@example.org.")
                 {
@@ -60,16 +66,18 @@ internal sealed class SettingsService(
     public Task<Finding[]> TestPushAsync(Caller caller, PushTest test) =>
         audit.DoAsync(caller, Scopes.Admin, ColumnText.Cut(test.User ?? ""), async () =>
         {
-            var user = Ids.IsUser(test.User)
-                ? grains.GetUserGrain(test.User!)
-                : throw new ProblemException(Problem.Invalid, "Give a user’s id of 1 to 128 characters.")
+            if (!Ids.IsUser(test.User))
+            {
+                throw new ProblemException(Problem.Invalid, "Give a user’s id of 1 to 128 characters.")
                 {
                     French = "Indiquez un identifiant de 1 à 128 caractères.",
                 };
+            }
+
+            var user = grains.GetUserGrain(test.User!);
+            var devices = await user.GetDevicesAsync();
             var findings = await Task.WhenAll(
-                (await user.GetDevicesAsync())
-                    .Where(device => device.IsOn)
-                    .Select(device => TestDeviceAsync(user, device))
+                devices.Where(device => device.IsOn).Select(device => TestDeviceAsync(user, device))
             );
             return findings
                 .DefaultIfEmpty(
@@ -89,11 +97,13 @@ internal sealed class SettingsService(
                 .ToArray();
         });
 
-    /// <summary>The link of the page on which a browser subscribes as <see cref="TestUser"/>.</summary>
+    /// <summary>Creates a link to the page on which a browser subscribes as <see cref="TestUser"/>.</summary>
     public Task<string> CreateTestLinkAsync(Caller caller, CancellationToken cancellationToken) =>
         audit.DoAsync(caller, Scopes.Admin, TestUser, async () =>
-            $"/notifications#token={(await notifications.CreateUserTokenAsync(caller, TestUser, cancellationToken)).Token}"
-        );
+        {
+            var created = await notifications.CreateUserTokenAsync(caller, TestUser, cancellationToken);
+            return $"/notifications#token={created.Token}";
+        });
 
     private static Bilingual RemedyOf(DeliveryInfo? delivery) =>
         delivery switch
@@ -124,30 +134,29 @@ internal sealed class SettingsService(
             ),
         };
 
-    /// <summary>Any silo may do the real work, and each has its own settings and network.</summary>
-    private async Task<Finding[]> AskEachSiloAsync(Func<IProbeGrain, Task<ImmutableArray<Finding>>> ask)
+    /// <summary>Runs a test on every active silo, because each has its own settings and network access.</summary>
+    private async Task<Finding[]> AskEachSiloAsync(Func<IProbeGrain, Task<ImmutableArray<Finding>>> test)
     {
         var findings = new List<Finding>();
-        foreach (
-            var silos in (await grains.GetGrain<IManagementGrain>(0).GetHosts(onlyActive: true))
-                .Keys.Order()
-                .Chunk(SilosAtOnce)
-        )
+        var hosts = await grains.GetGrain<IManagementGrain>(0).GetHosts(onlyActive: true);
+        foreach (var batch in hosts.Keys.Order().Chunk(SilosAtOnce))
         {
-            findings.AddRange((await Task.WhenAll(silos.Select(AskAsync))).SelectMany(found => found));
+            var results = await Task.WhenAll(batch.Select(TestSiloAsync));
+            findings.AddRange(results.SelectMany(result => result));
         }
 
         return [.. findings];
 
-        async Task<ImmutableArray<Finding>> AskAsync(SiloAddress silo)
+        async Task<ImmutableArray<Finding>> TestSiloAsync(SiloAddress silo)
         {
             try
             {
-                // the hint places a grain that is not active yet, and ends with this method
+                // A placement hint only affects new activations, so use a new key. The hint is scoped to this async
+                // method.
                 RequestContext.Set(IPlacementDirector.PlacementHintKey, silo);
-                return await ask(grains.GetProbeGrain(Guid.NewGuid()));
+                return await test(grains.GetProbeGrain(Guid.NewGuid()));
             }
-            catch (Exception failure) when (Outages.Include(failure))
+            catch (Exception exception) when (Outages.Include(exception))
             {
                 var message = new Bilingual("This silo did not finish the test.", "Ce silo n’a pas terminé l’essai.");
                 return
@@ -157,17 +166,20 @@ internal sealed class SettingsService(
                         Error,
                         message,
                         new("See the page Status.", "Consultez la page État."),
-                        failure.GetType().Name
+                        exception.GetType().Name
                     ),
                 ];
             }
         }
     }
 
-    /// <summary>Sends by the real queue, and waits for the first attempt.</summary>
+    /// <summary>
+    /// Sends a test notification through the regular queue and polls for the result of the first attempt.
+    /// </summary>
     private async Task<Finding> TestDeviceAsync(IUserGrain user, DeviceInfo device)
     {
-        var (name, began) = (device.Name ?? device.Label, time.GetUtcNow());
+        var name = device.Name ?? device.Label;
+        var startedAt = time.GetUtcNow();
         var outcome = await user.TestDeviceAsync(
             device.Id,
             new NotificationContent(
@@ -183,7 +195,7 @@ internal sealed class SettingsService(
                 Urgency.High,
                 Topic: null,
                 ValidFrom: null,
-                began.AddSeconds(PushSeconds)
+                startedAt.AddSeconds(PushSeconds)
             )
         );
         if (outcome.Notification is not { } notification)
@@ -202,9 +214,9 @@ internal sealed class SettingsService(
         DeliveryInfo? delivery;
         do
         {
-            await Task.Delay(TimeSpan.FromMilliseconds(200), time);
+            await Task.Delay(s_pushPollInterval, time);
             delivery = (await deliveries.ListAsync(notification, 1, CancellationToken.None)).FirstOrDefault();
-        } while (delivery?.State is DeliveryState.Pending && time.GetUtcNow() - began < s_pushPatience);
+        } while (delivery?.State is DeliveryState.Pending && time.GetUtcNow() - startedAt < s_pushTimeout);
 
         var detail = delivery?.LastStatus > 0 ? $"{device.Origin}, HTTP {delivery.LastStatus}" : device.Origin;
         return delivery?.State is DeliveryState.Sent

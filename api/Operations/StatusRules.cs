@@ -2,7 +2,7 @@ using static Actors.Operations.FindingLevel;
 
 namespace Actors.Api.Operations;
 
-/// <summary>What is wrong in a status, and what to do about it.</summary>
+/// <summary>Detects problems in a status report and suggests remedies.</summary>
 internal static class StatusRules
 {
     public const string Processes = "processes";
@@ -50,12 +50,12 @@ internal static class StatusRules
             );
         }
 
-        // the silent ones too: a process whose clock is behind looks silent
-        foreach (
-            var process in status.Processes.Where(process => Math.Abs(process.ClockAheadSeconds) > MaxClockSeconds)
-        )
+        // Include silent processes, because a process whose clock is behind appears to have missed its heartbeats.
+        var skewed = status.Processes.Where(process => Math.Abs(process.ClockAheadSeconds) > MaxClockSeconds);
+        foreach (var process in skewed)
         {
-            var (seconds, isAhead) = (Math.Abs(process.ClockAheadSeconds), process.ClockAheadSeconds > 0);
+            var seconds = Math.Abs(process.ClockAheadSeconds);
+            var isAhead = process.ClockAheadSeconds > 0;
             yield return new(
                 Processes,
                 Warning,
@@ -117,10 +117,10 @@ internal static class StatusRules
             );
         }
 
-        var least = Math.Max(LeastFreeBytes, IsAlone(status) ? 2 * (status.Stored?.DatabaseBytes ?? 0) : 0);
-        foreach (var process in Running(status).Where(process => process.FreeBytes < least))
+        var requiredBytes = Math.Max(LeastFreeBytes, IsAlone(status) ? 2 * (status.Stored?.DatabaseBytes ?? 0) : 0);
+        foreach (var process in Running(status).Where(process => process.FreeBytes < requiredBytes))
         {
-            var gigabytes = Math.Ceiling(least / 1e9);
+            var gigabytes = Math.Ceiling(requiredBytes / 1e9);
             yield return new(
                 Storage,
                 Warning,

@@ -2,7 +2,10 @@ using Actors.Silo.Hosting;
 
 namespace Actors.Api.Operations;
 
-/// <summary>Whether all is well. Grains and database are asked apart, each within a limit, so that the report comes without them too.</summary>
+/// <summary>
+/// Builds the system status report. The grains and the database are queried separately, each with a timeout, so that a
+/// report is available during an outage.
+/// </summary>
 internal sealed partial class StatusService(
     IGrainFactory grains,
     ProcessHeartbeat self,
@@ -16,7 +19,7 @@ internal sealed partial class StatusService(
     ILogger<StatusService> log
 )
 {
-    private static readonly TimeSpan s_patience = TimeSpan.FromSeconds(5);
+    private static readonly TimeSpan s_timeout = TimeSpan.FromSeconds(5);
 
     public async Task<StatusReport> GetStatusAsync(Caller caller, CancellationToken cancellationToken)
     {
@@ -24,16 +27,16 @@ internal sealed partial class StatusService(
         return await ReadStatusAsync(cancellationToken);
     }
 
-    /// <summary>The same for this process itself, which needs no scope.</summary>
+    /// <summary>Returns the status without an authorization check, for use within this process.</summary>
     public async Task<StatusReport> ReadStatusAsync(CancellationToken cancellationToken)
     {
-        var ping = TryAsync(_ => PingAsync(), otherwise: false, cancellationToken);
+        var ping = TryAsync(_ => PingAsync(), fallback: false, cancellationToken);
         var write = TryAsync(
             token => readiness.StorageProblemAsync(token).AsTask(),
-            $"no answer within {s_patience.TotalSeconds} s",
+            $"no response within {s_timeout.TotalSeconds} s",
             cancellationToken
         );
-        var stored = TryAsync<StoredStatus?>(async token => await ReadAsync(token), otherwise: null, cancellationToken);
+        var stored = TryAsync<StoredStatus?>(async token => await ReadAsync(token), fallback: null, cancellationToken);
         return new StatusReport(
             time.GetUtcNow(),
             await ReadProcessesAsync(cancellationToken),
@@ -43,7 +46,9 @@ internal sealed partial class StatusService(
         );
     }
 
-    /// <summary>This process first; it alone while the database does not answer.</summary>
+    /// <summary>
+    /// Returns all processes, starting with this one. If the database is unavailable, returns only this one.
+    /// </summary>
     public async Task<IReadOnlyList<ProcessInfo>> ListProcessesAsync(Caller caller, CancellationToken cancellationToken)
     {
         caller.Needs(Scopes.ConsoleRead);
@@ -52,9 +57,8 @@ internal sealed partial class StatusService(
 
     private async Task<IReadOnlyList<ProcessInfo>> ReadProcessesAsync(CancellationToken cancellationToken)
     {
-        var others = (await TryAsync(processes.ListAsync, [], cancellationToken)).Where(process =>
-            process.Name != ProcessInfo.OwnName
-        );
+        var all = await TryAsync(processes.ListAsync, [], cancellationToken);
+        var others = all.Where(process => process.Name != ProcessInfo.OwnName);
         return [self.Describe(), .. others.OrderBy(process => process.Role).ThenBy(process => process.Name)];
     }
 
@@ -75,10 +79,10 @@ internal sealed partial class StatusService(
         var failed = new List<string>();
         foreach (var schedule in PermitJobs.All)
         {
-            if (
-                (await runs.ListAsync(schedule, 2, cancellationToken)).FirstOrDefault(run => run.Ended is not null) is
-                { Error: not null }
-            )
+            // Read two runs, because the newest may still be in progress.
+            var latestRuns = await runs.ListAsync(schedule, 2, cancellationToken);
+            var lastFinished = latestRuns.FirstOrDefault(run => run.Ended is not null);
+            if (lastFinished?.Error is not null)
             {
                 failed.Add(schedule);
             }
@@ -97,34 +101,36 @@ internal sealed partial class StatusService(
         };
     }
 
+    /// <summary>Runs a query with a timeout, and returns a fallback value if it fails or times out.</summary>
     private async Task<T> TryAsync<T>(
-        Func<CancellationToken, Task<T>> ask,
-        T otherwise,
+        Func<CancellationToken, Task<T>> query,
+        T fallback,
         CancellationToken cancellationToken
     )
     {
-        using var asking = CancellationTokenSource.CreateLinkedTokenSource(cancellationToken);
+        using var queryCancellation = CancellationTokenSource.CreateLinkedTokenSource(cancellationToken);
         try
         {
-            return await ask(asking.Token).WaitAsync(s_patience, time, cancellationToken);
+            return await query(queryCancellation.Token).WaitAsync(s_timeout, time, cancellationToken);
         }
-        // not only outages: a client that has never reached a silo throws other types
-        catch (Exception failure) when (!cancellationToken.IsCancellationRequested)
+        // Catch more than the usual outage exceptions: an Orleans client that has never connected throws other types.
+        catch (Exception exception) when (!cancellationToken.IsCancellationRequested)
         {
-            await asking.CancelAsync();
-            LogNoAnswer(failure.Message);
-            return otherwise;
+            await queryCancellation.CancelAsync();
+            LogQueryFailed(exception.Message);
+            return fallback;
         }
     }
 
     [LoggerMessage(Level = LogLevel.Warning, Message = "A part of the status could not be read: {Reason}")]
-    private partial void LogNoAnswer(string reason);
+    private partial void LogQueryFailed(string reason);
 }
 
-/// <summary>How the service stands.</summary>
-/// <param name="Processes">The one that answers first.</param>
-/// <param name="WriteProblem">Why the database takes no writes, or null.</param>
-/// <param name="Stored">Null when the database cannot be read.</param>
+/// <summary>The health of the system.</summary>
+/// <param name="Processes">The known processes, starting with the one that handled the request.</param>
+/// <param name="GrainsAnswer">Whether a test call to a grain succeeded.</param>
+/// <param name="WriteProblem">Why the database is not writable, or null if it is.</param>
+/// <param name="Stored">The figures from the database, or null if it cannot be read.</param>
 internal sealed record StatusReport(
     DateTimeOffset At,
     IReadOnlyList<ProcessInfo> Processes,
@@ -133,12 +139,15 @@ internal sealed record StatusReport(
     StoredStatus? Stored
 )
 {
-    /// <summary>What is wrong with <c>processes</c>, <c>storage</c>, <c>queues</c> or <c>backup</c>, the worst first; empty when all is well.</summary>
+    /// <summary>
+    /// The detected problems, most severe first, or an empty list if the system is healthy. The subject of each is
+    /// <c>processes</c>, <c>storage</c>, <c>queues</c> or <c>backup</c>.
+    /// </summary>
     public IReadOnlyList<Finding> Findings => [.. StatusRules.Judge(this).OrderByDescending(finding => finding.Level)];
 }
 
 /// <summary>The part of the status that is read from the database.</summary>
-/// <param name="FailedSchedules">Those whose last run failed.</param>
+/// <param name="FailedSchedules">The names of the schedules whose last run failed.</param>
 internal sealed record StoredStatus(
     long DatabaseBytes,
     QueueInfo Mail,
@@ -148,6 +157,6 @@ internal sealed record StoredStatus(
     BackupInfo? LastBackup
 )
 {
-    /// <summary>Ticket emails that were ordered and have not entered the mail queue yet.</summary>
+    /// <summary>Ticket emails that were requested but have not entered the mail queue yet.</summary>
     public QueueInfo TicketMails { get; init; } = new(Waiting: 0, Retrying: 0, Overdue: 0, Failed: null);
 }

@@ -2,10 +2,10 @@ using System.Net;
 
 namespace Actors.Api.Pages;
 
-/// <summary>A page of a title and a few words that is written here, for whoever follows a link.</summary>
+/// <summary>Renders a minimal HTML page with a title and a short text, for people who open a link.</summary>
 internal static class SmallPage
 {
-    /// <summary>With the colours of web/src/ui/base.css.</summary>
+    /// <summary>The inline style sheet. Its colours match web/src/ui/base.css.</summary>
     private const string Style = """
         :root{color-scheme:light dark;--ink:#12262b;--paper:#fff;--ground:#eef2f2;--brand:#0b4f57}
         @media(prefers-color-scheme:dark){:root{--ink:#e6eeee;--paper:#19282c;--ground:#0e191c;--brand:#7fd0d4}}
@@ -17,13 +17,20 @@ internal static class SmallPage
         a{color:var(--brand)}.self,:focus-visible{outline:3px solid #e08a00;outline-offset:2px}
         """;
 
-    /// <summary>Whether a person opened the address. Java's client asks for HTML too, but only browsers for XHTML.</summary>
-    public static bool IsNavigation(HttpContext http) =>
-        HttpMethods.IsGet(http.Request.Method)
-        && http.Request.Headers.Accept.ToString() is var accept
-        && (accept == "text/html" || accept.Contains("application/xhtml+xml", StringComparison.Ordinal));
+    /// <summary>Returns true if the request is a browser navigation.</summary>
+    /// <remarks>Java's HTTP client also accepts HTML by default, but only browsers accept XHTML.</remarks>
+    public static bool IsNavigation(HttpContext http)
+    {
+        if (!HttpMethods.IsGet(http.Request.Method))
+        {
+            return false;
+        }
 
-    /// <summary>What a person reads in place of problem details.</summary>
+        var accept = http.Request.Headers.Accept.ToString();
+        return accept == "text/html" || accept.Contains("application/xhtml+xml", StringComparison.Ordinal);
+    }
+
+    /// <summary>Creates the error page that browsers get instead of problem details.</summary>
     public static IResult OfError(HttpContext http, int status, string detail)
     {
         var (french, english) = status switch
@@ -46,19 +53,18 @@ internal static class SmallPage
             ),
         };
         var ((title, text), home) = IsFrench(http) ? (french, "Page d'accueil") : (english, "Start page");
-        return Of(
-            http,
-            title,
-            $"<p>{text}</p><a class=\"go\" href=\"/\">{home}</a><p lang=\"en\"><small>{WebUtility.HtmlEncode(detail)}</small></p>",
-            status: status
-        );
+        var content =
+            $"<p>{text}</p><a class=\"go\" href=\"/\">{home}</a>"
+            + $"<p lang=\"en\"><small>{WebUtility.HtmlEncode(detail)}</small></p>";
+        return Of(http, title, content, status: status);
     }
 
     public static bool IsFrench(HttpContext http) => Languages.Choose(http.Request.Headers.AcceptLanguage) == "fr";
 
-    /// <param name="title">As HTML.</param>
-    /// <param name="content">What follows the title, as HTML.</param>
-    /// <param name="refreshSeconds">After how long the page asks again by itself; null for never.</param>
+    /// <summary>Creates a page. The caller must HTML-encode any untrusted text.</summary>
+    /// <param name="title">The title, as HTML.</param>
+    /// <param name="content">The content below the title, as HTML.</param>
+    /// <param name="refreshSeconds">The delay until the page reloads automatically, or null for no reload.</param>
     public static IResult Of(
         HttpContext http,
         string title,

@@ -4,12 +4,12 @@ using Microsoft.Net.Http.Headers;
 
 namespace Actors.Api.Pages;
 
-/// <summary>The files that web/ was built into.</summary>
+/// <summary>Serves the static files that are built from web/.</summary>
 internal static partial class StaticPages
 {
     private const string Binary = "application/octet-stream";
 
-    /// <summary>They lie beside the program, wherever it is started from.</summary>
+    /// <summary>The web root. It is next to the executable, regardless of the working directory.</summary>
     public static string Root => Path.Combine(AppContext.BaseDirectory, "wwwroot");
 
     public static void UsePages(this WebApplication app)
@@ -33,8 +33,8 @@ internal static partial class StaticPages
                     file.Context.Response.Headers.CacheControl = CacheControl(path);
                     if (path.StartsWith("/push/", StringComparison.OrdinalIgnoreCase))
                     {
-                        // scripts for pages of other sites, with nothing in them that is anybody's own: a module comes from another
-                        // site only with its leave, whoever asks
+                        // Other sites import these scripts as modules, which requires CORS. The scripts contain no
+                        // private data, so any origin is allowed.
                         file.Context.Response.Headers.AccessControlAllowOrigin = "*";
                     }
                 },
@@ -42,7 +42,7 @@ internal static partial class StaticPages
         );
     }
 
-    /// <summary>A page that speaks the visitor's language by itself, under an address of its own.</summary>
+    /// <summary>Maps a route to a static HTML page. The page selects its language in the browser.</summary>
     public static void MapPage(this IEndpointRouteBuilder app, string route, string page) =>
         app.MapGet(route, (HttpContext http, IWebHostEnvironment environment) =>
             {
@@ -53,22 +53,25 @@ internal static partial class StaticPages
             })
             .ExcludeFromDescription();
 
-    /// <summary>A name with a hash never changes its content; everything else is asked for again, the service worker above all.</summary>
+    /// <summary>
+    /// Returns the Cache-Control value for a file. Files with a content hash in their name are immutable. All others,
+    /// especially the service worker, must be revalidated.
+    /// </summary>
     internal static string CacheControl(string path) =>
-        Hashed().IsMatch(path) ? "public, max-age=31536000, immutable" : "no-cache";
+        HashedAssetRegex().IsMatch(path) ? "public, max-age=31536000, immutable" : "no-cache";
 
     [GeneratedRegex(@"^/assets/.+-[A-Za-z0-9_-]{8}\.[a-z0-9]+$", RegexOptions.NonBacktracking)]
-    private static partial Regex Hashed();
+    private static partial Regex HashedAssetRegex();
 }
 
-/// <summary>The languages of the pages.</summary>
+/// <summary>Negotiates the language of a page.</summary>
 internal static class Languages
 {
-    /// <summary>The first of the visitor's languages that we speak; French for the others, as those who ask for none are served too.</summary>
+    /// <summary>Returns the best supported language of an Accept-Language header. The fallback is French.</summary>
     public static string Choose(string? acceptLanguage, bool withRussian = false)
     {
-        var wanted = StringWithQualityHeaderValue.TryParseList([acceptLanguage ?? ""], out var given) ? given : [];
-        return wanted
+        var accepted = StringWithQualityHeaderValue.TryParseList([acceptLanguage ?? ""], out var parsed) ? parsed : [];
+        return accepted
             .Where(language => language.Quality is not 0)
             .OrderByDescending(language => language.Quality ?? 1)
             .Select(language => language.Value.ToString().Split('-')[0].ToLowerInvariant())

@@ -2,7 +2,7 @@ using System.Text.Json.Serialization;
 
 namespace Actors.Api.Permits;
 
-/// <summary>Alerts, and what the staff does with them.</summary>
+/// <summary>The endpoints that list, search and update alerts.</summary>
 internal static class AlertEndpoints
 {
     private const int PageSize = 100;
@@ -13,21 +13,22 @@ internal static class AlertEndpoints
         app.MapGet("/api/alerts", ListAsync)
             .RequireScope(Scopes.PermitsRead)
             .WithName("listAlerts")
-            .WithSummary("Alerts, the oldest first: of a department, with a code, open or closed.")
+            .WithSummary("Lists alerts, oldest first. Filters by department, code and open status.")
             .Produces<AlertPage>()
             .ProducesProblem(StatusCodes.Status400BadRequest);
         app.MapGet("/api/alerts/search", SearchAsync)
             .RequireScope(Scopes.PermitsRead)
             .WithName("searchAlerts")
             .WithSummary(
-                "Searches alerts by their dossiers' keys and by what the staff did with them; sorts by dossier, code or openedAt."
+                "Searches alerts by dossier key, with filters such as handled and snoozed. "
+                    + "Sorts by dossier, code or openedAt."
             )
             .ProducesProblem(StatusCodes.Status400BadRequest);
         app.MapPatch("/api/alerts/{key}/{code:int}", ChangeAsync)
             .RequireScope(Scopes.PermitsWrite)
             .WithName("changeAlert")
             .WithSummary(
-                "Notes that an alert was handled, a comment, or until when nobody wants to see it; what is left out stays."
+                "Marks an alert as handled, comments on it or snoozes it. Omitted properties are left unchanged."
             )
             .WithExample("""{"handled":true,"comment":"Relancé par téléphone","snoozedUntil":"2026-01-31T08:00:00Z"}""")
             .Produces<AlertBody>()
@@ -49,7 +50,7 @@ internal static class AlertEndpoints
         var last = ReadCursor(after);
         if (after is not null && last is null)
         {
-            throw new ProblemException(Problem.Invalid, "after is the cursor of the page before.");
+            throw new ProblemException(Problem.Invalid, "'after' must be the cursor returned with the previous page.");
         }
 
         limit = Math.Clamp(limit, 1, MaxPageSize);
@@ -64,21 +65,34 @@ internal static class AlertEndpoints
         return new AlertPage([.. page.Select(AlertBody.Of)], cursor);
     }
 
-    private static PermitAlert? ReadCursor(string? text) =>
-        text?.Split('.') is [var time, var code, var key]
-        && DossierReader.IsKey(key)
-        && int.TryParse(code, out var number)
-        && long.TryParse(time, out var ticks)
-        && ticks >= 0
-        && ticks <= DateTimeOffset.MaxValue.Ticks
-            ? new PermitAlert
-            {
-                Key = key,
-                Code = (AlertCode)number,
-                OpenedAt = new DateTimeOffset(ticks, TimeSpan.Zero),
-                Group = new DossierGroup("", ""),
-            }
-            : null;
+    /// <summary>
+    /// Parses a <c>{ticks}.{code}.{key}</c> cursor into an alert that holds only the sort key. Returns null if the
+    /// cursor is missing or invalid.
+    /// </summary>
+    private static PermitAlert? ReadCursor(string? text)
+    {
+        if (
+            text?.Split('.') is not [var time, var code, var key]
+            || !DossierReader.IsKey(key)
+            || !int.TryParse(code, out var number)
+        )
+        {
+            return null;
+        }
+
+        if (!long.TryParse(time, out var ticks) || ticks < 0 || ticks > DateTimeOffset.MaxValue.Ticks)
+        {
+            return null;
+        }
+
+        return new PermitAlert
+        {
+            Key = key,
+            Code = (AlertCode)number,
+            OpenedAt = new DateTimeOffset(ticks, TimeSpan.Zero),
+            Group = new DossierGroup("", ""),
+        };
+    }
 
     private static async Task<AlertBody> ChangeAsync(
         Caller caller,
@@ -107,22 +121,22 @@ internal static class AlertEndpoints
         );
 }
 
-/// <summary>Alerts, the oldest first.</summary>
-/// <param name="Cursor">What to send as <c>after</c> for the next page; null on the last.</param>
+/// <summary>A page of alerts, oldest first.</summary>
+/// <param name="Cursor">The value to pass as <c>after</c> for the next page, or null on the last page.</param>
 internal sealed record AlertPage(IReadOnlyList<AlertBody> Items, string? Cursor);
 
 /// <summary>An alert.</summary>
 /// <param name="Dossier">The dossier's key.</param>
-/// <param name="Code">Why, for programs.</param>
-/// <param name="Message">Why, in French.</param>
-/// <param name="Url">Where the staff finds the dossier.</param>
-/// <param name="OpenedAt">When the cause was found.</param>
-/// <param name="ClosedAt">When the cause was gone, or null.</param>
-/// <param name="ClosedBecause">Why it was gone, in French; or null.</param>
-/// <param name="HandledAt">When somebody took care of it, or null.</param>
-/// <param name="SnoozedUntil">Until when nobody wants to see it, or null.</param>
-/// <param name="Mail">Whether it was told by mail.</param>
-/// <param name="Instructors">Who worked on the dossier.</param>
+/// <param name="Code">The numeric code of the rule that raised the alert.</param>
+/// <param name="Message">The description of the alert, in French.</param>
+/// <param name="Url">The dossier's URL on demarches-simplifiees.fr.</param>
+/// <param name="OpenedAt">When the cause was detected.</param>
+/// <param name="ClosedAt">When the cause was resolved, or null while the alert is open.</param>
+/// <param name="ClosedBecause">Why the alert was closed, in French, or null while it is open.</param>
+/// <param name="HandledAt">When a staff member marked the alert as handled, or null.</param>
+/// <param name="SnoozedUntil">When the snooze ends, or null if none was set.</param>
+/// <param name="Mail">The status of the email to the applicant.</param>
+/// <param name="Instructors">The email addresses of all past and current instructors of the dossier.</param>
 internal sealed record AlertBody(
     string Dossier,
     int Code,
@@ -163,9 +177,9 @@ internal sealed record AlertBody(
         );
 }
 
-/// <summary>What the staff does with an alert; what is left out stays.</summary>
-/// <param name="Comment">A note of 2,000 characters at most; an empty one removes it.</param>
-/// <param name="SnoozedUntil">Until when nobody wants to see it; a time that is over ends that.</param>
+/// <summary>A partial update of an alert. Omitted properties are left unchanged.</summary>
+/// <param name="Comment">A comment of at most 2,000 characters. An empty string removes the comment.</param>
+/// <param name="SnoozedUntil">When the snooze ends. A time in the past cancels the snooze.</param>
 internal sealed record ChangeAlertBody(
     bool? Handled = null,
     string? Comment = null,

@@ -2,7 +2,10 @@ using System.Text.Json.Serialization;
 
 namespace Actors.Api.Permits;
 
-/// <summary>Whether a permit is valid, for everybody who knows its number and its holder's birth date (seed 002).</summary>
+/// <summary>
+/// The anonymous endpoint that checks a permit by its number and its holder's birth date. The contract is that of the
+/// legacy back office.
+/// </summary>
 internal static class CheckEndpoint
 {
     public const string Path = "/api/v1/apt_validity_check";
@@ -12,7 +15,8 @@ internal static class CheckEndpoint
         app.MapGet(Path + "/{ds_id}/{date}", CheckAsync)
             .WithName("checkPermit")
             .WithSummary(
-                "Whether a permit is valid today. Always 200; 429 after too many wrong numbers or birth dates, since \"invalid\" would then be said of valid ones."
+                "Checks whether a permit is valid today. Returns 200 for both valid and invalid permits, "
+                    + "or 429 after too many wrong numbers or birth dates."
             )
             .Produces<CheckAnswer>()
             .ProducesProblem(StatusCodes.Status429TooManyRequests);
@@ -43,21 +47,23 @@ internal static class CheckEndpoint
             return Results.Ok(CheckAnswer.Invalid);
         }
 
-        // numbers of dossiers follow each other, and of birth dates there are few
+        // Rate limit wrong guesses: dossier numbers are sequential, and there are few possible birth dates.
         var asker = limiter.AskerOf(http, GuessKind.Permits);
         var guess = await limiter.JudgeAsync(
             GuessKind.Permits,
             asker,
             about: number.ToString(CultureInfo.InvariantCulture),
             async () =>
-                await permits.FindAsync(number, http.RequestAborted) is { } found && found.BirthDate == birthDate
-                    ? found
-                    : null,
+            {
+                var candidate = await permits.FindAsync(number, http.RequestAborted);
+                return candidate?.BirthDate == birthDate ? candidate : null;
+            },
             static permit => permit is null,
             http.RequestAborted
         );
         if (guess.Wait is { } wait)
         {
+            // Do not respond with "invalid", because the permit may be valid.
             return http.TooManyAttempts(wait);
         }
 
@@ -69,9 +75,9 @@ internal static class CheckEndpoint
     }
 }
 
-/// <summary>The seed's answer to a check.</summary>
+/// <summary>The response to a validity check, in the legacy format.</summary>
 /// <param name="Status"><c>valid</c> or <c>invalid</c>.</param>
-/// <param name="Data">The permit when it is valid, else nothing.</param>
+/// <param name="Data">The permit if it is valid, otherwise an empty list.</param>
 internal sealed record CheckAnswer(
     [property: JsonPropertyName("status")] string Status,
     [property: JsonPropertyName("data")] IReadOnlyList<CheckedPermit> Data
@@ -99,14 +105,14 @@ internal sealed record CheckAnswer(
         );
 }
 
-/// <summary>A permit as the seed tells it.</summary>
-/// <param name="Type"><c>autorisation</c>, or <c>introduction</c>, which has no days.</param>
-/// <param name="Siret">The employer's number.</param>
+/// <summary>A valid permit, in the legacy format.</summary>
+/// <param name="Type"><c>autorisation</c>, or <c>introduction</c> for a permit without validity dates.</param>
+/// <param name="Siret">The employer's SIRET (French establishment number), or an empty string.</param>
 /// <param name="FirstName">The holder's first name, masked.</param>
-/// <param name="LastName">The holder's name, masked.</param>
-/// <param name="HasExpired">Always false: what is over is not valid.</param>
-/// <param name="Starts">The first day.</param>
-/// <param name="Ends">The last day.</param>
+/// <param name="LastName">The holder's last name, masked.</param>
+/// <param name="HasExpired">Always false, because expired permits are reported as invalid.</param>
+/// <param name="Starts">The first valid day as <c>yyyy-MM-dd</c>. Empty for an introduction permit.</param>
+/// <param name="Ends">The last valid day as <c>yyyy-MM-dd</c>. Empty for an introduction permit.</param>
 internal sealed record CheckedPermit(
     [property: JsonPropertyName("type")] string Type,
     [property: JsonPropertyName("ds_id")] long Number,
@@ -120,11 +126,11 @@ internal sealed record CheckedPermit(
     [property: JsonPropertyName("champs")] IReadOnlyList<CheckedField> Fields
 );
 
-/// <summary>A field of the form.</summary>
+/// <summary>A field of the application form.</summary>
 internal sealed record CheckedField(
     [property: JsonPropertyName("value")] string Value,
     [property: JsonPropertyName("type_de_champ")] CheckedLabel Type
 );
 
-/// <summary>A field's name.</summary>
+/// <summary>The label of a form field.</summary>
 internal sealed record CheckedLabel([property: JsonPropertyName("libelle")] string Label);

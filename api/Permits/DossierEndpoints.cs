@@ -3,7 +3,9 @@ using Microsoft.AspNetCore.Mvc;
 
 namespace Actors.Api.Permits;
 
-/// <summary>Dossiers, for those who have no Kinto bucket, and for the staff.</summary>
+/// <summary>
+/// The endpoints that read dossiers, and that write them as an alternative to synchronizing with Kinto.
+/// </summary>
 internal static class DossierEndpoints
 {
     private const int MaxBytes = 64 << 20;
@@ -14,12 +16,17 @@ internal static class DossierEndpoints
     private const int MaxPageSize = 1_000;
 
     private const string Example = """
-        {"ds_key":"123-456789","metadata":{"state":"closed","procedure_id":123,"group":{"id":"75","label":"Paris","type":"autorisation"},
-        "created_at":1767261600000,"initiated_at":1767261600000,"received_at":1767348000000,"processed_at":1767693600000,"updated_at":1767693600000,
-        "instructors_history":["agent@direccte.gouv.fr"]},"ds_data":{"id":456789,"etablissement":{"siret":"12345678900011"},
-        "champs":[{"value":"Ada","type_de_champ":{"libelle":"Prénom"}},{"value":"Lovelace","type_de_champ":{"libelle":"Nom"}},
-        {"value":"1990-12-10","type_de_champ":{"libelle":"Date de naissance"}},{"value":"Britannique","type_de_champ":{"libelle":"Nationalité"}}],
-        "champs_private":[{"value":"2026-01-15","type_de_champ":{"libelle":"Date de début APT"}},{"value":"2026-07-14","type_de_champ":{"libelle":"Date de fin APT"}}],
+        {"ds_key":"123-456789","metadata":{"state":"closed","procedure_id":123,
+        "group":{"id":"75","label":"Paris","type":"autorisation"},
+        "created_at":1767261600000,"initiated_at":1767261600000,"received_at":1767348000000,
+        "processed_at":1767693600000,"updated_at":1767693600000,"instructors_history":["agent@direccte.gouv.fr"]},
+        "ds_data":{"id":456789,"etablissement":{"siret":"12345678900011"},
+        "champs":[{"value":"Ada","type_de_champ":{"libelle":"Prénom"}},
+        {"value":"Lovelace","type_de_champ":{"libelle":"Nom"}},
+        {"value":"1990-12-10","type_de_champ":{"libelle":"Date de naissance"}},
+        {"value":"Britannique","type_de_champ":{"libelle":"Nationalité"}}],
+        "champs_private":[{"value":"2026-01-15","type_de_champ":{"libelle":"Date de début APT"}},
+        {"value":"2026-07-14","type_de_champ":{"libelle":"Date de fin APT"}}],
         "commentaires":[],"instructeurs":["agent@direccte.gouv.fr"],"email":"ada@example.org","archived":false}}
         """;
 
@@ -33,7 +40,8 @@ internal static class DossierEndpoints
             .WithExample(Example)
             .WithName("putDossier")
             .WithSummary(
-                "Takes a dossier as the source's records have it. What is missing or cannot be is told by its faults; the same again changes nothing."
+                "Creates or updates a dossier from a record in the Kinto format. "
+                    + "Missing or invalid data is reported in 'faults'. The request is idempotent."
             )
             .Produces<SavedDossierBody>()
             .ProducesProblem(StatusCodes.Status400BadRequest)
@@ -42,21 +50,21 @@ internal static class DossierEndpoints
             .MapGet("{key}", GetAsync)
             .RequireScope(Scopes.PermitsRead)
             .WithName("getDossier")
-            .WithSummary("What is kept of a dossier, and its alerts.")
+            .WithSummary("Returns a dossier and its alerts.")
             .Produces<DossierBody>()
             .ProducesProblem(StatusCodes.Status404NotFound);
         dossiers
             .MapDelete("{key}", DeleteAsync)
             .RequireScope(Scopes.PermitsWrite)
             .WithName("deleteDossier")
-            .WithSummary("Forgets a dossier with its alerts and its permit.")
+            .WithSummary("Deletes a dossier, its alerts and its permit.")
             .Produces(StatusCodes.Status204NoContent)
             .ProducesProblem(StatusCodes.Status404NotFound);
         dossiers
             .MapGet("", FaultyAsync)
             .RequireScope(Scopes.PermitsRead)
             .WithName("listFaultyDossiers")
-            .WithSummary("Dossiers of which the source said something that cannot be.")
+            .WithSummary("Lists dossiers that have missing or invalid data.")
             .Produces<FaultyDossierPage>();
         dossiers
             .MapGet(
@@ -71,7 +79,7 @@ internal static class DossierEndpoints
             .RequireScope(Scopes.PermitsRead)
             .WithName("searchFaultyDossiers")
             .ProducesProblem(StatusCodes.Status400BadRequest)
-            .WithSummary("Searches dossiers with faults by key and department; sorts by dossier, group or savedAt.");
+            .WithSummary("Searches dossiers with faults by key and department. Sorts by dossier, group or savedAt.");
         dossiers
             .MapPost("{key}/certificate", IssueAsync)
             .RequireScope(Scopes.PermitsWrite)
@@ -79,7 +87,8 @@ internal static class DossierEndpoints
             .WithName("issuePermit")
             .WithExample("""{"campaign":"permits"}""")
             .WithSummary(
-                "Issues the permit as a signed QR code that the readers of a campaign check offline. It is withdrawn with the permit."
+                "Issues the permit as a signed QR code that a campaign's readers can verify offline. "
+                    + "The code is revoked if the permit is withdrawn."
             )
             .Produces<IssuedPermitBody>()
             .ProducesProblem(StatusCodes.Status400BadRequest)
@@ -93,7 +102,8 @@ internal static class DossierEndpoints
             .WithExample(Example.ReplaceLineEndings(""))
             .WithName("importDossiers")
             .WithSummary(
-                "Takes dossiers as NDJSON, one a line. What is refused is told with its line, and the others are taken; the same again changes nothing."
+                "Imports dossiers from NDJSON, one per line. Invalid lines are skipped and reported by line number. "
+                    + "The request is idempotent."
             )
             .Produces<ImportReport>()
             .ProducesProblem(StatusCodes.Status408RequestTimeout);
@@ -111,23 +121,37 @@ internal static class DossierEndpoints
         {
             try
             {
-                var text = Bodies.CharsetOf(http).TryRead(body, out var utf8)
-                    ? utf8
-                    : throw new ProblemException(Problem.Malformed, Charset.Unreadable);
-                using var document = JsonDocument.Parse(text);
-                var (read, wrong) = reader.Read(document.RootElement);
-                wrong ??= read!.Key == key ? null : $"ds_key is {read.Key}, but the address says {key}.";
-                return wrong is null ? read! : throw new ProblemException(Problem.Invalid, wrong);
+                if (!Bodies.CharsetOf(http).TryRead(body, out var utf8))
+                {
+                    throw new ProblemException(Problem.Malformed, Charset.Unreadable);
+                }
+
+                using var document = JsonDocument.Parse(utf8);
+                var (parsed, problem) = reader.Read(document.RootElement);
+                if (parsed is null)
+                {
+                    throw new ProblemException(Problem.Invalid, problem!);
+                }
+
+                if (parsed.Key != key)
+                {
+                    throw new ProblemException(Problem.Invalid, $"ds_key is {parsed.Key}, but the URL has {key}.");
+                }
+
+                return parsed;
             }
             catch (JsonException)
             {
-                throw new ProblemException(Problem.Malformed, "The body is no JSON.");
+                throw new ProblemException(Problem.Malformed, "The body is not valid JSON.");
             }
         });
         var status = await permits.SaveDossierAsync(caller, dossier, isBulk: false);
-        return status is SaveDossierStatus.Outdated
-            ? throw new ProblemException(PermitProblems.Outdated)
-            : new SavedDossierBody(status is SaveDossierStatus.Saved, dossier.Faults);
+        if (status is SaveDossierStatus.Outdated)
+        {
+            throw new ProblemException(PermitProblems.Outdated);
+        }
+
+        return new SavedDossierBody(status is SaveDossierStatus.Saved, dossier.Faults);
     }
 
     private static async Task<DossierBody> GetAsync(Caller caller, PermitService permits, string key) =>
@@ -150,7 +174,7 @@ internal static class DossierEndpoints
     {
         if (!faulty)
         {
-            throw new ProblemException(Problem.Invalid, "Only those with faults are listed: faulty=true.");
+            throw new ProblemException(Problem.Invalid, "Only dossiers with faults can be listed. Use faulty=true.");
         }
 
         limit = Math.Clamp(limit, 1, MaxPageSize);
@@ -177,7 +201,9 @@ internal static class DossierEndpoints
         IOptions<PermitOptions> options
     ) => permits.ImportAsync(caller, () => ImportLinesAsync(http, caller, permits, reader, options));
 
-    /// <summary>Lines are taken as they come: however many there are, few are in memory.</summary>
+    /// <summary>
+    /// Streams the request body line by line, so that memory use is bounded for an import of any size.
+    /// </summary>
     private static async Task<ImportReport> ImportLinesAsync(
         HttpContext http,
         Caller caller,
@@ -187,8 +213,10 @@ internal static class DossierEndpoints
     )
     {
         var counts = new ConcurrentDictionary<SaveDossierStatus, long>();
-        var (refused, refusedCount) = (new List<RefusedDossier>(), 0L);
-        var (lines, repeated) = (new Dictionary<string, int>(), new List<RepeatedDossier>());
+        var refused = new List<RefusedDossier>();
+        var refusedCount = 0L;
+        var firstLineByKey = new Dictionary<string, int>();
+        var repeated = new List<RepeatedDossier>();
         await FanOut.InOrderAsync(
             ReadAsync(),
             dossier => dossier.Key,
@@ -216,58 +244,67 @@ internal static class DossierEndpoints
             await using var body = await charset.OpenAsync(http.Request.Body, http.RequestAborted);
             await foreach (var line in Lines.ReadAsync(body, MaxBytes, http.HoldBodyBytes, http.RequestAborted))
             {
-                var (record, problem) =
-                    line.IsTooLong ? (null, $"The line is longer than {MaxBytes >> 20} MiB.")
-                    : charset.TryToUtf8(line.Text, out var text) ? Read(text, reader)
-                    : (null, Charset.Unreadable);
-                if (record is not null)
+                var (record, problem) = line.IsTooLong
+                    ? (null, $"The line is longer than {MaxBytes >> 20} MiB.")
+                    : Read(line.Text, charset, reader);
+                if (record is null)
                 {
-                    if (
-                        lines.Count < MaxCompared
-                        && repeated.Count < MaxRefused
-                        && !lines.TryAdd(record.Key, line.Number)
-                    )
+                    refusedCount++;
+                    if (refusedCount <= MaxRefused)
                     {
-                        repeated.Add(new RepeatedDossier(line.Number, record.Key, lines[record.Key]));
+                        refused.Add(new RefusedDossier(line.Number, problem!));
                     }
 
-                    yield return record;
+                    continue;
                 }
-                else if (++refusedCount <= MaxRefused)
+
+                var tracksDuplicates = firstLineByKey.Count < MaxCompared && repeated.Count < MaxRefused;
+                if (tracksDuplicates && !firstLineByKey.TryAdd(record.Key, line.Number))
                 {
-                    refused.Add(new RefusedDossier(line.Number, problem!));
+                    repeated.Add(new RepeatedDossier(line.Number, record.Key, firstLineByKey[record.Key]));
                 }
+
+                yield return record;
             }
         }
     }
 
-    private static (Dossier? Record, string? Problem) Read(ReadOnlyMemory<byte> line, DossierReader reader)
+    private static (Dossier? Record, string? Problem) Read(
+        ReadOnlyMemory<byte> line,
+        Charset charset,
+        DossierReader reader
+    )
     {
+        if (!charset.TryToUtf8(line, out var utf8))
+        {
+            return (null, Charset.Unreadable);
+        }
+
         try
         {
-            using var document = JsonDocument.Parse(line);
+            using var document = JsonDocument.Parse(utf8);
             return reader.Read(document.RootElement);
         }
         catch (JsonException)
         {
-            return (null, "The line is no JSON object.");
+            return (null, "The line is not a valid JSON object.");
         }
     }
 }
 
-/// <summary>What became of a dossier.</summary>
-/// <param name="Changed">Whether it said something new.</param>
-/// <param name="Faults">What is missing or cannot be.</param>
+/// <summary>The result of saving a dossier.</summary>
+/// <param name="Changed">False if an identical version was already stored.</param>
+/// <param name="Faults">Descriptions of missing or invalid data, in French.</param>
 internal sealed record SavedDossierBody(bool Changed, ImmutableArray<string> Faults);
 
-/// <summary>What is kept of a dossier.</summary>
-/// <param name="Dossier">Its key.</param>
-/// <param name="Url">Where the staff finds it.</param>
-/// <param name="Record">What it says; what applicants wrote is not kept.</param>
-/// <param name="Alerts">Its alerts, closed ones too.</param>
-/// <param name="SavedAt">When the source last said something new.</param>
-/// <param name="NextLook">When the clock alone may add an alert, or null.</param>
-/// <param name="Certificate">The uuid of the QR code that was issued for it, or null.</param>
+/// <summary>A stored dossier and its alerts.</summary>
+/// <param name="Dossier">The dossier's key.</param>
+/// <param name="Url">The dossier's URL on demarches-simplifiees.fr.</param>
+/// <param name="Record">The dossier's data. Message texts are not stored.</param>
+/// <param name="Alerts">The open and closed alerts.</param>
+/// <param name="SavedAt">When the dossier's data last changed.</param>
+/// <param name="NextLook">When the dossier is next due for evaluation, or null if nothing is pending.</param>
+/// <param name="Certificate">The UUID of the certificate (QR code) issued for the permit, or null.</param>
 internal sealed record DossierBody(
     string Dossier,
     string Url,
@@ -290,26 +327,29 @@ internal sealed record DossierBody(
         );
 }
 
-/// <summary>Dossiers with faults, by their keys.</summary>
-/// <param name="Cursor">What to send as <c>after</c> for the next page; null on the last.</param>
+/// <summary>A page of dossiers with missing or invalid data, ordered by key.</summary>
+/// <param name="Cursor">The value to pass as <c>after</c> for the next page, or null on the last page.</param>
 internal sealed record FaultyDossierPage(ImmutableArray<FaultyDossier> Items, string? Cursor);
 
-/// <summary>Where a permit is to be checked.</summary>
-/// <param name="Campaign">The slug of the campaign whose readers check it.</param>
+/// <summary>A request to issue a permit as a QR code.</summary>
+/// <param name="Campaign">The slug of the campaign whose readers verify the code.</param>
 internal sealed record IssuePermitBody(string Campaign);
 
-/// <summary>A permit as a QR code.</summary>
-/// <param name="Uuid">The certificate's uuid.</param>
-/// <param name="QrcodeUrl">The address of its picture.</param>
+/// <summary>A permit that was issued as a QR code.</summary>
+/// <param name="Uuid">The certificate's UUID.</param>
+/// <param name="QrcodeUrl">The URL of the QR code image.</param>
 internal sealed record IssuedPermitBody(Guid Uuid, string QrcodeUrl);
 
-/// <summary>What became of an import.</summary>
-/// <param name="Saved">Dossiers that said something new.</param>
-/// <param name="Unchanged">Dossiers that said the same before.</param>
-/// <param name="Outdated">Dossiers of which a later version is known.</param>
-/// <param name="RefusedCount">Lines that are no dossier.</param>
-/// <param name="Refused">The first 1,000 of these.</param>
-/// <param name="Repeated">Lines whose key came before, 1,000 at most, among the first million dossiers. The later counts unless it is outdated.</param>
+/// <summary>The result of an import.</summary>
+/// <param name="Saved">The number of dossiers that were created or updated.</param>
+/// <param name="Unchanged">The number of dossiers that were identical to the stored version.</param>
+/// <param name="Outdated">The number of dossiers that were ignored because a newer version is stored.</param>
+/// <param name="RefusedCount">The number of rejected lines.</param>
+/// <param name="Refused">The first 1,000 rejected lines.</param>
+/// <param name="Repeated">
+/// Up to 1,000 lines that repeat an earlier key, among the first million dossiers. The later line wins unless it is
+/// outdated.
+/// </param>
 internal sealed record ImportReport(
     long Saved,
     long Unchanged,
@@ -319,9 +359,9 @@ internal sealed record ImportReport(
     IReadOnlyList<RepeatedDossier> Repeated
 );
 
-/// <summary>A line with the key that <paramref name="FirstLine"/> had.</summary>
+/// <summary>An import line that has the same key as the line <paramref name="FirstLine"/>.</summary>
 internal sealed record RepeatedDossier(int Line, string Key, int FirstLine);
 
-/// <summary>A line that is no dossier.</summary>
-/// <param name="Line">Its number, from 1.</param>
+/// <summary>An import line that was rejected.</summary>
+/// <param name="Line">The one-based line number.</param>
 internal sealed record RefusedDossier(int Line, string Reason);

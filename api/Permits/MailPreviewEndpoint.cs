@@ -2,10 +2,11 @@ using System.Net.Mime;
 
 namespace Actors.Api.Permits;
 
-/// <summary>Mails as they will look, filled in with examples.</summary>
+/// <summary>The endpoint that previews mail templates with example data.</summary>
 internal static class MailPreviewEndpoint
 {
-    // a mail may have styles and pictures, and an operator's template anything; it must do nothing in the name of this site
+    // A custom template can contain any HTML. Allow styles and images, but sandbox the page so that it cannot act on
+    // behalf of this origin.
     private const string Policy =
         "default-src 'none'; style-src 'unsafe-inline'; img-src https: data:; frame-ancestors 'none'; sandbox";
 
@@ -15,7 +16,7 @@ internal static class MailPreviewEndpoint
         app.MapGet("/api/mails/{template}/preview", Preview)
             .RequireScope(Scopes.PermitsRead)
             .WithName("previewMail")
-            .WithSummary($"A mail filled in with an example, as html (the default) or text: {Names}.")
+            .WithSummary($"Renders a mail template with example data, as html (default) or text. Templates: {Names}.")
             .Produces<string>(StatusCodes.Status200OK, MediaTypeNames.Text.Html, MediaTypeNames.Text.Plain)
             .ProducesValidationProblem()
             .ProducesProblem(StatusCodes.Status404NotFound);
@@ -24,12 +25,14 @@ internal static class MailPreviewEndpoint
     {
         if (format is not ("html" or "text"))
         {
-            return Problem.Invalid.ToResult(new Dictionary<string, string[]> { ["format"] = ["html or text."] });
+            return Problem.Invalid.ToResult(
+                new Dictionary<string, string[]> { ["format"] = ["Must be html or text."] }
+            );
         }
 
         if (MailTemplates.Find(template) is not { } kind)
         {
-            return Problem.NotFound.ToResult($"There is no mail '{template}'; there are {Names}.");
+            return Problem.NotFound.ToResult($"There is no mail template '{template}'. Use one of: {Names}.");
         }
 
         var mail = templates.Render(kind.Name, kind.Example());

@@ -3,7 +3,7 @@ using Actors.Api.Tallying;
 
 namespace Actors.Api.Permits;
 
-/// <summary>What the staff and programs do with dossiers, alerts, reports and schedules.</summary>
+/// <summary>Authorizes, validates and audits the operations on dossiers, alerts, reports and schedules.</summary>
 internal sealed class PermitService(
     IGrainFactory grains,
     DossierStore dossiers,
@@ -22,10 +22,10 @@ internal sealed class PermitService(
     public const int MaxComment = 2_000;
     private const int Runs = 20;
 
-    /// <summary>Below which address the workbooks are.</summary>
+    /// <summary>The base path of the workbook downloads.</summary>
     public string Downloads => $"/api/{options.Value.Prefix}";
 
-    /// <summary>Takes a dossier as the source has it; the same again changes nothing.</summary>
+    /// <summary>Creates or updates a dossier. An identical or outdated version is ignored.</summary>
     /// <param name="isBulk">Whether it is part of an import, which <see cref="ImportAsync"/> audits as a whole.</param>
     public Task<SaveDossierStatus> SaveDossierAsync(Caller caller, Dossier dossier, bool isBulk)
     {
@@ -44,7 +44,7 @@ internal sealed class PermitService(
             $"{report.Saved} saved, {report.RefusedCount} refused"
         );
 
-    /// <summary>What is kept of a dossier, and its alerts.</summary>
+    /// <summary>Returns a dossier and its alerts.</summary>
     public async Task<DossierInfo> GetDossierAsync(Caller caller, string key)
     {
         caller.Needs(Scopes.PermitsRead);
@@ -53,13 +53,13 @@ internal sealed class PermitService(
         return dossier;
     }
 
-    /// <summary>Forgets a dossier with its alerts and its permit.</summary>
+    /// <summary>Deletes a dossier, its alerts and its permit.</summary>
     public Task<bool> DeleteDossierAsync(Caller caller, string key) =>
         audit.DoAsync(caller, Scopes.PermitsWrite, key, async () =>
             await GrainOf(key).DeleteAsync() ? true : throw new ProblemException(PermitProblems.DossierUnknown)
         );
 
-    /// <summary>Dossiers of which the source said something that cannot be.</summary>
+    /// <summary>Returns a page of the dossiers that have missing or invalid data.</summary>
     public async ValueTask<ImmutableArray<FaultyDossier>> ListFaultyAsync(
         Caller caller,
         string? after,
@@ -83,7 +83,7 @@ internal sealed class PermitService(
         return await dossiers.SearchFaultyAsync(query, cancellationToken);
     }
 
-    /// <summary>Issues a permit as a signed QR code that the readers of a campaign check.</summary>
+    /// <summary>Issues a permit as a signed QR code that a campaign's readers can verify.</summary>
     public Task<(Guid Id, CertificateLink Link)> IssueAsync(Caller caller, string key, string campaign) =>
         audit.DoAsync(caller, Scopes.PermitsWrite, key, async () =>
         {
@@ -103,8 +103,8 @@ internal sealed class PermitService(
             };
         });
 
-    /// <summary>Alerts, the oldest first.</summary>
-    /// <param name="after">The last one of the page before, or null.</param>
+    /// <summary>Returns a page of alerts, oldest first.</summary>
+    /// <param name="after">The last alert of the previous page, or null for the first page.</param>
     public async ValueTask<ImmutableArray<PermitAlert>> ListAlertsAsync(
         Caller caller,
         AlertFilter filter,
@@ -129,10 +129,11 @@ internal sealed class PermitService(
         caller.Needs(Scopes.PermitsRead);
         Check(search.Code);
         await audit.AddAccessAsync(caller);
-        return (await alerts.SearchAsync(search, query, time.GetUtcNow(), cancellationToken)).Select(AlertBody.Of);
+        var page = await alerts.SearchAsync(search, query, time.GetUtcNow(), cancellationToken);
+        return page.Select(AlertBody.Of);
     }
 
-    /// <summary>All open alerts, in pages.</summary>
+    /// <summary>Returns all open alerts, page by page.</summary>
     public async IAsyncEnumerable<ImmutableArray<PermitAlert>> OpenAlertsAsync(
         Caller caller,
         [EnumeratorCancellation] CancellationToken cancellationToken
@@ -146,7 +147,7 @@ internal sealed class PermitService(
         }
     }
 
-    /// <summary>Notes that an alert was handled, a comment, or until when nobody wants to see it.</summary>
+    /// <summary>Updates the handled flag, the comment or the snooze time of an alert.</summary>
     public Task<PermitAlert> ChangeAlertAsync(Caller caller, string key, int code, ChangeAlertBody body) =>
         audit.DoAsync(caller, Scopes.PermitsWrite, $"{key}/{code}{Describe(body)}", async () =>
         {
@@ -165,15 +166,16 @@ internal sealed class PermitService(
             }
 
             var change = new ChangeAlert((AlertCode)code, caller.Name, body.Handled, body.Comment, body.SnoozedUntil);
-            return
-                DossierReader.IsKey(key)
-                && Enum.IsDefined(change.Code)
-                && await grains.GetDossierGrain(key).ChangeAlertAsync(change) is { } alert
-                ? alert
-                : throw new ProblemException(PermitProblems.AlertUnknown);
+            if (!DossierReader.IsKey(key) || !Enum.IsDefined(change.Code))
+            {
+                throw new ProblemException(PermitProblems.AlertUnknown);
+            }
+
+            var alert = await grains.GetDossierGrain(key).ChangeAlertAsync(change);
+            return alert ?? throw new ProblemException(PermitProblems.AlertUnknown);
         });
 
-    /// <summary>Forgets all alerts with what was noted, and says how many there were.</summary>
+    /// <summary>Deletes all alerts and their comments, and returns the number of alerts.</summary>
     public Task<int> DeleteAlertsAsync(Caller caller, CancellationToken cancellationToken) =>
         audit.DoAsync(caller, Scopes.PermitsAdmin, "alerts", async () =>
         {
@@ -193,14 +195,14 @@ internal sealed class PermitService(
             return count;
         });
 
-    /// <summary>How the departments do now.</summary>
+    /// <summary>Returns the statistics of each department for the last seven days.</summary>
     public async Task<Actors.Permits.Dashboard> GetOverviewAsync(Caller caller, CancellationToken cancellationToken)
     {
         caller.Needs(Scopes.PermitsRead);
         return await dashboards.OfWeekBeforeAsync(calendar.DayOf(time.GetUtcNow()), cancellationToken);
     }
 
-    /// <summary>Monthly reports from one month to another.</summary>
+    /// <summary>Returns the monthly reports in an inclusive range of months.</summary>
     public async Task<IReadOnlyList<ReportBody>> ListReportsAsync(
         Caller caller,
         DateOnly from,
@@ -209,15 +211,11 @@ internal sealed class PermitService(
     )
     {
         caller.Needs(Scopes.PermitsRead);
-        return
-        [
-            .. (await reports.ListAsync(from, until, cancellationToken)).Select(report =>
-                ReportBody.Of(report, Downloads)
-            ),
-        ];
+        var stored = await reports.ListAsync(from, until, cancellationToken);
+        return [.. stored.Select(report => ReportBody.Of(report, Downloads))];
     }
 
-    /// <summary>The report of a month that is over; made now when it was not made yet.</summary>
+    /// <summary>Returns the report of a past month, computing it first if it does not exist yet.</summary>
     public async Task<StoredReport> GetReportAsync(
         Caller caller,
         string group,
@@ -230,23 +228,24 @@ internal sealed class PermitService(
         {
             throw new ProblemException(
                 PermitProblems.ReportUnknown,
-                "Reports are of months that are over, such as 2026/1."
+                "Reports are available only for months that have ended."
             );
         }
 
         await audit.AddAccessAsync(caller, subject: $"{month:yyyy-MM}");
-        if (await reports.ReadAsync(group, month, cancellationToken) is { } known)
+        if (await reports.ReadAsync(group, month, cancellationToken) is { } existing)
         {
-            return known;
+            return existing;
         }
 
-        var department = (await dossiers.CountAsync(cancellationToken)).FirstOrDefault(count => count.Group.Id == group)
-            ?? throw new ProblemException(PermitProblems.ReportUnknown, "No dossier is of this department.");
+        var counts = await dossiers.CountAsync(cancellationToken);
+        var department = counts.FirstOrDefault(count => count.Group.Id == group)
+            ?? throw new ProblemException(PermitProblems.ReportUnknown, "This department has no dossiers.");
         await grains.GetReportGrain(new ReportKey(group, month)).ComputeAsync(department.Group.Label);
         return (await reports.ReadAsync(group, month, cancellationToken))!;
     }
 
-    /// <summary>Who checked which permit, the latest first.</summary>
+    /// <summary>Returns a page of the log of validity checks, newest first.</summary>
     public async ValueTask<ImmutableArray<PlacedLookup>> ListChecksAsync(
         Caller caller,
         long? number,
@@ -260,7 +259,7 @@ internal sealed class PermitService(
         return await permits.LookupsAsync(number, before, limit, cancellationToken);
     }
 
-    /// <summary>Schedules, when they run next, and their last runs.</summary>
+    /// <summary>Returns the schedules with their next run time and recent runs.</summary>
     public async Task<IReadOnlyList<ScheduleBody>> ListSchedulesAsync(
         Caller caller,
         CancellationToken cancellationToken
@@ -283,14 +282,14 @@ internal sealed class PermitService(
         );
     }
 
-    /// <summary>Runs a schedule now, unless it runs already.</summary>
+    /// <summary>Starts a scheduled job now, unless it is already running, and returns the id of the run.</summary>
     public Task<Guid> RunScheduleAsync(Caller caller, string name) =>
         audit.DoAsync(caller, Scopes.PermitsAdmin, name, () =>
             PermitJobs.All.Contains(name)
                 ? grains.GetScheduleGrain(name).RunAsync()
                 : throw new ProblemException(
                     PermitProblems.ScheduleUnknown,
-                    $"There are {string.Join(", ", PermitJobs.All)}."
+                    $"Use one of: {string.Join(", ", PermitJobs.All)}."
                 )
         );
 
@@ -298,27 +297,29 @@ internal sealed class PermitService(
     {
         if (code is { } given && !Enum.IsDefined(given))
         {
-            throw new ProblemException(
-                Problem.Invalid,
-                $"code is one of {string.Join(", ", Enum.GetValues<AlertCode>().Select(known => (int)known))}."
-            );
+            var validCodes = string.Join(", ", Enum.GetValues<AlertCode>().Select(value => (int)value));
+            throw new ProblemException(Problem.Invalid, $"'code' must be one of {validCodes}.");
         }
     }
 
-    /// <summary>For the security log, which does not get a comment's text.</summary>
-    private string Describe(ChangeAlertBody body) =>
-        string.Concat(
-            body.Handled switch
-            {
-                true => " handled",
-                false => " not handled",
-                null => "",
-            },
-            body.Comment is null ? "" : " comment",
-            body.SnoozedUntil is not { } until ? ""
-                : until > time.GetUtcNow() ? $" snoozed until {calendar.DayOf(until):yyyy-MM-dd}"
-                : " woken"
-        );
+    /// <summary>Describes an alert change for the audit log, without the text of the comment.</summary>
+    private string Describe(ChangeAlertBody body)
+    {
+        var handled = body.Handled switch
+        {
+            true => " handled",
+            false => " not handled",
+            null => "",
+        };
+        var comment = body.Comment is null ? "" : " comment";
+        var snooze = body.SnoozedUntil switch
+        {
+            null => "",
+            { } until when until > time.GetUtcNow() => $" snoozed until {calendar.DayOf(until):yyyy-MM-dd}",
+            _ => " woken",
+        };
+        return handled + comment + snooze;
+    }
 
     private IDossierGrain GrainOf(string key) =>
         DossierReader.IsKey(key)

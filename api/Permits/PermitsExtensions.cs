@@ -1,6 +1,6 @@
 namespace Actors.Api.Permits;
 
-/// <summary>The front of permits.</summary>
+/// <summary>Registers the permit services, middleware and endpoints of the API process.</summary>
 internal static class PermitsExtensions
 {
     public static void AddPermitsServices(this IServiceCollection services)
@@ -9,7 +9,10 @@ internal static class PermitsExtensions
         services.AddSingleton<PermitService>();
     }
 
-    /// <summary>The seed's public site is of another origin, and sends nothing that a browser would send by itself.</summary>
+    /// <summary>
+    /// Allows CORS requests to the validity check from any origin. The legacy public site calls it from another origin,
+    /// and it needs no cookies or other credentials.
+    /// </summary>
     public static void UsePermitsOrigins(this WebApplication app) =>
         app.UseWhen(
             static context =>
@@ -35,7 +38,7 @@ internal static class PermitsExtensions
     }
 }
 
-/// <summary>The problems of permits.</summary>
+/// <summary>The error responses of the permit endpoints.</summary>
 internal static class PermitProblems
 {
     public static readonly Problem DossierUnknown = new("dossier_unknown", 404, "There is no such dossier.");
@@ -48,6 +51,6 @@ internal static class PermitProblems
     public static readonly Problem ReportUnknown = new("report_unknown", 404, "There is no such report.");
     public static readonly Problem ScheduleUnknown = new("schedule_unknown", 404, "There is no such schedule.");
     public static readonly Problem CampaignUnknown = new("campaign_unknown", 404, "There is no such campaign.");
-    public static readonly Problem Outdated = new("outdated", 409, "A later version of the dossier is known.");
-    public static readonly Problem NotValid = new("permit_not_valid", 409, "The dossier is no permit that holds.");
+    public static readonly Problem Outdated = new("outdated", 409, "A newer version of the dossier is already stored.");
+    public static readonly Problem NotValid = new("permit_not_valid", 409, "The dossier has no valid permit.");
 }

@@ -1,6 +1,6 @@
 namespace Actors.Api.Permits;
 
-/// <summary>How the departments do: now, and by month.</summary>
+/// <summary>The endpoints for department statistics, monthly reports and the log of validity checks.</summary>
 internal static class ReportEndpoints
 {
     private const int MostMonths = 60;
@@ -11,19 +11,20 @@ internal static class ReportEndpoints
             .RequireScope(Scopes.PermitsRead)
             .WithName("permitsOverview")
             .WithSummary(
-                "By department: dossiers that wait, those decided in the last seven days and how long they took, open alerts."
+                "Returns each department's pending dossiers and open alerts, "
+                    + "and its decisions and processing times of the last seven days."
             )
             .Produces<PermitsOverview>();
         app.MapGet("/api/permits/reports", ListAsync)
             .RequireScope(Scopes.PermitsRead)
             .WithName("listReports")
-            .WithSummary("Monthly reports by month and department; the last twelve months when none are named.")
+            .WithSummary("Lists monthly reports by month and department. Defaults to the last twelve months.")
             .Produces<ReportPage>()
             .ProducesProblem(StatusCodes.Status400BadRequest);
         app.MapGet("/api/permits/checks", ChecksAsync)
             .RequireScope(Scopes.PermitsAdmin)
             .WithName("listPermitChecks")
-            .WithSummary("Who checked which permit, the latest first.")
+            .WithSummary("Lists permit validity checks and their callers, newest first.")
             .Produces<LookupPage>();
     }
 
@@ -57,7 +58,7 @@ internal static class ReportEndpoints
         {
             throw new ProblemException(
                 Problem.Invalid,
-                $"from and until are months such as 2026-01, {MostMonths} at most."
+                $"'from' and 'until' must be months such as 2026-01, in order and at most {MostMonths} months apart."
             );
         }
 
@@ -75,19 +76,24 @@ internal static class ReportEndpoints
     {
         limit = Math.Clamp(limit, 1, 1_000);
         var page = await permits.ListChecksAsync(caller, number, before, limit, cancellationToken);
-        return new LookupPage([.. page.Select(placed => placed.Lookup)], page.Length < limit ? null : page[^1].Place);
+        return new LookupPage([.. page.Select(row => row.Lookup)], page.Length < limit ? null : page[^1].Place);
     }
 
-    private static DateOnly? Month(string? text, DateOnly otherwise) =>
-        text is null ? otherwise
-        : DateOnly.TryParseExact(text, "yyyy-MM", out var month) ? month
-        : null;
+    private static DateOnly? Month(string? text, DateOnly defaultMonth)
+    {
+        if (text is null)
+        {
+            return defaultMonth;
+        }
+
+        return DateOnly.TryParseExact(text, "yyyy-MM", out var month) ? month : null;
+    }
 }
 
-/// <summary>How the departments do, by their ids.</summary>
-/// <param name="From">The first of the seven days that are counted.</param>
-/// <param name="To">The last of them.</param>
-/// <param name="Downloads">Below which address the workbooks are.</param>
+/// <summary>The statistics of each department, ordered by department id.</summary>
+/// <param name="From">The first day of the seven-day period.</param>
+/// <param name="To">The last day of the period.</param>
+/// <param name="Downloads">The base path of the workbook downloads.</param>
 internal sealed record PermitsOverview(
     ImmutableArray<GroupDashboard> Groups,
     DateOnly From,
@@ -95,17 +101,17 @@ internal sealed record PermitsOverview(
     string Downloads
 );
 
-/// <summary>Monthly reports, by month and department.</summary>
+/// <summary>Monthly reports, ordered by month and department.</summary>
 internal sealed record ReportPage(IReadOnlyList<ReportBody> Items);
 
 /// <summary>A monthly report.</summary>
 /// <param name="Month">The month, such as <c>2026-01</c>.</param>
-/// <param name="Revision">One more for each that says something else.</param>
-/// <param name="MailedAt">When this revision was mailed, or null.</param>
-/// <param name="AcceptedLong">Accepted for more than three months.</param>
-/// <param name="AcceptedShort">Accepted for less.</param>
-/// <param name="Filed">Filed without a decision.</param>
-/// <param name="Url">The workbook.</param>
+/// <param name="Revision">Starts at 1 and increases each time the content changes.</param>
+/// <param name="MailedAt">When this revision was emailed, or null.</param>
+/// <param name="AcceptedLong">The number of permits accepted for 91 days or more.</param>
+/// <param name="AcceptedShort">The number of permits accepted for a shorter period or without dates.</param>
+/// <param name="Filed">The number of dossiers dismissed without a decision.</param>
+/// <param name="Url">The download URL of the Excel workbook.</param>
 internal sealed record ReportBody(
     DossierGroup Group,
     string Month,
@@ -122,8 +128,8 @@ internal sealed record ReportBody(
     public static ReportBody Of(StoredReport stored, string prefix)
     {
         var report = stored.Report;
-        var url =
-            $"{prefix}/monthly-reports/{report.Month.Year}/{report.Month.Month}/{Uri.EscapeDataString(report.Group.Id)}/download";
+        var group = Uri.EscapeDataString(report.Group.Id);
+        var url = $"{prefix}/monthly-reports/{report.Month.Year}/{report.Month.Month}/{group}/download";
         return new(
             report.Group,
             $"{report.Month:yyyy-MM}",
@@ -139,11 +145,11 @@ internal sealed record ReportBody(
     }
 }
 
-/// <summary>Who checked permits, the latest first.</summary>
-/// <param name="Before">What to send as <c>before</c> for the next page; null on the last.</param>
+/// <summary>A page of validity checks, newest first.</summary>
+/// <param name="Before">The value to pass as <c>before</c> for the next page, or null on the last page.</param>
 internal sealed record LookupPage(IReadOnlyList<PermitLookup> Items, long? Before);
 
-/// <summary>What runs by itself, and what it did.</summary>
+/// <summary>The endpoints that list and start scheduled jobs.</summary>
 internal static class ScheduleEndpoints
 {
     public static void MapSchedules(this IEndpointRouteBuilder app)
@@ -151,12 +157,12 @@ internal static class ScheduleEndpoints
         app.MapGet("/api/schedules", ListAsync)
             .RequireScope(Scopes.PermitsRead)
             .WithName("listSchedules")
-            .WithSummary("Schedules, when they run next, and their last runs.")
+            .WithSummary("Lists the schedules with their next run time and recent runs.")
             .Produces<IReadOnlyList<ScheduleBody>>();
         app.MapPost("/api/schedules/{name}/run", RunAsync)
             .RequireScope(Scopes.PermitsAdmin)
             .WithName("runSchedule")
-            .WithSummary("Runs a schedule now, unless it runs already.")
+            .WithSummary("Starts a scheduled job now, unless it is already running.")
             .Produces<StartedRunBody>(StatusCodes.Status202Accepted)
             .ProducesProblem(StatusCodes.Status404NotFound);
     }
@@ -172,9 +178,12 @@ internal static class ScheduleEndpoints
 }
 
 /// <summary>A schedule.</summary>
-/// <param name="Cron">When it runs: seconds, minutes, hours, days, months, days of the week; <c>-</c> for never.</param>
-/// <param name="LastSuccess">Up to when its work is done, or null.</param>
-/// <param name="Runs">Its last runs, the latest first.</param>
+/// <param name="Cron">
+/// A six-field cron expression (second, minute, hour, day, month, day of week), or <c>-</c> for never.
+/// </param>
+/// <param name="Next">When the next run is due, or null if none is scheduled.</param>
+/// <param name="LastSuccess">When the last successful run started, or null.</param>
+/// <param name="Runs">The last 20 runs, newest first.</param>
 internal sealed record ScheduleBody(
     string Name,
     string Cron,
@@ -184,47 +193,55 @@ internal sealed record ScheduleBody(
     ImmutableArray<ScheduleRun> Runs
 );
 
-/// <summary>A run that began.</summary>
+/// <summary>The id of the run that was started or is already in progress.</summary>
 internal sealed record StartedRunBody(Guid Run);
 
-/// <summary>The staff's routes of seed 002, below its prefix. They need a token now, which may be the password of a browser's own dialog.</summary>
+/// <summary>
+/// The staff routes of the legacy back office, under <c>/api/{prefix}</c>. Unlike the originals, they require a token.
+/// Downloads also accept it as the HTTP Basic password, so that they work in a browser.
+/// </summary>
 internal static class SeedEndpoints
 {
     public static void MapSeedRoutes(this IEndpointRouteBuilder app, string prefix)
     {
-        var seed = app.MapGroup("/api/" + prefix);
-        seed.MapGet("alerts/download", DownloadAlerts)
+        var legacy = app.MapGroup("/api/" + prefix);
+        legacy
+            .MapGet("alerts/download", DownloadAlerts)
             .RequireScope(Scopes.PermitsRead)
             .AsksForPassword()
             .WithName("downloadAlerts")
-            .WithSummary("Open alerts as a workbook.")
+            .WithSummary("Downloads the open alerts as an Excel workbook.")
             .Produces(StatusCodes.Status200OK, contentType: Workbook.ContentType);
-        seed.MapPost("alerts/sync-all", (Caller caller, PermitService permits) =>
+        legacy
+            .MapPost("alerts/sync-all", (Caller caller, PermitService permits) =>
                 LaunchAsync(caller, permits, PermitJobs.Alerts, "[Alerts] Global synchronisation launched")
             )
             .RequireScope(Scopes.PermitsAdmin)
             .WithName("syncAlerts")
-            .WithSummary("Has every dossier looked at.")
+            .WithSummary("Re-evaluates alerts for all dossiers.")
             .Produces<MessageBody>();
-        seed.MapDelete("alerts", DeleteAsync)
+        legacy
+            .MapDelete("alerts", DeleteAsync)
             .RequireScope(Scopes.PermitsAdmin)
             .WithName("deleteAlerts")
             .WithSummary(
-                "Forgets all alerts with what was noted; those whose cause lasts come again when the dossiers are looked at."
+                "Deletes all alerts and their comments. The next evaluation reopens those whose cause persists."
             )
             .Produces<MessageBody>();
-        seed.MapPost("monthly-reports/sync-all", (Caller caller, PermitService permits) =>
+        legacy
+            .MapPost("monthly-reports/sync-all", (Caller caller, PermitService permits) =>
                 LaunchAsync(caller, permits, PermitJobs.AllReports, "[Monthly Reports] Global synchronisation launched")
             )
             .RequireScope(Scopes.PermitsAdmin)
             .WithName("syncReports")
-            .WithSummary("Makes all monthly reports anew.")
+            .WithSummary("Recomputes all monthly reports.")
             .Produces<MessageBody>();
-        seed.MapGet("monthly-reports/{year}/{month}/{group}/download", DownloadReportAsync)
+        legacy
+            .MapGet("monthly-reports/{year}/{month}/{group}/download", DownloadReportAsync)
             .RequireScope(Scopes.PermitsRead)
             .AsksForPassword()
             .WithName("downloadReport")
-            .WithSummary("A month's report as a workbook; made now when it was not made yet.")
+            .WithSummary("Downloads a monthly report as an Excel workbook, computing it first if necessary.")
             .Produces(StatusCodes.Status200OK, contentType: Workbook.ContentType)
             .ProducesProblem(StatusCodes.Status404NotFound);
     }
@@ -265,9 +282,12 @@ internal static class SeedEndpoints
         CancellationToken cancellationToken
     )
     {
-        var report = DateOnly.TryParseExact($"{year}-{month.PadLeft(2, '0')}", "yyyy-MM", out var key)
-            ? await permits.GetReportAsync(caller, group, key, cancellationToken)
-            : throw new ProblemException(PermitProblems.ReportUnknown, "Reports are of months, such as 2026/1.");
+        if (!DateOnly.TryParseExact($"{year}-{month.PadLeft(2, '0')}", "yyyy-MM", out var reportMonth))
+        {
+            throw new ProblemException(PermitProblems.ReportUnknown, "Specify a year and a month, such as 2026/1.");
+        }
+
+        var report = await permits.GetReportAsync(caller, group, reportMonth, cancellationToken);
         return Results.Stream(
             output => ReportSheet.WriteAsync(report, output, cancellationToken),
             Workbook.ContentType,
@@ -276,5 +296,5 @@ internal static class SeedEndpoints
     }
 }
 
-/// <summary>The seed's answer to what it does in the background.</summary>
+/// <summary>A confirmation message, in the legacy format.</summary>
 internal sealed record MessageBody(string Message);

@@ -7,8 +7,8 @@ using System.Threading.RateLimiting;
 namespace Actors.Api.Printing;
 
 /// <summary>
-/// Has convert.sh turn files into PDF: in a box that bubblewrap makes for each, or at the address of Print:Converter. One person's files
-/// are converted one after the other. What comes back is as little trusted as an upload.
+/// Converts files to PDF with convert.sh, either in a new bubblewrap sandbox for each file or in the service at
+/// Print:Converter. Each sender's files are converted one at a time. The output is as untrusted as an upload.
 /// </summary>
 internal sealed partial class DocumentConverter(
     IOptions<PrintingOptions> options,
@@ -19,8 +19,10 @@ internal sealed partial class DocumentConverter(
     private const int AtOnce = 2;
     private const int MaxWaiting = 20;
     private const int MaxListBytes = 1_000;
+    private const int MaxLengthDigits = 12;
+    private const int BufferBytes = 64 << 10;
 
-    /// <summary>With the wait for a turn; the script itself allows a file 45 s.</summary>
+    /// <summary>Includes the time spent in the queue. The script itself limits a conversion to 45 seconds.</summary>
     private static readonly TimeSpan s_patience = TimeSpan.FromMinutes(3);
     private static readonly TimeSpan s_listAge = TimeSpan.FromMinutes(1);
     private static readonly TimeSpan s_firstListPatience = TimeSpan.FromSeconds(2);
@@ -39,7 +41,8 @@ internal sealed partial class DocumentConverter(
     private long _listedAt;
     private volatile string[]? _formats;
 
-    /// <summary>What can be printed here, and what is missing for more. Waits two seconds at most, and only until the converter has answered once.</summary>
+    /// <summary>Returns the formats that can be printed, and the programs that would add more.</summary>
+    /// <remarks>Waits up to two seconds for the converter until it has responded once, then uses the cache.</remarks>
     public async Task<PrintableFormats> DescribeAsync()
     {
         await ListAsync().WaitAsync(s_firstListPatience, time).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
@@ -53,36 +56,53 @@ internal sealed partial class DocumentConverter(
             ("pwg", "cups-filters"),
             ("gray", "Ghostscript"),
         ];
+        ImmutableArray<string> missing;
+        if (_formats is not null)
+        {
+            missing = [.. needs.Where(need => !formats.Contains(need.Format)).Select(need => need.Program)];
+        }
+        else if (options.Value.Converter is null)
+        {
+            missing = ["bubblewrap, or permission to run it"];
+        }
+        else
+        {
+            missing = ["a response from Print:Converter"];
+        }
+
+        var convertible = DocumentFormats
+            .Photos.Concat(DocumentFormats.Office)
+            .Intersect(formats, StringComparer.Ordinal);
         return new(
-            [
-                DocumentFormats.Pdf,
-                .. DocumentFormats.Photos.Concat(DocumentFormats.Office).Intersect(formats, StringComparer.Ordinal),
-            ],
+            [DocumentFormats.Pdf, .. convertible],
             formats.Contains("pwg"),
             formats.Contains(DocumentFormats.Gray),
-            _formats is null
-                ?
-                [
-                    options.Value.Converter is null
-                        ? "bubblewrap, or the right to use it"
-                        : "an answer of Print:Converter",
-                ]
-                : [.. needs.Where(need => !formats.Contains(need.Format)).Select(need => need.Program)]
+            missing
         );
     }
 
-    /// <exception cref="IOException">The converter of the settings has never answered.</exception>
+    /// <summary>Returns whether the converter supports a format.</summary>
+    /// <exception cref="IOException">Print:Converter is set, but that service has never responded.</exception>
     public async Task<bool> TakesAsync(string format, CancellationToken cancellationToken)
     {
         await ListAsync().WaitAsync(cancellationToken);
-        return _formats?.Contains(format)
-            ?? (options.Value.Converter is null ? false : throw new IOException("Print:Converter does not answer."));
+        if (_formats is { } formats)
+        {
+            return formats.Contains(format);
+        }
+
+        if (options.Value.Converter is not null)
+        {
+            throw new IOException("The service at Print:Converter is not responding.");
+        }
+
+        return false;
     }
 
-    /// <summary>Replaces a file by its PDF, unless that is larger than a file may be.</summary>
-    /// <returns>The PDF's length; 0 when the file could not be converted within the limits.</returns>
-    /// <exception cref="TimeoutException">Too many files wait.</exception>
-    /// <exception cref="IOException">The converter is away.</exception>
+    /// <summary>Replaces a spool file with its PDF, or empties it if the PDF exceeds the maximum file size.</summary>
+    /// <returns>The length of the PDF in bytes, or 0 if the file could not be converted within the limits.</returns>
+    /// <exception cref="TimeoutException">The sender's queue is full, or the timeout has elapsed.</exception>
+    /// <exception cref="IOException">The converter is unavailable.</exception>
     public async Task<long> ConvertAsync(
         SpoolFile spool,
         string format,
@@ -96,21 +116,20 @@ internal sealed partial class DocumentConverter(
         try
         {
             using var turn = await _turns.AcquireAsync(person, permitCount: 1, both.Token);
-            await (
-                turn.IsAcquired
-                    ? _places.WaitAsync(both.Token)
-                    : throw new TimeoutException("Too many files of one person wait to be converted.")
-            );
+            if (!turn.IsAcquired)
+            {
+                throw new TimeoutException("Too many files from one sender are waiting for conversion.");
+            }
+
+            await _places.WaitAsync(both.Token);
             try
             {
                 await using var file = spool.Open();
-                // Cancelling kills the box or closes the connection, and either ends the conversion.
-                return await AskAsync(
-                    $"{format} {file.Length} {(ticket.Fill ? "fill" : "fit")} {(ticket.Gray ? "gray" : "color")}",
-                    file,
-                    options.Value.MaxSize,
-                    both.Token
-                );
+                var layout = ticket.Fill ? "fill" : "fit";
+                var colors = ticket.Gray ? "gray" : "color";
+                var request = $"{format} {file.Length} {layout} {colors}";
+                // Cancellation kills the sandbox or closes the connection. Either one stops the conversion.
+                return await AskAsync(request, file, options.Value.MaxSize, both.Token);
             }
             finally
             {
@@ -129,7 +148,10 @@ internal sealed partial class DocumentConverter(
         _turns.Dispose();
     }
 
-    /// <summary>Sends a request with a file, and replaces the file by the answer.</summary>
+    /// <summary>Sends the request line and the file, then overwrites the file with the response body.</summary>
+    /// <returns>
+    /// The length of the response body. The body is not read if it exceeds <paramref name="maxBytes"/>.
+    /// </returns>
     private static async Task<long> ExchangeAsync(
         Stream to,
         Stream from,
@@ -142,7 +164,8 @@ internal sealed partial class DocumentConverter(
         await to.WriteAsync(Encoding.ASCII.GetBytes(request + '\n'), cancellationToken);
         await file.CopyToAsync(to, cancellationToken);
         await to.FlushAsync(cancellationToken);
-        var (length, buffer) = (0L, new byte[64 << 10]);
+        var length = 0L;
+        var buffer = new byte[BufferBytes];
         for (var digits = 0; ; digits++)
         {
             await from.ReadExactlyAsync(buffer.AsMemory(0, 1), cancellationToken);
@@ -151,15 +174,23 @@ internal sealed partial class DocumentConverter(
                 break;
             }
 
-            length =
-                digits < 12 && char.IsAsciiDigit((char)buffer[0])
-                    ? (length * 10) + buffer[0] - '0'
-                    : throw new IOException("This is no answer of the converter.");
+            if (digits >= MaxLengthDigits || !char.IsAsciiDigit((char)buffer[0]))
+            {
+                throw new IOException("The converter's response does not start with a valid length.");
+            }
+
+            length = (length * 10) + buffer[0] - '0';
         }
 
         file.SetLength(0);
-        while (length <= maxBytes && (int)Math.Min(length - file.Position, buffer.Length) is > 0 and var count)
+        if (length > maxBytes)
         {
+            return length;
+        }
+
+        while (file.Position < length)
+        {
+            var count = (int)Math.Min(length - file.Position, buffer.Length);
             await from.ReadExactlyAsync(buffer.AsMemory(0, count), cancellationToken);
             await file.WriteAsync(buffer.AsMemory(0, count), cancellationToken);
         }
@@ -167,15 +198,17 @@ internal sealed partial class DocumentConverter(
         return length;
     }
 
-    /// <summary>Asks again when the list is old; only those wait who have none yet.</summary>
+    /// <summary>Refreshes the cached formats if they are stale. Callers wait only while the cache is empty.</summary>
     private Task ListAsync()
     {
         lock (_lock)
         {
-            var isAwaited = _formats is null && options.Value.Converter is not null;
-            if (_listing is null || (_listing.IsCompleted && (isAwaited || time.GetElapsedTime(_listedAt) > s_listAge)))
+            var shouldRetry = _formats is null && options.Value.Converter is not null;
+            var isStale = shouldRetry || time.GetElapsedTime(_listedAt) > s_listAge;
+            if (_listing is null || (_listing.IsCompleted && isStale))
             {
-                (_listing, _listedAt) = (Task.Run(ReadListAsync), time.GetTimestamp());
+                _listing = Task.Run(ReadListAsync);
+                _listedAt = time.GetTimestamp();
             }
 
             return _formats is null ? _listing : Task.CompletedTask;
@@ -195,7 +228,7 @@ internal sealed partial class DocumentConverter(
         }
         catch (Exception failure) when (failure is IOException or OperationCanceledException)
         {
-            // without the setting nobody has asked for conversions: /readyz says what is missing
+            // Conversion is optional unless Print:Converter is set. /readyz reports what is missing.
             LogAway(options.Value.Converter is null ? LogLevel.Debug : LogLevel.Warning, failure);
         }
     }
@@ -228,7 +261,7 @@ internal sealed partial class DocumentConverter(
                 RedirectStandardOutput = true,
                 RedirectStandardError = true,
             };
-            // the box sees the environment of its first process, which is bubblewrap's
+            // The sandbox can read the environment of its first process, bubblewrap, so pass no secrets to it.
             start.Environment.Clear();
             start.Environment["PATH"] = "/usr/bin:/bin";
             using var box = Process.Start(start)!;
@@ -254,15 +287,15 @@ internal sealed partial class DocumentConverter(
         }
     }
 
-    [LoggerMessage(Message = "The converter of photos and office files does not answer.")]
+    [LoggerMessage(Message = "The converter for photos and office documents is not responding.")]
     private partial void LogAway(LogLevel level, Exception failure);
 }
 
-/// <summary>What can be printed here.</summary>
-/// <param name="Formats">What the upload page takes, such as pdf, jpeg and docx.</param>
-/// <param name="Raster">Whether personal printers take PWG raster.</param>
-/// <param name="Gray">Whether they print colours as gray when asked.</param>
-/// <param name="Missing">The programs that would add more.</param>
+/// <summary>The document formats that this installation can print.</summary>
+/// <param name="Formats">The formats that the upload page accepts, such as pdf, jpeg and docx.</param>
+/// <param name="Raster">Whether personal printers accept PWG raster.</param>
+/// <param name="Gray">Whether personal printers can convert documents to grayscale.</param>
+/// <param name="Missing">The programs to install to support more formats.</param>
 public sealed record PrintableFormats(
     ImmutableArray<string> Formats,
     bool Raster,

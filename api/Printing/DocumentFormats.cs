@@ -3,16 +3,16 @@ using System.IO.Compression;
 
 namespace Actors.Api.Printing;
 
-/// <summary>Tells what a file is by its bytes. The names are those of convert.sh.</summary>
+/// <summary>Detects the format of a file from its content. The format names match those in convert.sh.</summary>
 internal static class DocumentFormats
 {
     public const string Pdf = "pdf";
     public const string Text = "txt";
 
-    /// <summary>No format: convert.sh lists it when it can turn a PDF gray.</summary>
+    /// <summary>A capability rather than a format: convert.sh lists it if it can convert a PDF to grayscale.</summary>
     public const string Gray = "gray";
 
-    /// <summary>How far into a file viewers look for a PDF's header.</summary>
+    /// <summary>PDF viewers search this many leading bytes for the PDF header.</summary>
     private const int HeadBytes = 1024;
     private const string OpenDocument = "application/vnd.oasis.opendocument.";
 
@@ -20,10 +20,11 @@ internal static class DocumentFormats
 
     public static ImmutableArray<string> Office { get; } = ["docx", "odt", "xlsx", "ods", "pptx", "odp", "rtf", Text];
 
-    /// <summary>What print dialogs send when they make no PDF: PWG's raster, and Apple's.</summary>
+    /// <summary>PWG raster and Apple raster, which print dialogs send when they do not produce PDF.</summary>
     public static ImmutableArray<string> Rasters { get; } = ["pwg", "urf"];
 
-    /// <summary>The format, or null. Only plain text, which has no signature, needs its name.</summary>
+    /// <summary>Returns the format of a file, or null if it is not recognized.</summary>
+    /// <remarks>The file name is used only to detect plain text, which has no signature.</remarks>
     public static string? Of(string path, string name)
     {
         using var file = new Glimpse(path);
@@ -47,16 +48,20 @@ internal static class DocumentFormats
             head.Length > at && head.AsSpan(at).StartsWith(signature, StringComparison.Ordinal);
     }
 
-    /// <summary>Rewrites a text file as UTF-8; false when it is no text. What is not Western is taken for Cyrillic, the printing pages' other script.</summary>
+    /// <summary>Rewrites a text file as UTF-8. Returns false if the file is not text.</summary>
+    /// <remarks>Falls back from Western encodings to Cyrillic, the other script that the print pages support.</remarks>
     public static async Task<bool> ToUtf8Async(SpoolFile spool, CancellationToken cancellationToken)
     {
         var bytes = new ReadOnlySequence<byte>(await File.ReadAllBytesAsync(spool.Path, cancellationToken));
         if (
-            (
-                !new Charset(declared: null).TryRead(bytes, out var utf8)
-                && !Charset.Named("windows-1251")!.TryRead(bytes, out utf8)
-            ) || utf8.Span.Contains((byte)0)
+            !new Charset(declared: null).TryRead(bytes, out var utf8)
+            && !Charset.Named("windows-1251")!.TryRead(bytes, out utf8)
         )
+        {
+            return false;
+        }
+
+        if (utf8.Span.Contains((byte)0))
         {
             return false;
         }
@@ -74,17 +79,23 @@ internal static class DocumentFormats
             using var archive = new ZipArchive(file, ZipArchiveMode.Read, leaveOpen: true);
             if (archive.GetEntry("mimetype") is not { } entry)
             {
-                return Has("word/") ? "docx"
-                    : Has("xl/") ? "xlsx"
-                    : Has("ppt/") ? "pptx"
-                    : null;
+                if (Has("word/"))
+                {
+                    return "docx";
+                }
+
+                if (Has("xl/"))
+                {
+                    return "xlsx";
+                }
+
+                return Has("ppt/") ? "pptx" : null;
             }
 
             using var content = entry.Open();
             var type = new byte[100];
-            return Encoding
-                .ASCII.GetString(type, 0, content.ReadAtLeast(type, type.Length, throwOnEndOfStream: false))
-                .Trim() switch
+            var length = content.ReadAtLeast(type, type.Length, throwOnEndOfStream: false);
+            return Encoding.ASCII.GetString(type, 0, length).Trim() switch
             {
                 OpenDocument + "text" => "odt",
                 OpenDocument + "spreadsheet" => "ods",
@@ -97,20 +108,29 @@ internal static class DocumentFormats
         }
         catch (Exception broken) when (broken is InvalidDataException or NotSupportedException or EndOfStreamException)
         {
-            // no archive that an office program would open
+            // An office program could not open this archive either.
             return null;
         }
     }
 
-    /// <summary>Gives 2 MiB of a file, from anywhere in it. ZipArchive holds an archive's whole directory in memory, and that is some 20,000 entries.</summary>
+    /// <summary>
+    /// A file stream that allows 2 MiB of reads in total, from any position. ZipArchive loads the whole central
+    /// directory into memory, and this limits it to about 20,000 entries.
+    /// </summary>
     private sealed class Glimpse(string path) : FileStream(path, FileMode.Open, FileAccess.Read)
     {
         private long _left = 2 << 20;
 
-        // in a derived FileStream the overload for spans ends here too
-        public override int Read(byte[] buffer, int offset, int count) =>
-            (_left -= count) < 0
-                ? throw new InvalidDataException("The archive has too many entries.")
-                : base.Read(buffer, offset, count);
+        // In a class derived from FileStream, the span overload also calls this method.
+        public override int Read(byte[] buffer, int offset, int count)
+        {
+            _left -= count;
+            if (_left < 0)
+            {
+                throw new InvalidDataException("The archive has too many entries.");
+            }
+
+            return base.Read(buffer, offset, count);
+        }
     }
 }

@@ -2,7 +2,7 @@ using Microsoft.AspNetCore.Mvc;
 
 namespace Actors.Api.Printing;
 
-/// <summary>Files by their pins, their contents, and printing them at the terminal whose QR code was scanned.</summary>
+/// <summary>The print-api routes that register, upload, download and print files.</summary>
 internal static class FileEndpoints
 {
     private const int MaxBodyBytes = 64 << 10;
@@ -14,40 +14,40 @@ internal static class FileEndpoints
         print
             .MapPost("/file", RegisterAsync)
             .WithName("registerFile")
-            .WithSummary("Takes a pin for a file to come.")
+            .WithSummary("Registers a file and returns the PIN under which to upload it.")
             .ProducesProblem(StatusCodes.Status403Forbidden)
             .WithExample(PrintExamples.File, PrintExamples.FileAnswer);
         print
             .MapGet("/static/{filename}", ReadAsync)
             .WithName("getContent")
-            .WithSummary("A content, as PDF; a terminal that fetches it has taken it.")
+            .WithSummary("Downloads a stored PDF. A download with a terminal's token marks the file as taken.")
             .Produces(StatusCodes.Status200OK, contentType: "application/pdf");
         var pins = print
             .MapGroup("/file/{pin}")
             .AddEndpointFilter<PinGuessFilter>()
             .ProducesProblem(StatusCodes.Status404NotFound)
             .ProducesProblem(StatusCodes.Status429TooManyRequests);
-        // whoever reads the content limits its size, so that the answer is the contract's
+        // The handler enforces the size limit itself, so that the error response follows print-api's contract.
         pins.MapPost("", UploadEndpoint.UploadAsync)
             .WithName("uploadFile")
-            .WithSummary("Gives the file its content, once.")
+            .WithSummary("Uploads the file's content. The content cannot be replaced afterwards.")
             .ExpectLongBodies()
             .WithMetadata(new DisableRequestSizeLimitAttribute())
             .ProducesProblem(StatusCodes.Status416RangeNotSatisfiable)
             .WithExample(answer: PrintExamples.FileAnswer);
         pins.MapGet("", GetAsync)
             .WithName("getFile")
-            .WithSummary("The file's stored name and options; with a terminal's token that counts as a print.")
+            .WithSummary("Returns the file's stored name and options. With a terminal's token, this counts as a print.")
             .ProducesProblem(StatusCodes.Status415UnsupportedMediaType)
             .WithExample(answer: PrintExamples.Found);
         pins.MapPatch("", ChangeAsync)
             .WithName("changeFile")
-            .WithSummary("Changes options, as often as one likes.")
+            .WithSummary("Updates the file's print options. Can be called any number of times.")
             .ProducesProblem(StatusCodes.Status416RangeNotSatisfiable)
             .WithExample(PrintExamples.Options, PrintExamples.FileAnswer);
         pins.MapDelete("", DeleteAsync)
             .WithName("deleteFile")
-            .WithSummary("Forgets the file and frees its pin; for its owner.")
+            .WithSummary("Deletes the file and frees its PIN. Requires the owner's credentials or print.file.send.")
             .ProducesProblem(StatusCodes.Status403Forbidden)
             .WithExample(answer: PrintExamples.Done);
     }
@@ -64,7 +64,7 @@ internal static class FileEndpoints
         print.MapGet("/qr", TerminalSockets.Refuse).ExcludeFromDescription();
     }
 
-    /// <summary><c>{"status":"ok"}</c>.</summary>
+    /// <summary>Returns print-api's success response, <c>{"status":"ok"}</c>.</summary>
     public static IResult Done() => SnakeJson.Of(new { Status = "ok" });
 
     public static IResult Answer(PrintFileInfo file) => SnakeJson.Of(new { file.Pin, file.Options });
@@ -74,9 +74,9 @@ internal static class FileEndpoints
         var body = await PrintBodies.ReadAsync<FileBody>(http, MaxBodyBytes);
         var hasOwner = body.Surname is not null && body.Number is not null;
         var (wait, owner, _) = hasOwner ? await members.FindAsync(http, body.Surname!, body.Number!) : default;
-        if (wait is { } known)
+        if (wait is { } retryAfter)
         {
-            return http.TooManyAttempts(known);
+            return http.TooManyAttempts(retryAfter);
         }
 
         if (owner is null && (hasOwner || !Caller.HasScope(http.User, Scopes.PrintFileSend)))
@@ -107,16 +107,23 @@ internal static class FileEndpoints
         var (isInQuota, file, limit) = terminal is not null
             ? await grain.TakeAsync(terminal)
             : new TakeOutcome(IsInQuota: true, await grain.GetAsync());
-        return !isInQuota ? PrintProblems.QuotaExceeded(limit, left: null).ToResult()
-            : file is null ? PrintProblems.FilesMissing(1).ToResult()
-            : file.StoredName is null ? PrintProblems.NotUploaded.ToResult()
-            : SnakeJson.Of(
-                new
-                {
-                    Filename = file.StoredName,
-                    Options = terminal is null ? file.Options : file.Options.Numbered(file.Pages),
-                }
-            );
+        if (!isInQuota)
+        {
+            return PrintProblems.QuotaExceeded(limit, left: null).ToResult();
+        }
+
+        if (file is null)
+        {
+            return PrintProblems.FilesMissing(1).ToResult();
+        }
+
+        if (file.StoredName is null)
+        {
+            return PrintProblems.NotUploaded.ToResult();
+        }
+
+        var options = terminal is null ? file.Options : file.Options.Numbered(file.Pages);
+        return SnakeJson.Of(new { Filename = file.StoredName, Options = options });
     }
 
     private static async Task<IResult> ChangeAsync(
@@ -150,9 +157,9 @@ internal static class FileEndpoints
 
         var (wait, owner, _) =
             surname is null || number is null ? default : await members.FindAsync(http, surname, number);
-        if (wait is { } known)
+        if (wait is { } retryAfter)
         {
-            return http.TooManyAttempts(known);
+            return http.TooManyAttempts(retryAfter);
         }
 
         if (!Caller.HasScope(http.User, Scopes.PrintFileSend) && (owner is null || owner.Id != file.Owner?.Id))
@@ -164,7 +171,7 @@ internal static class FileEndpoints
         return Done();
     }
 
-    /// <summary>A content by its stored name, which nobody can guess.</summary>
+    /// <summary>Streams a stored PDF. No token is required, because the stored name cannot be guessed.</summary>
     private static async Task<IResult> ReadAsync(
         HttpContext http,
         IFileStore store,
@@ -196,8 +203,8 @@ internal static class FileEndpoints
             left -= count;
             if (left == 0 && TerminalNames.IdOf(http.User) is { } terminal)
             {
-                // The terminal prints what it has wholly, so its grain knows before the end is sent: when that does not arrive, the
-                // pin is still good; what arrived without the grain's knowing would be printed again.
+                // A terminal prints any complete download, so notify its grain before sending the last chunk. If that
+                // chunk is lost, the PIN still works. In the opposite order, a failure would print the file twice.
                 await Retry.UntilAnsweredAsync(
                     async _ =>
                     {
@@ -256,7 +263,7 @@ internal static class FileEndpoints
         {
             if (Files!.Value.Contains(null!) || Pins.Count() is 0 or > MaxPrinted)
             {
-                yield return new($"Set should have 1 to {MaxPrinted} texts", ["files"]);
+                yield return new($"Set should have 1 to {MaxPrinted} strings", ["files"]);
             }
         }
     }

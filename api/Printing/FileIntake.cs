@@ -1,6 +1,6 @@
 namespace Actors.Api.Printing;
 
-/// <summary>A file that was taken, or why not.</summary>
+/// <summary>The result of a <see cref="FileIntake"/> step: either the file or the reason for rejecting it.</summary>
 internal sealed record Intake(PrintFileInfo? File, PrintAnswer? Refused = null)
 {
     public static Intake Of(PrintAnswer refused) => new(File: null, refused);
@@ -8,7 +8,7 @@ internal sealed record Intake(PrintFileInfo? File, PrintAnswer? Refused = null)
     public static Intake Of(Problem problem) => Of(new PrintAnswer(problem));
 }
 
-/// <summary>The steps by which a document becomes a file with a pin, whether it was uploaded, printed or mailed.</summary>
+/// <summary>Converts, validates and stores a document under a PIN. Used for uploads, IPP jobs and email.</summary>
 internal sealed class FileIntake(
     IGrainFactory grains,
     IFileStore store,
@@ -20,19 +20,21 @@ internal sealed class FileIntake(
     IOptions<PrintingOptions> options
 )
 {
-    /// <summary>A raster is several times as large as its PDF.</summary>
+    /// <summary>
+    /// Raster input may exceed the maximum file size by this factor, because its PDF is much smaller.
+    /// </summary>
     public const int RasterFactor = 4;
     private const int MaxDraws = 64;
 
-    /// <summary>In the name of a content, which nobody can guess.</summary>
+    /// <summary>The length of the random part of a stored name, which makes the name impossible to guess.</summary>
     private const int RandomSymbols = 128;
 
     /// <inheritdoc cref="UploadSpool.Create"/>
     public SpoolFile NewSpool(Guid file, PrintOwner? owner, string? address, UploadOrigin origin) =>
         spools.Create(file, owner, address, origin);
 
-    /// <summary>Draws a pin.</summary>
-    /// <param name="address">What it counts for beside its owner; see <see cref="UploadQuota.AddressOf"/>.</param>
+    /// <summary>Reserves a random, unused PIN for a new file.</summary>
+    /// <param name="address">The network address to charge. See <see cref="UploadQuota.AddressOf"/>.</param>
     public async Task<Intake> ReserveAsync(
         ReservePrintFile command,
         string? address,
@@ -46,18 +48,15 @@ internal sealed class FileIntake(
 
         for (var draw = 0; draw < MaxDraws; draw++)
         {
-            var file = grains.GetPrintFileGrain(
-                RandomNumberGenerator.GetString(options.Value.PinSymbols, options.Value.PinLength)
+            var pin = RandomNumberGenerator.GetString(options.Value.PinSymbols, options.Value.PinLength);
+            var file = grains.GetPrintFileGrain(pin);
+            var reserved = await Retry.UntilAnsweredAsync(
+                _ => file.ReserveAsync(command),
+                PrintService.Patience,
+                time,
+                cancellationToken
             );
-            if (
-                await Retry.UntilAnsweredAsync(
-                    _ => file.ReserveAsync(command),
-                    PrintService.Patience,
-                    time,
-                    cancellationToken
-                ) is
-                { } reserved
-            )
+            if (reserved is not null)
             {
                 return new(reserved);
             }
@@ -66,8 +65,8 @@ internal sealed class FileIntake(
         return Intake.Of(PrintProblems.NoPinFree);
     }
 
-    /// <summary>Gives a file its content.</summary>
-    /// <param name="conversion">Null where only a PDF is taken, as in print-api's contract.</param>
+    /// <summary>Validates and stores the uploaded content of a reserved file.</summary>
+    /// <param name="conversion">How to convert the content, or null to accept only PDF, as print-api does.</param>
     public async Task<Intake> AcceptAsync(
         PrintFileInfo file,
         SpoolFile spool,
@@ -77,12 +76,17 @@ internal sealed class FileIntake(
     )
     {
         var (pages, refused) = await PrepareAsync(spool, file.Name, conversion, file.Owner, address, cancellationToken);
-        return refused is not null
-            ? Intake.Of(refused)
-            : await StoreAsync(file, spool, pages, conversion is null ? FileBody.ExtensionOf(file.Name) : null);
+        if (refused is not null)
+        {
+            return Intake.Of(refused);
+        }
+
+        var extension = conversion is null ? FileBody.ExtensionOf(file.Name) : null;
+        return await StoreAsync(file, spool, pages, extension);
     }
 
-    /// <summary>All steps at once; after a refusal nothing is kept. Pages that the document does not have are left out, as printers do.</summary>
+    /// <summary>Converts a document, reserves a PIN and stores the PDF. A rejected document is not kept.</summary>
+    /// <remarks>Requested pages beyond the end of the document are ignored, as on a real printer.</remarks>
     public async Task<Intake> AddAsync(
         PrintOwner owner,
         PrinterJob job,
@@ -103,8 +107,13 @@ internal sealed class FileIntake(
             address,
             cancellationToken
         );
-        var stored = reserved.File is null ? reserved : await StoreAsync(reserved.File, spool, pages, extension: null);
-        if (reserved.File is not null && stored.File is null)
+        if (reserved.File is null)
+        {
+            return reserved;
+        }
+
+        var stored = await StoreAsync(reserved.File, spool, pages, extension: null);
+        if (stored.File is null)
         {
             await RemoveAsync(reserved.File);
         }
@@ -118,7 +127,7 @@ internal sealed class FileIntake(
         await quota.ForgetAsync(file.Id);
     }
 
-    /// <summary>Makes a PDF of the spool where it is none, and counts its pages.</summary>
+    /// <summary>Converts the spool file to PDF if necessary, and counts its pages.</summary>
     private async Task<(int Pages, PrintAnswer? Refused)> PrepareAsync(
         SpoolFile spool,
         string name,
@@ -152,10 +161,8 @@ internal sealed class FileIntake(
     )
     {
         var format = DocumentFormats.Of(spool.Path, name);
-        if (
-            new FileInfo(spool.Path).Length
-            > options.Value.MaxSize * (DocumentFormats.Rasters.Contains(format!) ? RasterFactor : 1)
-        )
+        var sizeFactor = DocumentFormats.Rasters.Contains(format!) ? RasterFactor : 1;
+        if (new FileInfo(spool.Path).Length > options.Value.MaxSize * sizeFactor)
         {
             return PrintProblems.SizeExceeded(options.Value);
         }
@@ -175,13 +182,15 @@ internal sealed class FileIntake(
             || (format is DocumentFormats.Text && !await DocumentFormats.ToUtf8Async(spool, cancellationToken))
         )
         {
+            var printable = await converter.DescribeAsync();
+            var supported = string.Join(", ", printable.Formats);
             return new(
                 PrintProblems.FormatUnknown,
-                $"This kind of file cannot be printed. These can: {string.Join(", ", (await converter.DescribeAsync()).Formats)}."
+                $"This kind of file cannot be printed. Supported formats: {supported}."
             );
         }
 
-        // Ghostscript would make blank pages of a damaged or locked PDF
+        // Check the PDF first, because Ghostscript turns a damaged or password-protected one into blank pages.
         if (
             format is DocumentFormats.Pdf
             && await checkers.CountPagesAsync(spool.Path, person, cancellationToken) is { Pages: null }
@@ -191,27 +200,30 @@ internal sealed class FileIntake(
         }
 
         var length = await converter.ConvertAsync(spool, format, ticket, person, cancellationToken);
-        return length == 0 ? new(PrintProblems.NotConverted)
-            : length > options.Value.MaxSize ? PrintProblems.SizeExceeded(options.Value)
-            : null;
+        if (length == 0)
+        {
+            return new(PrintProblems.NotConverted);
+        }
+
+        return length > options.Value.MaxSize ? PrintProblems.SizeExceeded(options.Value) : null;
     }
 
     private async Task<Intake> StoreAsync(PrintFileInfo file, SpoolFile spool, int pages, string? extension)
     {
-        // asked before it is stored, so that what cannot be accepted is not; asked again when it is
-        if (
-            PageRanges.Judge(pages, file.Options, options.Value.MaxPageCount) is not PrintFileStatus.Done and var status
-        )
+        // Validate early to avoid storing content that would be rejected. The grain validates again.
+        var status = PageRanges.Judge(pages, file.Options, options.Value.MaxPageCount);
+        if (status is not PrintFileStatus.Done)
         {
             return Intake.Of(PrintProblems.Of(status, file.Pin, options.Value));
         }
 
         var length = new FileInfo(spool.Path).Length;
         await spool.CountUntilAsync(file.ExpiresAt);
-        var name =
-            $"{time.GetUtcNow().UtcDateTime:yyyy-MM-dd}-{RandomNumberGenerator.GetString(options.Value.PinSymbols, RandomSymbols)}.{extension ?? "pdf"}";
+        var randomPart = RandomNumberGenerator.GetString(options.Value.PinSymbols, RandomSymbols);
+        var name = $"{time.GetUtcNow().UtcDateTime:yyyy-MM-dd}-{randomPart}.{extension ?? "pdf"}";
         await store.SaveAsync(name, spool.Path, CancellationToken.None);
-        var (grain, command) = (grains.GetPrintFileGrain(file.Pin), new AcceptPrintContent(name, pages, length));
+        var grain = grains.GetPrintFileGrain(file.Pin);
+        var command = new AcceptPrintContent(name, pages, length);
         var outcome = await Retry.UntilAnsweredAsync(
             _ => grain.AcceptAsync(command),
             PrintService.Patience,
@@ -230,18 +242,18 @@ internal sealed class FileIntake(
 }
 
 /// <summary>
-/// Limits the files that a member and an address may keep at once; <see cref="SpoolFile"/> counts the bytes. A PIN
-/// without content counts only briefly, so that failed uploads, or a stranger's, do not lock a member out.
+/// Limits the number of stored files per member and per network address. <see cref="SpoolFile"/> limits the bytes.
+/// A PIN without content counts only briefly, so that failed uploads or an impersonator cannot lock a member out.
 /// </summary>
 internal sealed class UploadQuota(KeptFiles kept, IOptions<PrintingOptions> options, TimeProvider time)
 {
     private static readonly TimeSpan s_while = TimeSpan.FromMinutes(15);
 
-    /// <summary>The address that files count for; null for a program that sends for everybody.</summary>
+    /// <summary>Returns the network address to charge, or null for a client that uploads on behalf of users.</summary>
     public static string? AddressOf(HttpContext http) =>
         Caller.HasScope(http.User, Scopes.PrintFileSend) ? null : GuessLimiter.Network(http.Connection.RemoteIpAddress);
 
-    /// <summary>Notes a file to come; false when there are too many.</summary>
+    /// <summary>Counts a new file against the quotas. Returns false if a quota would be exceeded.</summary>
     public async Task<bool> BeginAsync(string? address, Guid file, PrintOwner? owner)
     {
         var sum = await KeepAsync(address, file, file, owner, bytes: 0, time.GetUtcNow() + s_while);
@@ -257,10 +269,12 @@ internal sealed class UploadQuota(KeptFiles kept, IOptions<PrintingOptions> opti
         return true;
     }
 
-    /// <summary>The file is there no more.</summary>
+    /// <summary>Stops counting a file against the quotas.</summary>
     public ValueTask ForgetAsync(Guid file) => kept.ForgetAsync(file, CancellationToken.None);
 
-    /// <summary>What member and address have with it; null where neither counts, as when a program sends for everybody.</summary>
+    /// <summary>
+    /// Records a file and returns the new totals, or null if there is no member or address to charge.
+    /// </summary>
     private async ValueTask<KeptSum?> KeepAsync(
         string? address,
         Guid id,

@@ -1,6 +1,6 @@
 namespace Actors.Api.Printing;
 
-/// <summary>Everybody's files, for the staff.</summary>
+/// <summary>The help desk routes, with which staff manage the files of all members.</summary>
 internal static class HelpDeskEndpoints
 {
     public static void MapHelpDesk(this IEndpointRouteBuilder api)
@@ -10,30 +10,31 @@ internal static class HelpDeskEndpoints
                 service.CountFilesAsync(caller, http.RequestAborted)
             )
             .WithName("countFiles")
-            .WithSummary("How many files are waiting, printed and failed.");
+            .WithSummary("Returns the number of waiting, printed and failed files.");
         desk.MapGet("files", SearchAsync)
             .WithName("searchFiles")
             .ProducesProblem(StatusCodes.Status400BadRequest)
             .WithSummary(
-                "Files by surname or file name, without their pins; stage is waiting, printed or failed; sorts by at, owner or sheets."
+                "Searches files by surname or file name. PINs are not returned. "
+                    + "Filters by stage (waiting, printed or failed) and sorts by at, owner or sheets."
             );
         var file = desk.MapGroup("files/{fileId}").ProducesProblem(StatusCodes.Status404NotFound);
         file.MapPost("pin", ShowPinAsync)
             .WithName("showPin")
-            .WithSummary("The file's pin; the security log has who asked.");
+            .WithSummary("Reveals the file's PIN. The request is recorded in the audit log.");
         file.MapDelete("job", CancelAsync)
             .WithName("cancelJob")
             .Produces(StatusCodes.Status204NoContent)
             .WithSummary(
-                "Cancels the file's job, with the other files in it, even if the terminal has it; its sheets are not counted."
+                "Cancels the file's whole job, even if the terminal has received it. Its sheets are not charged."
             );
         file.MapPut("refunds/{printId}", RefundAsync)
             .WithName("refundPrint")
             .Produces(StatusCodes.Status204NoContent)
-            .WithSummary("Adds the sheets of a print to its owner's quota of this month, once.");
+            .WithSummary("Refunds a print to its owner's quota for the current month. Idempotent.");
         file.MapDelete("", RemoveAsync)
             .WithName("removeFile")
-            .WithSummary("Forgets the file and frees its pin.")
+            .WithSummary("Deletes the file and frees its PIN.")
             .Produces(StatusCodes.Status204NoContent);
     }
 
@@ -85,14 +86,14 @@ internal static class HelpDeskEndpoints
     }
 }
 
-/// <summary>A file that is uploaded and has not expired.</summary>
-/// <param name="Owner">The surname and the end of the number; null for a file that is nobody's.</param>
-/// <param name="At">When its newest print was asked for, else when it was uploaded.</param>
-/// <param name="Stage">waiting, printed or failed.</param>
-/// <param name="State">Of its newest print; null before the first.</param>
-/// <param name="Reason">Why that stands or failed, when the terminal says so.</param>
-/// <param name="Terminal">The name of that print's terminal, or null.</param>
-/// <param name="Charges">The prints that were counted for its owner, the oldest first.</param>
+/// <summary>An uploaded, unexpired file, as the help desk lists it.</summary>
+/// <param name="Owner">The owner's surname and the end of the member number, or null if the file has no owner.</param>
+/// <param name="At">The time of the latest print request, or of the upload if there was none.</param>
+/// <param name="Stage">One of waiting, printed or failed.</param>
+/// <param name="State">The state of the latest print, or null if the file has never been printed.</param>
+/// <param name="Reason">Why the latest print stopped or failed, if the terminal reported a reason.</param>
+/// <param name="Terminal">The name of the terminal used for the latest print, or null.</param>
+/// <param name="Charges">The prints charged to the file's owner, oldest first.</param>
 public sealed record DeskFile(
     Guid Id,
     string Name,
@@ -107,11 +108,11 @@ public sealed record DeskFile(
     ImmutableArray<PrintCharge> Charges
 );
 
-/// <summary>A print that was counted for a member.</summary>
+/// <summary>A print that was charged to a member's quota.</summary>
 public sealed record PrintCharge(Guid Id, DateTimeOffset At, int Sheets, bool IsRefunded);
 
-/// <summary>How many files are at each stage.</summary>
+/// <summary>The number of files at each stage.</summary>
 public sealed record FileCounts(long Waiting, long Printed, long Failed);
 
-/// <summary>The pin of a file.</summary>
+/// <summary>The PIN of a file.</summary>
 public sealed record FilePin(string Pin);

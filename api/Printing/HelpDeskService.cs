@@ -2,7 +2,10 @@ using System.Runtime.CompilerServices;
 
 namespace Actors.Api.Printing;
 
-/// <summary>What the staff do for somebody at a terminal. It has its own scope, since a pin opens the file's content.</summary>
+/// <summary>
+/// The operations with which staff help members at a terminal. They require a separate scope, because a PIN gives
+/// access to the file's content.
+/// </summary>
 internal sealed class HelpDeskService(
     IGrainFactory grains,
     PrintFileList list,
@@ -32,18 +35,15 @@ internal sealed class HelpDeskService(
         caller.Needs(Scopes.PrintFileService);
         if (stage is not (null or PrintFileList.Waiting or PrintFileList.Printed or PrintFileList.Failed))
         {
-            throw new ProblemException(Problem.Invalid, "'stage' is not waiting, printed or failed.");
+            throw new ProblemException(Problem.Invalid, "'stage' must be waiting, printed or failed.");
         }
 
         await audit.AddAccessAsync(caller);
         var page = await list.SearchAsync(query, stage, cancellationToken);
         var terminals = await names.AllAsync(cancellationToken);
-        var charges = (
-            await list.ListPrintsAsync(
-                page.Items.Where(file => file.Owner is not null).Select(file => file.Id),
-                cancellationToken
-            )
-        ).ToLookup(
+        var ownedFileIds = page.Items.Where(file => file.Owner is not null).Select(file => file.Id);
+        var prints = await list.ListPrintsAsync(ownedFileIds, cancellationToken);
+        var charges = prints.ToLookup(
             row => row.Print.File,
             row => new PrintCharge(row.Print.Id, row.Print.At, row.Print.Sheets, row.IsRefunded)
         );
@@ -70,25 +70,36 @@ internal sealed class HelpDeskService(
             caller,
             id,
             async file =>
-                file is { Terminal: { } terminal, Job: { } job }
-                && await grains.GetTerminalGrain(terminal).AbandonAsync(job)
-                    ? true
-                    : throw new ProblemException(PrintProblems.NoJob),
+            {
+                var isCancelled =
+                    file is { Terminal: { } terminal, Job: { } job }
+                    && await grains.GetTerminalGrain(terminal).AbandonAsync(job);
+                if (!isCancelled)
+                {
+                    throw new ProblemException(PrintProblems.NoJob);
+                }
+
+                return true;
+            },
             cancellationToken
         );
 
-    /// <summary>The print stays in the statistics.</summary>
+    /// <summary>Refunds a print to its owner's quota. The print remains in the statistics.</summary>
     public Task RefundPrintAsync(Caller caller, Guid id, Guid printId, CancellationToken cancellationToken) =>
         WithFileAsync(
             caller,
             id,
             async _ =>
-                (await list.ListPrintsAsync([id], cancellationToken))
-                    .FirstOrDefault(row => row.Print.Id == printId)
-                    .Print
-                    is { Member: { } member } print
-                    ? await grains.GetPrintQuotaGrain(member).GrantAsync(print.Id, print.Sheets)
-                    : throw new ProblemException(Problem.NotFound, "No such print was counted for this file's owner."),
+            {
+                var prints = await list.ListPrintsAsync([id], cancellationToken);
+                var print = prints.FirstOrDefault(row => row.Print.Id == printId).Print;
+                if (print is not { Member: { } member })
+                {
+                    throw new ProblemException(Problem.NotFound, "No such print was charged to this file's owner.");
+                }
+
+                return await grains.GetPrintQuotaGrain(member).GrantAsync(print.Id, print.Sheets);
+            },
             cancellationToken
         );
 
@@ -122,11 +133,12 @@ internal sealed class HelpDeskService(
             action
         );
 
-        // the file may have expired, and its pin be another one's
-        async Task<T> ActAsync() =>
-            file is not null && (await grains.GetPrintFileGrain(file.Pin).GetAsync())?.Id == id
-                ? await act(file)
-                : throw new ProblemException(
+        async Task<T> ActAsync()
+        {
+            // The file may have expired, and its PIN may now belong to another file.
+            if (file is null || (await grains.GetPrintFileGrain(file.Pin).GetAsync())?.Id != id)
+            {
+                throw new ProblemException(
                     Problem.NotFound,
                     "This file was deleted or has expired. Its owner has to upload it again."
                 )
@@ -134,5 +146,9 @@ internal sealed class HelpDeskService(
                     French = "Ce fichier a été supprimé ou a expiré. Son propriétaire doit le déposer de nouveau.",
                     Russian = "Файл удалён или срок его хранения истёк. Владельцу нужно загрузить его снова.",
                 };
+            }
+
+            return await act(file);
+        }
     }
 }

@@ -2,14 +2,19 @@ using static Actors.Api.Printing.IppTag;
 
 namespace Actors.Api.Printing;
 
-/// <summary>What a personal printer says of itself and its jobs: the attributes that PWG 5100.14 requires.</summary>
+/// <summary>Builds the IPP printer and job attributes that PWG 5100.14 requires of a personal printer.</summary>
 internal static class IppDescription
 {
-    /// <summary>Hundredths of a millimetre, as are the sizes of A4.</summary>
+    /// <summary>The page margin in hundredths of a millimetre, the unit of all IPP media dimensions.</summary>
     private const int Margin = 423;
     private const string A4 = "iso_a4_210x297mm";
 
-    /// <summary>The start from which up-times count: the same in every process.</summary>
+    // Enum values from RFC 8011, sections 5.2 and 5.4.11.
+    private const int PrinterStateIdle = 3;
+    private const int QualityNormal = 4;
+    private const int FinishingsNone = 3;
+
+    /// <summary>The origin of up-time values. It is fixed, so that all API processes report the same values.</summary>
     private static readonly DateTimeOffset s_epoch = new(2026, 1, 1, 0, 0, 0, TimeSpan.Zero);
     private static readonly byte[] s_dpi300 = [0, 0, 1, 44, 0, 0, 1, 44, 3];
     private static readonly string[] s_margins =
@@ -48,7 +53,7 @@ internal static class IppDescription
         new(Keyword, "media-type", "stationery"),
     ];
 
-    /// <summary>Whether an attribute is of the group job-template (RFC 8011, 5.2).</summary>
+    /// <summary>Returns whether an attribute belongs to the job-template group (RFC 8011, 5.2).</summary>
     public static bool IsTemplate(string name) =>
         s_template.Any(known => name == known || name == $"{known}-default" || name == $"{known}-supported");
 
@@ -60,8 +65,9 @@ internal static class IppDescription
             .. printable.Raster ? ["image/pwg-raster", "image/urf"] : Array.Empty<string>(),
         ];
 
-    /// <param name="uri">Its address.</param>
-    /// <param name="site">The server's address for browsers.</param>
+    /// <summary>Returns all attributes of a printer.</summary>
+    /// <param name="uri">The printer's IPP URI.</param>
+    /// <param name="site">The public base URL of the web pages.</param>
     public static IppValues[] OfPrinter(
         PersonalPrinter printer,
         string uri,
@@ -93,8 +99,8 @@ internal static class IppDescription
             new(IppTag.Uri, "printer-icons", $"{site}/icons/icon-192.png", $"{site}/icons/icon-512.png"),
             new(Octets, "printer-supply", "type=toner;maxcapacity=100;level=-2;colorantname=black;"),
             new(Text, "printer-supply-description", "Toner"),
-            // always idle: a document is taken within its request
-            new(IppTag.Enum, "printer-state", 3),
+            // The printer is always idle, because each document is processed within its request.
+            new(IppTag.Enum, "printer-state", PrinterStateIdle),
             new(Keyword, "printer-state-reasons", "none"),
             new(IppTag.Boolean, "printer-is-accepting-jobs", true),
             new(Integer, "queued-job-count", 0),
@@ -153,10 +159,10 @@ internal static class IppDescription
             .. Choice(Keyword, "print-rendering-intent", "auto"),
             .. Choice(Keyword, "output-bin", "face-down"),
             .. Choice(Resolution, "printer-resolution", s_dpi300),
-            // normal; portrait and the three other ways round; none
-            .. Choice(IppTag.Enum, "print-quality", 4),
+            .. Choice(IppTag.Enum, "print-quality", QualityNormal),
+            // Portrait, landscape, reverse landscape and reverse portrait.
             .. Choice(IppTag.Enum, "orientation-requested", 3, 4, 5, 6),
-            .. Choice(IppTag.Enum, "finishings", 3),
+            .. Choice(IppTag.Enum, "finishings", FinishingsNone),
             .. Choice(Keyword, "media", A4),
             new(Keyword, "media-ready", A4),
             new(Keyword, "media-col-supported", [.. s_media.Select(member => member.Name)]),
@@ -195,7 +201,7 @@ internal static class IppDescription
                 "job-state-message",
                 job.State switch
                 {
-                    PrinterJobState.Completed => "It waits at the counter. Its PIN is on your page.",
+                    PrinterJobState.Completed => "Ready to print at a terminal. The PIN is on your print page.",
                     PrinterJobState.Aborted => PrinterTexts.Why(job.Problem, "en", options),
                     _ => "",
                 }
@@ -210,7 +216,9 @@ internal static class IppDescription
             new(Integer, "job-impressions-completed", 0),
         ];
 
-    /// <summary>The first is the default.</summary>
+    /// <summary>
+    /// Returns the "-default" and "-supported" attributes of an option. The first value is the default.
+    /// </summary>
     private static IppValues[] Choice(IppTag tag, string name, params object[] values) =>
         [new(tag, $"{name}-default", values[0]), new(tag, $"{name}-supported", values)];
 

@@ -2,7 +2,9 @@ using System.Buffers.Binary;
 
 namespace Actors.Api.Printing;
 
-/// <summary>The tags of RFC 8010, 3.5: those below <see cref="Unsupported"/> begin groups, the others values.</summary>
+/// <summary>
+/// The tags of RFC 8010, 3.5. Tags below <see cref="Unsupported"/> delimit groups, and the others are value tags.
+/// </summary>
 internal enum IppTag : byte
 {
     Operation = 0x01,
@@ -34,11 +36,14 @@ internal enum IppTag : byte
     MemberName = 0x4a,
 }
 
-/// <summary>An attribute; each value is an int, a bool, a string, a pair of ints (a range), a time, bytes, or attributes (a collection).</summary>
+/// <summary>
+/// An IPP attribute. Each value is an int, a bool, a string, a pair of ints (a range), a timestamp, a byte array or an
+/// array of attributes (a collection).
+/// </summary>
 internal sealed record IppValues(IppTag Tag, string Name, params IReadOnlyList<object> Values);
 
 /// <summary>A request or response of the Internet Printing Protocol (RFC 8010).</summary>
-/// <param name="Code">A request's operation, a response's status.</param>
+/// <param name="Code">The operation id of a request, or the status code of a response.</param>
 internal sealed record IppMessage(
     ushort Version,
     ushort Code,
@@ -49,9 +54,10 @@ internal sealed record IppMessage(
     public const string ContentType = "application/ipp";
     private const int MaxBytes = 64 << 10;
 
-    /// <summary>Reads up to the first byte of the document. Collections are passed over: none changes what is printed here.</summary>
-    /// <exception cref="InvalidDataException">It is malformed or too long.</exception>
-    /// <exception cref="EndOfStreamException">It is incomplete.</exception>
+    /// <summary>Reads a message and leaves the stream at the first byte of the document.</summary>
+    /// <remarks>The members of collections are skipped, because none of them affects the print.</remarks>
+    /// <exception cref="InvalidDataException">The message is malformed or too long.</exception>
+    /// <exception cref="EndOfStreamException">The message is incomplete.</exception>
     public static async Task<IppMessage> ReadAsync(Stream body, CancellationToken cancellationToken)
     {
         var left = MaxBytes;
@@ -62,24 +68,33 @@ internal sealed record IppMessage(
             BinaryPrimitives.ReadInt32BigEndian(head.AsSpan(4)),
             []
         );
-        var (values, depth) = (new List<object>(), 0);
-        while ((IppTag)(await TakeAsync(1))[0] is not IppTag.End and var tag)
+        var values = new List<object>();
+        var depth = 0;
+        while (true)
         {
+            var tag = (IppTag)(await TakeAsync(1))[0];
+            if (tag is IppTag.End)
+            {
+                break;
+            }
+
             if (tag < IppTag.Unsupported)
             {
                 message.Groups.Add((tag, []));
                 continue;
             }
 
-            var (name, bytes) = (Encoding.UTF8.GetString(await TakeSizedAsync()), await TakeSizedAsync());
+            var name = Encoding.UTF8.GetString(await TakeSizedAsync());
+            var bytes = await TakeSizedAsync();
             if (depth == 0 && name.Length > 0)
             {
+                if (message.Groups.Count == 0)
+                {
+                    throw new InvalidDataException("An attribute appears before the first group.");
+                }
+
                 values = [];
-                (
-                    message.Groups is [.., var group]
-                        ? group.Attributes
-                        : throw new InvalidDataException("An attribute is in no group.")
-                ).Add(new(tag, name, values));
+                message.Groups[^1].Attributes.Add(new(tag, name, values));
             }
 
             if (depth == 0)
@@ -103,13 +118,18 @@ internal sealed record IppMessage(
         async Task<byte[]> TakeAsync(int count)
         {
             left -= count;
-            var bytes = left >= 0 ? new byte[count] : throw new InvalidDataException("The attributes are too long.");
+            if (left < 0)
+            {
+                throw new InvalidDataException("The attributes are too long.");
+            }
+
+            var bytes = new byte[count];
             await body.ReadExactlyAsync(bytes, cancellationToken);
             return bytes;
         }
     }
 
-    /// <summary>The values of an attribute, in whichever group, that are of this type.</summary>
+    /// <summary>Returns the values of type <typeparamref name="T"/> of the named attribute, from any group.</summary>
     public IEnumerable<T> All<T>(string name) =>
         Groups
             .SelectMany(group => group.Attributes)
@@ -150,7 +170,7 @@ internal sealed record IppMessage(
             _ => bytes,
         };
 
-    /// <summary>Only an attribute's first value has its name.</summary>
+    /// <summary>Writes an attribute. Only its first value carries the name.</summary>
     private static void Write(List<byte> bytes, IppValues attribute, string name)
     {
         foreach (var (index, value) in attribute.Values.Index())

@@ -3,8 +3,9 @@ using System.IO.Compression;
 namespace Actors.Api.Printing;
 
 /// <summary>
-/// A personal printer as print dialogs know printers: IPP Everywhere (RFC 8011, PWG 5100.14). The key in its address is the only
-/// credential, and shows that address's jobs alone. A job is completed when it waits as a file; no answer has its pin.
+/// Serves personal printers over IPP Everywhere (RFC 8011, PWG 5100.14). The key in the printer's URI is the only
+/// credential, and gives access only to that printer's jobs. A job is completed once its document is stored as a print
+/// file. Responses never contain the PIN.
 /// </summary>
 internal sealed partial class IppPrinter(
     PrinterService printers,
@@ -16,8 +17,11 @@ internal sealed partial class IppPrinter(
     ILogger<IppPrinter> log
 )
 {
-    /// <summary>A name is 255 bytes at most (RFC 8011, 5.1.3).</summary>
+    /// <summary>The maximum length of a name value (RFC 8011, 5.1.3).</summary>
     private const int MaxNameBytes = 255;
+
+    /// <summary>IPP 1.1, used to respond to a request with an unsupported version.</summary>
+    private const ushort FallbackVersion = 0x0101;
 
     private static readonly string[] s_jobStatus =
     [
@@ -28,7 +32,7 @@ internal sealed partial class IppPrinter(
         "job-state-message",
     ];
 
-    /// <summary>RFC 8011, 5.4.15; PWG 5100.11 and 5100.13.</summary>
+    /// <summary>The supported operations (RFC 8011, 5.4.15, PWG 5100.11 and PWG 5100.13).</summary>
     internal enum Operation
     {
         PrintJob = 0x02,
@@ -44,7 +48,7 @@ internal sealed partial class IppPrinter(
         IdentifyPrinter = 0x3c,
     }
 
-    /// <summary>RFC 8011, appendix B.</summary>
+    /// <summary>The status codes (RFC 8011, appendix B).</summary>
     private enum Status : ushort
     {
         Ok = 0,
@@ -87,7 +91,7 @@ internal sealed partial class IppPrinter(
         }
         catch (Exception outage) when (Outages.Include(outage) && !http.RequestAborted.IsCancellationRequested)
         {
-            // clients send such a job again by themselves
+            // Clients retry automatically after this status.
             LogBusy(outage);
             status = Status.Busy;
         }
@@ -98,7 +102,7 @@ internal sealed partial class IppPrinter(
             new(IppTag.Language, "attributes-natural-language", "en"),
         ];
         var answer = new IppMessage(
-            isKnown ? request.Version : (ushort)0x0101,
+            isKnown ? request.Version : FallbackVersion,
             (ushort)status,
             request.Id,
             [(IppTag.Operation, head), .. call.Answer]
@@ -124,7 +128,7 @@ internal sealed partial class IppPrinter(
     )
     {
         var names = requested.DefaultIfEmpty("all").ToHashSet(StringComparer.Ordinal);
-        // media-col-database is given only to those who name it (PWG 5100.7)
+        // media-col-database is returned only when it is requested by name (PWG 5100.7).
         return
         [
             .. attributes.Where(attribute =>
@@ -137,25 +141,19 @@ internal sealed partial class IppPrinter(
         ];
     }
 
+    /// <summary>
+    /// Checks the request id and the two attributes that must come first (RFC 8011, 4.1.1 and 4.1.4).
+    /// </summary>
+    private static bool IsWellFormed(IppMessage request) =>
+        request.Id > 0
+        && request.Groups is [(IppTag.Operation, var attributes), ..]
+        && attributes is [{ Name: "attributes-charset" }, { Name: "attributes-natural-language" }, ..];
+
     private async Task<Status> AnswerAsync(Call call)
     {
-        var (request, cancel) = (call.Request, call.Http.RequestAborted);
+        var request = call.Request;
         var uri = request.Text("printer-uri") ?? request.Text("job-uri");
-        if (
-            uri is null
-            || request
-                is not {
-                    Id: > 0,
-                    Groups: [
-
-                        (
-                            IppTag.Operation,
-                            [{ Name: "attributes-charset" }, { Name: "attributes-natural-language" }, ..]
-                        ),
-                        ..,
-                    ]
-                }
-        )
+        if (uri is null || !IsWellFormed(request))
         {
             return Status.BadRequest;
         }
@@ -198,7 +196,7 @@ internal sealed partial class IppPrinter(
             case Operation.SendDocument or Operation.CloseJob or Operation.CancelJob or Operation.GetJobAttributes:
                 var id = request.Number("job-id")
                     ?? (int.TryParse(uri.AsSpan(uri.LastIndexOf('/') + 1), out var number) ? number : 0);
-                return await store.FindJobAsync(call.Printer.Id, id, cancel) is { } job
+                return await store.FindJobAsync(call.Printer.Id, id, call.Http.RequestAborted) is { } job
                     ? await AnswerForJobAsync(call, operation, job)
                     : Status.NotFound;
             default:
@@ -209,10 +207,10 @@ internal sealed partial class IppPrinter(
     private async Task<Status> CreateAsync(Call call, Operation operation)
     {
         var request = call.Request;
-        var (copies, sides) = (request.Number("copies") ?? 1, request.Text("sides"));
-        var pages = PageRanges.Parse(
-            string.Join(',', request.All<(int From, int To)>("page-ranges").Select(range => $"{range.From}-{range.To}"))
-        );
+        var copies = request.Number("copies") ?? 1;
+        var sides = request.Text("sides");
+        var ranges = request.All<(int From, int To)>("page-ranges").Select(range => $"{range.From}-{range.To}");
+        var pages = PageRanges.Parse(string.Join(',', ranges));
         if (pages is null || copies < 1 || copies > options.Value.MaxPageCount)
         {
             call.Answer.Add(
@@ -223,7 +221,7 @@ internal sealed partial class IppPrinter(
 
         if (sides is "two-sided-short-edge")
         {
-            // terminals turn sheets over their long edge
+            // Terminals support only long-edge duplex, so report that the value was substituted.
             call.Answer.Add((IppTag.UnsupportedGroup, [new(IppTag.Keyword, "sides", sides)]));
         }
 
@@ -274,7 +272,7 @@ internal sealed partial class IppPrinter(
                 break;
             case Operation.SendDocument when job.State is not PrinterJobState.Completed:
                 return Status.NotPossible;
-            // a client may end its job by an empty last document
+            // A client may close its job by sending an empty last document.
             case Operation.SendDocument
                 when await call.Http.Request.Body.ReadAsync(new byte[1], call.Http.RequestAborted) > 0:
                 return Status.MultipleDocumentsNotSupported;
@@ -293,8 +291,12 @@ internal sealed partial class IppPrinter(
         var request = call.Request;
         var ids = request.All<int>("job-ids").ToList();
         var isMine = operation is Operation.CancelMyJobs || request.Flag("my-jobs") is true;
-        var which =
-            operation is Operation.GetJobs ? request.Text("which-jobs") ?? (ids.Count > 0 ? "all" : null) : null;
+        string? which = null;
+        if (operation is Operation.GetJobs)
+        {
+            which = request.Text("which-jobs") ?? (ids.Count > 0 ? "all" : null);
+        }
+
         var jobs = (await store.ListJobsAsync(call.Printer.Id, call.Http.RequestAborted))
             .Where(job =>
                 (which is "all" || job.HasEnded == (which is "completed"))
@@ -317,7 +319,7 @@ internal sealed partial class IppPrinter(
         return Status.Ok;
     }
 
-    /// <summary>Whatever ends the request ends the job.</summary>
+    /// <summary>Receives the job's document. Any exception, including cancellation, aborts the job.</summary>
     private async Task<PrinterJob> ReceiveAsync(Call call, PrinterJob job)
     {
         var body = call.Http.Request.Body;
@@ -357,10 +359,10 @@ internal sealed partial class IppPrinter(
             )
         );
 
-    [LoggerMessage(Level = LogLevel.Warning, Message = "A personal printer could not be served.")]
+    [LoggerMessage(Level = LogLevel.Warning, Message = "An IPP request to a personal printer failed during an outage.")]
     private partial void LogBusy(Exception failure);
 
-    /// <summary>A request, and the groups of its answer.</summary>
+    /// <summary>An IPP request, and the attribute groups collected for its response.</summary>
     private sealed record Call(
         HttpContext Http,
         OwnedPrinter Printer,
@@ -369,7 +371,7 @@ internal sealed partial class IppPrinter(
         List<(IppTag Tag, List<IppValues> Attributes)> Answer
     )
     {
-        /// <summary>What the client calls its user; it proves nothing.</summary>
+        /// <summary>The user name that the client reports. It is not authenticated.</summary>
         public string User => NameOf(Request.Text("requesting-user-name"), "anonymous");
 
         public IEnumerable<string> Requested => Request.All<string>("requested-attributes");

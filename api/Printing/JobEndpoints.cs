@@ -1,19 +1,19 @@
 namespace Actors.Api.Printing;
 
-/// <summary>What the page of those who print asks.</summary>
+/// <summary>The routes that the print page uses to upload documents and to track and cancel jobs.</summary>
 internal static class JobEndpoints
 {
     public static void MapJobs(this IEndpointRouteBuilder api)
     {
         api.MapGet("/configuration", ConfigurationAsync)
             .WithName("printConfiguration")
-            .WithSummary("Where printing is, and its limits.")
+            .WithSummary("Returns the route prefix, limits and supported formats of the print service.")
             .Produces<PrintConfiguration>();
         api.MapPost("/claims", (NewTerminalClaim body, HttpContext http, TerminalCodes codes) =>
                 codes.ClaimAsync(http, body.QrToken)
             )
             .WithName("claimTerminal")
-            .WithSummary("Exchanges the code on a terminal's screen for one that is good for ten minutes.")
+            .WithSummary("Exchanges a terminal's QR token for a claim that is valid for ten minutes.")
             .Produces<TerminalClaim>()
             .ProducesValidationProblem()
             .ProducesProblem(StatusCodes.Status429TooManyRequests);
@@ -24,13 +24,14 @@ internal static class JobEndpoints
         files
             .MapGet("", GetAsync)
             .WithName("getPrintFile")
-            .WithSummary("A file by its pin, and where its newest job is.")
+            .WithSummary("Returns a file and the state of its latest job.")
             .Produces<PrintFileBody>();
         files
             .MapPut("document", UploadEndpoint.ConvertAsync)
             .WithName("convertFile")
             .WithSummary(
-                "Gives the file its content, once: the body, of any format of the configuration, as a PDF on A4. With fill a photo is cropped to the page."
+                "Uploads the file's content in any supported format and converts it to an A4 PDF. "
+                    + "The content cannot be replaced afterwards. With fill=true, a photo is cropped to fill the page."
             )
             .ExpectLongBodies()
             .WithMetadata(new Microsoft.AspNetCore.Mvc.DisableRequestSizeLimitAttribute())
@@ -41,7 +42,7 @@ internal static class JobEndpoints
         files
             .MapDelete("job", CancelAsync)
             .WithName("cancelPrint")
-            .WithSummary("Takes the file's job back, with the other files in it, while the terminal does not have it.")
+            .WithSummary("Cancels the file's whole job, unless the terminal has already received it.")
             .Produces(StatusCodes.Status204NoContent)
             .ProducesProblem(StatusCodes.Status409Conflict);
     }
@@ -80,9 +81,10 @@ internal static class JobEndpoints
         var terminal = file.Job?.Terminal;
         if (file.TakenAt is { } takenAt && (job is null || job.QueuedAt < takenAt))
         {
-            // print-api's terminal fetches a file by its pin without a job, and reports nothing
+            // A print-api terminal can fetch a file by PIN without a job, and it reports no progress.
             var progress = new PrintProgress(PrintState.Taken, Sheet: null, Of: null, Reason: null);
-            (terminal, job) = (file.TakenBy, new PrintJobInfo(file.Id, Files: 1, file.Sheets, progress, takenAt));
+            terminal = file.TakenBy;
+            job = new PrintJobInfo(file.Id, Files: 1, file.Sheets, progress, takenAt);
         }
 
         var name = job is null ? null : await names.FindAsync(terminal!, http.RequestAborted);
@@ -126,12 +128,13 @@ internal static class JobEndpoints
     }
 }
 
-/// <summary>Where printing is, and its limits.</summary>
-/// <param name="Prefix">Where print-api's routes lie.</param>
-/// <param name="MaxSize">Largest file in bytes.</param>
-/// <param name="MaxSheets">Sheets of one file at most.</param>
-/// <param name="QrTokenPrefix">What stands before a QR token.</param>
-/// <param name="Formats">What can be printed: pdf, and what the server can convert, such as jpeg and docx.</param>
+/// <summary>The settings that a client of the print service needs.</summary>
+/// <param name="Prefix">The path prefix of the print-api routes.</param>
+/// <param name="MaxSize">The maximum file size in bytes.</param>
+/// <param name="MaxSheets">The maximum number of sheets per file.</param>
+/// <param name="StorageHours">The number of hours for which a file is kept.</param>
+/// <param name="QrTokenPrefix">The text that precedes the token in a terminal's QR code.</param>
+/// <param name="Formats">The printable formats: pdf, and any that can be converted, such as jpeg and docx.</param>
 public sealed record PrintConfiguration(
     string Prefix,
     long MaxSize,
@@ -145,12 +148,12 @@ public sealed record PrintConfiguration(
 );
 
 /// <summary>A file to print.</summary>
-/// <param name="Name">What its owner calls it.</param>
-/// <param name="StoredName">The name of its content; null before the upload.</param>
-/// <param name="Pages">How many pages it has; 0 before the upload.</param>
-/// <param name="Sheets">How many sheets the options need; 0 before the upload.</param>
-/// <param name="ExpiresAt">When it is forgotten.</param>
-/// <param name="Job">Its newest job; null when it was not printed of late.</param>
+/// <param name="Name">The file name that the owner provided.</param>
+/// <param name="StoredName">The name under which the PDF can be downloaded, or null before the upload.</param>
+/// <param name="Pages">The number of pages in the document, or 0 before the upload.</param>
+/// <param name="Sheets">The number of sheets needed with the current options, or 0 before the upload.</param>
+/// <param name="ExpiresAt">The time at which the file is deleted.</param>
+/// <param name="Job">The latest job, or null if the file has not been printed recently.</param>
 public sealed record PrintFileBody(
     string Pin,
     string Name,
@@ -162,11 +165,11 @@ public sealed record PrintFileBody(
     PrintJobBody? Job
 );
 
-/// <summary>Where a job is.</summary>
+/// <summary>The progress of a print job.</summary>
 /// <param name="Terminal">The terminal's name, or null.</param>
-/// <param name="Sheet">At which sheet, when the terminal says so.</param>
-/// <param name="Of">Of how many, when the terminal says so.</param>
-/// <param name="Reason">Why it stands or failed, when the terminal says so.</param>
+/// <param name="Sheet">The current sheet number, if the terminal reported it.</param>
+/// <param name="Of">The total number of sheets, if the terminal reported it.</param>
+/// <param name="Reason">Why the job stopped or failed, if the terminal reported a reason.</param>
 public sealed record PrintJobBody(
     Guid Id,
     string? Terminal,

@@ -3,7 +3,7 @@ using Microsoft.AspNetCore.Mvc;
 
 namespace Actors.Api.Printing;
 
-/// <summary>Who may print.</summary>
+/// <summary>The routes that manage and look up members, the people who are allowed to print.</summary>
 internal static class MemberEndpoints
 {
     private const int MaxListBytes = 32 << 20;
@@ -17,7 +17,7 @@ internal static class MemberEndpoints
         print
             .MapPost("/is_union_member", PutAsync)
             .WithName("putMembers")
-            .WithSummary("Puts members in, each in place of those that have one of its numbers; all or none.")
+            .WithSummary("Creates or replaces members by union or student number, atomically.")
             .RequireScope(Scopes.PrintUserCreate)
             .RequireScope(Scopes.PrintUserUpdate)
             .RequireScope(Scopes.PrintUserDelete)
@@ -26,7 +26,7 @@ internal static class MemberEndpoints
         print
             .MapGet("/is_union_member", FindAsync)
             .WithName("findMember")
-            .WithSummary("Whether somebody may print.")
+            .WithSummary("Checks whether a surname and number belong to a member.")
             .Produces(StatusCodes.Status202Accepted)
             .ProducesProblem(StatusCodes.Status404NotFound)
             .ProducesProblem(StatusCodes.Status429TooManyRequests);
@@ -37,25 +37,28 @@ internal static class MemberEndpoints
         api.MapGet("/members", ListAsync)
             .RequireScope(Scopes.PrintUserUpdate)
             .WithName("listMembers")
-            .WithSummary("Members, in pages.")
+            .WithSummary("Lists members, one page at a time.")
             .Produces<MemberPage>();
         api.MapDelete("/members/{number}", DeleteAsync)
             .RequireScope(Scopes.PrintUserDelete)
             .WithName("deleteMember")
             .WithSummary(
-                "Forgets the members that have this union or student number, else the only one who has it but for blanks, dashes and leading zeros."
+                "Deletes the members with this union or student number. Without an exact match, "
+                    + "ignores spaces, dashes and leading zeros, provided that only one member then matches."
             )
             .Produces(StatusCodes.Status204NoContent)
             .ProducesProblem(StatusCodes.Status404NotFound);
         api.MapGet("/members/search", SearchAsync)
             .RequireScope(Scopes.PrintUserUpdate)
             .WithName("searchMembers")
-            .WithSummary("Members with their quota, by surname or number; sorts by surname or unionNumber.")
+            .WithSummary(
+                "Searches members by surname or number and returns their quotas. Sorts by surname or unionNumber."
+            )
             .ProducesProblem(StatusCodes.Status400BadRequest);
         api.MapPost("/members", AddAsync)
             .RequireScope(Scopes.PrintUserCreate)
             .WithName("addMember")
-            .WithSummary("Adds a member; replaces nobody.")
+            .WithSummary("Adds a member. Fails if one of the numbers is already in use.")
             .Produces<MemberQuota>(StatusCodes.Status201Created)
             .ProducesValidationProblem()
             .ProducesProblem(StatusCodes.Status409Conflict);
@@ -64,26 +67,26 @@ internal static class MemberEndpoints
             .MapDelete("", RemoveAsync)
             .RequireScope(Scopes.PrintUserDelete)
             .WithName("removeMember")
-            .WithSummary("Forgets one member.")
+            .WithSummary("Deletes a member by id.")
             .Produces(StatusCodes.Status204NoContent);
         member
             .MapDelete("printers", EndPrintersAsync)
             .RequireScope(Scopes.PrintUserUpdate)
             .WithName("endMemberPrinters")
-            .WithSummary("Ends all personal printer addresses of a member.")
+            .WithSummary("Revokes all personal printers of a member.")
             .Produces(StatusCodes.Status204NoContent);
         member
             .MapPut("limit", SetLimitAsync)
             .RequireScope(Scopes.PrintUserUpdate)
             .WithName("setMemberLimit")
-            .WithSummary("Sets a member's own sheets a month.")
+            .WithSummary("Sets a member's individual monthly sheet limit.")
             .Produces(StatusCodes.Status204NoContent)
             .ProducesValidationProblem();
         member
             .MapPost("grants", GrantAsync)
             .RequireScope(Scopes.PrintUserUpdate)
             .WithName("grantSheets")
-            .WithSummary("Gives or takes sheets for this month, of a member who has a limit.")
+            .WithSummary("Adds or deducts sheets for the current month. The member must have a limit.")
             .Produces(StatusCodes.Status204NoContent)
             .ProducesValidationProblem()
             .ProducesProblem(StatusCodes.Status409Conflict);
@@ -129,7 +132,7 @@ internal static class MemberEndpoints
         var found = guess.Value;
         if (v == "1")
         {
-            // a bot takes any object for a yes, whatever the status
+            // The Telegram bot treats any JSON object as true, whatever the status, so errors also return a boolean.
             http.SetRetryAfter(guess.Wait);
             return SnakeJson.Of(
                 found is not null,
@@ -243,23 +246,27 @@ internal static class MemberEndpoints
         return Results.NoContent();
     }
 
-    /// <summary>As it is stored and compared; a NUL, which no database keeps in a text, is of nobody's name.</summary>
+    /// <summary>
+    /// Trims and upper-cases text for storage and comparison, and strips NUL, which PostgreSQL rejects.
+    /// </summary>
     [return: NotNullIfNotNull(nameof(text))]
     public static string? Normalize(string? text) =>
         text?.Replace("\0", "", StringComparison.Ordinal).Trim().ToUpperInvariant();
 
-    /// <summary>With the blank and the hyphen of ASCII, which the indexes pass over; spreadsheets group digits by other blanks.</summary>
+    /// <summary>Normalizes a member number, and replaces Unicode spaces and dashes with their ASCII forms.</summary>
+    /// <remarks>The indexes ignore only the ASCII forms, but spreadsheets group digits with other spaces.</remarks>
     public static string? NumberOf(string? text) =>
-        text is null
-            ? null
-            : string.Concat(
-                Normalize(text)
-                    .Select(character =>
-                        char.IsWhiteSpace(character) ? ' '
-                        : char.GetUnicodeCategory(character) is UnicodeCategory.DashPunctuation ? '-'
-                        : character
-                    )
-            );
+        text is null ? null : string.Concat(Normalize(text).Select(NormalizeSeparator));
+
+    private static char NormalizeSeparator(char character)
+    {
+        if (char.IsWhiteSpace(character))
+        {
+            return ' ';
+        }
+
+        return char.GetUnicodeCategory(character) is UnicodeCategory.DashPunctuation ? '-' : character;
+    }
 
     private sealed record MembersBody(
         [property: Required(ErrorMessage = PrintBodies.Missing)] List<NewMemberBody?>? Users = null
@@ -288,14 +295,13 @@ internal static class MemberEndpoints
                 yield break;
             }
 
-            foreach (
-                var (name, text) in new[]
-                {
-                    ("username", user.Username),
-                    ("union_number", user.UnionNumber),
-                    ("student_number", user.StudentNumber),
-                }
-            )
+            var fields = new[]
+            {
+                ("username", user.Username),
+                ("union_number", user.UnionNumber),
+                ("student_number", user.StudentNumber),
+            };
+            foreach (var (name, text) in fields)
             {
                 if (Normalize(text) is { Length: 0 or > MaxText })
                 {
@@ -313,9 +319,9 @@ internal static class MemberEndpoints
 }
 
 /// <summary>A page of members.</summary>
-/// <param name="Members">By the order of their coming.</param>
-/// <param name="Next">What to send as <c>after</c> for the next page; null on the last.</param>
+/// <param name="Members">The members, in the order in which they were added.</param>
+/// <param name="Next">The cursor to send as <c>after</c> for the next page, or null on the last page.</param>
 public sealed record MemberPage(ImmutableArray<MemberBody> Members, long? Next);
 
-/// <summary>A member; name and numbers are in upper case.</summary>
+/// <summary>A member. The surname and numbers are in upper case.</summary>
 public sealed record MemberBody(string Surname, string? UnionNumber, string? StudentNumber);

@@ -2,7 +2,7 @@ using Actors.Api.Importing;
 
 namespace Actors.Api.Printing;
 
-/// <summary>Takes members from the rows of a file.</summary>
+/// <summary>Imports members from the rows of a spreadsheet.</summary>
 internal sealed class MemberImport(PrintService print, MemberDirectory directory)
 {
     private static readonly ImportField s_surname = new(
@@ -17,7 +17,8 @@ internal sealed class MemberImport(PrintService print, MemberDirectory directory
         "unionNumber",
         "Union number",
         "Numéro d’adhérent",
-        "union_number, union #, member #, membership #, card #, n° adhérent, n° membre, n° carte, номер профсоюзного билета, профсоюзный билет, профбилет, номер",
+        "union_number, union #, member #, membership #, card #, n° adhérent, n° membre, n° carte, "
+            + "номер профсоюзного билета, профсоюзный билет, профбилет, номер",
         Russian: "Номер профсоюзного билета"
     );
 
@@ -25,76 +26,40 @@ internal sealed class MemberImport(PrintService print, MemberDirectory directory
         "studentNumber",
         "Student number",
         "Numéro d’étudiant",
-        "student_number, student #, student id, n° étudiant, matricule, номер студенческого билета, студенческий билет",
+        "student_number, student #, student id, n° étudiant, matricule, "
+            + "номер студенческого билета, студенческий билет",
         Russian: "Номер студенческого билета"
     );
 
-    /// <summary>The first one is required.</summary>
+    /// <summary>The fields that can be imported. Only the first one is required.</summary>
     public static IReadOnlyList<ImportField> Fields { get; } = [s_surname, s_union, s_student];
 
-    /// <summary>Checks the rows by themselves; nothing stored is read.</summary>
+    /// <summary>Validates the rows without reading the database.</summary>
     public static ImportResult Preview(ImportTable table)
     {
-        var lines = new Dictionary<(ImportField, string), int>();
-        return new(
-            table,
-            [
-                .. table.Rows.Select(row =>
-                {
-                    var (surname, union, student) = MemberOf(table, row);
-                    var numbers = new (ImportField Field, string Text)[]
-                    {
-                        (s_union, union ?? ""),
-                        (s_student, student ?? ""),
-                    }
-                        .Where(one => one.Text.Length > 0)
-                        .ToList();
-                    var problem = table.ProblemOf(row, s_union, s_student)
-                        ?? (
-                            surname.Length == 0
-                                ? new(
-                                    "name_missing",
-                                    "The surname is missing.",
-                                    "Le nom de famille manque.",
-                                    "Не указана фамилия."
-                                )
-                            : numbers.Count == 0
-                                ? new(
-                                    "number_missing",
-                                    "A union or student number is needed.",
-                                    "Il faut un numéro d’adhérent ou d’étudiant.",
-                                    "Нужен номер профсоюзного или студенческого билета."
-                                )
-                            : Fields.Any(field => table.Cell(row, field).Length > ColumnText.MaxLength)
-                                ? new(
-                                    "too_long",
-                                    "A value has more than 200 characters.",
-                                    "Une valeur dépasse 200 caractères.",
-                                    "Значение длиннее 200 символов."
-                                )
-                            : numbers.Max(number => lines.GetValueOrDefault(number)) is > 0 and var first
-                                ? new ImportProblem(
-                                    "duplicate",
-                                    $"Same number as in line {first}.",
-                                    $"Même numéro qu’à la ligne {first}.",
-                                    $"Тот же номер, что в строке {first}."
-                                )
-                            : null
-                        );
-                    if (problem is null)
-                    {
-                        numbers.ForEach(number => lines.Add(number, row.Line));
-                    }
+        var linesByNumber = new Dictionary<(ImportField, string), int>();
+        var rows = new List<ImportRow>();
+        foreach (var row in table.Rows)
+        {
+            var (surname, union, student) = MemberOf(table, row);
+            (ImportField Field, string Text)[] cells = [(s_union, union ?? ""), (s_student, student ?? "")];
+            var numbers = cells.Where(cell => cell.Text.Length > 0).ToList();
+            var problem = table.ProblemOf(row, s_union, s_student)
+                ?? ValidateRow(table, row, surname, numbers, linesByNumber);
+            if (problem is null)
+            {
+                numbers.ForEach(number => linesByNumber.Add(number, row.Line));
+            }
 
-                    return new ImportRow(row, surname, ImportRow.Join(union, student), ImportOutcome.Accepted).Refuse(
-                        problem
-                    );
-                }),
-            ]
-        );
+            rows.Add(
+                new ImportRow(row, surname, ImportRow.Join(union, student), ImportOutcome.Accepted).Refuse(problem)
+            );
+        }
+
+        return new(table, [.. rows]);
     }
 
-    /// <summary>Stores the rows that are not refused, all or none, even if the caller leaves.</summary>
+    /// <summary>Stores the valid rows atomically. The import continues if the caller disconnects.</summary>
     public async Task<ImportResult> ImportAsync(Caller caller, ImportTable table)
     {
         var result = Preview(table);
@@ -103,23 +68,71 @@ internal sealed class MemberImport(PrintService print, MemberDirectory directory
             .. result.Rows.Where(row => row.Problem is null).Select(row => MemberOf(table, row.Source)),
         ];
         var hasUnion = table.Columns[s_union] > 0;
-        await print.PutMembersAsync(
-            caller,
-            hasUnion && table.Columns[s_student] > 0 ? members : await CompleteAsync(members, hasUnion),
-            CancellationToken.None
-        );
+        var hasStudent = table.Columns[s_student] > 0;
+        if (!hasUnion || !hasStudent)
+        {
+            members = await CompleteAsync(members, hasUnion);
+        }
+
+        await print.PutMembersAsync(caller, members, CancellationToken.None);
         return result;
     }
 
-    /// <summary>A known member keeps the number that the file has no column for.</summary>
+    private static ImportProblem? ValidateRow(
+        ImportTable table,
+        SheetRow row,
+        string surname,
+        List<(ImportField Field, string Text)> numbers,
+        Dictionary<(ImportField, string), int> linesByNumber
+    )
+    {
+        if (surname.Length == 0)
+        {
+            return new("name_missing", "The surname is missing.", "Le nom de famille manque.", "Не указана фамилия.");
+        }
+
+        if (numbers.Count == 0)
+        {
+            return new(
+                "number_missing",
+                "A union or student number is needed.",
+                "Il faut un numéro d’adhérent ou d’étudiant.",
+                "Нужен номер профсоюзного или студенческого билета."
+            );
+        }
+
+        if (Fields.Any(field => table.Cell(row, field).Length > ColumnText.MaxLength))
+        {
+            return new(
+                "too_long",
+                "A value has more than 200 characters.",
+                "Une valeur dépasse 200 caractères.",
+                "Значение длиннее 200 символов."
+            );
+        }
+
+        var earlierLine = numbers.Max(number => linesByNumber.GetValueOrDefault(number));
+        if (earlierLine > 0)
+        {
+            return new(
+                "duplicate",
+                $"Same number as in line {earlierLine}.",
+                $"Même numéro qu’à la ligne {earlierLine}.",
+                $"Тот же номер, что в строке {earlierLine}."
+            );
+        }
+
+        return null;
+    }
+
+    /// <summary>Fills in the stored number of existing members when the file has no column for that number.</summary>
     private async Task<ImmutableArray<NewMember>> CompleteAsync(ImmutableArray<NewMember> members, bool hasUnion)
     {
-        var known = (
-            await directory.SimilarAsync(
-                [.. members.Select(member => member.UnionNumber ?? member.StudentNumber!)],
-                CancellationToken.None
-            )
-        )
+        var candidates = await directory.SimilarAsync(
+            [.. members.Select(member => member.UnionNumber ?? member.StudentNumber!)],
+            CancellationToken.None
+        );
+        var known = candidates
             .GroupBy(old => KeyOf(old.Surname, hasUnion ? old.UnionNumber : old.StudentNumber))
             .ToDictionary(same => same.Key, same => same.First());
         return

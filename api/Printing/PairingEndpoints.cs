@@ -3,8 +3,8 @@ using System.Buffers.Text;
 namespace Actors.Api.Printing;
 
 /// <summary>
-/// How a kiosk comes by its token without anybody typing one there: it shows a code, the staff confirm that code, and the
-/// kiosk, which alone knows the secret that belongs to it, is given the token.
+/// The routes that give a kiosk its token without typing it there. The kiosk shows a code, staff confirm the code, and
+/// the kiosk then retrieves the token with a secret that only it knows.
 /// </summary>
 internal static class PairingEndpoints
 {
@@ -13,24 +13,24 @@ internal static class PairingEndpoints
     private const int SecretBytes = 32;
     private const int MaxId = 64;
 
-    /// <summary>Without letters that are read as digits.</summary>
+    /// <summary>Omits characters that are easily confused, such as 0 and O, or 1, I and L.</summary>
     private const string CodeSymbols = "23456789ABCDEFGHJKMNPQRSTVWXYZ";
 
     public static void MapPairings(this IEndpointRouteBuilder api)
     {
         api.MapPost("/pairings", OpenAsync)
             .WithName("openPairing")
-            .WithSummary("A code for a kiosk to show, and the secret by which it asks what became of it.")
+            .WithSummary("Starts a pairing. Returns a code for the kiosk to show and a secret id to poll with.")
             .Produces<OpenedPairing>(StatusCodes.Status201Created)
             .ProducesProblem(StatusCodes.Status429TooManyRequests);
         api.MapGet("/pairings/{id}", ClaimAsync)
             .WithName("claimPairing")
-            .WithSummary("Whether the staff confirmed the code; then the terminal's token, once.")
+            .WithSummary("Polls a pairing. After staff confirm the code, returns the terminal's token, only once.")
             .Produces<PairingBody>()
             .ProducesProblem(StatusCodes.Status404NotFound);
         api.MapPost("/terminals/pair", ConfirmAsync)
             .WithName("confirmPairing")
-            .WithSummary("Makes the kiosk that shows this code a terminal.")
+            .WithSummary("Confirms a pairing code, which registers the kiosk that shows it as a terminal.")
             .RequireScope(Scopes.PrintTerminalService)
             .Produces<ConfirmedPairing>(StatusCodes.Status202Accepted)
             .ProducesProblem(StatusCodes.Status404NotFound)
@@ -44,7 +44,7 @@ internal static class PairingEndpoints
         IOptions<PrintingOptions> options
     )
     {
-        // each code is a grain for a while: who asks for many is refused
+        // Each code activates a grain, so every request counts towards the rate limit.
         if (await http.CountFailedAttemptAsync(GuessKind.Pairings) is { } wait)
         {
             return http.TooManyAttempts(wait);
@@ -77,7 +77,9 @@ internal static class PairingEndpoints
         switch (await grains.GetPairingGrain(id[..CodeLength]).ClaimAsync(Hash(id[CodeLength..])))
         {
             case { IsKnown: false }:
-                return PrintProblems.UnknownPairing.ToResult("This code is not good any more: ask for a new one.");
+                return PrintProblems.UnknownPairing.ToResult(
+                    "This pairing code is no longer valid. Request a new one."
+                );
             case { Name: { } name } pairing:
                 var origin = new TokenOrigin(pairing.ConfirmedBy ?? "kiosk pairing", pairing.TokenExpiresAt);
                 var (token, secret) = await tokens.CreateAsync(
@@ -101,23 +103,26 @@ internal static class PairingEndpoints
     private static string Hash(string secret) => Convert.ToHexString(SHA256.HashData(Encoding.UTF8.GetBytes(secret)));
 }
 
-/// <summary>A code for a kiosk.</summary>
-/// <param name="Id">The kiosk's secret.</param>
-/// <param name="Code">What it shows.</param>
-/// <param name="ExpiresAt">When it asks for another one.</param>
+/// <summary>A pairing that a kiosk has started.</summary>
+/// <param name="Id">The secret id with which the kiosk polls the pairing.</param>
+/// <param name="Code">The code for the kiosk to display.</param>
+/// <param name="ExpiresAt">The time at which the code expires and the kiosk must request a new one.</param>
 public sealed record OpenedPairing(string Id, string Code, DateTimeOffset ExpiresAt);
 
-/// <summary>What became of a code.</summary>
-/// <param name="State">waiting or confirmed.</param>
-/// <param name="Token">The terminal's token, shown this once; null while it waits.</param>
+/// <summary>The state of a pairing.</summary>
+/// <param name="State">Either waiting or confirmed.</param>
+/// <param name="Token">The terminal's token, which is returned only once. Null while waiting.</param>
+/// <param name="Terminal">The terminal's id. Null while waiting.</param>
+/// <param name="Name">The terminal's name. Null while waiting.</param>
 public sealed record PairingBody(string State, string? Token, string? Terminal, string? Name);
 
-/// <summary>A kiosk to make a terminal.</summary>
-/// <param name="Code">The code on its screen.</param>
+/// <summary>A request to register a kiosk as a terminal.</summary>
+/// <param name="Code">The pairing code on the kiosk's screen.</param>
+/// <param name="Name">The name of the new terminal.</param>
 public sealed record ConfirmPairing(
     [property: Required, StringLength(50, MinimumLength = 1)] string Code,
     [property: Required, StringLength(TokenService.MaxNameLength, MinimumLength = 1)] string Name
 );
 
-/// <summary>A kiosk that was confirmed; it takes its token by itself.</summary>
+/// <summary>A confirmed pairing. The kiosk receives its token the next time it polls.</summary>
 public sealed record ConfirmedPairing(string Name);

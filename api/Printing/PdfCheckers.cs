@@ -5,23 +5,23 @@ using System.Threading.RateLimiting;
 
 namespace Actors.Api.Printing;
 
-/// <summary>What the check of an uploaded file found.</summary>
-/// <param name="Pages">Null when it is no PDF that can be printed.</param>
-/// <param name="IsTruncated">Whether that is because its end is missing.</param>
+/// <summary>The result of checking an uploaded PDF.</summary>
+/// <param name="Pages">The page count, or null if the file is not a printable PDF.</param>
+/// <param name="IsTruncated">Whether the file was rejected because its end is missing.</param>
 internal readonly record struct PdfCheck(int? Pages, bool IsTruncated = false);
 
 /// <summary>
-/// A few processes that open what was uploaded. One that a file kills or keeps is replaced; the file is then no PDF. Files
-/// of one person are opened one after the other, so that however bad they are the other processes are there for everybody.
+/// A pool of worker processes that open uploaded PDFs. If a file crashes or hangs a worker, the file is rejected and
+/// the worker is replaced. Each sender's files are checked one at a time, so one sender cannot occupy the whole pool.
 /// </summary>
 internal sealed partial class PdfCheckers(TimeProvider time, ILogger<PdfCheckers> log) : IDisposable
 {
     private const int Most = 4;
 
-    /// <summary>Files of one person that may wait for their turn.</summary>
+    /// <summary>The maximum number of queued files per sender.</summary>
     private const int MaxWaiting = 100;
 
-    /// <summary>Of a processor: a busy server makes no file a bad one.</summary>
+    /// <summary>Measured in CPU time, so that a busy machine does not cause valid files to be rejected.</summary>
     private static readonly TimeSpan TimePerFile = TimeSpan.FromSeconds(5);
 
     private readonly SemaphoreSlim _places = new(Most);
@@ -36,15 +36,15 @@ internal sealed partial class PdfCheckers(TimeProvider time, ILogger<PdfCheckers
     private readonly ConcurrentDictionary<PdfChecker, bool> _all = new();
     private readonly ILogger<PdfCheckers> _log = log;
 
-    /// <summary>How many pages a file has, if it is a PDF that can be printed.</summary>
-    /// <param name="person">Whose it is; null for those that programs send for others.</param>
-    /// <exception cref="TimeoutException">The machine is too busy to say, or too many files of this person wait.</exception>
+    /// <summary>Checks that a file is a printable PDF, and counts its pages.</summary>
+    /// <param name="person">Identifies the sender. Null for a client that uploads on behalf of users.</param>
+    /// <exception cref="TimeoutException">The machine is overloaded, or the sender's queue is full.</exception>
     public async Task<PdfCheck> CountPagesAsync(string path, string? person, CancellationToken cancellationToken)
     {
         using var turn = await _turns.AcquireAsync(person, permitCount: 1, cancellationToken);
         if (!turn.IsAcquired)
         {
-            throw new TimeoutException("Too many files of one person wait to be checked.");
+            throw new TimeoutException("Too many files from one sender are waiting to be checked.");
         }
 
         await _places.WaitAsync(cancellationToken);
@@ -54,7 +54,7 @@ internal sealed partial class PdfCheckers(TimeProvider time, ILogger<PdfCheckers
             var isNew = !_idle.TryPop(out checker);
             checker ??= PdfChecker.Start();
             _all[checker] = true;
-            // a process that has just started needs a moment for itself
+            // A new process needs extra CPU time to start up.
             var pages = await checker.CountPagesAsync(
                 path,
                 isNew ? 2 * TimePerFile : TimePerFile,
@@ -84,7 +84,7 @@ internal sealed partial class PdfCheckers(TimeProvider time, ILogger<PdfCheckers
 
     public void Dispose()
     {
-        // also those that are busy: a file that keeps one would keep it after this process has ended
+        // Kill busy workers too. A worker that hangs on a file would otherwise outlive this process.
         foreach (var checker in _all.Keys)
         {
             checker.Dispose();
@@ -96,22 +96,24 @@ internal sealed partial class PdfCheckers(TimeProvider time, ILogger<PdfCheckers
 
     [LoggerMessage(
         Level = LogLevel.Warning,
-        Message = "A file could not be checked ({Reason}); it is refused, and the process that checked it was ended."
+        Message = "A PDF check failed ({Reason}). The file was rejected and the worker process was killed."
     )]
     private partial void LogGivenUp(string reason);
 }
 
-/// <summary>A process that checks one file after the other, with a limit of memory and of time for each.</summary>
+/// <summary>A worker process that checks one PDF at a time, with limits on memory and CPU time.</summary>
 internal sealed class PdfChecker(Process process) : IDisposable
 {
     private const string HeapLimit = "0x10000000";
     private const int MaxWords = 1_000;
 
-    /// <summary>Whoever uploads waits no longer, however busy the machine is.</summary>
+    /// <summary>The wall-clock limit, which bounds an upload's wait even when the machine is overloaded.</summary>
     private static readonly TimeSpan Patience = TimeSpan.FromMinutes(1);
     private static readonly TimeSpan BetweenLooks = TimeSpan.FromMilliseconds(250);
 
-    /// <summary>What a program needs to start; a password may have any name, so nothing else is handed on.</summary>
+    /// <summary>
+    /// The environment variables passed to the worker. An allowlist, because a secret can have any name.
+    /// </summary>
     private static readonly string[] s_environment =
     [
         "PATH",
@@ -129,7 +131,7 @@ internal sealed class PdfChecker(Process process) : IDisposable
 
     private readonly Task<string> _lastWords = ReadWordsAsync(process.StandardError);
 
-    /// <summary>What the process has had of a processor; nothing once it has ended.</summary>
+    /// <summary>The CPU time that the process has used, or zero after it has exited.</summary>
     private TimeSpan Used
     {
         get
@@ -147,7 +149,7 @@ internal sealed class PdfChecker(Process process) : IDisposable
 
     public static PdfChecker Start()
     {
-        // the program itself: by its own executable where it runs so, since .NET may not be installed then
+        // The worker is this same program. Reuse its executable if it has one, because .NET may not be installed.
         var program = Path.Combine(AppContext.BaseDirectory, "Actors.Api.dll");
         var host = Path.GetFileNameWithoutExtension(Environment.ProcessPath) is "dotnet"
             ? Environment.ProcessPath!
@@ -156,7 +158,9 @@ internal sealed class PdfChecker(Process process) : IDisposable
             File.Exists(program) && Path.GetFileName(Environment.ProcessPath) is not ("Actors.Api" or "Actors.Api.exe")
                 ? new ProcessStartInfo(host, [program, PdfWorker.Command])
                 : new ProcessStartInfo(Environment.ProcessPath!, [PdfWorker.Command]);
-        start.RedirectStandardInput = start.RedirectStandardOutput = start.RedirectStandardError = true;
+        start.RedirectStandardInput = true;
+        start.RedirectStandardOutput = true;
+        start.RedirectStandardError = true;
         start.WorkingDirectory = AppContext.BaseDirectory;
         foreach (var name in start.Environment.Keys.Except(s_environment, StringComparer.OrdinalIgnoreCase).ToList())
         {
@@ -167,16 +171,16 @@ internal sealed class PdfChecker(Process process) : IDisposable
         start.Environment["DOTNET_gcConcurrent"] = "0";
         start.Environment["DOTNET_TieredPGO"] = "0";
         return new PdfChecker(
-            Process.Start(start)
-                ?? throw new InvalidOperationException("The process that checks PDF files did not start.")
+            Process.Start(start) ?? throw new InvalidOperationException("The PDF worker process did not start.")
         );
     }
 
-    /// <summary>How many pages it has, if it is a PDF that can be printed.</summary>
-    /// <param name="allowed">How much time of a processor it may cost.</param>
-    /// <exception cref="IOException">It cost more, or the process ended over it. The process is of no more use.</exception>
-    /// <exception cref="TimeoutException">The process got no time to answer; it is of no more use.</exception>
-    /// <exception cref="OperationCanceledException">The process is still busy and must be disposed.</exception>
+    /// <summary>Checks that a file is a printable PDF, and counts its pages.</summary>
+    /// <remarks>After any exception, the worker cannot be reused and must be disposed.</remarks>
+    /// <param name="allowed">The maximum CPU time for the check.</param>
+    /// <exception cref="IOException">The check exceeded the CPU time limit, or the process exited.</exception>
+    /// <exception cref="TimeoutException">The process did not respond within the wall-clock limit.</exception>
+    /// <exception cref="OperationCanceledException">The caller cancelled while the process was busy.</exception>
     public async Task<PdfCheck> CountPagesAsync(
         string path,
         TimeSpan allowed,
@@ -184,7 +188,8 @@ internal sealed class PdfChecker(Process process) : IDisposable
         CancellationToken cancellationToken
     )
     {
-        var (usedBefore, started) = (Used, time.GetTimestamp());
+        var usedBefore = Used;
+        var started = time.GetTimestamp();
         var asked = AskAsync(path);
         while (await Task.WhenAny(asked, Task.Delay(BetweenLooks, time, CancellationToken.None)) != asked)
         {
@@ -192,17 +197,17 @@ internal sealed class PdfChecker(Process process) : IDisposable
             cancellationToken.ThrowIfCancellationRequested();
             if (Used - usedBefore > allowed)
             {
-                throw new IOException("The file costs too much time.");
+                throw new IOException("The PDF check exceeded its CPU time limit.");
             }
 
             if (time.GetElapsedTime(started) > Patience)
             {
-                throw new TimeoutException("The process that checks PDF files got no time to answer.");
+                throw new TimeoutException("The PDF worker process timed out. The machine may be overloaded.");
             }
         }
 
         var answer = await asked
-            ?? throw new EndOfStreamException($"The process that checks PDF files ended. It said: {await _lastWords}");
+            ?? throw new EndOfStreamException($"The PDF worker process exited. Standard error: {await _lastWords}");
         return int.TryParse(answer, NumberStyles.None, CultureInfo.InvariantCulture, out var pages)
             ? new PdfCheck(pages)
             : new PdfCheck(Pages: null, IsTruncated: answer == PdfWorker.Truncated);
@@ -216,7 +221,7 @@ internal sealed class PdfChecker(Process process) : IDisposable
         }
         catch (InvalidOperationException)
         {
-            // it has ended
+            // The process has already exited.
         }
 
         process.Dispose();
@@ -229,7 +234,7 @@ internal sealed class PdfChecker(Process process) : IDisposable
         return await process.StandardOutput.ReadLineAsync();
     }
 
-    /// <summary>The beginning of what it says when it fails; a runtime whose stack overflows writes megabytes, and is not listened to any longer.</summary>
+    /// <summary>Reads only the start of standard error, because a stack overflow writes megabytes to it.</summary>
     private static async Task<string> ReadWordsAsync(StreamReader errors)
     {
         var words = new char[MaxWords];

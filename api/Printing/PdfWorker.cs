@@ -8,12 +8,12 @@ using UglyToad.PdfPig.Tokens;
 namespace Actors.Api.Printing;
 
 /// <summary>
-/// The other end of <see cref="PdfChecker"/>: a process that opens files which somebody sent, so that what they do to it
-/// is done to it alone. Its input is a path a line; its output a line for each, the number of its pages, "truncated" or "refused".
+/// The child process of <see cref="PdfChecker"/>, which isolates the API process from malicious PDFs. It reads one
+/// path per line and writes one line for each: the page count, "truncated" or "refused".
 /// </summary>
 internal static partial class PdfWorker
 {
-    /// <summary>The command line by which the program is this and nothing else.</summary>
+    /// <summary>The command-line argument that runs the program as a PDF worker.</summary>
     public const string Command = "check-pdf";
 
     public const string Truncated = "truncated";
@@ -42,11 +42,10 @@ internal static partial class PdfWorker
 
             using var document = Open(file);
             var pages = new PdfPages(document.Structure);
-            return pages.Count() is > 0 and var count && pages.AreReadable()
-                ? count.ToString(CultureInfo.InvariantCulture)
-                : Refused;
+            var count = pages.Count();
+            return count > 0 && pages.AreReadable() ? count.ToString(CultureInfo.InvariantCulture) : Refused;
         }
-#pragma warning disable CA1031 // whatever a reader of PDF throws, it could not read this one
+#pragma warning disable CA1031 // Any exception from the PDF parser means that the file is unreadable.
         catch (Exception)
 #pragma warning restore CA1031
         {
@@ -55,8 +54,8 @@ internal static partial class PdfWorker
     }
 
     /// <summary>
-    /// Whether no trailer follows the last object. Linearized and updated files have an earlier trailer, by which they open even
-    /// when their end is missing. Whole files may end in any amount of padding.
+    /// Returns whether the last object has no trailer after it. Linearized and incrementally updated files have an
+    /// earlier trailer, so they open even when truncated. Complete files may end with any amount of padding.
     /// </summary>
     private static bool IsTruncated(FileStream file)
     {
@@ -80,7 +79,8 @@ internal static partial class PdfWorker
         }
         catch (Exception failure) when (failure is not OutOfMemoryException)
         {
-            // PdfPig fails on damaged metadata and link targets, which are not printed; names of the same length keep all offsets
+            // PdfPig fails on damaged metadata and link targets, which do not affect printing. Hide them by renaming
+            // their keys. The new names have the same length, so all offsets remain valid.
             var text = ReadTail(file, file.Length)
                 .Replace("/Info", "/Xnfo", StringComparison.Ordinal)
                 .Replace("/Dests", "/Xests", StringComparison.Ordinal);
@@ -105,62 +105,74 @@ internal static partial class PdfWorker
 }
 
 /// <summary>
-/// A document's pages as they are printed: one that the tree names several times is printed as often. Each object is read
-/// once, however many ways lead to it.
+/// Counts and validates the pages of a PDF. A page that the page tree references several times is counted each time,
+/// because it is printed each time. Counts are cached, so each object is read only once.
 /// </summary>
 internal sealed class PdfPages(Structure document)
 {
-    /// <summary>Pages that are counted; no print has so many.</summary>
+    /// <summary>Counting stops at this limit, which is far above any real print job.</summary>
     private const int MaxPages = 1_000_000;
 
-    /// <summary>Branches below each other; more would overflow the stack, and a tree that leads back to itself has no end.</summary>
+    /// <summary>Prevents a stack overflow on a very deep or cyclic page tree.</summary>
     private const int MaxDepth = 1_000;
 
-    /// <summary>Streams of one page's content that are looked at.</summary>
+    /// <summary>The maximum number of content streams checked per page.</summary>
     private const int MaxStreams = 1_000;
 
     private const int ZLibHeaderLength = 2;
 
-    /// <summary>For the beginning of a content, which is unpacked to see whether it can be.</summary>
+    /// <summary>A valid zlib header, read as a big-endian integer, is a multiple of this number (RFC 1950).</summary>
+    private const int ZLibHeaderDivisor = 31;
+
+    /// <summary>The length of an empty stream after zlib compression.</summary>
+    private const int EmptyZLibLength = 8;
+
+    /// <summary>A scratch buffer for testing whether the start of a content stream can be decompressed.</summary>
     private static readonly byte[] s_unpacked = new byte[8 << 20];
 
     private readonly Dictionary<IndirectReference, int> _counted = [];
     private readonly List<IToken> _contents = [];
 
+    /// <summary>Returns the page count, or 0 if the page tree is missing or invalid.</summary>
     /// <exception cref="InvalidDataException">The tree is too deep, or has too many pages.</exception>
-    public int Count() =>
-        document.Catalog.CatalogDictionary.TryGet(NameToken.Pages, out var root)
-        && Count(root, 0) is var pages
-        && HasValidCount(Read(root))
-            ? pages
-            : 0;
+    public int Count()
+    {
+        if (!document.Catalog.CatalogDictionary.TryGet(NameToken.Pages, out var root))
+        {
+            return 0;
+        }
+
+        var pages = Count(root, 0);
+        return HasValidCount(Read(root)) ? pages : 0;
+    }
 
     /// <summary>
-    /// Whether one of the counted pages that have content can be read. Readers of PDF mend much: a file whose bytes went through
-    /// a conversion of texts still has all its objects, but not what stands on its pages.
+    /// Returns whether at least one non-blank page is readable, or all pages are. PDF parsers repair a lot: a file
+    /// that was corrupted by a text encoding conversion still has all its objects, but its page contents are lost.
     /// </summary>
     public bool AreReadable() =>
         _contents.Exists(page => !IsBlank(page) && IsReadable(page)) || _contents.TrueForAll(IsReadable);
 
     private static bool CanBeUnpacked(StreamToken stream)
     {
-        if (
-            !stream.StreamDictionary.TryGet(NameToken.Filter, out var filter)
-            || (filter is ArrayToken { Data: [var first, ..] } ? first : filter)
-                is not NameToken { Data: "FlateDecode" or "Fl" }
-            || stream.Data.Length <= ZLibHeaderLength
-        )
+        if (!stream.StreamDictionary.TryGet(NameToken.Filter, out var filter))
+        {
+            return true;
+        }
+
+        var firstFilter = filter is ArrayToken { Data: [var first, ..] } ? first : filter;
+        if (firstFilter is not NameToken { Data: "FlateDecode" or "Fl" } || stream.Data.Length <= ZLibHeaderLength)
         {
             return true;
         }
 
         try
         {
-            // viewers check the header (RFC 1950) but not the checksum at the end, which some programs get wrong
+            // Viewers check the header (RFC 1950) but not the trailing checksum, which some programs get wrong.
             using var compressed = new MemoryStream(stream.Data[ZLibHeaderLength..].ToArray(), writable: false);
             using var plain = new DeflateStream(compressed, CompressionMode.Decompress);
             _ = plain.ReadAtLeast(s_unpacked, s_unpacked.Length, throwOnEndOfStream: false);
-            return BinaryPrimitives.ReadUInt16BigEndian(stream.Data.Span) % 31 == 0;
+            return BinaryPrimitives.ReadUInt16BigEndian(stream.Data.Span) % ZLibHeaderDivisor == 0;
         }
         catch (InvalidDataException)
         {
@@ -168,20 +180,21 @@ internal sealed class PdfPages(Structure document)
         }
     }
 
-    /// <summary>Poppler opens no file that declares no pages, or more pages than it has objects.</summary>
+    /// <summary>
+    /// Checks the declared page count. Poppler rejects a count of zero or above the number of objects.
+    /// </summary>
     private bool HasValidCount(IToken root) =>
         root is not DictionaryToken tree
         || !tree.TryGet(NameToken.Count, out var count)
         || TryRead(count) is not NumericToken declared
         || (declared.Data > 0 && declared.Data <= Math.Max(document.Trailer.Size, _counted.Count));
 
-    /// <summary>Nothing, compressed, has eight bytes.</summary>
     private bool IsBlank(IToken contents) =>
-        TryRead(contents) is ArrayToken { Length: 0 } or StreamToken { Data.Length: <= 8 };
+        TryRead(contents) is ArrayToken { Length: 0 } or StreamToken { Data.Length: <= EmptyZLibLength };
 
     private bool IsReadable(IToken contents)
     {
-        // a stream, or an array of streams (ISO 32000-1, 7.7.3.3); an array in an array is none, whatever it holds
+        // Contents is a stream or an array of streams (ISO 32000-1, 7.7.3.3), so nested arrays are not followed.
         var whole = TryRead(contents);
         var parts = whole is ArrayToken array ? array.Data.Take(MaxStreams).Select(TryRead) : [whole];
         return parts.All(part => part is StreamToken stream ? CanBeUnpacked(stream) : part is not null);
@@ -197,14 +210,18 @@ internal sealed class PdfPages(Structure document)
     {
         if (depth == MaxDepth)
         {
-            throw new InvalidDataException("The tree of pages is too deep.");
+            throw new InvalidDataException("The page tree is too deep.");
         }
 
         if (token is IndirectReferenceToken { Data: var reference })
         {
-            return _counted.TryGetValue(reference, out var pages)
-                ? pages
-                : _counted[reference] = CountNode(Read(token), depth);
+            if (!_counted.TryGetValue(reference, out var pages))
+            {
+                pages = CountNode(Read(token), depth);
+                _counted[reference] = pages;
+            }
+
+            return pages;
         }
 
         return CountNode(token, depth);

@@ -4,15 +4,15 @@ using System.Text.Json.Serialization;
 namespace Actors.Api.Printing;
 
 /// <summary>
-/// Reads the bodies of print-api's routes, whose members are in snake case; those that are not known are passed over, as
-/// there. What is wrong is told as its framework does: <c>{"detail":[{"loc":[…],"msg":…,"type":…}]}</c> with status 422.
+/// Reads the snake_case JSON bodies of the print-api routes. As in print-api, unknown properties are ignored, and
+/// validation errors have status 422 and the body <c>{"detail":[{"loc":[…],"msg":…,"type":…}]}</c>.
 /// </summary>
 internal static class PrintBodies
 {
-    /// <summary>The message for a member that is not there.</summary>
+    /// <summary>The validation message for a missing property.</summary>
     public const string Missing = "Field required";
 
-    /// <summary>The member of a problem that says what is wrong with a request.</summary>
+    /// <summary>The name of the problem details extension that holds the validation errors.</summary>
     public const string FaultsMember = "faults";
 
     private static readonly JsonSerializerOptions s_options = new(Bodies.Snake)
@@ -24,42 +24,43 @@ internal static class PrintBodies
     private static readonly Problem s_invalid = new(
         "invalid",
         StatusCodes.Status422UnprocessableEntity,
-        "The request has values that are not allowed."
+        "The request contains invalid values."
     );
 
-    /// <summary>Reads an object and has it check itself.</summary>
-    /// <exception cref="ProblemException">It cannot be read, or has values that are not allowed.</exception>
+    /// <summary>Deserializes and validates the request body.</summary>
+    /// <exception cref="ProblemException">The body is malformed or contains invalid values.</exception>
     public static Task<T> ReadAsync<T>(HttpContext http, int maxBytes)
         where T : class => Bodies.ReadAsync(http, maxBytes, body =>
         {
             try
             {
-                var text = Bodies.CharsetOf(http).TryRead(body, out var utf8)
-                    ? utf8
-                    : throw Wrong(new BodyFault(["body"], Charset.Unreadable, "json_invalid"));
-                var reader = new Utf8JsonReader(text.Span, new JsonReaderOptions { MaxDepth = s_options.MaxDepth });
-                var value = JsonSerializer.Deserialize<T>(ref reader, s_options)
-                    ?? throw new JsonException("It is null.", "$", lineNumber: null, bytePositionInLine: null);
-                if (reader.Read())
+                if (!Bodies.CharsetOf(http).TryRead(body, out var utf8))
                 {
-                    throw new JsonException("Something comes after it.");
+                    throw Wrong(new BodyFault(["body"], Charset.Unreadable, "json_invalid"));
                 }
 
-                var wrong = new List<ValidationResult>();
-                return Validator.TryValidateObject(
-                    value,
-                    new ValidationContext(value, http.RequestServices, items: null),
-                    wrong,
-                    validateAllProperties: true
-                )
-                    ? value
-                    : throw Wrong(
-                        wrong.Select(static result => new BodyFault(
+                var reader = new Utf8JsonReader(utf8.Span, new JsonReaderOptions { MaxDepth = s_options.MaxDepth });
+                var value = JsonSerializer.Deserialize<T>(ref reader, s_options)
+                    ?? throw new JsonException("The body is null.", "$", lineNumber: null, bytePositionInLine: null);
+                if (reader.Read())
+                {
+                    throw new JsonException("The body has data after the JSON value.");
+                }
+
+                var results = new List<ValidationResult>();
+                var context = new ValidationContext(value, http.RequestServices, items: null);
+                if (!Validator.TryValidateObject(value, context, results, validateAllProperties: true))
+                {
+                    throw Wrong(
+                        results.Select(static result => new BodyFault(
                             ["body", .. result.MemberNames.Select(JsonNamingPolicy.SnakeCaseLower.ConvertName)],
                             result.ErrorMessage!,
                             result.ErrorMessage == Missing ? "missing" : "value_error"
                         ))
                     );
+                }
+
+                return value;
             }
             catch (JsonException failure) when (failure.InnerException is not JsonException && failure.Path is { } path)
             {
@@ -68,7 +69,7 @@ internal static class PrintBodies
             }
             catch (Exception failure) when (failure is JsonException or InvalidOperationException)
             {
-                // no JSON, or a text with half a surrogate pair
+                // The body is not JSON, or contains a string with an unpaired surrogate.
                 throw Wrong(new BodyFault(["body"], "JSON decode error", "json_invalid"));
             }
         });
@@ -94,11 +95,11 @@ internal static class PrintBodies
         int.TryParse(step, NumberStyles.None, CultureInfo.InvariantCulture, out var index) ? index : step;
 }
 
-/// <summary>What is wrong with a request.</summary>
-/// <param name="Loc">Where: <c>body</c> or <c>query</c>, then the members and places that lead there.</param>
+/// <summary>A validation error in print-api's format.</summary>
+/// <param name="Loc">The error's path: <c>body</c> or <c>query</c>, then property names and array indexes.</param>
 internal sealed record BodyFault(IReadOnlyList<string> Loc, string Msg, string Type);
 
-/// <summary>A file to come: <c>{"surname","number","filename","source"?,"options":{…}}</c>.</summary>
+/// <summary>A request to register a file: <c>{"surname","number","filename","source"?,"options":{…}}</c>.</summary>
 internal sealed class FileBody : OptionsBody
 {
     private const int MaxName = 255;
@@ -125,22 +126,24 @@ internal sealed class FileBody : OptionsBody
     } = UnknownSource;
 
     /// <summary>
-    /// The first letters, digits and underscores after a name's last dot; null when there are none. A name on disk has only plain
-    /// letters: for others it is <c>pdf</c>.
+    /// Returns the first run of letters, digits and underscores after the last dot, or null if there is none. The
+    /// result is used in a file name on disk, so a non-ASCII or overlong extension is replaced with <c>pdf</c>.
     /// </summary>
     public static string? ExtensionOf(string name)
     {
         var word = string.Concat(
             name[(name.LastIndexOf('.') + 1)..].SkipWhile(character => !IsWord(character)).TakeWhile(IsWord)
         );
-        return word.Length == 0 ? null
-            : word.Length <= MaxExtension
-            && word.All(character => char.IsAsciiLetterOrDigit(character) || character == '_')
-                ? word
-            : "pdf";
+        if (word.Length == 0)
+        {
+            return null;
+        }
+
+        var isAscii = word.All(character => char.IsAsciiLetterOrDigit(character) || character == '_');
+        return isAscii && word.Length <= MaxExtension ? word : "pdf";
     }
 
-    /// <summary>As somebody may see it: without what moves the cursor, and not too long. The end of a name tells its type, so the beginning goes.</summary>
+    /// <summary>Strips control characters and truncates from the start, which preserves a file extension.</summary>
     public static string Clean(string text, int max)
     {
         var kept = string.Concat(text.Where(character => !char.IsControl(character)));
@@ -151,7 +154,9 @@ internal sealed class FileBody : OptionsBody
     private static bool IsWord(char character) => char.IsLetterOrDigit(character) || character == '_';
 }
 
-/// <summary>Options as they stand in bodies, each of which may be missing: <c>{"options":{"pages":"","copies":1,"two_sided":false}}</c>.</summary>
+/// <summary>
+/// A request body with print options, all optional: <c>{"options":{"pages":"","copies":1,"two_sided":false}}</c>.
+/// </summary>
 internal class OptionsBody : IValidatableObject
 {
     public Values? Options { get; init; }
@@ -190,18 +195,20 @@ internal class OptionsBody : IValidatableObject
             var text => bool.TryParse(text, out var flag) ? flag : null,
         };
 
-    /// <param name="Copies">2.0 and "2" are numbers to print-api as well.</param>
+    /// <summary>The print options as sent, before validation.</summary>
+    /// <param name="Copies">A decimal, because print-api also accepts 2.0 and "2".</param>
     internal sealed record Values(string? Pages = null, decimal? Copies = null, JsonElement? TwoSided = null);
 }
 
-/// <summary>What print-api's routes are sent and answer, for the document.</summary>
+/// <summary>Example requests and responses of the print-api routes, for the OpenAPI document.</summary>
 internal static class PrintExamples
 {
     public const string Members =
         """{"users":[{"username":"Ivanov","union_number":"1015000","student_number":null}]}""";
     public const string MembersAnswer = """{"status":"ok","count":1}""";
     public const string File =
-        """{"surname":"Ivanov","number":"1015000","filename":"a.pdf","options":{"pages":"2-4,6","copies":1,"two_sided":false}}""";
+        """{"surname":"Ivanov","number":"1015000","filename":"a.pdf","options":"""
+        + """{"pages":"2-4,6","copies":1,"two_sided":false}}""";
     public const string FileAnswer = """{"pin":"KF72M4","options":{"pages":"2-4,6","copies":1,"two_sided":false}}""";
     public const string Options = """{"options":{"copies":2}}""";
     public const string Found =

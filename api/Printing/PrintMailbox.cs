@@ -6,37 +6,37 @@ using MimeKit;
 
 namespace Actors.Api.Printing;
 
-/// <summary>The mailbox to which members send what they want to print. Without a host nothing is read.</summary>
+/// <summary>The mailbox to which members email documents. Printing by email is off unless a host is set.</summary>
 internal sealed class MailboxOptions : ISettings
 {
     public static string Section => "Mailbox";
 
-    /// <summary>The IMAP server. Default: none.</summary>
+    /// <summary>The host name of the IMAP server. Default: none.</summary>
     [NotSecret]
     public string? Host { get; set; }
 
-    /// <summary>Its port: TLS from the first byte at 993, else by STARTTLS, which only this machine may lack. Default: 993.</summary>
+    /// <summary>The IMAP port. 993 uses implicit TLS, others STARTTLS (no TLS on localhost). Default: 993.</summary>
     [Range(1, 65535, ErrorMessage = "{0} must be a port, {1} to {2}")]
     public int Port { get; set; } = 993;
 
-    /// <summary>The address to which members write. Default: none.</summary>
+    /// <summary>The email address to which members send documents. Default: none.</summary>
     [NotSecret]
     public string? Address { get; set; }
 
-    /// <summary>The account. Default: the address.</summary>
+    /// <summary>The IMAP user name. Default: the email address.</summary>
     public string? User { get; set; }
 
-    /// <summary>Its password. Default: none.</summary>
+    /// <summary>The IMAP password. Default: none.</summary>
     public string? Password { get; set; }
 
-    /// <summary>The name with which the provider begins its Authentication-Results, such as mx.google.com. Default: none.</summary>
+    /// <summary>The provider's name in Authentication-Results headers, such as mx.google.com. Default: none.</summary>
     [NotSecret]
     public string? AuthServId { get; set; }
 
     /// <summary>Why the provider's header is trusted: AboveReceived or AlwaysAdded. Default: none.</summary>
     public MailboxTrust? Trust { get; set; }
 
-    /// <summary>How often the mailbox is read. Default: 00:00:20.</summary>
+    /// <summary>How often the mailbox is polled. Default: 00:00:20.</summary>
     [Range(typeof(TimeSpan), "00:00:01", "01:00:00", ErrorMessage = "{0} must be {1} to {2}")]
     public TimeSpan Interval { get; set; } = TimeSpan.FromSeconds(20);
 
@@ -56,14 +56,15 @@ internal sealed class MailboxOptions : ISettings
 
         if (Address is not null && !MailAddresses.IsValid(Address))
         {
-            yield return $"Mailbox:Address is '{Address}', which is no mail address.";
+            yield return $"Mailbox:Address is '{Address}', which is not a valid email address.";
         }
     }
 }
 
 /// <summary>
-/// Makes files of the attachments that members mail, and answers with their pins. A member's mail is deleted once that answer is queued;
-/// read again before that, it makes no second file and no second answer. All other mail is marked as read, and never answered.
+/// Polls the mailbox, stores members' attachments as print files, and replies with their PINs. A member's message is
+/// deleted once the reply is queued. Processing is idempotent, so a retry creates no second file or reply. All other
+/// messages are marked as read and get no reply.
 /// </summary>
 internal sealed partial class PrintMailbox(
     MailboxOptions mailbox,
@@ -78,12 +79,13 @@ internal sealed partial class PrintMailbox(
 {
     private const int MailsPerRound = 50;
     private const int MaxAttachments = 10;
+    private const int ImplicitTlsPort = 993;
 
-    /// <summary>A smaller picture that a mail's HTML shows is taken for a logo.</summary>
+    /// <summary>An inline image below this size is assumed to be a logo and is not printed.</summary>
     private const int LogoBytes = 100_000;
     private const int TimeoutMilliseconds = 60_000;
 
-    /// <summary>Longer than one attachment can take.</summary>
+    /// <summary>Must exceed the time needed for one attachment, because the lease is renewed between them.</summary>
     private static readonly TimeSpan s_lease = TimeSpan.FromMinutes(5);
 
     /// <summary>How long a message is retried after outages before it is set aside.</summary>
@@ -112,11 +114,7 @@ internal sealed partial class PrintMailbox(
         }
 
         using var client = new ImapClient { Timeout = TimeoutMilliseconds, CheckCertificateRevocation = false };
-        var security =
-            mailbox.Host is "localhost" or "127.0.0.1" or "::1" && mailbox.Port != 993 ? SecureSocketOptions.None
-            : mailbox.Port == 993 ? SecureSocketOptions.SslOnConnect
-            : SecureSocketOptions.StartTls;
-        await client.ConnectAsync(mailbox.Host!, mailbox.Port, security, cancellationToken);
+        await client.ConnectAsync(mailbox.Host!, mailbox.Port, GetSocketOptions(), cancellationToken);
         await client.AuthenticateAsync(mailbox.User ?? mailbox.Address!, mailbox.Password!, cancellationToken);
         var inbox = client.Inbox!;
         await inbox.OpenAsync(FolderAccess.ReadWrite, cancellationToken);
@@ -156,6 +154,17 @@ internal sealed partial class PrintMailbox(
         {
             throw new IOException("A message in the print mailbox could not be processed.", lastFailure);
         }
+    }
+
+    private SecureSocketOptions GetSocketOptions()
+    {
+        if (mailbox.Port == ImplicitTlsPort)
+        {
+            return SecureSocketOptions.SslOnConnect;
+        }
+
+        var isLoopback = mailbox.Host is "localhost" or "127.0.0.1" or "::1";
+        return isLoopback ? SecureSocketOptions.None : SecureSocketOptions.StartTls;
     }
 
     /// <summary>Processes one message, and returns the exception if that fails.</summary>
@@ -221,7 +230,7 @@ internal sealed partial class PrintMailbox(
     {
         if (!await leases.TakeAsync(MailboxOptions.Section, s_lease, cancellationToken))
         {
-            throw new TimeoutException("Another server has taken the mailbox over.");
+            throw new TimeoutException("Another API process has taken over the mailbox lease.");
         }
     }
 
@@ -257,9 +266,10 @@ internal sealed partial class PrintMailbox(
             return MailOutcome.Deferred;
         }
 
-        var (language, limits) = (printer.Printer.Language, options.Value);
+        var language = printer.Printer.Language;
+        var limits = options.Value;
         var mark = $"{printer.Id} {inbox.UidValidity} {id.Id} {headers[HeaderId.MessageId]}";
-        // in base64 a file is a third larger
+        // Allow twice the maximum file size, because base64 makes an attachment a third larger.
         using var message = size <= 2 * limits.MaxSize ? await inbox.GetMessageAsync(id, cancellationToken) : null;
         var attachments = message is null ? [] : AttachmentsOf(message);
         var lines = new List<string>();
@@ -300,23 +310,27 @@ internal sealed partial class PrintMailbox(
             lines.Add(PrinterTexts.Outcome(job, language, limits));
         }
 
-        string?[] notes =
-        [
-            message is null ? PrinterTexts.Why(PrintProblems.TooLarge.Code, language, limits)
-            : attachments.Count is 0 or > MaxAttachments
-                ? PrinterTexts.In(
+        if (message is null)
+        {
+            lines.Add(PrinterTexts.Why(PrintProblems.TooLarge.Code, language, limits));
+        }
+        else if (attachments.Count is 0 or > MaxAttachments)
+        {
+            lines.Add(
+                PrinterTexts.In(
                     language,
                     $"Attach what you want to print: up to {MaxAttachments} files a mail.",
                     $"Joignez ce que vous voulez imprimer : jusqu’à {MaxAttachments} fichiers par courriel.",
                     $"Приложите то, что нужно напечатать: до {MaxAttachments} файлов в письме."
                 )
-            : null,
-        ];
+            );
+        }
+
         var answer = new OutgoingMail(
             $"print-{HashedUuid.Of(Encoding.UTF8.GetBytes(mark))}",
             [new(sender)],
             $"{limits.PrinterName}: {PrinterTexts.In(language, "your files", "vos fichiers", "ваши файлы")}",
-            string.Join("\n\n", lines.Concat(notes.OfType<string>()))
+            string.Join("\n\n", lines)
         );
         await mails.EnqueueAsync(answer with { ReplyTo = MailAddresses.Parse(mailbox.Address!) }, cancellationToken);
         return MailOutcome.Answered;
@@ -329,7 +343,7 @@ internal sealed partial class PrintMailbox(
     )]
     private static partial void LogNotAuthenticated(ILogger logger, uint uid);
 
-    [LoggerMessage(Level = LogLevel.Warning, Message = "Mail {Uid} of the print mailbox could not be taken.")]
+    [LoggerMessage(Level = LogLevel.Warning, Message = "Mail {Uid} of the print mailbox could not be processed.")]
     private static partial void LogMailFailed(ILogger logger, Exception failure, uint uid);
 
     [LoggerMessage(

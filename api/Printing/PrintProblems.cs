@@ -2,10 +2,13 @@ using Microsoft.AspNetCore.Mvc;
 
 namespace Actors.Api.Printing;
 
-/// <summary>What goes wrong in printing, with print-api's own words in English and Russian (seed 001).</summary>
+/// <summary>
+/// The errors of the print service, in English and Russian. Errors that print-api also has keep its exact wording,
+/// including its spelling mistakes.
+/// </summary>
 internal static class PrintProblems
 {
-    /// <summary>The member of a problem that has Russian words of its own.</summary>
+    /// <summary>The name of the problem details extension that overrides the default Russian message.</summary>
     private const string Russian = "ru";
 
     private static readonly Dictionary<string, string> s_russian = new(StringComparer.Ordinal)
@@ -50,7 +53,7 @@ internal static class PrintProblems
     public static readonly Problem SurnameNeeded = Of(
         "surname_needed",
         429,
-        "Too many wrong PINs were tried, not only by you. Give the owner's surname with the PIN, or try again later",
+        "Too many wrong PINs were entered across all users. Add the owner's surname to the PIN, or try again later.",
         "Слишком много неверных ПИН-кодов: укажите также фамилию владельца или попробуйте позже"
     );
     public static readonly Problem NothingReceived = Of("file_missing", 400, "No file was recieved", "Файл не получен");
@@ -88,13 +91,13 @@ internal static class PrintProblems
     public static readonly Problem UnknownPrinter = Of(
         "printer_unknown",
         404,
-        "This printer address was ended, or never was one. Make a new one on the print page.",
+        "This printer address was revoked or does not exist. Create a new one on the print page.",
         "Такого адреса принтера нет"
     );
     public static readonly Problem TooManyPrinters = Of(
         "printers_too_many",
         409,
-        "This member has too many printer addresses. End one, or ask the staff to end all.",
+        "This member has too many printer addresses. Revoke one, or ask the staff to revoke them all.",
         "Слишком много адресов принтера"
     );
     public static readonly Problem MailAddressInvalid = Of(
@@ -156,26 +159,26 @@ internal static class PrintProblems
     public static readonly Problem TerminalFull = Of(
         "terminal_full",
         503,
-        "The terminal has too much to do; try again later",
+        "The terminal's queue is full. Try again later.",
         "Терминал занят, попробуйте позже",
         "La borne a trop de travaux en attente. Réessayez plus tard."
     );
     public static readonly Problem NoSheetsLeft = Of(
         "quota_exceeded",
         403,
-        "The sheets of this month are used up",
+        "The monthly sheet quota is used up",
         "Лимит листов на этот месяц исчерпан"
     );
     public static readonly Problem TooMuchKept = Of(
         "files_too_many",
         413,
-        "You have too many files here already; delete some, or wait until the oldest are forgotten",
+        "You have too many stored files. Delete some, or wait until the oldest expire.",
         "У вас здесь уже слишком много файлов: удалите ненужные или подождите, пока старые будут удалены"
     );
     public static readonly Problem JobTaken = Of(
         "job_taken",
         409,
-        "The terminal has this job already",
+        "The terminal has already received this job",
         "Терминал уже получил это задание"
     );
     public static readonly Problem NoJob = Of(
@@ -188,7 +191,7 @@ internal static class PrintProblems
     public static readonly Problem TokenUsed = Of(
         "token_used",
         409,
-        "This terminal is connected already",
+        "This terminal is already connected",
         "Этот терминал уже подключён"
     );
     public static readonly Problem UnknownPairing = Of(
@@ -206,19 +209,31 @@ internal static class PrintProblems
     public static readonly Problem UpgradeRequired = Of(
         "upgrade_required",
         426,
-        "Terminals connect here by websocket",
+        "This route requires a WebSocket connection",
         "Терминалы подключаются здесь по websocket"
     );
 
-    public static string RussianOf(ProblemDetails problem) =>
-        problem.Extensions.TryGetValue(Russian, out var given) && given is string words ? words
-        : problem.Extensions.TryGetValue("code", out var code)
-        && code is string known
-        && s_russian.TryGetValue(known, out var text)
-            ? text
-        : "Ошибка на сервере";
+    /// <summary>Returns the problem's own Russian message, or the default one for its code.</summary>
+    public static string RussianOf(ProblemDetails problem)
+    {
+        if (problem.Extensions.TryGetValue(Russian, out var extension) && extension is string message)
+        {
+            return message;
+        }
 
-    /// <summary>A problem with words of its own in both languages.</summary>
+        if (
+            problem.Extensions.TryGetValue("code", out var value)
+            && value is string code
+            && s_russian.TryGetValue(code, out var defaultMessage)
+        )
+        {
+            return defaultMessage;
+        }
+
+        return "Ошибка на сервере";
+    }
+
+    /// <summary>Creates an error response with custom English and Russian messages.</summary>
     public static IResult ToResult(this Problem problem, string english, string russian)
     {
         var details = problem.ToDetails(english);
@@ -245,7 +260,7 @@ internal static class PrintProblems
             _ => throw new ArgumentOutOfRangeException(nameof(status), status, message: null),
         };
 
-    /// <param name="left">How many sheets the owner has left, where that is known.</param>
+    /// <param name="left">The number of sheets that the owner has left, or null if unknown.</param>
     public static PrintAnswer QuotaExceeded(int? limit, long? left) =>
         new(
             NoSheetsLeft,

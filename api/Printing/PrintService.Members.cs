@@ -2,7 +2,7 @@ using System.Runtime.CompilerServices;
 
 namespace Actors.Api.Printing;
 
-/// <summary>Single members and their quota.</summary>
+// Operations on individual members and their quotas.
 internal sealed partial class PrintService
 {
     public const int MaxSheets = 1_000_000;
@@ -44,18 +44,17 @@ internal sealed partial class PrintService
                 var id = await members.AddAsync(member, cancellationToken)
                     ?? throw new ProblemException(
                         Problem.Conflict,
-                        "A member has this number already. Check it, or search the list for it."
+                        "Another member already has this number. Check the number, or search the list for it."
                     )
                     {
                         French = "Un membre a déjà ce numéro. Vérifiez-le, ou cherchez-le dans la liste.",
                         Russian = "Пользователь с таким номером уже есть. Проверьте номер или найдите его в списке.",
                     };
-                return (
-                    await WithQuotasAsync(
-                        [new(id, member.Surname, member.UnionNumber, member.StudentNumber)],
-                        cancellationToken
-                    )
-                )[0];
+                var withQuota = await WithQuotasAsync(
+                    [new(id, member.Surname, member.UnionNumber, member.StudentNumber)],
+                    cancellationToken
+                );
+                return withQuota[0];
             },
             static added => $"member {added.Id} {added.Surname}"
         );
@@ -70,7 +69,7 @@ internal sealed partial class PrintService
             cancellationToken
         );
 
-    /// <summary>Ends all personal printer addresses of a member, as when a device was lost.</summary>
+    /// <summary>Revokes all personal printers of a member, for example after a device is lost.</summary>
     public Task EndMemberPrintersAsync(Caller caller, long id, CancellationToken cancellationToken) =>
         WithMemberAsync(
             caller,
@@ -104,9 +103,8 @@ internal sealed partial class PrintService
             async () =>
             {
                 ProblemException.ThrowIfInvalid(body);
-                if (
-                    (await quotas.ListAsync([id], organisation.Zone, cancellationToken))[0].Limit(options.Value) is null
-                )
+                var months = await quotas.ListAsync([id], organisation.Zone, cancellationToken);
+                if (months[0].Limit(options.Value) is null)
                 {
                     throw new ProblemException(Problem.Conflict, "This member prints without a limit. Set one first.")
                     {
@@ -119,7 +117,7 @@ internal sealed partial class PrintService
                 {
                     throw new ProblemException(
                         Problem.Conflict,
-                        "The member does not have so many sheets left. Take fewer."
+                        "The member does not have that many sheets left. Deduct fewer."
                     )
                     {
                         French = "Il ne reste pas autant de feuilles à ce membre. Retirez-en moins.",
@@ -138,9 +136,8 @@ internal sealed partial class PrintService
         CancellationToken cancellationToken
     )
     {
-        var months = (
-            await quotas.ListAsync(owners.Select(owner => owner.Id), organisation.Zone, cancellationToken)
-        ).ToDictionary(month => month.Member);
+        var usage = await quotas.ListAsync(owners.Select(owner => owner.Id), organisation.Zone, cancellationToken);
+        var months = usage.ToDictionary(month => month.Member);
         return await AskEachAsync(owners, async owner =>
         {
             var month = months[owner.Id];
@@ -161,7 +158,8 @@ internal sealed partial class PrintService
         });
     }
 
-    /// <param name="change">What the security log says after the member's name.</param>
+    /// <summary>Runs an audited action on an existing member.</summary>
+    /// <param name="change">The text that follows the member's name in the audit log.</param>
     private async Task WithMemberAsync(
         Caller caller,
         string scope,
@@ -199,23 +197,23 @@ public sealed record AddMember(
     [property: StringLength(MemberEndpoints.MaxText)] string? StudentNumber = null
 );
 
-/// <summary>A member's own limit.</summary>
-/// <param name="MonthlySheets">Null for the setting Print:MonthlySheets.</param>
+/// <summary>A member's individual sheet limit.</summary>
+/// <param name="MonthlySheets">The number of sheets per month, or null to use the Print:MonthlySheets setting.</param>
 public sealed record MemberLimit([property: Range(0, PrintService.MaxSheets)] int? MonthlySheets);
 
-/// <summary>Sheets for the present month.</summary>
-/// <param name="Sheets">Negative to take them.</param>
-/// <param name="Id">The caller's own: a request that is repeated with it counts once.</param>
+/// <summary>An adjustment to a member's quota for the current month.</summary>
+/// <param name="Sheets">The number of sheets to add. A negative number deducts sheets.</param>
+/// <param name="Id">An optional idempotency key. Requests with the same id are applied only once.</param>
 public sealed record SheetGrant(
     [property: Range(-PrintService.MaxSheets, PrintService.MaxSheets)] int Sheets,
     Guid? Id = null
 );
 
-/// <summary>A member with the sheets of the present month (Public:TimeZone).</summary>
-/// <param name="MonthlySheets">The limit in force, or null.</param>
-/// <param name="Granted">Given and refunded, less those taken.</param>
-/// <param name="Held">Held back for jobs that have not ended.</param>
-/// <param name="Left">Null without a limit; negative where the limit was lowered below what is used.</param>
+/// <summary>A member and the member's quota for the current month in Public:TimeZone.</summary>
+/// <param name="MonthlySheets">The effective monthly limit, or null if there is none.</param>
+/// <param name="Granted">The sheets granted or refunded, minus the sheets deducted.</param>
+/// <param name="Held">The sheets reserved for unfinished jobs.</param>
+/// <param name="Left">The remaining sheets, or null without a limit. Negative if usage exceeds a lowered limit.</param>
 public sealed record MemberQuota(
     long Id,
     string Surname,

@@ -1,13 +1,13 @@
 namespace Actors.Api.Printing;
 
-/// <summary>Terminals, and what they printed.</summary>
+// Operations on terminals, and print statistics.
 internal sealed partial class PrintService
 {
     private const int GrainsAtOnce = 32;
     private const int MaxStatisticsRows = 10_000;
     private const int MaxStatisticsDays = 3_660;
 
-    /// <summary>Makes a terminal's token.</summary>
+    /// <summary>Creates a terminal by issuing its token.</summary>
     public Task<(ApiToken Token, string Secret)> CreateTerminalAsync(
         Caller caller,
         string name,
@@ -26,7 +26,7 @@ internal sealed partial class PrintService
             static made => TokenService.Describe(made.Token)
         );
 
-    /// <summary>Makes the kiosk that shows this code a terminal; it takes its token by itself.</summary>
+    /// <summary>Confirms a kiosk's pairing code. The kiosk receives its token the next time it polls.</summary>
     public Task<string> ConfirmPairingAsync(Caller caller, string code, string name) =>
         audit.DoAsync(caller, Scopes.PrintTerminalService, name, async () =>
         {
@@ -34,13 +34,14 @@ internal sealed partial class PrintService
             code = string.Concat(code.Where(char.IsAsciiLetterOrDigit)).ToUpperInvariant();
             var origin = await tokens.GetOriginAsync(caller, CancellationToken.None);
             var createdBy = $"{origin.CreatedBy}, kiosk pairing";
-            return
-                PairingEndpoints.IsCode(code)
-                && await grains.GetPairingGrain(code).ConfirmByAsync(name, createdBy, origin.NotAfter)
-                ? name
-                : throw new ProblemException(
+            if (
+                !PairingEndpoints.IsCode(code)
+                || !await grains.GetPairingGrain(code).ConfirmByAsync(name, createdBy, origin.NotAfter)
+            )
+            {
+                throw new ProblemException(
                     PrintProblems.UnknownPairing,
-                    "No kiosk shows this code. Look at its screen again: a code is good for a few minutes."
+                    "No kiosk shows this code. Check the kiosk's screen again: codes expire after a few minutes."
                 )
                 {
                     French =
@@ -48,6 +49,9 @@ internal sealed partial class PrintService
                     Russian =
                         "Такого кода нет ни на одном киоске. Посмотрите на экран ещё раз: код действует лишь несколько минут.",
                 };
+            }
+
+            return name;
         });
 
     public async Task<ImmutableArray<TerminalBody>> ListTerminalsAsync(
@@ -72,7 +76,7 @@ internal sealed partial class PrintService
         return await DescribeTerminalAsync(await GetTerminalTokenAsync(terminal, cancellationToken));
     }
 
-    /// <summary>Reaches also a job that is not the newest of its file, or whose file is gone.</summary>
+    /// <summary>Cancels a job by id, even if its file has a newer job or has been deleted.</summary>
     public Task<bool> CancelTerminalJobAsync(
         Caller caller,
         string terminal,
@@ -86,7 +90,7 @@ internal sealed partial class PrintService
                 : throw new ProblemException(PrintProblems.NoJob);
         });
 
-    /// <summary>Queues a command; it comes to the terminal when that is there.</summary>
+    /// <summary>Queues a command, which is delivered when the terminal is connected.</summary>
     public Task<QueueStatus> CommandAsync(
         Caller caller,
         string terminal,
@@ -131,8 +135,8 @@ internal sealed partial class PrintService
             }
         );
 
-    /// <summary>Prints and sheets by day, member or terminal.</summary>
-    /// <param name="to">The first day after the period.</param>
+    /// <summary>Returns print and sheet totals by day, member or terminal.</summary>
+    /// <param name="to">The day after the last day of the period.</param>
     public async Task<PrintStatistics> GetStatisticsAsync(
         Caller caller,
         PrintSumBy by,
@@ -147,7 +151,7 @@ internal sealed partial class PrintService
             throw new ProblemException(
                 new(StringComparer.Ordinal)
                 {
-                    ["to"] = ["Choose a period that ends after it begins, of ten years at most."],
+                    ["to"] = ["Choose a period that ends after it begins and is at most ten years long."],
                 }
             )
             {
@@ -218,7 +222,7 @@ internal sealed partial class PrintService
         return new(token.Id, token.Name, state.IsConnected, state.SeenAt, state.Waiting, [.. jobs], state.Printer);
     }
 
-    /// <summary>A token that has more scopes than a terminal's is changed by administrators only.</summary>
+    /// <summary>Requires the admin scope to change a terminal whose token also has other scopes.</summary>
     private async Task CheckMayChangeAsync(Caller caller, string terminal, CancellationToken cancellationToken)
     {
         var token = await GetTerminalTokenAsync(terminal, cancellationToken);
@@ -242,7 +246,7 @@ internal sealed partial class PrintService
             throw new ProblemException(
                 new(StringComparer.Ordinal)
                 {
-                    ["name"] = [$"Give a name of 1 to {TokenService.MaxNameLength} characters in one line."],
+                    ["name"] = [$"Enter a name of 1 to {TokenService.MaxNameLength} characters on one line."],
                 }
             )
             {
@@ -252,6 +256,7 @@ internal sealed partial class PrintService
         }
     }
 
+    /// <summary>Maps items concurrently in batches, to bound the number of parallel grain calls.</summary>
     private static async Task<ImmutableArray<TResult>> AskEachAsync<T, TResult>(
         IEnumerable<T> items,
         Func<T, Task<TResult>> ask

@@ -1,6 +1,6 @@
 namespace Actors.Api.Printing;
 
-/// <summary>Has a terminal print files, by its QR token or for its own people, and do what the staff say.</summary>
+/// <summary>Queues print jobs, and manages members and terminals for staff.</summary>
 internal sealed partial class PrintService(
     IGrainFactory grains,
     TokenService tokens,
@@ -15,12 +15,14 @@ internal sealed partial class PrintService(
     IOptions<PrintingOptions> options
 )
 {
-    /// <summary>How long a command is repeated that gets no answer.</summary>
+    /// <summary>How long a grain call that gets no response is retried.</summary>
     public static readonly TimeSpan Patience = TimeSpan.FromSeconds(10);
 
-    /// <summary>Queues files as one job, or says why not; then nothing is queued and nothing held back.</summary>
-    /// <param name="token">The QR token that was scanned, without prefix; null when the terminal's own people ask.</param>
-    /// <param name="surname">The surname that the owner of each file must have; null when the pins are enough.</param>
+    /// <summary>
+    /// Queues files as one job. If the job is rejected, nothing is queued and no sheets stay reserved.
+    /// </summary>
+    /// <param name="token">The scanned QR token without its prefix, or null for a PIN typed at the terminal.</param>
+    /// <param name="surname">The surname that each file's owner must have, or null if the PINs are sufficient.</param>
     public async Task<PrintAnswer> PrintAsync(
         string terminal,
         string? token,
@@ -36,7 +38,8 @@ internal sealed partial class PrintService(
                     : Task.FromResult<PrintFileInfo?>(null)
             )
         );
-        if (files.Count(file => file is null || !IsOf(file, surname)) is > 0 and var missing)
+        var missing = files.Count(file => file is null || !IsOf(file, surname));
+        if (missing > 0)
         {
             return PrintProblems.FilesMissing(missing);
         }
@@ -65,7 +68,7 @@ internal sealed partial class PrintService(
         }
 
         var command = new QueuePrint(Guid.NewGuid(), token, queued);
-        // first where its owners look for it: a job that is queued and not found would be printed and never seen
+        // Link the files to the job before queuing it. Otherwise a job could print without its owners seeing it.
         var place = new PrintJobPlace(command.Id, terminal);
         var areBound = await Task.WhenAll(
             queued.Select(file => grains.GetPrintFileGrain(file.Pin).BindJobAsync(file.File, place))
@@ -87,7 +90,7 @@ internal sealed partial class PrintService(
         return new(status is QueueStatus.UnknownToken ? PrintProblems.UnknownQr : PrintProblems.TerminalFull);
     }
 
-    /// <summary>Puts members in, each in place of those that have one of its numbers; all or none.</summary>
+    /// <summary>Creates or replaces members by union or student number, atomically.</summary>
     public Task<int> PutMembersAsync(
         Caller caller,
         ImmutableArray<NewMember> list,
@@ -108,8 +111,8 @@ internal sealed partial class PrintService(
             return list.Length;
         });
 
-    /// <summary>Members by the order of their coming.</summary>
-    /// <param name="after">The id of the last one of the page before.</param>
+    /// <summary>Lists members in the order in which they were added.</summary>
+    /// <param name="after">The id of the last member on the previous page.</param>
     public async ValueTask<ImmutableArray<PrintOwner>> ListMembersAsync(
         Caller caller,
         long after,
@@ -122,7 +125,7 @@ internal sealed partial class PrintService(
         return await members.ListAsync(after, limit, cancellationToken);
     }
 
-    /// <summary>Forgets the members that have this number.</summary>
+    /// <summary>Deletes the members that have this number.</summary>
     public async Task<bool> DeleteMemberAsync(Caller caller, string number, CancellationToken cancellationToken)
     {
         // The number is a credential and is masked in the audit log, so the record names the members by id.
@@ -138,11 +141,15 @@ internal sealed partial class PrintService(
     private static bool HasDuplicates(IEnumerable<string?> numbers) =>
         numbers.OfType<string>().CountBy(static number => number).Any(static count => count.Value > 1);
 
-    /// <summary>Whether a file's owner has this surname, in upper case; null is everybody's.</summary>
+    /// <summary>
+    /// Returns whether the file's owner has this upper-case surname. A null surname matches any file.
+    /// </summary>
     public static bool IsOf(PrintFileInfo file, string? surname) =>
         surname is null || (file.Owner is { } owner && NameKey.AreSame(owner.Surname, surname));
 
-    /// <summary>Holds back the sheets of each owner; the problem when one has too few, and then nothing is held back.</summary>
+    /// <summary>
+    /// Reserves sheets from each owner's quota. If one is exceeded, releases all and returns the error.
+    /// </summary>
     private async Task<PrintAnswer?> ReserveAsync(ImmutableArray<QueuedFile> files)
     {
         var reserved = new List<QueuedFile>();
@@ -167,7 +174,7 @@ internal sealed partial class PrintService(
 /// <summary>A job that was queued.</summary>
 public sealed record PrintedJob(Guid Id, int Files, int Sheets);
 
-/// <summary>What came of asking for a print: the job, or why there is none.</summary>
+/// <summary>The result of a print request: either the queued job, or a problem with optional custom messages.</summary>
 internal sealed record PrintAnswer(
     Problem? Problem,
     string? English = null,
@@ -181,29 +188,39 @@ internal sealed record PrintAnswer(
 }
 
 /// <summary>
-/// Pins are short, and whoever guesses may have many addresses: beside the limit for each asker there is one for all strangers
-/// together. While it is reached, a pin is answered to those who give its owner's surname as well.
+/// Rate-limits PIN guesses. PINs are short and an attacker may have many addresses, so there is a global limit for
+/// untrusted clients as well as a limit per client. Above the global limit, a PIN also requires its owner's surname.
 /// </summary>
 internal sealed class PinLimiter(GuessLimiter limiter, AttemptCounter counter, IOptions<PrintingOptions> options)
 {
     private const int MaxPin = 64;
 
-    /// <summary>Whether a text can be a pin; others are nobody's, and no key of a grain.</summary>
+    /// <summary>Returns whether a text has the form of a PIN. Other text must not be used as a grain key.</summary>
     public static bool IsPossible(string pin) => pin.Length is > 0 and <= MaxPin && pin.All(char.IsAsciiLetterOrDigit);
 
-    /// <summary>Who asks: a terminal, another token, or an address.</summary>
-    public (GuessKind Kind, Asker Asker) AskerOf(HttpContext http) =>
-        TerminalNames.IdOf(http.User) is { } terminal ? TerminalOf(terminal)
-        : limiter.AskerOf(http, GuessKind.Pins) is { IsTrusted: false } stranger
-            ? (GuessKind.Pins, stranger with { Limit = options.Value.PinMisses })
-        : (GuessKind.Pins, Asker.Trusted);
+    /// <summary>Identifies the client to rate-limit: a terminal, another token or a network address.</summary>
+    public (GuessKind Kind, Asker Asker) AskerOf(HttpContext http)
+    {
+        if (TerminalNames.IdOf(http.User) is { } terminal)
+        {
+            return TerminalOf(terminal);
+        }
+
+        var client = limiter.AskerOf(http, GuessKind.Pins);
+        if (client.IsTrusted)
+        {
+            return (GuessKind.Pins, Asker.Trusted);
+        }
+
+        return (GuessKind.Pins, client with { Limit = options.Value.PinMisses });
+    }
 
     public (GuessKind Kind, Asker Asker) TerminalOf(string terminal) =>
         (GuessKind.TerminalPins, new Asker("terminal " + terminal, options.Value.TerminalPinMisses));
 
-    /// <summary>Has a guess judged, unless there were too many; a wrong one is counted.</summary>
-    /// <param name="surname">The surname that was given with the pin, or null.</param>
-    /// <param name="ask">Judges it: by the pin alone, or with a surname that has to be the owner's.</param>
+    /// <summary>Runs an attempt unless the client is rate-limited, and counts the attempt if it fails.</summary>
+    /// <param name="surname">The surname sent with the PIN, or null.</param>
+    /// <param name="ask">Runs the attempt. Receives the surname that the owner must have, or null for any.</param>
     public async Task<Guess<T>> JudgeAsync<T>(
         (GuessKind Kind, Asker Asker) who,
         string? surname,
@@ -224,7 +241,7 @@ internal sealed class PinLimiter(GuessLimiter limiter, AttemptCounter counter, I
         var isShort = all.Value >= total;
         if (isShort && isTerminal)
         {
-            // nobody gives a surname there: those where nobody was wrong go on
+            // Terminals cannot send a surname, so allow only those that have had no failed attempt.
             asker = asker with { Limit = 1 };
         }
         else if (isShort && string.IsNullOrWhiteSpace(surname))
@@ -247,12 +264,12 @@ internal sealed class PinLimiter(GuessLimiter limiter, AttemptCounter counter, I
         }
 
         await counter.AddAsync(kind.Name, guesser: null, cancellationToken);
-        // which of both was wrong is not told
+        // Do not reveal whether the PIN or the surname was wrong.
         return needed is null ? guess : new(GuessLimiter.Until(all, total), default, PrintProblems.SurnameNeeded);
     }
 }
 
-/// <summary>Routes with a pin in their path: who guesses is judged before anything is done.</summary>
+/// <summary>Checks and rate-limits the PIN in the route before the endpoint runs.</summary>
 internal sealed class PinGuessFilter(PinLimiter limiter, RecentPins recent, IGrainFactory grains) : IEndpointFilter
 {
     public async ValueTask<object?> InvokeAsync(EndpointFilterInvocationContext context, EndpointFilterDelegate next)
@@ -275,7 +292,7 @@ internal sealed class PinGuessFilter(PinLimiter limiter, RecentPins recent, IGra
         {
             { Wait: { } wait } => http.TooManyAttempts(wait, guess.Problem),
             { Value: true } => await next(context),
-            // of a look-up the words are those of several files
+            // For GET, print-api uses the "file(s) not found" message.
             _ when HttpMethods.IsGet(http.Request.Method) => PrintProblems.FilesMissing(1).ToResult(),
             _ => PrintProblems.PinUnknown(PinLimiter.IsPossible(pin) ? pin : "").ToResult(),
         };
@@ -298,12 +315,14 @@ internal sealed class PinGuessFilter(PinLimiter limiter, RecentPins recent, IGra
 }
 
 /// <summary>
-/// Pins that were right of late. When their file has expired, its owner's page still asks for it once, and so does the next
-/// one behind the same address: that is nobody who guesses.
+/// A cache of recently valid PINs, which do not count as guesses. The owner's page requests a file once more after it
+/// has expired, and those requests would otherwise add up to block users who share a network address.
 /// </summary>
 internal sealed class RecentPins
 {
-    /// <summary>So many are kept at least, and twice as many at most.</summary>
+    /// <summary>
+    /// The size of each of the two generations. The cache keeps at least this many of the latest PINs.
+    /// </summary>
     public const int Kept = 10_000;
 
     private readonly Lock _lock = new();
@@ -324,7 +343,7 @@ internal sealed class RecentPins
         }
     }
 
-    /// <summary>Whether it was right of late, at this process.</summary>
+    /// <summary>Returns whether this API process recently saw the PIN as valid.</summary>
     public bool Contains(string pin)
     {
         lock (_lock)
@@ -334,16 +353,20 @@ internal sealed class RecentPins
     }
 }
 
-/// <summary>Whether a surname and a number are a member's. Numbers follow each other: whatever route asks, wrong ones count.</summary>
+/// <summary>
+/// Finds a member by surname and number. Numbers are sequential and easy to guess, so failed lookups from all routes
+/// count towards one rate limit.
+/// </summary>
 internal sealed class MemberLookup(MemberDirectory members, GuessLimiter limiter, IOptions<PrintingOptions> options)
 {
     private const int MaxSurname = 64;
 
-    /// <summary>The member, or how long the caller has to wait.</summary>
+    /// <summary>Returns the member, if any, or the time that a rate-limited caller must wait.</summary>
     public Task<Guess<PrintOwner?>> FindAsync(HttpContext http, string surname, string number)
     {
-        // guesses are counted for all spellings of a surname together
-        (surname, number) = (NameKey.Of(MemberEndpoints.Normalize(surname)), MemberEndpoints.Normalize(number));
+        // Count all spellings of a surname together.
+        surname = NameKey.Of(MemberEndpoints.Normalize(surname));
+        number = MemberEndpoints.Normalize(number);
         return limiter.JudgeAsync(
             GuessKind.Members,
             limiter.AskerOf(http, GuessKind.Members),

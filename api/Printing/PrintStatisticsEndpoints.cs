@@ -1,13 +1,14 @@
 namespace Actors.Api.Printing;
 
-/// <summary>What was printed, for the staff.</summary>
+/// <summary>The route that returns print statistics to staff.</summary>
 internal static class PrintStatisticsEndpoints
 {
     public static void MapPrintStatistics(this IEndpointRouteBuilder api) =>
         api.MapGet("/statistics", ReadAsync)
             .WithName("printStatistics")
             .WithSummary(
-                "Prints and sheets by day (Public:TimeZone), member or terminal; with format=csv as CSV: key,label,prints,sheets."
+                "Returns print and sheet totals by day (in Public:TimeZone), member or terminal. "
+                    + "With format=csv, returns CSV with the columns key, label, prints and sheets."
             )
             .RequireScope(Scopes.PrintTerminalService)
             .Produces<PrintStatistics>()
@@ -38,12 +39,12 @@ internal static class PrintStatisticsEndpoints
         };
         if (known is null)
         {
-            errors["by"] = ["day, member or terminal."];
+            errors["by"] = ["Must be day, member or terminal."];
         }
 
         if (format is not (null or "json" or "csv"))
         {
-            errors["format"] = ["json or csv."];
+            errors["format"] = ["Must be json or csv."];
         }
 
         if (errors.Count > 0)
@@ -57,15 +58,20 @@ internal static class PrintStatisticsEndpoints
 
     private static DateOnly Day(string? text, DateOnly otherwise, string name, Dictionary<string, string[]> errors)
     {
-        if (text is not null && !(DateOnly.TryParseExact(text, "yyyy-MM-dd", out otherwise) && otherwise.Year >= 1970))
+        if (text is null)
         {
-            errors[name] = ["A day such as 2026-11-23."];
+            return otherwise;
         }
 
-        return otherwise;
+        if (!DateOnly.TryParseExact(text, "yyyy-MM-dd", out var day) || day.Year < 1970)
+        {
+            errors[name] = ["Must be a date such as 2026-11-23."];
+        }
+
+        return day;
     }
 
-    /// <summary>RFC 4180. A text that a table would take for a formula is marked as text.</summary>
+    /// <summary>Formats the rows as CSV (RFC 4180), escaping text that a spreadsheet would run as a formula.</summary>
     private static string Csv(ImmutableArray<PrintStatisticsRow> rows)
     {
         var csv = new StringBuilder("key,label,prints,sheets\r\n");
@@ -84,11 +90,11 @@ internal static class PrintStatisticsEndpoints
         $"\"{CsvFormulas.Escape(text).Replace("\"", "\"\"", StringComparison.Ordinal)}\"";
 }
 
-/// <summary>What was printed in a time.</summary>
-/// <param name="From">The first day (Public:TimeZone).</param>
-/// <param name="To">The first day after it.</param>
-/// <param name="Rows">The parts, by their keys; those that are nobody's first.</param>
-/// <param name="IsCut">Whether there are more parts than are told.</param>
+/// <summary>The print totals for a period.</summary>
+/// <param name="From">The first day of the period, as yyyy-MM-dd in Public:TimeZone.</param>
+/// <param name="To">The day after the last day of the period.</param>
+/// <param name="Rows">One row per day, member or terminal, ordered by key. The row with an empty key is first.</param>
+/// <param name="IsCut">Whether the limit of 10,000 rows was reached, so that rows may be missing.</param>
 public sealed record PrintStatistics(
     PrintSumBy By,
     string From,
@@ -99,6 +105,6 @@ public sealed record PrintStatistics(
     bool IsCut
 );
 
-/// <summary>A part of what was printed.</summary>
-/// <param name="Key">The day, or the id of the member or terminal; empty for files that are nobody's.</param>
+/// <summary>The print totals for one day, member or terminal.</summary>
+/// <param name="Key">The day, the member id or the terminal id. Empty for files without an owner.</param>
 public sealed record PrintStatisticsRow(string Key, string Label, long Prints, long Sheets);

@@ -5,14 +5,17 @@ using Microsoft.AspNetCore.Mvc;
 
 namespace Actors.Api.Printing;
 
-/// <summary>Personal printers: what the member's page asks by a printer's secret, and what print dialogs ask by its key.</summary>
+/// <summary>
+/// The routes of personal printers. The member's page authenticates with the printer's secret, and IPP clients with
+/// its key.
+/// </summary>
 internal static class PrinterEndpoints
 {
     public static void MapPrinters(this IEndpointRouteBuilder api)
     {
         api.MapPost("/printers", CreateAsync)
             .WithName("createPrinter")
-            .WithSummary("Makes a personal printer address for a member; its secret is shown once.")
+            .WithSummary("Creates a personal printer for a member. The secret is returned only once.")
             .Produces<PrinterSecret>(StatusCodes.Status201Created)
             .ProducesValidationProblem()
             .ProducesProblem(StatusCodes.Status403Forbidden)
@@ -22,21 +25,21 @@ internal static class PrinterEndpoints
         printer
             .MapGet("", GetAsync)
             .WithName("getPrinter")
-            .WithSummary("Its address, and the pins of what was sent to it.");
+            .WithSummary("Returns the printer's IPP address and its jobs with their PINs.");
         printer
             .MapGet("qr.svg", DrawAsync)
             .WithName("getPrinterCode")
-            .WithSummary("A QR code that opens the member's page on another device.")
+            .WithSummary("Returns a QR code that opens the member's page on another device.")
             .Produces(StatusCodes.Status200OK, contentType: "image/svg+xml");
         printer
             .MapGet("printer.mobileconfig", ProfileAsync)
             .WithName("getPrinterProfile")
-            .WithSummary("A profile that adds it to an iPhone or iPad.")
+            .WithSummary("Returns a configuration profile that adds the printer to an iPhone or iPad.")
             .Produces(StatusCodes.Status200OK, contentType: "application/x-apple-aspen-config");
         printer
             .MapPost("tokens", TokenAsync)
             .WithName("createPrinterUserToken")
-            .WithSummary("A user's token for the notifications of its pins.");
+            .WithSummary("Creates a user token for subscribing to the printer's PIN notifications.");
         printer
             .MapPost("mail/codes", SendMailCodeAsync)
             .WithName("sendPrinterMailCode")
@@ -53,7 +56,7 @@ internal static class PrinterEndpoints
         printer
             .MapDelete("", DeleteAsync)
             .WithName("deletePrinter")
-            .WithSummary("Ends the address; its files stay.")
+            .WithSummary("Revokes the printer. Files that were already sent to it are kept.")
             .Produces(StatusCodes.Status204NoContent);
     }
 
@@ -63,7 +66,7 @@ internal static class PrinterEndpoints
         ipp.MapGet("", () => Results.Redirect("/print"));
         foreach (var path in (string[])["", "{job:int}"])
         {
-            // the printer limits a document's size itself, after unpacking it
+            // IppPrinter enforces the size limit itself, after decompressing the document.
             ipp.MapPost(path, (HttpContext http, IppPrinter printer, string key) => printer.AnswerAsync(http, key))
                 .ExpectLongBodies()
                 .WithMetadata(new DisableRequestSizeLimitAttribute());
@@ -150,7 +153,8 @@ internal static class PrinterEndpoints
         );
     }
 
-    /// <summary>iOS has no field for a printer's address: https://developer.apple.com/documentation/devicemanagement/airprint.</summary>
+    /// <summary>Returns an AirPrint configuration profile, because iOS has no field for a printer's address.</summary>
+    /// <remarks>See https://developer.apple.com/documentation/devicemanagement/airprint.</remarks>
     private static async Task<IResult> ProfileAsync(
         string secret,
         HttpContext http,
@@ -159,7 +163,8 @@ internal static class PrinterEndpoints
         IOptions<PrintingOptions> options
     )
     {
-        var (printer, site) = (await OpenAsync(secret, http, printers), new Uri(address.Of(http.Request)));
+        var printer = await OpenAsync(secret, http, printers);
+        var site = new Uri(address.Of(http.Request));
         var destination = Dictionary(
             ("IPAddress", site.IdnHost),
             ("Port", site.Port),
@@ -220,7 +225,8 @@ internal static class PrinterEndpoints
         PrinterStore store
     )
     {
-        await store.DeleteAsync((await OpenAsync(secret, http, printers)).Id, http.RequestAborted);
+        var printer = await OpenAsync(secret, http, printers);
+        await store.DeleteAsync(printer.Id, http.RequestAborted);
         return Results.NoContent();
     }
 
@@ -228,22 +234,22 @@ internal static class PrinterEndpoints
         printers.OpenAsync(secret, http.RequestAborted);
 }
 
-/// <summary>A member who wants a personal printer.</summary>
-/// <param name="Language">Of its notifications and mails.</param>
+/// <summary>A request to create a personal printer, with the member's surname and number.</summary>
+/// <param name="Language">The language of the printer's notifications and emails: en, fr or ru.</param>
 public sealed record NewPrinter(
     [property: Required, StringLength(MemberEndpoints.MaxText)] string Surname,
     [property: Required, StringLength(MemberEndpoints.MaxText)] string Number,
     [property: AllowedValues("en", "fr", "ru")] string Language = "en"
 );
 
-/// <summary>What opens a personal printer's page.</summary>
+/// <summary>The secret that gives access to a personal printer's page and PINs.</summary>
 public sealed record PrinterSecret(string Secret);
 
 /// <summary>A personal printer.</summary>
-/// <param name="Name">What print dialogs call it.</param>
-/// <param name="Address">What is added there; whoever has it prints in the member's name, and sees the names of his jobs.</param>
-/// <param name="Mail">Null where the operator has set no mailbox.</param>
-/// <param name="Jobs">Those that wait or were refused, the newest first.</param>
+/// <param name="Name">The name shown in print dialogs.</param>
+/// <param name="Address">The IPP address. Anyone who has it can print as the member and see the job names.</param>
+/// <param name="Mail">The settings for printing by email, or null if no mailbox is configured.</param>
+/// <param name="Jobs">The jobs that are ready to print or were rejected, newest first.</param>
 public sealed record PrinterBody(
     string Name,
     string Surname,
@@ -252,7 +258,7 @@ public sealed record PrinterBody(
     ImmutableArray<PrinterJobBody> Jobs
 );
 
-/// <summary>Printing by mail.</summary>
+/// <summary>A personal printer's settings for printing by email.</summary>
 /// <param name="To">The mailbox to which documents are sent.</param>
 /// <param name="From">The confirmed sender address, or null.</param>
 /// <param name="Pending">The address whose confirmation code is still valid, or null.</param>
@@ -265,5 +271,5 @@ public sealed record PrinterMailAddress([property: Required, StringLength(254)] 
 public sealed record PrinterMailCode([property: Required, StringLength(32)] string Code);
 
 /// <summary>A document that was sent to a personal printer.</summary>
-/// <param name="Problem">Why it has no pin: a problem's code.</param>
+/// <param name="Problem">The error code if the document was rejected, otherwise null.</param>
 public sealed record PrinterJobBody(int Id, string Name, DateTimeOffset At, string? Pin, string? Problem);

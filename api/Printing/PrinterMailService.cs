@@ -16,7 +16,7 @@ internal sealed class PrinterMailService(
 {
     private const int CodeLength = 8;
 
-    /// <summary>The form in which addresses are stored and compared: lower case, with the domain in Unicode.</summary>
+    /// <summary>Normalizes an address for storage and comparison: lower case, with the domain in Unicode.</summary>
     /// <returns>Null when the text is not an email address.</returns>
     public static string? Normalize(string address)
     {
@@ -30,7 +30,7 @@ internal sealed class PrinterMailService(
         return MailboxAddress.Parse(MailAddresses.Parse(lower).Address).Address;
     }
 
-    /// <summary>The printer's mail settings, or null when no mailbox is configured.</summary>
+    /// <summary>Returns the printer's mail settings, or null when no mailbox is configured.</summary>
     public async Task<PrinterMail?> DescribeAsync(PersonalPrinter printer, CancellationToken cancellationToken)
     {
         if (mailbox.Host is null)
@@ -84,7 +84,8 @@ internal sealed class PrinterMailService(
         return true;
     }
 
-    /// <summary>Has no text from the request. The code is not in the subject, which auto-replies quote.</summary>
+    /// <summary>Creates the confirmation email, which contains no text from the request.</summary>
+    /// <remarks>The code is kept out of the subject, because auto-replies quote the subject.</remarks>
     private OutgoingMail CodeMail(string recipient, string code, string language)
     {
         var minutes = (int)MailCodeStore.Lifetime.TotalMinutes;

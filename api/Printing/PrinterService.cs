@@ -3,15 +3,16 @@ using Actors.Api.Notifications;
 
 namespace Actors.Api.Printing;
 
-/// <summary>A personal printer whose member may print.</summary>
+/// <summary>A personal printer and its owner, who is currently allowed to print.</summary>
 internal sealed record OwnedPrinter(PersonalPrinter Printer, PrintOwner Owner)
 {
     public string Id => Printer.Id;
 }
 
 /// <summary>
-/// Personal printers. A surname and a number, which colleagues know, make a new one and open no other. Its <em>secret</em> stays on
-/// the member's page and shows the pins; the <em>key</em> in its address is a hash of it, and only sends.
+/// Manages personal printers. A member's surname and number are not secret, so they can create a printer but cannot
+/// open an existing one. The printer's <em>secret</em> stays on the member's page and reveals the PINs. The
+/// <em>key</em> in its IPP address is a hash of the secret, and can submit documents but not read PINs.
 /// </summary>
 internal sealed class PrinterService(
     PrinterStore store,
@@ -26,36 +27,43 @@ internal sealed class PrinterService(
 {
     public const string Path = "/ipp/print";
 
-    /// <summary>Of 32 symbols: 100 bits.</summary>
+    /// <summary>With an alphabet of 32 symbols, a key has 100 bits.</summary>
     public const int KeyLength = 20;
+    private const int SecretLength = KeyLength + 6;
+    private const int MessageIdLength = 32;
+    private const int NotificationTtlSeconds = 86_400;
     private const string Symbols = "abcdefghijkmnpqrstuvwxyz23456789";
 
-    /// <summary>Two documents at a time per printer. Per member, a stranger's printer could block the others.</summary>
+    /// <summary>
+    /// Allows two concurrent documents per printer. A limit per member would let an impersonator's printer block the
+    /// member's own printers.
+    /// </summary>
     private readonly PartitionedRateLimiter<string> _spools = PartitionedRateLimiter.Create<string, string>(printer =>
         RateLimitPartition.GetConcurrencyLimiter(printer, static _ => new ConcurrencyLimiterOptions { PermitLimit = 2 })
     );
 
     public static string KeyOf(string secret) => Derive("key", secret);
 
-    /// <summary>With its port, since that of IPP would be 631.</summary>
+    /// <summary>Returns the printer's IPP address. The port is always explicit, because IPP defaults to 631.</summary>
     public static string AddressOf(string site, string key)
     {
         var server = new Uri(site);
         return $"{(server.Scheme is "https" ? "ipps" : "ipp")}://{server.Host}:{server.Port}{Path}/{key}";
     }
 
-    /// <summary>Makes a printer and returns its secret.</summary>
-    /// <exception cref="ProblemException">The member has too many.</exception>
+    /// <summary>Creates a printer and returns its secret.</summary>
+    /// <exception cref="ProblemException">The member has too many printers.</exception>
     public async Task<string> CreateAsync(PrintOwner owner, string language, CancellationToken cancellationToken)
     {
-        var secret = RandomNumberGenerator.GetString(Symbols, KeyLength + 6);
+        var secret = RandomNumberGenerator.GetString(Symbols, SecretLength);
         var printer = new PersonalPrinter(Hash(KeyOf(secret)), owner.Id, owner.Surname, language, Mail: null);
         return await store.AddAsync(printer, cancellationToken)
             ? secret
             : throw new ProblemException(PrintProblems.TooManyPrinters);
     }
 
-    /// <exception cref="ProblemException">There is none.</exception>
+    /// <summary>Returns the printer that has this secret.</summary>
+    /// <exception cref="ProblemException">The printer does not exist, or its owner may no longer print.</exception>
     public async Task<OwnedPrinter> OpenAsync(string secret, CancellationToken cancellationToken) =>
         await FindByKeyAsync(KeyOf(secret), cancellationToken)
         ?? throw new ProblemException(PrintProblems.UnknownPrinter);
@@ -63,20 +71,21 @@ internal sealed class PrinterService(
     public async Task<OwnedPrinter?> FindByKeyAsync(string key, CancellationToken cancellationToken) =>
         await WithOwnerAsync(await store.FindAsync(Hash(key), cancellationToken), cancellationToken);
 
-    /// <summary>The printer to which this address is bound.</summary>
-    /// <param name="mail">Normalized, and proved to be the sender's.</param>
+    /// <summary>Returns the printer to which an email address is bound, or null.</summary>
+    /// <param name="mail">The sender's normalized and authenticated address.</param>
     public async Task<OwnedPrinter?> FindByMailAsync(string mail, CancellationToken cancellationToken) =>
         await WithOwnerAsync(await store.FindByMailAsync(mail, cancellationToken), cancellationToken);
 
-    /// <summary>Opens the page of notifications for this printer's.</summary>
+    /// <summary>Creates a user token that gives access to this printer's notifications.</summary>
     public async Task<UserTokenBody> CreateUserTokenAsync(OwnedPrinter printer, CancellationToken cancellationToken)
     {
         var expires = time.GetUtcNow() + push.Value.UserTokenLifetime;
         return new(await tokens.ForUserAsync(printer.Printer.User, expires, cancellationToken), expires);
     }
 
-    /// <summary>Makes a file of a job's document, ends the job and notifies the member. After an exception the job is as it was.</summary>
-    /// <param name="address">Where it comes from, for the quota; null for a mail.</param>
+    /// <summary>Stores a job's document as a print file, finishes the job and notifies the member.</summary>
+    /// <remarks>If this method throws, the job's state is unchanged.</remarks>
+    /// <param name="address">The network address to charge, or null for email.</param>
     public async Task<PrinterJob> ReceiveAsync(
         OwnedPrinter printer,
         PrinterJob job,
@@ -90,20 +99,16 @@ internal sealed class PrinterService(
         using var room = _spools.AttemptAcquire(printer.Id);
         if (!room.IsAcquired)
         {
-            throw new TimeoutException("Two documents of this printer are being received.");
+            throw new TimeoutException("This printer is already receiving two documents.");
         }
 
         Intake taken;
         try
         {
             await using var spool = intake.NewSpool(job.File, printer.Owner, address, origin);
-            taken = await UploadReader.CopyAsync(
-                document,
-                spool.Open,
-                FileIntake.RasterFactor * options.Value.MaxSize,
-                cancellationToken
-            )
-                is null
+            var maxBytes = FileIntake.RasterFactor * options.Value.MaxSize;
+            var length = await UploadReader.CopyAsync(document, spool.Open, maxBytes, cancellationToken);
+            taken = length is null
                 ? Intake.Of(PrintProblems.TooLarge)
                 : await intake.AddAsync(printer.Owner, job, source, spool, address, cancellationToken);
         }
@@ -116,14 +121,19 @@ internal sealed class PrinterService(
             taken = Intake.Of(refused.Problem);
         }
 
-        var (state, problem) = (
-            taken.File is null ? PrinterJobState.Aborted : PrinterJobState.Completed,
-            taken.Refused?.Problem!.Code
-        );
+        var state = taken.File is null ? PrinterJobState.Aborted : PrinterJobState.Completed;
+        var problem = taken.Refused?.Problem!.Code;
         if (!await store.AdvanceAsync(job, state, problem))
         {
-            await (taken.File is null ? Task.CompletedTask : intake.RemoveAsync(taken.File));
-            return job with { State = PrinterJobState.Canceled };
+            if (taken.File is not null)
+            {
+                await intake.RemoveAsync(taken.File);
+            }
+
+            return job with
+            {
+                State = PrinterJobState.Canceled,
+            };
         }
 
         job = job with { State = state, Problem = problem, Pin = taken.File?.Pin, EndedAt = time.GetUtcNow() };
@@ -162,22 +172,21 @@ internal sealed class PrinterService(
             Image: null,
             printer.Language,
             [],
-            Ttl: 86_400,
+            Ttl: NotificationTtlSeconds,
             Urgency.Normal,
             Topic: null,
             ValidFrom: null,
             time.GetUtcNow().AddHours(options.Value.StorageTime)
         );
-        // under an id that nobody can ask for: whoever may send notifications reads them by their ids
-        var message = grains.GetMessageGrain(RandomNumberGenerator.GetString(Symbols, 32));
-        // the file is kept, and the page shows its pin: a failure here must not make the client send it again
-        await (
-            (Task)message.SendAsync(new([.. job.File.ToByteArray()], content, printer.User, [], Group: null))
-        ).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+        // The id must be unguessable, because any client that may send notifications can also read them by id.
+        var message = grains.GetMessageGrain(RandomNumberGenerator.GetString(Symbols, MessageIdLength));
+        Task sending = message.SendAsync(new([.. job.File.ToByteArray()], content, printer.User, [], Group: null));
+        // Ignore failures. The file is stored and the page shows its PIN, so the client must not retry the job.
+        await sending.ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
     }
 }
 
-/// <summary>What a member is told of his jobs, by notification, by mail and on his page.</summary>
+/// <summary>The localized texts about printer jobs, for notifications, emails and the member's page.</summary>
 internal static class PrinterTexts
 {
     public static string Title(PrinterJob job, string language) =>
@@ -190,7 +199,8 @@ internal static class PrinterTexts
             ? In(language, $"PIN {pin}: {job.Name}", $"PIN {pin} : {job.Name}", $"ПИН-код {pin}: {job.Name}")
             : $"{job.Name}{(language is "fr" ? " :" : ":")} {Why(job.Problem, language, options)}";
 
-    /// <param name="problem">A problem's code, or null when the document did not arrive whole.</param>
+    /// <summary>Returns a localized explanation of why a document was rejected.</summary>
+    /// <param name="problem">The error code, or null if the document was not fully received.</param>
     public static string Why(string? problem, string language, PrintingOptions options) =>
         problem switch
         {

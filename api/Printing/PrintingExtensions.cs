@@ -3,7 +3,7 @@ using Microsoft.AspNetCore.Authorization;
 
 namespace Actors.Api.Printing;
 
-/// <summary>The front of printing.</summary>
+/// <summary>Registers the services, middleware and endpoints of the print service.</summary>
 internal static class PrintingExtensions
 {
     public static void AddPrintingServices(this IServiceCollection services)
@@ -40,7 +40,10 @@ internal static class PrintingExtensions
 
     public static void UseTerminalSockets(this WebApplication app) => app.UseMiddleware<TerminalSockets>();
 
-    /// <summary>The web app of print-api's users is of another origin, and sends nothing that a browser would send by itself.</summary>
+    /// <summary>
+    /// Enables CORS on the print-api routes, because its web app runs on another origin. Any origin is safe, because
+    /// these routes use no cookies or other credentials that a browser sends automatically.
+    /// </summary>
     public static void UsePrintingOrigins(this WebApplication app)
     {
         PathString[] paths = [PrefixOf(app), "/qr"];
@@ -63,11 +66,11 @@ internal static class PrintingExtensions
         print.MapFiles();
         print.MapQr();
         print.MapAdmin();
-        // where the seed's clients look for them as well
+        // Existing print-api clients also call these routes without the prefix.
         var bare = app.MapPrinting("").WithMetadata(StatusBody.Shape).ExcludeFromDescription();
         bare.MapQr();
         bare.MapAdmin();
-        // what print-api never had
+        // These routes are not part of print-api.
         var api = app.MapPrinting("/api/print");
         api.MapMemberImport();
         api.MapMemberList();
@@ -89,7 +92,9 @@ internal static class PrintingExtensions
     private static RouteGroupBuilder MapPrinting(this WebApplication app, string prefix) =>
         app.MapGroup(prefix).WithTags("Printing");
 
-    /// <summary>Who a token is: the terminal's program asks when it starts, and takes a flat object of texts only.</summary>
+    /// <summary>
+    /// Maps the route that the terminal program calls at startup. It requires a flat object of strings.
+    /// </summary>
     private static void MapMe(this IEndpointRouteBuilder app) =>
         app.MapGet("/auth/me", (HttpContext http) =>
                 SnakeJson.Of(new { Id = Caller.IdOf(http.User), http.User.Identity?.Name })
@@ -99,13 +104,13 @@ internal static class PrintingExtensions
             .WithTags("Printing")
             .WithExample(answer: PrintExamples.Me)
             .WithName("me")
-            .WithSummary("The token that the request came with.");
+            .WithSummary("Returns the id and name of the caller's token.");
 
-    /// <summary>The pages for those who print, for kiosks, and for the staff.</summary>
+    /// <summary>Maps the pages for members, kiosks and staff.</summary>
     private static void MapPrintPages(this IEndpointRouteBuilder app)
     {
         app.MapPage("/print", "print.html");
-        // what a phone shares to the page is taken by the page's own worker; without it the page says that nothing came
+        // The page's service worker normally handles the share target. Without it, redirect to an error message.
         app.MapPost("/print/share", (HttpResponse response) =>
             {
                 response.StatusCode = StatusCodes.Status303SeeOther;
@@ -113,7 +118,7 @@ internal static class PrintingExtensions
             })
             .ExcludeFromDescription();
         app.MapPage("/terminal", "terminal.html");
-        // the short address that a kiosk shows beside its pairing code
+        // A kiosk shows this short URL next to its pairing code.
         app.MapGet("/terminals", () => Results.Redirect("/console/print/terminals")).ExcludeFromDescription();
     }
 }

@@ -6,7 +6,7 @@ namespace Actors.Api.Printing;
 /// <summary>Determines the sender of an email from the provider's Authentication-Results header (RFC 8601).</summary>
 internal static class SenderAuthentication
 {
-    /// <summary>The results that the provider added, or null. Only the topmost header is considered.</summary>
+    /// <summary>Returns the results that the provider added, or null. Only the topmost header is considered.</summary>
     public static AuthenticationResults? ProviderResults(HeaderList headers, MailboxOptions mailbox)
     {
         var position = headers.IndexOf(HeaderId.AuthenticationResults);
@@ -15,7 +15,7 @@ internal static class SenderAuthentication
             return null;
         }
 
-        // The name in the header proves nothing by itself: it is public, and a sender can copy it.
+        // The name in the header is not sufficient proof: it is public, and a sender can copy it.
         var isAboveReceived = position < headers.IndexOf(HeaderId.Received);
         if (!isAboveReceived && mailbox.Trust is not MailboxTrust.AlwaysAdded)
         {
@@ -30,7 +30,7 @@ internal static class SenderAuthentication
         return IsSame(results.AuthenticationServiceIdentifier, mailbox.AuthServId) ? results : null;
     }
 
-    /// <summary>The normalized From address if it passed DMARC and the email is not automatic, or null.</summary>
+    /// <summary>Returns the normalized From address, or null if it failed DMARC or the email is automated.</summary>
     public static string? SenderOf(HeaderList headers, AuthenticationResults results)
     {
         if (IsAutomatic(headers) || SingleFrom(headers) is not { } from || PassedDomain(results) is not { } domain)
@@ -62,7 +62,10 @@ internal static class SenderAuthentication
         return MailboxAddress.TryParse(header.RawValue, out var from) ? from : null;
     }
 
-    /// <summary>A second result or domain means that text from the sender was copied into the header.</summary>
+    /// <summary>Returns the domain that passed DMARC, or null.</summary>
+    /// <remarks>
+    /// A second result or domain is rejected: it means that the sender injected text into the header.
+    /// </remarks>
     private static string? PassedDomain(AuthenticationResults results)
     {
         if (results.Results.Where(result => IsSame(result.Method, "dmarc")).ToList() is not [var dmarc])

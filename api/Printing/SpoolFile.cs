@@ -48,7 +48,7 @@ internal sealed class SpoolFile(
         }
     }
 
-    /// <summary>The content was accepted, so it keeps counting after this object is disposed.</summary>
+    /// <summary>Marks the content as stored, so that it still counts against the quotas after disposal.</summary>
     public void MarkStored() => _isStored = true;
 
     public async ValueTask DisposeAsync()

@@ -1,6 +1,6 @@
 namespace Actors.Api.Printing;
 
-/// <summary>The text of terminals' QR codes, the terminal that a code leads to, and the claims for which codes are exchanged.</summary>
+/// <summary>Builds and resolves the QR codes of terminals, and exchanges them for longer-lived claims.</summary>
 internal sealed class TerminalCodes(
     IGrainFactory grains,
     GuessLimiter limiter,
@@ -16,8 +16,8 @@ internal sealed class TerminalCodes(
 
     public string PrefixOf(HttpRequest request) => options.Value.QrTokenPrefix ?? address.Of(request) + PageLink;
 
-    /// <summary>Finds the terminal of a code or a claim; an unknown one counts as a wrong guess.</summary>
-    /// <param name="answer">Answers for the terminal's id and the token without its prefix.</param>
+    /// <summary>Resolves a QR token or claim to its terminal. An unknown one counts as a failed attempt.</summary>
+    /// <param name="answer">Produces the response from the terminal's id and the token without its prefix.</param>
     public async Task<IResult> WithTerminalAsync(
         HttpContext http,
         string text,
@@ -25,9 +25,9 @@ internal sealed class TerminalCodes(
     )
     {
         var token = TokenOf(text);
-        // a code that has left the screen is the commonest failed attempt of those who mean well: it does not count as a guess of a pin
+        // Legitimate users often scan an expired code, so QR tokens have a separate rate limit from PINs.
         var asker = limiter.AskerOf(http, GuessKind.QrTokens);
-        // asked together: a terminal waits for both
+        // Run both lookups concurrently to reduce the delay before printing.
         var blocked = limiter.WaitAsync(GuessKind.QrTokens, asker, http.RequestAborted).AsTask();
         var found = token is null ? Task.FromResult<string?>(null) : grains.GetQrTokenGrain(token).FindAsync();
         await Task.WhenAll(blocked, found);
@@ -62,28 +62,25 @@ internal sealed class TerminalCodes(
                 : PrintProblems.UnknownQr.ToResult();
         });
 
-    /// <summary>The symbols without a prefix; null for what is no token.</summary>
+    /// <summary>Returns the token without its prefix, or null if the text is not a well-formed token.</summary>
     private string? TokenOf(string text)
     {
-        // any host: the terminal may know this server by another name than the phone does
+        // Accept any host in the link, because the terminal and the phone may use different host names.
         var token =
             options.Value.QrTokenPrefix is { Length: > 0 } prefix && text.StartsWith(prefix, StringComparison.Ordinal)
                 ? text[prefix.Length..]
                 : text.Split(PageLink, 2)[^1];
-        return
-            (token.Length == options.Value.QrTokenLength || token.Length == ClaimLength)
-            && token.All(char.IsAsciiLetterOrDigit)
-            ? token
-            : null;
+        var hasValidLength = token.Length == options.Value.QrTokenLength || token.Length == ClaimLength;
+        return hasValidLength && token.All(char.IsAsciiLetterOrDigit) ? token : null;
     }
 }
 
-/// <summary>A code to exchange for a claim.</summary>
-/// <param name="QrToken">What the terminal shows, with its prefix or without.</param>
+/// <summary>A request to exchange a QR token for a claim.</summary>
+/// <param name="QrToken">The token that the terminal shows, with or without its prefix.</param>
 public sealed record NewTerminalClaim([property: Required, StringLength(2_000)] string QrToken);
 
-/// <summary>The right to send one job to a terminal; others may print there meanwhile.</summary>
-/// <param name="Claim">To be sent as <c>qr_token</c>.</param>
+/// <summary>Permission to send one job to a terminal. It does not stop other users from printing there.</summary>
+/// <param name="Claim">The value to send as <c>qr_token</c>.</param>
 /// <param name="Terminal">The terminal's name, or null.</param>
-/// <param name="ExpiresIn">For how many seconds it is good.</param>
+/// <param name="ExpiresIn">The lifetime of the claim in seconds.</param>
 public sealed record TerminalClaim(string Claim, string? Terminal, int ExpiresIn);

@@ -5,8 +5,8 @@ using System.Net.WebSockets;
 namespace Actors.Api.Printing;
 
 /// <summary>
-/// The connected terminals of this process. Grains hold them weakly, so they are held here and renewed: from time to
-/// time, and when silos come or go, which moves grains.
+/// Tracks the terminals connected to this API process. Orleans holds observers weakly, so this class keeps them alive.
+/// It renews their subscriptions periodically and when cluster membership changes, which can move grains.
 /// </summary>
 internal sealed partial class TerminalConnections(
     IGrainFactory grains,
@@ -17,19 +17,21 @@ internal sealed partial class TerminalConnections(
     ILogger<TerminalConnections> log
 ) : BackgroundService
 {
-    /// <summary>A terminal that prints reads nothing for a while; one that is gone does so for good.</summary>
+    /// <summary>The timeout for a silent terminal. It is long, because terminals do not read while printing.</summary>
     private static readonly TimeSpan LongestSilence = TimeSpan.FromMinutes(3);
 
-    /// <summary>After so long a silence a terminal is asked whether it is there.</summary>
+    /// <summary>A terminal is pinged after it has been silent for this long.</summary>
     private static readonly TimeSpan BeforeAsking = TimeSpan.FromSeconds(20);
 
     private readonly ConcurrentDictionary<Guid, TerminalLine> _lines = new();
 
-    /// <summary>Whether a connection ended as connections do: by the other end, by us, or by an outage.</summary>
+    /// <summary>Returns whether an exception is an expected disconnect: a close by either side, or an outage.</summary>
     public static bool IsEnd(Exception end) =>
         end is WebSocketException or OperationCanceledException or ObjectDisposedException || Outages.Include(end);
 
-    /// <summary>Takes a line into use; false when the terminal has another one that lives.</summary>
+    /// <summary>
+    /// Registers a session with its grain. Returns false if the terminal has another live connection.
+    /// </summary>
     public async Task<bool> OpenAsync(TerminalLine line)
     {
         line.Reference = grains.CreateObjectReference<IPushObserver>(line);
@@ -56,7 +58,7 @@ internal sealed partial class TerminalConnections(
             await line.OnPushAsync(new TokenPush(outcome.Token));
             if (line.Abilities != known)
             {
-                // it said so meanwhile, perhaps before the grain knew its connection
+                // The terminal's hello arrived during the call, possibly before the grain knew this connection.
                 await line.Grain.HelloAsync(line.Id, line.Abilities);
             }
 
@@ -65,13 +67,13 @@ internal sealed partial class TerminalConnections(
         }
     }
 
-    /// <summary>Forgets a line, whether it was taken into use or not.</summary>
+    /// <summary>Unregisters a session. Must be called even if <see cref="OpenAsync"/> failed.</summary>
     public async Task CloseAsync(TerminalLine line)
     {
         _lines.TryRemove(line.Id, out _);
-        if (line.Failure is { } failure && !IsEnd(failure))
+        if (line.Failure is { } sendError && !IsEnd(sendError))
         {
-            LogNotSent(failure, line.Terminal);
+            LogNotSent(sendError, line.Terminal);
         }
 
         try
@@ -80,7 +82,7 @@ internal sealed partial class TerminalConnections(
         }
         catch (Exception outage) when (Outages.Include(outage))
         {
-            // the grain forgets it by itself
+            // The grain drops the connection when it is no longer renewed.
             LogNotReached(outage, line.Terminal);
         }
 
@@ -126,14 +128,15 @@ internal sealed partial class TerminalConnections(
         }
         catch (Exception failure) when (failure is not OutOfMemoryException)
         {
-            // the next renewal tries again
+            // The next renewal retries.
             LogNotReached(failure, line.Terminal);
         }
     }
 
     [LoggerMessage(
         Level = LogLevel.Warning,
-        Message = "Terminal {Terminal} is connected already, so a second connection was refused: give each machine its own token."
+        Message = "Terminal {Terminal} is connected already, so a second connection was rejected. "
+            + "Give each machine its own token."
     )]
     private partial void LogRefused(string terminal);
 
@@ -142,20 +145,27 @@ internal sealed partial class TerminalConnections(
 
     [LoggerMessage(
         Level = LogLevel.Error,
-        Message = "Terminal {Terminal} could not be sent what waits for it; it connects again."
+        Message = "Sending to terminal {Terminal} failed. The connection was closed so that the terminal reconnects."
     )]
     private partial void LogNotSent(Exception failure, string terminal);
 
-    [LoggerMessage(Level = LogLevel.Warning, Message = "Terminal {Terminal} could not be reached for its connection.")]
+    [LoggerMessage(
+        Level = LogLevel.Warning,
+        Message = "Could not renew or close the connection of terminal {Terminal}."
+    )]
     private partial void LogNotReached(Exception failure, string terminal);
 }
 
-/// <summary>A terminal's connection to this process as its grain sees it. What the terminal is to be sent waits here, each thing once.</summary>
+/// <summary>
+/// One connection of a terminal to this API process. It observes the terminal's grain, deduplicates the pushed items
+/// and sends them in order.
+/// </summary>
 internal abstract class TerminalLine(string terminal, ITerminalGrain grain, TerminalAbilities abilities) : IPushObserver
 {
-    /// <summary>So many things at most are remembered to have come.</summary>
+    /// <summary>The number of recent items remembered for deduplication.</summary>
     private const int MaxKnown = 1_000;
 
+    // The states of the send loop. Woken means that new work has arrived since the loop last checked.
     private const int Idle = 0;
     private const int Sending = 1;
     private const int Woken = 2;
@@ -174,28 +184,32 @@ internal abstract class TerminalLine(string terminal, ITerminalGrain grain, Term
 
     public Guid Id { get; } = Guid.NewGuid();
 
-    /// <summary>The reference by which the grain calls this object.</summary>
+    /// <summary>The observer reference through which the grain calls this object.</summary>
     public IPushObserver? Reference { get; set; }
 
-    /// <summary>What the terminal's program said that it can do.</summary>
+    /// <summary>The capabilities that the terminal has announced.</summary>
     public TerminalAbilities Abilities { get; private set; } = abilities;
 
-    /// <summary>Why nothing could be sent any more; null while all is well.</summary>
+    /// <summary>The exception that stopped the send loop, or null.</summary>
     public Exception? Failure { get; private set; }
 
-    /// <summary>How long nothing came from the terminal; zero where the library watches that.</summary>
+    /// <summary>
+    /// The time since the terminal last sent data. Always zero for SignalR, which has its own timeout.
+    /// </summary>
     public virtual TimeSpan Silence => TimeSpan.Zero;
 
     public abstract CancellationToken Ended { get; }
 
-    /// <summary>The connection is to end; the terminal comes again by itself.</summary>
+    /// <summary>Closes the connection. The terminal reconnects automatically.</summary>
     public abstract void End();
 
-    /// <summary>Asks the terminal for a sign of life, without waiting for it.</summary>
+    /// <summary>Pings the terminal without waiting for a response.</summary>
     public virtual Task PingAsync() => Task.CompletedTask;
 
-    /// <summary>The terminal says what it can do.</summary>
-    /// <returns>The jobs that it was sent before without an id. Commands are reported as sent by whoever sends them.</returns>
+    /// <summary>Records the capabilities from the terminal's hello message.</summary>
+    /// <returns>
+    /// The jobs already sent without an id. Commands are excluded, because the send loop reports them.
+    /// </returns>
     public ImmutableArray<Guid> Greet(TerminalAbilities abilities)
     {
         lock (_lock)
@@ -225,44 +239,49 @@ internal abstract class TerminalLine(string terminal, ITerminalGrain grain, Term
         return Task.CompletedTask;
     }
 
-    /// <summary>Sends what there is of these.</summary>
-    /// <param name="token">A new code to show.</param>
-    /// <param name="withId">Whether the terminal acknowledges that by its id.</param>
-    /// <param name="cancelled">A job that it was sent, and that is not to be printed any more.</param>
+    /// <summary>Sends each argument that is not null to the terminal.</summary>
+    /// <param name="token">A new QR token to show.</param>
+    /// <param name="withId">Whether to include the item's id, so that the terminal can acknowledge it.</param>
+    /// <param name="cancelled">The id of an already sent job that must no longer be printed.</param>
     protected abstract Task SendAsync(QrToken? token, TerminalItem? item, bool withId, Guid? cancelled);
 
-    /// <summary>Asks the terminal for a sign of life and waits for it.</summary>
+    /// <summary>Pings the terminal and waits for a response.</summary>
     protected abstract Task AskAsync();
 
     private void Keep(Push push)
     {
         lock (_lock)
         {
-            // pushes may overtake each other
-            if (
-                ((push as TokenPush)?.Token ?? (push as ItemsPush)?.Token) is { } token
-                && token.ShownUntil >= _shownUntil
-            )
+            var token = (push as TokenPush)?.Token ?? (push as ItemsPush)?.Token;
+            // Pushes can arrive out of order, so ignore a token that is older than the current one.
+            if (token is not null && token.ShownUntil >= _shownUntil)
             {
-                (_token, _shownUntil) = (token, token.ShownUntil);
+                _token = token;
+                _shownUntil = token.ShownUntil;
             }
 
             switch (push)
             {
                 case ItemsPush { Items: var items }:
-                    // what came before comes again until the terminal has taken it
+                    // The grain pushes an item repeatedly until the terminal has taken it, so deduplicate.
                     var added = items.ExceptBy(_known.Select(known => known.Id), item => item.Id).ToList();
                     _waiting.AddRange(added);
                     _known = [.. _known.Concat(added).TakeLast(MaxKnown)];
                     break;
-                case CancelledPush { Item: var job } when _waiting.RemoveAll(item => item.Id == job) == 0:
-                    _cancelled.Enqueue(job);
+                case CancelledPush { Item: var job }:
+                    var wasUnsent = _waiting.RemoveAll(item => item.Id == job) > 0;
+                    if (!wasUnsent)
+                    {
+                        _cancelled.Enqueue(job);
+                    }
+
                     break;
             }
         }
     }
 
-    /// <summary>Something waits. Nobody waits for it: a terminal is idle for days, and a sender at rest would cost each of them a kilobyte.</summary>
+    /// <summary>Starts the send loop unless it is already running.</summary>
+    /// <remarks>The loop runs on demand: terminals idle for days, and a waiting loop would cost 1 KB each.</remarks>
     private void Wake()
     {
         if (Interlocked.Exchange(ref _sending, Woken) is Idle)
@@ -271,7 +290,7 @@ internal abstract class TerminalLine(string terminal, ITerminalGrain grain, Term
         }
     }
 
-    /// <summary>Sends what waits, each in its turn.</summary>
+    /// <summary>Sends the pending messages in order, until none is left.</summary>
     private async Task SendAllAsync()
     {
         try
@@ -287,7 +306,7 @@ internal abstract class TerminalLine(string terminal, ITerminalGrain grain, Term
         }
         catch (Exception failure)
         {
-            // logged when the connection is closed; it sends nothing more
+            // The exception is logged when the connection closes. The loop never restarts.
             Failure = failure;
             End();
         }
@@ -297,15 +316,20 @@ internal abstract class TerminalLine(string terminal, ITerminalGrain grain, Term
     {
         lock (_lock)
         {
-            // what is to be done cannot be sent without a code to show
+            // Every message includes a QR token, so nothing is sent until the first token has arrived.
             if (_shownUntil == default || (_token is null && _waiting.Count == 0 && _cancelled.Count == 0))
             {
                 return null;
             }
 
-            var (token, item) = (_token, _waiting.FirstOrDefault());
+            var token = _token;
             _token = null;
-            _waiting.RemoveRange(0, item is null ? 0 : 1);
+            var item = _waiting.FirstOrDefault();
+            if (item is not null)
+            {
+                _waiting.RemoveAt(0);
+            }
+
             return (token, item, Abilities.Acknowledges, _cancelled.TryDequeue(out var job) ? job : null);
         }
     }
@@ -319,7 +343,7 @@ internal abstract class TerminalLine(string terminal, ITerminalGrain grain, Term
         }
         catch (Exception failure) when (failure is HubException || TerminalConnections.IsEnd(failure))
         {
-            // it did not answer, and the other connection has its place
+            // The terminal did not respond, so the grain replaces this connection with the new one.
         }
     }
 }

@@ -3,7 +3,7 @@ using System.Security.Claims;
 
 namespace Actors.Api.Printing;
 
-/// <summary>Terminals, for the staff, and commands to them.</summary>
+/// <summary>The routes with which staff manage terminals and send commands to them.</summary>
 internal static class TerminalEndpoints
 {
     private const int MaxBodyBytes = 16 << 10;
@@ -14,25 +14,25 @@ internal static class TerminalEndpoints
         terminals
             .MapPost("", CreateAsync)
             .WithName("createTerminal")
-            .WithSummary("Makes a terminal's token; its secret is in this answer and nowhere else.")
+            .WithSummary("Creates a terminal. Its token is returned only in this response.")
             .Produces<CreatedTerminal>(StatusCodes.Status201Created)
             .ProducesValidationProblem();
         terminals
             .MapGet("", ListAsync)
             .WithName("listTerminals")
-            .WithSummary("The terminals, whether they are there, and their jobs of late.")
+            .WithSummary("Lists the terminals with their connection status and recent jobs.")
             .Produces<TerminalList>();
         terminals
             .MapGet("{id}", (string id, Caller caller, PrintService print, HttpContext http) =>
                 print.GetTerminalAsync(caller, id, http.RequestAborted)
             )
             .WithName("getTerminal")
-            .WithSummary("A terminal and its latest jobs.")
+            .WithSummary("Returns a terminal and its recent jobs.")
             .ProducesProblem(StatusCodes.Status404NotFound);
         terminals
             .MapDelete("{id}/jobs/{jobId}", CancelJobAsync)
             .WithName("cancelTerminalJob")
-            .WithSummary("Cancels a job even if the terminal has it; its sheets are not counted.")
+            .WithSummary("Cancels a job, even if the terminal has received it. Its sheets are not charged.")
             .Produces(StatusCodes.Status204NoContent)
             .ProducesProblem(StatusCodes.Status404NotFound);
         terminals
@@ -51,18 +51,18 @@ internal static class TerminalEndpoints
         terminals
             .MapPost("{id}/commands", CommandAsync)
             .WithName("commandTerminal")
-            .WithSummary("Has a terminal look for a new version of itself, or start again.")
+            .WithSummary("Queues a command for a terminal: check for updates, or reboot.")
             .Produces(StatusCodes.Status202Accepted)
             .ProducesProblem(StatusCodes.Status404NotFound)
             .ProducesProblem(StatusCodes.Status503ServiceUnavailable)
             .ProducesValidationProblem();
     }
 
-    /// <summary>Commands as print-api has them: by the terminal's token.</summary>
+    /// <summary>Maps print-api's command routes, which identify a terminal by its token.</summary>
     public static void MapAdmin(this IEndpointRouteBuilder print)
     {
-        Map("update", TerminalCommand.Update, "Has a terminal look for a new version of itself.");
-        Map("reboot", TerminalCommand.Reboot, "Has a terminal start again.");
+        Map("update", TerminalCommand.Update, "Tells a terminal to check for software updates.");
+        Map("reboot", TerminalCommand.Reboot, "Tells a terminal to reboot.");
 
         void Map(string route, TerminalCommand command, string summary) =>
             print
@@ -165,28 +165,34 @@ internal static class TerminalEndpoints
     );
 }
 
-/// <summary>Which tokens are terminals, and what these are called, without reading all tokens for each who asks.</summary>
+/// <summary>Identifies terminal tokens, and caches terminal names to avoid listing all tokens per request.</summary>
 internal sealed class TerminalNames(TokenService tokens, TimeProvider time)
 {
     private static readonly TimeSpan Fresh = TimeSpan.FromSeconds(30);
 
     private volatile Tuple<FrozenDictionary<string, string>, DateTimeOffset>? _known;
 
-    /// <summary>Whether a token is a terminal's: an admin may do what a terminal does, and is none.</summary>
+    /// <summary>Returns whether the scopes are a terminal's. An admin token never counts as a terminal.</summary>
     public static bool IsTerminal(ImmutableArray<string> scopes) =>
         scopes.Contains(Scopes.PrintQrTaskGet) && !scopes.Contains(Scopes.Admin);
 
-    /// <summary>The id of the terminal that calls; null when it is none.</summary>
+    /// <summary>Returns the id of the calling terminal, or null if the caller is not a terminal.</summary>
     public static string? IdOf(ClaimsPrincipal user) =>
         Caller.HasScope(user, Scopes.PrintQrTaskGet) && !Caller.HasScope(user, Scopes.Admin) ? Caller.IdOf(user) : null;
 
-    /// <summary>The name of a terminal; null when it is none any more.</summary>
-    public async ValueTask<string?> FindAsync(string terminal, CancellationToken cancellationToken) =>
-        _known is var (names, until) && until > time.GetUtcNow() && names.TryGetValue(terminal, out var name)
-            ? name
-            : (await AllAsync(cancellationToken)).GetValueOrDefault(terminal);
+    /// <summary>Returns the name of a terminal, or null if the terminal no longer exists.</summary>
+    public async ValueTask<string?> FindAsync(string terminal, CancellationToken cancellationToken)
+    {
+        if (_known is var (names, until) && until > time.GetUtcNow() && names.TryGetValue(terminal, out var name))
+        {
+            return name;
+        }
 
-    /// <summary>The names by id, as they are now.</summary>
+        var currentNames = await AllAsync(cancellationToken);
+        return currentNames.GetValueOrDefault(terminal);
+    }
+
+    /// <summary>Loads the current names by terminal id, and refreshes the cache.</summary>
     public async ValueTask<FrozenDictionary<string, string>> AllAsync(CancellationToken cancellationToken)
     {
         var names = (await tokens.ListAsync(cancellationToken))
@@ -197,24 +203,24 @@ internal sealed class TerminalNames(TokenService tokens, TimeProvider time)
     }
 }
 
-/// <summary>The name of a terminal to make or rename.</summary>
+/// <summary>A request to create or rename a terminal.</summary>
 public sealed record NewTerminal(
     [property: Required, StringLength(TokenService.MaxNameLength, MinimumLength = 1)] string Name
 );
 
-/// <summary>A terminal that was just made; its secret is shown this once.</summary>
-/// <param name="Token">What it comes with.</param>
+/// <summary>A newly created terminal.</summary>
+/// <param name="Token">The secret with which the terminal authenticates. It is returned only once.</param>
 public sealed record CreatedTerminal(string Id, string Token, string Name);
 
-/// <summary>The terminals.</summary>
-/// <param name="Terminals">The oldest first.</param>
+/// <summary>The list of terminals.</summary>
+/// <param name="Terminals">The terminals, oldest first.</param>
 public sealed record TerminalList(ImmutableArray<TerminalBody> Terminals);
 
-/// <summary>A terminal.</summary>
-/// <param name="SeenAt">When it was there last, or null.</param>
-/// <param name="Waiting">Jobs and commands that it has not taken.</param>
-/// <param name="Jobs">The newest first; a few.</param>
-/// <param name="Printer">Null while the terminal has reported nothing.</param>
+/// <summary>A terminal and its current status.</summary>
+/// <param name="SeenAt">The time at which the terminal was last connected, or null if it has never connected.</param>
+/// <param name="Waiting">The number of jobs and commands that the terminal has not yet received.</param>
+/// <param name="Jobs">The unfinished jobs, followed by the most recently finished ones.</param>
+/// <param name="Printer">The last reported printer status, or null if the terminal has not reported one.</param>
 public sealed record TerminalBody(
     string Id,
     string Name,
@@ -225,10 +231,10 @@ public sealed record TerminalBody(
     PrinterStatus? Printer
 );
 
-/// <summary>A job of a terminal.</summary>
-/// <param name="Sheet">At which sheet, when the terminal says so.</param>
-/// <param name="Reason">Why it stands or failed, when the terminal says so.</param>
-/// <param name="IsOpen">Whether it has not ended, and can be cancelled.</param>
+/// <summary>A print job on a terminal.</summary>
+/// <param name="Sheet">The current sheet number, if the terminal reported it.</param>
+/// <param name="Reason">Why the job stopped or failed, if the terminal reported a reason.</param>
+/// <param name="IsOpen">Whether the job is unfinished and can be cancelled.</param>
 public sealed record JobBody(
     Guid Id,
     int Files,
@@ -254,5 +260,5 @@ public sealed record JobBody(
 }
 
 /// <summary>A command to a terminal.</summary>
-/// <param name="Command">update or reboot.</param>
+/// <param name="Command">Either update or reboot.</param>
 public sealed record NewCommand([property: Required] TerminalCommand Command);

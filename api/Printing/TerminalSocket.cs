@@ -3,7 +3,9 @@ using System.Net.WebSockets;
 
 namespace Actors.Api.Printing;
 
-/// <summary>A terminal that comes by print-api's websocket: JSON texts, one message a frame (protocols/print.md).</summary>
+/// <summary>
+/// A terminal session over print-api's WebSocket, with one JSON message per frame (protocols/print.md).
+/// </summary>
 internal sealed class TerminalSocket : TerminalLine, IDisposable
 {
     private static readonly TimeSpan SendTime = TimeSpan.FromSeconds(30);
@@ -25,8 +27,10 @@ internal sealed class TerminalSocket : TerminalLine, IDisposable
     )
         : base(terminal, grain, TerminalAbilities.None)
     {
-        (_stream, _prefix, _time) = (stream, prefix, time);
-        // no pings of the library's own: it ends a connection that is busy printing and reads nothing
+        _stream = stream;
+        _prefix = prefix;
+        _time = time;
+        // Disable the built-in keep-alive. It would close the connection of a terminal that is busy printing.
         _socket = WebSocket.CreateFromStream(
             stream,
             new WebSocketCreationOptions { IsServer = true, KeepAliveInterval = TimeSpan.Zero }
@@ -45,7 +49,7 @@ internal sealed class TerminalSocket : TerminalLine, IDisposable
         }
         catch (ObjectDisposedException)
         {
-            // it has ended
+            // The connection has already been closed.
         }
     }
 
@@ -58,14 +62,14 @@ internal sealed class TerminalSocket : TerminalLine, IDisposable
         _end.Dispose();
     }
 
-    /// <summary>Refuses the connection: print-api's terminal ends itself for good when it reads this.</summary>
+    /// <summary>Sends an error and closes the connection. A print-api terminal then exits without retrying.</summary>
     public async Task RefuseAsync(string error)
     {
         await SendAsync(new { Error = error });
         await CloseAsync();
     }
 
-    /// <summary>Says good-bye, for a moment at most.</summary>
+    /// <summary>Sends a close frame, with a short timeout.</summary>
     public async Task CloseAsync()
     {
         try
@@ -75,16 +79,16 @@ internal sealed class TerminalSocket : TerminalLine, IDisposable
         }
         catch (Exception gone) when (TerminalConnections.IsEnd(gone))
         {
-            // it went first
+            // The terminal has already disconnected.
         }
     }
 
-    /// <summary>Takes what the terminal says until it goes, or says what cannot be read.</summary>
+    /// <summary>Handles messages until the terminal disconnects or sends a binary or oversized message.</summary>
     public async Task ReceiveAsync(Func<TerminalMessage, Task> take)
     {
         while (true)
         {
-            // an idle terminal costs no buffer
+            // Wait with a zero-byte read, so that an idle terminal holds no buffer.
             await _socket.ReceiveAsync(Memory<byte>.Empty, _end.Token);
             if (_socket.State is not WebSocketState.Open)
             {
@@ -124,12 +128,12 @@ internal sealed class TerminalSocket : TerminalLine, IDisposable
         }
     }
 
-    /// <summary>Every message but a refusal has the code that the terminal shows.</summary>
+    /// <summary>Sends one frame. Every frame except an error includes the current QR token.</summary>
     protected override async Task SendAsync(QrToken? token, TerminalItem? item, bool withId, Guid? cancelled)
     {
         if (token is null && item is null)
         {
-            // a job that was taken back is not to be printed: it will not get it acknowledged
+            // This protocol has no cancellation message. The grain rejects the ack of a cancelled job instead.
             return;
         }
 
@@ -140,7 +144,7 @@ internal sealed class TerminalSocket : TerminalLine, IDisposable
             frame["id"] = item.Id.ToString("N");
         }
 
-        // it says nothing to a command without an id: it must be there when it is sent
+        // A command without an id is never acknowledged, so check that the terminal is alive before sending it.
         var isPlainCommand = item is { Command: not null } && !withId;
         if (item is { Command: { } command })
         {
@@ -173,10 +177,13 @@ internal sealed class TerminalSocket : TerminalLine, IDisposable
     }
 }
 
-/// <summary>What a terminal that can do more than print-api's says (protocols/print.md): one of a hello, an ack and a report.</summary>
-/// <param name="Id">The job of which it tells.</param>
-/// <param name="State">What that does: <c>printing</c>, <c>stopped</c>, <c>done</c> or <c>failed</c>.</param>
-/// <param name="Reason">Why it stands or failed; not kept when it is longer than 100 characters.</param>
+/// <summary>
+/// A message from a terminal that supports the extended protocol (protocols/print.md): a hello, an acknowledgement or
+/// a progress report.
+/// </summary>
+/// <param name="Id">The id of the job that a progress report is about.</param>
+/// <param name="State">The job's state: <c>printing</c>, <c>stopped</c>, <c>done</c> or <c>failed</c>.</param>
+/// <param name="Reason">Why the job stopped or failed. Ignored if longer than 100 characters.</param>
 internal sealed record TerminalMessage(
     TerminalHello? Hello = null,
     string? Ack = null,
@@ -198,17 +205,25 @@ internal sealed record TerminalMessage(
 
     public Guid? Reported => Progress is null ? null : IdOf(Id);
 
-    public PrintProgress? Progress =>
-        StateOf(State) is { } state
-            ? new PrintProgress(
+    public PrintProgress? Progress
+    {
+        get
+        {
+            if (StateOf(State) is not { } state)
+            {
+                return null;
+            }
+
+            return new PrintProgress(
                 state,
                 Sheet is >= 0 ? Sheet : null,
                 Of is >= 0 ? Of : null,
                 Reason is { Length: <= MaxReason } ? Reason : null
-            )
-            : null;
+            );
+        }
+    }
 
-    /// <summary>Null for what is no message.</summary>
+    /// <summary>Parses a message, or returns null if it is malformed.</summary>
     public static TerminalMessage? Parse(ReadOnlySpan<byte> text)
     {
         try
@@ -234,18 +249,18 @@ internal sealed record TerminalMessage(
         };
 }
 
-/// <summary>What a terminal's program can do.</summary>
-/// <param name="Ack">It says that it has a job before it prints it.</param>
-/// <param name="Progress">It says how a print goes on.</param>
+/// <summary>The capabilities that a terminal announces.</summary>
+/// <param name="Ack">Whether the terminal acknowledges each job before printing it.</param>
+/// <param name="Progress">Whether the terminal reports the progress of its jobs.</param>
 internal sealed record TerminalHello(bool Ack = false, bool Progress = false);
 
 /// <summary>
-/// A websocket's transport that tells when the other end was heard, and can ask it. The library answers and swallows
-/// pings by itself; whether a terminal lives is known from the bytes that come after one was sent (RFC 6455, 5.5.2).
+/// A WebSocket transport stream that records when data last arrived and can send pings. <see cref="WebSocket"/> does
+/// not expose ping and pong frames, so any data received after a ping counts as the response (RFC 6455, 5.5.2).
 /// </summary>
 internal sealed class LastSeenStream(Stream inner, TimeProvider time) : ReadStream
 {
-    // an unmasked ping without content, as servers send it
+    // An empty ping frame. Frames from the server side are not masked.
     private static readonly byte[] s_ping = [0x89, 0x00];
 
     private readonly SemaphoreSlim _writing = new(1);
@@ -262,7 +277,9 @@ internal sealed class LastSeenStream(Stream inner, TimeProvider time) : ReadStre
         await FlushAsync(cancellationToken);
     }
 
-    /// <summary>Asks, and ends when the other end has answered. What was sent before has reached it then.</summary>
+    /// <summary>
+    /// Sends a ping and waits for a response, which shows that earlier data has reached the terminal.
+    /// </summary>
     public async Task AnswersAsync(CancellationToken cancellationToken)
     {
         var received = Volatile.Read(ref _received).Task;
@@ -282,7 +299,7 @@ internal sealed class LastSeenStream(Stream inner, TimeProvider time) : ReadStre
         return count;
     }
 
-    /// <summary>One frame at a time: the library writes each at once.</summary>
+    /// <summary>Serializes writes. WebSocket writes each frame in one call, so a ping cannot split a frame.</summary>
     public override async ValueTask WriteAsync(
         ReadOnlyMemory<byte> buffer,
         CancellationToken cancellationToken = default

@@ -3,8 +3,8 @@ using Microsoft.AspNetCore.Http.Features;
 namespace Actors.Api.Printing;
 
 /// <summary>
-/// Takes the websockets of print-api's terminals (RFC 6455, section 4.2) ahead of the pipeline: each would keep
-/// what it passed for as long as it lasts, which is days.
+/// Accepts the WebSockets of print-api terminals (RFC 6455, section 4.2) at the start of the pipeline. A connection
+/// lasts for days, and would otherwise keep the state of every middleware that it passed through in memory.
 /// </summary>
 internal sealed partial class TerminalSockets(
     RequestDelegate next,
@@ -24,15 +24,22 @@ internal sealed partial class TerminalSockets(
 
     private readonly string[] _routes = ["/qr", options.Value.Prefix + "/qr"];
 
-    public Task InvokeAsync(HttpContext http) =>
-        HttpMethods.IsGet(http.Request.Method)
-        && _routes.Contains(http.Request.Path.Value?.TrimEnd('/'), StringComparer.OrdinalIgnoreCase)
-        && Accept(http.Request.Headers) is { } accept
-        && http.Features.Get<IHttpUpgradeFeature>() is { IsUpgradableRequest: true } upgrade
-            ? TakeAsync(http, upgrade, accept)
-            : next(http);
+    public Task InvokeAsync(HttpContext http)
+    {
+        if (
+            HttpMethods.IsGet(http.Request.Method)
+            && _routes.Contains(http.Request.Path.Value?.TrimEnd('/'), StringComparer.OrdinalIgnoreCase)
+            && Accept(http.Request.Headers) is { } accept
+            && http.Features.Get<IHttpUpgradeFeature>() is { IsUpgradableRequest: true } upgrade
+        )
+        {
+            return TakeAsync(http, upgrade, accept);
+        }
 
-    /// <summary>Whoever comes to the route itself has asked for no websocket, or for none of this version.</summary>
+        return next(http);
+    }
+
+    /// <summary>Rejects a request that reached the endpoint, and so was not a valid WebSocket handshake.</summary>
     public static IResult Refuse(HttpContext http)
     {
         http.Response.Headers.Upgrade = "websocket";
@@ -65,22 +72,29 @@ internal sealed partial class TerminalSockets(
         http.Response.Headers.SecWebSocketAccept = accept;
         await using var stream = new LastSeenStream(await upgrade.UpgradeAsync(), time);
         var prefix = codes.PrefixOf(http.Request);
-        // read, and of no more use
+        // Release the request headers, which would otherwise stay in memory for the life of the connection.
         http.Request.Headers.Clear();
         var terminal = caller?.Id ?? "";
         using var socket = new TerminalSocket(terminal, grains.GetTerminalGrain(terminal), stream, prefix, time);
-        await (
-            caller is null ? socket.RefuseAsync("Not authenticated")
-            : !caller.HasScope(Scopes.PrintQrTaskGet) ? socket.RefuseAsync("Unauthorized")
-            : RunAsync(socket, http.RequestAborted)
-        );
+        if (caller is null)
+        {
+            await socket.RefuseAsync("Not authenticated");
+        }
+        else if (!caller.HasScope(Scopes.PrintQrTaskGet))
+        {
+            await socket.RefuseAsync("Unauthorized");
+        }
+        else
+        {
+            await RunAsync(socket, http.RequestAborted);
+        }
     }
 
-    /// <summary>Keeps a terminal's connection until it ends.</summary>
+    /// <summary>Serves a terminal's connection until it closes.</summary>
     private async Task RunAsync(TerminalSocket socket, CancellationToken aborted)
     {
         await using var gone = aborted.UnsafeRegister(static socket => ((TerminalSocket)socket!).End(), socket);
-        // read from the first moment on: whether it lives is seen by what it answers
+        // Start reading before registering, because liveness checks depend on received data.
         var receiving = socket.ReceiveAsync(message => HandleAsync(socket, message));
         var id = socket.Id.ToString();
         open.Add(id, new TokenCredential(socket.Terminal), socket.End);
@@ -98,7 +112,7 @@ internal sealed partial class TerminalSockets(
         }
         catch (Exception end) when (TerminalConnections.IsEnd(end))
         {
-            // the terminal comes again after a few seconds
+            // The terminal reconnects after a few seconds.
             LogEnded(socket.Failure ?? end, socket.Terminal);
         }
         finally
@@ -132,19 +146,24 @@ internal sealed partial class TerminalSockets(
         }
     }
 
+    /// <summary>Returns the Sec-WebSocket-Accept value, or null if the headers are not a valid handshake.</summary>
     private static string? Accept(IHeaderDictionary headers)
     {
         Span<byte> key = stackalloc byte[KeyBytes + 2];
-        return
-            headers.Upgrade.Any(value => value?.Contains("websocket", StringComparison.OrdinalIgnoreCase) == true)
-            && headers.SecWebSocketVersion == Version
-            && headers.SecWebSocketKey is [{ Length: 24 } text]
-            && Convert.TryFromBase64String(text, key, out var length)
-            && length == KeyBytes
-#pragma warning disable CA5350 // the handshake's own hash: it protects nothing
-            ? Convert.ToBase64String(SHA1.HashData(Encoding.ASCII.GetBytes(text + Magic)))
+        if (
+            !headers.Upgrade.Any(value => value?.Contains("websocket", StringComparison.OrdinalIgnoreCase) == true)
+            || headers.SecWebSocketVersion != Version
+            || headers.SecWebSocketKey is not [{ Length: 24 } text]
+            || !Convert.TryFromBase64String(text, key, out var length)
+            || length != KeyBytes
+        )
+        {
+            return null;
+        }
+
+#pragma warning disable CA5350 // RFC 6455 requires SHA-1 here. It is not used for security.
+        return Convert.ToBase64String(SHA1.HashData(Encoding.ASCII.GetBytes(text + Magic)));
 #pragma warning restore CA5350
-            : null;
     }
 
     [LoggerMessage(Level = LogLevel.Debug, Message = "The connection of terminal {Terminal} ended.")]

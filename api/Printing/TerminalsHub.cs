@@ -2,7 +2,7 @@ using Microsoft.AspNetCore.Http.Features;
 
 namespace Actors.Api.Printing;
 
-/// <summary>Kiosks' pages. It never holds truth: what was not acknowledged comes again with the next connection.</summary>
+/// <summary>The SignalR hub for kiosk pages. It holds no state: unacknowledged jobs are resent on reconnect.</summary>
 internal sealed class TerminalsHub(
     TerminalConnections connections,
     IGrainFactory grains,
@@ -38,7 +38,7 @@ internal sealed class TerminalsHub(
         {
             if (!isOpen)
             {
-                // the library does not say that it is disconnected
+                // SignalR does not call OnDisconnectedAsync when OnConnectedAsync throws.
                 await connections.CloseAsync(page);
             }
         }
@@ -51,19 +51,20 @@ internal sealed class TerminalsHub(
 
     public override Task OnDisconnectedAsync(Exception? exception) => connections.CloseAsync(Page);
 
-    /// <summary>Before it prints: whether it is to. A job that was taken back, or that another connection has, is not.</summary>
+    /// <summary>Acknowledges a job before the kiosk prints it.</summary>
+    /// <returns>False if the job must not be printed, because it was cancelled or another connection has it.</returns>
     public Task<bool> Acknowledge(Guid id) => Page.Grain.AcknowledgeAsync(Page.Id, id);
 
-    /// <summary>How far it is: <c>{id,state,sheet,of,reason}</c>.</summary>
+    /// <summary>Reports the progress of a job: <c>{id,state,sheet,of,reason}</c>.</summary>
     public Task Progress(TerminalMessage report) =>
         report is { Reported: { } job, Progress: { } progress }
             ? Page.Grain.ReportAsync(Page.Id, job, progress)
             : throw HubProblems.Refuse(
                 Problem.Invalid,
-                "A report is {id,state,sheet,of,reason}; state is printing, stopped, done or failed."
+                "A report must be {id,state,sheet,of,reason}, where state is printing, stopped, done or failed."
             );
 
-    /// <summary>Prints a file here, by its pin: <c>{id,files,sheets}</c>; the job itself comes as any other.</summary>
+    /// <summary>Queues a file on this kiosk by PIN. The job is then delivered like any other.</summary>
     public async Task<PrintedJob> Print(string pin)
     {
         var answer = await limiter.JudgeAsync(
@@ -77,7 +78,7 @@ internal sealed class TerminalsHub(
         {
             throw HubProblems.Refuse(
                 Problem.TooManyAttempts,
-                $"Too many wrong pins here; try again in {Math.Ceiling(wait.TotalMinutes)} min."
+                $"Too many wrong PINs at this terminal. Try again in {Math.Ceiling(wait.TotalMinutes)} min."
             );
         }
 
@@ -85,7 +86,7 @@ internal sealed class TerminalsHub(
     }
 }
 
-/// <summary>A kiosk's page. It acknowledges, and the hub itself ends connections that are silent.</summary>
+/// <summary>A kiosk page's session over SignalR. It always acknowledges jobs, and SignalR detects timeouts.</summary>
 internal sealed class TerminalPage(
     string terminal,
     ITerminalGrain grain,
@@ -100,7 +101,7 @@ internal sealed class TerminalPage(
 
     public override void End() => page.Abort();
 
-    /// <summary>The messages of protocols/hubs.md.</summary>
+    /// <summary>Sends the hub messages defined in protocols/hubs.md.</summary>
     protected override async Task SendAsync(QrToken? token, TerminalItem? item, bool withId, Guid? cancelled)
     {
         if (token is not null)
@@ -143,7 +144,7 @@ internal sealed class TerminalPage(
         }
         catch (HubException) when (!limit.IsCancellationRequested)
         {
-            // "there is no such method": a page that answers so is there as well
+            // An error response, such as "no such method", also shows that the page is alive.
         }
     }
 

@@ -3,10 +3,12 @@ using Microsoft.Net.Http.Headers;
 
 namespace Actors.Api.Printing;
 
-/// <summary>Receives a file's content into the spool, never whole in memory, and hands it to <see cref="FileIntake"/>.</summary>
+/// <summary>
+/// Streams an upload to a spool file, without buffering it, and passes it to <see cref="FileIntake"/>.
+/// </summary>
 internal static class UploadEndpoint
 {
-    /// <summary>print-api's route: a PDF as a multipart body.</summary>
+    /// <summary>Handles print-api's upload route, which receives a PDF in a multipart body.</summary>
     public static Task<IResult> UploadAsync(
         HttpContext http,
         IGrainFactory grains,
@@ -18,7 +20,7 @@ internal static class UploadEndpoint
             (await UploadReader.ReceiveAsync(http, spool.Open, options.Value)).Problem
         );
 
-    /// <summary>The body is a file of any format that can be converted.</summary>
+    /// <summary>Handles an upload whose raw body is a file in any convertible format.</summary>
     public static Task<IResult> ConvertAsync(
         HttpContext http,
         IGrainFactory grains,
@@ -36,9 +38,12 @@ internal static class UploadEndpoint
                     options.Value.MaxSize,
                     http.RequestAborted
                 );
-                return length is null ? PrintProblems.SizeExceeded(options.Value).ToResult()
-                    : length == 0 ? PrintProblems.NothingReceived.ToResult()
-                    : null;
+                return length switch
+                {
+                    null => PrintProblems.SizeExceeded(options.Value).ToResult(),
+                    0 => PrintProblems.NothingReceived.ToResult(),
+                    _ => null,
+                };
             }
             catch (InvalidDataException)
             {
@@ -46,7 +51,7 @@ internal static class UploadEndpoint
             }
         });
 
-    /// <param name="receive">Writes the body to the spool; a problem when it is not taken.</param>
+    /// <param name="receive">Writes the body to the spool file. Returns an error response, or null on success.</param>
     private static async Task<IResult> AcceptAsync(
         HttpContext http,
         IGrainFactory grains,
@@ -70,12 +75,18 @@ internal static class UploadEndpoint
         await using var spool = intake.NewSpool(file.Id, file.Owner, address, new($"file {file.Id}", http.Abort));
         try
         {
-            return await receive(spool)
-                ?? await intake.AcceptAsync(file, spool, conversion, address, http.RequestAborted) switch
-                {
-                    { Refused: { } refused } => refused.ToResult(),
-                    var taken => conversion is null ? FileEndpoints.Answer(taken.File!) : Results.NoContent(),
-                };
+            if (await receive(spool) is { } error)
+            {
+                return error;
+            }
+
+            var result = await intake.AcceptAsync(file, spool, conversion, address, http.RequestAborted);
+            if (result.Refused is not null)
+            {
+                return result.Refused.ToResult();
+            }
+
+            return conversion is null ? FileEndpoints.Answer(result.File!) : Results.NoContent();
         }
         catch (ProblemException refused)
         {
@@ -84,15 +95,15 @@ internal static class UploadEndpoint
     }
 }
 
-/// <summary>Takes the field <c>file</c> out of a multipart body (RFC 7578) and writes it to a stream as it comes.</summary>
+/// <summary>Copies the <c>file</c> field of a multipart body (RFC 7578) to a stream as it arrives.</summary>
 internal static class UploadReader
 {
     private const int MaxBoundary = 70;
     private const int MaxSections = 16;
     private const int BufferBytes = 64 << 10;
 
-    /// <summary>How long it is, or why it is not taken.</summary>
-    /// <param name="open">Opens what the file is written to; called once, when there is one.</param>
+    /// <summary>Receives the file and returns either its length or an error response.</summary>
+    /// <param name="open">Opens the destination stream. Called once, and only if the body contains a file.</param>
     public static async Task<(long Length, IResult? Problem)> ReceiveAsync(
         HttpContext http,
         Func<Stream> open,
@@ -131,16 +142,18 @@ internal static class UploadReader
 
         var reader = new MultipartReader(boundary.Value!, http.Request.Body)
         {
-            // the file's own limit is told before this one, which is for the parts that nobody reads
+            // This limit is for the skipped sections. It is higher, so that an oversized file gets its own error.
             BodyLengthLimit = options.MaxSize + (2 * BufferBytes),
         };
         long? received = null;
-        for (
-            var count = 0;
-            await FromClientAsync(() => reader.ReadNextSectionAsync(http.RequestAborted)) is { } section;
-            count++
-        )
+        for (var count = 0; ; count++)
         {
+            var section = await FromClientAsync(() => reader.ReadNextSectionAsync(http.RequestAborted));
+            if (section is null)
+            {
+                break;
+            }
+
             if (count == MaxSections)
             {
                 throw new InvalidDataException();
@@ -180,8 +193,8 @@ internal static class UploadReader
         MediaTypeHeaderValue.TryParse(contentType, out var type)
         && options.ContentTypes.Any(allowed => type.MediaType.Equals(allowed, StringComparison.OrdinalIgnoreCase));
 
-    /// <summary>How many bytes there were; null for too many.</summary>
-    /// <exception cref="InvalidDataException">The body is broken.</exception>
+    /// <summary>Copies a body and returns its length in bytes, or null if it exceeds <paramref name="max"/>.</summary>
+    /// <exception cref="InvalidDataException">The body is malformed or incomplete.</exception>
     public static async Task<long?> CopyAsync(
         Stream body,
         Func<Stream> open,
@@ -192,12 +205,16 @@ internal static class UploadReader
         await using var spool = open();
         var buffer = new byte[BufferBytes];
         var length = 0L;
-        while (
-            await FromClientAsync(() => body.ReadAtLeastAsync(buffer, buffer.Length, false, cancellationToken).AsTask())
-                is > 0
-                    and var count
-        )
+        while (true)
         {
+            var count = await FromClientAsync(() =>
+                body.ReadAtLeastAsync(buffer, buffer.Length, throwOnEndOfStream: false, cancellationToken).AsTask()
+            );
+            if (count == 0)
+            {
+                break;
+            }
+
             length += count;
             if (length > max)
             {
@@ -210,8 +227,8 @@ internal static class UploadReader
         return length;
     }
 
-    /// <summary>A connection that the client ends is a body that is broken; a disk that fails is an outage.</summary>
-    /// <exception cref="InvalidDataException">The body is broken.</exception>
+    /// <summary>Reports a failed read as invalid data, because any other IOException is treated as an outage.</summary>
+    /// <exception cref="InvalidDataException">The body is malformed or incomplete.</exception>
     private static async Task<T> FromClientAsync<T>(Func<Task<T>> read)
     {
         try
@@ -220,7 +237,7 @@ internal static class UploadReader
         }
         catch (IOException broken) when (broken is not BadHttpRequestException)
         {
-            throw new InvalidDataException("The multipart body is broken.", broken);
+            throw new InvalidDataException("The request body is malformed or incomplete.", broken);
         }
     }
 }

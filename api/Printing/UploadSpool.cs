@@ -11,7 +11,9 @@ internal sealed class UploadSpool(
     /// <summary>Longer than receiving and converting may take. After a crash, an upload counts for this long.</summary>
     private static readonly TimeSpan s_lifetime = TimeSpan.FromMinutes(30);
 
-    /// <summary>One network address gets a quarter, because a few compressed bytes can fill a file.</summary>
+    /// <summary>
+    /// One network address may use a quarter of the budget, because a small gzip body can fill a file.
+    /// </summary>
     private readonly SharedBudget _budget = new(options.Value.SpoolBytes, options.Value.SpoolBytes / 4);
 
     /// <summary>Creates the file for one upload. It reserves nothing until it is written to.</summary>

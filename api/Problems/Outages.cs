@@ -2,16 +2,16 @@ using Microsoft.AspNetCore.Diagnostics;
 
 namespace Actors.Api.Problems;
 
-/// <summary>Failures of storage or grains, not of the request: they are told as 503 wherever they end up.</summary>
+/// <summary>Recognizes transient storage and grain failures, which are reported as 503.</summary>
 internal static class Outages
 {
-    /// <summary>What says nothing of the request: it may be sent again.</summary>
-    public static bool Include(Exception failure) =>
-        failure is (IOException and not BadHttpRequestException) or TimeoutException or OrleansException;
+    /// <summary>Returns true if the exception is not caused by the request, so the client can retry.</summary>
+    public static bool Include(Exception exception) =>
+        exception is (IOException and not BadHttpRequestException) or TimeoutException or OrleansException;
 }
 
-/// <summary>Logs outages, which are expected and answered with 503.</summary>
-internal sealed partial class OutageLog(ILogger<OutageLog> log) : IExceptionHandler
+/// <summary>Logs outages as warnings, because they are expected and result in a 503 response.</summary>
+internal sealed partial class OutageLog(ILogger<OutageLog> logger) : IExceptionHandler
 {
     public ValueTask<bool> TryHandleAsync(
         HttpContext httpContext,
@@ -28,5 +28,5 @@ internal sealed partial class OutageLog(ILogger<OutageLog> log) : IExceptionHand
     }
 
     [LoggerMessage(Level = LogLevel.Warning, Message = "{Endpoint} could not be served.")]
-    private partial void LogOutage(Exception failure, string? endpoint);
+    private partial void LogOutage(Exception exception, string? endpoint);
 }

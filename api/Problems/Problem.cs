@@ -2,11 +2,11 @@ using Microsoft.AspNetCore.Mvc;
 
 namespace Actors.Api.Problems;
 
-/// <summary>A kind of problem by which outcomes become answers (RFC 9457); those that all routes share are its static members.</summary>
-/// <param name="Code">What programs compare; stable.</param>
-/// <param name="Title">What people read.</param>
-/// <param name="French">The title in the French console, for problems that staff meet there.</param>
-/// <param name="Russian">The same for the pages of printing.</param>
+/// <summary>An RFC 9457 problem type. The static members are the types that all routes share.</summary>
+/// <param name="Code">The stable, machine-readable error code.</param>
+/// <param name="Title">The human-readable summary.</param>
+/// <param name="French">The French title, for problems that appear in the console.</param>
+/// <param name="Russian">The Russian title, for problems that appear on the printing pages.</param>
 internal sealed record Problem(string Code, int Status, string Title, string? French = null, string? Russian = null)
 {
     public static readonly Problem Malformed = new("malformed", 400, "The request could not be read.");
@@ -14,34 +14,34 @@ internal sealed record Problem(string Code, int Status, string Title, string? Fr
     public static readonly Problem Unauthenticated = new("unauthenticated", 401, "A valid token is needed.");
     public static readonly Problem MissingScope = new("missing_scope", 403, "The token lacks a scope.");
     public static readonly Problem Forbidden = new("forbidden", 403, "This is not allowed.");
-    public static readonly Problem NotFound = new("not_found", 404, "There is nothing here.");
+    public static readonly Problem NotFound = new("not_found", 404, "The resource was not found.");
     public static readonly Problem MethodNotAllowed = new(
         "method_not_allowed",
         405,
-        "This address does not know the method."
+        "The resource does not support this HTTP method."
     );
-    public static readonly Problem NotAcceptable = new("not_acceptable", 406, "No representation of this kind exists.");
+    public static readonly Problem NotAcceptable = new("not_acceptable", 406, "No accepted media type is available.");
     public static readonly Problem RequestTimeout = new(
         "request_timeout",
         408,
-        "The request's body did not end in time."
+        "The request body was not received in time."
     );
-    public static readonly Problem Conflict = new("conflict", 409, "The state has changed meanwhile.");
-    public static readonly Problem Stale = new("stale", 412, "The version is not the current one.");
+    public static readonly Problem Conflict = new("conflict", 409, "The request conflicts with the current state.");
+    public static readonly Problem Stale = new("stale", 412, "The version is out of date.");
     public static readonly Problem TooLarge = new("too_large", 413, "The request is too large.");
-    public static readonly Problem UnsupportedType = new("unsupported_type", 415, "The body's type is not supported.");
-    public static readonly Problem TooManyAttempts = new("too_many_misses", 429, "Too many wrong guesses from here.");
+    public static readonly Problem UnsupportedType = new("unsupported_type", 415, "The content type is not supported.");
+    public static readonly Problem TooManyAttempts = new("too_many_misses", 429, "Too many failed attempts.");
     public static readonly Problem HeadersTooLarge = new(
         "headers_too_large",
         431,
-        "The request's headers are too large."
+        "The request headers are too large."
     );
     public static readonly Problem Internal = new(
         "internal",
         500,
-        "Something went wrong here; the trace id helps to find it."
+        "An internal error occurred. Use the trace id to find it in the logs."
     );
-    public static readonly Problem Unavailable = new("unavailable", 503, "The service cannot answer now; try again.");
+    public static readonly Problem Unavailable = new("unavailable", 503, "The service is unavailable. Retry later.");
     private const string TypePrefix = "urn:actors:problem:";
 
     private static readonly Problem[] All =
@@ -63,7 +63,7 @@ internal sealed record Problem(string Code, int Status, string Title, string? Fr
         Unavailable,
     ];
 
-    /// <summary>The body, without trace id: the writer adds it.</summary>
+    /// <summary>Creates the response body. <see cref="ProblemWriter"/> adds the trace id.</summary>
     public ProblemDetails ToDetails(string? detail = null) => Fill(new ProblemDetails { Detail = detail });
 
     public IResult ToResult(string? detail = null) => Results.Problem(ToDetails(detail));
@@ -81,13 +81,20 @@ internal sealed record Problem(string Code, int Status, string Title, string? Fr
         return details;
     }
 
-    /// <summary>The general refusal of a status that the framework chose.</summary>
-    public static Problem OfStatus(int status) =>
-        Array.Find(All, problem => problem.Status == status)
-        ?? (status >= 500 ? Internal with { Status = status } : Malformed with { Status = status });
+    /// <summary>Returns the generic problem for a status code that ASP.NET Core produced.</summary>
+    public static Problem OfStatus(int status)
+    {
+        if (Array.Find(All, problem => problem.Status == status) is { } known)
+        {
+            return known;
+        }
+
+        var fallback = status >= StatusCodes.Status500InternalServerError ? Internal : Malformed;
+        return fallback with { Status = status };
+    }
 }
 
-/// <summary>Problems from outside an endpoint.</summary>
+/// <summary>Writes problem details from middleware and other code outside an endpoint.</summary>
 internal static class HttpContextExtensions
 {
     public static async Task WriteProblemAsync(
@@ -110,30 +117,31 @@ internal static class HttpContextExtensions
     }
 }
 
-/// <summary>What texts in bodies may look like, for <see cref="System.ComponentModel.DataAnnotations.RegularExpressionAttribute"/>.</summary>
+/// <summary>Patterns and error messages for <see cref="RegularExpressionAttribute"/> on request bodies.</summary>
 internal static class Patterns
 {
     public const string Line = @"\P{Cc}*";
     public const string Lines = @"[\P{Cc}\n\r\t]*";
-    public const string LineWords = "{0} has characters that cannot be shown.";
+    public const string LineWords = "{0} must not contain control characters.";
     public const string Id = "[A-Za-z0-9_-]*";
-    public const string IdWords = "{0} may have A-Z, a-z, 0-9, - and _.";
+    public const string IdWords = "{0} may contain only A-Z, a-z, 0-9, - and _.";
 
-    /// <summary>An address of the web, or a path of the page's own site; never <c>javascript:</c>.</summary>
+    /// <summary>An HTTP or HTTPS URL, a same-site path, or empty. It never matches <c>javascript:</c>.</summary>
     public const string Link = @"(/(?!/)|(?i:https?)://[^/?#\s]).*|";
     public const string LinkWords = "{0} must be an http or https address, or a path that begins with one slash.";
 }
 
-/// <summary>Ends what was asked for with a problem: an answer over HTTP, a message of a hub, a text on a page.</summary>
-/// <param name="detail">What exactly, and what to do; null where the problem's title says it.</param>
-/// <param name="members">Further members of the answer.</param>
+/// <summary>Rejects an operation. The problem becomes an HTTP response, a hub error or a console message.</summary>
+/// <param name="detail">What is wrong and how to fix it; null if the problem's title is enough.</param>
+/// <param name="members">Extension members to add to the problem details.</param>
 internal sealed class ProblemException(
     Problem problem,
     string? detail = null,
     params (string Name, object? Value)[] members
 ) : Exception(detail ?? problem.Title)
 {
-    /// <param name="errors">What is wrong, by the names of the values.</param>
+    /// <summary>Creates a validation problem.</summary>
+    /// <param name="errors">The error messages by field name.</param>
     public ProblemException(Dictionary<string, string[]> errors)
         : this(Problem.Invalid, errors.Values.First()[0], ("errors", errors)) { }
 
@@ -143,13 +151,15 @@ internal sealed class ProblemException(
 
     public IReadOnlyList<(string Name, object? Value)> Members { get; } = members;
 
-    /// <summary>The detail in the French console.</summary>
+    /// <summary>The French detail, for the console.</summary>
     public string? French { get; init; }
 
-    /// <summary>The detail on the Russian pages of printing.</summary>
+    /// <summary>The Russian detail, for the printing pages.</summary>
     public string? Russian { get; init; }
 
-    /// <summary>Checks the validation attributes of a body's own properties: only endpoints have that done for them.</summary>
+    /// <summary>
+    /// Validates the attributes on a body's top-level properties. ASP.NET Core does this only for endpoint parameters.
+    /// </summary>
     public static void ThrowIfInvalid(object body)
     {
         var results = new List<ValidationResult>();

@@ -8,7 +8,7 @@ using Microsoft.Net.Http.Headers;
 
 namespace Actors.Api.Problems;
 
-/// <summary>Problem details (RFC 9457) for all that goes wrong.</summary>
+/// <summary>Configures error handling, so that every error is returned as problem details (RFC 9457).</summary>
 internal static class ProblemServices
 {
     public const string RetryAfterSeconds = "2";
@@ -19,7 +19,8 @@ internal static class ProblemServices
         services.AddProblemDetails();
         services.AddExceptionHandler<OutageLog>();
         services.AddValidation();
-        // thrown so that the answer can say where a body is wrong
+
+        // The exception lets the response report where the body is invalid.
         services.Configure<RouteHandlerOptions>(options => options.ThrowOnBadRequest = true);
     }
 
@@ -29,7 +30,7 @@ internal static class ProblemServices
             new ExceptionHandlerOptions
             {
                 StatusCodeSelector = Status,
-                // expected ones are told by their answer; the others are errors that somebody must see
+                // Only unexpected exceptions are logged as errors. The response is enough for the expected ones.
                 SuppressDiagnosticsCallback = context =>
                     Status(context.Exception) != StatusCodes.Status500InternalServerError,
             }
@@ -49,7 +50,8 @@ internal static class ProblemServices
         });
     }
 
-    /// <summary>Compressed bodies are refused, so that no few bytes grow into many here. Needs the route.</summary>
+    /// <summary>Rejects compressed bodies, to prevent decompression bombs, and unknown charsets.</summary>
+    /// <remarks>Must come after routing.</remarks>
     public static void UseKnownEncodings(this IApplicationBuilder app) =>
         app.Use(
             (context, next) =>
@@ -62,28 +64,27 @@ internal static class ProblemServices
                     context.Response.Headers.AcceptEncoding = "identity";
                     return context.WriteProblemAsync(
                         Problem.UnsupportedType,
-                        "Bodies are taken as they are, without Content-Encoding."
+                        "Compressed request bodies are not supported. Send the body without Content-Encoding."
                     );
                 }
 
-                // the framework takes a JSON body in an unknown character set for a fault of ours
-                return
-                    context.GetEndpoint()?.Metadata.GetMetadata<IAcceptsMetadata>() is null
-                    || HasKnownCharset(context.Request)
-                    ? next(context)
-                    : context.WriteProblemAsync(
-                        Problem.UnsupportedType,
-                        "The character set is unknown; JSON is UTF-8."
-                    );
+                // ASP.NET Core would return 500 for a JSON body in an unknown charset.
+                var bindsBody = context.GetEndpoint()?.Metadata.GetMetadata<IAcceptsMetadata>() is not null;
+                if (bindsBody && !HasKnownCharset(context.Request))
+                {
+                    return context.WriteProblemAsync(Problem.UnsupportedType, "Unknown charset. Send JSON as UTF-8.");
+                }
+
+                return next(context);
             }
         );
 
-    /// <summary>The status of what was thrown; its text stays here.</summary>
+    /// <summary>Maps an exception to an HTTP status code.</summary>
     public static int Status(Exception exception) =>
         exception switch
         {
-            ProblemException refused => refused.Problem.Status,
-            BadHttpRequestException bad => bad.StatusCode,
+            ProblemException rejection => rejection.Problem.Status,
+            BadHttpRequestException badRequest => badRequest.StatusCode,
             ListQueryException => StatusCodes.Status400BadRequest,
             _ when Outages.Include(exception) => StatusCodes.Status503ServiceUnavailable,
             OperationCanceledException => StatusCodes.Status503ServiceUnavailable,
@@ -97,8 +98,8 @@ internal static class ProblemServices
 }
 
 /// <summary>
-/// Writes every error of the pipeline. The framework's own writer leaves the body empty for <c>Accept: text/html</c>;
-/// this one always answers: a person with a page, a program in the route's own shape where it has one.
+/// Writes every error response. ASP.NET Core's writer leaves the body empty for <c>Accept: text/html</c>. This one
+/// sends an HTML page to browsers. API clients get the route's own error format if it has one, or problem details.
 /// </summary>
 internal sealed class ProblemWriter(
     IOptions<Microsoft.AspNetCore.Http.Json.JsonOptions> json,
@@ -125,7 +126,7 @@ internal sealed class ProblemWriter(
             return;
         }
 
-        if (ShapeOf(http) is { } shape)
+        if (FindErrorShape(http) is { } shape)
         {
             await shape.WriteAsync(http, problem);
             return;
@@ -140,9 +141,9 @@ internal sealed class ProblemWriter(
         );
     }
 
-    private IErrorShape? ShapeOf(HttpContext http)
+    private IErrorShape? FindErrorShape(HttpContext http)
     {
-        // the exception handler takes the endpoint away before it writes
+        // The exception handler middleware clears the endpoint before it calls the writer.
         var endpoint = http.GetEndpoint() ?? http.Features.Get<IExceptionHandlerFeature>()?.Endpoint;
         return endpoint?.Metadata.GetMetadata<IErrorShape>()
             ?? shapes
@@ -158,48 +159,53 @@ internal sealed class ProblemWriter(
         if (problem is HttpValidationProblemDetails { Errors.Count: > 0 } validation)
         {
             validation.Errors = validation.Errors.ToDictionary(
-                error => JsonPath(error.Key),
+                error => ToJsonPath(error.Key),
                 error => error.Value,
                 StringComparer.Ordinal
             );
         }
 
-        var failure = http.Features.Get<IExceptionHandlerFeature>();
-        if (failure?.Error is ProblemException refused)
+        var handlerFeature = http.Features.Get<IExceptionHandlerFeature>();
+        var exception = handlerFeature?.Error;
+        if (exception is ProblemException rejection)
         {
-            refused.Problem.Fill(problem).Detail = refused.Detail;
-            foreach (var (name, value) in refused.Members)
+            rejection.Problem.Fill(problem).Detail = rejection.Detail;
+            foreach (var (name, value) in rejection.Members)
             {
                 problem.Extensions[name] = value;
             }
         }
 
-        if (failure?.Error is ListQueryException query)
+        if (exception is ListQueryException query)
         {
             Problem.Invalid.Fill(problem).Detail = query.Message;
         }
 
-        var wrong = failure?.Error is BadHttpRequestException { InnerException: JsonException body } ? body : null;
+        var jsonError = (exception as BadHttpRequestException)?.InnerException as JsonException;
         if (!problem.Extensions.ContainsKey("code"))
         {
-            var isInvalid =
-                problem is HttpValidationProblemDetails
-                || (wrong is not null && failure!.Endpoint?.Metadata.GetMetadata<WrongBodyIsInvalid>() is not null);
-            (isInvalid ? Problem.Invalid : Problem.OfStatus(status)).Fill(problem);
+            var reportsInvalid = handlerFeature?.Endpoint?.Metadata.GetMetadata<WrongBodyIsInvalid>() is not null;
+            var isInvalid = problem is HttpValidationProblemDetails || (jsonError is not null && reportsInvalid);
+            var problemType = isInvalid ? Problem.Invalid : Problem.OfStatus(status);
+            problemType.Fill(problem);
         }
 
-        // where, not what: the path is of the caller's own making
-        problem.Detail ??= JsonFaults.Of(wrong)
-            ?? (
-                problem is HttpValidationProblemDetails { Errors: var errors }
-                    ? errors.Values.FirstOrDefault()?.FirstOrDefault()
-                    : null
-            );
-        problem.Detail ??= status is StatusCodes.Status400BadRequest ? QueryFaultsOf(http) : null;
+        // Report only the location of a JSON error. The path comes from the caller's own input, so it leaks nothing.
+        problem.Detail ??= JsonFaults.Of(jsonError);
+        if (problem is HttpValidationProblemDetails { Errors: var errors })
+        {
+            problem.Detail ??= errors.Values.FirstOrDefault()?.FirstOrDefault();
+        }
+
+        if (status is StatusCodes.Status400BadRequest)
+        {
+            problem.Detail ??= DescribeQueryErrors(http);
+        }
+
         problem.Extensions["traceId"] = Activity.Current?.Id ?? http.TraceIdentifier;
         if (status is StatusCodes.Status408RequestTimeout)
         {
-            // the rest of the body may still come
+            // The rest of the body may still arrive, so the connection cannot be reused.
             http.Response.Headers.Connection = "close";
         }
 
@@ -209,68 +215,94 @@ internal sealed class ProblemWriter(
         }
     }
 
-    /// <summary>Which parameters of the address are not what their route takes: the framework refuses them without saying so.</summary>
-    private static string? QueryFaultsOf(HttpContext http)
+    /// <summary>Describes unparsable query parameters, which ASP.NET Core rejects without an explanation.</summary>
+    private static string? DescribeQueryErrors(HttpContext http)
     {
-        var faults = http.GetEndpoint()
+        var errors = http.GetEndpoint()
             ?.Metadata.GetOrderedMetadata<IParameterBindingMetadata>()
             .Where(parameter => http.Request.Query[parameter.Name].Count > 0)
             .Select(parameter =>
-                FaultOf(
+                DescribeParseError(
                     parameter.Name,
                     parameter.ParameterInfo.ParameterType,
                     http.Request.Query[parameter.Name].ToString()
                 )
             )
             .OfType<string>();
-        return faults is not null && string.Join(' ', faults) is { Length: > 0 } text ? text : null;
+        var text = errors is null ? "" : string.Join(' ', errors);
+        return text.Length > 0 ? text : null;
     }
 
-    private static string? FaultOf(string name, Type type, string text)
+    private static string? DescribeParseError(string name, Type type, string text)
     {
-        var read = Nullable.GetUnderlyingType(type) ?? type;
-        return read == typeof(int) && !int.TryParse(text, NumberStyles.Integer, CultureInfo.InvariantCulture, out _)
-                ? $"{name} must be a whole number."
-            : read == typeof(bool) && !bool.TryParse(text, out _) ? $"{name} must be true or false."
-            : null;
+        var valueType = Nullable.GetUnderlyingType(type) ?? type;
+        if (valueType == typeof(int) && !int.TryParse(text, NumberStyles.Integer, CultureInfo.InvariantCulture, out _))
+        {
+            return $"{name} must be a whole number.";
+        }
+
+        if (valueType == typeof(bool) && !bool.TryParse(text, out _))
+        {
+            return $"{name} must be true or false.";
+        }
+
+        return null;
     }
 
-    /// <summary>Members as they stand in the body, not as our classes name them.</summary>
-    private static string JsonPath(string path) =>
+    /// <summary>Converts a path of C# property names to the camelCase names of the JSON body.</summary>
+    private static string ToJsonPath(string path) =>
         string.Join('.', path.Split('.').Select(JsonNamingPolicy.CamelCase.ConvertName));
 }
 
-/// <summary>Of a route that says <c>invalid</c>, and not <c>malformed</c>, where a body has not the members or the types that it needs.</summary>
+/// <summary>
+/// Endpoint metadata: missing or mistyped JSON properties are reported as <c>invalid</c> instead of <c>malformed</c>.
+/// </summary>
 internal sealed record WrongBodyIsInvalid;
 
-/// <summary>Endpoint metadata: this route has an error body of its own, kept for the clients it had before.</summary>
+/// <summary>Endpoint metadata: the route uses a legacy error format, for compatibility with its clients.</summary>
 internal interface IErrorShape
 {
-    /// <summary>Writes the error; the status is set already.</summary>
+    /// <summary>Writes the error body. The status code is already set.</summary>
     ValueTask WriteAsync(HttpContext context, ProblemDetails problem);
 }
 
-/// <summary>Below this path errors have a shape of their own also where no route is found, such as for a wrong method.</summary>
-/// <param name="Path">The beginning of the path, whole segments.</param>
+/// <summary>Applies an error format under a path even if no route matches, such as for a wrong HTTP method.</summary>
+/// <param name="Path">The path prefix, matched by whole segments.</param>
 internal sealed record ErrorShapePath(PathString Path, IErrorShape Shape);
 
-/// <summary>What is wrong with a body, without the names of our types.</summary>
+/// <summary>Describes JSON deserialization errors without exposing .NET type names.</summary>
 internal static partial class JsonFaults
 {
-    /// <summary>Where it is wrong, or which members it lacks; null when nobody can say.</summary>
-    public static string? Of(JsonException? failure) =>
-        failure is null ? null
-        : Missing().Match(failure.Message) is { Success: true } missing
-            ? $"The body lacks {missing.Groups["names"].Value}."
-        : failure.Path is { Length: > 0 and < 200 } path
-            ? $"The body is wrong at {path}.{(failure.Message == TimeConverter.Hint ? " " + TimeConverter.Hint : "")}"
-        : null;
+    private const int MaxPathLength = 199;
 
-    /// <summary>"… was missing required properties including: 'origin', 'summary'."</summary>
+    /// <summary>Returns the missing properties or the location of the error, or null if neither is known.</summary>
+    public static string? Of(JsonException? exception)
+    {
+        if (exception is null)
+        {
+            return null;
+        }
+
+        var missing = MissingPropertiesRegex().Match(exception.Message);
+        if (missing.Success)
+        {
+            return $"The body lacks {missing.Groups["names"].Value}.";
+        }
+
+        if (exception.Path is not { Length: > 0 and <= MaxPathLength } path)
+        {
+            return null;
+        }
+
+        var hint = exception.Message == TimeConverter.Hint ? $" {TimeConverter.Hint}" : "";
+        return $"The body is invalid at {path}.{hint}";
+    }
+
+    /// <summary>Matches "… was missing required properties including: 'origin', 'summary'."</summary>
     [GeneratedRegex(
         @"missing required properties including: (?<names>'[^.]+')",
         RegexOptions.None,
         matchTimeoutMilliseconds: 100
     )]
-    private static partial Regex Missing();
+    private static partial Regex MissingPropertiesRegex();
 }

@@ -3,28 +3,34 @@ using System.Threading.Channels;
 
 namespace Actors.Api.Pushes;
 
-/// <summary>What the pages of a hub are sent.</summary>
+/// <summary>Converts a grain's pushes to the messages of a hub.</summary>
 internal interface IPushWriter
 {
-    /// <summary>To a page that missed something: it asks. Null where each message says all: of what waits the newest counts.</summary>
+    /// <summary>
+    /// The message that makes a page reload its data after it has missed pushes. Null if every message contains the
+    /// full state, in which case the oldest queued messages can be dropped.
+    /// </summary>
     SerializedHubMessage? Missed { get; }
 
-    /// <summary>Writes a push, once for all pages that watch the grain; null when it says nothing to them.</summary>
+    /// <summary>Serializes a push once for all subscribed pages. Returns null if there is nothing to send.</summary>
     ValueTask<SerializedHubMessage?> WriteAsync(Push push);
 }
 
 /// <summary>
-/// What the pages of this process watch, a group for each grain. Grains keep observers in their memory and lose them with it, so
-/// that they are told again every few seconds, and when silos come or go, which moves grains.
+/// Subscribes this process's hub connections to grains, with one group and one observer per grain. A grain loses its
+/// observers when it is deactivated, so subscriptions are renewed every few seconds and when silos join or leave.
 /// </summary>
-internal sealed partial class PushGroups(IGrainFactory grains, Renewals renewals, ILogger<PushGroups> log)
+internal sealed partial class PushGroups(IGrainFactory grains, Renewals renewals, ILogger<PushGroups> logger)
     : BackgroundService
 {
     private readonly Lock _lock = new();
     private readonly Dictionary<GrainId, PushGroup> _groups = [];
     private readonly ConcurrentDictionary<string, PushGroup> _byConnection = new(StringComparer.Ordinal);
 
-    /// <summary>Lets a page watch a grain, which tells it at once how things stand. All pages of a grain share the first one's writer.</summary>
+    /// <summary>
+    /// Subscribes a page to a grain, which immediately pushes its current state. All pages in a group use the writer of
+    /// the first page.
+    /// </summary>
     public async Task EnterAsync(HubConnectionContext page, IWatchedGrain grain, IPushWriter writer)
     {
         var entering = new PushConnection(page.ConnectionId, page.WriteAsync, writer.Missed);
@@ -33,7 +39,8 @@ internal sealed partial class PushGroups(IGrainFactory grains, Renewals renewals
         {
             if (!_groups.TryGetValue(grain.GetGrainId(), out group!))
             {
-                _groups[grain.GetGrainId()] = group = new PushGroup(grain, writer);
+                group = new PushGroup(grain, writer);
+                _groups[grain.GetGrainId()] = group;
                 group.Reference = grains.CreateObjectReference<IPushObserver>(group);
             }
 
@@ -69,10 +76,10 @@ internal sealed partial class PushGroups(IGrainFactory grains, Renewals renewals
         {
             await group.Grain.UnwatchAsync(group.Reference!);
         }
-        catch (Exception failure) when (failure is not OutOfMemoryException)
+        catch (Exception exception) when (exception is not OutOfMemoryException)
         {
-            // the grain forgets it by itself within a minute
-            LogNotReached(failure, group.Grain.GetGrainId().Type);
+            // The subscription expires in the grain within a minute anyway.
+            LogNotReached(exception, group.Grain.GetGrainId().Type);
         }
 
         grains.DeleteObjectReference<IPushObserver>(group.Reference!);
@@ -95,10 +102,10 @@ internal sealed partial class PushGroups(IGrainFactory grains, Renewals renewals
         {
             group.SetActivation(await group.Grain.WatchAsync(group.Reference!, known));
         }
-        catch (Exception failure) when (failure is not OutOfMemoryException)
+        catch (Exception exception) when (exception is not OutOfMemoryException)
         {
-            // pages ask by themselves meanwhile, and the next renewal tries again
-            LogNotReached(failure, group.Grain.GetGrainId().Type);
+            // The next renewal retries. Until then, pages rely on polling.
+            LogNotReached(exception, group.Grain.GetGrainId().Type);
         }
     }
 
@@ -110,22 +117,22 @@ internal sealed partial class PushGroups(IGrainFactory grains, Renewals renewals
         }
         catch (OperationCanceledException)
         {
-            // the page is gone
+            // The connection was closed.
         }
-        catch (Exception failure) when (failure is not OutOfMemoryException)
+        catch (Exception exception) when (exception is not OutOfMemoryException)
         {
-            LogPushFailed(failure);
+            LogPushFailed(exception);
         }
     }
 
-    [LoggerMessage(Level = LogLevel.Warning, Message = "A grain of type {Type} could not be reached for its pages.")]
-    private partial void LogNotReached(Exception failure, GrainType type);
+    [LoggerMessage(Level = LogLevel.Warning, Message = "Could not update the subscription to a grain of type {Type}.")]
+    private partial void LogNotReached(Exception exception, GrainType type);
 
-    [LoggerMessage(Level = LogLevel.Warning, Message = "Pushing to a page failed; it asks by itself.")]
-    private partial void LogPushFailed(Exception failure);
+    [LoggerMessage(Level = LogLevel.Warning, Message = "Could not push to a hub connection. The page must poll.")]
+    private partial void LogPushFailed(Exception exception);
 }
 
-/// <summary>The pages of this process that watch one grain, as the grain sees them.</summary>
+/// <summary>The observer that forwards one grain's pushes to all subscribed pages in this process.</summary>
 internal sealed class PushGroup(IWatchedGrain grain, IPushWriter writer) : IPushObserver
 {
     public IWatchedGrain Grain => grain;
@@ -136,7 +143,7 @@ internal sealed class PushGroup(IWatchedGrain grain, IPushWriter writer) : IPush
 
     public Guid Activation { get; private set; }
 
-    /// <summary>Notes which activation tells this group; after another one the pages ask for what nobody told.</summary>
+    /// <summary>Records the grain's activation id. If it changed, pushes may have been lost, so pages reload.</summary>
     public void SetActivation(Guid activation)
     {
         if (Activation != Guid.Empty && Activation != activation)
@@ -149,7 +156,7 @@ internal sealed class PushGroup(IWatchedGrain grain, IPushWriter writer) : IPush
 
     public Task OnPushAsync(Push push)
     {
-        // not waited for: what has to be looked up first does not hold up the rest
+        // Do not await, so that a push that needs a lookup does not delay later pushes.
         _ = NotifyAsync(push);
         return Task.CompletedTask;
     }
@@ -160,7 +167,7 @@ internal sealed class PushGroup(IWatchedGrain grain, IPushWriter writer) : IPush
         {
             Notify(await writer.WriteAsync(push));
         }
-        catch (Exception failure) when (failure is not OutOfMemoryException)
+        catch (Exception exception) when (exception is not OutOfMemoryException)
         {
             Notify(writer.Missed);
         }
@@ -178,7 +185,10 @@ internal sealed class PushGroup(IWatchedGrain grain, IPushWriter writer) : IPush
     }
 }
 
-/// <summary>One live page. Of what waits for a slow one the rest is dropped, and it is told to ask.</summary>
+/// <summary>
+/// The bounded send queue of one page. If the page is too slow, excess messages are dropped and the page receives the
+/// <see cref="IPushWriter.Missed"/> message, if the hub has one.
+/// </summary>
 internal sealed class PushConnection(
     string id,
     Func<SerializedHubMessage, CancellationToken, ValueTask> send,
@@ -199,7 +209,7 @@ internal sealed class PushConnection(
 
     public string Id => id;
 
-    /// <summary>Sends it when the page has taken what came before.</summary>
+    /// <summary>Queues a message without blocking.</summary>
     public void Notify(SerializedHubMessage message)
     {
         if (!_waiting.Writer.TryWrite(message))

@@ -3,7 +3,7 @@ using Microsoft.Extensions.Configuration.Json;
 
 namespace Actors.Api.Settings;
 
-/// <summary>All settings of this program: those of a silo, and the front's own.</summary>
+/// <summary>The settings catalog of the API process: the silo's sections plus its own.</summary>
 internal static class KnownSettings
 {
     public static SettingsCatalog Catalog { get; } =
@@ -38,14 +38,16 @@ internal static class KnownSettings
                 "ForwardedHeaders_Enabled"
             );
 
-    /// <summary>The organisation's time zone.</summary>
+    /// <summary>Returns the organisation's time zone.</summary>
     public static TimeZoneInfo Zone(this HttpContext http) =>
         http.RequestServices.GetRequiredService<PublicOptions>().Zone;
 
-    /// <summary>Reads all settings before anything else is built; the answer says what is wrong, and then nothing may start.</summary>
+    /// <summary>Binds and validates all settings. Call it before registering other services.</summary>
+    /// <returns>The error messages. If there are any, the host must not start.</returns>
     public static IReadOnlyList<string> AddSettings(this WebApplicationBuilder builder)
     {
-        // the folder that the program is started in has the file that counts; the one beside the program has the defaults of an installation
+        // The appsettings.json next to the executable holds the installation's defaults. Add it with the lowest
+        // priority, so that the file in the working directory overrides it.
         if (
             Path.GetFullPath(AppContext.BaseDirectory)
             != Path.GetFullPath(builder.Environment.ContentRootPath + Path.DirectorySeparatorChar)

@@ -3,17 +3,22 @@ using System.Net.Sockets;
 
 namespace Actors.Api.Settings;
 
-/// <summary>The first way in.</summary>
+/// <summary>The initial administrator credential.</summary>
 internal sealed class AdminOptions : ISettings
 {
     private const int MinTokenLength = 16;
 
-    /// <summary>Sixteen random hexadecimal digits have fewer in one case of 400; a word twice, a row of letters or of equal ones always has.</summary>
+    /// <summary>
+    /// The minimum number of distinct differences between adjacent characters. It rejects repeated words and sequences
+    /// such as "abcd" or "aaaa". About one in 400 random 16-digit hexadecimal tokens also fails.
+    /// </summary>
     private const int LeastSteps = 9;
 
     public static string Section => "Admin";
 
-    /// <summary>The first admin token. Default: one is made at the first start and kept in the data folder.</summary>
+    /// <summary>
+    /// The initial admin token. Default: a token that is generated at first start and kept in the data folder.
+    /// </summary>
     public string? Token { get; set; }
 
     public IEnumerable<string> Problems()
@@ -28,31 +33,32 @@ internal sealed class AdminOptions : ISettings
             || !Token.All(c => char.IsAsciiLetterOrDigit(c) || "-._~+/=".Contains(c, StringComparison.Ordinal))
         )
         {
-            yield return $"Admin:Token must have at least {MinTokenLength} characters, of letters, digits and -._~+/= only.";
+            yield return $"Admin:Token must have at least {MinTokenLength} characters "
+                + "and contain only letters, digits and -._~+/=.";
         }
         else if (Token.Zip(Token.Skip(1), (one, next) => next - one).Distinct().Count() < LeastSteps)
         {
-            yield return "Admin:Token can be guessed: take a random one, such as openssl rand -hex 24 prints.";
+            yield return "Admin:Token can be guessed. Use a random token, such as the output of openssl rand -hex 24.";
         }
     }
 }
 
-/// <summary>The security log.</summary>
+/// <summary>The settings of the audit log.</summary>
 internal sealed class AuditOptions : ISettings
 {
     public static string Section => "Audit";
 
-    /// <summary>How long it is kept. Default: 180 days.</summary>
+    /// <summary>How long audit events are retained. Default: 180 days.</summary>
     [Range(typeof(TimeSpan), "1.00:00:00", "36500.00:00:00", ErrorMessage = "{0} must be {1} to {2}")]
     public TimeSpan Retention { get; set; } = TimeSpan.FromDays(180);
 }
 
-/// <summary>Other sites whose pages may call this server.</summary>
+/// <summary>The settings for cross-origin requests to the API.</summary>
 internal sealed class CorsOptions : ISettings
 {
     public static string Section => "Cors";
 
-    /// <summary>Their origins, such as https://portal.example.org. Default: none.</summary>
+    /// <summary>The allowed origins, such as https://portal.example.org. Default: none.</summary>
     [NotSecret]
     public IReadOnlyList<string> Origins { get; set; } = [];
 
@@ -64,68 +70,81 @@ internal sealed class CorsOptions : ISettings
                 || !string.Equals(uri.GetLeftPart(UriPartial.Authority), text, StringComparison.OrdinalIgnoreCase)
             )
             .Select(text =>
-                $"Cors:Origins has '{text}', but an origin is a scheme, a host and perhaps a port, without a slash at its end, such as https://portal.example.org."
+                $"Cors:Origins has '{text}', which is not a valid origin. Use a scheme, a host and an optional port, "
+                + "without a trailing slash, such as https://portal.example.org."
             );
 }
 
-/// <summary><c>--https</c>: certificates of a local authority, for phones on this network.</summary>
+/// <summary>HTTPS with certificates from a local certificate authority, for phones on the local network.</summary>
 internal sealed class HttpsOptions : ISettings
 {
     public const int DefaultPort = 5443;
 
     public static string Section => "Https";
 
-    /// <summary>Whether to make them; <c>--https</c> is short for it. Default: false.</summary>
+    /// <summary>
+    /// Whether to generate the certificates and serve HTTPS. <c>--https</c> is a shortcut. Default: false.
+    /// </summary>
     public bool Enabled { get; set; }
 
-    /// <summary>Port of https, unless <c>--urls</c> names one. Default: 5443.</summary>
+    /// <summary>The HTTPS port, unless <c>--urls</c> specifies one. Default: 5443.</summary>
     [Range(0, 65535, ErrorMessage = "{0} must be a port, {1} to {2}")]
     public int Port { get; set; } = DefaultPort;
 
-    /// <summary>More names and addresses of this machine to certify. Default: none.</summary>
+    /// <summary>Additional host names and IP addresses to include in the certificate. Default: none.</summary>
     [NotSecret]
     public IReadOnlyList<string> Names { get; set; } = [];
 
     public IEnumerable<string> Problems() =>
         Names
             .Where(name => Uri.CheckHostName(name) is UriHostNameType.Unknown or UriHostNameType.Basic)
-            .Select(name => $"Https:Names has '{name}', which is no name and no address of a machine.");
+            .Select(name => $"Https:Names has '{name}', which is not a valid host name or IP address.");
 }
 
-/// <summary>What one client may ask of this server.</summary>
+/// <summary>The request size and rate limits that apply to each client.</summary>
 internal sealed class LimitsOptions : ISettings
 {
     public static string Section => "Limits";
 
-    /// <summary>Largest request body in bytes, where a route does not say otherwise. Default: 4 MiB.</summary>
+    /// <summary>The maximum request body size in bytes, unless a route sets its own. Default: 4 MiB.</summary>
     [Range(1024, 1 << 30, ErrorMessage = "{0} must be {1} to {2} bytes")]
     public int BodyBytes { get; set; } = 4 << 20;
 
-    /// <summary>Wrong guesses in ten minutes after which an address is refused. Default: 30.</summary>
+    /// <summary>
+    /// The number of wrong guesses within ten minutes after which an IP address is rate limited. Default: 30.
+    /// </summary>
     [Range(1, 1_000_000, ErrorMessage = "{0} must be {1} to {2}")]
     public int Misses { get; set; } = 30;
 }
 
-/// <summary>Proxies in front of this server.</summary>
+/// <summary>The reverse proxies in front of the API process.</summary>
 internal sealed class ProxyOptions : ISettings
 {
     public static string Section => "Proxy";
 
-    /// <summary>Addresses or networks (10.0.0.0/8) whose X-Forwarded headers count. Default: none.</summary>
+    /// <summary>
+    /// The IP addresses or networks (10.0.0.0/8) whose X-Forwarded headers are trusted. Default: none.
+    /// </summary>
     [NotSecret]
     public IReadOnlyList<string> Known { get; set; } = [];
 
-    /// <summary>The networks, single addresses included.</summary>
+    /// <summary>The trusted proxies as networks. A single address becomes a /32 or /128 network.</summary>
     public IEnumerable<IPNetwork> Networks => Known.Select(Parse).OfType<IPNetwork>();
 
     public IEnumerable<string> Problems() =>
         Known
             .Where(text => Parse(text) is null)
-            .Select(text => $"Proxy:Known has '{text}', which is no address (10.0.0.7) and no network (10.0.0.0/8).");
+            .Select(text =>
+                $"Proxy:Known has '{text}', which is not an IP address (10.0.0.7) or network (10.0.0.0/8)."
+            );
 
-    private static IPNetwork? Parse(string text) =>
-        IPAddress.TryParse(text, out var address)
-            ? new IPNetwork(address, address.AddressFamily is AddressFamily.InterNetwork ? 32 : 128)
-        : IPNetwork.TryParse(text, out var network) ? network
-        : null;
+    private static IPNetwork? Parse(string text)
+    {
+        if (IPAddress.TryParse(text, out var address))
+        {
+            return new IPNetwork(address, address.AddressFamily is AddressFamily.InterNetwork ? 32 : 128);
+        }
+
+        return IPNetwork.TryParse(text, out var network) ? network : null;
+    }
 }

@@ -1,6 +1,6 @@
 namespace Actors.Api.Tallying;
 
-/// <summary>A campaign's people: lists, their scans, who came.</summary>
+/// <summary>Endpoints for a campaign's attendees, their scans and the attendance exports.</summary>
 internal static class AttendanceEndpoints
 {
     public static void MapAttendance(this IEndpointRouteBuilder app)
@@ -24,8 +24,9 @@ internal static class AttendanceEndpoints
                 ) => people.ListCertificatesAsync(caller, slug, query, status, http.RequestAborted)
             )
             .WithName("listCertificates")
-            .WithSummary(
-                "Searches people; status is expected, came, inside, left or revoked; sorts by name, status or firstEntry."
+            .WithSummary("Searches the campaign's attendees.")
+            .WithDescription(
+                "The status filter is expected, came, inside, left or revoked. Sort by name, status or firstEntry."
             );
         read.MapGet(
                 "certificates/{uuid}/scans",
@@ -39,7 +40,7 @@ internal static class AttendanceEndpoints
                 ) => people.ListScansAsync(caller, slug, uuid, query, http.RequestAborted)
             )
             .WithName("listScans")
-            .WithSummary("A person's scans, also with replaced codes, the newest first.");
+            .WithSummary("Lists an attendee's scans, newest first, including scans of replaced certificates.");
         read.MapGet(
                 "conflicts/open",
                 (
@@ -51,25 +52,27 @@ internal static class AttendanceEndpoints
                 ) => people.ListOpenConflictsAsync(caller, slug, query, http.RequestAborted)
             )
             .WithName("listOpenConflicts")
-            .WithSummary("Conflicts that nobody has dealt with, the newest first.");
+            .WithSummary("Lists unresolved conflicts, newest first.");
         read.MapGet("metadata-names", (Caller caller, AttendanceService people, string slug, HttpContext http) =>
                 people.ListMetadataNamesAsync(caller, slug, http.RequestAborted)
             )
             .WithName("listMetadataNames")
-            .WithSummary("The names in the metadata of the 1,000 certificates that changed last.");
+            .WithSummary("Lists the metadata keys used by the 1,000 most recently changed certificates.");
         read.MapGet("attendance", (Caller caller, AttendanceService people, string slug, HttpContext http) =>
                 people.GetAttendanceAsync(caller, slug, http.RequestAborted)
             )
             .WithName("getAttendance")
-            .WithSummary("How many people there are, how many came, and first entries by quarter of an hour.");
+            .WithSummary("Returns attendance totals and the first entries in 15-minute intervals.");
         read.MapGet("attendance.csv", CsvAsync)
             .Produces(StatusCodes.Status200OK, contentType: "text/csv")
             .WithName("exportAttendanceCsv")
-            .WithSummary("Who came, as CSV; language is en (with commas) or fr (with semicolons).");
+            .WithSummary("Exports the attendance list as CSV.")
+            .WithDescription("The language is en (comma-separated, the default) or fr (semicolon-separated).");
         read.MapGet("attendance.xlsx", WorkbookAsync)
             .Produces(StatusCodes.Status200OK, contentType: Workbook.ContentType)
             .WithName("exportAttendanceXlsx")
-            .WithSummary("Who came, as a workbook; language is en or fr.");
+            .WithSummary("Exports the attendance list as an Excel workbook.")
+            .WithDescription("The language is en (the default) or fr.");
 
         var write = campaign.MapGroup("certificates/{uuid}").RequireScope(Scopes.TallyWrite);
         write
@@ -77,11 +80,11 @@ internal static class AttendanceEndpoints
             .Produces(StatusCodes.Status204NoContent)
             .ProducesProblem(StatusCodes.Status409Conflict)
             .WithName("undoScan")
-            .WithSummary("Takes back a person's last entry or exit.");
+            .WithSummary("Undoes an attendee's last entry or exit.");
         write
             .MapPost("replace", ReplaceAsync)
             .WithName("replaceCertificate")
-            .WithSummary("Revokes a lost certificate and answers with a new one that says the same.");
+            .WithSummary("Revokes a lost certificate and returns a replacement with the same content.");
     }
 
     private static async Task<IResult> CsvAsync(
@@ -141,7 +144,10 @@ internal static class AttendanceEndpoints
     }
 
     private static bool IsFrench(string? language) =>
-        language is null or "en" or "fr"
-            ? language is "fr"
-            : throw new ProblemException(Problem.Invalid, "'language' is neither en nor fr.");
+        language switch
+        {
+            null or "en" => false,
+            "fr" => true,
+            _ => throw new ProblemException(Problem.Invalid, "'language' must be en or fr."),
+        };
 }

@@ -7,7 +7,7 @@ using SpreadCheetah.Worksheets;
 
 namespace Actors.Api.Tallying;
 
-/// <summary>The list of who came, for a spreadsheet: a row for each person, a column for each field of the certificates.</summary>
+/// <summary>The attendance export: one row per attendee who checked in, one column per certificate field.</summary>
 internal sealed class AttendanceFile(
     AttendanceStore store,
     string slug,
@@ -28,7 +28,7 @@ internal sealed class AttendanceFile(
             "uuid",
         ];
 
-    /// <summary>Reads the list once to find its columns.</summary>
+    /// <summary>Creates the export, reading the attendance list once to determine its columns.</summary>
     public static async Task<AttendanceFile> OpenAsync(
         AttendanceStore store,
         string slug,
@@ -49,7 +49,10 @@ internal sealed class AttendanceFile(
         return new AttendanceFile(store, slug, zone, isFrench, fields);
     }
 
-    /// <summary>As Excel expects it: UTF-8 with a byte order mark, semicolons in French. What would be a formula gets an apostrophe.</summary>
+    /// <summary>
+    /// Writes CSV for Excel: UTF-8 with a byte order mark, and semicolon-separated in French. Values that Excel
+    /// would evaluate as formulas are prefixed with an apostrophe.
+    /// </summary>
     public async Task WriteCsvAsync(Stream output, CancellationToken cancellationToken)
     {
         var format = new CsvConfiguration(CultureInfo.InvariantCulture)
@@ -75,10 +78,8 @@ internal sealed class AttendanceFile(
             output,
             async book =>
             {
-                var (text, title) = (
-                    book.AddStyle(Workbook.Text),
-                    book.AddStyle(new Style { Font = { Bold = true }, Format = Workbook.Text.Format })
-                );
+                var text = book.AddStyle(Workbook.Text);
+                var title = book.AddStyle(new Style { Font = { Bold = true }, Format = Workbook.Text.Format });
                 var date = book.AddStyle(
                     new Style
                     {
@@ -131,7 +132,7 @@ internal sealed class AttendanceFile(
     }
 }
 
-/// <summary>Words that the console and the exported list share.</summary>
+/// <summary>Localised labels shared by the console and the attendance export.</summary>
 internal static class AttendanceWords
 {
     public static string Field(string key, bool isFrench) =>

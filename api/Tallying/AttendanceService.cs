@@ -1,6 +1,6 @@
 namespace Actors.Api.Tallying;
 
-/// <summary>What the staff do with a campaign's people: find them, count them, correct their scans, replace their codes.</summary>
+/// <summary>Staff operations on a campaign's attendees: search, counts, undoing scans and replacing codes.</summary>
 internal sealed class AttendanceService(
     IGrainFactory grains,
     AttendanceStore store,
@@ -17,8 +17,10 @@ internal sealed class AttendanceService(
     public static IReadOnlyList<string> Filters { get; } =
     ["expected", AttendanceStore.Came, "inside", "left", "revoked"];
 
-    /// <summary>Searches data and metadata, or finds a uuid. A short code is found only for those who may see codes.</summary>
-    /// <param name="status">One of <see cref="Filters"/>; null or empty for everybody.</param>
+    /// <summary>
+    /// Searches attendees by data, metadata or UUID. Searching by short code requires the <c>tally.write</c> scope.
+    /// </summary>
+    /// <param name="status">One of <see cref="Filters"/>, or null or empty for all attendees.</param>
     public async Task<ListPage<AttendeeLine>> ListCertificatesAsync(
         Caller caller,
         string slug,
@@ -32,17 +34,10 @@ internal sealed class AttendanceService(
         status = status is "" ? null : status;
         if (status is not null && !Filters.Contains(status))
         {
-            throw new ProblemException(Problem.Invalid, $"'status' is none of {string.Join(", ", Filters)}.");
+            throw new ProblemException(Problem.Invalid, $"'status' must be one of: {string.Join(", ", Filters)}.");
         }
 
-        Guid? exact =
-            Uuids.TryParse(query.Search?.Trim(), out var id) && (await certificates.FindAsync(id)).State is not null
-                ? id
-            : caller.HasScope(Scopes.TallyWrite)
-            && ShortCode.TryParse(query.Search, out var code)
-            && await certificates.FindByCodeAsync(slug, code, cancellationToken) is [var only]
-                ? only
-            : null;
+        var exact = await FindExactMatchAsync(caller, slug, query.Search, cancellationToken);
         query = exact is null ? query : query with { Search = null };
         await audit.AddAccessAsync(caller, slug);
         return await ReadAsync(
@@ -75,7 +70,7 @@ internal sealed class AttendanceService(
         return conflicts;
     }
 
-    /// <summary>The names of metadata that readers could be allowed to see.</summary>
+    /// <summary>Lists the metadata keys in use, which staff can make visible to readers.</summary>
     public async Task<IReadOnlyList<string>> ListMetadataNamesAsync(
         Caller caller,
         string slug,
@@ -87,7 +82,7 @@ internal sealed class AttendanceService(
         return [.. (await store.ListMetadataNamesAsync(slug, cancellationToken)).Take(SaveCampaign.MaxNames)];
     }
 
-    /// <summary>The list of who came. It is logged, since it takes personal data away.</summary>
+    /// <summary>Prepares the attendance export. It is audited because it contains personal data.</summary>
     public Task<AttendanceFile> ExportAttendanceAsync(
         Caller caller,
         string slug,
@@ -104,7 +99,7 @@ internal sealed class AttendanceService(
             )
         );
 
-    /// <summary>The holder of a certificate, or of the one that has replaced it.</summary>
+    /// <summary>Returns the holder of a certificate, following any replacements to the current certificate.</summary>
     public async Task<Attendee> GetAttendeeAsync(
         Caller caller,
         string slug,
@@ -118,7 +113,7 @@ internal sealed class AttendanceService(
         return person;
     }
 
-    /// <summary>A person's rows of the log, the newest first.</summary>
+    /// <summary>Lists an attendee's scans, newest first.</summary>
     public async Task<ListPage<ScanLine>> ListScansAsync(
         Caller caller,
         string slug,
@@ -128,7 +123,9 @@ internal sealed class AttendanceService(
     )
     {
         var person = await GetAttendeeAsync(caller, slug, uuid, cancellationToken);
-        var (undone, moved, undoable) = (person.UndoneEvents(), person.MovedEvents(), person.Undoable?.EventId);
+        var undone = person.UndoneEvents();
+        var moved = person.MovedEvents();
+        var undoable = person.Undoable?.EventId;
         return person
             .Rows.Where(row => row.Scan.Campaign == slug && !IsPartOfMove(row.Scan))
             .Reverse()
@@ -141,9 +138,9 @@ internal sealed class AttendanceService(
         ScanLine LineOf(TallyRow row)
         {
             var scan = row.Scan;
-            var (type, reader) = scan is { Type: TallyEventType.Seen, RelatedEventId: not null }
-                ? ("moved", "")
-                : (Names.Of(scan.Type), scan.ReaderName);
+            var isMoved = scan is { Type: TallyEventType.Seen, RelatedEventId: not null };
+            var type = isMoved ? "moved" : Names.Of(scan.Type);
+            var reader = isMoved ? "" : scan.ReaderName;
             return new(
                 scan.EventId,
                 row.Certificate,
@@ -160,7 +157,7 @@ internal sealed class AttendanceService(
         }
     }
 
-    /// <summary>Takes back a person's last entry or exit; false if that was done before.</summary>
+    /// <summary>Undoes an attendee's last entry or exit. Returns false if the scan was already undone.</summary>
     public Task<bool> UndoScanAsync(Caller caller, string slug, string uuid, string eventId) =>
         audit.DoAsync(caller, Scopes.TallyWrite, eventId, async () =>
         {
@@ -178,16 +175,21 @@ internal sealed class AttendanceService(
                 return false;
             }
 
-            await UndoAsync(
-                target.Certificate,
-                person.Undoable?.EventId == id ? target.Scan : throw new ProblemException(TallyProblems.ScanNotLast)
-            );
+            if (person.Undoable?.EventId != id)
+            {
+                throw new ProblemException(TallyProblems.ScanNotLast);
+            }
+
+            await UndoAsync(target.Certificate, target.Scan);
             await MoveStayAsync(slug, uuid);
             cache.Invalidate(caller);
             return true;
         });
 
-    /// <summary>Revokes a certificate and makes another that says the same. Repeating it completes what was broken off and gives the same uuid.</summary>
+    /// <summary>
+    /// Revokes a certificate and creates a replacement with the same content. The operation is idempotent: a retry
+    /// completes an interrupted replacement and returns the same UUID.
+    /// </summary>
     public Task<Guid> ReplaceCertificateAsync(Caller caller, string slug, string uuid) =>
         audit.DoAsync(caller, Scopes.TallyWrite, uuid, async () =>
         {
@@ -219,10 +221,35 @@ internal sealed class AttendanceService(
             return replacement;
         });
 
-    /// <summary>Somebody who is inside by an earlier code stays so, counted once: the new code lets them out, and lets no second person in.</summary>
+    /// <summary>Returns the certificate whose UUID or short code equals the search text, or null.</summary>
+    private async Task<Guid?> FindExactMatchAsync(
+        Caller caller,
+        string slug,
+        string? search,
+        CancellationToken cancellationToken
+    )
+    {
+        if (Uuids.TryParse(search?.Trim(), out var id) && (await certificates.FindAsync(id)).State is not null)
+        {
+            return id;
+        }
+
+        if (!caller.HasScope(Scopes.TallyWrite) || !ShortCode.TryParse(search, out var code))
+        {
+            return null;
+        }
+
+        var matches = await certificates.FindByCodeAsync(slug, code, cancellationToken);
+        return matches is [var match] ? match : null;
+    }
+
+    /// <summary>
+    /// Moves an active check-in from a replaced certificate to the current one. The attendee is still counted once,
+    /// can check out with the new code, and cannot use it to admit a second person.
+    /// </summary>
     private async Task MoveStayAsync(string slug, string uuid)
     {
-        // undoing a scan that had displaced another makes that one the first again
+        // Undoing a scan that displaced another makes the displaced scan the first again, so repeat.
         for (var step = 0; step <= VisitState.MaxDisplacements; step++)
         {
             var person = await FindAsync(slug, uuid, CancellationToken.None);
@@ -237,7 +264,7 @@ internal sealed class AttendanceService(
 
             if ((await certificates.FindAsync(current)).Visit is { First: null, Closed: [] })
             {
-                // two callers at once make one event
+                // The event ID is deterministic, so concurrent callers create a single event.
                 var id = HashedUuid.Of(Encoding.UTF8.GetBytes($"moved:{entry.EventId}:{current}"));
                 var moved = entry with { EventId = id, RelatedEventId = entry.EventId, ReceivedAt = time.GetUtcNow() };
                 if ((await grains.GetCertificateGrain(current).ScanAsync(moved)).Decision.First is null)
@@ -250,7 +277,10 @@ internal sealed class AttendanceService(
         }
     }
 
-    /// <summary>With the scan's time and gate, so that it leaves the counts that it went into. Readers get it from the log.</summary>
+    /// <summary>
+    /// Records an undo event with the original scan's time and gate, so that the same counters are decremented.
+    /// Readers receive the event from the log.
+    /// </summary>
     private Task<ScanAnswer> UndoAsync(Guid certificate, Scan scan) =>
         grains
             .GetCertificateGrain(certificate)
@@ -291,23 +321,32 @@ internal sealed class AttendanceService(
         );
     }
 
-    private async Task<Attendee> FindAsync(string slug, string uuid, CancellationToken cancellationToken) =>
-        Uuids.TryParse(uuid, out var id) && await store.FindAsync(slug, [id], cancellationToken) is [var person]
-            ? person
-            : throw new ProblemException(TallyProblems.CertificateUnknown);
+    private async Task<Attendee> FindAsync(string slug, string uuid, CancellationToken cancellationToken)
+    {
+        if (Uuids.TryParse(uuid, out var id) && await store.FindAsync(slug, [id], cancellationToken) is [var person])
+        {
+            return person;
+        }
 
-    /// <exception cref="ProblemException">There is no such campaign.</exception>
-    private async Task<CertificateSecret> SecretOfAsync(string slug) =>
-        Texts.IsSlug(slug) && await secrets.FindAsync(slug) is { } secret
-            ? secret
-            : throw new ProblemException(TallyProblems.CampaignUnknown);
+        throw new ProblemException(TallyProblems.CertificateUnknown);
+    }
+
+    /// <summary>Returns the campaign's secret. Callers also use this to check that the campaign exists.</summary>
+    /// <exception cref="ProblemException">The campaign does not exist.</exception>
+    private async Task<CertificateSecret> SecretOfAsync(string slug)
+    {
+        var secret = Texts.IsSlug(slug) ? await secrets.FindAsync(slug) : null;
+        return secret ?? throw new ProblemException(TallyProblems.CampaignUnknown);
+    }
 }
 
-/// <summary>A row of the log in a person's history.</summary>
-/// <param name="CertificateId">The person's certificate, or one that it has replaced.</param>
-/// <param name="Type">seen, exit, undo, resolve, refused, revoked, or moved for an entry that a new code took over.</param>
-/// <param name="ReaderName">Empty for what the staff did.</param>
-/// <param name="CanUndo">Whether it is the last entry or exit that counts.</param>
+/// <summary>One event in an attendee's scan history.</summary>
+/// <param name="CertificateId">The attendee's current certificate, or an earlier one that it replaced.</param>
+/// <param name="Type">
+/// One of seen, exit, undo, resolve, refused, revoked or moved (an entry transferred to a replacement certificate).
+/// </param>
+/// <param name="ReaderName">The name of the reader, or an empty string for a staff action.</param>
+/// <param name="CanUndo">Whether this is the latest entry or exit that has not been undone.</param>
 public sealed record ScanLine(
     Guid EventId,
     Guid CertificateId,

@@ -3,12 +3,12 @@ using Microsoft.AspNetCore.Mvc;
 
 namespace Actors.Api.Tallying;
 
-/// <summary>Many certificates at once.</summary>
+/// <summary>The endpoint that creates certificates in bulk.</summary>
 internal static class BatchEndpoint
 {
     private const int MaxBytes = 256 << 20;
 
-    /// <summary>100,000 certificates take their time; what hangs ends here.</summary>
+    /// <summary>Long enough to save 100,000 certificates, while still ending stalled requests.</summary>
     private static readonly TimeSpan Timeout = BodyTimes.Most;
 
     public static void MapBatch(this IEndpointRouteBuilder app) =>
@@ -21,9 +21,8 @@ internal static class BatchEndpoint
             )
             .WithTags("Certificates")
             .WithName("createCertificates")
-            .WithSummary(
-                "Makes certificates from a JSON array, JSON lines or CSV, 100,000 at most; a row with a uuid can be repeated."
-            )
+            .WithSummary("Creates up to 100,000 certificates from a JSON array, newline-delimited JSON or CSV.")
+            .WithDescription("Rows that include a uuid are idempotent, so they can be retried safely.")
             .Produces<BatchReport>()
             .ProducesProblem(StatusCodes.Status404NotFound);
 
@@ -36,30 +35,35 @@ internal static class BatchEndpoint
     )
     {
         using var timeout = new CancellationTokenSource(Timeout, time);
-        using var either = CancellationTokenSource.CreateLinkedTokenSource(timeout.Token, http.RequestAborted);
+        using var linked = CancellationTokenSource.CreateLinkedTokenSource(timeout.Token, http.RequestAborted);
         try
         {
             var charset = Bodies.CharsetOf(http);
             http.HoldBodyBytes(Math.Min(http.Request.ContentLength ?? MaxBytes, BatchRow.MaxBytes));
-            await using var body = await charset.OpenAsync(http.Request.Body, either.Token);
-            var rows = http.Request.ContentType?.Split(';')[0].Trim().ToLowerInvariant() switch
+            await using var body = await charset.OpenAsync(http.Request.Body, linked.Token);
+            var zone = http.Zone();
+            var mediaType = http.Request.ContentType?.Split(';')[0].Trim().ToLowerInvariant();
+            var rows = mediaType switch
             {
-                "application/json" => new JsonRows(slug, http.Zone(), charset).ReadAsync(body, either.Token),
+                "application/json" => new JsonRows(slug, zone, charset).ReadAsync(body, linked.Token),
                 "application/x-ndjson" or "application/jsonl" or "application/json-lines" => new JsonRows(
                     slug,
-                    http.Zone(),
+                    zone,
                     charset
-                ).ReadLinesAsync(body, either.Token),
-                "text/csv" => new CsvRows(slug, http.Zone(), charset).ReadAsync(body, either.Token),
+                ).ReadLinesAsync(body, linked.Token),
+                "text/csv" => new CsvRows(slug, zone, charset).ReadAsync(body, linked.Token),
                 _ => throw new ProblemException(
                     Problem.UnsupportedType,
-                    "A batch is application/json, application/x-ndjson or text/csv."
+                    "The content type must be application/json, application/x-ndjson or text/csv."
                 ),
             };
-            var report = await tally.ImportAsync(caller, slug, rows, either.Token);
-            return report is { Saved: 0, Refused: [{ Code: BatchRow.Malformed } broken] }
-                ? throw new ProblemException(Problem.Malformed, $"Line {broken.Line}: {broken.Reason}")
-                : report;
+            var report = await tally.ImportAsync(caller, slug, rows, linked.Token);
+            if (report is { Saved: 0, Refused: [{ Code: BatchRow.Malformed } malformed] })
+            {
+                throw new ProblemException(Problem.Malformed, $"Line {malformed.Line}: {malformed.Reason}");
+            }
+
+            return report;
         }
         catch (OperationCanceledException) when (timeout.IsCancellationRequested)
         {
@@ -68,7 +72,10 @@ internal static class BatchEndpoint
     }
 }
 
-/// <summary>Saves the rows of a batch, some at a time; what it keeps of each is its line, uuid and address.</summary>
+/// <summary>
+/// Saves the rows of a batch with bounded concurrency. Only each row's line number, UUID and QR code URL are kept
+/// in memory.
+/// </summary>
 internal sealed class BatchImport(IGrainFactory grains, CertificateLinks links, Caller caller)
 {
     private const int MaxRows = 100_000;
@@ -81,7 +88,7 @@ internal sealed class BatchImport(IGrainFactory grains, CertificateLinks links, 
     private int _refusedCount;
     private bool _complete = true;
 
-    /// <summary>Saves all rows; a storage that fails ends it with that failure, and rows with uuids can then be repeated.</summary>
+    /// <summary>Saves all rows. A storage failure aborts the import. Rows with a UUID are safe to retry.</summary>
     public async Task<BatchReport> RunAsync(IAsyncEnumerable<BatchRow> rows, CancellationToken cancellationToken)
     {
         await FanOut.InOrderAsync(
@@ -91,17 +98,19 @@ internal sealed class BatchImport(IGrainFactory grains, CertificateLinks links, 
             SaveAsync,
             cancellationToken
         );
-        var last = _saved
+        var lastLines = _saved
             .GroupBy(line => line.Uuid)
-            .ToDictionary(same => same.Key, same => same.Max(line => line.Line));
-        var byIsLast = _saved.OrderBy(line => line.Line).ToLookup(line => line.Line == last[line.Uuid]);
+            .ToDictionary(group => group.Key, group => group.Max(line => line.Line));
+        var ordered = _saved.OrderBy(line => line.Line).ToList();
+        var current = ordered.Where(line => line.Line == lastLines[line.Uuid]);
+        var replaced = ordered.Where(line => line.Line != lastLines[line.Uuid]);
         return new BatchReport(
-            last.Count,
+            lastLines.Count,
             _refusedCount,
             _complete,
-            [.. byIsLast[true]],
+            [.. current],
             [.. _refused.OrderBy(line => line.Line)],
-            [.. byIsLast[false].Select(line => new ReplacedLine(line.Line, line.Uuid, last[line.Uuid]))]
+            [.. replaced.Select(line => new ReplacedLine(line.Line, line.Uuid, lastLines[line.Uuid]))]
         );
     }
 
@@ -113,22 +122,23 @@ internal sealed class BatchImport(IGrainFactory grains, CertificateLinks links, 
         var count = 0;
         await foreach (var row in rows.WithCancellation(cancellationToken))
         {
-            if (++count > MaxRows)
+            count++;
+            if (count > MaxRows)
             {
                 Refuse(
                     new RefusedLine(
                         row.Line,
                         "too_many",
-                        $"More than {MaxRows} rows: this one and those after it were not read."
+                        $"The batch has more than {MaxRows} rows. This row and the following rows were not read."
                     ),
                     isComplete: false
                 );
                 yield break;
             }
 
-            if (row.Wrong is { } wrong)
+            if (row.Wrong is { } error)
             {
-                Refuse(new RefusedLine(row.Line, row.Code, wrong), isComplete: row.Code != BatchRow.Malformed);
+                Refuse(new RefusedLine(row.Line, row.Code, error), isComplete: row.Code != BatchRow.Malformed);
                 continue;
             }
 
@@ -166,13 +176,13 @@ internal sealed class BatchImport(IGrainFactory grains, CertificateLinks links, 
     }
 }
 
-/// <summary>What became of a batch.</summary>
-/// <param name="Saved">Certificates saved.</param>
-/// <param name="RefusedCount">Lines refused.</param>
-/// <param name="Complete">Whether the whole body was read; false when it broke off or was too long.</param>
-/// <param name="Certificates">The saved ones by line.</param>
-/// <param name="Refused">The refused ones by line, the first 1,000.</param>
-/// <param name="Replaced">Lines whose uuid a later line has too; the last one counts.</param>
+/// <summary>The result of a batch import.</summary>
+/// <param name="Saved">The number of certificates saved.</param>
+/// <param name="RefusedCount">The number of rows rejected.</param>
+/// <param name="Complete">Whether the whole body was read. False if it was malformed or had too many rows.</param>
+/// <param name="Certificates">The saved rows, in line order.</param>
+/// <param name="Refused">Up to 1,000 rejected rows, in line order.</param>
+/// <param name="Replaced">The rows that were overwritten by a later row with the same UUID.</param>
 public sealed record BatchReport(
     int Saved,
     int RefusedCount,
@@ -182,16 +192,17 @@ public sealed record BatchReport(
     IReadOnlyList<ReplacedLine> Replaced
 );
 
-/// <summary>A line that the later line <paramref name="ByLine"/> replaced.</summary>
+/// <summary>A row that was overwritten by a later row with the same UUID.</summary>
+/// <param name="ByLine">The line number of the last row with this UUID.</param>
 public sealed record ReplacedLine(int Line, Guid Uuid, int ByLine);
 
-/// <summary>A line that was saved.</summary>
-/// <param name="Line">The line, or the place in an array, from 1.</param>
-/// <param name="QrcodeUrl">The address of its QR code; it needs no token.</param>
+/// <summary>A row that was saved.</summary>
+/// <param name="Line">The one-based line number, or the one-based index in a JSON array.</param>
+/// <param name="QrcodeUrl">The URL of the QR code image. It requires no token.</param>
 public sealed record SavedLine(int Line, Guid Uuid, string QrcodeUrl);
 
-/// <summary>A line that was refused.</summary>
-/// <param name="Line">The line, or the place in an array, from 1.</param>
-/// <param name="Code">What is wrong, for programs.</param>
-/// <param name="Reason">What is wrong, for people.</param>
+/// <summary>A row that was rejected.</summary>
+/// <param name="Line">The one-based line number, or the one-based index in a JSON array.</param>
+/// <param name="Code">The machine-readable error code.</param>
+/// <param name="Reason">The error message.</param>
 public sealed record RefusedLine(int Line, string Code, string Reason);

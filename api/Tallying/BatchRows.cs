@@ -5,18 +5,18 @@ using CsvHelper.Configuration;
 
 namespace Actors.Api.Tallying;
 
-/// <summary>One row of a batch: a certificate to save, or what is wrong with it.</summary>
-/// <param name="Line">Its line, or its place in an array, from 1.</param>
-/// <param name="Id">The certificate's uuid: the row's own, or a new one.</param>
-/// <param name="Command">What to save, when the row is right.</param>
-/// <param name="Wrong">What is wrong, when it is not.</param>
-/// <param name="Code">What is wrong, for programs.</param>
+/// <summary>One row of a certificate batch: either a certificate to save or a validation error.</summary>
+/// <param name="Line">The one-based line number, or the one-based index in a JSON array.</param>
+/// <param name="Id">The certificate's UUID, taken from the row or generated.</param>
+/// <param name="Command">The command that saves the certificate, or null if the row could not be parsed.</param>
+/// <param name="Wrong">The error message, or null if the row is valid.</param>
+/// <param name="Code">The machine-readable error code.</param>
 internal sealed record BatchRow(int Line, Guid Id, SaveCertificate? Command, string? Wrong, string Code = "invalid")
 {
-    /// <summary>From this row on the body cannot be read; it is the last.</summary>
+    /// <summary>The error code of a row at which parsing had to stop. No rows follow it.</summary>
     public const string Malformed = "malformed";
 
-    /// <summary>The most that is buffered to find the end of a row. Valid rows are far shorter.</summary>
+    /// <summary>The maximum number of bytes buffered to find the end of a row. Valid rows are far shorter.</summary>
     public const int MaxBytes = 1 << 20;
 
     public static BatchRow Bad(int line, string wrong, string code = "invalid") =>
@@ -26,7 +26,7 @@ internal sealed record BatchRow(int Line, Guid Id, SaveCertificate? Command, str
         new(line, id, body.ToCommand(campaign), Bodies.WrongOf(body));
 }
 
-/// <summary>Reads a batch as a JSON array, without holding all of it, or as JSON objects, one per line.</summary>
+/// <summary>Streams the rows of a batch from a JSON array or from newline-delimited JSON.</summary>
 internal sealed class JsonRows(string campaign, TimeZoneInfo zone, Charset charset)
 {
     private const int MaxLineBytes = 64 << 10;
@@ -60,7 +60,11 @@ internal sealed class JsonRows(string campaign, TimeZoneInfo zone, Charset chars
             }
             catch (JsonException)
             {
-                row = BatchRow.Bad(line, "Here or soon after the body stops being JSON.", BatchRow.Malformed);
+                row = BatchRow.Bad(
+                    line,
+                    "The body is not valid JSON at or shortly after this row.",
+                    BatchRow.Malformed
+                );
             }
             catch (RecordTooLongException tooLong)
             {
@@ -75,7 +79,7 @@ internal sealed class JsonRows(string campaign, TimeZoneInfo zone, Charset chars
         }
     }
 
-    /// <summary>A line that is no object does not spoil the others.</summary>
+    /// <summary>Reads newline-delimited JSON. An invalid line does not affect the other lines.</summary>
     public async IAsyncEnumerable<BatchRow> ReadLinesAsync(
         Stream body,
         [EnumeratorCancellation] CancellationToken cancellationToken
@@ -101,9 +105,9 @@ internal sealed class JsonRows(string campaign, TimeZoneInfo zone, Charset chars
             using var document = JsonDocument.Parse(text, s_line);
             return Read(document.RootElement, line.Number);
         }
-        catch (Exception e) when (e is JsonException or InvalidOperationException)
+        catch (Exception exception) when (exception is JsonException or InvalidOperationException)
         {
-            return BatchRow.Bad(line.Number, "The line is no JSON object.");
+            return BatchRow.Bad(line.Number, "The line is not a valid JSON object.");
         }
     }
 
@@ -111,34 +115,36 @@ internal sealed class JsonRows(string campaign, TimeZoneInfo zone, Charset chars
     {
         if (item.ValueKind != JsonValueKind.Object)
         {
-            return BatchRow.Bad(line, "No object.");
+            return BatchRow.Bad(line, "The row must be a JSON object.");
         }
 
         try
         {
             var id = Guid.NewGuid();
-            return
-                item.TryGetProperty("uuid", out var uuid)
-                && uuid.ValueKind != JsonValueKind.Null
-                && (uuid.ValueKind != JsonValueKind.String || !Uuids.TryParse(uuid.GetString(), out id))
-                ? BatchRow.Bad(line, "'uuid' is no uuid.")
-                : BatchRow.Of(line, id, item.Deserialize<CertificateBody>(Bodies.Snake.In(zone))!, campaign);
+            var hasUuid = item.TryGetProperty("uuid", out var uuid) && uuid.ValueKind != JsonValueKind.Null;
+            if (hasUuid && (uuid.ValueKind != JsonValueKind.String || !Uuids.TryParse(uuid.GetString(), out id)))
+            {
+                return BatchRow.Bad(line, "'uuid' must be a UUID.");
+            }
+
+            var body = item.Deserialize<CertificateBody>(Bodies.Snake.In(zone))!;
+            return BatchRow.Of(line, id, body, campaign);
         }
-        catch (JsonException wrong)
+        catch (JsonException exception)
         {
-            return BatchRow.Bad(line, $"It is wrong at {wrong.Path}.");
+            return BatchRow.Bad(line, $"The value at {exception.Path} is not valid.");
         }
         catch (InvalidOperationException)
         {
-            // a text with half a surrogate pair
-            return BatchRow.Bad(line, "A text is no Unicode.");
+            // System.Text.Json throws this for a string with an unpaired surrogate.
+            return BatchRow.Bad(line, "A string is not valid Unicode.");
         }
     }
 }
 
 /// <summary>
 /// Reads a batch as CSV. The first line names the columns: <c>uuid</c>, <c>validity_start</c>,
-/// <c>validity_end</c>, <c>data.x</c> and <c>metadata.x</c>; empty fields are left out.
+/// <c>validity_end</c>, <c>data.x</c> and <c>metadata.x</c>. Empty fields are ignored.
 /// </summary>
 internal sealed class CsvRows(string campaign, TimeZoneInfo zone, Charset charset)
 {
@@ -160,7 +166,7 @@ internal sealed class CsvRows(string campaign, TimeZoneInfo zone, Charset charse
     )
     {
         await using var limited = new RecordLimitStream(body, BatchRow.MaxBytes);
-        // Latin-1 keeps the bytes as they are; fields are decoded one by one, so that a wrong one spoils its line alone
+        // Latin-1 preserves the raw bytes. Fields are decoded individually, so an encoding error fails only its row.
         using var text = new StreamReader(
             limited,
             Encoding.Latin1,
@@ -202,15 +208,16 @@ internal sealed class CsvRows(string campaign, TimeZoneInfo zone, Charset charse
         }
     }
 
-    private static async ValueTask<(string[]? Fields, string? Broken)> NextAsync(CsvParser csv)
+    private static async ValueTask<(string[]? Fields, string? Error)> NextAsync(CsvParser csv)
     {
         try
         {
-            return (await csv.ReadAsync() ? csv.Record : null, null);
+            var hasRecord = await csv.ReadAsync();
+            return (hasRecord ? csv.Record : null, null);
         }
         catch (MaxFieldSizeException)
         {
-            return (null, $"From here on the body is no CSV: a field of more than {MaxFieldLength} characters.");
+            return (null, $"The CSV cannot be read from this line on: a field exceeds {MaxFieldLength} characters.");
         }
         catch (RecordTooLongException tooLong)
         {
@@ -218,7 +225,7 @@ internal sealed class CsvRows(string campaign, TimeZoneInfo zone, Charset charse
         }
         catch (BadDataException)
         {
-            return (null, "From here on the body is no CSV: a quote stands where none may.");
+            return (null, "The CSV cannot be read from this line on: a quotation mark is misplaced.");
         }
     }
 
@@ -237,21 +244,39 @@ internal sealed class CsvRows(string campaign, TimeZoneInfo zone, Charset charse
         return true;
     }
 
-    /// <summary>A column's name as we write it: <c>UUID</c>, <c>Validity end</c> and <c>Data.name</c> are ours.</summary>
+    /// <summary>
+    /// Returns the canonical spelling of a column name, so that <c>UUID</c>, <c>Validity end</c> and
+    /// <c>Data.name</c> are recognised.
+    /// </summary>
     private static string ColumnOf(string name) =>
         name.Trim().Split('.', 2) is [var kind, var key]
             ? $"{kind.ToLowerInvariant()}.{key}"
             : Array.Find(s_columns, column => NameKey.AreSame(column, name)) ?? name;
 
+    /// <summary>Returns the line on which the current record starts. A quoted field can span several lines.</summary>
     private static int LineOf(CsvParser csv) =>
         Math.Max(1, csv.RawRow - csv.RawRecord.TrimEnd('\n').Count(c => c == '\n'));
 
-    private static string? WrongOf(string[]? header) =>
-        header is null ? "There is no line of column names."
-        : header.Distinct(StringComparer.Ordinal).Count() != header.Length ? "A column comes twice."
-        : !header.All(name => s_columns.Contains(name) || IsEntry(name, DataPrefix) || IsEntry(name, MetadataPrefix))
-            ? "A column is none of uuid, validity_start, validity_end, data.x and metadata.x."
-        : null;
+    /// <summary>Returns the error in the header row, or null if it is valid.</summary>
+    private static string? WrongOf(string[]? header)
+    {
+        if (header is null)
+        {
+            return "The header row is missing.";
+        }
+
+        if (header.Distinct(StringComparer.Ordinal).Count() != header.Length)
+        {
+            return "The header row contains a duplicate column name.";
+        }
+
+        if (!header.All(name => s_columns.Contains(name) || IsEntry(name, DataPrefix) || IsEntry(name, MetadataPrefix)))
+        {
+            return "Column names must be uuid, validity_start, validity_end, data.<key> or metadata.<key>.";
+        }
+
+        return null;
+    }
 
     private static bool IsEntry(string column, string prefix) =>
         column.Length > prefix.Length && column.StartsWith(prefix, StringComparison.Ordinal);
@@ -260,19 +285,29 @@ internal sealed class CsvRows(string campaign, TimeZoneInfo zone, Charset charse
     {
         if (fields.Length != header.Length)
         {
-            return BatchRow.Bad(line, $"{fields.Length} fields, but {header.Length} columns.");
+            return BatchRow.Bad(line, $"The row has {fields.Length} fields, but the header has {header.Length}.");
         }
 
         var given = header
             .Zip(fields, (name, value) => new TextPair(name, value))
             .Where(field => field.Value.Length > 0)
             .ToList();
-        var (id, start, end) = (Guid.NewGuid(), (DateTimeOffset?)null, (DateTimeOffset?)null);
-        var wrong =
-            Value("uuid") is { } uuid && !Uuids.TryParse(uuid.Trim(), out id) ? "'uuid' is no uuid."
-            : !Times.TryParse(Value("validity_start"), zone, out start) ? "'validity_start' is no ISO 8601 time."
-            : !Times.TryParse(Value("validity_end"), zone, out end) ? "'validity_end' is no ISO 8601 time."
-            : null;
+        var id = Guid.NewGuid();
+        if (Value("uuid") is { } uuid && !Uuids.TryParse(uuid.Trim(), out id))
+        {
+            return BatchRow.Bad(line, "'uuid' must be a UUID.");
+        }
+
+        if (!Times.TryParse(Value("validity_start"), zone, out var start))
+        {
+            return BatchRow.Bad(line, "'validity_start' must be an ISO 8601 time.");
+        }
+
+        if (!Times.TryParse(Value("validity_end"), zone, out var end))
+        {
+            return BatchRow.Bad(line, "'validity_end' must be an ISO 8601 time.");
+        }
+
         var body = new CertificateBody
         {
             Data = Entries(DataPrefix),
@@ -280,7 +315,7 @@ internal sealed class CsvRows(string campaign, TimeZoneInfo zone, Charset charse
             ValidityStart = start,
             ValidityEnd = end,
         };
-        return wrong is null ? BatchRow.Of(line, id, body, campaign) : BatchRow.Bad(line, wrong);
+        return BatchRow.Of(line, id, body, campaign);
 
         string? Value(string column) => given.Find(field => field.Key == column)?.Value;
 

@@ -2,7 +2,10 @@ using System.Threading.RateLimiting;
 
 namespace Actors.Api.Tallying;
 
-/// <summary>Bounds the imports, previews and PDFs that hold a whole campaign in memory: three at once, or one of the largest files and one other.</summary>
+/// <summary>
+/// Limits the concurrency of imports, previews and PDF exports, which load a whole campaign into memory. It allows
+/// three operations, or one maximum-size file plus one small operation.
+/// </summary>
 internal sealed class BulkLimiter : IDisposable
 {
     private const int LeastRows = 50_000;
@@ -16,13 +19,14 @@ internal sealed class BulkLimiter : IDisposable
 
     private readonly ConcurrencyLimiter _rows = new(new() { PermitLimit = 160_000, QueueLimit = 10 * LeastRows });
 
-    /// <summary>Waits for a turn, which lasts until it is disposed.</summary>
-    /// <param name="rows">Of the file, if there is one.</param>
-    /// <exception cref="ProblemException">Too many wait already.</exception>
-    public async Task<IDisposable> EnterAsync(int rows, CancellationToken cancellationToken) =>
-        await _rows.AcquireAsync(Math.Max(rows, LeastRows), cancellationToken) is { IsAcquired: true } turn
-            ? turn
-            : throw new ProblemException(s_busy);
+    /// <summary>Waits for capacity and returns a lease. Dispose the lease to release the capacity.</summary>
+    /// <param name="rows">The number of rows in the imported file, or 0 if there is no file.</param>
+    /// <exception cref="ProblemException">The queue is full.</exception>
+    public async Task<IDisposable> EnterAsync(int rows, CancellationToken cancellationToken)
+    {
+        var lease = await _rows.AcquireAsync(Math.Max(rows, LeastRows), cancellationToken);
+        return lease.IsAcquired ? lease : throw new ProblemException(s_busy);
+    }
 
     public void Dispose() => _rows.Dispose();
 }

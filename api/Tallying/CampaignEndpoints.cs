@@ -1,6 +1,6 @@
 namespace Actors.Api.Tallying;
 
-/// <summary>Campaigns, their keys and their logs.</summary>
+/// <summary>Endpoints for campaigns and their signing keys, event logs and conflicts.</summary>
 internal static class CampaignEndpoints
 {
     private const int DefaultLimit = 500;
@@ -21,12 +21,12 @@ internal static class CampaignEndpoints
             .ProducesProblem(StatusCodes.Status400BadRequest)
             .WithTags("Campaigns")
             .WithName("listCampaigns")
-            .WithSummary("Campaigns, the newest first; sorts by name or createdAt.");
+            .WithSummary("Lists campaigns, newest first. Sort by name or createdAt.");
         app.MapPost("/api/campaigns", CreateAsync)
             .RequireScope(Scopes.TallyAdmin)
             .WithTags("Campaigns")
             .WithName("createCampaign")
-            .WithSummary("Makes a campaign whose slug follows from its name.")
+            .WithSummary("Creates a campaign with a slug derived from its name.")
             .Produces<CampaignAnswer>(StatusCodes.Status201Created)
             .ProducesValidationProblem()
             .ProducesProblem(StatusCodes.Status409Conflict);
@@ -35,21 +35,21 @@ internal static class CampaignEndpoints
             .MapPut("", SaveAsync)
             .RequireScope(Scopes.TallyAdmin)
             .WithName("saveCampaign")
-            .WithSummary("Makes a campaign with a signing key, or changes its name and settings.")
+            .WithSummary("Creates a campaign with a signing key, or updates its name and settings.")
             .Produces<CampaignAnswer>()
             .ProducesValidationProblem();
         campaigns
             .MapGet("", GetAsync)
             .RequireScope(Scopes.TallyRead)
             .WithName("getCampaign")
-            .WithSummary("A campaign.")
+            .WithSummary("Returns a campaign.")
             .Produces<CampaignAnswer>()
             .ProducesProblem(StatusCodes.Status404NotFound);
         campaigns
             .MapGet("keys", KeysAsync)
             .LimitAttempts(GuessKind.Campaigns, TallyProblems.CampaignUnknown)
             .WithName("campaignKeys")
-            .WithSummary("The public signing keys as a JWK set; for anyone.")
+            .WithSummary("Returns the public signing keys as a JWK set. No token is required.")
             .WithExample(answer: """{"keys":[{"kty":"EC","crv":"P-256","kid":"ugpsPf-Oa44","x":"…","y":"…"}]}""")
             .Produces(StatusCodes.Status200OK)
             .ProducesProblem(StatusCodes.Status404NotFound);
@@ -57,7 +57,7 @@ internal static class CampaignEndpoints
             .MapPost("keys", RotateAsync)
             .RequireScope(Scopes.TallyAdmin)
             .WithName("rotateKeys")
-            .WithSummary("Makes a new signing key; what older ones signed stays valid.")
+            .WithSummary("Creates a new signing key. Certificates signed with older keys remain valid.")
             .Produces<CampaignAnswer>(StatusCodes.Status201Created)
             .ProducesProblem(StatusCodes.Status404NotFound)
             .ProducesProblem(StatusCodes.Status409Conflict);
@@ -65,35 +65,35 @@ internal static class CampaignEndpoints
             .MapGet("events", EventsAsync)
             .RequireScope(Scopes.TallyRead)
             .WithName("campaignEvents")
-            .WithSummary("The log in order of reception, from its beginning or after a cursor.")
+            .WithSummary("Lists scan events in the order received, from the beginning or after a cursor.")
             .Produces<EventsAnswer>()
             .ProducesProblem(StatusCodes.Status404NotFound);
         campaigns
             .MapGet("conflicts", ConflictsAsync)
             .RequireScope(Scopes.TallyRead)
             .WithName("campaignConflicts")
-            .WithSummary("Certificates that were let in twice, and whether that was dealt with.")
+            .WithSummary("Lists conflicts (certificates admitted twice), both open and resolved.")
             .Produces<ConflictsAnswer>()
             .ProducesProblem(StatusCodes.Status404NotFound);
         campaigns
             .MapPost("conflicts/{eventId}/resolve", ResolveAsync)
             .RequireScope(Scopes.TallyWrite)
             .WithName("resolveConflict")
-            .WithSummary("Marks a conflict as dealt with, for all readers.")
+            .WithSummary("Marks a conflict as resolved for all readers.")
             .Produces<ConflictView>()
             .ProducesProblem(StatusCodes.Status404NotFound);
         campaigns
             .MapGet("certificates/{uuid}", CertificateAsync)
             .RequireScope(Scopes.TallyRead)
             .WithName("viewCertificate")
-            .WithSummary("What a certificate says.")
+            .WithSummary("Returns a certificate.")
             .Produces<CertificateView>()
             .ProducesProblem(StatusCodes.Status404NotFound);
         campaigns
             .MapPost("certificates/{uuid}/revoke", RevokeAsync)
             .RequireScope(Scopes.TallyWrite)
             .WithName("revokeCertificate")
-            .WithSummary("Revokes a certificate for good.")
+            .WithSummary("Revokes a certificate permanently.")
             .Produces<CertificateView>()
             .ProducesProblem(StatusCodes.Status404NotFound);
     }
@@ -164,12 +164,12 @@ internal static class CampaignEndpoints
             ? after
             : throw new ProblemException(
                 Problem.Invalid,
-                "'cursor' is no cursor: neither a text that was handed out nor a number of seconds."
+                "'cursor' must be a cursor from an earlier response or a number of seconds."
             );
 
     private static int LimitOf(int? limit) =>
         limit is < 1 or > MaxLimit
-            ? throw new ProblemException(Problem.Invalid, $"'limit' is not 1 to {MaxLimit}.")
+            ? throw new ProblemException(Problem.Invalid, $"'limit' must be between 1 and {MaxLimit}.")
             : limit ?? DefaultLimit;
 
     private static async Task<CertificateView> CertificateAsync(
@@ -186,7 +186,10 @@ internal static class CampaignEndpoints
         string uuid
     ) => Answer(await tally.RevokeAsync(caller, slug, uuid));
 
-    /// <summary>Readers by their uuids, which are their keys, for those who may make readers; by their public ids for those who may only read.</summary>
+    /// <summary>
+    /// Returns a function that maps a reader's UUID to the ID that the caller may see. The UUID is a credential, so
+    /// callers without the write scope get the public ID.
+    /// </summary>
     public static Func<Guid, Guid> ReaderIdFor(Caller caller) =>
         caller.HasScope(Scopes.TallyWrite) ? static reader => reader : static reader => ReaderRules.PublicId(reader);
 
@@ -245,10 +248,10 @@ internal static class CampaignEndpoints
         );
 }
 
-/// <summary>Public keys as JWKs (RFC 7517).</summary>
+/// <summary>Formats public keys as JWKs (RFC 7517).</summary>
 internal static class JwkSet
 {
-    /// <summary>The member <c>keys</c>.</summary>
+    /// <summary>Returns the value of a JWK set's <c>keys</c> property.</summary>
     public static IEnumerable<object> Of(ImmutableArray<SigningKeyInfo> keys) =>
         keys.Select(static key => new
         {
@@ -262,12 +265,12 @@ internal static class JwkSet
         });
 }
 
-/// <summary>A campaign to make or change. What is left out stays as it is.</summary>
-/// <param name="Name">Its name, as shown.</param>
-/// <param name="Capacity">How many may be inside at most; 0 when nobody shall count.</param>
-/// <param name="Gates">The names that the console offers for readers.</param>
-/// <param name="ReadableMetadata">No reader reads other metadata than these.</param>
-/// <param name="OfflineRoster">With false, no reader gets the certificates' data before scanning them.</param>
+/// <summary>The request to create or update a campaign. Omitted properties are left unchanged.</summary>
+/// <param name="Name">The display name.</param>
+/// <param name="Capacity">The maximum occupancy, or 0 to remove it. It is displayed but not enforced.</param>
+/// <param name="Gates">The gate names that the console offers when configuring a reader.</param>
+/// <param name="ReadableMetadata">The only metadata keys that readers may read.</param>
+/// <param name="OfflineRoster">Whether readers may download certificate data before scanning.</param>
 public sealed record SaveCampaign(
     [property:
         Required,
@@ -284,9 +287,9 @@ public sealed record SaveCampaign(
     internal const int MaxNames = 64;
 }
 
-/// <summary>A campaign.</summary>
-/// <param name="Keys">The ids of its signing keys, the newest last.</param>
-/// <param name="Capacity">How many may be inside at most, when somebody said.</param>
+/// <summary>A campaign and its settings.</summary>
+/// <param name="Keys">The IDs of its signing keys, oldest first.</param>
+/// <param name="Capacity">The maximum occupancy, or null if none is set.</param>
 public sealed record CampaignAnswer(
     string Slug,
     string Name,
@@ -297,23 +300,27 @@ public sealed record CampaignAnswer(
     bool? OfflineRoster
 );
 
-/// <summary>A campaign's log in order of reception.</summary>
-/// <param name="Cursor">Asks for what comes after.</param>
-/// <param name="More">Whether there is more already.</param>
+/// <summary>A page of a campaign's event log, in the order received.</summary>
+/// <param name="Cursor">The cursor for the next page.</param>
+/// <param name="More">Whether more events are already available.</param>
 public sealed record EventsAnswer(IReadOnlyList<LoggedEvent> Events, string Cursor, bool More);
 
-/// <summary>One event of the log.</summary>
-/// <param name="ReaderId">The reader through which it was first received: its uuid for a token with tally.write, else its public id.</param>
-/// <param name="ReaderName">That reader's name then.</param>
-/// <param name="Time">The corrected time that decides.</param>
-/// <param name="ReaderTime">The reader's clock at the scan.</param>
-/// <param name="Type">seen, exit, undo, resolve, refused or reorder.</param>
-/// <param name="Outcome">The decision at reception; it never changes.</param>
-/// <param name="Offset">Server clock minus reader clock at sending, in seconds.</param>
-/// <param name="RelatedEventId">Of a reorder, the event that no longer counts as the first; of an undo or a resolve, the event that it names.</param>
-/// <param name="WinnerEventId">Of a reorder, the event that does.</param>
-/// <param name="Offline">Whether the page answered its scan by itself.</param>
-/// <param name="Gate">The reader's gate then.</param>
+/// <summary>An event in a campaign's log.</summary>
+/// <param name="ReaderId">
+/// The reader that first submitted the event: its UUID if the token has the tally.write scope, otherwise its public ID.
+/// </param>
+/// <param name="ReaderName">The reader's name when the event was received.</param>
+/// <param name="Time">The scan time corrected for clock skew. It determines which scan was first.</param>
+/// <param name="ReaderTime">The scan time according to the reader's clock.</param>
+/// <param name="Type">One of seen, exit, undo, resolve, refused or reorder.</param>
+/// <param name="Outcome">The outcome decided when the event was received. It never changes.</param>
+/// <param name="Offset">The server clock minus the reader clock when the event was sent, in seconds.</param>
+/// <param name="RelatedEventId">
+/// For a reorder, the scan that is no longer the first. For an undo or a resolve, the event that it applies to.
+/// </param>
+/// <param name="WinnerEventId">For a reorder, the scan that is now the first.</param>
+/// <param name="Offline">Whether the reader decided the scan locally, without a response from the API.</param>
+/// <param name="Gate">The reader's gate when the event was received.</param>
 public sealed record LoggedEvent(
     Guid EventId,
     Guid CertificateId,
@@ -331,14 +338,14 @@ public sealed record LoggedEvent(
     string? Gate
 );
 
-/// <summary>A campaign's conflicts in the order in which they became known.</summary>
-/// <param name="Cursor">Asks for what comes after.</param>
-/// <param name="More">Whether there is more already.</param>
+/// <summary>A page of a campaign's conflicts, in the order detected.</summary>
+/// <param name="Cursor">The cursor for the next page.</param>
+/// <param name="More">Whether more conflicts are already available.</param>
 public sealed record ConflictsAnswer(IReadOnlyList<ConflictView> Conflicts, string Cursor, bool More);
 
-/// <summary>A scan that let somebody in although an earlier one had.</summary>
-/// <param name="EventId">The later scan, by which the conflict is resolved.</param>
-/// <param name="ResolvedTime">When it was marked as dealt with; null while it is open.</param>
+/// <summary>A conflict: a scan that admitted a certificate that an earlier scan had already admitted.</summary>
+/// <param name="EventId">The ID of the later scan. Use it to resolve the conflict.</param>
+/// <param name="ResolvedTime">When the conflict was resolved, or null if it is open.</param>
 public sealed record ConflictView(
     Guid EventId,
     Guid CertificateId,
@@ -350,14 +357,14 @@ public sealed record ConflictView(
     DateTimeOffset? ResolvedTime
 );
 
-/// <summary>A certificate as the staff sees it.</summary>
-/// <param name="Data">Shown to every reader after a successful check.</param>
-/// <param name="Metadata">Kept on the server.</param>
-/// <param name="ValidityStart">Not valid before.</param>
-/// <param name="ValidityEnd">Not valid from then on.</param>
-/// <param name="Version">When this version was signed, seconds since the Unix epoch.</param>
-/// <param name="Code">The code that a person can type; null for a token that may not make certificates.</param>
-/// <param name="QrcodeUrl">The address of its QR code; null for a token that may not make certificates.</param>
+/// <summary>The staff view of a certificate.</summary>
+/// <param name="Data">The fields that every reader shows after a successful scan.</param>
+/// <param name="Metadata">The fields that are not in the QR code. Readers see only the keys allowed to them.</param>
+/// <param name="ValidityStart">The inclusive start of the validity period, or null for no limit.</param>
+/// <param name="ValidityEnd">The exclusive end of the validity period, or null for no limit.</param>
+/// <param name="Version">When this version was signed, in seconds since the Unix epoch.</param>
+/// <param name="Code">The short code for manual entry. Null unless the token has the tally.write scope.</param>
+/// <param name="QrcodeUrl">The URL of the QR code image. Null unless the token has the tally.write scope.</param>
 public sealed record CertificateView(
     Guid Uuid,
     IReadOnlyDictionary<string, string> Data,

@@ -2,7 +2,7 @@ using System.Text.Json.Serialization;
 
 namespace Actors.Api.Tallying;
 
-/// <summary>Until when something is good; with the seed's names or ours, as all that the staff sends.</summary>
+/// <summary>The base of request bodies that have a validity period. It accepts snake case and camel case.</summary>
 internal abstract class ValidityBody : IValidatableObject
 {
     [JsonConverter(typeof(TimeConverter)), AlsoNamed("validityStart")]
@@ -11,17 +11,24 @@ internal abstract class ValidityBody : IValidatableObject
     [JsonConverter(typeof(TimeConverter)), AlsoNamed("validityEnd")]
     public DateTimeOffset? ValidityEnd { get; set; }
 
-    public IEnumerable<ValidationResult> Validate(ValidationContext validationContext) =>
-        Problems()
-            .Append(ValidityStart >= ValidityEnd ? "'validity_end' is not after 'validity_start'." : null)
-            .OfType<string>()
-            .Select(problem => new ValidationResult(problem));
+    public IEnumerable<ValidationResult> Validate(ValidationContext validationContext)
+    {
+        foreach (var error in Problems())
+        {
+            yield return new ValidationResult(error);
+        }
 
-    /// <summary>What is wrong with the other members; null for each that is right.</summary>
-    protected abstract IEnumerable<string?> Problems();
+        if (ValidityStart >= ValidityEnd)
+        {
+            yield return new ValidationResult("'validity_end' must be after 'validity_start'.");
+        }
+    }
+
+    /// <summary>Returns the validation errors of the derived type's properties.</summary>
+    protected abstract IEnumerable<string> Problems();
 }
 
-/// <summary>A certificate to save.</summary>
+/// <summary>The request body that creates or updates a certificate.</summary>
 internal sealed class CertificateBody : ValidityBody
 {
     private const int MaxKeyLength = 100;
@@ -34,17 +41,23 @@ internal sealed class CertificateBody : ValidityBody
 
     public SaveCertificate ToCommand(string campaign) => new(campaign, Data, Metadata, ValidityStart, ValidityEnd);
 
-    protected override IEnumerable<string?> Problems() =>
-        Data.Concat(Metadata)
-            .Select(text =>
-                text.Key.Length is 0 or > MaxKeyLength || !Texts.IsLine(text.Key)
-                    ? $"A name in 'data' or 'metadata' is not 1 to {MaxKeyLength} characters in one line."
-                : !Texts.IsProse(text.Value) ? $"'{text.Key}' has control characters."
-                : null
-            );
+    protected override IEnumerable<string> Problems()
+    {
+        foreach (var pair in Data.Concat(Metadata))
+        {
+            if (pair.Key.Length is 0 or > MaxKeyLength || !Texts.IsLine(pair.Key))
+            {
+                yield return $"Keys in 'data' and 'metadata' must be a single line of 1 to {MaxKeyLength} characters.";
+            }
+            else if (!Texts.IsProse(pair.Value))
+            {
+                yield return $"'{pair.Key}' must not contain control characters.";
+            }
+        }
+    }
 }
 
-/// <summary>A reader to save.</summary>
+/// <summary>The request body that creates or updates a reader.</summary>
 internal sealed class ReaderBody : ValidityBody
 {
     private const int MaxReadable = 64;
@@ -78,23 +91,34 @@ internal sealed class ReaderBody : ValidityBody
             Names.DirectionOf(Direction)!.Value
         );
 
-    protected override IEnumerable<string?> Problems() =>
-        [
-            Name is null || Texts.IsName(Name)
-                ? null
-                : $"'name' is no text of 1 to {Texts.MaxNameLength} characters in one line.",
-            ReadableMetadatas.Length <= MaxReadable
-            && ReadableMetadatas.All(key => key.Length is > 0 and <= MaxLength && Texts.IsLine(key))
-                ? null
-                : $"'readable_metadatas' has more than {MaxReadable} names, or one that is not 1 to {MaxLength} characters.",
-            string.IsNullOrEmpty(Gate) || (Gate.Length <= MaxLength && Texts.IsName(Gate))
-                ? null
-                : $"'gate' is not 1 to {MaxLength} characters in one line.",
-            Names.DirectionOf(Direction) is not null ? null : "'direction' is none of entry, exit and both.",
-        ];
+    protected override IEnumerable<string> Problems()
+    {
+        if (Name is not null && !Texts.IsName(Name))
+        {
+            yield return $"'name' must be a single line of 1 to {Texts.MaxNameLength} characters.";
+        }
+
+        if (
+            ReadableMetadatas.Length > MaxReadable
+            || !ReadableMetadatas.All(key => key.Length is > 0 and <= MaxLength && Texts.IsLine(key))
+        )
+        {
+            yield return $"'readable_metadatas' must have at most {MaxReadable} keys of 1 to {MaxLength} characters.";
+        }
+
+        if (!string.IsNullOrEmpty(Gate) && (Gate.Length > MaxLength || !Texts.IsName(Gate)))
+        {
+            yield return $"'gate' must be a single line of 1 to {MaxLength} characters.";
+        }
+
+        if (Names.DirectionOf(Direction) is null)
+        {
+            yield return "'direction' must be entry, exit or both.";
+        }
+    }
 }
 
-/// <summary>An object with texts; numbers and booleans are taken as they are written.</summary>
+/// <summary>Reads a JSON object as key-value pairs. Numbers and booleans are kept as their JSON text.</summary>
 internal sealed class TextPairsConverter : JsonConverter<ImmutableArray<TextPair>>
 {
     public override bool HandleNull => true;
@@ -111,32 +135,37 @@ internal sealed class TextPairsConverter : JsonConverter<ImmutableArray<TextPair
             return [];
         }
 
-        ImmutableArray<TextPair> texts = map.ValueKind is not JsonValueKind.Object
-            ? throw new JsonException()
-            :
-            [
-                .. map.EnumerateObject()
-                    .Select(entry => new TextPair(
-                        entry.Name,
-                        entry.Value.ValueKind switch
-                        {
-                            JsonValueKind.String => entry.Value.GetString()!,
-                            JsonValueKind.Number or JsonValueKind.True or JsonValueKind.False =>
-                                entry.Value.GetRawText(),
-                            _ => throw new JsonException(),
-                        }
-                    )),
-            ];
-        return texts.DistinctBy(text => text.Key, StringComparer.Ordinal).Count() == texts.Length
-            ? texts
-            : throw new JsonException();
+        if (map.ValueKind is not JsonValueKind.Object)
+        {
+            throw new JsonException();
+        }
+
+        ImmutableArray<TextPair> pairs =
+        [
+            .. map.EnumerateObject().Select(property => new TextPair(property.Name, ReadValue(property.Value))),
+        ];
+        var hasDuplicateKeys = pairs.DistinctBy(pair => pair.Key, StringComparer.Ordinal).Count() != pairs.Length;
+        if (hasDuplicateKeys)
+        {
+            throw new JsonException();
+        }
+
+        return pairs;
+
+        static string ReadValue(JsonElement value) =>
+            value.ValueKind switch
+            {
+                JsonValueKind.String => value.GetString()!,
+                JsonValueKind.Number or JsonValueKind.True or JsonValueKind.False => value.GetRawText(),
+                _ => throw new JsonException(),
+            };
     }
 
     public override void Write(Utf8JsonWriter writer, ImmutableArray<TextPair> value, JsonSerializerOptions options) =>
         throw new NotSupportedException();
 }
 
-/// <summary>Names as an array, or as the seed has them: one text with commas.</summary>
+/// <summary>Reads a list of names from a JSON array or from a comma-separated string (the legacy format).</summary>
 internal sealed class NamesConverter : JsonConverter<ImmutableArray<string>>
 {
     public override bool HandleNull => true;

@@ -2,7 +2,7 @@ using System.Text.Json.Serialization;
 
 namespace Actors.Api.Tallying;
 
-/// <summary>Certificates on the seed's routes.</summary>
+/// <summary>The Passerelle-compatible certificate endpoints.</summary>
 internal static class CertificateEndpoints
 {
     public static void MapCertificates(this IEndpointRouteBuilder app)
@@ -20,28 +20,28 @@ internal static class CertificateEndpoints
             .WithExample(Examples.SaveCertificate, Examples.CertificateSaved)
             .ProducesProblem(StatusCodes.Status409Conflict)
             .WithName("createCertificate")
-            .WithSummary("Makes a certificate.");
+            .WithSummary("Creates a certificate.");
         staff
             .MapPost("save-certificate/{uuid}", SaveAsync)
             .WithExample(Examples.SaveCertificate, Examples.CertificateSaved)
             .ProducesProblem(StatusCodes.Status409Conflict)
             .WithName("saveCertificate")
-            .WithSummary(
-                "Makes or replaces the certificate of this uuid; its older QR codes stay valid, but are outdated."
-            );
+            .WithSummary("Creates or updates the certificate with this UUID.")
+            .WithDescription("Previously issued QR codes remain valid, but readers mark them as outdated.");
         staff
             .MapGet("get-certificate/{uuid}", GetAsync)
             .WithExample(answer: Examples.Certificate)
             .WithName("getCertificate")
-            .WithSummary("What a certificate says.");
+            .WithSummary("Returns a certificate.");
         seed.MapGet("get-qrcode/{uuid}", QrCodeAsync)
             .ProducesProblem(StatusCodes.Status401Unauthorized)
             .ProducesProblem(StatusCodes.Status403Forbidden)
             .Produces(StatusCodes.Status200OK, contentType: "image/png", additionalContentTypes: "image/svg+xml")
             .WithName("getQrCode")
-            .WithSummary(
-                "The QR code: PNG, or SVG with format=svg; with label=1 the short code is printed under it. "
-                    + "For whoever has the address that saving returned, with its key; else for a token that may read certificates."
+            .WithSummary("Returns a certificate's QR code as an image.")
+            .WithDescription(
+                "The image is PNG, or SVG with format=svg. With label=1, the short code is printed below it. "
+                    + "Requires the key from the certificate's qrcode_url, or a token with the tally.write scope."
             );
     }
 
@@ -64,7 +64,10 @@ internal static class CertificateEndpoints
         return Envelope.Of(CertificateAnswer.ForStaff(certificate, link!), SnakeJson.Options);
     }
 
-    /// <summary>Readers know every uuid of their campaign: a uuid without its key gets nothing, not even whether there is such a certificate.</summary>
+    /// <summary>
+    /// Returns the QR code image. Readers know every UUID in their campaign, so a UUID alone grants nothing and does
+    /// not reveal whether the certificate exists.
+    /// </summary>
     private static async Task<IResult> QrCodeAsync(
         HttpContext http,
         Caller caller,
@@ -105,21 +108,21 @@ internal static class CertificateEndpoints
     }
 }
 
-/// <summary>How those who were given a certificate reach it.</summary>
+/// <summary>Creates and verifies the links with which attendees access their QR codes.</summary>
 internal sealed class CertificateLinks(CertificateSecrets secrets)
 {
-    /// <summary>The links of a certificate of a campaign that exists.</summary>
+    /// <summary>Returns a certificate's QR code URL and short code. The campaign must exist.</summary>
     public async ValueTask<CertificateLink> OfAsync(Caller caller, string campaign, Guid certificate)
     {
         var secret = await secrets.FindAsync(campaign)
-            ?? throw new InvalidOperationException($"There is no campaign {campaign}.");
+            ?? throw new InvalidOperationException($"The campaign {campaign} does not exist.");
         return new(
             $"{caller.Site}/qrcode/{campaign}/get-qrcode/{certificate}?key={secret.KeyOf(certificate)}",
             ShortCode.Format(secret.CodeOf(certificate))
         );
     }
 
-    /// <summary>Whether this is the key in the address of a certificate's QR code.</summary>
+    /// <summary>Returns whether the key from a QR code URL is valid for the certificate.</summary>
     public async ValueTask<bool> IsKeyAsync(string campaign, string certificate, string? key) =>
         key is { Length: > 0 }
         && Texts.IsSlug(campaign)
@@ -128,19 +131,19 @@ internal sealed class CertificateLinks(CertificateSecrets secrets)
         && secret.IsKeyOf(id, key);
 }
 
-/// <summary>What is handed to a certificate's holder.</summary>
-/// <param name="QrCodeUrl">The address of its QR code; it needs no token.</param>
-/// <param name="ShortCode">What can be typed instead, as printed: XXXX-XXXX.</param>
+/// <summary>The QR code URL and short code that an attendee receives.</summary>
+/// <param name="QrCodeUrl">The URL of the QR code image. It requires no token.</param>
+/// <param name="ShortCode">The code to type instead of scanning, formatted as XXXX-XXXX.</param>
 internal sealed record CertificateLink(string QrCodeUrl, string ShortCode);
 
-/// <summary>Certificates as readers and the staff get them.</summary>
+/// <summary>Builds the certificate responses for readers and staff.</summary>
 internal static class CertificateAnswer
 {
     public const char CursorWithoutData = 'n';
 
     public static char CursorKind(bool withData) => withData ? 'c' : CursorWithoutData;
 
-    /// <summary>A page of the changes feed; data only for readers that may hold it before scanning.</summary>
+    /// <summary>Builds a page of the change feed. Data is included only for readers with an offline roster.</summary>
     public static object PageOf(CertificateChanges changes, bool withData) =>
         new
         {
@@ -167,7 +170,7 @@ internal static class CertificateAnswer
             certificate.Version,
         };
 
-    /// <summary>One certificate as the staff sees it, in the names of the seed.</summary>
+    /// <summary>Builds the staff view of a certificate, with the Passerelle property names.</summary>
     public static object ForStaff(CertificateInfo certificate, CertificateLink link) =>
         new
         {

@@ -1,6 +1,6 @@
 namespace Actors.Api.Tallying;
 
-/// <summary>A campaign's codes on paper and by mail.</summary>
+/// <summary>Endpoints that print and email a campaign's QR codes.</summary>
 internal static class CodeEndpoints
 {
     public static void MapCodes(this IEndpointRouteBuilder app)
@@ -14,28 +14,28 @@ internal static class CodeEndpoints
             .MapGet("codes.pdf", PrintAsync)
             .Produces(StatusCodes.Status200OK, contentType: "application/pdf")
             .WithName("printCodes")
-            .WithSummary(
-                "Badges or labels with QR code, name and short code: 2,000 at most in a part; the header Total-Parts counts the parts."
-            );
+            .WithSummary("Returns a PDF of badges or labels, each with a QR code, name and short code.")
+            .WithDescription("A part has at most 2,000 labels. The Total-Parts header gives the number of parts.");
         campaign
             .MapGet("mailing", (Caller caller, CodeService codes, string slug, CancellationToken stop) =>
                 codes.GetMailingAsync(caller, slug, stop)
             )
             .WithName("getMailing")
-            .WithSummary("How far the mailing of codes has come.");
+            .WithSummary("Returns the progress of emailing the codes.");
         campaign
             .MapPost("mailing", (Caller caller, CodeService codes, string slug, SendCodes body) =>
                 codes.SendCodesAsync(caller, slug, body)
             )
             .WithName("sendCodes")
-            .WithSummary("Mails their codes to all whose address, the metadata 'email', has had none; can be repeated.")
+            .WithSummary("Emails each attendee's code to the address in the 'email' metadata.")
+            .WithDescription("Codes already sent to the same address are skipped, so the request is safe to retry.")
             .ProducesProblem(StatusCodes.Status409Conflict);
         campaign
             .MapDelete("mailing", (Caller caller, CodeService codes, string slug) =>
                 codes.StopMailingAsync(caller, slug)
             )
             .WithName("stopMailing")
-            .WithSummary("Takes back the mails that have not left; sendCodes orders them again.");
+            .WithSummary("Cancels the emails that have not been sent yet. Call sendCodes to queue them again.");
         campaign
             .MapGet(
                 "mails",
@@ -49,13 +49,13 @@ internal static class CodeEndpoints
                 ) => codes.ListMailsAsync(caller, slug, query, failed ?? false, stop)
             )
             .WithName("listCodeMails")
-            .WithSummary("Each person's latest mail, or the failed ones; sorts by name or state.");
+            .WithSummary("Lists each attendee's latest email, or only failed emails. Sort by name or state.");
         campaign
             .MapPost("mails/{uuid}", (Caller caller, CodeService codes, string slug, Guid uuid, ResendCode body) =>
                 codes.ResendCodeAsync(caller, slug, uuid, body)
             )
             .WithName("resendCode")
-            .WithSummary("Mails one certificate's code again, to a corrected address if one is given.")
+            .WithSummary("Resends one attendee's code, optionally to a corrected address.")
             .ProducesProblem(StatusCodes.Status409Conflict);
     }
 
@@ -71,27 +71,30 @@ internal static class CodeEndpoints
         int part = 1
     )
     {
-        var (pdf, parts) = Times.TryParse(since, http.Zone(), out var time)
-            ? await codes.PrintCodesAsync(
-                caller,
-                slug,
-                new(format ?? LabelFormat.All[0].Name, certificate, time, skip, part),
-                http.RequestAborted
-            )
-            : throw new ProblemException(Problem.Invalid, $"'since' is wrong. {TimeConverter.Hint}");
+        if (!Times.TryParse(since, http.Zone(), out var time))
+        {
+            throw new ProblemException(Problem.Invalid, $"'since' is not a valid time. {TimeConverter.Hint}");
+        }
+
+        var request = new PrintCodes(format ?? LabelFormat.All[0].Name, certificate, time, skip, part);
+        var (pdf, parts) = await codes.PrintCodesAsync(caller, slug, request, http.RequestAborted);
         http.Response.Headers["Total-Parts"] = $"{parts}";
         return Results.File(pdf, "application/pdf", parts > 1 ? $"{slug}-codes-{part}.pdf" : $"{slug}-codes.pdf");
     }
 }
 
-/// <summary>Which codes to print.</summary>
-/// <param name="Certificate">Only this one.</param>
-/// <param name="Since">Only those made or changed since then.</param>
-/// <param name="Skip">How many labels of the first sheet are used already.</param>
+/// <summary>Selects the codes to print.</summary>
+/// <param name="Certificate">If set, only this certificate is printed.</param>
+/// <param name="Since">If set, only certificates created or changed since this time are printed.</param>
+/// <param name="Skip">The number of labels to leave blank on a partly used first sheet.</param>
+/// <param name="Part">The one-based number of the PDF, for campaigns that need more than one.</param>
 internal sealed record PrintCodes(string Format, Guid? Certificate, DateTimeOffset? Since, int Skip, int Part);
 
-/// <summary>The words of the mails, in which <c>{name}</c> or <c>{nom}</c> is the person's name. The code follows them and is attached.</summary>
-/// <param name="RetryFailed">Whether mails that failed are sent again.</param>
+/// <summary>
+/// The email template. The placeholders <c>{name}</c> and <c>{nom}</c> are replaced with the attendee's name. The
+/// short code and link are appended to the text, and the QR code is attached.
+/// </summary>
+/// <param name="RetryFailed">Whether to resend emails that failed.</param>
 public sealed record SendCodes(
     [property: Required, StringLength(300), RegularExpression(Patterns.Line, ErrorMessage = Patterns.LineWords)]
         string Subject,
@@ -100,20 +103,20 @@ public sealed record SendCodes(
     bool RetryFailed = false
 );
 
-/// <summary>Where to send a code again.</summary>
-/// <param name="Email">The person's address from now on; null for the known one.</param>
+/// <summary>The request to resend a code.</summary>
+/// <param name="Email">A new address to save for the attendee, or null to use the current one.</param>
 public sealed record ResendCode(
     [property: StringLength(254), RegularExpression(Patterns.Line, ErrorMessage = Patterns.LineWords)]
         string? Email = null
 );
 
-/// <summary>How many mails a request has added or taken back.</summary>
+/// <summary>The number of emails that a request queued or cancelled.</summary>
 public sealed record MailsOrdered(int Count);
 
-/// <summary>The mailing of a campaign's codes.</summary>
+/// <summary>The status of emailing a campaign's codes.</summary>
 /// <param name="HasMailServer">Whether Mail:Host is set.</param>
-/// <param name="IsPaused">Whether mails wait because Mail:Enabled is false.</param>
-/// <param name="Subject">Of the latest mails; null before the first.</param>
+/// <param name="IsPaused">Whether sending is paused because Mail:Enabled is false.</param>
+/// <param name="Subject">The subject of the latest mailing, or null if there has been none.</param>
 public sealed record CodeMailing(
     string CampaignName,
     bool HasMailServer,

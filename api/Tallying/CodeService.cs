@@ -1,6 +1,6 @@
 namespace Actors.Api.Tallying;
 
-/// <summary>Hands codes to their holders, on paper and by mail.</summary>
+/// <summary>Distributes QR codes to attendees, as printable PDFs and by email.</summary>
 internal sealed class CodeService(
     IGrainFactory grains,
     HolderStore holders,
@@ -19,7 +19,7 @@ internal sealed class CodeService(
 
     private static readonly Problem s_noCodes = new("no_codes", 404, "There is no valid code to print.");
 
-    /// <summary>How many valid codes were made or changed since a time.</summary>
+    /// <summary>Counts the valid certificates created or changed since the given time.</summary>
     public async Task<int> CountAsync(
         Caller caller,
         string slug,
@@ -31,7 +31,10 @@ internal sealed class CodeService(
         return await holders.CountAsync(slug, since, cancellationToken);
     }
 
-    /// <summary>A PDF of the codes that are not revoked, in the order of the names, and how many such files all of them fill.</summary>
+    /// <summary>
+    /// Renders the codes of non-revoked certificates, sorted by name. Large campaigns are split into several PDFs.
+    /// Returns the requested part and the total number of parts.
+    /// </summary>
     public Task<(byte[] Pdf, int Parts)> PrintCodesAsync(
         Caller caller,
         string slug,
@@ -45,11 +48,11 @@ internal sealed class CodeService(
             {
                 throw new ProblemException(
                     Problem.Invalid,
-                    $"'part' is not 1 to 100000, or 'skip' is not 0 to {format.PerSheet - 1}."
+                    $"'part' must be between 1 and 100000, and 'skip' between 0 and {format.PerSheet - 1}."
                 );
             }
 
-            using var turn = order.Certificate is null ? await limiter.EnterAsync(rows: 0, cancellationToken) : null;
+            using var lease = order.Certificate is null ? await limiter.EnterAsync(rows: 0, cancellationToken) : null;
             var people = order.Certificate is { } id
                 ? [await FindHolderAsync(slug, id, cancellationToken)]
                 : await holders.ListAsync(slug, order.Since, cancellationToken);
@@ -61,12 +64,15 @@ internal sealed class CodeService(
                     .OrderBy(holder => NameKey.Of(holder.Name), StringComparer.Ordinal)
                     .ThenBy(holder => holder.Id),
             ];
-            return labels.Chunk(format.PerFile).ElementAtOrDefault(order.Part - 1) is [.., not null] part
-                ? (
-                    await CodeSheets.WriteAsync(campaign.Name, format, part, cancellationToken),
-                    format.FilesFor(labels.Length)
-                )
-                : throw new ProblemException(s_noCodes);
+            var part = labels.Chunk(format.PerFile).ElementAtOrDefault(order.Part - 1);
+            if (part is null || part[^1] is null)
+            {
+                // The part does not exist, or contains only skipped labels.
+                throw new ProblemException(s_noCodes);
+            }
+
+            var pdf = await CodeSheets.WriteAsync(campaign.Name, format, part, cancellationToken);
+            return (pdf, format.FilesFor(labels.Length));
         });
 
     public async Task<CodeMailing> GetMailingAsync(Caller caller, string slug, CancellationToken cancellationToken)
@@ -96,7 +102,10 @@ internal sealed class CodeService(
         return await mails.ListAsync(slug, query, failed, cancellationToken);
     }
 
-    /// <summary>Orders a mail for everybody whose address has had none. It goes on when the caller leaves, and can be repeated.</summary>
+    /// <summary>
+    /// Queues an email for every attendee whose code has not been sent to their current address. The operation is
+    /// idempotent and continues if the caller disconnects.
+    /// </summary>
     public Task<MailsOrdered> SendCodesAsync(Caller caller, string slug, SendCodes order) =>
         audit.DoAsync(
             caller,
@@ -121,7 +130,7 @@ internal sealed class CodeService(
             ordered => $"{ordered.Count} mails"
         );
 
-    /// <summary>Takes back the mails that wait; their people count as not written to.</summary>
+    /// <summary>Cancels the pending emails. Their recipients are treated as not yet emailed.</summary>
     public Task<MailsOrdered> StopMailingAsync(Caller caller, string slug) =>
         audit.DoAsync(caller, Scopes.TallyWrite, slug, async () =>
         {
@@ -129,7 +138,7 @@ internal sealed class CodeService(
             return new MailsOrdered(await mails.StopAsync(slug, CancellationToken.None));
         });
 
-    /// <summary>Writes to one person again, unless a mail to the same address is still under way.</summary>
+    /// <summary>Resends one attendee's code, unless an email to the same address is still pending.</summary>
     public Task<MailsOrdered> ResendCodeAsync(Caller caller, string slug, Guid uuid, ResendCode order) =>
         audit.DoAsync(caller, Scopes.TallyWrite, $"{uuid}", async () =>
         {
@@ -149,19 +158,31 @@ internal sealed class CodeService(
                 };
             }
 
-            _ = await mails.FindLetterAsync(slug, CancellationToken.None)
-                ?? throw new ProblemException(Problem.Conflict, "Send the campaign's codes first.");
+            if (await mails.FindLetterAsync(slug, CancellationToken.None) is null)
+            {
+                throw new ProblemException(Problem.Conflict, "Send the campaign's codes first.");
+            }
+
             var saved = await grains
                 .GetCertificateGrain(uuid)
                 .SaveAsync(new(slug, holder.Data, holder.Metadata, holder.ValidityStart, holder.ValidityEnd));
-            return TallyProblems.Of(saved.Status) is { } problem
-                ? throw new ProblemException(problem)
-                : new MailsOrdered(
-                    await mails.OrderAsync(slug, [holder], [MailState.Sent, MailState.Failed], CancellationToken.None)
-                );
+            if (TallyProblems.Of(saved.Status) is { } problem)
+            {
+                throw new ProblemException(problem);
+            }
+
+            return new MailsOrdered(
+                await mails.OrderAsync(slug, [holder], [MailState.Sent, MailState.Failed], CancellationToken.None)
+            );
         });
 
-    private void RequireServer() => _ = server.Host ?? throw new ProblemException(NoMailServer);
+    private void RequireServer()
+    {
+        if (server.Host is null)
+        {
+            throw new ProblemException(NoMailServer);
+        }
+    }
 
     private async Task<Holder> FindHolderAsync(string slug, Guid uuid, CancellationToken cancellationToken) =>
         await holders.FindAsync(slug, uuid, cancellationToken)
@@ -170,14 +191,14 @@ internal sealed class CodeService(
     private async Task<CampaignInfo> FindCampaignAsync(Caller caller, string slug)
     {
         caller.Needs(Scopes.TallyWrite);
-        return (Texts.IsSlug(slug) ? await grains.GetCampaignGrain(slug).GetAsync() : null)
-            ?? throw new ProblemException(TallyProblems.CampaignUnknown);
+        var campaign = Texts.IsSlug(slug) ? await grains.GetCampaignGrain(slug).GetAsync() : null;
+        return campaign ?? throw new ProblemException(TallyProblems.CampaignUnknown);
     }
 }
 
 /// <summary>
-/// Moves ordered mails into the mail queue, some at a time, so that other mail does not wait behind a whole campaign.
-/// Every api process does so; the queue takes each id once.
+/// Moves pending code emails into the mail queue in small batches, so that a large campaign does not delay other
+/// email. It runs in every API process. The queue deduplicates by ID.
 /// </summary>
 internal sealed class CodeMailer(
     CodeMailStore mails,
@@ -223,7 +244,7 @@ internal sealed class CodeMailer(
         var id = queueId.Split('>')[0];
         if (queueId != $"{id}>{recipient.Address.ToLowerInvariant()}")
         {
-            // The order would never find its row in the mail queue, and would wait forever.
+            // The pending email would never match its row in the mail queue and would stay pending forever.
             throw new FormatException("An earlier version encoded this address differently. Send the email again.");
         }
 
@@ -235,8 +256,8 @@ internal sealed class CodeMailer(
         };
         await queue.EnqueueAsync(mail, cancellationToken);
 
-        string Fill(string words) =>
-            words
+        string Fill(string template) =>
+            template
                 .Replace("{name}", holder.Name, StringComparison.Ordinal)
                 .Replace("{nom}", holder.Name, StringComparison.Ordinal);
     }

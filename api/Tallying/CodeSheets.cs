@@ -6,9 +6,9 @@ using QRCoder;
 
 namespace Actors.Api.Tallying;
 
-/// <summary>A grid of labels in the middle of a sheet. Sizes are millimetres.</summary>
+/// <summary>A grid of labels centred on a sheet. Sizes are in millimetres.</summary>
 /// <param name="Gap">The space between two columns.</param>
-/// <param name="IsCut">Whether it is plain paper, which gets lines to cut along.</param>
+/// <param name="IsCut">Whether to draw cutting lines, for printing on plain paper.</param>
 internal sealed record LabelFormat(
     string Name,
     string English,
@@ -27,7 +27,7 @@ internal sealed record LabelFormat(
     private static readonly XSize s_a4 = new(210, 297);
     private static readonly XSize s_letter = new(215.9, 279.4);
 
-    /// <summary>The first is the default.</summary>
+    /// <summary>The supported formats. The first one is the default.</summary>
     public static IReadOnlyList<LabelFormat> All { get; } =
     [
         new(
@@ -95,24 +95,30 @@ internal sealed record LabelFormat(
 
     public int PerSheet => Columns * Rows;
 
+    /// <summary>The maximum number of labels in one PDF, rounded down to whole sheets.</summary>
     public int PerFile => MaxPerFile / PerSheet * PerSheet;
 
-    /// <exception cref="ProblemException">There is no such format.</exception>
+    /// <summary>Returns the format with the given name.</summary>
+    /// <exception cref="ProblemException">The format does not exist.</exception>
     public static LabelFormat Named(string name) =>
         All.FirstOrDefault(format => format.Name == name)
         ?? throw new ProblemException(
             Problem.Invalid,
-            $"'format' is none of {string.Join(", ", All.Select(format => format.Name))}."
+            $"'format' must be one of: {string.Join(", ", All.Select(format => format.Name))}."
         );
 
     public int FilesFor(int labels) => (labels + PerFile - 1) / PerFile;
 
-    /// <summary>Where a label of a sheet lies, in points.</summary>
+    /// <summary>Returns the bounds of a label on its sheet, in points.</summary>
     public XRect PlaceOf(int index)
     {
-        var left =
-            ((Paper.Width + Gap - (Columns * (Label.Width + Gap))) / 2) + (index % Columns * (Label.Width + Gap));
-        var top = ((Paper.Height - (Rows * Label.Height)) / 2) + (index / Columns * Label.Height);
+        var columnPitch = Label.Width + Gap;
+        var leftMargin = (Paper.Width + Gap - (Columns * columnPitch)) / 2;
+        var topMargin = (Paper.Height - (Rows * Label.Height)) / 2;
+        var column = index % Columns;
+        var row = index / Columns;
+        var left = leftMargin + (column * columnPitch);
+        var top = topMargin + (row * Label.Height);
         return new(
             left * PointsPerMillimetre,
             top * PointsPerMillimetre,
@@ -128,13 +134,16 @@ internal static class CodeSheets
     private const int SmallestFont = 5;
     private const double LineHeight = 1.2;
 
-    /// <summary>One file at a time: PDFsharp's fonts are shared, and scans need the other processors.</summary>
+    /// <summary>
+    /// Limits rendering to one PDF at a time: PDFsharp's fonts are shared, and scans need the other CPU cores.
+    /// </summary>
     private static readonly SemaphoreSlim s_turn = new(1);
     private static readonly Dictionary<(int Size, bool IsBold), XFont> s_fonts = [];
 
     static CodeSheets() => GlobalFontSettings.FontResolver = new BundledFonts();
 
-    /// <param name="labels">Null leaves a label blank.</param>
+    /// <summary>Renders labels and returns the PDF.</summary>
+    /// <param name="labels">The holder for each label position. A null element leaves that label blank.</param>
     public static async Task<byte[]> WriteAsync(
         string title,
         LabelFormat format,
@@ -168,33 +177,31 @@ internal static class CodeSheets
 
     private static void DrawSheet(PdfPage page, string title, LabelFormat format, Holder?[] labels)
     {
-        (page.Width, page.Height) = (
-            XUnit.FromMillimeter(format.Paper.Width),
-            XUnit.FromMillimeter(format.Paper.Height)
-        );
+        page.Width = XUnit.FromMillimeter(format.Paper.Width);
+        page.Height = XUnit.FromMillimeter(format.Paper.Height);
         var codes = new StringBuilder();
         using (var graphics = XGraphics.FromPdfPage(page))
         {
             foreach (var (index, holder) in labels.Index().Where(label => label.Item is not null))
             {
+                var bounds = format.PlaceOf(index);
                 if (format.IsCut)
                 {
-                    graphics.DrawRectangle(new XPen(XColors.Silver, 0.3), format.PlaceOf(index));
+                    graphics.DrawRectangle(new XPen(XColors.Silver, 0.3), bounds);
                 }
 
-                AppendCode(
-                    codes,
-                    holder!.QrText,
-                    DrawLabel(graphics, format.PlaceOf(index), title, holder),
-                    page.Height.Point
-                );
+                var codeBounds = DrawLabel(graphics, bounds, title, holder!);
+                AppendCode(codes, holder!.QrText, codeBounds, page.Height.Point);
             }
         }
 
         page.Contents.AppendContent().CreateStream(Encoding.ASCII.GetBytes(codes.ToString()));
     }
 
-    /// <summary>Draws the texts and returns the square that is left for the QR code: beside them, or below on an upright label.</summary>
+    /// <summary>
+    /// Draws a label's text and returns the square reserved for the QR code. The code is beside the text on a
+    /// landscape label and below it on a portrait label.
+    /// </summary>
     private static XRect DrawLabel(XGraphics graphics, XRect label, string title, Holder holder)
     {
         var unit = Math.Min(label.Width, label.Height) / 16;
@@ -217,7 +224,10 @@ internal static class CodeSheets
             new(words.X, words.Y + (top * words.Height), words.Width, height * words.Height);
     }
 
-    /// <summary>Centres a text in a box, in the largest size at which it fits; what does not fit in the smallest is cut off.</summary>
+    /// <summary>
+    /// Draws text centred in a box, in the largest font size that fits. Text that overflows at the minimum size is
+    /// clipped.
+    /// </summary>
     private static void DrawText(XGraphics graphics, string text, XRect box, double largest, bool isBold)
     {
         var size = (int)largest;
@@ -251,13 +261,26 @@ internal static class CodeSheets
 
         bool Fits(string line) => graphics.MeasureString(line.Trim(), FontOf(size, isBold)).Width <= box.Width;
 
-        List<string> Wrap() =>
-            words.Aggregate(new List<string>(), (all, word) =>
-                all is [.. var rest, var last] && Fits(last + word) ? [.. rest, last + word] : [.. all, word]
-            );
+        List<string> Wrap()
+        {
+            var wrapped = new List<string>();
+            foreach (var word in words)
+            {
+                if (wrapped.Count > 0 && Fits(wrapped[^1] + word))
+                {
+                    wrapped[^1] += word;
+                }
+                else
+                {
+                    wrapped.Add(word);
+                }
+            }
+
+            return wrapped;
+        }
     }
 
-    /// <summary>The font has Latin, Greek and Cyrillic letters; others are written in Latin ones.</summary>
+    /// <summary>Transliterates characters that the font lacks. It covers Latin, Greek and Cyrillic.</summary>
     private static string Printable(string text, XFont font) =>
         string.Concat(
             ColumnText
@@ -270,7 +293,10 @@ internal static class CodeSheets
                 )
         );
 
-    /// <summary>PDF operators for one path in units of modules, with the quiet zone inside the square. One fill leaves no seams between rows.</summary>
+    /// <summary>
+    /// Appends the PDF operators that draw a QR code, including its quiet zone, inside a square. Coordinates are in
+    /// QR modules. The code is filled as a single path to avoid seams between rows.
+    /// </summary>
     private static void AppendCode(StringBuilder content, string text, XRect square, double pageHeight)
     {
         using var code = QRCodeGenerator.GenerateQrCode(text, QRCodeGenerator.ECCLevel.Q);
@@ -278,11 +304,18 @@ internal static class CodeSheets
         content.Append($"\nq 0 g {module:F4} 0 0 {-module:F4} {square.X:F2} {pageHeight - square.Y:F2} cm\n");
         foreach (var (y, row) in code.ModuleMatrix.Index())
         {
-            for (var (x, run) = (0, 0); x < row.Length; run = row[x++] ? run + 1 : 0)
+            // Draw one rectangle per run of dark modules. The quiet zone ends the last run of each row.
+            var run = 0;
+            for (var x = 0; x < row.Length; x++)
             {
-                if (run > 0 && !row[x])
+                if (row[x])
+                {
+                    run++;
+                }
+                else if (run > 0)
                 {
                     content.Append($"{x - run} {y} {run} 1 re\n");
+                    run = 0;
                 }
             }
         }
@@ -290,18 +323,19 @@ internal static class CodeSheets
         content.Append("f Q\n");
     }
 
-    private static XFont FontOf(int size, bool isBold) =>
-        s_fonts.GetValueOrDefault((size, isBold))
-        ?? (
-            s_fonts[(size, isBold)] = new(
-                "Liberation Sans",
-                size,
-                isBold ? XFontStyleEx.Bold : XFontStyleEx.Regular,
-                new XPdfFontOptions(PdfFontEncoding.Unicode)
-            )
-        );
+    private static XFont FontOf(int size, bool isBold)
+    {
+        if (!s_fonts.TryGetValue((size, isBold), out var font))
+        {
+            var style = isBold ? XFontStyleEx.Bold : XFontStyleEx.Regular;
+            font = new XFont("Liberation Sans", size, style, new XPdfFontOptions(PdfFontEncoding.Unicode));
+            s_fonts[(size, isBold)] = font;
+        }
 
-    /// <summary>Liberation Sans comes with the print page's pdf.js, so that the machine needs no fonts.</summary>
+        return font;
+    }
+
+    /// <summary>Loads Liberation Sans from the bundled pdf.js, so that the host needs no installed fonts.</summary>
     private sealed class BundledFonts : IFontResolver
     {
         public FontResolverInfo ResolveTypeface(string familyName, bool bold, bool italic) =>

@@ -4,7 +4,10 @@ using Microsoft.AspNetCore.Mvc;
 
 namespace Actors.Api.Tallying;
 
-/// <summary>The body of the seed's own routes: <c>{"err":0,"data":…}</c>, and <c>{"err":1,"err_class","err_desc","data":null}</c>.</summary>
+/// <summary>
+/// The response envelope of the Passerelle-compatible endpoints: <c>{"err":0,"data":…}</c> on success and
+/// <c>{"err":1,"err_class","err_desc","data":null}</c> on failure.
+/// </summary>
 internal sealed class Envelope : IErrorShape
 {
     public static readonly Envelope Shape = new();
@@ -14,26 +17,26 @@ internal sealed class Envelope : IErrorShape
     public ValueTask WriteAsync(HttpContext context, ProblemDetails problem)
     {
         var code = problem.Extensions.TryGetValue("code", out var value) && value is string text ? text : "error";
-        return WriteAsync(context, json => JsonSerializer.Serialize(
-                json,
-                new
-                {
-                    Err = 1,
-                    ErrClass = code,
-                    ErrDesc = problem.Detail ?? problem.Title,
-                    Data = (object?)null,
-                },
-                SnakeJson.Options
-            ));
+        var body = new
+        {
+            Err = 1,
+            ErrClass = code,
+            ErrDesc = problem.Detail ?? problem.Title,
+            Data = (object?)null,
+        };
+        return WriteAsync(context, json => JsonSerializer.Serialize(json, body, SnakeJson.Options));
     }
 
-    /// <summary>An answer with this data.</summary>
-    /// <param name="data">Its members.</param>
-    /// <param name="options">How they are named: in camel case where nothing else is said.</param>
+    /// <summary>Creates a success response.</summary>
+    /// <param name="data">The value of the <c>data</c> property.</param>
+    /// <param name="options">The serialiser options. The default uses camel case.</param>
     public static IResult Of(object data, JsonSerializerOptions? options = null) =>
         Plain(new { Err = 0, Data = data }, options);
 
-    /// <summary>The same for the synchronisation, whose answers are written by hand: it is asked thousands of times a second.</summary>
+    /// <summary>
+    /// Creates a success response whose data is written directly, without the serialiser. The sync endpoint uses this
+    /// because it handles thousands of requests per second.
+    /// </summary>
     public static IResult OfMembers(Action<Utf8JsonWriter> members) =>
         new Answer(json =>
         {
@@ -45,7 +48,7 @@ internal sealed class Envelope : IErrorShape
             json.WriteEndObject();
         });
 
-    /// <summary>An answer without envelope.</summary>
+    /// <summary>Creates a JSON response without the envelope.</summary>
     public static IResult Plain(
         object value,
         JsonSerializerOptions? options = null,
@@ -59,10 +62,10 @@ internal sealed class Envelope : IErrorShape
     )
     {
         context.Response.ContentType = contentType;
-        using var answer = JsonBuffer.Rent();
-        write(answer.Json);
-        var body = answer.Complete();
-        // whole and with its length: chunks would cost more than the answer
+        using var buffer = JsonBuffer.Rent();
+        write(buffer.Json);
+        var body = buffer.Complete();
+        // Set Content-Length, because chunked encoding would cost more than producing the response.
         context.Response.ContentLength = body.Length;
         await context.Response.BodyWriter.WriteAsync(body, context.RequestAborted);
     }
@@ -75,7 +78,7 @@ internal sealed class Envelope : IErrorShape
     }
 }
 
-/// <summary>Bytes and a writer for one answer, used again for the next one on the same thread.</summary>
+/// <summary>A buffer and JSON writer for one response, pooled per thread.</summary>
 internal sealed class JsonBuffer : IDisposable
 {
     private const int MaxKeptBytes = 64 << 10;
@@ -89,7 +92,7 @@ internal sealed class JsonBuffer : IDisposable
 
     public Utf8JsonWriter Json { get; }
 
-    /// <summary>What was written, valid until this is disposed of.</summary>
+    /// <summary>Flushes the writer and returns the bytes, which are valid until the buffer is disposed.</summary>
     public ReadOnlyMemory<byte> Complete()
     {
         Json.Flush();
@@ -103,7 +106,7 @@ internal sealed class JsonBuffer : IDisposable
         return free ?? new JsonBuffer();
     }
 
-    /// <summary>A large one is not kept: one long list must not hold memory for ever.</summary>
+    /// <summary>Returns the buffer to the pool. Large buffers are discarded to free their memory.</summary>
     public void Dispose()
     {
         if (_bytes.Capacity > MaxKeptBytes)

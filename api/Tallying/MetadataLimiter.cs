@@ -1,8 +1,8 @@
 namespace Actors.Api.Tallying;
 
 /// <summary>
-/// Keeps a reader from downloading all metadata. Every reader knows all certificate uuids and can invent scans
-/// of them, so neither is proof that a ticket was shown; only the rate tells a door from a download.
+/// Rate-limits metadata reads to stop a reader from downloading all metadata. Every reader knows all certificate
+/// UUIDs and can fabricate scans, so neither proves that a ticket was shown. Only the rate reveals a bulk download.
 /// </summary>
 internal static class MetadataLimiter
 {

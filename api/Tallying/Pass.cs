@@ -1,13 +1,14 @@
 namespace Actors.Api.Tallying;
 
-/// <summary>Says that a phone scans for a reader of the campaign whose key signed it.</summary>
-/// <param name="Kind">Tells it from other texts that the same key signs.</param>
-/// <param name="Reader">The reader's public id.</param>
+/// <summary>A credential, signed with a campaign's pass key, that authorises a phone to scan as a reader.</summary>
+/// <param name="Kind">Distinguishes a pass from other payloads signed with the same key.</param>
+/// <param name="Reader">The reader's public ID.</param>
 /// <param name="Name">The reader's name.</param>
-/// <param name="Key">The phone's public key, with which it signs its scans.</param>
-/// <param name="Issued">Seconds since the Unix epoch, as <paramref name="Expires"/>.</param>
-/// <param name="Direction">The reader's direction when the pass was issued; other phones enforce it.</param>
-/// <param name="NotBefore">When the reader was created, if known; other phones count no scan earlier.</param>
+/// <param name="Key">The public key that verifies the phone's scans.</param>
+/// <param name="Issued">The issue time, in seconds since the Unix epoch.</param>
+/// <param name="Expires">The expiry time, in seconds since the Unix epoch.</param>
+/// <param name="Direction">The reader's direction when the pass was issued. Other phones enforce it.</param>
+/// <param name="NotBefore">When the reader was created, if known. Other phones count no scan as earlier.</param>
 internal sealed record Pass(
     string Kind,
     Guid Phone,
@@ -22,50 +23,62 @@ internal sealed record Pass(
 {
     public const string OwnKind = "pass";
 
-    /// <summary>Null when this key did not sign it as a pass. One that has run out still vouches for the scans of its time.</summary>
-    public static Pass? Read(Signed? signed, ECDsa key) =>
-        signed is not null
-        && signed.IsBy(key)
-        && JsonSerializer.Deserialize<Pass>(signed.Text, JsonSerializerOptions.Web) is { Kind: OwnKind } pass
-            ? pass
-            : null;
+    /// <summary>
+    /// Verifies and parses a pass. Returns null if the payload is not a pass signed with the key. An expired pass is
+    /// returned, because it still authenticates the scans made before it expired.
+    /// </summary>
+    public static Pass? Read(Signed? signed, ECDsa key)
+    {
+        if (signed is null || !signed.IsBy(key))
+        {
+            return null;
+        }
 
-    /// <summary>Those that a phone signed while its pass held, each with the public id of its reader.</summary>
+        var pass = JsonSerializer.Deserialize<Pass>(signed.Text, JsonSerializerOptions.Web);
+        return pass is { Kind: OwnKind } ? pass : null;
+    }
+
+    /// <summary>
+    /// Returns the scans that have a valid signature and predate their pass's expiry, each with its reader's public ID.
+    /// </summary>
     public static List<(Guid Reader, ScanReport Scan)> ReadScans(IEnumerable<Pass> passes, IEnumerable<Signed?> scans)
     {
         var byPhone = scans
             .OfType<Signed>()
-            .Select(static signed => (Signed: signed, Said: ReadScan(signed.Text)))
-            .ToLookup(static scan => scan.Said?.Phone);
-        var genuine = new List<(Guid, ScanReport)>();
+            .Select(static signed => (Signed: signed, Parsed: ReadScan(signed.Text)))
+            .ToLookup(static scan => scan.Parsed?.Phone);
+        var verified = new List<(Guid, ScanReport)>();
         foreach (var pass in passes)
         {
             using var key = Signed.ImportKey(pass.Key)!;
-            genuine.AddRange(
-                byPhone[pass.Phone]
-                    .Where(scan =>
-                        Times.ToSeconds(scan.Said!.Value.Scan.ReaderTime) < pass.Expires && scan.Signed.IsBy(key)
-                    )
-                    .Select(scan => (pass.Reader, scan.Said!.Value.Scan))
-            );
+            foreach (var candidate in byPhone[pass.Phone])
+            {
+                var report = candidate.Parsed!.Value.Scan;
+                if (Times.ToSeconds(report.ReaderTime) < pass.Expires && candidate.Signed.IsBy(key))
+                {
+                    verified.Add((pass.Reader, report));
+                }
+            }
         }
 
-        return genuine;
+        return verified;
     }
 
-    /// <summary>An event as in a synchronisation, with the members <c>kind</c> and <c>phone</c>.</summary>
+    /// <summary>Parses a signed scan: a sync event plus the properties <c>kind</c> and <c>phone</c>.</summary>
     private static (Guid Phone, ScanReport Scan)? ReadScan(string text)
     {
         try
         {
             var scan = JsonElement.Parse(text, new() { AllowDuplicateProperties = false });
-            return
-                SyncBody.TryParseScan(scan, out var request, out _)
-                && scan.Deserialize<Signer>(JsonSerializerOptions.Web) is { Kind: "scan" } signer
-                ? (signer.Phone, request.Scans[0])
-                : null;
+            if (!SyncBody.TryParseScan(scan, out var request, out _))
+            {
+                return null;
+            }
+
+            var signer = scan.Deserialize<Signer>(JsonSerializerOptions.Web);
+            return signer is { Kind: "scan" } ? (signer.Phone, request.Scans[0]) : null;
         }
-        catch (Exception wrong) when (wrong is JsonException or InvalidOperationException)
+        catch (Exception exception) when (exception is JsonException or InvalidOperationException)
         {
             return null;
         }
@@ -74,12 +87,15 @@ internal sealed record Pass(
     private sealed record Signer(string? Kind, Guid Phone);
 }
 
-/// <summary>Readers whose passes are refused. Phones pass it on; a later one replaces an earlier one.</summary>
-/// <param name="Readers">Their public ids.</param>
-/// <param name="Issued">Seconds since the Unix epoch.</param>
+/// <summary>The readers whose passes are revoked. Phones forward this list, and the newest version wins.</summary>
+/// <param name="Readers">The public IDs of the revoked readers.</param>
+/// <param name="Issued">The issue time, in seconds since the Unix epoch.</param>
 internal sealed record Revocations(string Kind, ImmutableArray<Guid> Readers, decimal Issued);
 
-/// <summary>A JSON text and its signature: ECDSA with P-256 and SHA-256 over its UTF-8, r and s in base64, as Web Crypto has it.</summary>
+/// <summary>A JSON payload and its signature.</summary>
+/// <param name="Signature">
+/// ECDSA P-256 with SHA-256 over the UTF-8 text, as base64 of the concatenated r and s (the Web Crypto format).
+/// </param>
 internal sealed record Signed(string Text, string Signature)
 {
     private const int SignatureBytes = 64;
@@ -90,25 +106,23 @@ internal sealed record Signed(string Text, string Signature)
         return new(text, Convert.ToBase64String(key.SignData(Encoding.UTF8.GetBytes(text), HashAlgorithmName.SHA256)));
     }
 
-    /// <summary>A SubjectPublicKeyInfo in base64; null when it is no P-256 key.</summary>
+    /// <summary>Imports a base64 SubjectPublicKeyInfo. Returns null if it is not a P-256 key.</summary>
     public static ECDsa? ImportKey(string text)
     {
         var key = ECDsa.Create();
         try
         {
             key.ImportSubjectPublicKeyInfo(Convert.FromBase64String(text), out _);
-            if (
-                key.ExportParameters(includePrivateParameters: false).Curve.Oid?.Value
-                == ECCurve.NamedCurves.nistP256.Oid.Value
-            )
+            var curve = key.ExportParameters(includePrivateParameters: false).Curve;
+            if (curve.Oid?.Value == ECCurve.NamedCurves.nistP256.Oid.Value)
             {
                 return key;
             }
         }
-        catch (Exception wrong)
-            when (wrong is FormatException or CryptographicException or PlatformNotSupportedException)
+        catch (Exception exception)
+            when (exception is FormatException or CryptographicException or PlatformNotSupportedException)
         {
-            // as a key of another curve
+            // A malformed key is rejected in the same way as a key on another curve.
         }
 
         key.Dispose();

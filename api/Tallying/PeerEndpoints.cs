@@ -2,7 +2,7 @@ using Microsoft.AspNetCore.Mvc;
 
 namespace Actors.Api.Tallying;
 
-/// <summary>What a reader's page asks so that it can link with other phones, and hand in what it heard from them.</summary>
+/// <summary>Endpoints that let a reader page connect to other phones and upload scans received from them.</summary>
 internal static class PeerEndpoints
 {
     private const int MaxReportBytes = 64 << 10;
@@ -15,65 +15,62 @@ internal static class PeerEndpoints
             .WithMetadata(new RequestSizeLimitAttribute(MaxReportBytes))
             .WithExample(Examples.PeerReport, Examples.PeerNews)
             .WithName("readerPeers")
-            .WithSummary(
-                "Gives a phone its pass, names other phones that are online, and carries link codes between them."
-            );
+            .WithSummary("Issues a pass to a phone, lists other online phones and exchanges link codes with them.");
         pages
             .MapPost("/pointage/relay", RelayAsync)
             .WithMetadata(new RequestSizeLimitAttribute(MaxRelayBytes))
             .WithExample(Examples.Relay, Examples.Relayed)
             .WithName("relayScans")
-            .WithSummary("Hands in scans that phones have signed, each in the name of its own reader.");
+            .WithSummary("Uploads scans signed by other phones. Each scan is attributed to the reader that made it.");
     }
 
     private static async Task<IResult> ReportAsync(HttpContext http, PeerService peers, string? uuid)
     {
         var (reader, problem) = await peers.OpenAsync(http, uuid);
-        return reader is null
-            ? problem!.ToResult()
-            : Envelope.Of(
-                await peers.ReportAsync(
-                    reader,
-                    await Bodies.BindAsync<PeerBody>(http, MaxReportBytes),
-                    GuessLimiter.Network(http.Connection.RemoteIpAddress)
-                )
-            );
+        if (reader is null)
+        {
+            return problem!.ToResult();
+        }
+
+        var body = await Bodies.BindAsync<PeerBody>(http, MaxReportBytes);
+        var network = GuessLimiter.Network(http.Connection.RemoteIpAddress);
+        return Envelope.Of(await peers.ReportAsync(reader, body, network));
     }
 
     private static async Task<IResult> RelayAsync(HttpContext http, PeerService peers, string? uuid)
     {
         var (reader, problem) = await peers.OpenAsync(http, uuid);
-        return reader is null
-            ? problem!.ToResult()
-            : Envelope.Of(
-                new
-                {
-                    Outcomes = await peers.RelayAsync(
-                        reader,
-                        await Bodies.BindAsync<RelayBody>(http, MaxRelayBytes),
-                        http.RequestAborted
-                    ),
-                }
-            );
+        if (reader is null)
+        {
+            return problem!.ToResult();
+        }
+
+        var body = await Bodies.BindAsync<RelayBody>(http, MaxRelayBytes);
+        var outcomes = await peers.RelayAsync(reader, body, http.RequestAborted);
+        return Envelope.Of(new { Outcomes = outcomes });
     }
 }
 
-/// <summary>What a phone says of itself.</summary>
-/// <param name="Key">Its public key: P-256, SubjectPublicKeyInfo in base64.</param>
+/// <summary>The request with which a phone registers for peer-to-peer links.</summary>
+/// <param name="Key">The phone's P-256 public key, as a base64 SubjectPublicKeyInfo.</param>
+/// <param name="Calls">The link codes to deliver to other phones.</param>
 internal sealed record PeerBody(
     [property: StringLength(200)] string Key,
     [property: MaxLength(32)] PeerCall?[]? Calls = null
 );
 
-/// <summary>Scans that a phone heard from others.</summary>
-/// <param name="Passes">Of the phones that signed them.</param>
+/// <summary>Signed scans that a phone received from other phones.</summary>
+/// <param name="Passes">The passes of the phones that signed the scans.</param>
 internal sealed record RelayBody(
     [property: MaxLength(500)] Signed?[] Passes,
     [property: MaxLength(500)] Signed?[] Scans
 );
 
-/// <param name="PassKey">The public key of the campaign's passes, written as a phone's.</param>
+/// <summary>The response to a phone's peer registration.</summary>
+/// <param name="PassKey">The public key that verifies the campaign's passes, as a base64 SubjectPublicKeyInfo.</param>
 /// <param name="Revocations">A signed <see cref="Tallying.Revocations"/>.</param>
+/// <param name="Phones">The phones that this phone can try to connect to, best candidates first.</param>
+/// <param name="Calls">The link codes that other phones sent to this phone.</param>
 internal sealed record PeerAnswer(
     Signed Pass,
     string PassKey,

@@ -1,6 +1,6 @@
 namespace Actors.Api.Tallying;
 
-/// <summary>The server's part in links between phones (ADR 36): it signs passes, carries link codes, and takes relayed scans.</summary>
+/// <summary>Supports links between phones (ADR 36): signs passes, forwards link codes, accepts relayed scans.</summary>
 internal sealed class PeerService(
     IGrainFactory grains,
     CertificateSecrets secrets,
@@ -12,7 +12,7 @@ internal sealed class PeerService(
 {
     private const int MaxCodeLength = 600;
 
-    /// <summary>The reader, when it may tally now, or why it may not.</summary>
+    /// <summary>Returns the reader if it is currently valid and has tallying enabled, otherwise the error.</summary>
     public async Task<(ReaderInfo? Reader, Problem? Problem)> OpenAsync(HttpContext http, string? uuid)
     {
         var (reader, problem) = await grains.OpenReaderAsync(uuid, time);
@@ -24,24 +24,15 @@ internal sealed class PeerService(
         return reader is { Tally: false } ? (null, TallyProblems.ReaderNotTallying) : (reader, problem);
     }
 
-    /// <exception cref="ProblemException">The key or a call is none.</exception>
+    /// <summary>Registers a phone in the peer directory and issues its pass.</summary>
+    /// <exception cref="ProblemException">The public key or a call is not valid.</exception>
     public async Task<PeerAnswer> ReportAsync(ReaderInfo reader, PeerBody body, string network)
     {
         using var phoneKey = Signed.ImportKey(body.Key)
-            ?? throw new ProblemException(Problem.Invalid, "'key' is no P-256 public key in base64.");
-        ImmutableArray<PeerCall> calls =
-        [
-            .. (body.Calls ?? []).Select(static call =>
-                call is { Code.Length: <= MaxCodeLength, Answers: null or { Length: <= MaxCodeLength } }
-                    ? call
-                    : throw new ProblemException(
-                        Problem.Invalid,
-                        $"A call has a phone and a code of {MaxCodeLength} characters at most."
-                    )
-            ),
-        ];
+            ?? throw new ProblemException(Problem.Invalid, "'key' must be a base64-encoded P-256 public key.");
+        ImmutableArray<PeerCall> calls = [.. (body.Calls ?? []).Select(ValidateCall)];
 
-        // with the reader in it, nobody gets another's id by showing his key
+        // The phone ID includes the reader, so presenting another phone's public key does not yield its ID.
         var readerId = ReaderRules.PublicId(reader.Id);
         var phone = HashedUuid.Of(Encoding.UTF8.GetBytes($"phone:{readerId}:{body.Key}"));
         var news = await grains
@@ -49,10 +40,12 @@ internal sealed class PeerService(
             .ReportAsync(new PeerReport(phone, readerId, network, calls));
 
         var now = time.GetUtcNow();
-        var expires =
-            reader.ValidityEnd < now + options.Value.PassLifetime
-                ? reader.ValidityEnd.Value
-                : now + options.Value.PassLifetime;
+        var expires = now + options.Value.PassLifetime;
+        if (reader.ValidityEnd is { } validityEnd && validityEnd < expires)
+        {
+            expires = validityEnd;
+        }
+
         using var key = await PassKeyAsync(reader);
         var pass = new Pass(
             Pass.OwnKind,
@@ -75,8 +68,8 @@ internal sealed class PeerService(
     }
 
     /// <summary>
-    /// The outcome of each scan that is genuine, by its event; "reader_ended" where its reader may tally no more. What is not
-    /// genuine is left out and does not hold up the rest.
+    /// Verifies and records relayed scans. Returns the outcomes by event ID, with "reader_ended" for a scan whose
+    /// reader can no longer tally. Scans that fail verification are omitted and do not affect the others.
     /// </summary>
     public async Task<Dictionary<Guid, string>> RelayAsync(
         ReaderInfo carrier,
@@ -91,45 +84,46 @@ internal sealed class PeerService(
             .OrderByDescending(pass => pass.Expires)
             .DistinctBy(pass => pass.Phone)
             .ToList();
-        var genuine = Pass.ReadScans(passes, body.Scans);
+        var verified = Pass.ReadScans(passes, body.Scans);
         var readers = (await store.ListReadersAsync(carrier.Campaign, cancellationToken)).ToDictionary(
             reader => ReaderRules.PublicId(reader.Id),
             reader => reader.Id
         );
         var outcomes = new Dictionary<Guid, string>();
-        var stuck = new HashSet<Guid>();
-        foreach (var part in InTurns(genuine))
+        var unconfirmedCertificates = new HashSet<Guid>();
+        foreach (var batch in CreateBatches(verified))
         {
-            // an exit must not be decided while the entry before it is not
-            ImmutableArray<ScanReport> reports = [.. part.Where(scan => !stuck.Contains(scan.CertificateId))];
-            var outcome = readers.TryGetValue(part.Key.Reader, out var reader)
-                ? await sync.RunAsync(
-                    reader,
-                    new SyncRequest(
-                        reports,
-                        After: 0,
-                        NumericCursor: false,
-                        ReaderNow: null,
-                        Limit: 0,
-                        More: true,
-                        Relayed: true
-                    ),
-                    cancellationToken
-                )
+            // Skip a certificate's later scans, so that an exit is never processed before its unconfirmed entry.
+            var request = new SyncRequest(
+                [.. batch.Where(scan => !unconfirmedCertificates.Contains(scan.CertificateId))],
+                After: 0,
+                NumericCursor: false,
+                ReaderNow: null,
+                Limit: 0,
+                More: true,
+                Relayed: true
+            );
+            var outcome = readers.TryGetValue(batch.Key.Reader, out var reader)
+                ? await sync.RunAsync(reader, request, cancellationToken)
                 : new SyncOutcome(ReaderStatus.Unknown, []);
-            var decided = outcome
+            var confirmed = outcome
                 .Results.Where(result => result.Outcome != ScanOutcome.Unconfirmed)
                 .DistinctBy(result => result.EventId)
                 .ToDictionary(result => result.EventId);
-            foreach (var scan in part)
+            foreach (var scan in batch)
             {
-                outcomes[scan.EventId] =
-                    outcome.Status != ReaderStatus.Usable
-                        ? "reader_ended"
-                        : Names.Of(decided.GetValueOrDefault(scan.EventId)?.Outcome ?? ScanOutcome.Unconfirmed);
-                if (outcome.Status == ReaderStatus.Usable && !decided.ContainsKey(scan.EventId))
+                if (outcome.Status != ReaderStatus.Usable)
                 {
-                    stuck.Add(scan.CertificateId);
+                    outcomes[scan.EventId] = "reader_ended";
+                }
+                else if (confirmed.TryGetValue(scan.EventId, out var scanResult))
+                {
+                    outcomes[scan.EventId] = Names.Of(scanResult.Outcome);
+                }
+                else
+                {
+                    outcomes[scan.EventId] = Names.Of(ScanOutcome.Unconfirmed);
+                    unconfirmedCertificates.Add(scan.CertificateId);
                 }
             }
         }
@@ -137,23 +131,42 @@ internal sealed class PeerService(
         return outcomes;
     }
 
-    /// <summary>Few parts, each of one reader, in which every certificate's scans keep their order: an entry at one door, then the exit at another.</summary>
-    private static IEnumerable<IGrouping<(int Turn, Guid Reader), ScanReport>> InTurns(
+    private static PeerCall ValidateCall(PeerCall? call)
+    {
+        if (call is not { Code.Length: <= MaxCodeLength, Answers: null or { Length: <= MaxCodeLength } })
+        {
+            throw new ProblemException(
+                Problem.Invalid,
+                $"Each call must have a phone and a code of at most {MaxCodeLength} characters."
+            );
+        }
+
+        return call;
+    }
+
+    /// <summary>
+    /// Groups scans into batches of one reader each, preserving the order of each certificate's scans. A scan moves
+    /// to the next round when the certificate's previous scan was made by a different reader.
+    /// </summary>
+    private static IEnumerable<IGrouping<(int Round, Guid Reader), ScanReport>> CreateBatches(
         IEnumerable<(Guid Reader, ScanReport Scan)> scans
     )
     {
-        var last = new Dictionary<Guid, (int Turn, Guid Reader)>();
-        return scans
-            .OrderBy(made => made.Scan.ReaderTime)
-            .GroupBy(
-                made =>
-                    last[made.Scan.CertificateId] =
-                        !last.TryGetValue(made.Scan.CertificateId, out var before) ? (0, made.Reader)
-                        : before.Reader == made.Reader ? before
-                        : (before.Turn + 1, made.Reader),
-                made => made.Scan
-            )
-            .OrderBy(part => part.Key.Turn);
+        var lastBatches = new Dictionary<Guid, (int Round, Guid Reader)>();
+        var assigned = new List<((int Round, Guid Reader) Batch, ScanReport Scan)>();
+        foreach (var (reader, scan) in scans.OrderBy(item => item.Scan.ReaderTime))
+        {
+            var round = 0;
+            if (lastBatches.TryGetValue(scan.CertificateId, out var previous))
+            {
+                round = previous.Reader == reader ? previous.Round : previous.Round + 1;
+            }
+
+            lastBatches[scan.CertificateId] = (round, reader);
+            assigned.Add(((round, reader), scan));
+        }
+
+        return assigned.GroupBy(item => item.Batch, item => item.Scan).OrderBy(batch => batch.Key.Round);
     }
 
     private async Task<ECDsa> PassKeyAsync(ReaderInfo reader) =>

@@ -2,7 +2,7 @@ using Actors.Api.Importing;
 
 namespace Actors.Api.Tallying;
 
-/// <summary>Gives the people of a file their certificates, and finds those who have one already.</summary>
+/// <summary>Imports attendees from a file, matching rows to existing certificates and creating the rest.</summary>
 internal sealed class PeopleImport(
     IGrainFactory grains,
     HolderStore holders,
@@ -45,7 +45,7 @@ internal sealed class PeopleImport(
         "Une personne de ce nom a déjà un code. Si c’est la même, corrigez d’abord son courriel sous Personnes."
     );
 
-    /// <summary>What an import would do now.</summary>
+    /// <summary>Returns what an import would do, without saving anything.</summary>
     public async Task<ImportResult> PreviewAsync(
         Caller caller,
         string slug,
@@ -60,8 +60,8 @@ internal sealed class PeopleImport(
         return new(table, rows.ConvertAll(row => row.Result));
     }
 
-    /// <summary>Imports the rows. An import that an outage has ended can be repeated.</summary>
-    /// <param name="progress">Receives the number of rows that are done.</param>
+    /// <summary>Imports the rows. An import that was interrupted by an outage is safe to retry.</summary>
+    /// <param name="progress">Receives the number of rows processed so far.</param>
     /// <param name="cancellationToken">
     /// Cancels waiting and planning. Once the first row is written the import runs to its end, so that a closed tab
     /// does not leave half of a file imported.
@@ -82,10 +82,11 @@ internal sealed class PeopleImport(
                 using var turn = await limiter.EnterAsync(table.Rows.Count, cancellationToken);
                 var rows = await PlanAsync(slug, table, cancellationToken);
                 var done = 0;
-                foreach (var step in rows.Chunk(RowsPerStep))
+                foreach (var batch in rows.Chunk(RowsPerStep))
                 {
-                    await SaveAsync(caller, slug, step);
-                    progress?.Report(done += step.Length);
+                    await SaveAsync(caller, slug, batch);
+                    done += batch.Length;
+                    progress?.Report(done);
                 }
 
                 return new ImportResult(table, rows.ConvertAll(row => row.Result));
@@ -98,17 +99,12 @@ internal sealed class PeopleImport(
         var changed = rows.Index()
             .Where(row => row.Item.Result.Outcome is ImportOutcome.New or ImportOutcome.Updated)
             .Select(row => BatchRow.Of(row.Index, row.Item.Id, row.Item.ToBody(), slug));
-        foreach (
-            var (index, code, reason) in (
-                await new BatchImport(grains, links, caller).RunAsync(
-                    changed.ToAsyncEnumerable(),
-                    CancellationToken.None
-                )
-            ).Refused
-        )
+        var import = new BatchImport(grains, links, caller);
+        var report = await import.RunAsync(changed.ToAsyncEnumerable(), CancellationToken.None);
+        foreach (var (index, code, reason) in report.Refused)
         {
-            rows[index].Result = rows[index]
-                .Result.Refuse(code == s_revoked.Code ? s_revoked : new(code, reason, reason));
+            var problem = code == s_revoked.Code ? s_revoked : new ImportProblem(code, reason, reason);
+            rows[index].Result = rows[index].Result.Refuse(problem);
         }
 
         foreach (var row in rows.Where(row => row.Result.Outcome is ImportOutcome.Revoked))
@@ -145,21 +141,29 @@ internal sealed class PeopleImport(
         return rows;
     }
 
-    /// <summary>Of somebody who cancelled and bought again, the valid row counts.</summary>
+    /// <summary>
+    /// Returns one row per attendee and marks the other rows as duplicates or cancelled. If an attendee cancelled and
+    /// bought again, the valid row wins.
+    /// </summary>
     private static List<PersonRow> WithoutDuplicates(List<PersonRow> rows)
     {
         var firsts = new Dictionary<string, PersonRow>();
         var valid = rows.Where(row => !row.IsCancelled).Select(row => row.Key.Identity).ToHashSet();
         foreach (var row in rows.Where(row => row.Result.Problem is null).OrderBy(row => row.IsCancelled))
         {
-            if ((row.IsCancelled && valid.Contains(row.Key.Identity)) || !firsts.TryAdd(row.Key.Identity, row))
+            var isSuperseded = row.IsCancelled && valid.Contains(row.Key.Identity);
+            if (!isSuperseded && firsts.TryAdd(row.Key.Identity, row))
             {
-                row.Result = row.IsCancelled
-                    ? row.Result with
-                    {
-                        Outcome = ImportOutcome.Cancelled,
-                    }
-                    : row.Result.Refuse(SameAs(firsts[row.Key.Identity]));
+                continue;
+            }
+
+            if (row.IsCancelled)
+            {
+                row.Result = row.Result with { Outcome = ImportOutcome.Cancelled };
+            }
+            else
+            {
+                row.Result = row.Result.Refuse(SameAs(firsts[row.Key.Identity]));
             }
         }
 
@@ -178,41 +182,41 @@ internal sealed class PeopleImport(
             );
     }
 
-    /// <summary>By ticket number; else by address and name; else by name, where only one side has an address. Each certificate goes to one row.</summary>
+    /// <summary>Matches rows to existing certificates. Each certificate is matched to at most one row.</summary>
     private static void Match(List<PersonRow> rows, IReadOnlyList<Holder> known, CertificateSecret secret)
     {
-        // a replaced code leaves a revoked certificate with the same key
+        // A replaced certificate is revoked but has the same key as its replacement, so prefer the valid one.
         var candidates = known
             .OrderBy(holder => holder.Revoked)
             .Select(holder => (Holder: holder, Key: PersonKey.Of(holder.Reference, holder.Email, holder.Name)))
-            .DistinctBy(one => one.Key)
+            .DistinctBy(candidate => candidate.Key)
             .ToList();
         var taken = new HashSet<Guid>();
-        var noNumber = candidates.FindAll(one => one.Key.Reference.Length == 0);
-        Pair(rows.Where(row => row.Key.Reference.Length > 0), candidates, key => key.Reference);
-        foreach (
-            var (some, among) in rows.GroupBy(row => row.Key.Reference.Length > 0)
-                .Select(group => (group, group.Key ? noNumber : candidates))
-        )
+        var withoutNumber = candidates.FindAll(candidate => candidate.Key.Reference.Length == 0);
+
+        // First, match by ticket number.
+        MatchBy(rows.Where(row => row.Key.Reference.Length > 0), candidates, key => key.Reference);
+
+        // Then by email address and name. A row with a ticket number can only match a certificate without one.
+        foreach (var group in rows.GroupBy(row => row.Key.Reference.Length > 0))
         {
-            Pair(some.Where(row => row.Key.Name.Length > 0), among, key => $"{key.Email}\n{key.Name}");
+            var hasNumber = group.Key;
+            var eligible = hasNumber ? withoutNumber : candidates;
+            MatchBy(group.Where(row => row.Key.Name.Length > 0), eligible, key => $"{key.Email}\n{key.Name}");
         }
 
-        foreach (
-            var some in rows.Where(row => !row.IsCancelled)
-                .GroupBy(row => (HasNumber: row.Key.Reference.Length > 0, HasEmail: row.Key.Email.Length > 0))
-        )
+        // Finally by name alone, unless both the row and the certificate have an email address.
+        var groups = rows.Where(row => !row.IsCancelled)
+            .GroupBy(row => (HasNumber: row.Key.Reference.Length > 0, HasEmail: row.Key.Email.Length > 0));
+        foreach (var group in groups)
         {
-            Pair(
-                some,
-                (some.Key.HasNumber ? noNumber : candidates).Where(one =>
-                    !some.Key.HasEmail || one.Key.Email.Length == 0
-                ),
-                key => key.Name
-            );
+            var (hasNumber, hasEmail) = group.Key;
+            var eligible = hasNumber ? withoutNumber : candidates;
+            MatchBy(group, eligible.Where(candidate => !hasEmail || candidate.Key.Email.Length == 0), key => key.Name);
         }
 
-        // the uuid follows from the row, so that two imports at once make one certificate, and one whose address was corrected here is found
+        // The UUID is derived from the row, so concurrent imports create the same certificate. It also finds a
+        // certificate whose email address was corrected after an earlier import of this row.
         var byId = known.ToDictionary(holder => holder.Id);
         foreach (var row in rows.Where(IsOpen))
         {
@@ -225,42 +229,48 @@ internal sealed class PeopleImport(
 
         static bool IsOpen(PersonRow row) => row is { Known: null, Result.Problem: null };
 
-        void Pair(
-            IEnumerable<PersonRow> some,
-            IEnumerable<(Holder Holder, PersonKey Key)> among,
-            Func<PersonKey, string> keyOf
+        void MatchBy(
+            IEnumerable<PersonRow> rowsToMatch,
+            IEnumerable<(Holder Holder, PersonKey Key)> eligible,
+            Func<PersonKey, string> keySelector
         )
         {
-            var free = among
-                .Where(one => !taken.Contains(one.Holder.Id))
-                .GroupBy(one => keyOf(one.Key), one => one.Holder)
-                .ToDictionary(same => same.Key, same => new Queue<Holder>(same));
-            var ambiguous = rows.Where(row =>
-                    row is { Known: null, IsCancelled: false } && free.ContainsKey(keyOf(row.Key))
-                )
-                .Select(row => (Key: keyOf(row.Key), row.Key.Email))
+            var available = eligible
+                .Where(candidate => !taken.Contains(candidate.Holder.Id))
+                .GroupBy(candidate => keySelector(candidate.Key), candidate => candidate.Holder)
+                .ToDictionary(group => group.Key, group => new Queue<Holder>(group));
+
+            // A key is ambiguous if it fits rows with different email addresses, or several valid certificates.
+            var sharedByRows = rows.Where(row => row is { Known: null, IsCancelled: false })
+                .Select(row => (Key: keySelector(row.Key), row.Key.Email))
+                .Where(pair => available.ContainsKey(pair.Key))
                 .Distinct()
-                .CountBy(one => one.Key)
+                .CountBy(pair => pair.Key)
                 .Where(count => count.Value > 1)
-                .Select(count => count.Key)
-                .Concat(free.Where(one => one.Value.Count(holder => !holder.Revoked) > 1).Select(one => one.Key))
-                .ToHashSet();
-            foreach (var row in some.Where(IsOpen))
+                .Select(count => count.Key);
+            var sharedByCertificates = available
+                .Where(pair => pair.Value.Count(holder => !holder.Revoked) > 1)
+                .Select(pair => pair.Key);
+            var ambiguous = sharedByRows.Concat(sharedByCertificates).ToHashSet();
+            foreach (var row in rowsToMatch.Where(IsOpen))
             {
-                if (ambiguous.Contains(keyOf(row.Key)))
+                var key = keySelector(row.Key);
+                if (ambiguous.Contains(key))
                 {
                     row.Result = row.Result.Refuse(s_ambiguous);
                 }
-                else if (free.TryGetValue(keyOf(row.Key), out var same) && same.TryDequeue(out var holder))
+                else if (available.TryGetValue(key, out var queue) && queue.TryDequeue(out var holder))
                 {
-                    (row.Known, row.Id) = (holder, holder.Id);
+                    row.Known = holder;
+                    row.Id = holder.Id;
                     taken.Add(holder.Id);
                 }
             }
         }
     }
 
-    /// <param name="absent">The name keys of those who have a valid code and no row.</param>
+    /// <summary>Returns a warning if the row may have been matched incorrectly, otherwise null.</summary>
+    /// <param name="absent">The normalised names of attendees with a valid certificate but no row in the file.</param>
     private static ImportProblem? WarningOf(PersonRow row, HashSet<string> absent)
     {
         if (row is not { Known: { } known, Result.Outcome: ImportOutcome.Updated or ImportOutcome.Unchanged })
@@ -271,44 +281,63 @@ internal sealed class PeopleImport(
         }
 
         var old = PersonKey.Of(known.Reference, known.Email, known.Name);
-        return old.Name != row.Key.Name
-                ? new("renamed", $"Takes over the code of {known.Name}.", $"Reprend le code de « {known.Name} ».")
-            : old.Identity != row.Key.Identity && (old.Email.Length == 0 || row.Key.Email.Length == 0) ? s_byName
-            : null;
+        if (old.Name != row.Key.Name)
+        {
+            return new("renamed", $"Takes over the code of {known.Name}.", $"Reprend le code de « {known.Name} ».");
+        }
+
+        var isEmailMissing = old.Email.Length == 0 || row.Key.Email.Length == 0;
+        return old.Identity != row.Key.Identity && isEmailMissing ? s_byName : null;
     }
 
     private static ImportRow Decide(PersonRow row, bool revoke)
     {
-        var (result, body) = (row.Result, row.ToBody());
-        return row.Known switch
+        var result = row.Result;
+        var known = row.Known;
+        if (row.IsCancelled)
         {
-            null or { Revoked: true } when row.IsCancelled => result with { Outcome = ImportOutcome.Cancelled },
-            _ when row.IsCancelled => revoke
-                ? result with
-                {
-                    Outcome = ImportOutcome.Revoked,
-                }
-                : result.Refuse(StillValid),
-            { Revoked: true } => result.Refuse(s_revoked),
-            _ when body.ValidityStart >= body.ValidityEnd => result.Refuse(
+            if (known is null || known.Revoked)
+            {
+                return result with { Outcome = ImportOutcome.Cancelled };
+            }
+
+            return revoke ? result with { Outcome = ImportOutcome.Revoked } : result.Refuse(StillValid);
+        }
+
+        if (known is { Revoked: true })
+        {
+            return result.Refuse(s_revoked);
+        }
+
+        var body = row.ToBody();
+        if (body.ValidityStart >= body.ValidityEnd)
+        {
+            return result.Refuse(
                 new("date_invalid", "The validity ends before it begins.", "La validité se termine avant de commencer.")
-            ),
-            _ when !CertificateLimits.Allow(body.Data, body.Metadata) => result.Refuse(
+            );
+        }
+
+        if (!CertificateLimits.Allow(body.Data, body.Metadata))
+        {
+            return result.Refuse(
                 new(
                     TallyProblems.CertificateTooLarge.Code,
                     "Too much text for one code. Keep fewer columns.",
                     "Trop de texte pour un code. Conservez moins de colonnes."
                 )
-            ),
-            null => result,
-            var known
-                when known.Data.SequenceEqual(body.Data)
-                    && known.Metadata.SequenceEqual(body.Metadata)
-                    && (known.ValidityStart, known.ValidityEnd) == (body.ValidityStart, body.ValidityEnd) => result with
-            {
-                Outcome = ImportOutcome.Unchanged,
-            },
-            _ => result with { Outcome = ImportOutcome.Updated },
-        };
+            );
+        }
+
+        if (known is null)
+        {
+            return result;
+        }
+
+        var isUnchanged =
+            known.Data.SequenceEqual(body.Data)
+            && known.Metadata.SequenceEqual(body.Metadata)
+            && known.ValidityStart == body.ValidityStart
+            && known.ValidityEnd == body.ValidityEnd;
+        return result with { Outcome = isUnchanged ? ImportOutcome.Unchanged : ImportOutcome.Updated };
     }
 }

@@ -2,40 +2,43 @@ using Actors.Api.Importing;
 
 namespace Actors.Api.Tallying;
 
-/// <summary>What tells people apart; a part that is not known is empty.</summary>
+/// <summary>The normalised fields used to match an attendee during an import. Unknown fields are empty.</summary>
 internal sealed record PersonKey(string Reference, string Email, string Name)
 {
-    /// <summary>The ticket number, or else the address with the name.</summary>
+    /// <summary>The ticket number if there is one, otherwise the email address and name.</summary>
     public string Identity => Reference.Length > 0 ? Reference : $"{Email}\n{Name}";
 
-    /// <summary>Leading zeros do not count: a spreadsheet drops them.</summary>
-    public static PersonKey Of(string reference, string email, string name) =>
-        new(
-            reference.Length > 0 && reference.All(char.IsAsciiDigit)
-                ? reference.TrimStart('0').PadLeft(1, '0')
-                : reference,
-            email.ToLowerInvariant(),
-            NameKey.Of(name)
-        );
+    /// <summary>Creates a key. Leading zeros of a ticket number are ignored, because spreadsheets drop them.</summary>
+    public static PersonKey Of(string reference, string email, string name)
+    {
+        var isNumeric = reference.Length > 0 && reference.All(char.IsAsciiDigit);
+        var number = isNumeric ? reference.TrimStart('0').PadLeft(1, '0') : reference;
+        return new(number, email.ToLowerInvariant(), NameKey.Of(name));
+    }
 }
 
-/// <summary>A row of a file, read as a person with a ticket.</summary>
+/// <summary>A row of an import file, parsed as an attendee and their ticket.</summary>
 internal sealed class PersonRow
 {
+    private const int NameSampleRows = 5;
+    private const int MaxHeaderLength = 50;
+
     private static readonly ImportField s_name = new(
         "name",
         "Name or last name",
         "Nom",
         "attendee name, attendee last name, attendee surname, ticket full name, nom participant, nom adhérent, "
             + "full name, nom complet, nom et prénom, prénom et nom, nom prénom, prénom nom, "
-            + "last name, surname, family name, nom de famille, nom, name, data.name, фио, фамилия, nom acheteur, nom payeur, invoice address name"
+            + "last name, surname, family name, nom de famille, nom, name, data.name, фио, фамилия, "
+            + "nom acheteur, nom payeur, invoice address name"
     );
 
     private static readonly ImportField s_firstName = new(
         "firstName",
         "First name",
         "Prénom",
-        "attendee first name, prénom participant, prénom adhérent, first name, given name, prénom, имя, prénom acheteur, prénom payeur"
+        "attendee first name, prénom participant, prénom adhérent, first name, given name, prénom, имя, "
+            + "prénom acheteur, prénom payeur"
     );
 
     private static readonly ImportField s_email = new(
@@ -71,8 +74,8 @@ internal sealed class PersonRow
         "status",
         "Order status",
         "Statut de la commande",
-        "attendee status, void status, approval status, supprimé, statut du billet, statut du participant, order status, statut de la commande, "
-            + "annulé, cancelled, canceled, status, statut, état"
+        "attendee status, void status, approval status, supprimé, statut du billet, statut du participant, "
+            + "order status, statut de la commande, annulé, cancelled, canceled, status, statut, état"
     );
 
     private static readonly ImportField s_start = new(
@@ -114,14 +117,16 @@ internal sealed class PersonRow
 
     public PersonRow(ImportTable table, SheetRow row, TimeZoneInfo zone)
     {
-        var (first, last, reference) = (
-            table.Cell(row, s_firstName),
-            table.Cell(row, s_name),
-            table.Cell(row, s_reference)
-        );
-        // some files have the first name beside the full name
-        var name = last != first && table.Rows.Take(5).Prepend(row).All(HasFullName) ? last : $"{first} {last}".Trim();
-        (_table, _email) = (table, table.Cell(row, s_email) is [_, ..] own ? own : table.Cell(row, s_buyerEmail));
+        _table = table;
+        var first = table.Cell(row, s_firstName);
+        var last = table.Cell(row, s_name);
+        var reference = table.Cell(row, s_reference);
+
+        // Some files have a first name column in addition to a full name column.
+        var isFullName = last != first && table.Rows.Take(NameSampleRows).Prepend(row).All(HasFullName);
+        var name = isFullName ? last : $"{first} {last}".Trim();
+        var attendeeEmail = table.Cell(row, s_email);
+        _email = attendeeEmail.Length > 0 ? attendeeEmail : table.Cell(row, s_buyerEmail);
         var hasDates =
             table.TryReadTime(table.Cell(row, s_start), zone, isEnd: false, out _start)
             && table.TryReadTime(table.Cell(row, s_end), zone, isEnd: true, out _end);
@@ -133,18 +138,25 @@ internal sealed class PersonRow
         );
         Key = PersonKey.Of(reference, _email, name);
         IsCancelled = SaysCancelled(table, row);
-        Result = new ImportRow(row, name, details, ImportOutcome.New).Refuse(
-            table.ProblemOf(row, s_reference) ?? (IsCancelled ? null : ProblemOf(name, hasDates))
-        );
+        var problem = table.ProblemOf(row, s_reference);
+        if (problem is null && !IsCancelled)
+        {
+            problem = Validate(name, hasDates);
+        }
 
-        bool HasFullName(SheetRow one) =>
-            table.Cell(one, s_firstName) is not ([_, ..] and var given)
-            || $" {table.Cell(one, s_name)} ".Contains($" {given} ", StringComparison.OrdinalIgnoreCase);
+        Result = new ImportRow(row, name, details, ImportOutcome.New).Refuse(problem);
+
+        bool HasFullName(SheetRow sample)
+        {
+            var firstName = table.Cell(sample, s_firstName);
+            return firstName.Length == 0
+                || $" {table.Cell(sample, s_name)} ".Contains($" {firstName} ", StringComparison.OrdinalIgnoreCase);
+        }
 
         string Local(DateTimeOffset? time) => time is { } known ? $"{zone.LocalOf(known):yyyy-MM-dd HH:mm}" : "…";
     }
 
-    /// <summary>The first one is required.</summary>
+    /// <summary>The fields that can be imported. The first one is required.</summary>
     public static IReadOnlyList<ImportField> Fields { get; } =
     [s_name, s_firstName, s_email, s_buyerEmail, s_reference, s_category, s_status, s_start, s_end];
 
@@ -154,12 +166,15 @@ internal sealed class PersonRow
 
     public ImportRow Result { get; set; }
 
-    /// <summary>The certificate that the person has already, or null.</summary>
+    /// <summary>The attendee's existing certificate, or null if there is none.</summary>
     public Holder? Known { get; set; }
 
     public Guid Id { get; set; }
 
-    /// <summary>The certificate after the import. What the file has no column for stays, and so do a known address and ticket number.</summary>
+    /// <summary>
+    /// Builds the certificate to save. Existing fields without a column in the file are kept. An empty cell does not
+    /// clear an existing email address or ticket number.
+    /// </summary>
     public CertificateBody ToBody()
     {
         var row = Result.Source;
@@ -167,60 +182,88 @@ internal sealed class PersonRow
             Known is { } known && known.Name == Result.Name
                 ? known.Data
                 : Holder.Set(Known?.Data ?? [], Attendee.NameField, Result.Name);
-        var kept = _table
+        if (_table.Columns[s_category] > 0)
+        {
+            data = Holder.Set(data, Holder.CategoryField, _table.Cell(row, s_category));
+        }
+
+        var extraFields = _table
             .Keep.Except(_table.Columns.Values)
             .Select(column => new TextPair(
-                string.Concat(_table.Headers[column - 1].EnumerateRunes().Take(50)),
+                string.Concat(_table.Headers[column - 1].EnumerateRunes().Take(MaxHeaderLength)),
                 row[column]
             ));
-        TextPair[] own =
+        TextPair[] standardFields =
         [
             new(Attendee.EmailField, _email),
             new(Attendee.ReferenceField, _table.Cell(row, s_reference)),
         ];
+        var metadata = standardFields
+            .Where(entry => entry.Value.Length > 0)
+            .Concat(extraFields.ExceptBy(standardFields.Select(entry => entry.Key), entry => entry.Key))
+            .Aggregate(Known?.Metadata ?? [], (all, entry) => Holder.Set(all, entry.Key, entry.Value));
         return new()
         {
-            Data =
-                _table.Columns[s_category] > 0
-                    ? Holder.Set(data, Holder.CategoryField, _table.Cell(row, s_category))
-                    : data,
-            Metadata = own.Where(entry => entry.Value.Length > 0)
-                .Concat(kept.ExceptBy(own.Select(entry => entry.Key), entry => entry.Key))
-                .Aggregate(Known?.Metadata ?? [], (all, entry) => Holder.Set(all, entry.Key, entry.Value)),
+            Data = data,
+            Metadata = metadata,
             ValidityStart = _table.Columns[s_start] > 0 ? _start : Known?.ValidityStart,
             ValidityEnd = _table.Columns[s_end] > 0 ? _end : Known?.ValidityEnd,
         };
     }
 
-    /// <summary>By a word, by pretix's letter for one, or by a yes in a column that is named so.</summary>
+    /// <summary>Returns whether the row's status column marks the ticket as cancelled.</summary>
     private static bool SaysCancelled(ImportTable table, SheetRow row)
     {
-        var status = NameKey.Of(table.Cell(row, s_status));
-        status = status is "YES" or "OUI" or "TRUE" or "VRAI" or "1" or "X"
-            ? NameKey.Of(table.Headers[table.Columns[s_status] - 1])
-            : status;
-        return table.Cell(row, s_status) is "c" or "e" or "r"
-            || (
-                !status.Contains("PARTI", StringComparison.Ordinal)
-                && s_cancelled.Any(word => status.StartsWith(word, StringComparison.Ordinal))
-            );
+        var cell = table.Cell(row, s_status);
+
+        // pretix exports cancelled, expired and refunded as single letters.
+        if (cell is "c" or "e" or "r")
+        {
+            return true;
+        }
+
+        var status = NameKey.Of(cell);
+        if (status is "YES" or "OUI" or "TRUE" or "VRAI" or "1" or "X")
+        {
+            // In a yes/no column, the header (such as "Cancelled") names the status.
+            status = NameKey.Of(table.Headers[table.Columns[s_status] - 1]);
+        }
+
+        // A partial refund or cancellation leaves the ticket valid.
+        return !status.Contains("PARTI", StringComparison.Ordinal)
+            && s_cancelled.Any(word => status.StartsWith(word, StringComparison.Ordinal));
     }
 
-    private ImportProblem? ProblemOf(string name, bool hasDates) =>
-        name.Length == 0 ? new("name_missing", "The name is missing.", "Le nom manque.")
-        : !Texts.IsName(name)
-            ? new("too_long", "The name has more than 200 characters.", "Le nom dépasse 200 caractères.")
-        : _email.Length > 0 && !MailAddresses.IsValid(_email)
-            ? new(
+    private ImportProblem? Validate(string name, bool hasDates)
+    {
+        if (name.Length == 0)
+        {
+            return new("name_missing", "The name is missing.", "Le nom manque.");
+        }
+
+        if (!Texts.IsName(name))
+        {
+            return new("too_long", "The name has more than 200 characters.", "Le nom dépasse 200 caractères.");
+        }
+
+        if (_email.Length > 0 && !MailAddresses.IsValid(_email))
+        {
+            return new(
                 "email_invalid",
                 "The mail address is not valid. Correct it or leave it empty.",
                 "L’adresse de courriel n’est pas valide. Corrigez-la ou laissez-la vide."
-            )
-        : !hasDates
-            ? new(
+            );
+        }
+
+        if (!hasDates)
+        {
+            return new(
                 "date_invalid",
                 "A date cannot be read. Check the order of day and month.",
                 "Une date est illisible. Vérifiez l’ordre du jour et du mois."
-            )
-        : null;
+            );
+        }
+
+        return null;
+    }
 }

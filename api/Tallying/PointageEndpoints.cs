@@ -3,7 +3,10 @@ using Microsoft.Extensions.Caching.Memory;
 
 namespace Actors.Api.Tallying;
 
-/// <summary>What a reader's page asks: the reader's uuid is its only credential.</summary>
+/// <summary>
+/// The endpoints that the reader page calls ("pointage" is French for check-in). The reader's UUID is the only
+/// credential.
+/// </summary>
 internal static class PointageEndpoints
 {
     private const int CertificatesPerPage = 500;
@@ -22,7 +25,7 @@ internal static class PointageEndpoints
             .WithMetadata(new RequestSizeLimitAttribute(Bodies.MaxSyncBytes))
             .WithExample(Examples.Sync, Examples.SyncAnswer)
             .WithName("synchronise")
-            .WithSummary("Hands in scans and lists what all readers of the campaign saw after a cursor.");
+            .WithSummary("Uploads scans and returns the events of all the campaign's readers after a cursor.");
         pages
             .MapPost("/qrcode/{campaign}/tally/{reader}", (HttpContext http, TallySync sync, string reader) =>
                 SyncAsync(http, sync, reader)
@@ -30,33 +33,35 @@ internal static class PointageEndpoints
             .WithMetadata(new RequestSizeLimitAttribute(Bodies.MaxSyncBytes))
             .WithExample(Examples.Sync, Examples.SyncAnswer)
             .WithName("tally")
-            .WithSummary("The same as /pointage/.");
+            .WithSummary("Passerelle-compatible alias of POST /pointage/.");
         pages
             .MapGet("/pointage/configuration", ConfigurationAsync)
             .WithExample(answer: Examples.Configuration)
             .WithName("readerConfiguration")
-            .WithSummary("What a reader's page needs to know to verify certificates offline.");
+            .WithSummary("Returns the settings and public keys that a reader needs to verify certificates offline.");
         pages
             .MapGet("/pointage/certificates", CertificatesAsync)
             .WithExample(answer: Examples.Changes)
             .WithName("readerCertificates")
-            .WithSummary("Revocations and newest versions, in the order of their changes.");
+            .WithSummary("Lists certificate revocations and updates in the order they occurred.");
         pages
             .MapGet("/pointage/readers", ReadersAsync)
             .WithExample(answer: Examples.Readers)
             .WithName("readerContacts")
-            .WithSummary("When the pages of the campaign's readers were last heard of.");
+            .WithSummary("Returns the last contact time of each of the campaign's readers.");
         pages
             .MapGet("/pointage/code/{code}", CodeAsync)
             .WithExample(answer: Examples.Found)
             .WithName("readerCode")
-            .WithSummary("The certificate of a typed short code.");
+            .WithSummary("Looks up a certificate by its short code.");
         pages
             .MapGet("/qrcode/{campaign}/read-metadata/{reader}", MetadataAsync)
             .WithExample(answer: Examples.Metadata)
             .WithName("readMetadata")
-            .WithSummary("Of a certificate's metadata, what this reader may read.")
-            .WithDescription("Limited to Tally:MetadataReadsPerMinute distinct certificates per reader; then 429.");
+            .WithSummary("Returns the certificate metadata that this reader is allowed to read.")
+            .WithDescription(
+                "Returns 429 when a reader requests more than Tally:MetadataReadsPerMinute distinct certificates."
+            );
         pages.MapPeers();
     }
 
@@ -67,9 +72,9 @@ internal static class PointageEndpoints
             return TallyProblems.ReaderUnknown.ToResult();
         }
 
-        if (await sync.AuthorizeAsync(reader, http.RequestAborted) is { } refused)
+        if (await sync.AuthorizeAsync(reader, http.RequestAborted) is { } problem)
         {
-            return refused.ToResult();
+            return problem.ToResult();
         }
 
         BodyLease.ChargeToReader(http, reader);
@@ -103,10 +108,10 @@ internal static class PointageEndpoints
             var hadData = cursor is not [CertificateAnswer.CursorWithoutData, ..];
             if (!Cursors.TryParse(cursor, out var after, CertificateAnswer.CursorKind(hadData)))
             {
-                return Problem.Invalid.ToResult("'cursor' was not handed out here.");
+                return Problem.Invalid.ToResult("'cursor' must be a value returned by this endpoint.");
             }
 
-            // a page that has been allowed the data since its last request gets all certificates again
+            // If the offline roster was enabled since the last request, restart the feed to send all the data.
             var withData = (await RestrictAsync(grains, reader)).OfflineRoster;
             var changes = await grains
                 .GetCampaignGrain(reader.Campaign)
@@ -143,7 +148,10 @@ internal static class PointageEndpoints
             );
         });
 
-    /// <summary>Codes are short enough to be guessed, so a reader that was wrong too often gets no answer at all for a while.</summary>
+    /// <summary>
+    /// Looks up a short code. Codes are short enough to guess, so a reader is temporarily blocked after too many
+    /// failed lookups.
+    /// </summary>
     private static Task<IResult> CodeAsync(
         HttpContext http,
         IGrainFactory grains,
@@ -176,7 +184,7 @@ internal static class PointageEndpoints
             async Task<CertificateInfo?> FindAsync()
             {
                 var found = await grains.GetCampaignGrain(reader.Campaign).FindByCodeAsync(canonical);
-                // two by an accident of 40 bits: nobody can know which one is meant
+                // Short codes have 40 bits and can collide. An ambiguous code is treated as unknown.
                 return found.Length == 1 ? await grains.GetCertificateGrain(found[0]).GetAsync() : null;
             }
         });
@@ -195,22 +203,26 @@ internal static class PointageEndpoints
                 return TallyProblems.ReaderUnknown.ToResult();
             }
 
-            var isUuid = Uuids.TryParse(certificate, out var id);
-            if (isUuid && await http.LimitMetadataReadAsync(opened, id) is { } refusal)
+            if (!Uuids.TryParse(certificate, out var id))
             {
-                return refusal;
+                return TallyProblems.CertificateUnknown.ToResult();
             }
 
-            return
-                isUuid
-                && await grains
-                    .GetCertificateGrain(id)
-                    .ReadMetadataAsync(campaign, (await RestrictAsync(grains, opened)).ReadableMetadata)
-                    is { } metadata
-                ? Envelope.Of(CertificateAnswer.TextsOf(metadata))
+            if (await http.LimitMetadataReadAsync(opened, id) is { } rejection)
+            {
+                return rejection;
+            }
+
+            var restricted = await RestrictAsync(grains, opened);
+            var metadata = await grains
+                .GetCertificateGrain(id)
+                .ReadMetadataAsync(campaign, restricted.ReadableMetadata);
+            return metadata is { } pairs
+                ? Envelope.Of(CertificateAnswer.TextsOf(pairs))
                 : TallyProblems.CertificateUnknown.ToResult();
         });
 
+    /// <summary>Applies the campaign's limits on what its readers may see.</summary>
     private static async Task<ReaderInfo> RestrictAsync(IGrainFactory grains, ReaderInfo reader) =>
         ReaderRules.Restrict(reader, (await grains.GetCampaignGrain(reader.Campaign).GetAsync())!.Doors);
 
@@ -226,10 +238,13 @@ internal static class PointageEndpoints
     }
 }
 
-/// <summary>What a reader's page needs to work offline. Readers that do not tally need it, too: they verify.</summary>
+/// <summary>
+/// Builds the configuration that a reader page needs offline. Readers without tallying also need it, to verify
+/// certificates.
+/// </summary>
 internal static class ReaderConfiguration
 {
-    /// <summary>The reader, when it may be opened now, or why it may not.</summary>
+    /// <summary>Returns the reader if it exists and is currently valid, otherwise the error.</summary>
     public static async Task<(ReaderInfo? Reader, Problem? Problem)> OpenReaderAsync(
         this IGrainFactory grains,
         string? uuid,
@@ -242,7 +257,7 @@ internal static class ReaderConfiguration
             : (reader, null);
     }
 
-    /// <summary>As the page gets it, in camel case.</summary>
+    /// <summary>Creates the configuration object, which is sent to the page as camel-case JSON.</summary>
     public static async Task<object> OfAsync(ReaderInfo reader, IGrainFactory grains, TimeProvider time)
     {
         var campaign = (await grains.GetCampaignGrain(reader.Campaign).GetAsync())!;
@@ -267,15 +282,18 @@ internal static class ReaderConfiguration
     }
 }
 
-/// <summary>One synchronisation of a page, however it came: hands in its scans and lists what others saw.</summary>
+/// <summary>Runs a reader's sync request from HTTP or SignalR: stores its scans and lists new events.</summary>
 internal sealed class TallySync(IGrainFactory grains, TimeProvider time) : IDisposable
 {
     private const int ScansPerCall = 1_000;
 
-    /// <summary>The scans of one certificate are stored one after the other: on a slow disk a thousand commits outlast the deadline.</summary>
+    /// <summary>
+    /// The limit per certificate in one grain call. A certificate's scans are committed sequentially, and 1,000
+    /// commits on a slow disk would exceed the timeout.
+    /// </summary>
     private const int ScansPerCertificate = 100;
 
-    /// <summary>Together shorter than the page waits, so that it hears of a failure.</summary>
+    /// <summary>Includes retries. It is shorter than the page's timeout, so the page receives the error.</summary>
     private static readonly TimeSpan Deadline = TimeSpan.FromSeconds(10);
 
     private static readonly MemoryCacheEntryOptions s_authorization = new()
@@ -288,9 +306,9 @@ internal sealed class TallySync(IGrainFactory grains, TimeProvider time) : IDisp
 
     public void Dispose() => _authorized.Dispose();
 
-    /// <summary>Decides whether a reader's body is worth reading. Returns null if so, otherwise the refusal.</summary>
+    /// <summary>Authorises a reader before its request body is read. Returns the error, or null on success.</summary>
     /// <remarks>
-    /// A positive answer is cached to save a grain call per scan. <see cref="RunAsync"/> checks the reader again.
+    /// Success is cached to save a grain call per scan. <see cref="RunAsync"/> checks the reader again.
     /// </remarks>
     public async ValueTask<Problem?> AuthorizeAsync(Guid readerId, CancellationToken cancellationToken)
     {
@@ -314,9 +332,10 @@ internal sealed class TallySync(IGrainFactory grains, TimeProvider time) : IDisp
     {
         var reader = grains.GetReaderGrain(readerId);
         var results = ImmutableArray.CreateBuilder<ScanResult>(request.Scans.Length);
-        for (var rest = request.Scans; ; )
+        var rest = request.Scans;
+        while (true)
         {
-            // parts of one post are parts of one synchronisation; the last one asks for the list
+            // All batches of a request belong to one sync. Only the last batch requests the event list.
             var part = FirstPart(rest);
             rest = rest[part.Length..];
             var list = rest.IsEmpty && request.Limit > 0 ? new ListEvents(request.After, request.Limit) : null;
@@ -337,7 +356,7 @@ internal sealed class TallySync(IGrainFactory grains, TimeProvider time) : IDisp
 
             if (request.NumericCursor && results.Any(static result => result.Outcome == ScanOutcome.Unconfirmed))
             {
-                // an existing client takes a good answer for "all is stored"
+                // Legacy clients treat any successful response as confirmation that every scan was stored.
                 throw new IOException("Not every scan could be stored.");
             }
 
@@ -348,7 +367,7 @@ internal sealed class TallySync(IGrainFactory grains, TimeProvider time) : IDisp
         }
     }
 
-    /// <summary>As many of the first scans as one call decides in time.</summary>
+    /// <summary>Returns the longest prefix of the scans that one grain call can process within the timeout.</summary>
     internal static ImmutableArray<ScanReport> FirstPart(ImmutableArray<ScanReport> scans)
     {
         if (scans.Length <= ScansPerCertificate)
@@ -357,20 +376,25 @@ internal sealed class TallySync(IGrainFactory grains, TimeProvider time) : IDisp
         }
 
         var counts = new Dictionary<Guid, int>();
-        return
-        [
-            .. scans
-                .Take(ScansPerCall)
-                .TakeWhile(scan =>
-                    (counts[scan.CertificateId] = counts.GetValueOrDefault(scan.CertificateId) + 1)
-                    <= ScansPerCertificate
-                ),
-        ];
+        var length = 0;
+        foreach (var scan in scans.Take(ScansPerCall))
+        {
+            var count = counts.GetValueOrDefault(scan.CertificateId) + 1;
+            if (count > ScansPerCertificate)
+            {
+                break;
+            }
+
+            counts[scan.CertificateId] = count;
+            length++;
+        }
+
+        return scans[..length];
     }
 
     /// <summary>
-    /// Asks a second time when a certificate was too slow: a silo that has just started can take longer over its first scans than a
-    /// reader's grain waits for them.
+    /// Sends one batch to the reader grain and retries once if a scan is unconfirmed. On a newly started silo, the
+    /// first scans can take longer than the reader grain waits for the certificate grains.
     /// </summary>
     private async Task<SyncOutcome> SyncAsync(
         IReaderGrain reader,
@@ -378,18 +402,20 @@ internal sealed class TallySync(IGrainFactory grains, TimeProvider time) : IDisp
         CancellationToken cancellationToken
     )
     {
-        var began = time.GetTimestamp();
-        var outcome = await AskAsync();
-        return
-            outcome.Results.Any(static result => result.Outcome == ScanOutcome.Unconfirmed)
-            && time.GetElapsedTime(began) < Deadline / 2
-            ? await AskAsync()
-            : outcome;
+        var started = time.GetTimestamp();
+        var outcome = await SendAsync();
+        var hasUnconfirmed = outcome.Results.Any(static result => result.Outcome == ScanOutcome.Unconfirmed);
+        if (hasUnconfirmed && time.GetElapsedTime(started) < Deadline / 2)
+        {
+            return await SendAsync();
+        }
 
-        Task<SyncOutcome> AskAsync() =>
+        return outcome;
+
+        Task<SyncOutcome> SendAsync() =>
             Retry.UntilAnsweredAsync(
                 _ => reader.SyncAsync(command),
-                Deadline - time.GetElapsedTime(began),
+                Deadline - time.GetElapsedTime(started),
                 time,
                 cancellationToken
             );

@@ -2,7 +2,10 @@ using Microsoft.Extensions.Caching.Memory;
 
 namespace Actors.Api.Tallying;
 
-/// <summary>Lets all consoles that poll the same list share one reading of it. Callers of the API always read anew.</summary>
+/// <summary>
+/// Caches query results for two seconds, so that console sessions that poll the same list share one query.
+/// API callers bypass the cache.
+/// </summary>
 internal sealed class PollCache : IDisposable
 {
     private static readonly MemoryCacheEntryOptions s_entry = new()
@@ -13,24 +16,30 @@ internal sealed class PollCache : IDisposable
 
     private readonly MemoryCache _readings = new(new MemoryCacheOptions { SizeLimit = 1_000 });
 
-    /// <param name="key">With <typeparamref name="T"/>, all that the result depends on. The caller's scope is checked before.</param>
+    /// <summary>Returns the cached result or runs the query. Check the caller's scope before calling this.</summary>
+    /// <param name="key">With <typeparamref name="T"/>, the cache key. It must cover all inputs of the query.</param>
     public Task<T> ReadAsync<T>(
         Caller caller,
         object key,
         Func<CancellationToken, Task<T>> read,
         CancellationToken cancellationToken
-    ) =>
-        caller.IsAtConsole
-            ? _readings
-                .GetOrCreate(
-                    (typeof(T), key),
-                    _ => Task.Run(() => read(CancellationToken.None), CancellationToken.None),
-                    s_entry
-                )!
-                .WaitAsync(cancellationToken)
-            : read(cancellationToken);
+    )
+    {
+        if (!caller.IsAtConsole)
+        {
+            return read(cancellationToken);
+        }
 
-    /// <summary>Whoever changed something at the console sees it at once.</summary>
+        // The query is shared, so one caller's cancellation must not cancel it.
+        var query = _readings.GetOrCreate(
+            (typeof(T), key),
+            _ => Task.Run(() => read(CancellationToken.None), CancellationToken.None),
+            s_entry
+        )!;
+        return query.WaitAsync(cancellationToken);
+    }
+
+    /// <summary>Clears the cache after a console user's change, so that the user sees it immediately.</summary>
     public void Invalidate(Caller caller)
     {
         if (caller.IsAtConsole)

@@ -4,12 +4,12 @@ using QRCoder;
 
 namespace Actors.Api.Tallying;
 
-/// <summary>A QR code as a picture, with a label under it or not.</summary>
+/// <summary>Renders a QR code as an image, with an optional text label below it.</summary>
 internal static class QrImage
 {
     private const int LabelMargin = 4;
 
-    /// <summary>Pixels per dot: a label and a code that a 300 dpi printer makes 4 cm wide.</summary>
+    /// <summary>Pixels per QR module. At 300 dpi, a code with its label prints about 4 cm wide.</summary>
     private const int Scale = 8;
 
     public static byte[] ToPng(string text, string? label)
@@ -19,7 +19,7 @@ internal static class QrImage
         return picture.GetGraphic(Scale);
     }
 
-    /// <summary>For the source of an image on a page.</summary>
+    /// <summary>Returns a PNG data URL for the <c>src</c> attribute of an image.</summary>
     public static string ToDataUrl(string text) =>
         $"data:image/png;base64,{Convert.ToBase64String(ToPng(text, label: null))}";
 
@@ -36,7 +36,7 @@ internal static class QrImage
         );
     }
 
-    /// <summary>Alphanumeric mode, which base45 was made for, with error correction Q.</summary>
+    /// <summary>Encodes text at error correction level Q. Base45 text uses the compact alphanumeric mode.</summary>
     private static QRCodeData Encode(string text, string? label)
     {
         var code = QRCodeGenerator.GenerateQrCode(text, QRCodeGenerator.ECCLevel.Q);
@@ -48,7 +48,7 @@ internal static class QrImage
         return code;
     }
 
-    /// <summary>A square, as whoever draws it expects: the code in the middle, the label below it.</summary>
+    /// <summary>Adds the label below the code. The result is square because QRCoder's renderers require that.</summary>
     private static List<BitArray> WithLabel(List<BitArray> code, string label)
     {
         var width = label.Length * (LabelFont.Width + 1) - 1;
@@ -82,7 +82,10 @@ internal static class QrImage
     }
 }
 
-/// <summary>The characters of a short code as 5 by 7 dots: a byte for each row from the top, the leftmost dot its highest bit of 5.</summary>
+/// <summary>
+/// A 5 × 7 bitmap font for the characters of a short code. Each glyph has one byte per row, from top to bottom.
+/// Bit 4 of a byte is the leftmost pixel.
+/// </summary>
 internal static class LabelFont
 {
     public const int Width = 5;
@@ -127,7 +130,10 @@ internal static class LabelFont
         0x1F01020408101F,
     ];
 
-    public static bool IsDark(char character, int x, int y) =>
-        (s_dots[Characters.IndexOf(character, StringComparison.Ordinal)] >> (8 * (Height - 1 - y) + Width - 1 - x) & 1)
-        == 1;
+    public static bool IsDark(char character, int x, int y)
+    {
+        var glyph = s_dots[Characters.IndexOf(character, StringComparison.Ordinal)];
+        var bit = (8 * (Height - 1 - y)) + (Width - 1 - x);
+        return ((glyph >> bit) & 1) == 1;
+    }
 }

@@ -1,10 +1,11 @@
 namespace Actors.Api.Tallying;
 
-/// <summary>Readers on the seed's routes and on ours, and the page that a reader is.</summary>
+/// <summary>Endpoints that manage readers and serve the reader page and its web app manifest.</summary>
 internal static class ReaderEndpoints
 {
-    // that of the page itself, so that an installed reader opens without a flash of another
+    // Matches the page's colour, so that the installed app does not flash a different one at startup.
     private const string ThemeColour = "#0b3f46";
+    private const int MaxShortNameLength = 12;
 
     public static void MapReaders(this IEndpointRouteBuilder app)
     {
@@ -21,18 +22,18 @@ internal static class ReaderEndpoints
             .WithExample(Examples.SaveReader, Examples.ReaderSaved)
             .ProducesProblem(StatusCodes.Status409Conflict)
             .WithName("createReader")
-            .WithSummary("Makes a reader; its address is its key.");
+            .WithSummary("Creates a reader. Anyone with the returned URL can use it.");
         staff
             .MapPost("save-reader/{uuid}", SaveAsync)
             .WithExample(Examples.SaveReader, Examples.ReaderSaved)
             .ProducesProblem(StatusCodes.Status409Conflict)
             .WithName("saveReader")
-            .WithSummary("Makes or replaces the reader of this uuid.");
+            .WithSummary("Creates or updates the reader with this UUID.");
         staff
             .MapGet("get-reader/{uuid}", GetAsync)
             .WithExample(answer: Examples.Reader)
             .WithName("getReader")
-            .WithSummary("What a reader may do.");
+            .WithSummary("Returns a reader's settings and permissions.");
         seed.MapGet("open-reader/{uuid}", OpenAsync).ExcludeFromDescription();
         seed.MapGet("reader/{uuid}/manifest.webmanifest", ManifestAsync)
             .LimitAttempts(GuessKind.Readers, TallyProblems.ReaderUnknown)
@@ -58,9 +59,7 @@ internal static class ReaderEndpoints
             .RequireScope(Scopes.TallyRead)
             .ProducesProblem(StatusCodes.Status400BadRequest)
             .WithName("listReaders")
-            .WithSummary(
-                "Readers with their last contact and what they held unsent; sorts by name, lastSeen or scans."
-            );
+            .WithSummary("Lists readers with their last contact and unsent scans. Sort by name, lastSeen or scans.");
         campaign
             .MapPost("readers", (Caller caller, ReaderService readers, string slug, ReaderSettings body, Guid? uuid) =>
                 readers.AddReaderAsync(caller, slug, body, uuid)
@@ -69,9 +68,8 @@ internal static class ReaderEndpoints
             .ProducesValidationProblem()
             .ProducesProblem(StatusCodes.Status409Conflict)
             .WithName("addReader")
-            .WithSummary(
-                "Makes a reader that sees what the campaign allows. With a random uuid of yours it can be repeated."
-            );
+            .WithSummary("Creates a reader that inherits the campaign's visibility settings.")
+            .WithDescription("Pass a random uuid to make the request idempotent.");
         var one = campaign.MapGroup("readers/{readerId}").RequireScope(Scopes.TallyWrite);
         one.MapPut("", (Caller caller, ReaderService readers, string slug, string readerId, ReaderSettings body) =>
                 readers.UpdateReaderAsync(caller, slug, readerId, body)
@@ -83,22 +81,22 @@ internal static class ReaderEndpoints
                 readers.GetReaderLinkAsync(caller, slug, readerId)
             )
             .WithName("getReaderLink")
-            .WithSummary("The address that a phone opens.");
+            .WithSummary("Returns the URL that opens the reader on a phone.");
         one.MapPost("end", (Caller caller, ReaderService readers, string slug, string readerId) =>
                 readers.EndReaderAsync(caller, slug, readerId)
             )
             .WithName("endReader")
-            .WithSummary("Ends a reader's validity now.");
+            .WithSummary("Expires a reader immediately.");
         one.MapPost("reopen", (Caller caller, ReaderService readers, string slug, string readerId) =>
                 readers.ReopenReaderAsync(caller, slug, readerId)
             )
             .WithName("reopenReader")
-            .WithSummary("Lets a reader that has ended work again.");
+            .WithSummary("Reactivates an expired reader.");
         one.MapPost("replace", (Caller caller, ReaderService readers, string slug, string readerId) =>
                 readers.ReplaceReaderAsync(caller, slug, readerId)
             )
             .WithName("replaceReader")
-            .WithSummary("Ends a lost reader and answers with a new one like it.");
+            .WithSummary("Expires a lost reader and returns a replacement with the same settings.");
     }
 
     private static async Task<IResult> SaveAsync(
@@ -135,7 +133,7 @@ internal static class ReaderEndpoints
         );
     }
 
-    /// <summary>The page comes also for a reader that may not be used now: it says so in the visitor's language.</summary>
+    /// <summary>Serves the reader page, even for an invalid reader, so that it can show a localised error.</summary>
     private static async Task<IResult> OpenAsync(
         HttpContext http,
         TallyService tally,
@@ -170,29 +168,32 @@ internal static class ReaderEndpoints
         }
 
         var path = $"/qrcode/{campaign}/open-reader/{reader.Id}";
+        var shortName =
+            reader.Name.Length > MaxShortNameLength ? reader.Name[..MaxShortNameLength].TrimEnd() : reader.Name;
+        (string File, string Sizes, string Purpose)[] icons =
+        [
+            ("icon-192.png", "192x192", "any"),
+            ("icon-512.png", "512x512", "any"),
+            ("maskable-512.png", "512x512", "maskable"),
+        ];
         return Envelope.Plain(
             new
             {
                 Id = path,
                 reader.Name,
-                ShortName = reader.Name.Length > 12 ? reader.Name[..12].TrimEnd() : reader.Name,
+                ShortName = shortName,
                 StartUrl = path,
                 Scope = "/",
                 Display = "standalone",
                 Orientation = "any",
                 BackgroundColor = ThemeColour,
                 ThemeColor = ThemeColour,
-                Icons = new[]
+                Icons = icons.Select(static icon => new
                 {
-                    ("icon-192.png", "192x192", "any"),
-                    ("icon-512.png", "512x512", "any"),
-                    ("maskable-512.png", "512x512", "maskable"),
-                }.Select(static icon => new
-                {
-                    Src = $"/icons/{icon.Item1}",
-                    Sizes = icon.Item2,
+                    Src = $"/icons/{icon.File}",
+                    icon.Sizes,
                     Type = "image/png",
-                    Purpose = icon.Item3,
+                    icon.Purpose,
                 }),
             },
             SnakeJson.Options,

@@ -2,7 +2,10 @@ using System.Runtime.CompilerServices;
 
 namespace Actors.Api.Tallying;
 
-/// <summary>What the staff do with a campaign's readers. They are named by their public ids, since a reader's uuid is its key.</summary>
+/// <summary>
+/// Staff operations on a campaign's readers. Readers are identified by public ID, because a reader's UUID is its
+/// credential.
+/// </summary>
 internal sealed class ReaderService(
     IGrainFactory grains,
     CampaignStore store,
@@ -12,10 +15,10 @@ internal sealed class ReaderService(
     TimeProvider time
 )
 {
-    /// <summary>An open page synchronises every 30 seconds.</summary>
+    /// <summary>How long a reader is shown as online after a contact. An open page syncs every 30 seconds.</summary>
     private static readonly TimeSpan s_onlineFor = TimeSpan.FromSeconds(45);
 
-    /// <summary>By name, those that were ended last.</summary>
+    /// <summary>Lists the readers by name, with expired readers last.</summary>
     public async Task<ListPage<ReaderLine>> ListReadersAsync(
         Caller caller,
         string slug,
@@ -24,7 +27,8 @@ internal sealed class ReaderService(
     )
     {
         caller.Needs(Scopes.TallyRead);
-        return (await cache.ReadAsync(caller, slug, cancel => ReadLinesAsync(slug, cancel), cancellationToken)).Page(
+        var lines = await cache.ReadAsync(caller, slug, cancel => ReadLinesAsync(slug, cancel), cancellationToken);
+        return lines.Page(
             query,
             line => $"{line.Name} {line.Gate}",
             ("name", line => line.Name),
@@ -33,8 +37,8 @@ internal sealed class ReaderService(
         );
     }
 
-    /// <summary>Makes a reader that tallies and sees what the campaign's settings allow.</summary>
-    /// <param name="uuid">Its key, random; with the same one the call can be repeated. Null to have one made.</param>
+    /// <summary>Creates a tallying reader that inherits the campaign's visibility settings.</summary>
+    /// <param name="uuid">A random UUID that makes the call idempotent, or null to generate one.</param>
     public Task<ReaderLink> AddReaderAsync(Caller caller, string slug, ReaderSettings settings, Guid? uuid) =>
         audit.DoAsync(
             caller,
@@ -42,10 +46,12 @@ internal sealed class ReaderService(
             slug,
             async () =>
             {
-                var id =
-                    uuid == Guid.Empty
-                        ? throw new ProblemException(Problem.Invalid, "'uuid' is all zeros.")
-                        : uuid ?? Guid.NewGuid();
+                if (uuid == Guid.Empty)
+                {
+                    throw new ProblemException(Problem.Invalid, "'uuid' must not be all zeros.");
+                }
+
+                var id = uuid ?? Guid.NewGuid();
                 var reader = new ReaderInfo(
                     Checked(slug),
                     "",
@@ -61,7 +67,7 @@ internal sealed class ReaderService(
             Describe
         );
 
-    /// <summary>It is logged, since the link opens the reader.</summary>
+    /// <summary>Returns a reader's link. The call is audited because the link is a credential.</summary>
     public Task<ReaderLink> GetReaderLinkAsync(Caller caller, string slug, string readerId) =>
         WithReaderAsync(caller, slug, readerId, reader => Task.FromResult(LinkOf(caller, reader)));
 
@@ -71,11 +77,14 @@ internal sealed class ReaderService(
     public Task<ReaderLink> EndReaderAsync(Caller caller, string slug, string readerId) =>
         WithReaderAsync(caller, slug, readerId, reader => SaveAsync(caller, Ended(reader)));
 
-    /// <summary>Lets an ended reader work again, so that a phone that turns up can hand in what it holds.</summary>
+    /// <summary>Reactivates an expired reader, so that a recovered phone can upload its remaining scans.</summary>
     public Task<ReaderLink> ReopenReaderAsync(Caller caller, string slug, string readerId) =>
         WithReaderAsync(caller, slug, readerId, reader => SaveAsync(caller, Reopened(reader)));
 
-    /// <summary>Ends a reader and makes another like it. Repeating it gives the same one, as long as that has not ended.</summary>
+    /// <summary>
+    /// Expires a reader and creates a replacement with the same settings. A retry returns the same replacement,
+    /// unless that has also expired.
+    /// </summary>
     public Task<ReaderLink> ReplaceReaderAsync(Caller caller, string slug, string readerId) =>
         WithReaderAsync(caller, slug, readerId, async reader =>
         {
@@ -118,7 +127,8 @@ internal sealed class ReaderService(
 
     private ReaderInfo Reopened(ReaderInfo reader) => HasEnded(reader) ? reader with { ValidityEnd = null } : reader;
 
-    /// <param name="readerId">The public id, or the uuid that events and statistics give under this name.</param>
+    /// <summary>Looks up a reader and runs an audited operation on it.</summary>
+    /// <param name="readerId">The reader's public ID or its UUID. Events and statistics can return either.</param>
     private Task<ReaderLink> WithReaderAsync(
         Caller caller,
         string slug,
@@ -142,16 +152,27 @@ internal sealed class ReaderService(
             action
         );
 
-    private async Task<ReaderLink> CreateAsync(Caller caller, ReaderInfo reader) =>
-        await grains.GetReaderGrain(reader.Id).GetAsync() is { } known && known.Campaign == reader.Campaign
-            ? LinkOf(caller, known)
-            : await SaveAsync(caller, reader);
+    private async Task<ReaderLink> CreateAsync(Caller caller, ReaderInfo reader)
+    {
+        var existing = await grains.GetReaderGrain(reader.Id).GetAsync();
+        if (existing is not null && existing.Campaign == reader.Campaign)
+        {
+            return LinkOf(caller, existing);
+        }
+
+        return await SaveAsync(caller, reader);
+    }
 
     private async Task<ReaderLink> SaveAsync(Caller caller, ReaderInfo reader)
     {
         var status = await grains.GetReaderGrain(reader.Id).SaveAsync(reader);
         cache.Invalidate(caller);
-        return TallyProblems.Of(status) is { } problem ? throw new ProblemException(problem) : LinkOf(caller, reader);
+        if (TallyProblems.Of(status) is { } problem)
+        {
+            throw new ProblemException(problem);
+        }
+
+        return LinkOf(caller, reader);
     }
 
     private async Task<List<ReaderLine>> ReadLinesAsync(string slug, CancellationToken cancellationToken)
@@ -181,15 +202,16 @@ internal sealed class ReaderService(
 
     private ReaderLine LineOf(ReaderInfo reader, ReaderContact? contact, ReaderCount? count)
     {
-        var (now, seen) = (time.GetUtcNow(), contact?.At ?? count?.LastReceivedAt);
+        var now = time.GetUtcNow();
+        var seen = contact?.At ?? count?.LastReceivedAt;
         var status = ReaderRules.MayTally(reader, now) switch
         {
             ReaderStatus.Expired => "ended",
             ReaderStatus.Early => "early",
             ReaderStatus.NotTallying => "verifying",
-            _ => seen is null ? "unused"
-            : now - seen < s_onlineFor ? "online"
-            : "offline",
+            _ when seen is null => "unused",
+            _ when now - seen < s_onlineFor => "online",
+            _ => "offline",
         };
         return new ReaderLine(
             ReaderRules.PublicId(reader.Id),
@@ -206,8 +228,8 @@ internal sealed class ReaderService(
     }
 }
 
-/// <summary>What the staff choose for a reader.</summary>
-/// <param name="Direction">entry (the default), exit or both.</param>
+/// <summary>The editable settings of a reader.</summary>
+/// <param name="Direction">One of entry (the default), exit or both.</param>
 public sealed record ReaderSettings(
     [property:
         Required,
@@ -220,16 +242,16 @@ public sealed record ReaderSettings(
     [property: RegularExpression("entry|exit|both")] string? Direction = null
 );
 
-/// <summary>What is handed to a volunteer.</summary>
-/// <param name="ReaderId">The reader's public id.</param>
-/// <param name="Url">The reader's page; whoever has it can scan.</param>
+/// <summary>The link that opens a reader on a phone.</summary>
+/// <param name="ReaderId">The reader's public ID.</param>
+/// <param name="Url">The URL of the reader page. Anyone with this URL can scan.</param>
 public sealed record ReaderLink(Guid ReaderId, string Name, string Url);
 
-/// <summary>A reader in a list.</summary>
-/// <param name="ReaderId">Its public id, which opens nothing.</param>
-/// <param name="Status">unused, online, offline, early, ended, or verifying for one that does not tally.</param>
-/// <param name="Unsent">Scans that its page still held when it was last seen; null if it did not say.</param>
-/// <param name="Entries">Of its scans, those that let somebody in.</param>
+/// <summary>An item in the list of readers.</summary>
+/// <param name="ReaderId">The reader's public ID, which is not a credential.</param>
+/// <param name="Status">One of unused, online, offline, early, ended or verifying (tallying is disabled).</param>
+/// <param name="Unsent">The number of scans queued on the device at its last contact, or null if unknown.</param>
+/// <param name="Entries">The number of its scans that admitted an attendee.</param>
 public sealed record ReaderLine(
     Guid ReaderId,
     string Name,

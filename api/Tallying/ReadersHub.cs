@@ -3,7 +3,10 @@ using Microsoft.AspNetCore.Http.Features;
 
 namespace Actors.Api.Tallying;
 
-/// <summary>Readers' pages that are online: scans are answered and other readers' scans pushed. It never holds truth.</summary>
+/// <summary>
+/// The SignalR hub for online reader pages. It accepts scans and pushes other readers' events. It stores no state
+/// of its own: the grains and the event log are the source of truth.
+/// </summary>
 internal sealed class ReadersHub(TallySync sync, PushGroups groups, IGrainFactory grains, TimeProvider time)
     : Microsoft.AspNetCore.SignalR.Hub
 {
@@ -14,7 +17,7 @@ internal sealed class ReadersHub(TallySync sync, PushGroups groups, IGrainFactor
 
     public override async Task OnConnectedAsync()
     {
-        // there is such a reader, or the connection would not have been made
+        // The reader was validated before the connection was accepted.
         var id = Guid.Parse(Context.GetHttpContext()!.Request.Query["reader"]!);
         Context.Items[typeof(ReadersHub)] = id;
         await groups.EnterAsync(
@@ -26,7 +29,7 @@ internal sealed class ReadersHub(TallySync sync, PushGroups groups, IGrainFactor
 
     public override Task OnDisconnectedAsync(Exception? exception) => groups.LeaveAsync(Context.ConnectionId);
 
-    /// <summary>One scan: <c>{certificate,event,timestamp,now?,more?}</c>; the decision.</summary>
+    /// <summary>Records one scan, <c>{certificate,event,timestamp,now?,more?}</c>, and returns its outcome.</summary>
     public async Task<JsonElement> Scan(JsonElement scan)
     {
         if (!SyncBody.TryParseScan(scan, out var request, out var error))
@@ -42,7 +45,10 @@ internal sealed class ReadersHub(TallySync sync, PushGroups groups, IGrainFactor
         });
     }
 
-    /// <summary>Scans and a cursor: <c>{events,cursor,now?,limit?,more?}</c>; what was seen since, and the decisions.</summary>
+    /// <summary>
+    /// Records a batch of scans, <c>{events,cursor,now?,limit?,more?}</c>, and returns their outcomes and the events
+    /// after the cursor.
+    /// </summary>
     public async Task<JsonElement> Sync(JsonElement body)
     {
         if (!SyncBody.TryParse(body, out var request, out var error))
@@ -57,27 +63,32 @@ internal sealed class ReadersHub(TallySync sync, PushGroups groups, IGrainFactor
     private async Task<SyncOutcome> RunAsync(SyncRequest request)
     {
         var outcome = await sync.RunAsync(Reader, request, Context.ConnectionAborted);
-        return TallyProblems.Of(outcome.Status) is { } problem ? throw HubProblems.Refuse(problem) : outcome;
+        if (TallyProblems.Of(outcome.Status) is { } problem)
+        {
+            throw HubProblems.Refuse(problem);
+        }
+
+        return outcome;
     }
 
     private static JsonElement Write(Action<Utf8JsonWriter> members)
     {
-        using var answer = JsonBuffer.Rent();
-        answer.Json.WriteStartObject();
-        members(answer.Json);
-        answer.Json.WriteEndObject();
-        return JsonElement.Parse(answer.Complete().Span);
+        using var buffer = JsonBuffer.Rent();
+        buffer.Json.WriteStartObject();
+        members(buffer.Json);
+        buffer.Json.WriteEndObject();
+        return JsonElement.Parse(buffer.Complete().Span);
     }
 
-    /// <summary>A page of a reader that may not be opened gets no connection, and an answer that says why.</summary>
+    /// <summary>Rejects connections from unknown, expired or not yet valid readers with an HTTP error.</summary>
     private static void RefuseStrangers(EndpointBuilder endpoint)
     {
         var next = endpoint.RequestDelegate!;
         endpoint.RequestDelegate = async http =>
         {
-            var (reader, problem) = await http
-                .RequestServices.GetRequiredService<IGrainFactory>()
-                .OpenReaderAsync(http.Request.Query["reader"], http.RequestServices.GetRequiredService<TimeProvider>());
+            var grainFactory = http.RequestServices.GetRequiredService<IGrainFactory>();
+            var timeProvider = http.RequestServices.GetRequiredService<TimeProvider>();
+            var (reader, problem) = await grainFactory.OpenReaderAsync(http.Request.Query["reader"], timeProvider);
             if (problem is null)
             {
                 BodyLease.ChargeToReader(http, reader!.Id);
@@ -87,18 +98,19 @@ internal sealed class ReadersHub(TallySync sync, PushGroups groups, IGrainFactor
 
             var wait =
                 problem == TallyProblems.ReaderUnknown ? await http.CountFailedAttemptAsync(GuessKind.Readers) : null;
-            await (wait is null ? problem.ToResult() : http.TooManyAttempts(wait.Value)).ExecuteAsync(http);
+            var result = wait is null ? problem.ToResult() : http.TooManyAttempts(wait.Value);
+            await result.ExecuteAsync(http);
         };
     }
 }
 
-/// <summary>What a reader's pages are sent (protocols/hubs.md).</summary>
+/// <summary>Converts grain pushes into hub messages for one reader's pages (protocols/hubs.md).</summary>
 internal sealed class ReaderPushes(Guid reader, IGrainFactory grains, TimeProvider time) : IPushWriter
 {
     private static readonly TimeSpan s_pause = TimeSpan.FromMilliseconds(500);
     private static readonly SerializedHubMessage s_missed = Events(new EventsPush([], More: true));
 
-    /// <summary>All readers of a campaign are told the same events, which are written once.</summary>
+    /// <summary>Caches each serialised push, because all readers of a campaign receive the same events.</summary>
     private static readonly ConditionalWeakTable<EventsPush, SerializedHubMessage> s_events = [];
 
     private int _changes;
@@ -122,7 +134,10 @@ internal sealed class ReaderPushes(Guid reader, IGrainFactory grains, TimeProvid
             _ => null,
         };
 
-    /// <summary>A push moves no cursor: who takes it for one starts from the beginning, and misses nothing.</summary>
+    /// <summary>
+    /// Serialises an events push. Pushes must not advance the client's cursor, so the cursor is empty. A client that
+    /// uses it anyway restarts from the beginning and misses nothing.
+    /// </summary>
     private static SerializedHubMessage Events(EventsPush push) => HubRecords.Invocation("Events", json =>
         {
             json.WriteString("cursor", "");
@@ -130,12 +145,15 @@ internal sealed class ReaderPushes(Guid reader, IGrainFactory grains, TimeProvid
             SyncAnswer.WriteEvents(json, push.Events);
         });
 
-    /// <summary>Many changes in a row are few for the pages. Nothing else tells of them, so an outage is waited for.</summary>
+    /// <summary>
+    /// Loads the reader's configuration, coalescing rapid changes into one message. It retries during an outage,
+    /// because this push is the page's only notification of the change.
+    /// </summary>
     private async Task<SerializedHubMessage?> LoadAsync()
     {
         if (Interlocked.Increment(ref _changes) > 1)
         {
-            // the one before it looks again
+            // A load is already in progress and will reload to pick up this change.
             return null;
         }
 
@@ -145,7 +163,7 @@ internal sealed class ReaderPushes(Guid reader, IGrainFactory grains, TimeProvid
             try
             {
                 var (opened, _) = await grains.OpenReaderAsync(reader.ToString(), time);
-                // the page of a reader that was ended synchronises, is refused, and closes
+                // If the reader is no longer valid, trigger a sync. The sync is rejected and the page closes.
                 var configuration = opened is null
                     ? s_missed
                     : HubRecords.Call("Configuration", await ReaderConfiguration.OfAsync(opened, grains, time));
@@ -154,9 +172,9 @@ internal sealed class ReaderPushes(Guid reader, IGrainFactory grains, TimeProvid
                     return configuration;
                 }
             }
-            catch (Exception failure) when (Outages.Include(failure))
+            catch (Exception exception) when (Outages.Include(exception))
             {
-                // again in a moment
+                // Retry after the delay.
             }
 
             await Task.Delay(s_pause, TimeProvider.System);

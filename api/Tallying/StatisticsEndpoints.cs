@@ -1,6 +1,6 @@
 namespace Actors.Api.Tallying;
 
-/// <summary>What was scanned in a campaign: as JSON, and by quarter of an hour as CSV.</summary>
+/// <summary>Endpoints for a campaign's scan statistics, as JSON and as CSV.</summary>
 internal static class StatisticsEndpoints
 {
     public static void MapStatistics(this IEndpointRouteBuilder app)
@@ -13,13 +13,17 @@ internal static class StatisticsEndpoints
         campaigns
             .MapGet("statistics", StatisticsAsync)
             .WithName("campaignStatistics")
-            .WithSummary("What was scanned so far, and who is inside.")
+            .WithSummary("Returns the campaign's scan statistics and current occupancy.")
             .Produces<StatisticsAnswer>()
             .ProducesProblem(StatusCodes.Status404NotFound);
         campaigns
             .MapGet("statistics.csv", CsvAsync)
             .WithName("campaignStatisticsCsv")
-            .WithSummary("By quarter of an hour (UTC), a week's at most: start,seen,entries,exits,refused,inside.")
+            .WithSummary("Exports scan statistics as CSV, in 15-minute intervals.")
+            .WithDescription(
+                "The columns are start (UTC), seen, entries, exits, refused and inside. "
+                    + "The file has at most 672 rows, which is one week of intervals."
+            )
             .Produces(StatusCodes.Status200OK, contentType: "text/csv")
             .ProducesProblem(StatusCodes.Status404NotFound);
     }
@@ -30,7 +34,10 @@ internal static class StatisticsEndpoints
     private static async Task<IResult> CsvAsync(Caller caller, TallyService tally, string slug) =>
         Results.Text(Csv(await tally.GetStatisticsAsync(caller, slug)), "text/csv", Encoding.UTF8);
 
-    /// <summary>RFC 4180. The column "inside" is how many were inside at the end of the quarter; it ends at what is inside now.</summary>
+    /// <summary>
+    /// Formats the statistics as CSV (RFC 4180). The "inside" column is the occupancy at the end of each interval,
+    /// calculated so that the last row equals the current occupancy.
+    /// </summary>
     private static string Csv(CampaignStatistics counts)
     {
         var csv = new StringBuilder("start,seen,entries,exits,refused,inside\r\n");
@@ -38,9 +45,10 @@ internal static class StatisticsEndpoints
         foreach (var quarter in counts.Quarters)
         {
             inside += quarter.Entries - quarter.Exits;
+            var start = $"{quarter.Start:yyyy-MM-ddTHH:mm:ssZ}";
             csv.Append(
                 CultureInfo.InvariantCulture,
-                $"{quarter.Start:yyyy-MM-ddTHH:mm:ssZ},{quarter.Seen},{quarter.Entries},{quarter.Exits},{quarter.Refused},{inside}\r\n"
+                $"{start},{quarter.Seen},{quarter.Entries},{quarter.Exits},{quarter.Refused},{inside}\r\n"
             );
         }
 
@@ -73,16 +81,18 @@ internal static class StatisticsEndpoints
         );
 }
 
-/// <summary>What was scanned so far.</summary>
-/// <param name="Cursor">The position of the last event counted.</param>
-/// <param name="Certificates">Certificates seen at least once.</param>
-/// <param name="Reordered">How often an earlier scan took the place of the first.</param>
-/// <param name="Hours">By hour of reception.</param>
-/// <param name="Inside">Certificates inside now.</param>
-/// <param name="Entries">Entries, less those taken back.</param>
-/// <param name="Exits">Exits, less those taken back.</param>
-/// <param name="Capacity">How many may be inside at most, when somebody said.</param>
-/// <param name="Quarters">By quarter of an hour, by the corrected time of the scans; a week's at most.</param>
+/// <summary>The scan statistics of a campaign.</summary>
+/// <param name="Cursor">The log position of the last event included in the counts.</param>
+/// <param name="Certificates">The number of certificates that were checked in at least once.</param>
+/// <param name="Reordered">How many times a late upload of an earlier scan displaced a first scan.</param>
+/// <param name="Outcomes">The number of scans by outcome name.</param>
+/// <param name="Readers">The counts by reader, for at most 1,000 readers.</param>
+/// <param name="Hours">The counts by the hour in which scans were received, for the last 168 active hours.</param>
+/// <param name="Inside">The number of certificates that are currently checked in.</param>
+/// <param name="Entries">The number of entries, excluding undone ones.</param>
+/// <param name="Exits">The number of exits, excluding undone ones.</param>
+/// <param name="Capacity">The maximum occupancy, or null if none is set.</param>
+/// <param name="Quarters">The counts in 15-minute intervals of corrected scan time, at most 672 intervals.</param>
 public sealed record StatisticsAnswer(
     string Cursor,
     long Seen,
@@ -99,10 +109,10 @@ public sealed record StatisticsAnswer(
     IReadOnlyList<QuarterCount> Quarters
 );
 
-/// <summary>Scans of one reader.</summary>
-/// <param name="ReaderId">The reader: its uuid for a token with tally.write, else its public id.</param>
-/// <param name="ReaderName">Its name at its last scan.</param>
-/// <param name="First">Those that were the first.</param>
+/// <summary>The scan counts of one reader.</summary>
+/// <param name="ReaderId">The reader's UUID if the token has the tally.write scope, otherwise its public ID.</param>
+/// <param name="ReaderName">The reader's name at the time of its last scan.</param>
+/// <param name="First">The number of its scans with the outcome "first".</param>
 public sealed record ReaderStatistics(
     Guid ReaderId,
     string ReaderName,

@@ -1,12 +1,12 @@
 namespace Actors.Api.Tallying;
 
-/// <summary>Writes what pages are answered and sent, over HTTP and the hub.</summary>
+/// <summary>Writes the JSON of sync responses and push messages for reader pages, over HTTP and SignalR.</summary>
 internal static class SyncAnswer
 {
     private const string WrongDirection = "direction";
 
-    /// <summary>Writes the members of an answer to a synchronisation into an object.</summary>
-    /// <param name="self">The reader that is told.</param>
+    /// <summary>Writes the properties of a sync response into the current JSON object.</summary>
+    /// <param name="self">The UUID of the reader that receives the response.</param>
     public static void WriteMembers(
         Utf8JsonWriter json,
         SyncOutcome answer,
@@ -32,21 +32,16 @@ internal static class SyncAnswer
             json.WriteBoolean("gap", true);
         }
 
-        // an existing client takes every event for a scan that let somebody in
-        WriteEvents(
-            json,
-            numericCursor
-                ? page.Events.Where(tallied => tallied.Type is TallyEventType.Seen or TallyEventType.Reorder)
-                : page.Events,
-            self
-        );
+        // Legacy clients treat every event as an entry, so omit the other event types.
+        var events = numericCursor
+            ? page.Events.Where(tallied => tallied.Type is TallyEventType.Seen or TallyEventType.Reorder)
+            : page.Events;
+        WriteEvents(json, events, self);
+
         json.WriteStartObject("outcomes");
         Span<byte> name = stackalloc byte[36];
-        foreach (
-            var result in answer.Results.Length > 1
-                ? answer.Results.DistinctBy(result => result.EventId)
-                : answer.Results
-        )
+        var results = answer.Results.Length > 1 ? answer.Results.DistinctBy(result => result.EventId) : answer.Results;
+        foreach (var result in results)
         {
             result.EventId.TryFormat(name, out _);
             json.WriteStartObject(name);
@@ -64,7 +59,7 @@ internal static class SyncAnswer
         }
     }
 
-    /// <summary>Writes the decision on one scan.</summary>
+    /// <summary>Writes the outcome of one scan.</summary>
     public static void WriteOutcome(Utf8JsonWriter json, ScanResult result)
     {
         json.WriteString("outcome", Names.Of(result.Outcome));
@@ -79,8 +74,8 @@ internal static class SyncAnswer
         }
     }
 
-    /// <summary>Writes events as a member.</summary>
-    /// <param name="self">The reader that is told; none when many are told the same.</param>
+    /// <summary>Writes the <c>events</c> property.</summary>
+    /// <param name="self">The UUID of the receiving reader. Omit it for a broadcast.</param>
     public static void WriteEvents(Utf8JsonWriter json, IEnumerable<TallyEvent> events, Guid self = default)
     {
         json.WriteStartArray("events");
@@ -126,7 +121,10 @@ internal static class SyncAnswer
         json.WriteEndArray();
     }
 
-    /// <summary>Writes the scan that counts as the first, when there is one; the hub has other names for its reader's name and its time.</summary>
+    /// <summary>
+    /// Writes the <c>first</c> property, if the certificate has a first scan. The default property names are those of
+    /// hub messages. Sync responses use different ones.
+    /// </summary>
     public static void WriteFirst(
         Utf8JsonWriter json,
         FirstScan? first,
@@ -146,7 +144,7 @@ internal static class SyncAnswer
         }
     }
 
-    /// <summary>Writes who is inside.</summary>
+    /// <summary>Writes the occupancy counters.</summary>
     public static void WriteCounters(Utf8JsonWriter json, CampaignCounters counters)
     {
         json.WriteNumber("inside", counters.Inside);

@@ -3,14 +3,14 @@ using System.Diagnostics.CodeAnalysis;
 
 namespace Actors.Api.Tallying;
 
-/// <summary>What a page hands in, checked.</summary>
-/// <param name="After">The position after which it wants events, 0 for the last 24 hours.</param>
-/// <param name="NumericCursor">Whether it is an old client, whose cursor is a number.</param>
-/// <param name="ReaderNow">Its clock at sending, when it told.</param>
-/// <param name="Limit">Events it wants at most; 0 for no list.</param>
-/// <param name="More">Whether its next request belongs to the same synchronisation.</param>
-/// <param name="Unsent">How many scans it holds beside these, when it told.</param>
-/// <param name="Relayed">Whether another reader's phone brings them.</param>
+/// <summary>A validated sync request from a reader page.</summary>
+/// <param name="After">The log position after which to list events, or 0 for the last 24 hours.</param>
+/// <param name="NumericCursor">Whether the sender is a legacy client, which uses a numeric cursor.</param>
+/// <param name="ReaderNow">The reader's clock when it sent the request, if provided.</param>
+/// <param name="Limit">The maximum number of events to return, or 0 for none.</param>
+/// <param name="More">Whether the next request continues the same sync.</param>
+/// <param name="Unsent">The number of scans still queued on the device, if provided.</param>
+/// <param name="Relayed">Whether another reader's phone relayed the scans.</param>
 internal sealed record SyncRequest(
     ImmutableArray<ScanReport> Scans,
     long After,
@@ -22,21 +22,21 @@ internal sealed record SyncRequest(
     bool Relayed = false
 )
 {
-    /// <summary>Scans in one request at most.</summary>
+    /// <summary>The maximum number of scans in one request.</summary>
     public const int MaxScans = 10_000;
 
     public const int DefaultLimit = 500;
     public const int MaxLimit = 1_000;
 }
 
-/// <summary>Reads the body of a synchronisation, with the names of the seed or with ours.</summary>
+/// <summary>Parses the body of a sync request, accepting both legacy and current property names.</summary>
 internal static class SyncBody
 {
     private const int MaxUnsent = 10_000_000;
 
     private static readonly JsonDocumentOptions Options = new() { MaxDepth = 8, AllowDuplicateProperties = false };
 
-    /// <summary>Reads a body; false with the reason when it does not parse or has wrong values.</summary>
+    /// <summary>Parses a body. Returns false and an error message if it is malformed or invalid.</summary>
     public static bool TryParse(
         ReadOnlySequence<byte> body,
         [NotNullWhen(true)] out SyncRequest? request,
@@ -50,7 +50,8 @@ internal static class SyncBody
         }
         catch (JsonException)
         {
-            (request, error) = (null, "The body is no JSON, too deep, or names a member twice.");
+            request = null;
+            error = "The body is not valid JSON, is nested too deeply, or has a duplicate property.";
             return false;
         }
     }
@@ -61,7 +62,7 @@ internal static class SyncBody
         [NotNullWhen(false)] out string? error
     ) => TryRead(body, Read, out request, out error);
 
-    /// <summary>Reads a body that is one scan and asks for no events.</summary>
+    /// <summary>Parses a body that contains a single scan and requests no events.</summary>
     public static bool TryParseScan(
         JsonElement body,
         [NotNullWhen(true)] out SyncRequest? request,
@@ -91,19 +92,21 @@ internal static class SyncBody
     {
         try
         {
-            (request, error) = (read(body), null);
+            request = read(body);
+            error = null;
             return true;
         }
-        catch (FormatException wrong)
+        catch (FormatException exception)
         {
-            (request, error) = (null, wrong.Message);
+            error = exception.Message;
         }
         catch (InvalidOperationException)
         {
-            // a text with half a surrogate pair
-            (request, error) = (null, "A text is no Unicode.");
+            // System.Text.Json throws this for a string with an unpaired surrogate.
+            error = "A string is not valid Unicode.";
         }
 
+        request = null;
         return false;
     }
 
@@ -111,26 +114,44 @@ internal static class SyncBody
     {
         if (body.ValueKind != JsonValueKind.Object)
         {
-            throw new FormatException("The body is no object.");
+            throw new FormatException("The body must be a JSON object.");
         }
 
         var scans = ReadScans(body);
         var (after, isNumeric) = ReadCursor(body);
-        var limit =
-            Member(body, "limit") is not { } given ? SyncRequest.DefaultLimit
-            : given.ValueKind == JsonValueKind.Number
-            && given.TryGetDouble(out var number)
-            && number is >= 1 and <= SyncRequest.MaxLimit
-                ? (int)number
-            : throw new FormatException($"'limit' is not 1 to {SyncRequest.MaxLimit}.");
-        // only shown to the staff: a wrong value must not keep scans out
-        int? unsent =
-            Member(body, "unsent") is { ValueKind: JsonValueKind.Number } told
-            && told.TryGetInt32(out var count)
-            && count is >= 0 and <= MaxUnsent
-                ? count
-                : null;
+        var limit = ReadLimit(body);
+        var unsent = ReadUnsent(body);
         return new SyncRequest(scans, after, isNumeric, Time(body, "now"), limit, IsTrue(body, "more"), unsent);
+    }
+
+    private static int ReadLimit(JsonElement body)
+    {
+        if (Member(body, "limit") is not { } value)
+        {
+            return SyncRequest.DefaultLimit;
+        }
+
+        if (
+            value.ValueKind == JsonValueKind.Number
+            && value.TryGetDouble(out var number)
+            && number is >= 1 and <= SyncRequest.MaxLimit
+        )
+        {
+            return (int)number;
+        }
+
+        throw new FormatException($"'limit' must be between 1 and {SyncRequest.MaxLimit}.");
+    }
+
+    /// <summary>Reads <c>unsent</c>. It is informational, so an invalid value must not fail the request.</summary>
+    private static int? ReadUnsent(JsonElement body)
+    {
+        if (Member(body, "unsent") is not { ValueKind: JsonValueKind.Number } value)
+        {
+            return null;
+        }
+
+        return value.TryGetInt32(out var count) && count is >= 0 and <= MaxUnsent ? count : null;
     }
 
     private static ImmutableArray<ScanReport> ReadScans(JsonElement body)
@@ -142,12 +163,12 @@ internal static class SyncBody
 
         if (events.ValueKind != JsonValueKind.Array)
         {
-            throw new FormatException("'events' is no array.");
+            throw new FormatException("'events' must be an array.");
         }
 
         if (events.GetArrayLength() > SyncRequest.MaxScans)
         {
-            throw new FormatException($"'events' has more than {SyncRequest.MaxScans} events.");
+            throw new FormatException($"'events' must have at most {SyncRequest.MaxScans} items.");
         }
 
         var scans = ImmutableArray.CreateBuilder<ScanReport>(events.GetArrayLength());
@@ -158,9 +179,9 @@ internal static class SyncBody
                 scans.Add(ReadScan(item));
             }
         }
-        catch (FormatException wrong)
+        catch (FormatException exception)
         {
-            throw new FormatException($"events[{scans.Count}]: {wrong.Message}", wrong);
+            throw new FormatException($"events[{scans.Count}]: {exception.Message}", exception);
         }
 
         return scans.MoveToImmutable();
@@ -183,64 +204,78 @@ internal static class SyncBody
             JsonValueKind.Null => default,
             JsonValueKind.Number when Cursors.TryParseSeconds(since.GetRawText(), out after) => (after, true),
             JsonValueKind.String when Cursors.TryParse(since.GetString(), out after) => (after, false),
-            _ => throw new FormatException(
-                "'since' is no cursor: neither a text that was handed out nor a number of seconds."
-            ),
+            _ => throw new FormatException("'since' must be a cursor from an earlier response or a number of seconds."),
         };
     }
 
-    /// <summary>Reads a scan, an exit, an undo, a resolve, or a code that the page refused.</summary>
+    /// <summary>Reads one event: an entry, an exit, an undo, a conflict resolution or a local rejection.</summary>
     private static ScanReport ReadScan(JsonElement item)
     {
         if (item.ValueKind != JsonValueKind.Object)
         {
-            throw new FormatException("no object.");
+            throw new FormatException("An event must be a JSON object.");
         }
 
-        var type = Member(item, "type") is not { } name
-            ? TallyEventType.Seen
-            : Text(name) switch
-            {
-                "seen" => TallyEventType.Seen,
-                "exit" => TallyEventType.Exit,
-                "undo" => TallyEventType.Undo,
-                "resolve" => TallyEventType.Resolve,
-                "refused" => TallyEventType.Refused,
-                _ => throw new FormatException("'type' is none of seen, exit, undo, resolve and refused."),
-            };
-        // a forged code names no certificate
-        var certificate = Uuid(item, "certificate", "certificate_uuid")
-            ?? (
-                type == TallyEventType.Refused && Member(item, "certificate") is null
-                    ? Guid.Empty
-                    : throw new FormatException("'certificate' is no uuid.")
-            );
-        return new ScanReport(
-            Uuid(item, "event", "event_uuid") ?? throw new FormatException("'event' is no uuid."),
-            certificate,
-            Time(item, "timestamp") ?? throw new FormatException("'timestamp' is no number of seconds."),
-            IsTrue(item, "offline"),
-            type,
-            type is not (TallyEventType.Undo or TallyEventType.Resolve)
-                ? null
-                : Uuid(item, "related", "related")
-                    ?? throw new FormatException("'related' is no uuid: an undo or a resolve names its event."),
-            type != TallyEventType.Refused
-                ? ScanOutcome.Unconfirmed
-                : Text(Member(item, "reason")) switch
-                {
-                    "forged" => ScanOutcome.Forged,
-                    "foreign" => ScanOutcome.Foreign,
-                    "expired" => ScanOutcome.Expired,
-                    "early" => ScanOutcome.Early,
-                    "revoked" => ScanOutcome.Revoked,
-                    "unknown" => ScanOutcome.Unknown,
-                    _ => throw new FormatException(
-                        "'reason' is none of forged, foreign, expired, early, revoked and unknown."
-                    ),
-                }
-        );
+        var type = ReadType(item);
+        var certificate = ReadCertificate(item, type);
+        var eventId = Uuid(item, "event", "event_uuid") ?? throw new FormatException("'event' must be a UUID.");
+        var time = Time(item, "timestamp") ?? throw new FormatException("'timestamp' must be a number of seconds.");
+        Guid? related = null;
+        if (type is TallyEventType.Undo or TallyEventType.Resolve)
+        {
+            related = Uuid(item, "related", "related")
+                ?? throw new FormatException("'related' must be the UUID of the event to undo or resolve.");
+        }
+
+        var reason = type == TallyEventType.Refused ? ReadReason(item) : ScanOutcome.Unconfirmed;
+        return new ScanReport(eventId, certificate, time, IsTrue(item, "offline"), type, related, reason);
     }
+
+    private static TallyEventType ReadType(JsonElement item)
+    {
+        if (Member(item, "type") is not { } name)
+        {
+            return TallyEventType.Seen;
+        }
+
+        return Text(name) switch
+        {
+            "seen" => TallyEventType.Seen,
+            "exit" => TallyEventType.Exit,
+            "undo" => TallyEventType.Undo,
+            "resolve" => TallyEventType.Resolve,
+            "refused" => TallyEventType.Refused,
+            _ => throw new FormatException("'type' must be seen, exit, undo, resolve or refused."),
+        };
+    }
+
+    private static Guid ReadCertificate(JsonElement item, TallyEventType type)
+    {
+        if (Uuid(item, "certificate", "certificate_uuid") is { } certificate)
+        {
+            return certificate;
+        }
+
+        // A forged code has no certificate.
+        if (type == TallyEventType.Refused && Member(item, "certificate") is null)
+        {
+            return Guid.Empty;
+        }
+
+        throw new FormatException("'certificate' must be a UUID.");
+    }
+
+    private static ScanOutcome ReadReason(JsonElement item) =>
+        Text(Member(item, "reason")) switch
+        {
+            "forged" => ScanOutcome.Forged,
+            "foreign" => ScanOutcome.Foreign,
+            "expired" => ScanOutcome.Expired,
+            "early" => ScanOutcome.Early,
+            "revoked" => ScanOutcome.Revoked,
+            "unknown" => ScanOutcome.Unknown,
+            _ => throw new FormatException("'reason' must be forged, foreign, expired, early, revoked or unknown."),
+        };
 
     private static JsonElement? Member(JsonElement item, string name) =>
         item.TryGetProperty(name, out var value) && value.ValueKind != JsonValueKind.Null ? value : null;
@@ -251,16 +286,36 @@ internal static class SyncBody
     private static string? Text(JsonElement? value) =>
         value is { ValueKind: JsonValueKind.String } text ? text.GetString() : null;
 
-    /// <summary>Seconds that may be missing.</summary>
-    private static DateTimeOffset? Time(JsonElement item, string name) =>
-        Member(item, name) is not { } value ? null
-        : value.ValueKind == JsonValueKind.Number && value.TryGetDouble(out var seconds) ? Times.FromSeconds(seconds)
-        : throw new FormatException($"'{name}' is no number of seconds.");
+    /// <summary>Reads an optional time, given in seconds since the Unix epoch.</summary>
+    private static DateTimeOffset? Time(JsonElement item, string name)
+    {
+        if (Member(item, name) is not { } value)
+        {
+            return null;
+        }
 
-    private static Guid? Uuid(JsonElement item, string name, string seedName) =>
-        (item.TryGetProperty(name, out var value) || item.TryGetProperty(seedName, out value))
-        && value.ValueKind == JsonValueKind.String
-        && ((value.TryGetGuid(out var uuid) && uuid != Guid.Empty) || Uuids.TryParse(value.GetString(), out uuid))
-            ? uuid
-            : null;
+        if (value.ValueKind != JsonValueKind.Number || !value.TryGetDouble(out var seconds))
+        {
+            throw new FormatException($"'{name}' must be a number of seconds.");
+        }
+
+        return Times.FromSeconds(seconds);
+    }
+
+    private static Guid? Uuid(JsonElement item, string name, string legacyName)
+    {
+        var exists = item.TryGetProperty(name, out var value) || item.TryGetProperty(legacyName, out value);
+        if (!exists || value.ValueKind != JsonValueKind.String)
+        {
+            return null;
+        }
+
+        // The hyphenated form is parsed without allocating a string.
+        if (value.TryGetGuid(out var uuid) && uuid != Guid.Empty)
+        {
+            return uuid;
+        }
+
+        return Uuids.TryParse(value.GetString(), out uuid) ? uuid : null;
+    }
 }

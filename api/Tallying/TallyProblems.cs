@@ -1,6 +1,6 @@
 namespace Actors.Api.Tallying;
 
-/// <summary>The table of this capability's refusals.</summary>
+/// <summary>The errors that the tallying API returns.</summary>
 internal static class TallyProblems
 {
     public static readonly Problem CampaignUnknown = new(
@@ -31,15 +31,19 @@ internal static class TallyProblems
     public static readonly Problem CodeUnknown = new("code_unknown", 404, "No certificate has this code.");
     public static readonly Problem ConflictUnknown = new("conflict_unknown", 404, "There is no such conflict.");
     public static readonly Problem ReaderUnknown = new("reader_unknown", 404, "There is no such reader.");
-    public static readonly Problem ReaderNotTallying = new("reader_not_tallying", 403, "This reader does not tally.");
-    public static readonly Problem ReaderExpired = new("reader_expired", 403, "This reader's validity has ended.");
-    public static readonly Problem ReaderEarly = new("reader_early", 403, "This reader's validity has not begun.");
+    public static readonly Problem ReaderNotTallying = new(
+        "reader_not_tallying",
+        403,
+        "Tallying is not enabled for this reader."
+    );
+    public static readonly Problem ReaderExpired = new("reader_expired", 403, "This reader has expired.");
+    public static readonly Problem ReaderEarly = new("reader_early", 403, "This reader is not valid yet.");
     public static readonly Problem TooManyReads = new(
         "too_many_reads",
         429,
         "This reader has read the metadata of too many certificates in the last minute."
     );
-    public static readonly Problem OtherCampaign = new("other_campaign", 409, "The uuid belongs to another campaign.");
+    public static readonly Problem OtherCampaign = new("other_campaign", 409, "The UUID belongs to another campaign.");
     public static readonly Problem CertificateRevoked = new(
         "certificate_revoked",
         409,
@@ -55,7 +59,7 @@ internal static class TallyProblems
     public static readonly Problem TooManyKeys = new(
         "too_many_keys",
         409,
-        "A campaign has 16 signing keys at most: all of them are needed to verify what they signed."
+        "A campaign can have at most 16 signing keys. Old keys are kept to verify existing certificates."
     );
 
     public static Problem? Of(ReaderStatus status) =>

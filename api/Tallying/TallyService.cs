@@ -1,6 +1,6 @@
 namespace Actors.Api.Tallying;
 
-/// <summary>What the staff and programs do with campaigns, certificates and readers.</summary>
+/// <summary>Operations on campaigns, certificates and readers, shared by the console and the HTTP API.</summary>
 internal sealed class TallyService(
     IGrainFactory grains,
     CertificateLinks links,
@@ -9,7 +9,7 @@ internal sealed class TallyService(
     AuditTrail audit
 )
 {
-    /// <summary>Before every position, but not 0, which a grain takes for the last 24 hours.</summary>
+    /// <summary>A position before every event. Position 0 cannot be used because it means the last 24 hours.</summary>
     private const long FromTheBeginning = 1;
 
     public async Task<ListPage<CampaignLine>> ListCampaignsAsync(
@@ -27,7 +27,7 @@ internal sealed class TallyService(
         );
     }
 
-    /// <summary>Makes a campaign whose slug follows from its name, unless that slug is taken.</summary>
+    /// <summary>Creates a campaign with a slug derived from its name. Fails if the slug is in use.</summary>
     public Task<CampaignInfo> CreateCampaignAsync(Caller caller, SaveCampaign campaign) =>
         audit.DoAsync(
             caller,
@@ -36,14 +36,17 @@ internal sealed class TallyService(
             async () =>
             {
                 var slug = Texts.SlugOf(campaign.Name);
-                return await GrainOf(slug).GetAsync() is null
-                    ? await StoreAsync(slug, campaign)
-                    : throw new ProblemException(TallyProblems.CampaignExists);
+                if (await GrainOf(slug).GetAsync() is not null)
+                {
+                    throw new ProblemException(TallyProblems.CampaignExists);
+                }
+
+                return await StoreAsync(slug, campaign);
             },
-            static made => made.Slug
+            static created => created.Slug
         );
 
-    /// <summary>Makes a campaign with a signing key, or changes its name and settings.</summary>
+    /// <summary>Creates a campaign with a signing key, or updates its name and settings.</summary>
     public Task<CampaignInfo> SaveCampaignAsync(Caller caller, string slug, SaveCampaign campaign) =>
         audit.DoAsync(caller, Scopes.TallyAdmin, slug, () => StoreAsync(slug, campaign));
 
@@ -53,10 +56,10 @@ internal sealed class TallyService(
         return await FindCampaignAsync(slug);
     }
 
-    /// <summary>The public keys of a campaign, which anybody may have.</summary>
+    /// <summary>Returns a campaign's public keys. No authorisation is required.</summary>
     public async Task<ImmutableArray<SigningKeyInfo>> GetKeysAsync(string slug) => (await FindCampaignAsync(slug)).Keys;
 
-    /// <summary>Makes a new signing key; what older ones signed stays valid.</summary>
+    /// <summary>Creates a new signing key. Certificates signed with older keys remain valid.</summary>
     public Task<CampaignInfo> RotateKeyAsync(Caller caller, string slug) =>
         audit.DoAsync(
             caller,
@@ -72,8 +75,8 @@ internal sealed class TallyService(
             static campaign => campaign.Keys[^1].KeyId
         );
 
-    /// <summary>The log in order of reception.</summary>
-    /// <param name="after">A position, or 0 for the beginning.</param>
+    /// <summary>Reads a page of the event log, in the order received.</summary>
+    /// <param name="after">The log position after which to read, or 0 for the beginning.</param>
     public async Task<EventPage> ReadEventsAsync(Caller caller, string slug, long after, int limit)
     {
         caller.Needs(Scopes.TallyRead);
@@ -83,7 +86,7 @@ internal sealed class TallyService(
         return page;
     }
 
-    /// <summary>Certificates that were let in twice, in the order in which that became known.</summary>
+    /// <summary>Reads a page of conflicts (certificates admitted twice), in the order detected.</summary>
     public async Task<ConflictPage> ReadConflictsAsync(Caller caller, string slug, long after, int limit)
     {
         caller.Needs(Scopes.TallyRead);
@@ -93,7 +96,7 @@ internal sealed class TallyService(
         return page;
     }
 
-    /// <summary>Marks a conflict as dealt with, for all readers.</summary>
+    /// <summary>Marks a conflict as resolved for all readers.</summary>
     public Task<ConflictInfo> ResolveConflictAsync(Caller caller, string slug, string eventId) =>
         audit.DoAsync(caller, Scopes.TallyWrite, eventId, async () =>
         {
@@ -108,7 +111,7 @@ internal sealed class TallyService(
         return await GrainOf(slug).GetStatisticsAsync() ?? throw new ProblemException(TallyProblems.CampaignUnknown);
     }
 
-    /// <summary>Makes a certificate, or replaces it.</summary>
+    /// <summary>Creates or updates a certificate.</summary>
     public Task<(Guid Id, CertificateLink Link)> SaveCertificateAsync(
         Caller caller,
         string campaign,
@@ -116,17 +119,20 @@ internal sealed class TallyService(
         CertificateBody certificate
     ) => audit.DoCountedAsync(caller, Scopes.TallyWrite, campaign, uuid, async () =>
         {
-            GrainOf(campaign);
+            ThrowIfInvalidSlug(campaign);
             ProblemException.ThrowIfInvalid(certificate);
             var id = IdOf(uuid, TallyProblems.CertificateUnknown);
             var outcome = await grains.GetCertificateGrain(id).SaveAsync(certificate.ToCommand(campaign));
             cache.Invalidate(caller);
-            return TallyProblems.Of(outcome.Status) is { } problem
-                ? throw new ProblemException(problem)
-                : (id, await links.OfAsync(caller, campaign, id));
+            if (TallyProblems.Of(outcome.Status) is { } problem)
+            {
+                throw new ProblemException(problem);
+            }
+
+            return (id, await links.OfAsync(caller, campaign, id));
         });
 
-    /// <summary>A certificate; its links only for those who may make some.</summary>
+    /// <summary>Returns a certificate. Its link is included only if the caller has the write scope.</summary>
     public async Task<(CertificateInfo Certificate, CertificateLink? Link)> GetCertificateAsync(
         Caller caller,
         string campaign,
@@ -149,7 +155,7 @@ internal sealed class TallyService(
         return (certificate, mayWrite ? await links.OfAsync(caller, campaign, id) : null);
     }
 
-    /// <summary>Revokes a certificate for good.</summary>
+    /// <summary>Revokes a certificate permanently.</summary>
     public Task<(CertificateInfo Certificate, CertificateLink? Link)> RevokeAsync(
         Caller caller,
         string campaign,
@@ -163,7 +169,7 @@ internal sealed class TallyService(
             return (certificate, (CertificateLink?)await links.OfAsync(caller, campaign, id));
         });
 
-    /// <summary>Saves the certificates of a file.</summary>
+    /// <summary>Saves a batch of certificates.</summary>
     public Task<BatchReport> ImportAsync(
         Caller caller,
         string slug,
@@ -182,17 +188,22 @@ internal sealed class TallyService(
             static report => $"{report.Saved} saved, {report.RefusedCount} refused"
         );
 
-    /// <summary>Makes a reader, or replaces it. Its uuid is its key, so that the log has its public id.</summary>
+    /// <summary>Creates or updates a reader. Its UUID is a credential, so the audit log gets its public ID.</summary>
     public Task<Guid> SaveReaderAsync(Caller caller, string campaign, string uuid, ReaderBody reader)
     {
-        GrainOf(campaign);
+        ThrowIfInvalidSlug(campaign);
         var id = IdOf(uuid, TallyProblems.ReaderUnknown);
         return audit.DoAsync(caller, Scopes.TallyWrite, $"reader {ReaderRules.PublicId(id)}", async () =>
         {
             var status = await grains
                 .GetReaderGrain(id)
                 .SaveAsync(reader.ToReader(campaign, $"Reader {id.ToString()[..8]}"));
-            return TallyProblems.Of(status) is { } problem ? throw new ProblemException(problem) : id;
+            if (TallyProblems.Of(status) is { } problem)
+            {
+                throw new ProblemException(problem);
+            }
+
+            return id;
         });
     }
 
@@ -202,19 +213,23 @@ internal sealed class TallyService(
         return await FindReaderAsync(campaign, uuid) ?? throw new ProblemException(TallyProblems.ReaderUnknown);
     }
 
-    /// <summary>The reader of this link, or null; whoever has the link may know.</summary>
-    public async Task<ReaderInfo?> FindReaderAsync(string campaign, string uuid) =>
-        Uuids.TryParse(uuid, out var id)
-        && await grains.GetReaderGrain(id).GetAsync() is { } reader
-        && reader.Campaign == campaign
-            ? reader
-            : null;
+    /// <summary>Returns a reader, or null if not found. It needs no scope because the UUID is a credential.</summary>
+    public async Task<ReaderInfo?> FindReaderAsync(string campaign, string uuid)
+    {
+        if (!Uuids.TryParse(uuid, out var id))
+        {
+            return null;
+        }
+
+        var reader = await grains.GetReaderGrain(id).GetAsync();
+        return reader?.Campaign == campaign ? reader : null;
+    }
 
     private async Task<CampaignInfo> StoreAsync(string slug, SaveCampaign campaign)
     {
         if (!Texts.IsSlug(slug))
         {
-            throw new ProblemException(new() { ["slug"] = ["1 to 64 characters of a-z, 0-9, - and _."] });
+            throw new ProblemException(new() { ["slug"] = ["Use 1 to 64 characters from a-z, 0-9, - and _."] });
         }
 
         ProblemException.ThrowIfInvalid(campaign);
@@ -233,27 +248,46 @@ internal sealed class TallyService(
         return (await grain.ConfigureAsync(doors))!;
     }
 
-    private static string[]? CheckNames(string[]? names, string english, string french) =>
-        names is null
-        || (
-            names.Length <= SaveCampaign.MaxNames
-            && Array.TrueForAll(names, name => Texts.IsName(name) && name.Length <= 100)
-        )
-            ? names?.Distinct().ToArray()
-            : throw new ProblemException(
+    private static string[]? CheckNames(string[]? names, string english, string french)
+    {
+        if (names is null)
+        {
+            return null;
+        }
+
+        if (names.Length > SaveCampaign.MaxNames || !Array.TrueForAll(names, IsValid))
+        {
+            throw new ProblemException(
                 Problem.Invalid,
                 $"Give at most {SaveCampaign.MaxNames} {english}, each of 1 to 100 characters in one line."
             )
             {
                 French = $"Indiquez au plus {SaveCampaign.MaxNames} {french}, de 1 à 100 caractères sur une ligne.",
             };
+        }
+
+        return [.. names.Distinct()];
+
+        static bool IsValid(string name) => Texts.IsName(name) && name.Length <= 100;
+    }
 
     private static Guid IdOf(string uuid, Problem unknown) =>
         Uuids.TryParse(uuid, out var id) ? id : throw new ProblemException(unknown);
 
-    /// <exception cref="ProblemException">No campaign can be called so.</exception>
-    private ICampaignGrain GrainOf(string slug) =>
-        Texts.IsSlug(slug) ? grains.GetCampaignGrain(slug) : throw new ProblemException(TallyProblems.CampaignUnknown);
+    private static void ThrowIfInvalidSlug(string slug)
+    {
+        if (!Texts.IsSlug(slug))
+        {
+            throw new ProblemException(TallyProblems.CampaignUnknown);
+        }
+    }
+
+    /// <exception cref="ProblemException">The slug is not valid.</exception>
+    private ICampaignGrain GrainOf(string slug)
+    {
+        ThrowIfInvalidSlug(slug);
+        return grains.GetCampaignGrain(slug);
+    }
 
     private async Task<CampaignInfo> FindCampaignAsync(string slug) =>
         await GrainOf(slug).GetAsync() ?? throw new ProblemException(TallyProblems.CampaignUnknown);

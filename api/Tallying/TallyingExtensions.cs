@@ -3,7 +3,7 @@ using Microsoft.Extensions.DependencyInjection.Extensions;
 
 namespace Actors.Api.Tallying;
 
-/// <summary>The front of tallying: its two doors.</summary>
+/// <summary>Registers the services and maps the endpoints of the tallying (check-in) API.</summary>
 internal static class TallyingExtensions
 {
     public static void AddTallyingServices(this IServiceCollection services)

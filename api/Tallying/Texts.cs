@@ -2,41 +2,45 @@ using AnyAscii;
 
 namespace Actors.Api.Tallying;
 
-/// <summary>Rules for texts that people give.</summary>
+/// <summary>Validates and normalises user-supplied text.</summary>
 internal static class Texts
 {
     public const int MaxNameLength = 200;
 
-    /// <summary>1 to 64 characters of <c>a-z 0-9 - _</c>.</summary>
+    /// <summary>Returns whether the text is 1 to 64 characters from <c>a-z 0-9 - _</c>.</summary>
     public static bool IsSlug(string? text) =>
         text is { Length: >= 1 and <= 64 }
         && text.All(c => c is (>= 'a' and <= 'z') or (>= '0' and <= '9') or '-' or '_');
 
-    /// <summary>"Fête d’été 2027" becomes fete-d-ete-2027.</summary>
+    /// <summary>Derives a slug from a name. For example, "Fête d’été 2027" becomes <c>fete-d-ete-2027</c>.</summary>
     public static string SlugOf(string name)
     {
         var words = string.Concat(
             name.Transliterate().Select(c => char.IsAsciiLetterOrDigit(c) ? char.ToLowerInvariant(c) : ' ')
         );
         var slug = string.Join('-', words.Split(' ', StringSplitOptions.RemoveEmptyEntries).DefaultIfEmpty("campaign"));
-        // long names often differ at their end only
-        return IsSlug(slug)
-            ? slug
-            : $"{slug[..55]}-{Convert.ToHexStringLower(SHA256.HashData(Encoding.UTF8.GetBytes(slug)), 0, 4)}";
+        if (IsSlug(slug))
+        {
+            return slug;
+        }
+
+        // Long names often differ only at the end, so append a hash when truncating to 64 characters.
+        var hash = Convert.ToHexStringLower(SHA256.HashData(Encoding.UTF8.GetBytes(slug)), 0, 4);
+        return $"{slug[..55]}-{hash}";
     }
 
-    /// <summary>1 to 200 characters in one line.</summary>
+    /// <summary>Returns whether the text is a single non-blank line of at most 200 characters.</summary>
     public static bool IsName(string? text) =>
         text is { Length: <= MaxNameLength } && !string.IsNullOrWhiteSpace(text) && IsLine(text);
 
-    /// <summary>No control characters.</summary>
+    /// <summary>Returns whether the text is free of control characters.</summary>
     public static bool IsLine(string text) => !text.Any(char.IsControl);
 
-    /// <summary>No control characters but the ends of lines and tabs.</summary>
+    /// <summary>Returns whether the text is free of control characters other than line breaks and tabs.</summary>
     public static bool IsProse(string text) => !text.Any(c => char.IsControl(c) && c is not ('\n' or '\r' or '\t'));
 }
 
-/// <summary>Uuids as clients write them: with dashes or without; we write them with.</summary>
+/// <summary>Parses UUIDs from clients, with or without hyphens. The all-zero UUID is rejected.</summary>
 internal static class Uuids
 {
     public static bool TryParse(string? text, out Guid uuid)
@@ -48,7 +52,7 @@ internal static class Uuids
     }
 }
 
-/// <summary>Names on the wire, by the numbers of what they name; they never change.</summary>
+/// <summary>The wire names of the tallying enums, indexed by enum value. The names must never change.</summary>
 internal static class Names
 {
     private static readonly string[] s_outcomes =
@@ -79,16 +83,22 @@ internal static class Names
 
     public static string Of(ReaderDirection direction) => s_directions[(int)direction];
 
-    /// <summary>The direction of a name, entry when there is none; null for anything else.</summary>
-    public static ReaderDirection? DirectionOf(string? name) =>
-        string.IsNullOrEmpty(name) ? ReaderDirection.Entry
-        : Array.IndexOf(s_directions, name) is >= 0 and var number ? (ReaderDirection)number
-        : null;
+    /// <summary>Parses a direction. Returns <c>Entry</c> for a missing name and null for an unknown one.</summary>
+    public static ReaderDirection? DirectionOf(string? name)
+    {
+        if (string.IsNullOrEmpty(name))
+        {
+            return ReaderDirection.Entry;
+        }
+
+        var index = Array.IndexOf(s_directions, name);
+        return index >= 0 ? (ReaderDirection)index : null;
+    }
 }
 
 /// <summary>
-/// Cursors on the wire: opaque texts for new clients, and for old ones the number of seconds that the seed's answer
-/// had. Both name a position: microseconds since the Unix epoch.
+/// Formats and parses cursors. A cursor encodes a log position, in microseconds since the Unix epoch. Current
+/// clients get an opaque base-36 string. Legacy (Passerelle) clients get a number of seconds.
 /// </summary>
 internal static class Cursors
 {
@@ -110,11 +120,11 @@ internal static class Cursors
         return new string(text[at..]);
     }
 
-    /// <summary>Seconds with six decimals: exactly the position.</summary>
+    /// <summary>Formats a position as seconds with six decimals, which is lossless.</summary>
     public static string FormatSeconds(long position) =>
         (position / MicrosecondsPerSecond).ToString("0.000000", CultureInfo.InvariantCulture);
 
-    /// <summary>Reads a cursor that was handed out, or a number of seconds; empty is the beginning.</summary>
+    /// <summary>Parses an opaque cursor or a number of seconds. Empty text is position 0.</summary>
     public static bool TryParse(ReadOnlySpan<char> text, out long position, char kind = 'p')
     {
         position = 0;
@@ -137,7 +147,7 @@ internal static class Cursors
         return text.Length > 1;
     }
 
-    /// <summary>Reads a number of seconds; what is above any time is the end of time.</summary>
+    /// <summary>Parses a number of seconds, clamping the position to between 0 and <c>long.MaxValue</c>.</summary>
     public static bool TryParseSeconds(ReadOnlySpan<char> text, out long position)
     {
         position = 0;
@@ -152,7 +162,7 @@ internal static class Cursors
             return false;
         }
 
-        // a double has no room for the microseconds of today, a decimal none for any double
+        // Check the range as a double, which lacks microsecond precision, then parse the exact value as a decimal.
         if (rough >= long.MaxValue / 1_000_000d)
         {
             position = long.MaxValue;

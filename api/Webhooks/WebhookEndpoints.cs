@@ -2,7 +2,7 @@ using Actors.Webhooks;
 
 namespace Actors.Api.Webhooks;
 
-/// <summary>Webhooks over HTTP, for admins.</summary>
+/// <summary>The HTTP endpoints for managing webhooks. They require the admin scope.</summary>
 internal static class WebhookEndpoints
 {
     public static void AddWebhooksServices(this IServiceCollection services) => services.AddSingleton<WebhookService>();
@@ -12,7 +12,7 @@ internal static class WebhookEndpoints
         var all = app.MapGroup("/api/webhooks").RequireScope(Scopes.Admin).WithTags("Webhooks");
         all.MapPost("", CreateAsync)
             .WithName("createWebhook")
-            .WithSummary("Registers an address for events; its secret is in this answer and nowhere else.")
+            .WithSummary("Creates a webhook. The signing secret is returned only in this response.")
             .Produces<WebhookSecret>(StatusCodes.Status201Created)
             .ProducesValidationProblem()
             .ProducesProblem(StatusCodes.Status409Conflict);
@@ -26,14 +26,14 @@ internal static class WebhookEndpoints
                 ) => hooks.ListAsync(caller, query, cancellationToken)
             )
             .WithName("listWebhooks")
-            .WithSummary("The webhooks, without their secrets; sorts by name.");
+            .WithSummary("Lists webhooks, without their secrets. Sortable by name.");
 
         var one = all.MapGroup("{id}").ProducesProblem(StatusCodes.Status404NotFound);
         one.MapGet("", (Caller caller, string id, WebhookService hooks, CancellationToken cancellationToken) =>
                 hooks.GetAsync(caller, id, cancellationToken)
             )
             .WithName("getWebhook")
-            .WithSummary("A webhook, and what waits for it.");
+            .WithSummary("Returns a webhook and the status of its delivery queue.");
         one.MapPut(
                 "",
                 (
@@ -45,22 +45,22 @@ internal static class WebhookEndpoints
                 ) => hooks.UpdateAsync(caller, id, body, cancellationToken)
             )
             .WithName("updateWebhook")
-            .WithSummary("Changes a webhook; what waits goes to the new address.");
+            .WithSummary("Updates a webhook. Pending events are delivered to the new URL.");
         one.MapPost("enable", (Caller caller, string id, WebhookService hooks, CancellationToken cancellationToken) =>
                 hooks.EnableAsync(caller, id, cancellationToken)
             )
             .WithName("enableWebhook")
-            .WithSummary("Switches it on; it catches up.");
+            .WithSummary("Enables a webhook and delivers its pending events.");
         one.MapPost("disable", (Caller caller, string id, WebhookService hooks, CancellationToken cancellationToken) =>
                 hooks.DisableAsync(caller, id, cancellationToken)
             )
             .WithName("disableWebhook")
-            .WithSummary("Switches it off; its events are kept.");
+            .WithSummary("Disables a webhook. Its events are still queued, but not delivered.");
         one.MapPost("test", (Caller caller, string id, WebhookService hooks, CancellationToken cancellationToken) =>
                 hooks.TestAsync(caller, id, cancellationToken)
             )
             .WithName("testWebhook")
-            .WithSummary("Queues an event of the type webhook.test.");
+            .WithSummary("Queues a webhook.test event.");
         one.MapGet(
                 "deliveries",
                 (
@@ -72,7 +72,7 @@ internal static class WebhookEndpoints
                 ) => hooks.ListDeliveriesAsync(caller, id, query, cancellationToken)
             )
             .WithName("listWebhookDeliveries")
-            .WithSummary("Its deliveries, the newest first; sorts by time.");
+            .WithSummary("Lists a webhook's deliveries, newest first. Sortable by time.");
         one.MapPost(
                 "deliveries/{eventId}/resend",
                 (Caller caller, string id, string eventId, WebhookService hooks, CancellationToken cancellationToken) =>
@@ -86,10 +86,10 @@ internal static class WebhookEndpoints
                     hooks.SkipAsync(caller, id, eventId, cancellationToken)
             )
             .WithName("skipWebhookDelivery")
-            .WithSummary("Gives up a waiting delivery, so that those behind it go.");
+            .WithSummary("Skips a pending delivery, so that later events can be delivered.");
         one.MapPost("secret", ReplaceSecretAsync)
             .WithName("replaceWebhookSecret")
-            .WithSummary("Makes a new secret, which signs from now on.");
+            .WithSummary("Replaces the signing secret. The new secret takes effect immediately.");
         one.MapDelete("", DeleteAsync)
             .WithName("deleteWebhook")
             .WithSummary("Deletes a webhook and its deliveries.")
@@ -129,11 +129,13 @@ internal static class WebhookEndpoints
     }
 }
 
-/// <summary>A webhook to make, or what one shall be from now on.</summary>
-/// <param name="Name">What the staff calls it; no two have the same.</param>
-/// <param name="Url">Where events are posted.</param>
-/// <param name="Events">Some of tally.first_entry, tally.conflict, print.printed, meeting.ended, message.failed, alert.opened.</param>
-/// <param name="Email">Who is told when it is switched off after a day of failures.</param>
+/// <summary>The request body for creating or updating a webhook.</summary>
+/// <param name="Name">A unique display name.</param>
+/// <param name="Url">The URL that events are posted to: public HTTPS, or a host in Webhooks:InternalHosts.</param>
+/// <param name="Events">
+/// One or more of tally.first_entry, tally.conflict, print.printed, meeting.ended, message.failed and alert.opened.
+/// </param>
+/// <param name="Email">The address to notify when the webhook is disabled after a day of failures.</param>
 public sealed record WebhookBody(
     [property: Required, StringLength(100), RegularExpression(Patterns.Line, ErrorMessage = Patterns.LineWords)]
         string Name,
@@ -144,22 +146,22 @@ public sealed record WebhookBody(
         string Email
 );
 
-/// <summary>A secret that was just made; it is shown this once.</summary>
-/// <param name="Id">The webhook.</param>
-/// <param name="Secret">What its receiver verifies signatures with: whsec_ and a key in base64.</param>
+/// <summary>A newly generated signing secret. It cannot be retrieved again.</summary>
+/// <param name="Id">The webhook's ID.</param>
+/// <param name="Secret">The secret for verifying signatures: whsec_ followed by the key in Base64.</param>
 public sealed record WebhookSecret(string Id, string Secret);
 
-/// <summary>A webhook as it stands.</summary>
-/// <param name="Id">Its public id.</param>
-/// <param name="Name">Its name.</param>
-/// <param name="Url">Where events are posted.</param>
-/// <param name="Events">The types that it gets.</param>
-/// <param name="Email">Who is told when it is switched off after a day of failures.</param>
-/// <param name="Enabled">Whether it is switched on.</param>
-/// <param name="Failures">Attempts in a row that failed.</param>
-/// <param name="RetryAt">When the next attempt is due after a failure, or null.</param>
-/// <param name="Waiting">How many events wait.</param>
-/// <param name="Next">The first of them, or null.</param>
+/// <summary>A webhook's settings and delivery status.</summary>
+/// <param name="Id">The webhook's ID.</param>
+/// <param name="Name">The unique display name.</param>
+/// <param name="Url">The URL that events are posted to.</param>
+/// <param name="Events">The subscribed event types.</param>
+/// <param name="Email">The address to notify when the webhook is disabled after a day of failures.</param>
+/// <param name="Enabled">Whether events are delivered. A disabled webhook still queues them.</param>
+/// <param name="Failures">The number of consecutive failed attempts.</param>
+/// <param name="RetryAt">The time of the next retry, or null if none is scheduled.</param>
+/// <param name="Waiting">The number of pending deliveries.</param>
+/// <param name="Next">The oldest pending delivery, or null if there is none.</param>
 public sealed record WebhookInfo(
     string Id,
     string Name,

@@ -3,7 +3,10 @@ using Actors.Webhooks;
 
 namespace Actors.Api.Webhooks;
 
-/// <summary>What administrators do with webhooks. The security log gets a hook's host, never its path, which may be the receiver's key.</summary>
+/// <summary>
+/// Manages webhooks for administrators. The audit log records only a webhook's host, because the URL path may contain
+/// a secret.
+/// </summary>
 internal sealed class WebhookService(
     WebhookStore hooks,
     WebhookQueue queue,
@@ -37,8 +40,10 @@ internal sealed class WebhookService(
     private static readonly Problem s_address = new(
         "address_refused",
         400,
-        "Give a public https address, without a user name or a #. For a host inside your network, add it to the setting Webhooks:InternalHosts.",
-        "Indiquez une adresse https publique, sans identifiant ni #. Pour un hôte de votre réseau interne, ajoutez-le au réglage Webhooks:InternalHosts."
+        "Give a public https address, without a user name or a #. "
+            + "For a host inside your network, add it to the setting Webhooks:InternalHosts.",
+        "Indiquez une adresse https publique, sans identifiant ni #. "
+            + "Pour un hôte de votre réseau interne, ajoutez-le au réglage Webhooks:InternalHosts."
     );
 
     public async Task<ListPage<WebhookInfo>> ListAsync(
@@ -78,24 +83,22 @@ internal sealed class WebhookService(
             HostOf(body),
             async () =>
             {
-                var hook = Apply(
-                    body,
-                    new(
-                        RandomNumberGenerator.GetHexString(12, lowercase: true),
-                        "",
-                        "",
-                        "",
-                        "",
-                        WebhookSender.CreateSecret(),
-                        caller.Site
-                    )
+                var blank = new Webhook(
+                    Id: RandomNumberGenerator.GetHexString(12, lowercase: true),
+                    Name: "",
+                    Url: "",
+                    Events: "",
+                    Email: "",
+                    Secret: WebhookSender.CreateSecret(),
+                    Site: caller.Site
                 );
+                var hook = Apply(body, blank);
                 if (!await hooks.AddAsync(hook, cancellationToken))
                 {
                     throw new ProblemException(await IsNameTakenAsync(hook, cancellationToken) ? s_exists : s_tooMany);
                 }
 
-                // not waited for: the silos find it within seconds anyway
+                // Not awaited: if the call fails, the silos activate the grain within seconds anyway.
                 grains.GetWebhookGrain(hook.Id).WakeAsync().Ignore();
                 return new WebhookSecret(hook.Id, hook.Secret);
             },
@@ -114,9 +117,12 @@ internal sealed class WebhookService(
             async old =>
             {
                 var hook = Apply(body, old);
-                return await IsNameTakenAsync(hook, cancellationToken)
-                    ? throw new ProblemException(s_exists)
-                    : await hooks.UpdateAsync(hook, cancellationToken);
+                if (await IsNameTakenAsync(hook, cancellationToken))
+                {
+                    throw new ProblemException(s_exists);
+                }
+
+                return await hooks.UpdateAsync(hook, cancellationToken);
             },
             cancellationToken,
             HostOf(body)
@@ -158,7 +164,7 @@ internal sealed class WebhookService(
             {
                 var test = WebhookEvent.Of(WebhookEvent.Test, $"{Guid.NewGuid()}", time.GetUtcNow(), new { hook.Name });
                 await queue.AddAsync(hook.Id, [test], cursor: 0, cancellationToken);
-                // ends the pause after a failure, which may be hours
+                // Reset the backoff, which could otherwise delay the test event for hours.
                 return await hooks.RestartAsync(hook.Id, cancellationToken);
             },
             cancellationToken
@@ -210,7 +216,7 @@ internal sealed class WebhookService(
         {
             throw new ProblemException(
                 Problem.Invalid,
-                $"'events' takes only {string.Join(", ", WebhookEvent.Types)}."
+                $"'events' must contain only {string.Join(", ", WebhookEvent.Types)}."
             );
         }
 
@@ -222,15 +228,18 @@ internal sealed class WebhookService(
             };
         }
 
-        return options.Allows(body.Url)
-            ? hook with
-            {
-                Name = body.Name.Trim(),
-                Url = body.Url.Trim(),
-                Events = string.Join(' ', WebhookEvent.Types.Intersect(body.Events)),
-                Email = body.Email,
-            }
-            : throw new ProblemException(s_address);
+        if (!options.Allows(body.Url))
+        {
+            throw new ProblemException(s_address);
+        }
+
+        return hook with
+        {
+            Name = body.Name.Trim(),
+            Url = body.Url.Trim(),
+            Events = string.Join(' ', WebhookEvent.Types.Intersect(body.Events)),
+            Email = body.Email,
+        };
     }
 
     private Task<WebhookInfo> ChangeAsync(
@@ -246,9 +255,15 @@ internal sealed class WebhookService(
             Scopes.Admin,
             about ?? id,
             async () =>
-                await change(await FindAsync(caller, id, cancellationToken))
-                    ? await GetAsync(caller, id, cancellationToken)
-                    : throw new ProblemException(s_unknown),
+            {
+                var hook = await FindAsync(caller, id, cancellationToken);
+                if (!await change(hook))
+                {
+                    throw new ProblemException(s_unknown);
+                }
+
+                return await GetAsync(caller, id, cancellationToken);
+            },
             describe: null,
             action
         );

@@ -1,6 +1,9 @@
 namespace Actors.Bench.Auth;
 
-/// <summary>From throwing somebody out at one server to the end of his connection at another one, and what looking after that costs.</summary>
+/// <summary>
+/// Measures the time from revoking access at one API process to the disconnection at another, and the idle CPU cost of
+/// checking for revocations.
+/// </summary>
 internal static class Revocation
 {
     private const int Pages = 1_000;
@@ -43,10 +46,8 @@ internal static class Revocation
             ends.Add(begun);
         }
 
-        Console.WriteLine($"baseline, the office's call alone: {calls}");
-        Console.WriteLine(
-            $"readers whose validity ended, until their page is disconnected: {ends}, longest {ends.Percentile(1):0} ms"
-        );
+        Console.WriteLine($"baseline, the revoking request alone: {calls}");
+        Console.WriteLine($"expired readers, time to disconnect: {ends}, longest {ends.Percentile(1):0} ms");
 
         ends.Clear();
         for (var i = 0; i < Thrown; i++)

@@ -1,8 +1,8 @@
 namespace Actors.Bench.Cluster;
 
 /// <summary>
-/// The built programs under load while silos are killed, frozen and cut off, servers killed and the database restarted, by
-/// chance but repeatable; then everything that clients were told is compared with the log.
+/// Runs the built programs under load while seeded random faults kill, freeze and partition silos, kill API processes
+/// and restart the database. Then compares every response that the clients received with the scan log.
 /// </summary>
 internal sealed class Chaos(ProcessCluster cluster, ScanLoad load, ChaosPages pages, ChaosFaults faults)
 {
@@ -13,7 +13,9 @@ internal sealed class Chaos(ProcessCluster cluster, ScanLoad load, ChaosPages pa
     private const int ScansBetween = 5;
     private const string Campaign = "chaos";
 
-    /// <param name="arguments"><c>--kills N</c>, <c>--seed S</c>, <c>--log F</c>: a folder for what all processes said, and when who waited.</param>
+    /// <param name="arguments">
+    /// <c>--kills N</c>, <c>--seed S</c> and <c>--log F</c>, where F is a folder for the process logs and the timeline.
+    /// </param>
     public static async Task RunAsync(string[] arguments)
     {
         var kills = Number(arguments, "--kills") ?? DefaultKills;
@@ -46,31 +48,33 @@ internal sealed class Chaos(ProcessCluster cluster, ScanLoad load, ChaosPages pa
             await StoredLog.ReadAsync(cluster.Database, Campaign, CancellationToken.None)
         );
         Console.WriteLine(
-            $"in {TimeProvider.System.GetElapsedTime(started).TotalSeconds:N0} s: {string.Join(", ", chaos.Done.Select(fault => $"{fault.Value} {fault.Key}"))}"
+            $"in {TimeProvider.System.GetElapsedTime(started).TotalSeconds:N0} s: "
+                + $"{string.Join(", ", chaos.Done.Select(fault => $"{fault.Value} {fault.Key}"))}"
         );
         Console.WriteLine(
             load.History.Report(violations, chaos.Waits.Values.SelectMany(times => times).Max(wait => wait.Client))
         );
         Console.WriteLine(
-            "longest that anybody waited    times   a client: median, longest   a page for pushes: median, longest"
+            "longest wait per fault         count      clients: median, longest        page pushes: median, longest"
         );
         foreach (var (fault, times) in chaos.Waits)
         {
             Console.WriteLine(
-                $"{fault, -30}{times.Count, 6}{Spread(times.Select(wait => wait.Client)), 29}{Spread(times.Select(wait => wait.Page)), 36}"
+                $"{fault, -30}{times.Count, 6}{Spread(times.Select(wait => wait.Client)), 29}"
+                    + $"{Spread(times.Select(wait => wait.Page)), 36}"
             );
         }
 
         Environment.ExitCode = violations.IsEmpty ? 0 : 1;
     }
 
-    /// <summary>How often each fault was made.</summary>
+    /// <summary>How often each fault was injected.</summary>
     public SortedDictionary<string, int> Done { get; } = new(StringComparer.Ordinal);
 
-    /// <summary>What was done when, and who waited for how long.</summary>
+    /// <summary>The timeline of faults and of the waits that they caused.</summary>
     public List<string> Story { get; } = [];
 
-    /// <summary>The longest that any client and any page went without, for each time that a fault came alone.</summary>
+    /// <summary>The longest wait of any client and of any page, for each occurrence of a fault.</summary>
     public SortedDictionary<string, List<(TimeSpan Client, TimeSpan Page)>> Waits { get; } =
         new(StringComparer.Ordinal);
 
@@ -88,13 +92,19 @@ internal sealed class Chaos(ProcessCluster cluster, ScanLoad load, ChaosPages pa
         await load.UntilServedAsync(ScansBetween, CancellationToken.None);
         for (var round = 0; round < kills; round++)
         {
-            // A kill in each round, now and then while something else breaks; then mostly something else.
+            // Each round kills a silo, sometimes during another fault. A further fault may follow.
             var kill = faults.Kill();
-            await (
-                faults.HasCompany
-                    ? OvercomeAsync("several at once", () => Task.WhenAll(MakeAsync(kill), MakeAsync(faults.Other())))
-                    : OvercomeAsync(kill.Name, () => MakeAsync(kill))
-            );
+            if (faults.HasCompany)
+            {
+                await OvercomeAsync("concurrent faults", () =>
+                    Task.WhenAll(MakeAsync(kill), MakeAsync(faults.Other()))
+                );
+            }
+            else
+            {
+                await OvercomeAsync(kill.Name, () => MakeAsync(kill));
+            }
+
             if (faults.Now() is { } other)
             {
                 await OvercomeAsync(other.Name, () => MakeAsync(other));

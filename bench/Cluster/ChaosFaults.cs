@@ -1,12 +1,12 @@
 namespace Actors.Bench.Cluster;
 
-/// <summary>A fault and its end.</summary>
-/// <param name="Name">What it is called in the report.</param>
-/// <param name="Whom">Whom it befalls, and for how long.</param>
-/// <param name="RunAsync">Makes it, and ends it.</param>
+/// <summary>A fault that can be injected into the cluster.</summary>
+/// <param name="Name">The label in the report.</param>
+/// <param name="Whom">The affected process and the duration.</param>
+/// <param name="RunAsync">Injects the fault and then repairs it.</param>
 internal sealed record ChaosFault(string Name, string Whom, Func<Task> RunAsync);
 
-/// <summary>Which fault comes next, by chance.</summary>
+/// <summary>Chooses the next fault at random.</summary>
 internal sealed class ChaosFaults(ProcessCluster cluster, Random random)
 {
     private static readonly TimeSpan Shortest = TimeSpan.FromMilliseconds(300);
@@ -15,10 +15,10 @@ internal sealed class ChaosFaults(ProcessCluster cluster, Random random)
 
     private ClusterSilo _killed = cluster.Silos[0];
 
-    /// <summary>Whether something else breaks while a silo is down.</summary>
+    /// <summary>Randomly decides whether a second fault occurs while a silo is down.</summary>
     public bool HasCompany => random.Next(3) == 0;
 
-    /// <summary>kill -9 of a silo that is started again.</summary>
+    /// <summary>Returns a fault that kills a silo (kill -9) and restarts it.</summary>
     public ChaosFault Kill()
     {
         var silo = _killed = cluster.Silos[random.Next(cluster.Silos.Length)];
@@ -29,14 +29,14 @@ internal sealed class ChaosFaults(ProcessCluster cluster, Random random)
         });
     }
 
-    /// <summary>Something that befalls another silo than the one that was killed last.</summary>
+    /// <summary>Returns a fault for a silo other than the one that was killed last.</summary>
     public ChaosFault Other()
     {
         var others = cluster.Silos.Remove(_killed);
         return Befalling(others[random.Next(others.Length)]);
     }
 
-    /// <summary>Something that befalls the whole cluster, or nothing.</summary>
+    /// <summary>Returns a fault for the database, an API process or any silo, or null for no fault.</summary>
     public ChaosFault? Now() =>
         random.Next(8) switch
         {
@@ -49,16 +49,16 @@ internal sealed class ChaosFaults(ProcessCluster cluster, Random random)
     private ChaosFault Befalling(ClusterSilo silo)
     {
         var time = Shortest + ((Longest - Shortest) * random.NextDouble());
-        var whom = $"{silo.Name}, {time.TotalSeconds:N1} s";
+        var target = $"{silo.Name}, {time.TotalSeconds:N1} s";
         return random.Next(4) switch
         {
-            0 or 1 => new ChaosFault("silos frozen", whom, () =>
+            0 or 1 => new ChaosFault("silos frozen", target, () =>
                 ForAsync(time, () => silo.Process.FreezeAsync(), () => silo.Process.ThawAsync())
             ),
-            2 => new ChaosFault("silos cut off from the others", whom, () =>
+            2 => new ChaosFault("silos cut off from the others", target, () =>
                 ForAsync(time, () => CutAsync(silo), HealAsync)
             ),
-            _ => new ChaosFault("silos cut off from the database", whom, () => ForAsync(
+            _ => new ChaosFault("silos cut off from the database", target, () => ForAsync(
                     time,
                     () =>
                     {
@@ -77,7 +77,7 @@ internal sealed class ChaosFaults(ProcessCluster cluster, Random random)
     private ChaosFault ServerKill()
     {
         var api = cluster.Apis[random.Next(cluster.Apis.Length)];
-        return new ChaosFault("servers killed", api.Process.BaseAddress.Authority, async () =>
+        return new ChaosFault("API processes killed", api.Process.BaseAddress.Authority, async () =>
         {
             await api.Process.KillAsync();
             await api.StartAsync(CancellationToken.None);
@@ -88,7 +88,7 @@ internal sealed class ChaosFaults(ProcessCluster cluster, Random random)
     {
         var mode = ServerStops[random.Next(ServerStops.Length)];
         var time = Longest * random.NextDouble();
-        return new ChaosFault("restarts of the database", $"{mode}, {time.TotalSeconds:N1} s", () =>
+        return new ChaosFault("database restarts", $"{mode}, {time.TotalSeconds:N1} s", () =>
             ForAsync(time, () => cluster.Server.StopAsync(mode), cluster.Server.StartAgainAsync)
         );
     }

@@ -1,9 +1,9 @@
 namespace Actors.Bench.Cluster;
 
-/// <summary>What there is to find out why somebody waited.</summary>
+/// <summary>Writes the logs needed to investigate a long wait.</summary>
 internal static class ChaosLog
 {
-    /// <summary>A file for each process, and one for what was done to them.</summary>
+    /// <summary>Writes one log file per process, and the timeline of faults.</summary>
     public static void Write(string folder, ProcessCluster cluster, IEnumerable<string> story)
     {
         Directory.CreateDirectory(folder);

@@ -3,25 +3,25 @@ using Microsoft.AspNetCore.SignalR;
 
 namespace Actors.Bench.Cluster;
 
-/// <summary>Connected pages, which are told what the doors scan: how long they hear nothing when something breaks.</summary>
+/// <summary>Connected reader pages that measure how long pushes are interrupted by a fault.</summary>
 internal sealed class ChaosPages : IAsyncDisposable
 {
     private static readonly TimeSpan Pause = TimeSpan.FromMilliseconds(100);
     private static readonly TimeSpan Patience = TimeSpan.FromMinutes(1);
 
-    private readonly CancellationTokenSource _enough = new();
+    private readonly CancellationTokenSource _stop = new();
     private readonly Task _running;
 
     private ChaosPages(Venue venue, IReadOnlyList<ApiProcess> apis) =>
         _running = Task.WhenAll(venue.Readers.Select((reader, i) => Task.Run(() => ListenAsync(apis, reader, i))));
 
-    /// <summary>How long each page goes between two pushes of events.</summary>
+    /// <summary>The intervals between two event pushes on each page.</summary>
     public Gaps Gaps { get; } = new();
 
-    /// <summary>One page for each reader, on the servers in turn.</summary>
+    /// <summary>Opens one page per reader, distributed round-robin over the API processes.</summary>
     public static ChaosPages Open(Venue venue, IReadOnlyList<ApiProcess> apis) => new(venue, apis);
 
-    /// <summary>Ends when every page was told something from now on.</summary>
+    /// <summary>Waits until every page has received a new push.</summary>
     public async Task UntilToldAsync()
     {
         var now = TimeProvider.System.GetUtcNow();
@@ -30,7 +30,7 @@ internal sealed class ChaosPages : IAsyncDisposable
             if (TimeProvider.System.GetUtcNow() - now > Patience)
             {
                 throw new TimeoutException(
-                    $"A page was told nothing for {Patience.TotalSeconds} s: {Gaps.TakeLongest()}."
+                    $"A page received no push for {Patience.TotalSeconds} s: {Gaps.TakeLongest()}."
                 );
             }
 
@@ -40,32 +40,32 @@ internal sealed class ChaosPages : IAsyncDisposable
 
     public async ValueTask DisposeAsync()
     {
-        await _enough.CancelAsync();
+        await _stop.CancelAsync();
         await _running;
-        _enough.Dispose();
+        _stop.Dispose();
     }
 
     private async Task ListenAsync(IReadOnlyList<ApiProcess> apis, Guid reader, int number)
     {
-        // a page whose server is gone dials the next one
-        for (var server = number; !_enough.IsCancellationRequested; server++)
+        // When its API process is down, the page reconnects to the next one.
+        for (var server = number; !_stop.IsCancellationRequested; server++)
         {
             try
             {
                 await using var page = await HubClient.ConnectAsync(
                     new Uri(apis[server % apis.Count].BaseAddress, $"/hubs/readers?reader={reader}"),
-                    _enough.Token
+                    _stop.Token
                 );
-                await foreach (var told in page.Events.ReadAllAsync(_enough.Token))
+                await foreach (var message in page.Events.ReadAllAsync(_stop.Token))
                 {
-                    if (told.Method == "Events")
+                    if (message.Method == "Events")
                     {
                         Gaps.Served(reader);
                     }
                 }
             }
-            catch (Exception failure)
-                when (failure
+            catch (Exception exception)
+                when (exception
                         is OperationCanceledException
                             or WebSocketException
                             or IOException

@@ -1,9 +1,9 @@
 namespace Actors.Bench.Cluster;
 
-/// <summary>A backup is restored while the processes run. They must not continue with the state they have in memory.</summary>
+/// <summary>Restores a backup while the processes run. They must not continue with their in-memory state.</summary>
 internal static class DatabaseRestore
 {
-    private const string Problem = "The database was replaced behind this process";
+    private const string Problem = "The database was replaced while this process was running";
     private static readonly TimeSpan s_timeout = TimeSpan.FromMinutes(3);
 
     public static async Task<string> RunAsync()

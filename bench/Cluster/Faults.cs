@@ -53,10 +53,10 @@ internal sealed class Faults(ProcessCluster cluster, FaultRun run)
                 Console.WriteLine($"{await fault.RunAsync()}\nPASSED");
             }
 #pragma warning disable CA1031 // Any failure is reported, and the remaining faults still run.
-            catch (Exception failure)
+            catch (Exception exception)
 #pragma warning restore CA1031
             {
-                Console.WriteLine($"{failure}\nFAILED");
+                Console.WriteLine($"{exception}\nFAILED");
                 Environment.ExitCode = 1;
             }
         }
@@ -138,7 +138,9 @@ internal sealed class Faults(ProcessCluster cluster, FaultRun run)
         Check.That(before.SequenceEqual(after));
     }
 
-    /// <summary>The API process answers 503 and evicts no silo, although it still reaches the membership table.</summary>
+    /// <summary>
+    /// The API process returns 503 and evicts no silo, although it still reaches the membership table.
+    /// </summary>
     private async Task CutApiFromSilosAsync(Action<TcpRelay, int> cut)
     {
         var before = await ReadGenerationsAsync();

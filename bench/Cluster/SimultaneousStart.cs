@@ -2,7 +2,10 @@ using System.Net;
 
 namespace Actors.Bench.Cluster;
 
-/// <summary>Ten processes that start at once on an empty database create one schema, certificate and admin token.</summary>
+/// <summary>
+/// Checks that ten processes starting concurrently on an empty database create one schema, one certificate and one
+/// admin token.
+/// </summary>
 internal static class SimultaneousStart
 {
     private const int Silos = 4;
@@ -24,7 +27,7 @@ internal static class SimultaneousStart
             .ToList();
         try
         {
-            // Ten processes on few cores can take a starting silo for dead; it is then started again.
+            // With ten processes on few cores, a starting silo can be declared dead. It is then restarted.
             await Task.WhenAll(silos.Select(silo => silo.StartWithRetriesAsync(deadline.Token)).Concat(apis));
             await CheckAdminTokenAsync(await Task.WhenAll(apis), deadline.Token);
             await CheckDatabaseAsync(database, deadline.Token);
@@ -50,7 +53,7 @@ internal static class SimultaneousStart
         var files = apis.Select(api => Path.Combine(api.DataPath, "admin-token")).Where(File.Exists).ToList();
         Check.That(files.Count == 1);
         var token = (await File.ReadAllTextAsync(files[0], cancellationToken)).Trim();
-        Check.That(apis.Count(api => api.Output.Contains($"kept in {files[0]}", StringComparison.Ordinal)) == 1);
+        Check.That(apis.Count(api => api.Output.Contains($"saved in {files[0]}", StringComparison.Ordinal)) == 1);
         foreach (var api in apis)
         {
             Check.That(!api.Output.Contains(token, StringComparison.Ordinal));

@@ -10,7 +10,7 @@ internal sealed class ArrivalTimes(int scans, int pages)
     private readonly long _started = Stopwatch.GetTimestamp();
     private int _arrivals;
 
-    /// <summary>Arrivals that did not come.</summary>
+    /// <summary>The number of expected arrivals that have not been recorded.</summary>
     public int Missing => scans * pages - _arrivals;
 
     /// <summary>Scans acknowledged per second.</summary>
@@ -30,7 +30,7 @@ internal sealed class ArrivalTimes(int scans, int pages)
         }
     }
 
-    /// <summary>Takes an event by its uuid, when it is of this run.</summary>
+    /// <summary>Records the arrival of an event if its UUID belongs to this run.</summary>
     public void TakeEvent(string uuid, ScanRun run, int page)
     {
         if (uuid.StartsWith(run.Prefix, StringComparison.Ordinal))
@@ -43,20 +43,22 @@ internal sealed class ArrivalTimes(int scans, int pages)
         }
     }
 
-    /// <summary>Waits until all have arrived.</summary>
-    public async Task SettleAsync(TimeSpan patience)
+    /// <summary>Waits until every event has arrived or the timeout elapses.</summary>
+    public async Task SettleAsync(TimeSpan timeout)
     {
         var started = Stopwatch.GetTimestamp();
-        while (Missing > 0 && Stopwatch.GetElapsedTime(started) < patience)
+        while (Missing > 0 && Stopwatch.GetElapsedTime(started) < timeout)
         {
             await Task.Delay(TimeSpan.FromMilliseconds(20), TimeProvider.System);
         }
     }
 
-    /// <summary>Acknowledgements, arrivals on a given page, and on the last one.</summary>
+    /// <summary>
+    /// Formats p50 and p99 of the acknowledgement, the arrival on one other page and the arrival on the last page.
+    /// </summary>
     public string Describe(ScanRun run)
     {
-        var (answers, given, all) = (new List<double>(), new List<double>(), new List<double>());
+        var (acknowledgements, given, all) = (new List<double>(), new List<double>(), new List<double>());
         for (var scan = 0; scan < scans; scan++)
         {
             if (_acknowledged[scan] == 0)
@@ -64,7 +66,7 @@ internal sealed class ArrivalTimes(int scans, int pages)
                 continue;
             }
 
-            answers.Add(run.Since(scan, _acknowledged[scan]));
+            acknowledgements.Add(run.Since(scan, _acknowledged[scan]));
             var arrivals = _arrived.AsSpan(scan * pages, pages);
             var other = arrivals[(scan + pages / 2) % pages];
             if (other > 0)
@@ -86,7 +88,7 @@ internal sealed class ArrivalTimes(int scans, int pages)
 
         return string.Join(
             " | ",
-            new[] { answers, given, all }
+            new[] { acknowledgements, given, all }
                 .Select(list => Samples.Of(list))
                 .Select(samples =>
                     string.Create(

@@ -3,8 +3,8 @@ using System.Net;
 namespace Actors.Bench.Gossip;
 
 /// <summary>
-/// Two pages in Chromium let the same person in while both are without a network; the first comes back, then the second.
-/// From that moment on, when the double entry can be known at all, until each of them shows it.
+/// Two offline pages in Chromium admit the same person, then reconnect one after the other. Measures the time from the
+/// second reconnection, when the double entry first becomes detectable, until each page shows it.
 /// </summary>
 internal static class DoubleEntry
 {
@@ -29,13 +29,13 @@ internal static class DoubleEntry
             DoorPage[] pages = round % 2 == 0 ? [north, south] : [south, north];
             foreach (var page in pages)
             {
-                await page.LeaveAsync();
+                await page.GoOfflineAsync();
                 await page.ScanAsync(code);
             }
 
-            await pages[0].ComeBackAsync();
+            await pages[0].GoOnlineAsync();
             await pages[0].UntilSentAsync();
-            var back = await pages[1].ComeBackAsync();
+            var back = await pages[1].GoOnlineAsync();
             var shown = await Task.WhenAll(pages.Select(page => page.UntilShownAsync(round)));
             onFirst.Add(shown[0] - back);
             onSecond.Add(shown[1] - back);
@@ -43,13 +43,14 @@ internal static class DoubleEntry
         }
 
         Console.WriteLine(
-            $"{Rounds} double entries, two pages in Chromium, each behind a relay that refuses; milliseconds from the network of the second being back."
+            $"{Rounds} double entries, two pages in Chromium, each disconnected by a relay. Milliseconds since "
+                + "the second page reconnected."
         );
         Console.WriteLine();
         Console.WriteLine("| | p50 | p99 | longest |");
         Console.WriteLine("|---|---:|---:|---:|");
-        Describe("shown on the page that was back before", onFirst);
-        Describe("shown on the page that comes back", onSecond);
+        Describe("shown on the page that reconnected first", onFirst);
+        Describe("shown on the page that reconnected second", onSecond);
         Describe("shown on both", onBoth);
         await DoubleEntryPolls.RunAsync(api);
     }
@@ -65,7 +66,7 @@ internal static class DoubleEntry
         );
     }
 
-    /// <summary>A reader's page whose network can go.</summary>
+    /// <summary>A reader page whose network can be disconnected.</summary>
     private sealed class DoorPage(Phone phone, TcpRelay network) : IAsyncDisposable
     {
         public static async Task<DoorPage> OpenAsync(ApiProcess api, Uri address)
@@ -81,25 +82,26 @@ internal static class DoubleEntry
             return new(phone, network);
         }
 
-        public async Task LeaveAsync()
+        public async Task GoOfflineAsync()
         {
             network.Refuse();
             await phone.Browser.SetOfflineAsync(true);
         }
 
-        /// <summary>Its network is back: when, in the milliseconds of this machine.</summary>
-        public async Task<double> ComeBackAsync()
+        /// <summary>Restores the network and returns the time of the online event, in Unix milliseconds.</summary>
+        public async Task<double> GoOnlineAsync()
         {
             network.Heal();
             await phone.Page.EvaluateAsync(
-                "() => { window.backAt = 0; addEventListener('online', () => { window.backAt = Date.now(); }, { once: true, capture: true }); }"
+                "() => { window.backAt = 0; addEventListener('online', () => { window.backAt = Date.now(); }, "
+                    + "{ once: true, capture: true }); }"
             );
             await phone.Browser.SetOfflineAsync(false);
             await phone.Page.WaitForFunctionAsync("() => window.backAt > 0");
             return await phone.Page.EvaluateAsync<double>("() => window.backAt");
         }
 
-        /// <summary>Scans by a plugged-in scanner, and puts the answer away.</summary>
+        /// <summary>Scans a code as a keyboard-wedge scanner would, and dismisses the result.</summary>
         public async Task ScanAsync(string code)
         {
             await phone.Page.EvaluateAsync(
@@ -119,7 +121,9 @@ internal static class DoubleEntry
         public Task UntilSentAsync() =>
             phone.Page.Locator("#pending", new() { HasText = "Tout est envoyé" }).WaitForAsync();
 
-        /// <summary>Waits until so many double entries are on its screen: since when.</summary>
+        /// <summary>
+        /// Waits until the page shows this many double entries, and returns the time in Unix milliseconds.
+        /// </summary>
         public Task<double> UntilShownAsync(int count) =>
             phone.Page.EvaluateAsync<double>(
                 """

@@ -2,7 +2,10 @@ using Actors.Bench.Tallying;
 
 namespace Actors.Bench.Gossip;
 
-/// <summary>The same as the first clients of this contract learn of it: by a post every 10 s with what is new and all since their cursor.</summary>
+/// <summary>
+/// The polling baseline for <see cref="DoubleEntry"/>. Like the legacy clients, each reader posts its new events every
+/// 10 s and receives all events since its cursor.
+/// </summary>
 internal static class DoubleEntryPolls
 {
     private const int Pairs = 60;
@@ -21,7 +24,7 @@ internal static class DoubleEntryPolls
         );
         saved.EnsureSuccessStatusCode();
         DoubleEntry.Describe(
-            $"every reader asks every 10 s: both know, {Pairs} pairs",
+            $"every reader polls every 10 s: known to both, {Pairs} pairs",
             await Task.WhenAll(certificates.Select(certificate => MeasureAsync(client, certificate)))
         );
     }
@@ -39,14 +42,14 @@ internal static class DoubleEntryPolls
             ).EnsureSuccessStatusCode();
         }
 
-        // both are back: each asks whenever its turn comes
+        // Both readers are online again. Each polls on its own schedule.
         var back = TimeProvider.System.GetTimestamp();
         var since = TimeProvider.System.GetUtcNow().ToUnixTimeSeconds() - 1;
-        await Task.WhenAll(readers.Select(reader => AskUntilKnownAsync(client, reader, certificate, since)));
+        await Task.WhenAll(readers.Select(reader => PollUntilKnownAsync(client, reader, certificate, since)));
         return TimeProvider.System.GetElapsedTime(back).TotalMilliseconds;
     }
 
-    private static async Task AskUntilKnownAsync(HttpClient client, Guid reader, Guid certificate, long cursor)
+    private static async Task PollUntilKnownAsync(HttpClient client, Guid reader, Guid certificate, long cursor)
     {
         await Task.Delay(Period * Random.Shared.NextDouble(), TimeProvider.System);
         object[] events =
@@ -62,9 +65,9 @@ internal static class DoubleEntryPolls
         using var timer = new PeriodicTimer(Period);
         do
         {
-            using var answer = await client.PostAsJsonAsync($"/pointage/?uuid={reader}", new { events, since });
-            answer.EnsureSuccessStatusCode();
-            var data = (await answer.Content.ReadFromJsonAsync<JsonElement>()).GetProperty("data");
+            using var response = await client.PostAsJsonAsync($"/pointage/?uuid={reader}", new { events, since });
+            response.EnsureSuccessStatusCode();
+            var data = (await response.Content.ReadFromJsonAsync<JsonElement>()).GetProperty("data");
             if (
                 data.GetProperty("events")
                     .EnumerateArray()
@@ -77,7 +80,8 @@ internal static class DoubleEntryPolls
                 return;
             }
 
-            (events, since) = ([], data.GetProperty("timestamp").Clone());
+            events = [];
+            since = data.GetProperty("timestamp").Clone();
         } while (await timer.WaitForNextTickAsync());
     }
 }

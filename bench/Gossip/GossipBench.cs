@@ -3,17 +3,17 @@ using Actors.Bench.Tallying;
 namespace Actors.Bench.Gossip;
 
 /// <summary>
-/// 200 readers and 10,000 certificates on two silos: from the acknowledgement of a scan to its arrival on the other
-/// pages, beside the way in which the readers of old learned, by asking every 10 s for all events since their cursor.
+/// Measures the time from the acknowledgement of a scan to its arrival on the other pages, with 200 readers and 10,000
+/// certificates on two silos. The baseline is the legacy protocol, which polls every 10 s.
 /// </summary>
 internal static class GossipBench
 {
     private const int ReaderCount = 200;
     private const int CertificateCount = 10_000;
-    private static readonly TimeSpan Patience = TimeSpan.FromSeconds(30);
+    private static readonly TimeSpan ArrivalTimeout = TimeSpan.FromSeconds(30);
     private static readonly TimeSpan PollPeriod = TimeSpan.FromSeconds(10);
 
-    /// <summary>Scans a second, and for how long; the first warms the programs up.</summary>
+    /// <summary>The scan rates and durations. The first load is a warm-up.</summary>
     private static readonly (int PerSecond, int Seconds)[] Loads =
     [
         (100, 10),
@@ -48,11 +48,13 @@ internal static class GossipBench
         using var client = api.CreateClient();
         var (readers, certificates) = await PrepareAsync(client, ReaderCount);
         Console.WriteLine(
-            $"{ReaderCount} pages, {CertificateCount:N0} certificates, 2 silos, 1 server, PostgreSQL, all on this machine. Times from the acknowledgement."
+            $"{ReaderCount} pages, {CertificateCount:N0} certificates, 2 silos, 1 API process, PostgreSQL, all "
+                + "on this machine. Times from the acknowledgement."
         );
         Console.WriteLine();
         Console.WriteLine(
-            "| scans/s asked | done/s | acknowledged p50, ms | p99 | one given page p50 | p99 | known by all p50 | p99 | events missing | silos, cores | server | pages |"
+            "| target scans/s | achieved | acknowledged p50, ms | p99 | one given page p50 | p99 | known by "
+                + "all p50 | p99 | events missing | silos, cores | API process | pages |"
         );
         Console.WriteLine("|---|---:|---:|---:|---:|---:|---:|---:|---:|---:|---:|---:|");
         var next = -1;
@@ -125,7 +127,7 @@ internal static class GossipBench
         var (apiBefore, clientBefore) = (ProcessUsage.Of(api.Id).Processor, Environment.CpuUsage.TotalTime);
         var started = Stopwatch.GetTimestamp();
         await run.SendAsync(number => pages[number % pages.Length].ScanAsync(number, certificate()));
-        await times.SettleAsync(Patience);
+        await times.SettleAsync(ArrivalTimeout);
         var elapsed = Stopwatch.GetElapsedTime(started);
         var (used, apiUsed, clientUsed) = (
             (Processor(silos) - before) / elapsed,
@@ -135,7 +137,8 @@ internal static class GossipBench
         Console.WriteLine(
             string.Create(
                 CultureInfo.InvariantCulture,
-                $"| {load.PerSecond} | {times.PerSecond:0} | {times.Describe(run)} | {times.Missing} | {used:0.00} | {apiUsed:0.00} | {clientUsed:0.00} |"
+                $"| {load.PerSecond} | {times.PerSecond:0} | {times.Describe(run)} | {times.Missing} | "
+                    + $"{used:0.00} | {apiUsed:0.00} | {clientUsed:0.00} |"
             )
         );
         foreach (var page in pages)
@@ -144,7 +147,7 @@ internal static class GossipBench
         }
     }
 
-    /// <summary>The way of old: a post every 10 s per reader, which lists all since its cursor.</summary>
+    /// <summary>Measures the legacy protocol: every 10 s, each reader requests all events since its cursor.</summary>
     private static async Task PollAsync(
         HttpClient client,
         Uri server,
@@ -169,20 +172,21 @@ internal static class GossipBench
         var started = Stopwatch.GetTimestamp();
         var polling = Task.WhenAll(readers.Select((reader, i) => PollAsync(client, reader, i, run, times, stop.Token)));
         await run.SendAsync(number => scanners[number % scanners.Length].ScanAsync(number, certificate()));
-        await times.SettleAsync(Patience);
+        await times.SettleAsync(ArrivalTimeout);
         await stop.CancelAsync();
         var bytes = (await polling).Sum();
         var used = (Processor(silos) - before) / Stopwatch.GetElapsedTime(started);
         Console.WriteLine(
             string.Create(
                 CultureInfo.InvariantCulture,
-                $"| {perSecond}, every reader asks every 10 s | {times.PerSecond:0} | {times.Describe(run)} | {times.Missing} | {used:0.00} | | |"
+                $"| {perSecond}, every reader polls every 10 s | {times.PerSecond:0} | {times.Describe(run)} | "
+                    + $"{times.Missing} | {used:0.00} | | |"
             )
         );
         Console.WriteLine(
             string.Create(
                 CultureInfo.InvariantCulture,
-                $"Asking: {(double)bytes / run.Count / readers.Length:0} bytes per event and reader."
+                $"Polling: {(double)bytes / run.Count / readers.Length:0} bytes per event and reader."
             )
         );
         foreach (var page in scanners)
@@ -210,7 +214,7 @@ internal static class GossipBench
                 var more = true;
                 while (more)
                 {
-                    using var answer = await client.PostAsJsonAsync(
+                    using var response = await client.PostAsJsonAsync(
                         $"/pointage/?uuid={reader}",
                         new
                         {
@@ -220,7 +224,7 @@ internal static class GossipBench
                         },
                         cancellationToken
                     );
-                    var body = await answer.Content.ReadAsByteArrayAsync(cancellationToken);
+                    var body = await response.Content.ReadAsByteArrayAsync(cancellationToken);
                     bytes += body.Length;
                     var data = JsonDocument.Parse(body).RootElement.GetProperty("data");
                     foreach (var row in data.GetProperty("events").EnumerateArray())
@@ -235,7 +239,7 @@ internal static class GossipBench
         }
         catch (OperationCanceledException)
         {
-            // enough
+            // The run is over.
         }
 
         return bytes;

@@ -2,7 +2,10 @@ using Actors.Bench.Tallying;
 
 namespace Actors.Bench.Gossip;
 
-/// <summary>What gossip costs on the wire and at rest: two silos and a server, whose connections go through relays that count.</summary>
+/// <summary>
+/// Measures the network traffic and idle cost of gossip, with two silos and an API process that are connected through
+/// byte-counting relays.
+/// </summary>
 internal static class GossipWire
 {
     private const int Idle = 1_000;
@@ -16,16 +19,16 @@ internal static class GossipWire
         await using var cluster = await ProcessCluster.StartAsync(silos: 2, apis: 1, CancellationToken.None);
         var api = cluster.Apis[0].Process;
         using var client = api.CreateClient();
-        Console.WriteLine("| | silos, processor s/min | server | bytes/s between the silos |");
+        Console.WriteLine("| | silos, processor s/min | API process | bytes/s between the silos |");
         Console.WriteLine("|---|---:|---:|---:|");
-        await RestAsync(cluster, "no readers");
+        await MeasureIdleAsync(cluster, "no readers");
         var (readers, certificates) = await GossipBench.PrepareAsync(client, Idle);
         var nothing = new ScanRun(1, 1);
         var pages = await Task.WhenAll(
             readers.Select(reader => ScanPage.ConnectAsync(api.BaseAddress, reader, nothing))
         );
         await Task.Delay(Settling, TimeProvider.System);
-        var (_, atRest) = await RestAsync(cluster, $"{Idle:N0} connected pages, no scans");
+        var (_, atRest) = await MeasureIdleAsync(cluster, $"{Idle:N0} connected pages, no scans");
         foreach (var page in pages)
         {
             await page.DisposeAsync();
@@ -33,7 +36,8 @@ internal static class GossipWire
 
         Console.WriteLine();
         Console.WriteLine(
-            "| scans/s | bytes between the silos per event, without those at rest | per reader of 200 | pushed to each page per event |"
+            "| scans/s | bytes between the silos per event, excluding idle traffic | per reader of 200 | "
+                + "pushed to each page per event |"
         );
         Console.WriteLine("|---:|---:|---:|---:|");
         var next = 0;
@@ -45,22 +49,24 @@ internal static class GossipWire
         }
     }
 
-    private static async Task<(double Processor, double BytesPerSecond)> RestAsync(ProcessCluster cluster, string what)
+    private static async Task<(double Processor, double BytesPerSecond)> MeasureIdleAsync(
+        ProcessCluster cluster,
+        string what
+    )
     {
-        var (silos, server, bytes, started) = (
-            Silos(cluster),
-            Server(cluster),
-            Between(cluster),
-            Stopwatch.GetTimestamp()
-        );
+        var silos = GetSiloCpuTime(cluster);
+        var server = GetApiCpuTime(cluster);
+        var bytes = GetBytesBetweenSilos(cluster);
+        var started = Stopwatch.GetTimestamp();
         await Task.Delay(Resting, TimeProvider.System);
         var minutes = Stopwatch.GetElapsedTime(started).TotalMinutes;
-        var perMinute = (Silos(cluster) - silos).TotalSeconds / minutes;
-        var perSecond = (Between(cluster) - bytes) / minutes / 60;
+        var perMinute = (GetSiloCpuTime(cluster) - silos).TotalSeconds / minutes;
+        var perSecond = (GetBytesBetweenSilos(cluster) - bytes) / minutes / 60;
         Console.WriteLine(
             string.Create(
                 CultureInfo.InvariantCulture,
-                $"| {what} | {perMinute:0.0} | {(Server(cluster) - server).TotalSeconds / minutes:0.0} | {perSecond:0} |"
+                $"| {what} | {perMinute:0.0} | {(GetApiCpuTime(cluster) - server).TotalSeconds / minutes:0.0} "
+                    + $"| {perSecond:0} |"
             )
         );
         return (perMinute, perSecond);
@@ -89,14 +95,17 @@ internal static class GossipWire
             )
         );
         await Task.Delay(TimeSpan.FromSeconds(1), TimeProvider.System);
-        var (bytes, started) = (Between(cluster), Stopwatch.GetTimestamp());
+        var (bytes, started) = (GetBytesBetweenSilos(cluster), Stopwatch.GetTimestamp());
         await run.SendAsync(number => pages[number % pages.Length].ScanAsync(number, certificate()));
         await times.SettleAsync(TimeSpan.FromSeconds(20));
-        var perEvent = (Between(cluster) - bytes - atRest * Stopwatch.GetElapsedTime(started).TotalSeconds) / run.Count;
+        var perEvent =
+            (GetBytesBetweenSilos(cluster) - bytes - atRest * Stopwatch.GetElapsedTime(started).TotalSeconds)
+            / run.Count;
         Console.WriteLine(
             string.Create(
                 CultureInfo.InvariantCulture,
-                $"| {load.PerSecond} | {perEvent:0} | {perEvent / readers.Length:0.0} | {(double)pages.Sum(page => page.Bytes) / run.Count / pages.Length:0} |"
+                $"| {load.PerSecond} | {perEvent:0} | {perEvent / readers.Length:0.0} | "
+                    + $"{(double)pages.Sum(page => page.Bytes) / run.Count / pages.Length:0} |"
             )
         );
         foreach (var page in pages)
@@ -105,14 +114,18 @@ internal static class GossipWire
         }
     }
 
-    /// <summary>All bytes of the connections between the two, in both directions; certificates' and counters' calls are among them.</summary>
-    private static long Between(ProcessCluster cluster) =>
+    /// <summary>
+    /// Returns the bytes exchanged between the silos in both directions, including calls to certificate and counter
+    /// grains.
+    /// </summary>
+    private static long GetBytesBetweenSilos(ProcessCluster cluster) =>
         cluster.Silos.Sum(silo =>
             cluster.Silos.Where(other => other != silo).Sum(other => silo.Network.PassedFor(other.Process.Id))
         );
 
-    private static TimeSpan Silos(ProcessCluster cluster) =>
+    private static TimeSpan GetSiloCpuTime(ProcessCluster cluster) =>
         cluster.Silos.Aggregate(TimeSpan.Zero, (sum, silo) => sum + ProcessUsage.Of(silo.Process.Id).Processor);
 
-    private static TimeSpan Server(ProcessCluster cluster) => ProcessUsage.Of(cluster.Apis[0].Process.Id).Processor;
+    private static TimeSpan GetApiCpuTime(ProcessCluster cluster) =>
+        ProcessUsage.Of(cluster.Apis[0].Process.Id).Processor;
 }

@@ -2,7 +2,10 @@ using System.Text.Json.Nodes;
 
 namespace Actors.Bench.Meetings;
 
-/// <summary>How fast is-running answers for many meetings and what it asks of BigBlueButton meanwhile; and what creating and joining add to BigBlueButton's own time.</summary>
+/// <summary>
+/// Measures the throughput of is-running for many meetings, the BigBlueButton calls that it causes, and the latency
+/// that creating and joining add to BigBlueButton's own.
+/// </summary>
 internal static class MeetingCalls
 {
     private const int Meetings = 1_000;
@@ -38,7 +41,8 @@ internal static class MeetingCalls
     private static async Task RunningAsync(BbbDouble bbb, ApiProcess server, List<(string Running, string Join)> links)
     {
         Console.WriteLine(
-            $"is-running, {Meetings} meetings, {GetRate.Callers} connections, medians of {GetRate.Rounds} rounds of {GetRate.Window.TotalSeconds:0} s"
+            $"is-running, {Meetings} meetings, {GetRate.Callers} connections, medians of {GetRate.Rounds} "
+                + $"rounds of {GetRate.Window.TotalSeconds:0} s"
         );
         var health = GetRate.Ask(server.BaseAddress, "/healthz");
         var asked = links.Select(link => GetRate.Ask(server.BaseAddress, link.Running)).ToList();
@@ -50,19 +54,23 @@ internal static class MeetingCalls
                 )
             )
             .ToList();
-        // so that all grains are there, and each was asked for
+        // Let all meeting grains activate and be polled once.
         await Task.Delay(TimeSpan.FromSeconds(4), TimeProvider.System);
         GetRate.Print("baseline: GET /healthz", server.BaseAddress, _ => health);
-        GetRate.Print("baseline: asking the double itself each time", bbb.Address, number => direct[number % Meetings]);
+        GetRate.Print("baseline: calling the double directly", bbb.Address, number => direct[number % Meetings]);
         var before = bbb.CallsOf("getMeetings");
         GetRate.Print("is-running", server.BaseAddress, number => asked[number % Meetings]);
         var calls = bbb.CallsOf("getMeetings") - before;
         Console.WriteLine(
-            $"  calls to BigBlueButton meanwhile: {calls} in {GetRate.Rounds * GetRate.Window.TotalSeconds:0} s, all of them getMeetings ({bbb.CallsOf("isMeetingRunning")} isMeetingRunning by us: those of the baseline)"
+            $"  calls to BigBlueButton meanwhile: {calls} in {GetRate.Rounds * GetRate.Window.TotalSeconds:0} "
+                + $"s, all of them getMeetings ({bbb.CallsOf("isMeetingRunning")} isMeetingRunning calls, from the "
+                + "baseline)"
         );
     }
 
-    /// <summary>One caller: what the double takes by itself, and what the same costs through us.</summary>
+    /// <summary>
+    /// Compares, for one caller, the latency of the BigBlueButton double with the latency through the API.
+    /// </summary>
     private static async Task JoinsAsync(
         BbbDouble bbb,
         List<(string Running, string Join)> links,
@@ -83,7 +91,7 @@ internal static class MeetingCalls
         }
 
         Console.WriteLine("one caller, milliseconds");
-        Line("the double's own answer to a create", own);
+        Line("baseline: create, directly on the double", own);
         Line($"POST meeting: create and a durable row ({creates.Count})", creates);
         Line($"GET join: create again and a redirect ({joins.Count})", joins);
 

@@ -2,11 +2,14 @@ using System.Text.Json.Nodes;
 
 namespace Actors.Bench.Meetings;
 
-/// <summary>One of two BigBlueButton servers dies with people in a meeting: how soon their old links lead all of them into the other.</summary>
+/// <summary>
+/// Kills one of two BigBlueButton servers during a meeting, and measures how soon the existing links lead all
+/// participants to the other server.
+/// </summary>
 internal static class MeetingMoves
 {
     private const int Deaths = 10;
-    private static readonly TimeSpan BetweenTries = TimeSpan.FromMilliseconds(100);
+    private static readonly TimeSpan RetryDelay = TimeSpan.FromMilliseconds(100);
 
     public static async Task RunAsync()
     {
@@ -43,19 +46,19 @@ internal static class MeetingMoves
             times.Add(TimeProvider.System.GetElapsedTime(began).TotalSeconds);
             if (living.Conferences[guid].People.Count != links.Length)
             {
-                throw new InvalidOperationException("They are not in one conference.");
+                throw new InvalidOperationException("The participants did not all join the same conference.");
             }
 
             await dying.StartAgainAsync();
         }
 
         Console.WriteLine(
-            $"a server dies in a meeting, until the old links of both people have led them into the other, {Deaths} times: "
+            $"BigBlueButton failover, until both participants have rejoined with their existing links, {Deaths} times: "
                 + $"median {times.Order().ElementAt(Deaths / 2):0.0} s, longest {times.Max():0.0} s"
         );
     }
 
-    /// <summary>Opens a link again until it leads into a room.</summary>
+    /// <summary>Retries a join link until it leads into a room.</summary>
     private static async Task EnterAsync(HttpClient visitor, string link)
     {
         while (true)
@@ -73,10 +76,10 @@ internal static class MeetingMoves
             }
             catch (HttpRequestException)
             {
-                // led to the dead one
+                // The link redirected to the stopped BigBlueButton server.
             }
 
-            await Task.Delay(BetweenTries, TimeProvider.System);
+            await Task.Delay(RetryDelay, TimeProvider.System);
         }
     }
 }

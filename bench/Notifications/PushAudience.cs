@@ -5,7 +5,9 @@ using Actors.Notifications;
 
 namespace Actors.Bench.Notifications;
 
-/// <summary>Users of a portal, each with a browser that is subscribed, and what the portal's server sends them.</summary>
+/// <summary>
+/// Subscribes a browser for each portal user, and sends notifications as the portal's back end would.
+/// </summary>
 internal sealed class PushAudience(ApiProcess server, PushSink sink) : IDisposable
 {
     private const int AuthBytes = 16;
@@ -14,10 +16,10 @@ internal sealed class PushAudience(ApiProcess server, PushSink sink) : IDisposab
     private readonly HttpClient _http = server.CreateClient();
     private readonly object _keys = NewKeys();
 
-    /// <summary>The id of a user.</summary>
+    /// <summary>Returns the ID of the user with this number.</summary>
     public static string UserOf(int number) => string.Create(CultureInfo.InvariantCulture, $"user-{number}");
 
-    /// <summary>Subscribes a browser for each of so many users.</summary>
+    /// <summary>Subscribes one browser for each of the given number of users.</summary>
     public Task SubscribeAsync(int users) =>
         Parallel.ForAsync(0, users, new ParallelOptions { MaxDegreeOfParallelism = Callers }, async (number, _) =>
             await SubscribeAsync(UserOf(number), sink.EndpointOf(number))
@@ -34,20 +36,20 @@ internal sealed class PushAudience(ApiProcess server, PushSink sink) : IDisposab
             Headers = { Authorization = new AuthenticationHeaderValue("Bearer", token) },
             Content = JsonContent.Create(new { endpoint, keys = _keys }),
         };
-        using var answer = await _http.SendAsync(request);
-        answer.EnsureSuccessStatusCode();
+        using var response = await _http.SendAsync(request);
+        response.EnsureSuccessStatusCode();
     }
 
-    /// <summary>Sends a message; returns once the server has it for good.</summary>
+    /// <summary>Sends a notification and returns once it is stored durably.</summary>
     public async Task SendAsync(object message)
     {
-        using var answer = await _http.PostAsJsonAsync(new Uri("/api/notifications", UriKind.Relative), message);
-        answer.EnsureSuccessStatusCode();
+        using var response = await _http.PostAsJsonAsync(new Uri("/api/notifications", UriKind.Relative), message);
+        response.EnsureSuccessStatusCode();
     }
 
     public void Dispose() => _http.Dispose();
 
-    /// <summary>All browsers have the same: to whom something is encrypted changes nothing in what it costs.</summary>
+    /// <summary>Creates the keys that all browsers share. The cost of encryption does not depend on the key.</summary>
     private static object NewKeys()
     {
         using var device = ECDiffieHellman.Create(ECCurve.NamedCurves.nistP256);

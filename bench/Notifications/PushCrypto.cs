@@ -9,7 +9,9 @@ using PushSubscription = Lib.Net.Http.WebPush.PushSubscription;
 
 namespace Actors.Bench.Notifications;
 
-/// <summary>How many messages of 200 bytes one thread encrypts and signs per second, beside npm's web-push in the same run.</summary>
+/// <summary>
+/// Measures how many 200-byte messages one thread encrypts and signs per second, compared with npm's web-push.
+/// </summary>
 internal static class PushCrypto
 {
     private const int Rounds = 5;
@@ -45,27 +47,28 @@ internal static class PushCrypto
                 },
             }
         );
-        using var http = new HttpClient(new Nowhere());
+        using var http = new HttpClient(new DiscardingHandler());
         var client = new PushServiceClient(http);
         var subscription = new PushSubscription { Endpoint = $"{Origin}/push/1" };
         subscription.SetKey(PushEncryptionKeyName.P256DH, point);
         subscription.SetKey(PushEncryptionKeyName.Auth, auth);
 
-        var (theirs, signed, ours) = (new List<double>(), new List<double>(), new List<double>());
-        // the first round warms all up
+        var (webPushRates, signed, cachedTokenRates) = (new List<double>(), new List<double>(), new List<double>());
+        // The first round is a warm-up.
         for (var round = 0; round <= Rounds; round++)
         {
-            theirs.Add(await peer.MeasureAsync(s_window));
+            webPushRates.Add(await peer.MeasureAsync(s_window));
             signed.Add(await MeasureAsync(() => SendAsync(authentication)));
-            ours.Add(await MeasureAsync(() => SendAsync(cached)));
+            cachedTokenRates.Add(await MeasureAsync(() => SendAsync(cached)));
         }
 
         Console.WriteLine(
-            $"messages of {s_text.Length} bytes a second on one thread, medians of {Rounds} rounds of {s_window.TotalSeconds:0} s"
+            $"messages of {s_text.Length} bytes a second on one thread, medians of {Rounds} rounds of "
+                + $"{s_window.TotalSeconds:0} s"
         );
-        var baseline = Print("baseline: web-push generateRequestDetails (signs each)", theirs, baseline: null);
+        var baseline = Print("baseline: web-push generateRequestDetails (signs each)", webPushRates, baseline: null);
         Print("encrypted, with a token signed for each", signed, baseline);
-        Print("encrypted, with the token of its push service", ours, baseline);
+        Print("encrypted, with a cached token per push service", cachedTokenRates, baseline);
 
         async ValueTask SendAsync(VapidAuthentication by) =>
             await client.RequestPushMessageDeliveryAsync(
@@ -99,8 +102,8 @@ internal static class PushCrypto
         return median;
     }
 
-    /// <summary>Has the body made, and sends it to nobody.</summary>
-    private sealed class Nowhere : HttpMessageHandler
+    /// <summary>Reads the request body, which forces its encryption, and discards it.</summary>
+    private sealed class DiscardingHandler : HttpMessageHandler
     {
         protected override async Task<HttpResponseMessage> SendAsync(
             HttpRequestMessage request,

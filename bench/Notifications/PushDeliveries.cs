@@ -3,21 +3,22 @@ using System.Net;
 namespace Actors.Bench.Notifications;
 
 /// <summary>
-/// A message to 100,000 users: until it is durable, until the push service has all of it, and until it has what was sent
-/// while it was down for a minute. Meanwhile others are told something each second: how long that takes. Or, with the
-/// argument kill, what is missed and what comes twice when the server is killed while it tells them.
+/// Sends a notification to 100,000 users and measures the time until it is durable, until the push service has received
+/// every message, and the same after a one-minute outage of that service. Also measures the latency of single
+/// notifications sent meanwhile. With the argument <c>kill</c>, counts the messages that are lost or duplicated when
+/// the API process is killed during delivery.
 /// </summary>
 internal static class PushDeliveries
 {
     private const int Users = 100_000;
-    private const int Promises = 5;
+    private const int AcceptanceRounds = 5;
     private const int BareRequests = 30_000;
     private const int BareCallers = 256;
     private const int BareBytes = 512;
     private static readonly TimeSpan Down = TimeSpan.FromMinutes(1);
-    private static readonly TimeSpan Longest = TimeSpan.FromMinutes(10);
+    private static readonly TimeSpan DeliveryTimeout = TimeSpan.FromMinutes(10);
     private static readonly TimeSpan Pause = TimeSpan.FromMilliseconds(5);
-    private static readonly TimeSpan Beat = TimeSpan.FromSeconds(1);
+    private static readonly TimeSpan SingleSendInterval = TimeSpan.FromSeconds(1);
 
     private static readonly string[] s_settings = ["--Push:AllowPrivateEndpoints=true", "--Push:Http2Cleartext=true"];
 
@@ -31,7 +32,8 @@ internal static class PushDeliveries
         var began = Stopwatch.GetTimestamp();
         await audience.SubscribeAsync(users);
         Console.WriteLine(
-            $"{users} users subscribed a browser each in {Stopwatch.GetElapsedTime(began).TotalSeconds:0} s; the server has {Megabytes(server)} MB"
+            $"{users} users subscribed a browser each in {Stopwatch.GetElapsedTime(began).TotalSeconds:0} s; "
+                + $"the API process uses {Megabytes(server)} MB"
         );
         if (arguments.Contains("kill", StringComparer.Ordinal))
         {
@@ -40,13 +42,15 @@ internal static class PushDeliveries
         }
 
         Console.WriteLine(
-            $"baseline: {BareRequests} requests of {BareBytes} bytes by a bare client, {await BareAsync(sink):0} a second"
+            $"baseline: {BareRequests} requests of {BareBytes} bytes by a bare client, "
+                + $"{await BareAsync(sink):0} a second"
         );
 
         var everybody = Enumerable.Range(0, users).Select(PushAudience.UserOf).ToList();
-        var promised = Samples.Of(await PromisesAsync(audience, everybody));
+        var accepted = Samples.Of(await MeasureAcceptanceAsync(audience, everybody));
         Console.WriteLine(
-            $"from POST /api/notifications for {users} users to its 202: {promised.Percentile(0.5):0} ms at the median of {Promises}, {promised.Percentile(1):0} at most"
+            $"from POST /api/notifications for {users} users to its 202: {accepted.Percentile(0.5):0} ms at "
+                + $"the median of {AcceptanceRounds}, {accepted.Percentile(1):0} at most"
         );
 
         await DeliverAsync("all at once", server, sink, audience, everybody, down: null);
@@ -60,7 +64,10 @@ internal static class PushDeliveries
         );
     }
 
-    /// <summary>kill -9 when a tenth has it, and a start: who misses it, and who gets it twice.</summary>
+    /// <summary>
+    /// Kills the API process (kill -9) after a tenth of the deliveries, restarts it, and counts lost and duplicate
+    /// messages.
+    /// </summary>
     private static async Task KillAsync(ApiProcess server, PushSink sink, PushAudience audience, List<string> users)
     {
         sink.Expect(users.Count);
@@ -72,7 +79,7 @@ internal static class PushDeliveries
                 summary = "Open again on Tuesday",
             }
         );
-        using var over = new CancellationTokenSource(Longest);
+        using var over = new CancellationTokenSource(DeliveryTimeout);
         await UntilAsync(users.Count / 10);
         await server.KillAsync();
         var before = sink.Count;
@@ -80,7 +87,9 @@ internal static class PushDeliveries
         await server.RestartAsync(over.Token, s_settings);
         await UntilAsync(users.Count);
         Console.WriteLine(
-            $"killed when {before} had it: all {sink.Count} of {users.Count} had it {Stopwatch.GetElapsedTime(began, sink.LastAt).TotalSeconds:0.0} s later, {sink.Twice} of them twice"
+            $"killed after {before} deliveries: {sink.Count} of {users.Count} delivered "
+                + $"{Stopwatch.GetElapsedTime(began, sink.LastAt).TotalSeconds:0.0} s later, {sink.Twice} of them "
+                + "twice"
         );
 
         async Task UntilAsync(int count)
@@ -92,11 +101,13 @@ internal static class PushDeliveries
         }
     }
 
-    /// <summary>Said next year: nothing else goes on meanwhile.</summary>
-    private static async Task<List<double>> PromisesAsync(PushAudience audience, List<string> users)
+    /// <summary>
+    /// Measures the time to accept a notification. It is scheduled for next year, so no delivery interferes.
+    /// </summary>
+    private static async Task<List<double>> MeasureAcceptanceAsync(PushAudience audience, List<string> users)
     {
         var times = new List<double>();
-        for (var i = 0; i <= Promises; i++)
+        for (var i = 0; i <= AcceptanceRounds; i++)
         {
             var began = Stopwatch.GetTimestamp();
             await audience.SendAsync(
@@ -111,7 +122,7 @@ internal static class PushDeliveries
             times.Add(Stopwatch.GetElapsedTime(began).TotalMilliseconds);
         }
 
-        // the first compiled it all
+        // The first request includes JIT compilation.
         return [.. times.Skip(1)];
     }
 
@@ -141,7 +152,7 @@ internal static class PushDeliveries
                 body = "The counter is closed on Monday. It opens again on Tuesday at nine.",
             }
         );
-        var promised = Stopwatch.GetElapsedTime(began);
+        var accepted = Stopwatch.GetElapsedTime(began);
         if (down is { } wait)
         {
             await Task.Delay(wait, TimeProvider.System);
@@ -149,8 +160,8 @@ internal static class PushDeliveries
             began = Stopwatch.GetTimestamp();
         }
 
-        using var over = new CancellationTokenSource(Longest);
-        var singles = SinglesAsync(what, sink, audience, users.Count, over.Token);
+        using var over = new CancellationTokenSource(DeliveryTimeout);
+        var singles = MeasureSingleSendsAsync(what, sink, audience, users.Count, over.Token);
         var most = 0L;
         while (sink.Count < users.Count && !over.IsCancellationRequested)
         {
@@ -163,18 +174,21 @@ internal static class PushDeliveries
         var single = Samples.Of(await singles);
         Console.WriteLine(what);
         Console.WriteLine(
-            $"  202 after {promised.TotalMilliseconds:0} ms; {sink.Count} of {users.Count} delivered in {took.TotalSeconds:0.0} s, {sink.Count / took.TotalSeconds:0} a second, {sink.Twice} of them twice"
+            $"  202 after {accepted.TotalMilliseconds:0} ms; {sink.Count} of {users.Count} delivered in "
+                + $"{took.TotalSeconds:0.0} s, {sink.Count / took.TotalSeconds:0} a second, {sink.Twice} of them "
+                + "twice"
         );
         Console.WriteLine(
-            $"  server: {most >> 20} MB at most, {used.Processor.TotalSeconds:0} s of processor, {used.Written >> 20} MB written"
+            $"  API process: {most >> 20} MB at most, {used.Processor.TotalSeconds:0} s of processor, "
+                + $"{used.Written >> 20} MB written"
         );
         Console.WriteLine(
             $"  {single.Count} messages to one user meanwhile: {single}, {single.Percentile(1):0} ms at most"
         );
     }
 
-    /// <summary>One a second, each to a user of its own, until all others are served.</summary>
-    private static async Task<List<double>> SinglesAsync(
+    /// <summary>Sends one notification per second, each to a new user, until the bulk delivery is complete.</summary>
+    private static async Task<List<double>> MeasureSingleSendsAsync(
         string what,
         PushSink sink,
         PushAudience audience,
@@ -204,13 +218,13 @@ internal static class PushDeliveries
             times.Add(
                 Stopwatch.GetElapsedTime(began, sink.ArrivedAt(user) ?? Stopwatch.GetTimestamp()).TotalMilliseconds
             );
-            await Task.Delay(Beat, TimeProvider.System, CancellationToken.None);
+            await Task.Delay(SingleSendInterval, TimeProvider.System, CancellationToken.None);
         }
 
         return times;
     }
 
-    /// <summary>What this machine's HTTP/2 does with requests of this size when nothing is encrypted, signed or stored.</summary>
+    /// <summary>Measures the HTTP/2 rate for requests of this size without encryption, signing or storage.</summary>
     private static async Task<double> BareAsync(PushSink sink)
     {
         using var http = new HttpClient(new SocketsHttpHandler { EnableMultipleHttp2Connections = true });
@@ -228,8 +242,8 @@ internal static class PushDeliveries
                     VersionPolicy = HttpVersionPolicy.RequestVersionExact,
                     Content = new ByteArrayContent(body),
                 };
-                using var answer = await http.SendAsync(request, cancellationToken);
-                answer.EnsureSuccessStatusCode();
+                using var response = await http.SendAsync(request, cancellationToken);
+                response.EnsureSuccessStatusCode();
             }
         );
         return BareRequests / Stopwatch.GetElapsedTime(began).TotalSeconds;

@@ -7,39 +7,45 @@ using Microsoft.AspNetCore.Server.Kestrel.Core;
 
 namespace Actors.Bench.Notifications;
 
-/// <summary>A push service that takes everything and reads nothing, over HTTP/2 in clear text: what is measured is who sends.</summary>
+/// <summary>
+/// A push service over cleartext HTTP/2 that accepts and discards every message, so that only the sender is measured.
+/// </summary>
 internal sealed class PushSink : IAsyncDisposable
 {
     private const string Prefix = "/push/";
     private readonly int _port = LoopbackPorts.Next();
     private readonly ConcurrentDictionary<string, long> _awaited = new(StringComparer.Ordinal);
     private WebApplication? _app;
-    private int[] _taken = [];
+    private int[] _deliveries = [];
     private int _count;
 
-    /// <summary>Devices that took something since <see cref="Expect"/>.</summary>
+    /// <summary>The number of devices that received a message since <see cref="Expect"/>.</summary>
     public int Count => _count;
 
-    /// <summary>When the last of them did.</summary>
+    /// <summary>The timestamp at which the last of those devices received its message.</summary>
     public long LastAt { get; private set; }
 
-    /// <summary>How often devices took something that they had.</summary>
-    public int Twice => _taken.Sum(times => Math.Max(0, times - 1));
+    /// <summary>The number of duplicate deliveries.</summary>
+    public int Twice => _deliveries.Sum(times => Math.Max(0, times - 1));
 
-    /// <summary>The address of a device.</summary>
+    /// <summary>Returns the endpoint of a counted device.</summary>
     public Uri EndpointOf(int device) =>
         new(string.Create(CultureInfo.InvariantCulture, $"http://127.0.0.1:{_port}{Prefix}{device}"));
 
-    /// <summary>The address of a device whose messages are timed one by one.</summary>
+    /// <summary>Returns the endpoint of a device whose arrival time is recorded.</summary>
     public Uri EndpointOf(string device) => new($"http://127.0.0.1:{_port}{Prefix}{device}");
 
-    /// <summary>Counts from 0, for this many devices.</summary>
-    public void Expect(int devices) => (_taken, _count) = (new int[devices], 0);
+    /// <summary>Resets the counters for this many devices.</summary>
+    public void Expect(int devices)
+    {
+        _deliveries = new int[devices];
+        _count = 0;
+    }
 
-    /// <summary>When a timed device got something, or null when it did not yet.</summary>
+    /// <summary>Returns the timestamp of a timed device's first message, or null if none has arrived.</summary>
     public long? ArrivedAt(string device) => _awaited.TryGetValue(device, out var at) ? at : null;
 
-    /// <summary>Starts it, or starts it again on the same port.</summary>
+    /// <summary>Starts or restarts the service, always on the same port.</summary>
     public async Task StartAsync()
     {
         var builder = WebApplication.CreateSlimBuilder(["--Logging:LogLevel:Default=None"]);
@@ -49,11 +55,11 @@ internal sealed class PushSink : IAsyncDisposable
             kestrel.Listen(IPAddress.Loopback, _port, static listen => listen.Protocols = HttpProtocols.Http2);
         });
         _app = builder.Build();
-        _app.Run(TakeAsync);
+        _app.Run(ReceiveAsync);
         await _app.StartAsync();
     }
 
-    /// <summary>It is gone, with all connections.</summary>
+    /// <summary>Stops the service and aborts its connections.</summary>
     public async Task StopAsync()
     {
         if (_app is { } app)
@@ -67,7 +73,7 @@ internal sealed class PushSink : IAsyncDisposable
 
     public async ValueTask DisposeAsync() => await StopAsync();
 
-    private async Task TakeAsync(HttpContext http)
+    private async Task ReceiveAsync(HttpContext http)
     {
         await http.Request.Body.CopyToAsync(Stream.Null);
         var device = http.Request.Path.Value![Prefix.Length..];
@@ -75,7 +81,7 @@ internal sealed class PushSink : IAsyncDisposable
         {
             _awaited.TryAdd(device, Stopwatch.GetTimestamp());
         }
-        else if (number < _taken.Length && Interlocked.Increment(ref _taken[number]) == 1)
+        else if (number < _deliveries.Length && Interlocked.Increment(ref _deliveries[number]) == 1)
         {
             Interlocked.Increment(ref _count);
             LastAt = Stopwatch.GetTimestamp();

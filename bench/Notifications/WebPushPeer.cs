@@ -7,13 +7,13 @@ internal sealed class WebPushPeer : IAsyncDisposable
 
     private WebPushPeer(Process process) => _process = process;
 
-    public static async Task<WebPushPeer> StartAsync(object question)
+    public static async Task<WebPushPeer> StartAsync(object input)
     {
         var folder = await NodeFolder.PrepareAsync("Notifications", "web-push");
-        return new WebPushPeer(folder.Start("rate.mjs", JsonSerializer.Serialize(question)));
+        return new WebPushPeer(folder.Start("rate.mjs", JsonSerializer.Serialize(input)));
     }
 
-    /// <summary>Requests made per second, in so long a time.</summary>
+    /// <summary>Runs for the given time and returns the requests generated per second.</summary>
     public async Task<double> MeasureAsync(TimeSpan time)
     {
         await _process.StandardInput.WriteLineAsync(time.TotalMilliseconds.ToString(CultureInfo.InvariantCulture));

@@ -3,7 +3,10 @@ using System.Text.Json.Nodes;
 
 namespace Actors.Bench.Permits;
 
-/// <summary>How late an alert comes whose delay is over by the clock alone, while many other dossiers are open; the server is killed before.</summary>
+/// <summary>
+/// Measures how late time-based alerts are raised with many open dossiers, after the API process was killed and
+/// restarted.
+/// </summary>
 internal static class PermitDelays
 {
     private const int Watched = 20;
@@ -19,7 +22,7 @@ internal static class PermitDelays
         using var staff = server.CreateClient();
         staff.Timeout = TimeSpan.FromMinutes(10);
         var now = TimeProvider.System.GetUtcNow();
-        // with an instructor since up to five days
+        // These dossiers have been under review for up to five days.
         await ImportAsync(
             staff,
             Enumerable
@@ -39,7 +42,8 @@ internal static class PermitDelays
                 )
         );
         Console.WriteLine(
-            $"{count:N0} open dossiers; {Watched} more have their limits from {UntilTheFirst.TotalSeconds:0} s on, a second apart; kill -9 and a new start"
+            $"{count:N0} open dossiers; {Watched} more fall due a second apart, starting in "
+                + $"{UntilTheFirst.TotalSeconds:0} s; kill -9 and restart"
         );
         await server.KillAsync();
         await server.RestartAsync(CancellationToken.None);
@@ -64,7 +68,8 @@ internal static class PermitDelays
 
         var sorted = late.Values.Order().ToList();
         Console.WriteLine(
-            $"alerts seen after their limit: the first by {sorted[0].TotalSeconds:0.0} s, median {sorted[Watched / 2].TotalSeconds:0.0} s, the last by {sorted[^1].TotalSeconds:0.0} s (target: 60)"
+            $"alert delay after the deadline: minimum {sorted[0].TotalSeconds:0.0} s, median "
+                + $"{sorted[Watched / 2].TotalSeconds:0.0} s, maximum {sorted[^1].TotalSeconds:0.0} s (target: 60)"
         );
     }
 
@@ -74,7 +79,7 @@ internal static class PermitDelays
             string.Join('\n', dossiers),
             new MediaTypeHeaderValue("application/x-ndjson")
         );
-        using var answer = await staff.PostAsync(new Uri("/api/dossiers/import", UriKind.Relative), body);
-        Console.WriteLine($"  {await answer.EnsureSuccessStatusCode().Content.ReadAsStringAsync()}");
+        using var response = await staff.PostAsync(new Uri("/api/dossiers/import", UriKind.Relative), body);
+        Console.WriteLine($"  {await response.EnsureSuccessStatusCode().Content.ReadAsStringAsync()}");
     }
 }

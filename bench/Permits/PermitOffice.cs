@@ -3,7 +3,9 @@ using System.Text.Json.Nodes;
 
 namespace Actors.Bench.Permits;
 
-/// <summary>A back office with many dossiers, as its users have it: over HTTP, in one process on its embedded database.</summary>
+/// <summary>
+/// Measures back-office operations on many dossiers over HTTP, against a single process with the embedded database.
+/// </summary>
 internal static class PermitOffice
 {
     private const int First = 1_000_000;
@@ -19,12 +21,12 @@ internal static class PermitOffice
         try
         {
             var month = Write(file, count);
-            await NotifyAsync($"import of {count:N0} dossiers, {new FileInfo(file).Length >> 20} MB", count, () =>
+            await MeasureAsync($"import of {count:N0} dossiers, {new FileInfo(file).Length >> 20} MB", count, () =>
                 ImportAsync(staff, file)
             );
-            await NotifyAsync("the same again", count, () => ImportAsync(staff, file));
-            await NotifyAsync("every dossier looked at for alerts", count, () => RunAsync(staff, "alerts"));
-            await NotifyAsync(
+            await MeasureAsync("the same again", count, () => ImportAsync(staff, file));
+            await MeasureAsync("alert evaluation of all dossiers", count, () => RunAsync(staff, "alerts"));
+            await MeasureAsync(
                 $"a month's report with {count / 2:N0} of them, counted and written",
                 count / 2,
                 async () =>
@@ -38,7 +40,7 @@ internal static class PermitOffice
                     await workbook.EnsureSuccessStatusCode().Content.ReadAsByteArrayAsync();
                 }
             );
-            Console.WriteLine($"memory of the server: {server.ResidentBytes >> 20} MB");
+            Console.WriteLine($"API process memory: {server.ResidentBytes >> 20} MB");
         }
         finally
         {
@@ -47,7 +49,7 @@ internal static class PermitOffice
 
         var health = GetRate.Ask(server.BaseAddress, "/healthz");
         GetRate.Print("baseline: GET /healthz", server.BaseAddress, _ => health);
-        GetRate.Print("checks of permits, each noted", server.BaseAddress, number =>
+        GetRate.Print("permit checks, each recorded", server.BaseAddress, number =>
             GetRate.Ask(
                 server.BaseAddress,
                 $"/api/v1/apt_validity_check/{First + (number % (count / 2) * 2)}/1990-12-10"
@@ -55,7 +57,10 @@ internal static class PermitOffice
         );
     }
 
-    /// <summary>Every other one was decided last month, the others wait for an instructor; which month that was.</summary>
+    /// <summary>
+    /// Writes the import file and returns last month. Half the dossiers were decided in that month, and the others are
+    /// under review.
+    /// </summary>
     private static DateOnly Write(string path, int count)
     {
         var now = TimeProvider.System.GetUtcNow();
@@ -85,8 +90,8 @@ internal static class PermitOffice
         {
             Headers = { ContentType = new MediaTypeHeaderValue("application/x-ndjson") },
         };
-        using var answer = await staff.PostAsync(new Uri("/api/dossiers/import", UriKind.Relative), body);
-        Console.WriteLine($"  {await answer.EnsureSuccessStatusCode().Content.ReadAsStringAsync()}");
+        using var response = await staff.PostAsync(new Uri("/api/dossiers/import", UriKind.Relative), body);
+        Console.WriteLine($"  {await response.EnsureSuccessStatusCode().Content.ReadAsStringAsync()}");
     }
 
     private static async Task RunAsync(HttpClient staff, string schedule)
@@ -104,7 +109,7 @@ internal static class PermitOffice
             var runs = schedules.Single(item => (string?)item!["name"] == schedule)!["runs"]!.AsArray();
             if (runs.FirstOrDefault(item => (string?)item!["id"] == run) is { } found && found["ended"] is not null)
             {
-                Console.WriteLine($"  {found["done"]} of them had something new; {found["error"] ?? "no error"}");
+                Console.WriteLine($"  {found["done"]} dossiers changed; {found["error"] ?? "no error"}");
                 return;
             }
 
@@ -112,7 +117,7 @@ internal static class PermitOffice
         }
     }
 
-    private static async Task NotifyAsync(string what, int count, Func<Task> work)
+    private static async Task MeasureAsync(string what, int count, Func<Task> work)
     {
         var began = TimeProvider.System.GetTimestamp();
         await work();

@@ -2,7 +2,10 @@ using Actors.Permits;
 
 namespace Actors.Bench.Permits;
 
-/// <summary>What it takes to write the workbooks of 100,000 dossiers, beside npm's exceljs; each time in a process that has written none.</summary>
+/// <summary>
+/// Measures the time and memory to write the workbooks for 100,000 dossiers, compared with npm's exceljs. Each round
+/// uses a new process.
+/// </summary>
 internal static class PermitSheets
 {
     private const string Write = "write";
@@ -61,13 +64,16 @@ internal static class PermitSheets
             Median(costs, cost => cost.Grown)
         );
         Console.WriteLine(
-            $"{name, -32} {median.First, 6} ms, the second {median.Second, 6} ms; {median.Peak, 4} MB at most, {median.Grown, 4} more than before; {new FileInfo(file).Length / 1024.0 / 1024:0.0} MB file"
+            $"{name, -32} {median.First, 6} ms, the second {median.Second, 6} ms; {median.Peak, 4} MB at most, "
+                + $"{median.Grown, 4} more than before; {new FileInfo(file).Length / 1024.0 / 1024:0.0} MB file"
         );
         if (baseline is not null)
         {
             Console.WriteLine(
-                $"{"", -32} {(double)baseline.First / median.First:0.0} times as fast, the second {(double)baseline.Second / median.Second:0.0}; "
-                    + $"{(double)median.Peak / baseline.Peak:0.00} of the memory, {(double)median.Grown / baseline.Grown:0.00} of its growth"
+                $"{"", -32} {(double)baseline.First / median.First:0.0} times as fast, the second "
+                    + $"{(double)baseline.Second / median.Second:0.0}; "
+                    + $"{(double)median.Peak / baseline.Peak:0.00} of the memory, "
+                    + $"{(double)median.Grown / baseline.Grown:0.00} of its growth"
             );
         }
 
@@ -153,7 +159,10 @@ internal static class PermitSheets
         );
     }
 
-    /// <summary>What a process took: milliseconds for the first workbook and for the second, megabytes at most by the first, and how many of them were not there before.</summary>
+    /// <summary>
+    /// The cost of one process: milliseconds for the first and the second run, then the peak working set after the
+    /// first run and its growth, in megabytes.
+    /// </summary>
     private sealed record Cost(int First, int Second, int Peak, int Grown)
     {
         public static Cost Parse(string line)

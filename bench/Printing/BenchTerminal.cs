@@ -2,7 +2,10 @@ using System.Net.WebSockets;
 
 namespace Actors.Bench.Printing;
 
-/// <summary>A terminal of print-api's kind, as small as one can be: it remembers its newest QR token and when a job came, and fetches its files.</summary>
+/// <summary>
+/// A minimal terminal for the print-api protocol. It keeps its latest QR token, records when a job arrives and
+/// downloads the job's files.
+/// </summary>
 internal sealed class BenchTerminal(Uri server, string token) : IAsyncDisposable
 {
     private static readonly HttpClient s_http = new();
@@ -10,17 +13,17 @@ internal sealed class BenchTerminal(Uri server, string token) : IAsyncDisposable
     private readonly byte[] _buffer = new byte[4 << 10];
     private readonly CancellationTokenSource _stop = new();
     private ClientWebSocket _socket = new();
-    private TaskCompletionSource<string> _token = New();
+    private TaskCompletionSource<string> _token = NewToken();
     private TaskCompletionSource<long> _job = NewJob();
     private Task _reading = Task.CompletedTask;
 
-    /// <summary>The code on its screen.</summary>
+    /// <summary>The QR token that the terminal currently displays.</summary>
     public string QrToken { get; private set; } = "";
 
-    /// <summary>Where it connects; a balancer leads it elsewhere when that server is gone.</summary>
+    /// <summary>The API process to connect to. Set it to simulate a load balancer's failover.</summary>
     public Uri Server { get; set; } = server;
 
-    /// <summary>Connects, until it has a code to show.</summary>
+    /// <summary>Connects and waits for the first QR token.</summary>
     public async Task ConnectAsync()
     {
         _socket.Options.KeepAliveInterval = TimeSpan.Zero;
@@ -30,28 +33,32 @@ internal sealed class BenchTerminal(Uri server, string token) : IAsyncDisposable
         await _token.Task;
     }
 
-    /// <summary>Connects again after its connection broke, as often as it takes; print-winapp waits five seconds between, this one less.</summary>
+    /// <summary>
+    /// Reconnects after the connection broke, retrying until it succeeds. print-winapp waits five seconds between
+    /// attempts, and the benchmarks use a shorter delay.
+    /// </summary>
     public async Task ReconnectAsync(TimeSpan between)
     {
         await _reading.ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
         while (true)
         {
             _socket.Dispose();
-            (_socket, _token) = (new ClientWebSocket(), New());
+            _socket = new ClientWebSocket();
+            _token = NewToken();
             try
             {
                 await ConnectAsync().WaitAsync(TimeSpan.FromSeconds(10));
                 return;
             }
-            catch (Exception refused)
-                when (refused is WebSocketException or HttpRequestException or TimeoutException or IOException)
+            catch (Exception exception)
+                when (exception is WebSocketException or HttpRequestException or TimeoutException or IOException)
             {
                 await Task.Delay(between, TimeProvider.System, _stop.Token);
             }
         }
     }
 
-    /// <summary>Ends when a job has come; the moment.</summary>
+    /// <summary>Waits for the next job and returns the timestamp of its arrival.</summary>
     public Task<long> JobAsync()
     {
         _job = NewJob();
@@ -67,12 +74,12 @@ internal sealed class BenchTerminal(Uri server, string token) : IAsyncDisposable
         _stop.Dispose();
     }
 
-    private static TaskCompletionSource<string> New() => new(TaskCreationOptions.RunContinuationsAsynchronously);
+    private static TaskCompletionSource<string> NewToken() => new(TaskCreationOptions.RunContinuationsAsynchronously);
 
     private static TaskCompletionSource<long> NewJob() => new(TaskCreationOptions.RunContinuationsAsynchronously);
 
-    /// <summary>Fetches what it is to print: so it has taken it.</summary>
-    private async Task TakeAsync(JsonElement files)
+    /// <summary>Downloads the files of a job, which acknowledges the job.</summary>
+    private async Task DownloadAsync(JsonElement files)
     {
         foreach (var file in files.EnumerateArray())
         {
@@ -104,15 +111,15 @@ internal sealed class BenchTerminal(Uri server, string token) : IAsyncDisposable
                 _token.TrySetResult(QrToken);
                 if (message.TryGetProperty("files", out var files))
                 {
-                    await TakeAsync(files);
+                    await DownloadAsync(files);
                     _job.TrySetResult(at);
                 }
             }
         }
-        catch (Exception end)
+        catch (Exception exception)
         {
-            _token.TrySetException(end);
-            _job.TrySetException(end);
+            _token.TrySetException(exception);
+            _job.TrySetException(exception);
             throw;
         }
     }

@@ -1,12 +1,14 @@
 namespace Actors.Bench.Printing;
 
-/// <summary>Compares the server's check of uploads with Poppler's <c>pdfinfo</c> on a folder of files, and on cut copies of them.</summary>
+/// <summary>
+/// Compares the upload validation with Poppler's <c>pdfinfo</c> on a folder of files and on truncated copies of them.
+/// </summary>
 internal sealed class PdfCorpus : IDisposable
 {
     private const int CutFilesPerKind = 40;
 
-    /// <summary>Some files keep either program busy for ever; they count as refused.</summary>
-    private static readonly TimeSpan Patience = TimeSpan.FromSeconds(10);
+    /// <summary>Some files make either program hang. They count as rejected.</summary>
+    private static readonly TimeSpan CheckTimeout = TimeSpan.FromSeconds(10);
     private static readonly int[] s_cutPercents = [25, 50, 75, 90];
 
     private Process _checker = StartChecker();
@@ -25,10 +27,10 @@ internal sealed class PdfCorpus : IDisposable
             var (here, poppler) = (await corpus.CheckAsync(path), await PdfInfoAsync(path));
             var outcome = (here, poppler) switch
             {
-                (0, 0) => "refused by both",
-                (0, _) => "refused here only",
-                (_, 0) => "taken here only",
-                _ => here == poppler ? "taken by both" : "page counts differ",
+                (0, 0) => "rejected by both",
+                (0, _) => "rejected here only",
+                (_, 0) => "accepted here only",
+                _ => here == poppler ? "accepted by both" : "page counts differ",
             };
             files.Add((path, outcome));
             if (here != poppler)
@@ -44,11 +46,11 @@ internal sealed class PdfCorpus : IDisposable
             Console.WriteLine($"{outcome}: {count} of {files.Count}");
         }
 
-        // chosen by pdfinfo alone, so that every version of the check gets the same copies
+        // Select by the pdfinfo result only, so that every version of the validation gets the same copies.
         var good = files
-            .Where(file => file.Outcome is not ("refused by both" or "taken here only"))
+            .Where(file => file.Outcome is not ("rejected by both" or "accepted here only"))
             .Select(file => file.Path);
-        foreach (var kind in good.GroupBy(KindOf, StringComparer.Ordinal))
+        foreach (var kind in good.GroupBy(GetKind, StringComparer.Ordinal))
         {
             var spread = kind.Chunk(Math.Max(1, kind.Count() / CutFilesPerKind)).Select(chunk => chunk[0]);
             await corpus.CutAsync(kind.Key, spread.Take(CutFilesPerKind));
@@ -61,12 +63,15 @@ internal sealed class PdfCorpus : IDisposable
         _checker.Dispose();
     }
 
-    private static string KindOf(string path)
+    private static string GetKind(string path)
     {
         var content = File.ReadAllBytes(path).AsSpan();
-        return content.IndexOf("/Linearized"u8) is >= 0 and < 1024 ? "linearized"
-            : content.Count("startxref"u8) > 1 ? "updated"
-            : "plain";
+        if (content.IndexOf("/Linearized"u8) is >= 0 and < 1024)
+        {
+            return "linearized";
+        }
+
+        return content.Count("startxref"u8) > 1 ? "updated" : "plain";
     }
 
     private static Process StartChecker() => Start("dotnet", Programs.PathOf(Programs.Api), "check-pdf");
@@ -80,7 +85,7 @@ internal sealed class PdfCorpus : IDisposable
                 RedirectStandardInput = true,
                 RedirectStandardOutput = true,
                 RedirectStandardError = true,
-                // the limit that the server gives its checkers
+                // The heap limit that the API process gives its PDF checkers.
                 Environment = { ["DOTNET_GCHeapHardLimit"] = "0x10000000" },
             }
         )!;
@@ -88,32 +93,34 @@ internal sealed class PdfCorpus : IDisposable
         return process;
     }
 
-    private static int PagesOf(string? text) =>
+    private static int ParsePageCount(string? text) =>
         int.TryParse(text, CultureInfo.InvariantCulture, out var pages) ? pages : 0;
 
     private static async Task<int> PdfInfoAsync(string path)
     {
         const string Label = "Pages:";
         using var process = Start("pdfinfo", path);
-        using var limit = new CancellationTokenSource(Patience);
+        using var limit = new CancellationTokenSource(CheckTimeout);
         await using var kill = limit.Token.Register(process.Kill);
         var lines = (await process.StandardOutput.ReadToEndAsync(CancellationToken.None)).Split('\n');
-        return PagesOf(lines.LastOrDefault(line => line.StartsWith(Label, StringComparison.Ordinal))?[Label.Length..]);
+        return ParsePageCount(
+            lines.LastOrDefault(line => line.StartsWith(Label, StringComparison.Ordinal))?[Label.Length..]
+        );
     }
 
     private async Task<int> CheckAsync(string path)
     {
-        using var limit = new CancellationTokenSource(Patience);
+        using var limit = new CancellationTokenSource(CheckTimeout);
         await using var kill = limit.Token.Register(_checker.Kill);
         await _checker.StandardInput.WriteLineAsync(path);
-        var answer = await _checker.StandardOutput.ReadLineAsync(CancellationToken.None);
-        if (answer is null)
+        var response = await _checker.StandardOutput.ReadLineAsync(CancellationToken.None);
+        if (response is null)
         {
             _checker.Dispose();
             _checker = StartChecker();
         }
 
-        return PagesOf(answer);
+        return ParsePageCount(response);
     }
 
     private async Task CutAsync(string kind, IEnumerable<string> paths)
@@ -131,12 +138,12 @@ internal sealed class PdfCorpus : IDisposable
                 if (await CheckAsync(copy) > 0)
                 {
                     here++;
-                    Console.WriteLine($"  cut copy taken: {percent} % of {path}");
+                    Console.WriteLine($"  truncated copy accepted: {percent} % of {path}");
                 }
             }
         }
 
         File.Delete(copy);
-        Console.WriteLine($"cut copies of {kind} files: {here} of {copies} taken, by pdfinfo {poppler}");
+        Console.WriteLine($"truncated copies of {kind} files: {here} of {copies} accepted, by pdfinfo {poppler}");
     }
 }

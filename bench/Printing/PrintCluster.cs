@@ -1,11 +1,14 @@
 namespace Actors.Bench.Printing;
 
-/// <summary>Printing on two silos and two servers: a job is asked for at the server that does not have the terminal; then a server with 500 terminals dies.</summary>
+/// <summary>
+/// Measures printing on two silos and two API processes. Each job is submitted to the process that does not hold the
+/// terminal's connection. Then a process with 500 terminals is killed.
+/// </summary>
 internal static class PrintCluster
 {
     private const int Deaths = 5;
     private const int StormTerminals = 500;
-    private static readonly TimeSpan BetweenTries = TimeSpan.FromMilliseconds(100);
+    private static readonly TimeSpan RetryDelay = TimeSpan.FromMilliseconds(100);
 
     public static async Task RunAsync()
     {
@@ -28,7 +31,7 @@ internal static class PrintCluster
         await shop.OpenAsync();
         var terminals = new List<BenchTerminal>();
         await JobsAsync(shop, servers, terminals);
-        await DeathsAsync(connection, servers, terminals);
+        await MeasureFailoverAsync(connection, servers, terminals);
         foreach (var terminal in terminals)
         {
             await terminal.DisposeAsync();
@@ -47,9 +50,10 @@ internal static class PrintCluster
     {
         using var left = servers[0].CreateClient(admin: false);
         using var right = servers[1].CreateClient(admin: false);
-        HttpClient OfTheOther(BenchTerminal terminal) => terminal.Server == servers[0].BaseAddress ? right : left;
+        HttpClient GetOtherClient(BenchTerminal terminal) => terminal.Server == servers[0].BaseAddress ? right : left;
         Console.WriteLine(
-            "2 silos, 2 servers, PostgreSQL; from POST /qr at one server to the job's frame at a terminal of the other"
+            "2 silos, 2 API processes, PostgreSQL; from POST /qr at one process to the job's frame at a "
+                + "terminal of the other"
         );
         foreach (var count in (int[])[1, 100, 1_000])
         {
@@ -62,21 +66,25 @@ internal static class PrintCluster
                 async (terminal, _) => await terminal.ConnectAsync()
             );
             terminals.AddRange(added);
-            // five programs compile what they do often
+            // The first warm-up is longer because five processes have to JIT-compile their hot paths.
             await PrintJobs.RunAsync(
                 shop,
                 terminals,
-                OfTheOther,
+                GetOtherClient,
                 count == 1 ? PrintJobs.ToMeasure - 1 : PrintJobs.ToWarmUp
             );
             Console.WriteLine(
-                $"{count, 6} terminals: {await PrintJobs.RunAsync(shop, terminals, OfTheOther, PrintJobs.ToMeasure)}"
+                $"{count, 6} terminals: "
+                    + $"{await PrintJobs.RunAsync(shop, terminals, GetOtherClient, PrintJobs.ToMeasure)}"
             );
         }
     }
 
-    /// <summary>kill -9 of a server with all terminals, which go to the other as a balancer leads them; in turn.</summary>
-    private static async Task DeathsAsync(string database, ApiProcess[] servers, List<BenchTerminal> terminals)
+    /// <summary>
+    /// Alternately kills (kill -9) the API process that holds all terminals, and measures their failover to the other
+    /// one.
+    /// </summary>
+    private static async Task MeasureFailoverAsync(string database, ApiProcess[] servers, List<BenchTerminal> terminals)
     {
         var some = terminals.Where(terminal => terminal.Server == servers[0].BaseAddress).Take(StormTerminals).ToList();
         foreach (var terminal in terminals.Except(some).ToList())
@@ -92,13 +100,14 @@ internal static class PrintCluster
             var start = Stopwatch.GetTimestamp();
             await dying.KillAsync();
             some.ForEach(terminal => terminal.Server = living.BaseAddress);
-            await Task.WhenAll(some.Select(terminal => terminal.ReconnectAsync(BetweenTries)));
+            await Task.WhenAll(some.Select(terminal => terminal.ReconnectAsync(RetryDelay)));
             times.Add(Stopwatch.GetElapsedTime(start).TotalMilliseconds);
             await dying.RestartAsync(CancellationToken.None, "--ConnectionStrings:Actors", database);
         }
 
         Console.WriteLine(
-            $"kill -9 of the server of {some.Count} terminals, until all show a new code by the other, {Deaths} times: "
+            $"kill -9 of the API process with {some.Count} terminals, until all show a new code from the "
+                + $"other, {Deaths} times: "
                 + $"median {times.Order().ElementAt(Deaths / 2):0} ms, longest {times.Max():0} ms"
         );
     }

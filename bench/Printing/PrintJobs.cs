@@ -1,19 +1,21 @@
 namespace Actors.Bench.Printing;
 
-/// <summary>Jobs one after the other at terminals all over the place, each timed from the request to the frame.</summary>
+/// <summary>
+/// Sends jobs sequentially to different terminals, and times each from the request to the WebSocket frame.
+/// </summary>
 internal static class PrintJobs
 {
-    /// <summary>After them everything is compiled.</summary>
+    /// <summary>The number of jobs that completes JIT compilation.</summary>
     public const int ToWarmUp = 500;
 
-    /// <summary>How many are told of.</summary>
+    /// <summary>The number of measured jobs.</summary>
     public const int ToMeasure = 1_000;
 
-    /// <summary>Prints, and tells of the same client's GET /healthz in between.</summary>
-    /// <param name="shop">Where the file comes from.</param>
-    /// <param name="terminals">Each is printed at in turn.</param>
-    /// <param name="clientOf">Who asks for a print at a terminal.</param>
-    /// <param name="jobs">How many.</param>
+    /// <summary>Runs the jobs, and reports the same client's GET /healthz latency as a baseline.</summary>
+    /// <param name="shop">Uploads the file to print.</param>
+    /// <param name="terminals">The terminals, which are used in turn.</param>
+    /// <param name="clientOf">Returns the client that submits jobs for a terminal.</param>
+    /// <param name="jobs">The number of jobs.</param>
     public static async Task<Samples> RunAsync(
         PrintShop shop,
         IReadOnlyList<BenchTerminal> terminals,
@@ -36,11 +38,11 @@ internal static class PrintJobs
 
             var job = terminal.JobAsync();
             var started = Stopwatch.GetTimestamp();
-            using var answer = await client.PostAsJsonAsync(
+            using var response = await client.PostAsJsonAsync(
                 new Uri("/print/qr", UriKind.Relative),
                 new { qr_token = terminal.QrToken, files = new[] { pin } }
             );
-            if (answer.IsSuccessStatusCode)
+            if (response.IsSuccessStatusCode)
             {
                 samples.Add(Stopwatch.GetElapsedTime(started, await job).TotalMilliseconds);
             }
@@ -49,7 +51,8 @@ internal static class PrintJobs
         if (jobs >= ToMeasure)
         {
             Console.WriteLine(
-                $"         baseline GET /healthz by the same client: {Samples.Of(baseline)}; {samples.Count} of {jobs} jobs were taken"
+                $"         baseline GET /healthz by the same client: {Samples.Of(baseline)}; {samples.Count} "
+                    + $"of {jobs} jobs were accepted"
             );
         }
 

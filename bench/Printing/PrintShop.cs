@@ -2,7 +2,7 @@ using System.Net.Http.Headers;
 
 namespace Actors.Bench.Printing;
 
-/// <summary>A server with a member, and short words for what clients do.</summary>
+/// <summary>Sets up the member, terminals and files for the printing benchmarks.</summary>
 internal sealed class PrintShop(ApiProcess server) : IDisposable
 {
     public const string Surname = "ADA";
@@ -10,7 +10,7 @@ internal sealed class PrintShop(ApiProcess server) : IDisposable
 
     private readonly HttpClient _admin = server.CreateClient();
 
-    /// <summary>The member is there from now on.</summary>
+    /// <summary>Creates the member.</summary>
     public async Task OpenAsync()
     {
         var members = new
@@ -29,7 +29,7 @@ internal sealed class PrintShop(ApiProcess server) : IDisposable
         put.EnsureSuccessStatusCode();
     }
 
-    /// <summary>Tokens of new terminals.</summary>
+    /// <summary>Creates terminals and returns their tokens.</summary>
     public async Task<IReadOnlyList<string>> NewTerminalsAsync(int count)
     {
         var tokens = new List<string>();
@@ -43,7 +43,7 @@ internal sealed class PrintShop(ApiProcess server) : IDisposable
         return tokens;
     }
 
-    /// <summary>The pin of a file that is uploaded.</summary>
+    /// <summary>Uploads a file and returns its PIN.</summary>
     public async Task<string> NewFileAsync()
     {
         using var registered = await _admin.PostAsJsonAsync(

@@ -1,12 +1,15 @@
 namespace Actors.Bench.Printing;
 
-/// <summary>From POST /qr to the frame at the terminal; what idle terminals cost; how soon all are served again after a crash.</summary>
+/// <summary>
+/// Measures the latency from POST /qr to the terminal, the memory of idle terminals, and the time to reconnect after a
+/// crash.
+/// </summary>
 internal static class PrintTerminals
 {
     private const int StormTerminals = 500;
     private const int IdleTerminals = 4_000;
     private static readonly TimeSpan Rest = TimeSpan.FromSeconds(5);
-    private static readonly TimeSpan BetweenTries = TimeSpan.FromMilliseconds(100);
+    private static readonly TimeSpan RetryDelay = TimeSpan.FromMilliseconds(100);
 
     public static async Task RunAsync()
     {
@@ -23,20 +26,25 @@ internal static class PrintTerminals
             var connected = Stopwatch.GetElapsedTime(connecting);
             await PrintJobs.RunAsync(shop, terminals, _ => client, PrintJobs.ToWarmUp);
             Console.WriteLine(
-                $"{count, 6} terminals: {await PrintJobs.RunAsync(shop, terminals, _ => client, PrintJobs.ToMeasure)}; the last {added} connected in {connected.TotalMilliseconds:0} ms"
+                $"{count, 6} terminals: "
+                    + $"{await PrintJobs.RunAsync(shop, terminals, _ => client, PrintJobs.ToMeasure)}; the last "
+                    + $"{added} connected in {connected.TotalMilliseconds:0} ms"
             );
         }
 
-        await RestAsync(server, shop, terminals);
-        await StormAsync(server, terminals);
+        await MeasureIdleMemoryAsync(server, shop, terminals);
+        await MeasureReconnectAsync(server, terminals);
         foreach (var terminal in terminals)
         {
             await terminal.DisposeAsync();
         }
     }
 
-    /// <summary>What one costs is seen by many: the first thousand also fill what the server keeps for all.</summary>
-    private static async Task RestAsync(ApiProcess server, PrintShop shop, List<BenchTerminal> terminals)
+    /// <summary>
+    /// Measures the memory per idle terminal on additional terminals, because the first thousand also fill shared pools
+    /// and caches.
+    /// </summary>
+    private static async Task MeasureIdleMemoryAsync(ApiProcess server, PrintShop shop, List<BenchTerminal> terminals)
     {
         await Task.Delay(Rest, TimeProvider.System);
         var before = server.ResidentBytes;
@@ -44,7 +52,8 @@ internal static class PrintTerminals
         await Task.Delay(Rest, TimeProvider.System);
         var after = server.ResidentBytes;
         Console.WriteLine(
-            $"{added} more at rest: {(after - before) / added / 1000.0:0.0} KB each; the server has {after / 1_000_000} MB"
+            $"{added} more idle terminals: {(after - before) / added / 1000.0:0.0} KB each; the API process "
+                + $"uses {after / 1_000_000} MB"
         );
     }
 
@@ -62,7 +71,7 @@ internal static class PrintTerminals
         return count;
     }
 
-    private static async Task StormAsync(ApiProcess server, List<BenchTerminal> terminals)
+    private static async Task MeasureReconnectAsync(ApiProcess server, List<BenchTerminal> terminals)
     {
         var some = terminals.Take(StormTerminals).ToList();
         foreach (var terminal in terminals.Skip(StormTerminals))
@@ -72,14 +81,16 @@ internal static class PrintTerminals
 
         terminals.RemoveRange(StormTerminals, terminals.Count - StormTerminals);
         await server.KillAsync();
-        var coming = some.Select(terminal => terminal.ReconnectAsync(BetweenTries)).ToList();
+        var coming = some.Select(terminal => terminal.ReconnectAsync(RetryDelay)).ToList();
         var start = Stopwatch.GetTimestamp();
         await server.RestartAsync(CancellationToken.None, "--MAX_PAGE_COUNT", "50");
         var up = Stopwatch.GetElapsedTime(start);
         await Task.WhenAll(coming);
         var served = Stopwatch.GetElapsedTime(start);
         Console.WriteLine(
-            $"kill -9 with {some.Count} terminals that try again every {BetweenTries.TotalMilliseconds:0} ms: the server answers after {up.TotalMilliseconds:0} ms, all show a code {(served - up).TotalMilliseconds:0} ms later"
+            $"kill -9 with {some.Count} terminals that retry every {RetryDelay.TotalMilliseconds:0} ms: the "
+                + $"API process responds after {up.TotalMilliseconds:0} ms, all show a code "
+                + $"{(served - up).TotalMilliseconds:0} ms later"
         );
     }
 }

@@ -1,13 +1,13 @@
 namespace Actors.Bench.Printing;
 
-/// <summary>Pins per second, and pins with their files.</summary>
+/// <summary>Measures file registrations per second, with and without the upload.</summary>
 internal static class PrintUploads
 {
     private const int FileBytes = 189_000;
     private const int Rounds = 3;
     private static readonly TimeSpan Window = TimeSpan.FromSeconds(5);
 
-    /// <summary>A program that sends for many: a member may not have so much here at once.</summary>
+    /// <summary>Authenticates as an integration, because a member's quota would not allow this many files.</summary>
     private static readonly string Bot = $"Authorization: Bearer {ApiProcess.AdminToken}\r\n";
 
     public static async Task RunAsync()
@@ -25,7 +25,8 @@ internal static class PrintUploads
         );
         var upload = Multipart(PdfBuilder.OfLength(FileBytes));
         Console.WriteLine(
-            $"medians of {Rounds} rounds of {Window.TotalSeconds:0} s; print-api registered 142 a second and took 42 files of 189 KB a second"
+            $"medians of {Rounds} rounds of {Window.TotalSeconds:0} s; print-api registered 142 a second and "
+                + "took 42 files of 189 KB a second"
         );
         foreach (var callers in (int[])[16, 64])
         {
@@ -35,11 +36,13 @@ internal static class PrintUploads
             Print($"register, {callers} connections", callers, (_, connection) => connection.Exchange(register));
             Print($"register + upload of {FileBytes / 1000} KB, {callers} connections", callers, (_, connection) =>
             {
-                var answer = Encoding.UTF8.GetString(connection.Exchange(register));
-                var pin = answer[(answer.IndexOf("\"pin\":\"", StringComparison.Ordinal) + 7)..][..6];
+                var response = Encoding.UTF8.GetString(connection.Exchange(register));
+                var pin = response[(response.IndexOf("\"pin\":\"", StringComparison.Ordinal) + 7)..][..6];
                 connection.Send(
                     Encoding.ASCII.GetBytes(
-                        $"POST /print/file/{pin} HTTP/1.1\r\nHost: {server.BaseAddress.Authority}\r\n{Bot}Content-Type: multipart/form-data; boundary=cut\r\nContent-Length: {upload.Length}\r\n\r\n"
+                        $"POST /print/file/{pin} HTTP/1.1\r\nHost: "
+                            + $"{server.BaseAddress.Authority}\r\n{Bot}Content-Type: multipart/form-data; "
+                            + $"boundary=cut\r\nContent-Length: {upload.Length}\r\n\r\n"
                     )
                 );
                 connection.Exchange(upload);
@@ -75,17 +78,17 @@ internal static class PrintUploads
         }
     }
 
-    private static byte[] Bytes(Uri server, string line, string type, byte[] body, string headers) =>
-        [
-            .. Encoding.ASCII.GetBytes(
-                $"{line} HTTP/1.1\r\nHost: {server.Authority}\r\n{headers}{(type.Length == 0 ? "" : $"Content-Type: {type}\r\nContent-Length: {body.Length}\r\n")}\r\n"
-            ),
-            .. body,
-        ];
+    private static byte[] Bytes(Uri server, string line, string type, byte[] body, string headers)
+    {
+        var contentHeaders = type.Length == 0 ? "" : $"Content-Type: {type}\r\nContent-Length: {body.Length}\r\n";
+        var head = $"{line} HTTP/1.1\r\nHost: {server.Authority}\r\n{headers}{contentHeaders}\r\n";
+        return [.. Encoding.ASCII.GetBytes(head), .. body];
+    }
 
     private static byte[] Multipart(byte[] content) =>
         [
-            .. "--cut\r\nContent-Disposition: form-data; name=\"file\"; filename=\"a.pdf\"\r\nContent-Type: application/pdf\r\n\r\n"u8,
+            .. "--cut\r\nContent-Disposition: form-data; name=\"file\"; filename=\"a.pdf\"\r\n"u8,
+            .. "Content-Type: application/pdf\r\n\r\n"u8,
             .. content,
             .. "\r\n--cut--\r\n"u8,
         ];

@@ -1,9 +1,9 @@
 namespace Actors.Bench.Storage;
 
-/// <summary>Callers that repeat an operation, each waiting for its answer.</summary>
+/// <summary>Runs concurrent callers that each repeat an operation and wait for it to complete.</summary>
 internal static class Load
 {
-    /// <summary>Operations per second. The operation gets the number of its caller.</summary>
+    /// <summary>Returns the operations per second. The operation receives its caller's index.</summary>
     public static async Task<double> RunAsync(int callers, TimeSpan duration, Func<int, Task> operation)
     {
         var count = 0L;
@@ -24,7 +24,9 @@ internal static class Load
         }
     }
 
-    /// <summary>The time that so many operations take, and the processor time of the whole process.</summary>
+    /// <summary>
+    /// Runs a fixed number of operations, and returns the elapsed time and the CPU time of the whole process.
+    /// </summary>
     public static async Task<(TimeSpan Elapsed, TimeSpan Processor)> RunCountAsync(
         int callers,
         int operations,

@@ -4,7 +4,7 @@ using Microsoft.Extensions.DependencyInjection;
 
 namespace Actors.Bench.Storage;
 
-/// <summary>Rows of the log stored per second by callers in one process, on both databases, beside what the disk confirms.</summary>
+/// <summary>Measures scan log appends per second on both databases, compared with the disk's fsync rate.</summary>
 internal static class LogAppends
 {
     private static readonly TimeSpan s_round = TimeSpan.FromSeconds(5);

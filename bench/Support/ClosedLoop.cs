@@ -1,13 +1,16 @@
 namespace Actors.Bench.Support;
 
-/// <summary>Connections that each send their next request when the last one is answered, a blocking thread for each.</summary>
+/// <summary>
+/// A closed-loop load generator. Each connection has a blocking thread that sends the next request when the previous
+/// response arrives.
+/// </summary>
 internal static class ClosedLoop
 {
     private const int StackBytes = 256 << 10;
 
-    /// <summary>Runs until every connection's step says that it is over.</summary>
+    /// <summary>Runs until the step has returned false for every connection.</summary>
     /// <param name="connections">One per caller.</param>
-    /// <param name="step">Makes one exchange on the connection of this number; false when it is over.</param>
+    /// <param name="step">Performs one exchange on the connection with this index. Returns false to stop.</param>
     public static LoopResult Run(IReadOnlyList<RawConnection> connections, Func<int, RawConnection, bool> step)
     {
         var latencies = new List<double>[connections.Count];
@@ -40,7 +43,7 @@ internal static class ClosedLoop
                     own.Add(Stopwatch.GetElapsedTime(sent).TotalMilliseconds);
                 }
             }
-#pragma warning disable CA1031 // told to the caller, whatever it is: a measurement with failures is none
+#pragma warning disable CA1031 // Rethrown to the caller, because any failure invalidates the measurement.
             catch (Exception failure)
 #pragma warning restore CA1031
             {
@@ -55,7 +58,7 @@ internal static class ClosedLoop
     }
 }
 
-/// <summary>What came of a loop.</summary>
-/// <param name="Elapsed">From the first request to the last answer.</param>
-/// <param name="Latencies">Of each exchange.</param>
+/// <summary>The result of a closed-loop run.</summary>
+/// <param name="Elapsed">The time from the first request to the last response.</param>
+/// <param name="Latencies">The latency of each exchange.</param>
 internal sealed record LoopResult(TimeSpan Elapsed, Samples Latencies);

@@ -1,6 +1,6 @@
 namespace Actors.Bench.Support;
 
-/// <summary>From starting the built program to its first answer, and what it keeps in memory.</summary>
+/// <summary>Measures the time from process start to the first response, and the idle memory.</summary>
 internal static class ColdStart
 {
     private const int Rounds = 5;

@@ -1,13 +1,15 @@
 namespace Actors.Bench.Support;
 
-/// <summary>How often the disk confirms a write: no server that waits for it can be faster.</summary>
+/// <summary>Measures the disk's fsync rate, which is the upper bound for durable commits.</summary>
 internal static class DiskSync
 {
     private const int FileBytes = 32 << 20;
     private static readonly int[] Sizes = [4 << 10, 64 << 10, 256 << 10];
     private static readonly TimeSpan Window = TimeSpan.FromSeconds(1);
 
-    /// <summary>Overwrites a file in this folder, piece by piece, each confirmed by the disk.</summary>
+    /// <summary>
+    /// Overwrites a file in the folder block by block, flushing each block to disk, and prints the rates.
+    /// </summary>
     public static void Print(string folder)
     {
         var path = Path.Combine(folder, "sync.tmp");
@@ -40,7 +42,8 @@ internal static class DiskSync
 
             var rate = count / Stopwatch.GetElapsedTime(started).TotalSeconds;
             Console.WriteLine(
-                $"{$"baseline: the disk confirms writes of {size >> 10} KiB", -50} {rate, 9:0} a second, {rate * size / 1_000_000:0} MB/s"
+                $"{$"baseline: flushed disk writes of {size >> 10} KiB", -50} {rate, 9:0} a second, "
+                    + $"{rate * size / 1_000_000:0} MB/s"
             );
         }
     }

@@ -1,25 +1,24 @@
 namespace Actors.Bench.Support;
 
-/// <summary>How many requests a second a server answers, medians of rounds.</summary>
+/// <summary>Measures GET requests per second as the median of several rounds.</summary>
 internal static class GetRate
 {
-    /// <summary>Requests that are under way at once.</summary>
+    /// <summary>The number of concurrent requests.</summary>
     public const int Callers = 32;
 
-    /// <summary>How often it is measured.</summary>
     public const int Rounds = 3;
 
-    /// <summary>How long each time.</summary>
+    /// <summary>The duration of one round.</summary>
     public static readonly TimeSpan Window = TimeSpan.FromSeconds(5);
 
-    /// <summary>A request without a body.</summary>
+    /// <summary>Builds the bytes of a GET request.</summary>
     public static byte[] Ask(Uri server, string path) =>
         Encoding.ASCII.GetBytes($"GET {path} HTTP/1.1\r\nHost: {server.Authority}\r\n\r\n");
 
-    /// <summary>Measures and prints.</summary>
-    /// <param name="what">What is asked for.</param>
-    /// <param name="server">Who is asked.</param>
-    /// <param name="request">The request of each number, from 1.</param>
+    /// <summary>Measures the request rate and prints it.</summary>
+    /// <param name="what">The label to print.</param>
+    /// <param name="server">The base address to connect to.</param>
+    /// <param name="request">Returns the request for a sequence number, starting at 1.</param>
     public static void Print(string what, Uri server, Func<int, byte[]> request)
     {
         var rates = new List<double>();

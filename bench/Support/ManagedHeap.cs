@@ -5,10 +5,10 @@ using static Microsoft.Diagnostics.Tracing.Parsers.ClrTraceEventParser;
 
 namespace Actors.Bench.Support;
 
-/// <summary>The objects of another .NET process.</summary>
+/// <summary>Measures the managed heap of another .NET process.</summary>
 internal static class ManagedHeap
 {
-    /// <summary>Has it collect all garbage, and returns how many bytes survived.</summary>
+    /// <summary>Forces a full garbage collection in the process and returns the surviving bytes.</summary>
     public static async Task<long> LiveBytesAsync(int process)
     {
         var provider = new EventPipeProvider(

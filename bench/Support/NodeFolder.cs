@@ -1,14 +1,14 @@
 namespace Actors.Bench.Support;
 
-/// <summary>A folder of this project with a program for node, the baseline of something.</summary>
+/// <summary>A folder with a Node.js program that serves as a baseline.</summary>
 internal sealed class NodeFolder
 {
     private readonly string _path;
 
     private NodeFolder(string path) => _path = path;
 
-    /// <summary>Installs what the program needs, unless that was done.</summary>
-    /// <param name="parts">The folder, seen from that of the benchmarks.</param>
+    /// <summary>Installs the program's npm packages if they are missing.</summary>
+    /// <param name="parts">The path segments of the folder, relative to <c>bench</c>.</param>
     public static async Task<NodeFolder> PrepareAsync(params string[] parts)
     {
         var folder = new NodeFolder(Path.Combine([Repository.Root, "bench", .. parts]));
@@ -25,7 +25,7 @@ internal sealed class NodeFolder
         return folder;
     }
 
-    /// <summary>Starts node there.</summary>
+    /// <summary>Starts Node.js in the folder.</summary>
     public Process Start(params string[] arguments) => Run("node", pipes: true, arguments);
 
     private Process Run(string program, bool pipes, params string[] arguments) =>

@@ -1,20 +1,20 @@
 namespace Actors.Bench.Support;
 
-/// <summary>What a process has used so far.</summary>
-/// <param name="Processor">Of the processors.</param>
-/// <param name="Written">Bytes handed to the disk, where the system tells (Linux).</param>
+/// <summary>The resources that a process has used so far.</summary>
+/// <param name="Processor">The total CPU time.</param>
+/// <param name="Written">The bytes written to disk on Linux, or 0 on other systems.</param>
 internal sealed record ProcessUsage(TimeSpan Processor, long Written)
 {
     public static ProcessUsage Of(int id)
     {
         using var process = Process.GetProcessById(id);
-        return new(process.TotalProcessorTime, WrittenBy(id));
+        return new(process.TotalProcessorTime, ReadBytesWritten(id));
     }
 
-    /// <summary>What was used after an earlier reading.</summary>
+    /// <summary>Returns the usage since an earlier reading.</summary>
     public ProcessUsage Since(ProcessUsage earlier) => new(Processor - earlier.Processor, Written - earlier.Written);
 
-    private static long WrittenBy(int id)
+    private static long ReadBytesWritten(int id)
     {
         var file = $"/proc/{id}/io";
         var line = File.Exists(file)

@@ -4,12 +4,12 @@ using System.Net.Sockets;
 namespace Actors.Bench.Support;
 
 /// <summary>
-/// One kept-alive HTTP/1.1 connection, driven by blocking calls with bytes that were made before: it costs the machine
-/// a tenth of HttpClient, so that what is measured is the server.
+/// A keep-alive HTTP/1.1 connection that sends prebuilt requests with blocking calls. It uses a tenth of the CPU of
+/// HttpClient, so the client does not distort the measurement.
 /// </summary>
 internal sealed class RawConnection : IDisposable
 {
-    private static readonly TimeSpan Patience = TimeSpan.FromSeconds(30);
+    private static readonly TimeSpan ReceiveTimeout = TimeSpan.FromSeconds(30);
 
     private readonly Socket _socket = new(AddressFamily.InterNetwork, SocketType.Stream, ProtocolType.Tcp)
     {
@@ -19,11 +19,11 @@ internal sealed class RawConnection : IDisposable
 
     public RawConnection(Uri server)
     {
-        _socket.ReceiveTimeout = (int)Patience.TotalMilliseconds;
+        _socket.ReceiveTimeout = (int)ReceiveTimeout.TotalMilliseconds;
         _socket.Connect(server.Host, server.Port);
     }
 
-    /// <summary>Sends a request and returns the answer's body, valid until the next one.</summary>
+    /// <summary>Sends a request and returns the response body, which is valid until the next exchange.</summary>
     /// <exception cref="InvalidDataException">The status is not 200.</exception>
     public ReadOnlySpan<byte> Exchange(ReadOnlySpan<byte> request)
     {
@@ -68,14 +68,16 @@ internal sealed class RawConnection : IDisposable
         return count > 0 ? count : throw new IOException("The server closed the connection.");
     }
 
-    /// <summary>Null for an answer in chunks, which is returned with their marks.</summary>
+    /// <summary>Returns the content length, or null for a chunked response, whose body is not decoded.</summary>
     private static int? ContentLength(ReadOnlySpan<byte> headers)
     {
+        if (!headers.StartsWith("HTTP/1.1 200 "u8))
+        {
+            throw new InvalidDataException($"Not a 200: {System.Text.Encoding.UTF8.GetString(headers)}");
+        }
+
         var name = "\r\nContent-Length: "u8;
         var at = headers.IndexOf(name);
-        return !headers.StartsWith("HTTP/1.1 200 "u8)
-                ? throw new InvalidDataException($"Not a 200: {System.Text.Encoding.UTF8.GetString(headers)}")
-            : at >= 0 && Utf8Parser.TryParse(headers[(at + name.Length)..], out int length, out _) ? length
-            : null;
+        return at >= 0 && Utf8Parser.TryParse(headers[(at + name.Length)..], out int length, out _) ? length : null;
     }
 }

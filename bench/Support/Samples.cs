@@ -1,12 +1,12 @@
 namespace Actors.Bench.Support;
 
-/// <summary>Latencies taken by many callers at once.</summary>
+/// <summary>A thread-safe collection of latencies.</summary>
 internal sealed class Samples
 {
     private readonly Lock _lock = new();
     private readonly List<double> _milliseconds = [];
 
-    /// <summary>Latencies that were taken elsewhere, in milliseconds.</summary>
+    /// <summary>Creates a collection from latencies in milliseconds.</summary>
     public static Samples Of(IEnumerable<double> milliseconds)
     {
         var samples = new Samples();
@@ -42,7 +42,9 @@ internal sealed class Samples
         }
     }
 
-    /// <summary>The latency that this share of the calls stayed below, in milliseconds.</summary>
+    /// <summary>
+    /// Returns the latency in milliseconds at a quantile between 0 and 1, or NaN if there are no samples.
+    /// </summary>
     public double Percentile(double share)
     {
         lock (_lock)

@@ -1,7 +1,7 @@
 namespace Actors.Bench.Support;
 
-/// <summary>Something that is measured and printed beside a baseline of the same run.</summary>
-/// <param name="Name">How it is called.</param>
-/// <param name="What">What it measures.</param>
-/// <param name="RunAsync">Runs it.</param>
+/// <summary>A benchmark that prints its results next to a baseline from the same run.</summary>
+/// <param name="Name">The name on the command line.</param>
+/// <param name="What">The description in the usage text.</param>
+/// <param name="RunAsync">Runs the benchmark with the remaining command-line arguments.</param>
 internal sealed record Scenario(string Name, string What, Func<string[], Task> RunAsync);

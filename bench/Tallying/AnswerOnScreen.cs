@@ -1,11 +1,14 @@
 namespace Actors.Bench.Tallying;
 
-/// <summary>From the first camera frame that shows a code to the answer on the screen of a phone, whose camera plays a film of many codes.</summary>
+/// <summary>
+/// Measures the time from the first camera frame that shows a code to the result on the phone's screen. The camera
+/// plays a video of many codes.
+/// </summary>
 internal static class AnswerOnScreen
 {
     private const int Codes = 45;
     private const int DecoderRounds = 240;
-    private static readonly TimeSpan Patience = TimeSpan.FromSeconds(100);
+    private static readonly TimeSpan RunTimeout = TimeSpan.FromSeconds(100);
 
     public static async Task RunAsync(string[] arguments)
     {
@@ -34,7 +37,7 @@ internal static class AnswerOnScreen
         await phone.OpenAsync();
         if (isOffline)
         {
-            // The first opening needs the network; the film starts again with the second.
+            // The first load needs the network. The video restarts with the second load.
             await phone.Page.GotoAsync(address.ToString());
             await phone.Page.WaitForFunctionAsync("() => navigator.serviceWorker.controller !== null");
             await phone.CloseAsync();
@@ -45,9 +48,10 @@ internal static class AnswerOnScreen
         await phone.Page.AddInitScriptAsync(AnswerOnScreenProbe.Watch);
         await phone.Page.GotoAsync(address.ToString());
         await phone.Page.WaitForFunctionAsync(
-            "count => Object.keys(answerOnScreen.shown).length === count && Object.keys(answerOnScreen.answers).length >= count - 1",
+            "count => Object.keys(answerOnScreen.shown).length === count && "
+                + "Object.keys(answerOnScreen.answers).length >= count - 1",
             Codes,
-            new() { Timeout = (float)Patience.TotalMilliseconds, PollingInterval = 1_000 }
+            new() { Timeout = (float)RunTimeout.TotalMilliseconds, PollingInterval = 1_000 }
         );
         await phone.Page.WaitForTimeoutAsync(1_000);
         var seen = await phone.Page.EvaluateAsync<JsonElement>("() => answerOnScreen");
@@ -59,25 +63,22 @@ internal static class AnswerOnScreen
                 new { rounds = DecoderRounds, thorough }
             );
             Console.WriteLine(
-                $"  baseline, the decoder by itself, {(thorough ? "thorough" : "quick")}: {Describe(alone[0])} with a code, {Describe(alone[1])} without"
+                $"  baseline, the decoder alone, {(thorough ? "thorough" : "quick")}: {Describe(alone[0])} "
+                    + $"with a code, {Describe(alone[1])} without"
             );
         }
     }
 
     private static void Report(string mode, string[] certificates, JsonElement seen)
     {
-        var (shown, answers, decoded) = (
-            seen.GetProperty("shown"),
-            seen.GetProperty("answers"),
-            seen.GetProperty("decoded")
-        );
-        var (fromCapture, fromPresentation, waiting, decoding, deciding) = (
-            new List<double>(),
-            new List<double>(),
-            new List<double>(),
-            new List<double>(),
-            new List<double>()
-        );
+        var shown = seen.GetProperty("shown");
+        var answers = seen.GetProperty("answers");
+        var decoded = seen.GetProperty("decoded");
+        var fromCapture = new List<double>();
+        var fromPresentation = new List<double>();
+        var waiting = new List<double>();
+        var decoding = new List<double>();
+        var deciding = new List<double>();
         var missed = 0;
         var tones = new SortedDictionary<string, int>(StringComparer.Ordinal);
         for (var i = 0; i < certificates.Length; i++)
@@ -117,15 +118,16 @@ internal static class AnswerOnScreen
         var seconds =
             (seen.GetProperty("lastFrameAt").GetDouble() - seen.GetProperty("firstFrameAt").GetDouble()) / 1_000;
         Console.WriteLine(
-            $"{mode}: {string.Join(", ", tones.Select(tone => $"{tone.Value} {tone.Key}"))}, {missed} missed; camera {seen.GetProperty("frames").GetDouble() / seconds:0.0} frames/s"
+            $"{mode}: {string.Join(", ", tones.Select(tone => $"{tone.Value} {tone.Key}"))}, {missed} missed; "
+                + $"camera {seen.GetProperty("frames").GetDouble() / seconds:0.0} frames/s"
         );
-        Console.WriteLine($"  first frame captured to answer drawn:  {Describe(fromCapture)}");
-        Console.WriteLine($"  first frame presented to answer drawn: {Describe(fromPresentation)}");
-        Console.WriteLine($"    of it, until a frame with the code goes to the decoder: {Describe(waiting)}");
-        Console.WriteLine($"    of it, until the decoder has its text:                  {Describe(decoding)}");
-        Console.WriteLine($"    of it, until the answer is drawn:                       {Describe(deciding)}");
+        Console.WriteLine($"  first frame captured to result drawn:  {Describe(fromCapture)}");
+        Console.WriteLine($"  first frame presented to result drawn: {Describe(fromPresentation)}");
+        Console.WriteLine($"    of which until a frame with the code goes to the decoder: {Describe(waiting)}");
+        Console.WriteLine($"    of which until the decoder has its text:                  {Describe(decoding)}");
+        Console.WriteLine($"    of which until the result is drawn:                       {Describe(deciding)}");
         Console.WriteLine($"      each write to the phone's database: {Describe(Spans(seen.GetProperty("writes")))}");
-        Console.WriteLine($"      each question to the server:        {Describe(Spans(seen.GetProperty("asks")))}");
+        Console.WriteLine($"      each call to the hub:               {Describe(Spans(seen.GetProperty("asks")))}");
     }
 
     private static double[] Spans(JsonElement spans) =>

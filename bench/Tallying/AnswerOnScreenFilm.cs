@@ -3,15 +3,19 @@ using QRCoder;
 
 namespace Actors.Bench.Tallying;
 
-/// <summary>A film as a phone held upright gives it: 960 by 1280 pixels, 30 frames a second, a code and the empty table in turns.</summary>
+/// <summary>
+/// Creates a portrait camera video (960 by 1280 pixels, 30 frames per second) that alternates between a code and an
+/// empty background.
+/// </summary>
 internal static class AnswerOnScreenFilm
 {
-    /// <summary>Frames with a code in each turn; what Chromium plays of an MJPEG film is always 30 a second.</summary>
+    /// <summary>The number of frames per code. Chromium always plays MJPEG at 30 frames per second.</summary>
     private const int FramesWithCode = 30;
     private const int FramesBetween = 18;
     private const int FramesBefore = 120;
 
-    // Nine squares at the top edge: the first is white while a code is in view, the others spell its number.
+    // Draws nine squares at the top edge. The first is white while a code is visible, and the others encode its index
+    // in binary.
     private const string Draw = """
         ({ codes }) => {
           const canvas = document.createElement('canvas');
@@ -40,7 +44,7 @@ internal static class AnswerOnScreenFilm
         }
         """;
 
-    /// <summary>Films the codes one after the other; their place in the list is the number that their frames carry.</summary>
+    /// <summary>Writes a video of the codes in order. Each frame carries the index of its code.</summary>
     public static async Task WriteAsync(string path, IReadOnlyList<string> texts)
     {
         using var playwright = await Playwright.CreateAsync();

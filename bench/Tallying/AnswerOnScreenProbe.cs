@@ -1,9 +1,9 @@
 namespace Actors.Bench.Tallying;
 
-/// <summary>What is added to the page to take the times; the page itself knows nothing of it.</summary>
+/// <summary>Scripts that are injected into the unmodified reader page to take timings.</summary>
 internal static class AnswerOnScreenProbe
 {
-    /// <summary>Notes when a numbered code is first in a frame, and when an answer has been drawn.</summary>
+    /// <summary>Records when each code first appears in a frame and when its result has been drawn.</summary>
     public const string Watch = """
         (() => {
           const probe = { frames: 0, shown: {}, answers: {}, decoded: {}, writes: [], asks: [], firstFrameAt: 0, lastFrameAt: 0 };
@@ -82,7 +82,7 @@ internal static class AnswerOnScreenProbe
         })();
         """;
 
-    /// <summary>The page's own decoder on pictures of the film and nothing else to do: milliseconds of each.</summary>
+    /// <summary>Times the page's decoder alone on frames of the video, in milliseconds per frame.</summary>
     public const string Decode = """
         async ({ rounds, thorough }) => {
           const video = document.getElementById('video');

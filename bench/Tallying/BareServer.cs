@@ -8,10 +8,10 @@ using Microsoft.Extensions.Logging;
 
 namespace Actors.Bench.Tallying;
 
-/// <summary>The baseline of pushes and answers: the framework alone, in a process of its own, which stores nothing.</summary>
+/// <summary>The baseline for pushes and responses: a separate ASP.NET Core process that stores nothing.</summary>
 internal sealed class BareServer : IAsyncDisposable
 {
-    /// <summary>The first argument of the process that serves.</summary>
+    /// <summary>The first argument of the child process.</summary>
     public const string Argument = "bare";
 
     private static readonly TimeSpan Interval = TimeSpan.FromMilliseconds(10);
@@ -43,7 +43,7 @@ internal sealed class BareServer : IAsyncDisposable
         return new(process, address);
     }
 
-    /// <summary>Serves until it is killed.</summary>
+    /// <summary>Serves requests until the process is killed.</summary>
     public static async Task ServeAsync(string address)
     {
         var builder = WebApplication.CreateSlimBuilder();
@@ -72,7 +72,7 @@ internal sealed class BareServer : IAsyncDisposable
         Process.Dispose();
     }
 
-    /// <summary>Events of the same shape and in the same intervals as the server's.</summary>
+    /// <summary>Broadcasts events with the same shape and batching interval as the real API.</summary>
     private static async Task BroadcastAsync(ChannelReader<JsonElement> scans, IHubContext<BareHub> hub)
     {
         var batch = new List<object>();
@@ -111,7 +111,7 @@ internal sealed class BareServer : IAsyncDisposable
     }
 }
 
-/// <summary>Answers each scan at once.</summary>
+/// <summary>Responds to each scan immediately.</summary>
 internal sealed class BareHub(Channel<JsonElement> scans) : Hub
 {
     public async Task<object> Scan(JsonElement scan)

@@ -1,8 +1,8 @@
 namespace Actors.Bench.Tallying;
 
 /// <summary>
-/// A reader that was away fetches what it missed, while the log grows: the last 10,000 events, and all. Beside it, as
-/// many bytes in as many answers by a bare server.
+/// Measures how long a reader takes to fetch the last 10,000 events, and all events, as the log grows. The baseline is
+/// a bare server that returns the same number of bytes and responses.
 /// </summary>
 internal static class CatchUp
 {
@@ -19,7 +19,8 @@ internal static class CatchUp
         var certificates = await door.CreateCertificatesAsync(1_000);
         var cursors = new List<string> { "" };
         Console.WriteLine(
-            $"{"events in the log", 18} {"sync of 1,000, ms", 20} {"last 10,000, ms", 16} {"requests", 9} {"bytes", 11} {"bare, ms", 9} {"all, ms", 9} {"per 1,000", 10} {"database, bytes per event", 26}"
+            $"{"events in the log", 18} {"sync of 1,000, ms", 20} {"last 10,000, ms", 16} {"requests", 9} "
+                + $"{"bytes", 11} {"bare, ms", 9} {"all, ms", 9} {"per 1,000", 10} {"database, bytes per event", 26}"
         );
         foreach (var size in Sizes)
         {
@@ -33,7 +34,7 @@ internal static class CatchUp
                 appends.Add(started);
             }
 
-            var (last, all, bareAnswers) = (new Samples(), new Samples(), new Samples());
+            var (last, all, bareResponses) = (new Samples(), new Samples(), new Samples());
             Fetched fetched = new(0, 0, 0);
             for (var round = 0; round < Rounds; round++)
             {
@@ -44,14 +45,14 @@ internal static class CatchUp
                 for (var request = 0; request < fetched.Requests; request++)
                 {
                     using var body = new StringContent("{}", Encoding.UTF8, "application/json");
-                    using var answer = await bareClient.PostAsync(
+                    using var response = await bareClient.PostAsync(
                         new Uri($"/bytes/{fetched.Bytes / fetched.Requests}", UriKind.Relative),
                         body
                     );
-                    using var read = JsonDocument.Parse(await answer.Content.ReadAsByteArrayAsync());
+                    using var read = JsonDocument.Parse(await response.Content.ReadAsByteArrayAsync());
                 }
 
-                bareAnswers.Add(started);
+                bareResponses.Add(started);
             }
 
             var begun = Stopwatch.GetTimestamp();
@@ -60,19 +61,21 @@ internal static class CatchUp
             if (whole.Events != size || fetched.Events != Math.Min(size, Missed))
             {
                 throw new InvalidOperationException(
-                    $"Of {size} events {whole.Events} came, of the last ones {fetched.Events}."
+                    $"Fetched {whole.Events} of {size} events in full, and {fetched.Events} in the catch-up."
                 );
             }
 
             var database = new FileInfo(Path.Combine(door.Api.DataPath, "actors.db")).Length;
             Console.WriteLine(
-                $"{size, 18:N0} {appends.Percentile(0.5), 20:0.0} {last.Percentile(0.5), 16:0} {fetched.Requests, 9} {fetched.Bytes, 11:N0} {bareAnswers.Percentile(0.5), 9:0} "
-                    + $"{all.Percentile(0.5), 9:0} {all.Percentile(0.5) * Batch / size, 10:0.0} {(double)database / size, 26:0}"
+                $"{size, 18:N0} {appends.Percentile(0.5), 20:0.0} {last.Percentile(0.5), 16:0} "
+                    + $"{fetched.Requests, 9} {fetched.Bytes, 11:N0} {bareResponses.Percentile(0.5), 9:0} "
+                    + $"{all.Percentile(0.5), 9:0} {all.Percentile(0.5) * Batch / size, 10:0.0} "
+                    + $"{(double)database / size, 26:0}"
             );
         }
     }
 
-    /// <summary>Hands in scans; the cursor after them.</summary>
+    /// <summary>Posts a batch of scans and returns the cursor after them.</summary>
     private static async Task<string> PostAsync(DoorFixture door, string reader, Guid[] certificates, string since)
     {
         var now = TimeProvider.System.GetUtcNow().ToUnixTimeMilliseconds() / 1000.0;
@@ -103,14 +106,14 @@ internal static class CatchUp
         var (events, bytes, requests) = (0, 0L, 0);
         for (var more = true; more; requests++)
         {
-            var (answer, length) = await SyncAsync(
+            var (response, length) = await SyncAsync(
                 door,
                 door.Readers[0],
                 $$"""{"limit":1000,"since":"{{since}}","events":[]}"""
             );
-            using (answer)
+            using (response)
             {
-                var data = Data(answer);
+                var data = Data(response);
                 events += data.GetProperty("events").GetArrayLength();
                 bytes += length;
                 more = data.GetProperty("more").GetBoolean();
@@ -121,16 +124,20 @@ internal static class CatchUp
         return new(events, bytes, requests);
     }
 
-    private static async Task<(JsonDocument Answer, int Bytes)> SyncAsync(DoorFixture door, string reader, string json)
+    private static async Task<(JsonDocument Response, int Bytes)> SyncAsync(
+        DoorFixture door,
+        string reader,
+        string json
+    )
     {
         using var body = new StringContent(json, Encoding.UTF8, "application/json");
-        using var answer = await door.Client.PostAsync(new Uri($"/pointage/?uuid={reader}", UriKind.Relative), body);
-        answer.EnsureSuccessStatusCode();
-        var bytes = await answer.Content.ReadAsByteArrayAsync();
+        using var response = await door.Client.PostAsync(new Uri($"/pointage/?uuid={reader}", UriKind.Relative), body);
+        response.EnsureSuccessStatusCode();
+        var bytes = await response.Content.ReadAsByteArrayAsync();
         return (JsonDocument.Parse(bytes), bytes.Length);
     }
 
-    private static JsonElement Data(JsonDocument answer) => answer.RootElement.GetProperty("data");
+    private static JsonElement Data(JsonDocument response) => response.RootElement.GetProperty("data");
 
     private sealed record Fetched(int Events, long Bytes, int Requests);
 }

@@ -1,11 +1,11 @@
 namespace Actors.Bench.Tallying;
 
-/// <summary>Campaigns with readers and certificates on a server of their own.</summary>
-/// <param name="api">The server.</param>
-/// <param name="client">Asks it as an admin.</param>
+/// <summary>Campaigns with readers and certificates on a dedicated API process.</summary>
+/// <param name="api">The API process.</param>
+/// <param name="client">A client that is authenticated as an administrator.</param>
 /// <param name="campaigns">The campaigns.</param>
-/// <param name="readers">The readers, of each campaign in turn.</param>
-/// <param name="parts">What ends with it.</param>
+/// <param name="readers">The readers, assigned round-robin to the campaigns.</param>
+/// <param name="parts">The resources that are disposed with the fixture.</param>
 internal sealed class DoorFixture(
     ApiProcess api,
     HttpClient client,
@@ -22,7 +22,7 @@ internal sealed class DoorFixture(
 
     public string[] Readers => readers;
 
-    /// <summary>Ends the programs and starts them again; nothing is in memory then.</summary>
+    /// <summary>Kills and restarts the processes, which clears all in-memory state.</summary>
     public Func<Task> RestartAsync { get; private init; } =
         async () =>
         {
@@ -30,14 +30,14 @@ internal sealed class DoorFixture(
             await api.RestartAsync(CancellationToken.None);
         };
 
-    /// <summary>One process on the embedded database.</summary>
+    /// <summary>Starts a single process with the embedded database.</summary>
     public static async Task<DoorFixture> StartAsync(int readerCount)
     {
         var api = await ApiProcess.StartAsync(CancellationToken.None);
         return await OpenAsync(api, readerCount, [Campaign], api);
     }
 
-    /// <summary>A server and a silo on PostgreSQL.</summary>
+    /// <summary>Starts an API process and a silo on PostgreSQL.</summary>
     public static async Task<DoorFixture> StartSharedAsync(int readerCount)
     {
         var postgres = await PostgresServer.StartAsync();
@@ -45,7 +45,7 @@ internal sealed class DoorFixture(
         var silo = await SiloProcess.StartAsync(database, CancellationToken.None);
         var api = await ApiProcess.StartAsync(CancellationToken.None, "--ConnectionStrings:Actors", database);
         var door = await OpenAsync(api, readerCount, [Campaign]);
-        return new(api, door.Client, [Campaign], door.Readers, api, new Later(() => silo), postgres)
+        return new(api, door.Client, [Campaign], door.Readers, api, new DeferredDisposable(() => silo), postgres)
         {
             RestartAsync = async () =>
             {
@@ -56,7 +56,7 @@ internal sealed class DoorFixture(
         };
     }
 
-    /// <summary>As many readers in other campaigns of the same server.</summary>
+    /// <summary>Creates the same number of readers across new campaigns of the same API process.</summary>
     public Task<DoorFixture> SpreadAsync(int count) =>
         OpenAsync(api, readers.Length, [.. Enumerable.Range(0, count).Select(i => $"{Campaign}-{i}")]);
 
@@ -78,7 +78,7 @@ internal sealed class DoorFixture(
         var readers = new string[readerCount];
         for (var i = 0; i < readerCount; i++)
         {
-            using var answer = await client.PostAsJsonAsync(
+            using var response = await client.PostAsJsonAsync(
                 $"/qrcode/{campaigns[i % campaigns.Length]}/save-reader/",
                 new
                 {
@@ -87,15 +87,17 @@ internal sealed class DoorFixture(
                     enable_tallying = true,
                 }
             );
-            answer.EnsureSuccessStatusCode();
-            var saved = await answer.Content.ReadFromJsonAsync<JsonElement>();
+            response.EnsureSuccessStatusCode();
+            var saved = await response.Content.ReadFromJsonAsync<JsonElement>();
             readers[i] = saved.GetProperty("data").GetProperty("uuid").GetString()!;
         }
 
         return new(api, client, campaigns, readers, parts);
     }
 
-    /// <summary>Creates certificates in batches, as many in each campaign, and returns their uuids, of each campaign in turn.</summary>
+    /// <summary>
+    /// Creates certificates in batches, assigned round-robin to the campaigns, and returns their UUIDs.
+    /// </summary>
     public async Task<Guid[]> CreateCertificatesAsync(int count)
     {
         const int Batch = 10_000;
@@ -108,11 +110,11 @@ internal sealed class DoorFixture(
                 .ToArray();
             for (var i = 0; i < campaigns.Length; i++)
             {
-                using var answer = await client.PostAsJsonAsync(
+                using var response = await client.PostAsJsonAsync(
                     $"/api/campaigns/{campaigns[i]}/certificates",
                     rows.Where((_, row) => row % campaigns.Length == i)
                 );
-                answer.EnsureSuccessStatusCode();
+                response.EnsureSuccessStatusCode();
             }
 
             created.AddRange(rows.Select(row => row.uuid));
@@ -130,7 +132,7 @@ internal sealed class DoorFixture(
         }
     }
 
-    private sealed class Later(Func<IAsyncDisposable> part) : IAsyncDisposable
+    private sealed class DeferredDisposable(Func<IAsyncDisposable> part) : IAsyncDisposable
     {
         public ValueTask DisposeAsync() => part().DisposeAsync();
     }

@@ -1,6 +1,9 @@
 namespace Actors.Bench.Tallying;
 
-/// <summary>Three phones in Chromium, each in a network namespace: first with the server and no links, then in a chain A–B–C without it.</summary>
+/// <summary>
+/// Measures three phones in Chromium, each in its own network namespace: first syncing through the API, then linked in
+/// a chain A–B–C without it.
+/// </summary>
 internal static class LinkedPhones
 {
     private const int Rounds = 30;
@@ -22,24 +25,23 @@ internal static class LinkedPhones
         await using var b = await OpenAsync("B");
         await using var c = await OpenAsync("C");
         Console.WriteLine(
-            $"From a scan at A until the same code, scanned at another door as soon as that has it, is answered \"already seen\"; {Rounds} each."
+            $"From a scan at A until another door has received it and reports the same code as "
+                + $"\"already seen\"; {Rounds} each."
         );
-        Console.WriteLine($"  baseline, over the server:  {await MeasureScansAsync(a, b, guests)}");
+        Console.WriteLine($"  baseline, through the API:  {await MeasureScansAsync(a, b, guests)}");
 
         await api.KillAsync();
-        // reopened, they have no calls left that could become links
+        // Restart the phones to drop pending connection attempts that could become links.
         await Task.WhenAll(a.RestartAsync(), b.RestartAsync(), c.RestartAsync());
-        var alone = await MeasureRestAsync(a);
+        var alone = await MeasureIdleAsync(a);
         await b.Host.IsolateAsync(isIsolated: false);
         await LinkAsync(a, b, "A", "B");
         await LinkAsync(c, b, "C", "B");
-        var linked = await MeasureRestAsync(a);
+        var linked = await MeasureIdleAsync(a);
         Console.WriteLine($"  at B, over one link:        {await MeasureScansAsync(a, b, guests)}");
         Console.WriteLine($"  at C, through B:            {await MeasureScansAsync(a, c, guests)}");
 
-        Console.WriteLine(
-            "A minute at rest, the camera off: what A sends, and the processor time of its whole browser."
-        );
+        Console.WriteLine("One idle minute with the camera off: traffic sent by A, and the CPU time of its browser.");
         Console.WriteLine($"  baseline, without a link:   {alone}");
         Console.WriteLine($"  with one link:              {linked}");
 
@@ -48,13 +50,14 @@ internal static class LinkedPhones
         await b.Chromium!.CloseAsync();
         await api.RestartAsync(CancellationToken.None);
         await c.TouchAsync("sync");
-        Console.WriteLine($"  C hands them to the server and reads them back:  {await TimeAsync(c, "=== 0"):0.0} s");
+        Console.WriteLine($"  C uploads them to the API and reads them back:  {await TimeAsync(c, "=== 0"):0.0} s");
 
         var began = Stopwatch.GetTimestamp();
         await using var late = await OpenAsync("D");
         await late.UntilAsync($"await {Count("store.count()")} >= {Missed}");
         Console.WriteLine(
-            $"  baseline, a new phone opens and gets them from the server:  {Stopwatch.GetElapsedTime(began).TotalSeconds:0.0} s"
+            "  baseline, a new phone opens and gets them from the API:  "
+                + $"{Stopwatch.GetElapsedTime(began).TotalSeconds:0.0} s"
         );
 
         async Task<DoorPhone> OpenAsync(string name)
@@ -117,7 +120,7 @@ internal static class LinkedPhones
         return $"p50 {samples.Percentile(0.5):0} ms, p95 {samples.Percentile(0.95):0} ms";
     }
 
-    private static async Task<string> MeasureRestAsync(DoorPhone phone)
+    private static async Task<string> MeasureIdleAsync(DoorPhone phone)
     {
         await Task.Delay(Rest / 2, TimeProvider.System);
         await phone.RunAsync(
@@ -132,12 +135,16 @@ internal static class LinkedPhones
         var (used, sent) = (Used(), await phone.Host.ReadSentAsync());
         await Task.Delay(Rest, TimeProvider.System);
         var (packets, bytes) = await phone.Host.ReadSentAsync();
-        return $"{await phone.RunAsync("messages")} messages, {packets - sent.Packets} packets, {(bytes - sent.Bytes) / 1000d:0.0} kB, {Used() - used:0} ms";
+        return $"{await phone.RunAsync("messages")} messages, {packets - sent.Packets} packets, "
+            + $"{(bytes - sent.Bytes) / 1000d:0.0} kB, {Used() - used:0} ms";
 
         double Used() => processes.Sum(id => ProcessUsage.Of(id).Processor.TotalMilliseconds);
     }
 
-    /// <summary>A's scans are written into its database as the page writes them; it signs and sends them by itself.</summary>
+    /// <summary>
+    /// Measures catch-up after a broken link. The scans are inserted directly into A's database, and the page then
+    /// signs and sends them.
+    /// </summary>
     private static async Task MeasureCatchUpAsync(DoorPhone a, DoorPhone b, DoorPhone c)
     {
         await a.Host.SetOutOfReachAsync(isOut: true);
@@ -157,13 +164,13 @@ internal static class LinkedPhones
         await a.Host.SetOutOfReachAsync(isOut: false);
         await b.ExpectAsync("doors", "Connected with A");
         var seconds = await Task.WhenAll(TimeAsync(b, $">= {Missed}"), TimeAsync(c, $">= {Missed}"));
-        Console.WriteLine($"{Missed} scans of A made up after a break, each one verified and stored.");
+        Console.WriteLine($"{Missed} scans from A caught up after a broken link, each one verified and stored.");
         Console.WriteLine(
             $"  from the link's return until B has them: {seconds[0]:0.0} s; until C has them, too: {seconds[1]:0.0} s"
         );
     }
 
-    /// <summary>Seconds until the number of scans that a phone knows from phones alone is so.</summary>
+    /// <summary>Returns the seconds until the number of scans known only from peers meets the condition.</summary>
     private static async Task<double> TimeAsync(DoorPhone phone, string condition)
     {
         var began = Stopwatch.GetTimestamp();

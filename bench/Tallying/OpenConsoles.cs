@@ -3,8 +3,9 @@ using static Microsoft.Playwright.Assertions;
 namespace Actors.Bench.Tallying;
 
 /// <summary>
-/// Scans at a steady rate before, while and after consoles in Chromium watch them: four of five on the campaign's live page,
-/// the others on its people. The pages are not painted, since the browser shares its processors with the server.
+/// Measures scans at a steady rate before, while and after consoles are open in Chromium. Four in five consoles show
+/// the campaign's live page, and the others its attendees. The pages are hidden because the browser shares the CPU with
+/// the API process.
 /// </summary>
 internal static class OpenConsoles
 {
@@ -21,7 +22,7 @@ internal static class OpenConsoles
         var waiting = new Queue<Guid>(await door.CreateCertificatesAsync(PeopleCount));
         await door.Client.GetStringAsync($"/api/campaigns/{DoorFixture.Campaign}/attendance");
         Console.WriteLine(
-            $"{"", -14} {"answer, ms: p50", 15} {"p95", 7} {"p99", 7} {"server, cores", 14} {"heap, MB", 9} {"resident", 9}"
+            $"{"", -14} {"reply, ms: p50", 15} {"p95", 7} {"p99", 7} {"API, cores", 14} {"heap, MB", 9} {"resident", 9}"
         );
         await using (await Desk.OpenAsync(door.Api.BaseAddress, Live))
         await using (await Desk.OpenAsync(door.Api.BaseAddress, $"{Live}/people"))
@@ -47,7 +48,8 @@ internal static class OpenConsoles
         await Task.WhenAll(desks.Select(desk => desk.DisposeAsync().AsTask()));
         var after = await MeasureAsync("no console", door, waiting, rounds: 2);
         Console.WriteLine(
-            $"median answer: {Median([.. before, .. after]):0.00} ms without, {Median(during):0.00} ms with consoles, which all showed the last count"
+            $"median response: {Median([.. before, .. after]):0.00} ms without, {Median(during):0.00} ms with "
+                + "consoles, which all showed the last count"
         );
         Console.WriteLine($"heap per console: {(opened - before[^1].Heap) / 1e6 / ConsoleCount:0.00} MB");
         Console.WriteLine(
@@ -79,10 +81,10 @@ internal static class OpenConsoles
             );
             var used = ProcessUsage.Of(door.Api.Id);
             await run.SendAsync(number => pages[number % pages.Length].ScanAsync(number, waiting.Dequeue()));
-            using var patience = new CancellationTokenSource(TimeSpan.FromMinutes(1));
+            using var timeout = new CancellationTokenSource(TimeSpan.FromMinutes(1));
             while (pages.Sum(page => page.Answers.Count) < run.Count)
             {
-                await Task.Delay(TimeSpan.FromMilliseconds(20), TimeProvider.System, patience.Token);
+                await Task.Delay(TimeSpan.FromMilliseconds(20), TimeProvider.System, timeout.Token);
             }
 
             var cores = ProcessUsage.Of(door.Api.Id).Since(used).Processor.TotalSeconds / Seconds;
@@ -92,7 +94,8 @@ internal static class OpenConsoles
                 await ManagedHeap.LiveBytesAsync(door.Api.Id)
             );
             Console.WriteLine(
-                $"{what, -14} {answers.Percentile(0.5), 15:0.00} {answers.Percentile(0.95), 7:0.0} {answers.Percentile(0.99), 7:0.0} "
+                $"{what, -14} {answers.Percentile(0.5), 15:0.00} {answers.Percentile(0.95), 7:0.0} "
+                    + $"{answers.Percentile(0.99), 7:0.0} "
                     + $"{cores, 14:0.00} {heap / 1e6, 9:0.0} {door.Api.ResidentBytes / 1e6, 9:0}"
             );
             measured.Add((answers.Percentile(0.5), heap));

@@ -1,16 +1,16 @@
 namespace Actors.Bench.Tallying;
 
 /// <summary>
-/// From a scan on one page to its answer, and to its push on each of 50, beside a bare hub of the framework that
-/// answers at once and broadcasts.
+/// Measures the latency from a scan to its response, and to its push on each of 50 pages. The baseline is a bare
+/// SignalR hub that responds immediately and broadcasts.
 /// </summary>
 internal static class PushLatency
 {
     private const int PageCount = 50;
     private const int CertificateCount = 5_000;
-    private static readonly TimeSpan Patience = TimeSpan.FromSeconds(15);
+    private static readonly TimeSpan PushTimeout = TimeSpan.FromSeconds(15);
 
-    /// <summary>Scans a second, and by how many of the pages: one page scans again and again, then each a little.</summary>
+    /// <summary>The scan rate, the number of scanning pages and the duration of each load.</summary>
     private static readonly (int PerSecond, int Scanning, int Seconds)[] Loads =
     [
         (10, 1, 5),
@@ -19,7 +19,7 @@ internal static class PushLatency
         (1_000, 50, 10),
     ];
 
-    /// <summary>What a server that has just started does until its code is compiled is told apart.</summary>
+    /// <summary>The load that covers JIT compilation. It is reported separately.</summary>
     private static readonly (int PerSecond, int Scanning, int Seconds) WarmUp = (1_000, 50, 6);
 
     public static async Task RunAsync(string[] arguments)
@@ -31,7 +31,8 @@ internal static class PushLatency
         }
 
         Console.WriteLine(
-            $"{"scans/s by pages", -26} {"answer, ms: p50", 15} {"p99", 8} {"push, ms: p50", 14} {"p99", 8} {"events pushed", 14} {"messages", 9} {"bytes/event", 11} {"server, cores", 14} {"client", 7}"
+            $"{"scans/s by pages", -26} {"reply, ms: p50", 15} {"p99", 8} {"push, ms: p50", 14} {"p99", 8} "
+                + $"{"events pushed", 14} {"messages", 9} {"bytes/event", 11} {"API, cores", 14} {"client", 7}"
         );
         await MeasureBareAsync();
         await using var door = await DoorFixture.StartAsync(PageCount);
@@ -72,7 +73,7 @@ internal static class PushLatency
         await SettleAsync(pages, 1, TimeSpan.FromMilliseconds(500));
         var (serverBefore, clientBefore) = (Processor(server), Environment.CpuUsage.TotalTime);
         await run.SendAsync(number => pages[number % load.Scanning].ScanAsync(number, certificate()));
-        await SettleAsync(pages, run.Count * pages.Length, Patience);
+        await SettleAsync(pages, run.Count * pages.Length, PushTimeout);
         var (serverAfter, clientAfter) = (Processor(server), Environment.CpuUsage.TotalTime);
 
         var (answers, pushes) = (
@@ -80,10 +81,14 @@ internal static class PushLatency
             Samples.Of(pages.SelectMany(page => page.Pushes))
         );
         Console.WriteLine(
-            $"{$"{what}{load.PerSecond} by {load.Scanning}", -26} {answers.Percentile(0.5), 15:0.0} {answers.Percentile(0.99), 8:0.0} "
-                + $"{pushes.Percentile(0.5), 14:0.0} {pushes.Percentile(0.99), 8:0.0} {(double)pushes.Count / run.Count / pages.Length, 14:P1} "
-                + $"{pages.Sum(page => page.Messages), 9} {(double)pages.Sum(page => page.Bytes) / Math.Max(1, pushes.Count), 11:0} "
-                + $"{(serverAfter - serverBefore) / TimeSpan.FromSeconds(load.Seconds), 14:0.00} {(clientAfter - clientBefore) / TimeSpan.FromSeconds(load.Seconds), 7:0.00}"
+            $"{$"{what}{load.PerSecond} by {load.Scanning}", -26} {answers.Percentile(0.5), 15:0.0} "
+                + $"{answers.Percentile(0.99), 8:0.0} "
+                + $"{pushes.Percentile(0.5), 14:0.0} {pushes.Percentile(0.99), 8:0.0} "
+                + $"{(double)pushes.Count / run.Count / pages.Length, 14:P1} "
+                + $"{pages.Sum(page => page.Messages), 9} "
+                + $"{(double)pages.Sum(page => page.Bytes) / Math.Max(1, pushes.Count), 11:0} "
+                + $"{(serverAfter - serverBefore) / TimeSpan.FromSeconds(load.Seconds), 14:0.00} "
+                + $"{(clientAfter - clientBefore) / TimeSpan.FromSeconds(load.Seconds), 7:0.00}"
         );
         foreach (var page in pages)
         {
@@ -91,11 +96,11 @@ internal static class PushLatency
         }
     }
 
-    /// <summary>Waits for so many pushes, until the time is over.</summary>
-    private static async Task SettleAsync(ScanPage[] pages, int pushes, TimeSpan patience)
+    /// <summary>Waits until this many pushes have arrived or the timeout elapses.</summary>
+    private static async Task SettleAsync(ScanPage[] pages, int pushes, TimeSpan timeout)
     {
         var started = Stopwatch.GetTimestamp();
-        while (pages.Sum(page => page.Pushes.Count) < pushes && Stopwatch.GetElapsedTime(started) < patience)
+        while (pages.Sum(page => page.Pushes.Count) < pushes && Stopwatch.GetElapsedTime(started) < timeout)
         {
             await Task.Delay(TimeSpan.FromMilliseconds(20), TimeProvider.System);
         }

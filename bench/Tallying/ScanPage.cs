@@ -5,8 +5,8 @@ using System.Net.WebSockets;
 namespace Actors.Bench.Tallying;
 
 /// <summary>
-/// A reader's page that costs next to nothing: it sends scans as bytes, and of what comes it looks only for the numbers
-/// of the answers and of the events. A hundred of them leave the processors to the server.
+/// A lightweight reader page. It sends scans as raw bytes and parses only the scan numbers from responses and events,
+/// so that a hundred pages leave the CPU to the API process.
 /// </summary>
 internal sealed class ScanPage(
     ClientWebSocket socket,
@@ -24,13 +24,13 @@ internal sealed class ScanPage(
     private readonly CancellationTokenSource _stop = new();
     private Task _reading = Task.CompletedTask;
 
-    /// <summary>From when a scan was due to its answer, in milliseconds.</summary>
+    /// <summary>The milliseconds from each scan's scheduled time to its response.</summary>
     public IReadOnlyCollection<double> Answers => _answers;
 
-    /// <summary>From when a scan was due to its push to this page, in milliseconds.</summary>
+    /// <summary>The milliseconds from each scan's scheduled time to its push to this page.</summary>
     public IReadOnlyCollection<double> Pushes => _pushes;
 
-    /// <summary>Messages that pushed events.</summary>
+    /// <summary>The number of messages that contained events.</summary>
     public int Messages { get; private set; }
 
     public long Bytes { get; private set; }
@@ -59,7 +59,7 @@ internal sealed class ScanPage(
         return page;
     }
 
-    /// <summary>Sends the scan of this number.</summary>
+    /// <summary>Sends the scan with this number.</summary>
     public Task ScanAsync(int number, object certificate)
     {
         var now = TimeProvider.System.GetUtcNow().ToUnixTimeMilliseconds() / 1000.0;
@@ -103,9 +103,9 @@ internal sealed class ScanPage(
 
                 if (part.EndOfMessage)
                 {
-                    // the server sends whole records
+                    // A WebSocket message always contains complete records.
                     Bytes += received.WrittenCount;
-                    TakeAll(received.WrittenSpan, Stopwatch.GetTimestamp());
+                    ParseRecords(received.WrittenSpan, Stopwatch.GetTimestamp());
                     received.ResetWrittenCount();
                 }
             }
@@ -113,20 +113,20 @@ internal sealed class ScanPage(
         catch (Exception ended)
             when (_stop.IsCancellationRequested && ended is OperationCanceledException or WebSocketException)
         {
-            // disposed
+            // The page was disposed.
         }
     }
 
-    private void TakeAll(ReadOnlySpan<byte> records, long now)
+    private void ParseRecords(ReadOnlySpan<byte> records, long now)
     {
         while (records.IndexOf(RecordSeparator) is var end and >= 0)
         {
-            Take(records[..end], now);
+            ParseRecord(records[..end], now);
             records = records[(end + 1)..];
         }
     }
 
-    private void Take(ReadOnlySpan<byte> record, long now)
+    private void ParseRecord(ReadOnlySpan<byte> record, long now)
     {
         var answer = "{\"type\":3,\"invocationId\":\""u8;
         if (record.StartsWith(answer))
@@ -136,7 +136,7 @@ internal sealed class ScanPage(
                 || record.IndexOf("\"error\":"u8) >= 0
             )
             {
-                throw new InvalidOperationException($"A scan was not answered: {Encoding.UTF8.GetString(record)}");
+                throw new InvalidOperationException($"A scan failed: {Encoding.UTF8.GetString(record)}");
             }
 
             _answers.Add(run.Since(number, now));
@@ -145,11 +145,11 @@ internal sealed class ScanPage(
         else if (record.StartsWith("{\"type\":1,\"target\":\"Events\""u8))
         {
             Messages++;
-            TakeEvents(record, now);
+            ParseEvents(record, now);
         }
     }
 
-    private void TakeEvents(ReadOnlySpan<byte> record, long now)
+    private void ParseEvents(ReadOnlySpan<byte> record, long now)
     {
         var member = "\"event\":\""u8;
         while (record.IndexOf(member) is var at and >= 0)

@@ -1,6 +1,8 @@
 namespace Actors.Bench.Tallying;
 
-/// <summary>Scans at a steady rate, numbered: a scan's number is in its uuid, and tells when it was due.</summary>
+/// <summary>
+/// A sequence of scans at a steady rate. Each scan's UUID contains its number, which determines its scheduled time.
+/// </summary>
 internal sealed class ScanRun(int count, double perSecond)
 {
     private readonly byte[] _prefix = Encoding.UTF8.GetBytes(NewPrefix());
@@ -10,16 +12,18 @@ internal sealed class ScanRun(int count, double perSecond)
 
     public double PerSecond => perSecond;
 
-    /// <summary>All of a uuid but the number.</summary>
+    /// <summary>The part of the UUID before the scan number.</summary>
     public string Prefix => Encoding.UTF8.GetString(_prefix);
 
     public ReadOnlyMemory<byte> PrefixBytes => _prefix;
 
-    /// <summary>Milliseconds from when a scan was due until then: waiting to be sent counts.</summary>
+    /// <summary>
+    /// Returns the milliseconds from a scan's scheduled time to the timestamp, including any delay in sending it.
+    /// </summary>
     public double Since(int number, long timestamp) =>
         Stopwatch.GetElapsedTime(_started, timestamp).TotalMilliseconds - number * 1000.0 / perSecond;
 
-    /// <summary>Sends each scan by its page when it is due.</summary>
+    /// <summary>Sends each scan at its scheduled time.</summary>
     public async Task SendAsync(Func<int, Task> sendAsync)
     {
         _started = Stopwatch.GetTimestamp();

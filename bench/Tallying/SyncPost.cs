@@ -1,15 +1,17 @@
 namespace Actors.Bench.Tallying;
 
-/// <summary>The bytes of one reader's synchronisation, made once; each request only gets new uuids and a new time in their places.</summary>
+/// <summary>
+/// A prebuilt sync request for one reader. Only the UUIDs and timestamps are overwritten for each request.
+/// </summary>
 internal sealed class SyncPost
 {
     private const string NoUuid = "00000000-0000-0000-0000-000000000000";
     private const string NoTime = "0000000000.000000";
 
-    /// <summary>When a scan was last sent, in seconds: who asks for what came after it is up to date.</summary>
+    /// <summary>The Unix time of the last scan, in seconds. A reader whose cursor is there is up to date.</summary>
     private static double s_lastScan;
 
-    /// <summary>How far behind the clock its cursor is, in seconds.</summary>
+    /// <summary>How far the cursor lags behind the clock, in seconds.</summary>
     private const double UpToDate = 0.05;
 
     private static ReadOnlySpan<byte> Cursor => "\"timestamp\":"u8;
@@ -20,9 +22,9 @@ internal sealed class SyncPost
     private readonly int _batch;
     private bool _isUpToDate;
 
-    /// <param name="server">Where it goes.</param>
-    /// <param name="reader">The reader.</param>
-    /// <param name="batch">Scans in each; without any it only asks.</param>
+    /// <param name="server">The base address of the API.</param>
+    /// <param name="reader">The reader's UUID.</param>
+    /// <param name="batch">The number of scans per request. With 0, the request only polls.</param>
     public SyncPost(Uri server, string reader, int batch)
     {
         _batch = batch;
@@ -30,19 +32,20 @@ internal sealed class SyncPost
             ',',
             Enumerable.Repeat($$"""{"certificate":"{{NoUuid}}","event":"{{NoUuid}}","timestamp":{{NoTime}}}""", batch)
         );
-        // with scans one event is enough, as a page hears of the others by the hub
+        // When sending scans, fetch only one event, because a real page receives the others through the hub.
         var body = $$"""{"limit":{{(batch == 0 ? 1_000 : 1)}},"since":{{NoTime}},"events":[{{rows}}]}""";
         var text =
-            $"POST /pointage/?uuid={reader} HTTP/1.1\r\nHost: {server.Authority}\r\nContent-Type: application/json\r\nContent-Length: {body.Length}\r\n\r\n{body}";
+            $"POST /pointage/?uuid={reader} HTTP/1.1\r\nHost: {server.Authority}\r\nContent-Type: "
+            + $"application/json\r\nContent-Length: {body.Length}\r\n\r\n{body}";
         _bytes = Encoding.ASCII.GetBytes(text);
-        _uuids = Places(text, NoUuid, 2 * batch);
-        _times = Places(text, NoTime, batch + 1);
+        _uuids = FindOffsets(text, NoUuid, 2 * batch);
+        _times = FindOffsets(text, NoTime, batch + 1);
     }
 
-    /// <summary>Hands the scans of these certificates in; returns when all have their outcomes.</summary>
-    /// <param name="connection">Where to.</param>
-    /// <param name="certificate">The certificate of the next scan.</param>
-    /// <param name="repeated">The event of a scan that is sent again, instead of a new one.</param>
+    /// <summary>Posts a batch of scans and checks that each has an outcome.</summary>
+    /// <param name="connection">The connection to use.</param>
+    /// <param name="certificate">Returns the certificate for the next scan.</param>
+    /// <param name="repeated">The event ID to resend, or null for new events.</param>
     /// <exception cref="InvalidDataException">An outcome is missing or not confirmed.</exception>
     public void Send(RawConnection connection, Func<Guid> certificate, Guid? repeated = null)
     {
@@ -52,7 +55,11 @@ internal sealed class SyncPost
             Write((_batch > 0 ? now : s_lastScan) - UpToDate, _times[0]);
         }
 
-        s_lastScan = _batch > 0 ? now : s_lastScan;
+        if (_batch > 0)
+        {
+            s_lastScan = now;
+        }
+
         for (var i = 0; i < _batch; i++)
         {
             certificate().TryFormat(_bytes.AsSpan(_uuids[2 * i]), out _);
@@ -60,16 +67,16 @@ internal sealed class SyncPost
             Write(now, _times[i + 1]);
         }
 
-        var answer = connection.Exchange(_bytes);
-        var decided = answer.Count("{\"outcome\":\"first\""u8) + answer.Count("{\"outcome\":\"duplicate\""u8);
-        if (decided != _batch || !answer.StartsWith("{\"err\":0,"u8))
+        var response = connection.Exchange(_bytes);
+        var decided = response.Count("{\"outcome\":\"first\""u8) + response.Count("{\"outcome\":\"duplicate\""u8);
+        if (decided != _batch || !response.StartsWith("{\"err\":0,"u8))
         {
-            throw new InvalidDataException($"{decided} of {_batch} outcomes in {Encoding.UTF8.GetString(answer)}");
+            throw new InvalidDataException($"{decided} of {_batch} outcomes in {Encoding.UTF8.GetString(response)}");
         }
 
         if (_batch == 0)
         {
-            answer.Slice(answer.IndexOf(Cursor) + Cursor.Length, NoTime.Length).CopyTo(_bytes.AsSpan(_times[0]));
+            response.Slice(response.IndexOf(Cursor) + Cursor.Length, NoTime.Length).CopyTo(_bytes.AsSpan(_times[0]));
             _isUpToDate = true;
         }
     }
@@ -77,14 +84,14 @@ internal sealed class SyncPost
     private void Write(double time, int place) =>
         time.TryFormat(_bytes.AsSpan(place), out _, NoTime, CultureInfo.InvariantCulture);
 
-    private static int[] Places(string text, string what, int count)
+    private static int[] FindOffsets(string text, string what, int count)
     {
-        var places = new int[count];
-        for (int i = 0, from = 0; i < count; i++, from = places[i - 1] + what.Length)
+        var offsets = new int[count];
+        for (int i = 0, from = 0; i < count; i++, from = offsets[i - 1] + what.Length)
         {
-            places[i] = text.IndexOf(what, from, StringComparison.Ordinal);
+            offsets[i] = text.IndexOf(what, from, StringComparison.Ordinal);
         }
 
-        return places;
+        return offsets;
     }
 }

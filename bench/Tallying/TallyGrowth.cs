@@ -1,13 +1,16 @@
 namespace Actors.Bench.Tallying;
 
-/// <summary>What an event costs when the log holds 1,000, 10,000 and 100,000 of them, and as many certificates were touched.</summary>
+/// <summary>
+/// Measures the cost per event when the log holds 1,000, 10,000 and 100,000 events, with both active and not yet
+/// activated certificates.
+/// </summary>
 internal static class TallyGrowth
 {
     private const int ReaderCount = 50;
     private const int Measured = 5_000;
     private const int WarmCount = 2_000;
     private static readonly int[] Sizes = [1_000, 10_000, 100_000];
-    private static readonly TimeSpan Unhurried = TimeSpan.FromMinutes(1);
+    private static readonly TimeSpan MaxDuration = TimeSpan.FromMinutes(1);
     private static readonly TimeSpan WarmUp = TimeSpan.FromSeconds(4);
 
     public static async Task RunAsync()
@@ -25,18 +28,18 @@ internal static class TallyGrowth
         await door.Api.KillAsync();
         await door.Api.RestartAsync(CancellationToken.None);
         using var load = new TallyLoad(door);
-        // What is sent again does not make the log longer.
+        // Repeated events are deduplicated, so the warm-up does not grow the log.
         _ = load.Repeats("warm-up", WarmUp, certificates[0]);
         var next = -1;
         var done = 0;
         foreach (var size in Sizes)
         {
-            _ = load.Syncs("growth", 100, Unhurried, size - done, _ => Next());
+            _ = load.Syncs("growth", 100, MaxDuration, size - done, _ => Next());
             Console.WriteLine(
                 load.Syncs(
                     string.Create(CultureInfo.InvariantCulture, $"{what}, after {size:N0} events"),
                     batch,
-                    Unhurried,
+                    MaxDuration,
                     Measured,
                     _ => Next()
                 )

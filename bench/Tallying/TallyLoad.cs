@@ -1,10 +1,13 @@
 namespace Actors.Bench.Tallying;
 
-/// <summary>A connection for each reader of a door, and what their synchronisations cost the server and the generator.</summary>
+/// <summary>
+/// Generates sync load with one connection per reader, and measures its cost for the API process and the generator.
+/// </summary>
 internal sealed class TallyLoad : IDisposable
 {
     public static readonly string Header =
-        $"{"", -50} {"events/s", 9} {"p50, ms", 8} {"p95, ms", 8} {"p99, ms", 8} {"server, us/event", 17} {"generator", 10} {"written, bytes/event", 21}";
+        $"{"", -50} {"events/s", 9} {"p50, ms", 8} {"p95, ms", 8} {"p99, ms", 8} {"API, us/event", 17} "
+        + $"{"generator", 10} {"written, bytes/event", 21}";
 
     private readonly DoorFixture _door;
     private readonly RawConnection[] _connections;
@@ -15,10 +18,10 @@ internal sealed class TallyLoad : IDisposable
         _connections = [.. door.Readers.Select(_ => new RawConnection(door.Api.BaseAddress))];
     }
 
-    /// <summary>Events a second of each measurement so far, by the name of its line.</summary>
+    /// <summary>The label and events per second of each measurement so far.</summary>
     public List<(string What, double Rate)> Rates { get; } = [];
 
-    /// <summary>What the server gives for an address, to tell what a request costs by itself.</summary>
+    /// <summary>Measures plain GET requests, as a baseline for the cost of a request.</summary>
     public string Requests(string what, string path, TimeSpan window)
     {
         var request = Encoding.ASCII.GetBytes(
@@ -27,12 +30,12 @@ internal sealed class TallyLoad : IDisposable
         return Measure(what, 1, window, int.MaxValue, (_, connection) => connection.Exchange(request));
     }
 
-    /// <summary>Hands scans in for so long, or so many; one line of what came of it.</summary>
-    /// <param name="what">How the line is called.</param>
-    /// <param name="batch">Scans in one synchronisation.</param>
-    /// <param name="window">For how long.</param>
-    /// <param name="most">How many scans at most.</param>
-    /// <param name="certificate">Whose, by the number of the reader.</param>
+    /// <summary>Posts scans until the duration or the scan limit is reached, and returns the result line.</summary>
+    /// <param name="what">The label of the result line.</param>
+    /// <param name="batch">The number of scans per sync request.</param>
+    /// <param name="window">The maximum duration.</param>
+    /// <param name="most">The maximum number of scans.</param>
+    /// <param name="certificate">Returns the certificate to scan for a reader index.</param>
     public string Syncs(string what, int batch, TimeSpan window, int most, Func<int, Guid> certificate)
     {
         var posts = _door.Readers.Select(reader => new SyncPost(_door.Api.BaseAddress, reader, batch)).ToArray();
@@ -41,7 +44,7 @@ internal sealed class TallyLoad : IDisposable
         );
     }
 
-    /// <summary>Each reader hands in one scan again and again.</summary>
+    /// <summary>Measures each reader resending the same scan.</summary>
     public string Repeats(string what, TimeSpan window, Guid certificate)
     {
         var posts = _door
@@ -74,7 +77,10 @@ internal sealed class TallyLoad : IDisposable
         generator = ProcessUsage.Of(Environment.ProcessId).Since(generator);
         var count = (double)result.Latencies.Count * events;
         Rates.Add((what, count / result.Elapsed.TotalSeconds));
-        return $"{what, -50} {count / result.Elapsed.TotalSeconds, 9:0} {result.Latencies.Percentile(0.5), 8:0.00} {result.Latencies.Percentile(0.95), 8:0.00} {result.Latencies.Percentile(0.99), 8:0.00}"
-            + $" {server.Processor.TotalMicroseconds / count, 17:0.0} {generator.Processor.TotalMicroseconds / count, 10:0.0} {server.Written / count, 21:0}";
+        return $"{what, -50} {count / result.Elapsed.TotalSeconds, 9:0}"
+            + $" {result.Latencies.Percentile(0.5), 8:0.00}"
+            + $" {result.Latencies.Percentile(0.95), 8:0.00} {result.Latencies.Percentile(0.99), 8:0.00}"
+            + $" {server.Processor.TotalMicroseconds / count, 17:0.0} "
+            + $"{generator.Processor.TotalMicroseconds / count, 10:0.0} {server.Written / count, 21:0}";
     }
 }

@@ -1,8 +1,8 @@
 namespace Actors.Bench.Tallying;
 
 /// <summary>
-/// 50 readers that each post scans as fast as they are answered; every answered event is durable. The generator is a
-/// process of its own on the same machine: what it and the server use of the processors is printed beside.
+/// Measures 50 readers that post scans in a closed loop. Every acknowledged event is durable. The load generator is a
+/// separate process on the same machine, so the CPU time of both is printed.
 /// </summary>
 internal static class TallyOverHttp
 {
@@ -12,17 +12,16 @@ internal static class TallyOverHttp
     private const int UntouchedWarmUp = 30_000;
     private static readonly TimeSpan Window = TimeSpan.FromSeconds(5);
 
-    // A program that has just started compiles its busiest methods for some 20 s under load: measured apart.
+    // A new process spends about 20 s under load on JIT compilation. That phase is measured separately.
     private static readonly TimeSpan WarmUp = TimeSpan.FromSeconds(10);
 
     public static async Task RunAsync(string[] arguments)
     {
         var rounds = arguments is [var count, ..] ? int.Parse(count, CultureInfo.InvariantCulture) : 3;
-        await using var door = await (
-            arguments is [_, "postgres"]
-                ? DoorFixture.StartSharedAsync(ReaderCount)
-                : DoorFixture.StartAsync(ReaderCount)
-        );
+        var usesPostgres = arguments is [_, "postgres"];
+        await using var door = usesPostgres
+            ? await DoorFixture.StartSharedAsync(ReaderCount)
+            : await DoorFixture.StartAsync(ReaderCount);
         var warm = await door.CreateCertificatesAsync(2_000);
         await using var spread = await door.SpreadAsync(CampaignCount);
         var spreadWarm = await spread.CreateCertificatesAsync(2_000);
@@ -82,7 +81,8 @@ internal static class TallyOverHttp
             )
             {
                 Console.WriteLine(
-                    $"{"median, " + same.Key, -50} {same.Order().ElementAt((rounds - 1) / 2), 9:0}   ({same.Min():0} to {same.Max():0})"
+                    $"{"median, " + same.Key, -50} {same.Order().ElementAt((rounds - 1) / 2), 9:0}   "
+                        + $"({same.Min():0} to {same.Max():0})"
                 );
             }
         }
@@ -95,7 +95,7 @@ internal static class TallyOverHttp
             ];
     }
 
-    /// <summary>After a restart nothing of the new certificates is in memory; the program itself is warm.</summary>
+    /// <summary>Measures certificates that are not in memory after a restart, in a process that is warmed up.</summary>
     private static async Task UntouchedAsync(DoorFixture door, Guid[] warm)
     {
         var untouched = await door.CreateCertificatesAsync(UntouchedCount);

@@ -1,47 +1,56 @@
 namespace Actors.Meetings;
 
 /// <summary>
-/// A BigBlueButton server, watched by one grain for all meetings: one question for all of them, at a bounded rate. It
-/// answers from memory, whatever the server does.
+/// Monitors one BigBlueButton server, keyed by its name. The grain polls for all meetings with one rate-limited request
+/// and serves reads from memory, so they succeed even when the BigBlueButton server is down.
 /// </summary>
 [Alias("actors.meetings.server")]
 public interface IBbbServerGrain : IGrainWithStringKey
 {
-    [Alias("status"), AlwaysInterleave]
+    /// <summary>Returns the health and load recorded by the latest poll.</summary>
+    [Alias("status"), Idempotent, AlwaysInterleave]
     Task<BbbServerStatus> GetStatusAsync();
 
-    /// <summary>Who was in a meeting when the server was last asked; null when it has never answered.</summary>
-    [Alias("look"), AlwaysInterleave]
+    /// <summary>Returns a meeting's presence at the last successful poll, or null if no poll has succeeded.</summary>
+    [Alias("look"), Idempotent, AlwaysInterleave]
     Task<MeetingPresence?> LookAsync(Guid meeting);
 
-    /// <summary>The meetings in which somebody was when the server last answered.</summary>
-    [Alias("running"), AlwaysInterleave]
+    /// <summary>Returns the conferences that were running at the last successful poll.</summary>
+    [Alias("running"), Idempotent, AlwaysInterleave]
     Task<ImmutableArray<RunningConference>> GetRunningAsync();
 
-    /// <summary>The people in a meeting when the server last answered.</summary>
-    [Alias("attendees"), AlwaysInterleave]
+    /// <summary>Returns a meeting's attendees at the last successful poll.</summary>
+    [Alias("attendees"), Idempotent, AlwaysInterleave]
     Task<ImmutableArray<MeetingAttendee>> GetAttendeesAsync(Guid meeting);
 
-    /// <summary>Asks the server now whether it has no conference of this meeting; false when it does not answer.</summary>
-    [Alias("has-ended"), AlwaysInterleave]
+    /// <summary>Polls now to check whether a meeting's conference has ended.</summary>
+    /// <returns>False if the conference still exists or the BigBlueButton server is unreachable.</returns>
+    [Alias("has-ended"), Idempotent, AlwaysInterleave]
     Task<bool> HasEndedAsync(Guid meeting);
 
-    /// <summary>A conference was put there: until its people are counted it counts by itself.</summary>
-    [Alias("placed"), AlwaysInterleave]
+    /// <summary>Records a new conference, so that it counts as load before its participants have joined.</summary>
+    /// <remarks>A duplicate call only overestimates the load for 15 minutes.</remarks>
+    [Alias("placed"), Idempotent, AlwaysInterleave]
     Task PlacedAsync();
 
-    /// <summary>Somebody could not reach the server: it is asked at once. Answers when that is done, with how it does.</summary>
-    [Alias("doubt"), AlwaysInterleave]
+    /// <summary>Polls now, unless a poll finished in the last 300 ms, and returns the resulting status.</summary>
+    [Alias("doubt"), Idempotent, AlwaysInterleave]
     Task<BbbServerStatus> DoubtAsync();
 
-    /// <summary>Asks the server with its current settings, however recently it was asked.</summary>
-    [Alias("refresh"), AlwaysInterleave]
+    /// <summary>Polls with the current settings, regardless of when the last poll ran.</summary>
+    [Alias("refresh"), Idempotent, AlwaysInterleave]
     Task RefreshAsync();
 }
 
-/// <summary>How a server does.</summary>
-/// <param name="Answers">Whether it answered when it was last asked; true before that.</param>
-/// <param name="Placed">How many conferences were put there in the last minutes.</param>
+/// <summary>The health and load of a BigBlueButton server.</summary>
+/// <param name="Answers">Whether the latest poll succeeded. True before the first poll.</param>
+/// <param name="Failures">The number of consecutive failed polls.</param>
+/// <param name="SilentSince">The time of the first of those failed polls, or null if the latest poll succeeded.</param>
+/// <param name="Problem">The error message of the latest poll, or null if it succeeded.</param>
+/// <param name="Meetings">The number of conferences, including those created by other applications.</param>
+/// <param name="Participants">The total number of participants in those conferences.</param>
+/// <param name="Placed">The number of conferences that this service created there in the last 15 minutes.</param>
+/// <param name="AskedAt">The time of the last successful poll, or null if no poll has succeeded.</param>
 [GenerateSerializer, Immutable, Alias("actors.meetings.server-status")]
 public sealed record BbbServerStatus(
     bool Answers,
@@ -54,10 +63,10 @@ public sealed record BbbServerStatus(
     DateTimeOffset? AskedAt
 );
 
-/// <summary>A conference in which somebody is.</summary>
+/// <summary>A running conference and its number of participants.</summary>
 [GenerateSerializer, Immutable, Alias("actors.meetings.running")]
 public sealed record RunningConference(Guid Meeting, int Participants);
 
-/// <summary>Somebody in a conference.</summary>
+/// <summary>A participant in a conference, as reported by BigBlueButton.</summary>
 [GenerateSerializer, Immutable, Alias("actors.meetings.attendee")]
 public sealed record MeetingAttendee(string Name, bool IsModerator);

@@ -1,26 +1,29 @@
 namespace Actors.Operations;
 
-/// <summary>Tries the outside world with the settings and the network of the silo that it is on. It has no state: any key will do.</summary>
+/// <summary>
+/// Tests external services with the settings and network of the silo that hosts the activation. The grain is stateless,
+/// so any key can be used.
+/// </summary>
 [Alias("actors.operations.probe")]
 public interface IProbeGrain : IGrainWithStringKey
 {
-    /// <summary>Answers without touching the database.</summary>
-    [Alias("ping")]
+    /// <summary>Returns immediately, without accessing the database.</summary>
+    [Alias("ping"), Idempotent]
     Task PingAsync();
 
-    /// <summary>Hands a mail to the mail server, once and past the queue.</summary>
+    /// <summary>Sends a test email directly to the mail server, bypassing the queue and without retries.</summary>
     [Alias("test-mail"), ResponseTimeout("00:00:40"), AtMostOnce]
     Task<Finding> TestMailAsync(string address);
 
-    /// <summary>Asks each BigBlueButton server.</summary>
+    /// <summary>Checks that each BigBlueButton server is reachable and accepts its secret.</summary>
     [Alias("test-bbb"), ResponseTimeout("00:00:40"), AtMostOnce]
     Task<ImmutableArray<Finding>> TestBbbAsync();
 }
 
-/// <summary>What a check or a test found.</summary>
-/// <param name="Subject">What was checked: a part of the service, a process, a server or a device.</param>
-/// <param name="Remedy">What to do, or null.</param>
-/// <param name="Detail">The technical reason, not translated; or null.</param>
+/// <summary>The result of a health check or a connection test.</summary>
+/// <param name="Subject">What was checked: a status category, a process or a device.</param>
+/// <param name="Remedy">The recommended action, or null.</param>
+/// <param name="Detail">Untranslated technical details, or null.</param>
 [GenerateSerializer, Immutable, Alias("actors.operations.finding")]
 public sealed record Finding(
     string Subject,
@@ -34,7 +37,7 @@ public sealed record Finding(
 [GenerateSerializer, Immutable, Alias("actors.operations.bilingual")]
 public sealed record Bilingual(string En, string Fr);
 
-/// <summary>How serious a finding is, the worst last.</summary>
+/// <summary>The severity of a finding, in ascending order.</summary>
 [GenerateSerializer, Alias("actors.operations.finding-level")]
 public enum FindingLevel
 {

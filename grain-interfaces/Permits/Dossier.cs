@@ -1,48 +1,59 @@
 namespace Actors.Permits;
 
-/// <summary>A dossier, as far as rules, checks and reports need it. What applicants wrote is not kept, only who wrote when.</summary>
+/// <summary>
+/// A work permit application, reduced to the data that alert rules, validity checks and reports need. Message texts are
+/// not stored, only their timestamps and which side sent them.
+/// </summary>
 [GenerateSerializer, Immutable, Alias("actors.permits.case-record")]
 public sealed record Dossier
 {
-    /// <summary>Its name at the source, <c>{procedure}-{dossier}</c>, at most 64 characters.</summary>
+    /// <summary>The key in the source system, <c>{procedure}-{dossier}</c>, at most 64 characters.</summary>
     [Id(0)]
     public required string Key { get; init; }
 
-    /// <summary>The id of the source's record, by which it says that the dossier was deleted; null when it came otherwise.</summary>
+    /// <summary>
+    /// The id of the Kinto record, which Kinto uses to report a deletion. Null if the record had no id.
+    /// </summary>
     [Id(1)]
     public string? SourceId { get; init; }
 
-    /// <summary>The number that its holder knows, or null.</summary>
+    /// <summary>The dossier number that the holder enters in a validity check, or null if it is unknown.</summary>
     [Id(2)]
     public long? Number { get; init; }
 
     [Id(3)]
     public DossierState State { get; init; }
 
+    /// <summary>The department that processes the dossier.</summary>
     [Id(4)]
     public required DossierGroup Group { get; init; }
 
-    /// <summary>Whether it is a permit without dates (<c>metadata.group.type</c> is <c>introduction</c>).</summary>
+    /// <summary>
+    /// Whether the permit is of the type <c>introduction</c> (<c>metadata.group.type</c>), which has no validity dates.
+    /// </summary>
     [Id(5)]
     public bool IsIntroduction { get; init; }
 
     [Id(6)]
     public DateTimeOffset? CreatedAt { get; init; }
 
-    /// <summary>When it was handed in, or null.</summary>
+    /// <summary>When the applicant submitted the dossier, or null.</summary>
     [Id(7)]
     public DateTimeOffset? InitiatedAt { get; init; }
 
-    /// <summary>When an instructor took it up, or null.</summary>
+    /// <summary>When an instructor (case worker) started to review the dossier, or null.</summary>
     [Id(8)]
     public DateTimeOffset? ReceivedAt { get; init; }
 
+    /// <summary>When the dossier was accepted, refused or dismissed, or null.</summary>
     [Id(9)]
     public DateTimeOffset? ProcessedAt { get; init; }
 
+    /// <summary>When the source last modified the dossier. A version older than the stored one is ignored.</summary>
     [Id(10)]
     public DateTimeOffset? UpdatedAt { get; init; }
 
+    /// <summary>The employer's SIRET (French establishment number), or null.</summary>
     [Id(11)]
     public string? Siret { get; init; }
 
@@ -66,60 +77,68 @@ public sealed record Dossier
     [Id(17)]
     public DateOnly? Ends { get; init; }
 
-    /// <summary>What else a check shows.</summary>
+    /// <summary>Additional form fields that a validity check returns.</summary>
     [Id(18)]
     public ImmutableArray<DossierField> Fields { get; init; } = [];
 
-    /// <summary>Who wrote when, in order; at most 64, the oldest are left out.</summary>
+    /// <summary>The latest 64 sequences of messages, in chronological order.</summary>
     [Id(19)]
     public ImmutableArray<DossierMessages> Messages { get; init; } = [];
 
+    /// <summary>The applicant's email address, which is not validated, or null.</summary>
     [Id(20)]
     public string? Email { get; init; }
 
+    /// <summary>The email addresses of the current instructors, at most 50.</summary>
     [Id(21)]
     public ImmutableArray<string> Instructors { get; init; } = [];
 
-    /// <summary>Mail addresses of all who ever worked on it.</summary>
+    /// <summary>The email addresses of all past and current instructors, at most 50.</summary>
     [Id(22)]
     public ImmutableArray<string> InstructorsHistory { get; init; } = [];
 
-    /// <summary>What is wrong with what the source said, one sentence each, at most 20.</summary>
+    /// <summary>Descriptions, in French, of missing or invalid data in the source record. At most 20.</summary>
     [Id(23)]
     public ImmutableArray<string> Faults { get; init; } = [];
 }
 
-/// <summary>A department.</summary>
-/// <param name="Id">Its number, such as <c>75</c>; at most 32 characters, empty when the source names none.</param>
+/// <summary>A French department, which the source calls a group.</summary>
+/// <param name="Id">
+/// The department number, such as <c>75</c>, at most 32 characters. Empty if the source has none.
+/// </param>
 [GenerateSerializer, Immutable, Alias("actors.permits.group")]
 public sealed record DossierGroup(string Id, string Label);
 
+/// <summary>A field of the application form.</summary>
 [GenerateSerializer, Immutable, Alias("actors.permits.field")]
 public sealed record DossierField(string Label, string Value);
 
-/// <summary>Messages of one side that follow each other.</summary>
-/// <param name="IsOurs">Whether instructors wrote them, not the applicant.</param>
+/// <summary>A sequence of consecutive messages from the same side, either the instructors or the applicant.</summary>
+/// <param name="IsOurs">True if instructors wrote the messages, false if the applicant did.</param>
+/// <param name="First">When the first message was sent.</param>
+/// <param name="Last">When the last message was sent.</param>
 [GenerateSerializer, Immutable, Alias("actors.permits.messages")]
 public sealed record DossierMessages(bool IsOurs, DateTimeOffset First, DateTimeOffset Last);
 
-/// <summary>How far a dossier is. Numbers are stored: never renumber.</summary>
+/// <summary>The processing state of a dossier. The numbers are stored: never renumber them.</summary>
 [GenerateSerializer, Alias("actors.permits.state")]
 public enum DossierState
 {
-    /// <summary>Its source names a state that is none of these.</summary>
+    /// <summary>The state in the source record is missing or not recognized.</summary>
     Unknown = 0,
 
-    /// <summary><c>initiated</c>: in construction, the applicant may still change it.</summary>
+    /// <summary><c>initiated</c>: submitted and waiting for an instructor. The applicant can still edit it.</summary>
     Initiated = 1,
 
-    /// <summary><c>received</c>: an instructor works on it.</summary>
+    /// <summary><c>received</c>: under review by an instructor.</summary>
     Received = 2,
 
-    /// <summary><c>closed</c>: accepted, there is a permit.</summary>
+    /// <summary><c>closed</c>: accepted. The permit is granted.</summary>
     Closed = 3,
 
+    /// <summary><c>refused</c>: the permit is denied.</summary>
     Refused = 4,
 
-    /// <summary><c>without_continuation</c>: filed without a decision.</summary>
+    /// <summary><c>without_continuation</c>: dismissed without a decision.</summary>
     WithoutContinuation = 5,
 }

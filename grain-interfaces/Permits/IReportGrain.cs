@@ -1,42 +1,55 @@
 namespace Actors.Permits;
 
-/// <summary>The report of one department and month.</summary>
+/// <summary>Computes and emails the report of one department for one month. See <see cref="ReportKey"/>.</summary>
 [Alias("actors.permits.report")]
 public interface IReportGrain : IGrainWithStringKey
 {
-    /// <summary>Counts anew; when something is different the report has a new revision. Durable when it returns.</summary>
-    [Alias("compute")]
+    /// <summary>
+    /// Recomputes the report and stores a new revision if it changed. The result is durable when the call returns.
+    /// </summary>
+    /// <param name="groupLabel">The department's display name.</param>
+    [Alias("compute"), Idempotent]
     Task<ReportInfo> ComputeAsync(string groupLabel);
 
-    /// <summary>Mails the report as it is stored; each revision once, however often this is asked. Null when there is none.</summary>
-    [Alias("mail")]
+    /// <summary>Queues the stored report for email delivery. Each revision is sent only once.</summary>
+    /// <returns>The report's status, or null if it has not been computed yet.</returns>
+    [Alias("mail"), Idempotent]
     Task<ReportInfo?> MailAsync();
 }
 
-/// <summary>How a report stands.</summary>
-/// <param name="Revision">1 for the first, and one more for each that says something else.</param>
+/// <summary>The status of a monthly report.</summary>
+/// <param name="Revision">Starts at 1 and increases each time the content changes.</param>
+/// <param name="MailedAt">When this revision was queued for email delivery, or null.</param>
 [GenerateSerializer, Immutable, Alias("actors.permits.report-info")]
 public sealed record ReportInfo(int Revision, DateTimeOffset ComputedAt, DateTimeOffset? MailedAt);
 
-/// <summary>Something that runs on a schedule: once at a time in the whole cluster, and once for all runs that were missed.</summary>
+/// <summary>
+/// Runs one job on a cron schedule. Runs never overlap within the cluster, and missed occurrences are combined into a
+/// single run.
+/// </summary>
 [Alias("actors.permits.schedule")]
 public interface IScheduleGrain : IGrainWithStringKey
 {
-    /// <summary>Runs if it is time, and goes on with a run that a process left behind when it ended.</summary>
-    [Alias("wake")]
+    /// <summary>Starts the job if it is due, or restarts a run that was interrupted when its process stopped.</summary>
+    [Alias("wake"), Idempotent]
     Task WakeAsync();
 
-    /// <summary>Runs now. While it runs already nothing else begins, and the answer is that run.</summary>
+    /// <summary>Starts the job now, unless it is already running.</summary>
+    /// <returns>The id of the new run, or of the run in progress.</returns>
     [Alias("run"), AtMostOnce]
     Task<Guid> RunAsync();
 
-    [Alias("get")]
+    /// <summary>Returns the status of the schedule.</summary>
+    [Alias("get"), Idempotent]
     Task<ScheduleInfo> GetAsync();
 }
 
-/// <summary>How a schedule stands.</summary>
-/// <param name="Cron">When it runs: seconds, minutes, hours, days, months, days of the week.</param>
-/// <param name="LastSuccess">Up to when what it is for was done, or null.</param>
+/// <summary>The status of a schedule.</summary>
+/// <param name="Cron">
+/// A six-field cron expression (second, minute, hour, day, month, day of week), or <c>-</c> for never.
+/// </param>
+/// <param name="Next">When the next run is due, or null if none is scheduled.</param>
+/// <param name="LastSuccess">When the last successful run started, or null.</param>
 [GenerateSerializer, Immutable, Alias("actors.permits.schedule-info")]
 public sealed record ScheduleInfo(
     string Name,

@@ -1,67 +1,73 @@
 namespace Actors.Printing;
 
-/// <summary>A file to print, found by its pin until its time is over; then the pin is free again.</summary>
+/// <summary>A file to print, keyed by its PIN. When the file expires, the PIN can be reused.</summary>
 [Alias("actors.printing.file")]
 public interface IPrintFileGrain : IGrainWithStringKey
 {
-    /// <summary>Takes the pin for a file; null when another file has it. The same file may ask again.</summary>
-    [Alias("reserve")]
+    /// <summary>Reserves the PIN for a file, idempotently by file ID. Returns null if another file has it.</summary>
+    [Alias("reserve"), Idempotent]
     Task<PrintFileInfo?> ReserveAsync(ReservePrintFile command);
 
-    /// <summary>The file, or null when the pin is free.</summary>
-    [Alias("get"), ReadOnly]
+    /// <summary>Returns the file, or null if the PIN is not in use.</summary>
+    [Alias("get"), Idempotent, ReadOnly]
     Task<PrintFileInfo?> GetAsync();
 
-    /// <summary>Gives the file its content, which is stored already. Of two contents the first stays.</summary>
-    [Alias("accept")]
+    /// <summary>Attaches content that is already in the file store. A second, different upload is rejected.</summary>
+    [Alias("accept"), Idempotent]
     Task<PrintFileOutcome> AcceptAsync(AcceptPrintContent command);
 
-    /// <summary>Changes options; a change that is refused changes nothing.</summary>
-    [Alias("change")]
+    /// <summary>Changes the print options. If the new options are invalid, nothing changes.</summary>
+    [Alias("change"), Idempotent]
     Task<PrintFileOutcome> ChangeAsync(PrintOptionsChange change);
 
-    /// <summary>What a terminal is told that was given the pin: that counts as a print, once a minute for each terminal.</summary>
-    [Alias("take")]
+    /// <summary>Returns the file to a terminal at which the PIN was entered, and counts it as printed.</summary>
+    /// <remarks>Repeated calls from the same terminal within one minute count as one print.</remarks>
+    [Alias("take"), Idempotent]
     Task<TakeOutcome> TakeAsync(string terminal);
 
-    /// <summary>Says by which job the file is printed, before that is queued; false when the pin has another file, or none.</summary>
-    [Alias("bind-job")]
+    /// <summary>Records the job that will print the file. Call this before queuing the job.</summary>
+    /// <returns>False if the PIN has no uploaded file or a different one.</returns>
+    [Alias("bind-job"), Idempotent]
     Task<bool> BindJobAsync(Guid file, PrintJobPlace job);
 
-    /// <summary>Puts the file into the staff's list, with what is known of its newest print; false when no file is uploaded.</summary>
-    [Alias("add-to-list")]
+    /// <summary>Adds the file and the progress of its latest print to the help desk's list.</summary>
+    /// <returns>False if the PIN has no uploaded file.</returns>
+    [Alias("add-to-list"), Idempotent]
     Task<bool> AddToListAsync();
 
-    /// <summary>Forgets the file, its content and its job where that still waits, and frees the pin; false when it was free.</summary>
+    /// <summary>Deletes the file and its content, cancels its job if still queued, and frees the PIN.</summary>
+    /// <returns>False if the PIN was not in use.</returns>
     [Alias("delete"), AtMostOnce]
     Task<bool> DeleteAsync();
 
-    /// <summary>The same, when the file's time is over; false when it is not, or was there no more.</summary>
-    [Alias("expire")]
+    /// <summary>Deletes the file if it has expired. Returns whether a file was deleted.</summary>
+    [Alias("expire"), Idempotent]
     Task<bool> ExpireAsync();
 }
 
-/// <summary>A file to come.</summary>
-/// <param name="Id">The file's id; the caller's own, so that it can ask again.</param>
-/// <param name="Source">The program by which it comes, or empty.</param>
+/// <summary>A request to reserve a PIN for a file before its content is uploaded.</summary>
+/// <param name="Id">The file's ID. The caller generates it, so that the request can be retried.</param>
+/// <param name="Source">The name of the client application, or an empty string.</param>
+/// <param name="Member">The owner, or null if the file has none.</param>
 [GenerateSerializer, Immutable, Alias("actors.printing.reserve")]
 public sealed record ReservePrintFile(Guid Id, string Name, string Source, PrintOwner? Member, PrintOptions Options);
 
-/// <summary>A member as a file's owner; name and numbers are in upper case.</summary>
+/// <summary>A member who can own files. The surname and the numbers are in uppercase.</summary>
 [GenerateSerializer, Immutable, Alias("actors.printing.owner")]
 public sealed record PrintOwner(long Id, string Surname, string? UnionNumber, string? StudentNumber);
 
-/// <summary>A content that was checked and stored.</summary>
+/// <summary>A request to attach validated and stored content to a file.</summary>
+/// <param name="StoredName">The content's name in the file store.</param>
 [GenerateSerializer, Immutable, Alias("actors.printing.accept")]
 public sealed record AcceptPrintContent(string StoredName, int Pages, long Bytes);
 
-/// <summary>A file, as others see it.</summary>
-/// <param name="StoredName">The name of its content, or null before the upload.</param>
-/// <param name="Pages">How many pages it has; 0 before the upload.</param>
-/// <param name="Sheets">How many sheets the options need; 0 before the upload.</param>
-/// <param name="ExpiresAt">When it is forgotten.</param>
-/// <param name="Job">The newest job by which it is printed, or null.</param>
-/// <param name="TakenBy">The terminal that last fetched it by its pin, without a job; or null.</param>
+/// <summary>A snapshot of a file to print.</summary>
+/// <param name="StoredName">The content's name in the file store, or null before the upload.</param>
+/// <param name="Pages">The number of pages, or 0 before the upload.</param>
+/// <param name="Sheets">The number of sheets needed with the current options, or 0 before the upload.</param>
+/// <param name="ExpiresAt">When the file expires and its PIN becomes free.</param>
+/// <param name="Job">The latest job that prints the file, or null.</param>
+/// <param name="TakenBy">The terminal that last fetched the file by PIN rather than through a job, or null.</param>
 [GenerateSerializer, Immutable, Alias("actors.printing.file-info")]
 public sealed record PrintFileInfo(
     Guid Id,
@@ -81,99 +87,113 @@ public sealed record PrintFileInfo(
     public bool IsUploaded => StoredName is not null;
 }
 
-/// <summary>What a terminal is told that was given a pin.</summary>
-/// <param name="IsInQuota">False when the owner has printed his sheets of this month; then it is not to be printed.</param>
-/// <param name="File">The file, or null when the pin is free.</param>
-/// <param name="Limit">The owner's sheets a month, where they are used up.</param>
+/// <summary>The result of entering a PIN at a terminal.</summary>
+/// <param name="IsInQuota">False if the print would exceed the owner's monthly quota and must not proceed.</param>
+/// <param name="File">The file, or null if the PIN is not in use.</param>
+/// <param name="Limit">The owner's monthly limit in sheets. Set only if the quota is exceeded.</param>
 [GenerateSerializer, Immutable, Alias("actors.printing.take-outcome")]
 public sealed record TakeOutcome(bool IsInQuota, PrintFileInfo? File, int? Limit = null);
 
-/// <summary>Where a job is found.</summary>
+/// <summary>Identifies a job and the terminal that holds it.</summary>
 [GenerateSerializer, Immutable, Alias("actors.printing.job-place")]
 public sealed record PrintJobPlace(Guid Job, string Terminal);
 
-/// <summary>What came of a change.</summary>
-/// <param name="File">The file as it is now; null when there is none.</param>
+/// <summary>The result of changing a file.</summary>
+/// <param name="File">The file after the operation, or null if the PIN is not in use.</param>
 [GenerateSerializer, Immutable, Alias("actors.printing.file-outcome")]
 public sealed record PrintFileOutcome(PrintFileStatus Status, PrintFileInfo? File);
 
-/// <summary>Whether a change to a file was done, or why not.</summary>
+/// <summary>The status of a change to a file.</summary>
 [GenerateSerializer, Alias("actors.printing.file-status")]
 public enum PrintFileStatus
 {
+    /// <summary>The change succeeded.</summary>
     Done = 0,
 
-    /// <summary>The pin is free: there is no file.</summary>
+    /// <summary>The PIN is not in use.</summary>
     Unknown = 1,
+
+    /// <summary>The file already has different content.</summary>
     AlreadyUploaded = 2,
+
+    /// <summary>The options select a page beyond the end of the file.</summary>
     NoSuchPage = 3,
+
+    /// <summary>The print would need more than <c>Print:MAX_PAGE_COUNT</c> sheets.</summary>
     TooManySheets = 4,
 }
 
-/// <summary>How a file is printed.</summary>
-/// <param name="Pages">Page numbers and ranges from 1, separated by commas, in any order and with repeats; empty for all.</param>
-/// <param name="Copies">From 1.</param>
+/// <summary>The options for printing a file.</summary>
+/// <param name="Pages">
+/// Comma-separated, one-based page numbers and ranges, such as <c>1-5,3</c>. Any order and repeats are allowed. An
+/// empty string selects all pages.
+/// </param>
+/// <param name="Copies">The number of copies, at least 1.</param>
 [GenerateSerializer, Immutable, Alias("actors.printing.options")]
 public sealed record PrintOptions(string Pages, int Copies, bool TwoSided)
 {
-    /// <summary>All pages once, on one side.</summary>
+    /// <summary>Gets the default options: all pages, one copy, single-sided.</summary>
     public static PrintOptions Default { get; } = new("", 1, TwoSided: false);
 
     /// <summary>
-    /// As a terminal gets them: all pages by their numbers. Readers of PDF do not agree on every file, and one that finds more
-    /// pages than were counted prints no more.
+    /// Replaces "all pages" with an explicit range before the options are sent to a terminal. PDF readers can disagree
+    /// on the page count, and a terminal must not print more pages than were counted.
     /// </summary>
-    public PrintOptions Numbered(int count) =>
-        Pages.Length > 0
-            ? this
-            : this with
-            {
-                Pages = string.Create(CultureInfo.InvariantCulture, $"{(count == 1 ? "" : "1-")}{count}"),
-            };
+    public PrintOptions Numbered(int count)
+    {
+        if (Pages.Length > 0)
+        {
+            return this;
+        }
+
+        var lastPage = count.ToString(CultureInfo.InvariantCulture);
+        return this with { Pages = count == 1 ? lastPage : $"1-{lastPage}" };
+    }
 
     public PrintOptions With(PrintOptionsChange change) =>
         new(change.Pages ?? Pages, change.Copies ?? Copies, change.TwoSided ?? TwoSided);
 }
 
-/// <summary>Options to change; those that are null stay.</summary>
+/// <summary>A partial update of print options. A null property leaves that option unchanged.</summary>
 [GenerateSerializer, Immutable, Alias("actors.printing.options-change")]
 public sealed record PrintOptionsChange(string? Pages, int? Copies, bool? TwoSided);
 
 /// <summary>
-/// How many sheets a member may still print this month (Public:TimeZone). What is queued is held back until it was printed, which
-/// charges it, or was not, which gives it back.
+/// Enforces a member's monthly sheet quota, keyed by member ID. Months follow <c>Public:TimeZone</c>. The sheets of a
+/// queued print stay reserved until the print is counted or cancelled.
 /// </summary>
 [Alias("actors.printing.quota")]
 public interface IPrintQuotaGrain : IGrainWithStringKey
 {
-    /// <summary>Holds sheets back; a print that is held already is not held again.</summary>
-    [Alias("reserve")]
+    /// <summary>Reserves sheets for all the prints or for none. Idempotent by print ID.</summary>
+    [Alias("reserve"), Idempotent]
     Task<QuotaOutcome> ReserveAsync(ImmutableArray<SheetReservation> prints);
 
-    /// <summary>These prints were counted, or will not be printed: nothing is held back for them any more.</summary>
-    [Alias("release")]
+    /// <summary>Releases the reservations of prints that were counted or will not be printed.</summary>
+    [Alias("release"), Idempotent]
     Task ReleaseAsync(ImmutableArray<Guid> prints);
 
-    /// <summary>How many sheets are held back.</summary>
-    [Alias("get-held")]
+    /// <summary>Returns the number of sheets that are currently reserved.</summary>
+    [Alias("get-held"), Idempotent]
     Task<long> GetHeldAsync();
 
-    /// <summary>Sets the member's own sheets a month; null for those of the settings.</summary>
-    [Alias("set-limit")]
+    /// <summary>Sets the member's monthly limit. Null restores the default, <c>Print:MonthlySheets</c>.</summary>
+    [Alias("set-limit"), Idempotent]
     Task SetLimitAsync(int? sheets);
 
-    /// <summary>Gives sheets for this month or, if negative, takes them, once for each id; false when fewer are left than are to be taken.</summary>
-    [Alias("grant")]
+    /// <summary>Adds sheets to this month's quota, or deducts them if negative. Idempotent by ID.</summary>
+    /// <returns>False if a deduction exceeds the remaining sheets.</returns>
+    [Alias("grant"), Idempotent]
     Task<bool> GrantAsync(Guid id, int sheets);
 }
 
-/// <summary>Sheets for a print.</summary>
+/// <summary>The number of sheets to reserve for one print.</summary>
 [GenerateSerializer, Immutable, Alias("actors.printing.reservation")]
 public sealed record SheetReservation(Guid Print, int Sheets);
 
-/// <summary>Whether a member may print so much.</summary>
-/// <param name="IsReserved">Whether it is held back for the prints.</param>
-/// <param name="Left">How many sheets are left; without the new prints when they were refused.</param>
-/// <param name="Limit">The member's sheets a month; null without a limit.</param>
+/// <summary>The result of reserving sheets.</summary>
+/// <param name="IsReserved">Whether the prints fit within the quota and were reserved.</param>
+/// <param name="Left">The sheets remaining after the call, or <see cref="long.MaxValue"/> without a limit.</param>
+/// <param name="Limit">The member's monthly limit in sheets, or null if there is none.</param>
 [GenerateSerializer, Immutable, Alias("actors.printing.quota-outcome")]
 public sealed record QuotaOutcome(bool IsReserved, long Left, int? Limit = null);

@@ -1,144 +1,156 @@
 namespace Actors.Printing;
 
 /// <summary>
-/// A terminal: one live connection, a QR token that changes, and what it is to do, in order. What it was given lies here
-/// until the terminal has taken it.
+/// A print terminal, with at most one active connection, a rotating QR token and a durable queue of jobs and commands.
 /// </summary>
+/// <remarks>
+/// A "print-api terminal" uses the original protocol, which has no item IDs, acknowledgements or progress reports.
+/// </remarks>
 [Alias("actors.printing.terminal")]
 public interface ITerminalGrain : IGrainWithStringKey
 {
     /// <summary>
-    /// Takes a connection into use. While another one lives it has to prove that, and the answer is
-    /// <see cref="ConnectStatus.Asked"/>: the new one asks again a moment later.
+    /// Makes a connection the active one. If another connection is active, the grain probes it and returns
+    /// <see cref="ConnectStatus.Asked"/>. The caller then retries after <c>Print:ProbeTime</c>.
     /// </summary>
-    [Alias("connect")]
+    [Alias("connect"), Idempotent]
     Task<ConnectOutcome> ConnectAsync(ConnectTerminal command, IPushObserver observer);
 
-    /// <summary>Says that the connection still stands, every few seconds; false when it is not (any more) the terminal's.</summary>
-    [Alias("renew")]
+    /// <summary>Renews a connection's lease. Returns false if another connection is active.</summary>
+    [Alias("renew"), Idempotent]
     Task<bool> RenewAsync(RenewTerminal command, IPushObserver observer);
 
-    /// <summary>The terminal at the other end of the connection was heard after it was asked.</summary>
-    [Alias("heard")]
+    /// <summary>Records that the terminal responded to a <see cref="ChallengePush"/> on this connection.</summary>
+    [Alias("heard"), Idempotent]
     Task MarkSeenAsync(Guid connection);
 
-    [Alias("disconnect")]
+    /// <summary>Releases the connection if it is the active one.</summary>
+    [Alias("disconnect"), Idempotent]
     Task DisconnectAsync(Guid connection);
 
-    /// <summary>The terminal can do more than print-api's: acknowledge, or tell how a print goes on.</summary>
-    [Alias("hello")]
+    /// <summary>Records the protocol extensions that the terminal announced, and resends the pending items.</summary>
+    [Alias("hello"), Idempotent]
     Task HelloAsync(Guid connection, TerminalAbilities abilities);
 
-    /// <summary>Queues files for printing, for one QR token, once.</summary>
-    [Alias("print")]
+    /// <summary>Queues a print job and consumes its QR token. Idempotent by job ID.</summary>
+    [Alias("print"), Idempotent]
     Task<QueueStatus> PrintAsync(QueuePrint command);
 
-    /// <summary>Uses up a QR token for a claim: a token on no screen that is good for longer. False when the QR token is not good.</summary>
-    /// <param name="claim">The claim's text; the caller's own, so that it can ask again.</param>
-    [Alias("claim")]
+    /// <summary>Exchanges a QR token for a claim, which is a longer-lived token that is never displayed.</summary>
+    /// <param name="claim">The claim's text. The caller generates it, so that the request can be retried.</param>
+    /// <returns>False if the QR token is invalid.</returns>
+    [Alias("claim"), Idempotent]
     Task<bool> ClaimAsync(string token, string claim, TimeSpan lifetime);
 
-    /// <summary>A job of late, or null.</summary>
-    [Alias("get-job"), ReadOnly]
+    /// <summary>Returns a job that is open or among the last 20 to end, otherwise null.</summary>
+    [Alias("get-job"), Idempotent, ReadOnly]
     Task<PrintJobInfo?> GetJobAsync(Guid job);
 
-    /// <summary>Takes a job back that the terminal does not have yet, with all its files.</summary>
+    /// <summary>Cancels a job with all its files, unless the terminal has already received it.</summary>
     [Alias("cancel"), AtMostOnce]
     Task<CancelStatus> CancelAsync(Guid job);
 
-    /// <summary>The same even if the terminal has the job: what it still prints of it is not counted. False when the job has ended otherwise.</summary>
+    /// <summary>Cancels a job even if the terminal has received it. Anything it still prints is not counted.</summary>
+    /// <returns>False if the job is unknown or ended without being cancelled.</returns>
     [Alias("abandon"), AtMostOnce]
     Task<bool> AbandonAsync(Guid job);
 
-    /// <summary>Abandons all jobs, and queues nothing from now on.</summary>
-    [Alias("remove")]
+    /// <summary>Abandons all jobs and rejects new ones permanently.</summary>
+    [Alias("remove"), Idempotent]
     Task RemoveAsync();
 
-    /// <summary>Queues a command; the same id is queued once.</summary>
-    [Alias("command")]
+    /// <summary>Queues a command. Idempotent by ID.</summary>
+    [Alias("command"), Idempotent]
     Task<QueueStatus> CommandAsync(Guid id, TerminalCommand command);
 
     /// <summary>
-    /// These were written to the connection in print-api's form, which has no id to acknowledge: commands are done with that,
-    /// and files are taken when they are fetched, whatever the terminal says of itself later.
+    /// Records that items were sent in the print-api format, which cannot be acknowledged. Commands are then complete.
+    /// Files count as taken when they are downloaded, even if the terminal later announces acknowledgements.
     /// </summary>
-    [Alias("sent")]
+    [Alias("sent"), Idempotent]
     Task SentAsync(Guid connection, ImmutableArray<Guid> items);
 
-    /// <summary>A terminal has fetched a content: it will print it.</summary>
-    [Alias("fetched")]
+    /// <summary>Records a download. For a job that cannot be acknowledged, this counts the file as printed.</summary>
+    [Alias("fetched"), Idempotent]
     Task FetchedAsync(string storedName);
 
-    /// <summary>A terminal that can says it has a job, before it prints; false when it is not to print it.</summary>
-    [Alias("acknowledge")]
+    /// <summary>Records that the terminal received an item. If this returns false, it must not print it.</summary>
+    [Alias("acknowledge"), Idempotent]
     Task<bool> AcknowledgeAsync(Guid connection, Guid item);
 
-    [Alias("report")]
+    /// <summary>Records a job's progress. Its sheets are counted when the job is reported as done.</summary>
+    [Alias("report"), Idempotent]
     Task ReportAsync(Guid connection, Guid item, PrintProgress progress);
 
-    [Alias("get"), ReadOnly]
+    /// <summary>Returns the terminal's connection status and recent jobs.</summary>
+    [Alias("get"), Idempotent, ReadOnly]
     Task<TerminalInfo> GetAsync();
 }
 
-/// <summary>A connection that wants to be the terminal's.</summary>
-/// <param name="Abilities">What the terminal's program can do, as far as it is known yet.</param>
+/// <summary>A request to become the terminal's active connection.</summary>
+/// <param name="IsRepeated">Whether this is the retry after <see cref="ConnectStatus.Asked"/>.</param>
+/// <param name="Abilities">The protocol extensions that the terminal has announced so far.</param>
 [GenerateSerializer, Immutable, Alias("actors.printing.connect")]
 public sealed record ConnectTerminal(Guid Connection, bool IsRepeated, TerminalAbilities Abilities);
 
-/// <summary>A connection that still stands.</summary>
+/// <summary>A request to renew a connection's lease.</summary>
 [GenerateSerializer, Immutable, Alias("actors.printing.renew")]
 public sealed record RenewTerminal(Guid Connection, TerminalAbilities Abilities);
 
-/// <summary>Whether a connection is the terminal's.</summary>
+/// <summary>The status of a connection attempt.</summary>
 [GenerateSerializer, Alias("actors.printing.connect-status")]
 public enum ConnectStatus
 {
+    /// <summary>The connection is now the active one.</summary>
     Connected = 0,
 
-    /// <summary>There is another one, which is asked whether it lives.</summary>
+    /// <summary>Another connection is active and is being probed. Retry shortly.</summary>
     Asked = 1,
 
-    /// <summary>There is another one, and it lives.</summary>
+    /// <summary>Another connection is active and responded to the probe.</summary>
     Taken = 2,
 }
 
-/// <summary>What came of a connection.</summary>
-/// <param name="Token">What it shows; null unless it is connected.</param>
+/// <summary>The result of a connection attempt.</summary>
+/// <param name="Token">The QR token to display, or null if the connection is not active.</param>
 [GenerateSerializer, Immutable, Alias("actors.printing.connect-outcome")]
 public sealed record ConnectOutcome(ConnectStatus Status, QrToken? Token);
 
-/// <summary>What a terminal shows.</summary>
-/// <param name="Text">The symbols, without the prefix of the settings.</param>
+/// <summary>The token that a terminal displays as a QR code.</summary>
+/// <param name="Text">The token, without <c>Print:QR_TOKEN_PREFIX</c>.</param>
 [GenerateSerializer, Immutable, Alias("actors.printing.qr-token-shown")]
 public sealed record QrToken(string Text, DateTimeOffset ShownUntil);
 
-/// <summary>What a terminal's program can do.</summary>
+/// <summary>The extensions to the print-api protocol that a terminal supports.</summary>
+/// <param name="Acknowledges">Whether the terminal acknowledges each item before processing it.</param>
+/// <param name="Reports">Whether the terminal reports the progress of its jobs.</param>
 [GenerateSerializer, Immutable, Alias("actors.printing.abilities")]
 public sealed record TerminalAbilities(bool Acknowledges, bool Reports)
 {
     public static TerminalAbilities None { get; } = new(Acknowledges: false, Reports: false);
 }
 
-/// <summary>What a terminal can be told to do.</summary>
+/// <summary>A maintenance command for a terminal.</summary>
 [GenerateSerializer, Alias("actors.printing.command-kind")]
 public enum TerminalCommand
 {
+    /// <summary>Update the terminal's software.</summary>
     Update = 0,
 
-    /// <summary>To start again.</summary>
+    /// <summary>Restart the terminal.</summary>
     Reboot = 1,
 }
 
-/// <summary>Files to print at once.</summary>
-/// <param name="Id">The job's id; the caller's own.</param>
-/// <param name="Token">The QR token that was scanned, without prefix; null when the terminal's own people ask.</param>
-/// <param name="Files">1 to 10, in order.</param>
+/// <summary>A request to print files as one job.</summary>
+/// <param name="Id">The job's ID. The caller generates it, so that the request can be retried.</param>
+/// <param name="Token">The scanned QR token or a claim, without the prefix. Null skips the token check.</param>
+/// <param name="Files">1 to 10 files, in print order.</param>
 [GenerateSerializer, Immutable, Alias("actors.printing.queue")]
 public sealed record QueuePrint(Guid Id, string? Token, ImmutableArray<QueuedFile> Files);
 
-/// <summary>A file in a job.</summary>
-/// <param name="Owner">The member's id, or null.</param>
-/// <param name="Print">The id of this print, under which it is counted.</param>
+/// <summary>A file in a print job.</summary>
+/// <param name="Owner">The owner's member ID, or null.</param>
+/// <param name="Print">The ID of this print, which ensures that its sheets are counted only once.</param>
 [GenerateSerializer, Immutable, Alias("actors.printing.queued-file")]
 public sealed record QueuedFile(
     Guid File,
@@ -151,66 +163,81 @@ public sealed record QueuedFile(
     string Name
 );
 
-/// <summary>Whether something was queued.</summary>
+/// <summary>The result of queuing a job or command.</summary>
 [GenerateSerializer, Alias("actors.printing.queue-status")]
 public enum QueueStatus
 {
-    /// <summary>It was, or had been before.</summary>
+    /// <summary>The item was queued by this call or an earlier one.</summary>
     Queued = 0,
 
-    /// <summary>The QR token is not this terminal's, too old, or used.</summary>
+    /// <summary>The QR token is unknown, expired or already used, or the terminal was removed.</summary>
     UnknownToken = 1,
 
-    /// <summary>Too much waits already.</summary>
+    /// <summary>The queue already holds <c>Print:MaxWaiting</c> items.</summary>
     Full = 2,
 }
 
-/// <summary>Whether a job was taken back.</summary>
+/// <summary>The result of cancelling a job.</summary>
 [GenerateSerializer, Alias("actors.printing.cancel-status")]
 public enum CancelStatus
 {
-    /// <summary>It was, or had been before.</summary>
+    /// <summary>The job was cancelled by this call or an earlier one.</summary>
     Cancelled = 0,
+
+    /// <summary>The terminal has already received the job.</summary>
     Taken = 1,
 
-    /// <summary>There is no such job, or it ended long ago.</summary>
+    /// <summary>The job does not exist or is no longer in the terminal's history.</summary>
     Unknown = 2,
 }
 
-/// <summary>Something that a terminal is to do: files to print, or a command.</summary>
-/// <param name="Files">What to print; empty for a command.</param>
-/// <param name="Command">The command; null for files.</param>
+/// <summary>An item in a terminal's queue: either a print job or a command.</summary>
+/// <param name="Files">The files to print. Empty for a command.</param>
+/// <param name="Command">The command, or null for a print job.</param>
 [GenerateSerializer, Immutable, Alias("actors.printing.item")]
 public sealed record TerminalItem(Guid Id, ImmutableArray<QueuedFile> Files, TerminalCommand? Command);
 
-/// <summary>How far a print is, as its terminal says.</summary>
-/// <param name="Reason">Why it stands or failed, in the terminal's words, or null.</param>
+/// <summary>The progress of a print job, as reported by its terminal.</summary>
+/// <param name="Sheet">The current sheet, or null if it was not reported.</param>
+/// <param name="Of">The total number of sheets, or null if it was not reported.</param>
+/// <param name="Reason">The terminal's reason for a stop or failure, such as <c>paper-out</c>, or null.</param>
 [GenerateSerializer, Immutable, Alias("actors.printing.progress")]
 public sealed record PrintProgress(PrintState State, int? Sheet, int? Of, string? Reason);
 
-/// <summary>Where a job is.</summary>
+/// <summary>The state of a print job.</summary>
 [GenerateSerializer, Alias("actors.printing.state")]
 public enum PrintState
 {
+    /// <summary>The job is waiting for the terminal.</summary>
     Queued = 0,
+
+    /// <summary>The terminal has received the job. This is the final state for a print-api terminal.</summary>
     Taken = 1,
+
+    /// <summary>The job is printing.</summary>
     Printing = 2,
 
-    /// <summary>The printer stands: no paper, no toner.</summary>
+    /// <summary>The printer has stopped, for example because it is out of paper or toner.</summary>
     Stopped = 3,
+
+    /// <summary>The job was printed.</summary>
     Done = 4,
+
+    /// <summary>The terminal could not print the job.</summary>
     Failed = 5,
 
-    /// <summary>The terminal went away after it had taken it: nobody knows.</summary>
+    /// <summary>The terminal disconnected after receiving the job, so the outcome is unknown.</summary>
     Unknown = 6,
 
-    /// <summary>It was taken back before the terminal had it, or abandoned by the staff.</summary>
+    /// <summary>The job was cancelled before the terminal received it, or abandoned by staff.</summary>
     Cancelled = 7,
 }
 
-/// <summary>A terminal, as others see it.</summary>
-/// <param name="SeenAt">When it was connected last; null for never.</param>
-/// <param name="OpenJobs">How many of the jobs have not ended; they come first.</param>
+/// <summary>A snapshot of a terminal.</summary>
+/// <param name="SeenAt">When the terminal was last connected, or null if it never was.</param>
+/// <param name="Waiting">The number of jobs and commands that the terminal has not yet taken.</param>
+/// <param name="Jobs">The open jobs followed by the recently ended ones, each newest first.</param>
+/// <param name="OpenJobs">The number of open jobs at the start of <paramref name="Jobs"/>.</param>
 [GenerateSerializer, Immutable, Alias("actors.printing.terminal-info")]
 public sealed record TerminalInfo(
     string Id,
@@ -222,13 +249,14 @@ public sealed record TerminalInfo(
     int OpenJobs = 0
 );
 
-/// <summary>What a terminal last reported of its printer. It reports only while it prints, and print-api's terminal never does.</summary>
-/// <param name="Problem">Such as paper-out; null when it printed.</param>
+/// <summary>The printer's last reported status.</summary>
+/// <remarks>Terminals report only while printing, and print-api terminals never report.</remarks>
+/// <param name="Problem">A reason such as <c>paper-out</c>, or null if the printer was working.</param>
 [GenerateSerializer, Immutable, Alias("actors.printing.printer-status")]
 public sealed record PrinterStatus(string? Problem, DateTimeOffset At);
 
-/// <summary>A job, as others see it.</summary>
-/// <param name="FileIds">Null for a job that ended under an earlier version.</param>
+/// <summary>A snapshot of a print job.</summary>
+/// <param name="FileIds">The IDs of the job's files. Null if the job ended before this property was added.</param>
 [GenerateSerializer, Immutable, Alias("actors.printing.job-info")]
 public sealed record PrintJobInfo(
     Guid Id,
@@ -239,72 +267,75 @@ public sealed record PrintJobInfo(
     ImmutableArray<Guid>? FileIds = null
 );
 
-/// <summary>A new QR token to show.</summary>
+/// <summary>Sends the terminal a new QR token to display.</summary>
 [GenerateSerializer, Immutable, Alias("actors.printing.token-push")]
 public sealed record TokenPush(QrToken Token) : Push;
 
-/// <summary>All that the terminal has not taken; what it was sent before comes again.</summary>
-/// <param name="Items">In order.</param>
-/// <param name="Token">A new QR token, to be sent in one frame with the new item; or null.</param>
+/// <summary>Sends the terminal all items that it has not yet taken, including ones sent before.</summary>
+/// <param name="Items">The items, in queue order.</param>
+/// <param name="Token">A new QR token to send in the same frame as the new item, or null.</param>
 [GenerateSerializer, Immutable, Alias("actors.printing.items-push")]
 public sealed record ItemsPush(ImmutableArray<TerminalItem> Items, QrToken? Token = null) : Push;
 
-/// <summary>A job that the terminal was sent is not to be printed any more.</summary>
+/// <summary>Notifies the terminal that a job was cancelled and must not be printed.</summary>
 [GenerateSerializer, Immutable, Alias("actors.printing.cancelled-push")]
 public sealed record CancelledPush(Guid Item) : Push;
 
-/// <summary>Another connection wants this one's place: it stays if the terminal answers.</summary>
+/// <summary>Probes the active connection, which is replaced by a new one unless the terminal responds.</summary>
 [GenerateSerializer, Immutable, Alias("actors.printing.challenge-push")]
 public sealed record ChallengePush : Push;
 
-/// <summary>Another connection has this one's place.</summary>
+/// <summary>Notifies a connection that another one has replaced it.</summary>
 [GenerateSerializer, Immutable, Alias("actors.printing.replaced-push")]
 public sealed record ReplacedPush : Push;
 
-/// <summary>Which terminal shows a QR code; whether the code is good is the terminal's to say.</summary>
+/// <summary>Maps a QR token, which is the grain's key, to its terminal. The terminal validates the token.</summary>
 [Alias("actors.printing.qr-token")]
 public interface IQrTokenGrain : IGrainWithStringKey
 {
-    /// <summary>Takes the symbols for a terminal; false while another one's code has them.</summary>
-    [Alias("bind")]
+    /// <summary>Reserves the token for a terminal. Returns false if another terminal holds it.</summary>
+    [Alias("bind"), Idempotent]
     Task<bool> BindAsync(string terminal, DateTimeOffset until);
 
-    /// <summary>The terminal's id, or null.</summary>
-    [Alias("find"), ReadOnly]
+    /// <summary>Returns the terminal's ID, or null if the token is not reserved or has expired.</summary>
+    [Alias("find"), Idempotent, ReadOnly]
     Task<string?> FindAsync();
 
-    /// <summary>Frees the symbols, when it is this terminal that has them.</summary>
-    [Alias("release")]
+    /// <summary>Releases the token if this terminal holds it.</summary>
+    [Alias("release"), Idempotent]
     Task ReleaseAsync(string terminal);
 }
 
-/// <summary>A kiosk without a token: it shows a code, and the staff say by it which terminal it is.</summary>
+/// <summary>
+/// Pairs a kiosk that has no API token yet. The kiosk displays a pairing code, which is the grain's key, and staff
+/// confirm that code and name the terminal.
+/// </summary>
 [Alias("actors.printing.pairing"), Orleans.CodeGeneration.Version(1)]
 public interface IPairingGrain : IGrainWithStringKey
 {
-    /// <summary>Takes the code for a kiosk; false while another one shows it.</summary>
-    /// <param name="kiosk">What only the kiosk knows, hashed.</param>
-    [Alias("open")]
+    /// <summary>Reserves the pairing code for a kiosk. Returns false if another kiosk holds it.</summary>
+    /// <param name="kiosk">The hash of the kiosk's secret.</param>
+    [Alias("open"), Idempotent]
     Task<bool> OpenAsync(string kiosk, DateTimeOffset until);
 
-    /// <summary>The staff confirm the kiosk that shows the code; false when none does.</summary>
+    /// <summary>Confirms the kiosk and names its terminal. Returns false if no kiosk holds the code.</summary>
     [Alias("confirm"), AtMostOnce]
     Task<bool> ConfirmAsync(string name);
 
-    /// <summary>Like <see cref="ConfirmAsync"/>, with the token's creator and expiry. Not retried.</summary>
+    /// <summary>Confirms like <see cref="ConfirmAsync"/>, and records the API token's creator and expiry.</summary>
     [Alias("confirm-by"), AtMostOnce]
     Task<bool> ConfirmByAsync(string name, string? confirmedBy, DateTimeOffset? tokenExpiresAt);
 
-    /// <summary>What the kiosk is to do; a name is given out once, and the code is free then.</summary>
-    /// <param name="kiosk">What only the kiosk knows, hashed.</param>
+    /// <summary>Returns the pairing state. A confirmed pairing is returned only once, which frees the code.</summary>
+    /// <param name="kiosk">The hash of the kiosk's secret.</param>
     [Alias("claim"), AtMostOnce]
     Task<PairingState> ClaimAsync(string kiosk);
 }
 
-/// <summary>How far the pairing of a kiosk is.</summary>
-/// <param name="IsKnown">False when its time is over, or another kiosk has the code.</param>
-/// <param name="Name">What the staff call the terminal, once they have confirmed it; else null.</param>
-/// <param name="ConfirmedBy">Who confirmed it, or null.</param>
+/// <summary>The state of a kiosk's pairing.</summary>
+/// <param name="IsKnown">False if the code has expired or belongs to another kiosk.</param>
+/// <param name="Name">The terminal's name, or null until staff confirm the pairing.</param>
+/// <param name="ConfirmedBy">The staff member who confirmed the pairing, or null.</param>
 /// <param name="TokenExpiresAt">When the kiosk's token must expire, or null for never.</param>
 [GenerateSerializer, Immutable, Alias("actors.printing.pairing-info")]
 public sealed record PairingState(

@@ -1,39 +1,53 @@
 namespace Actors.Tallying;
 
-/// <summary>A certificate: what it says, whether it holds, and who is seen with it. It alone decides which scan is the first.</summary>
+/// <summary>
+/// A certificate (ticket), keyed by its UUID. The grain owns the certificate's data, validity and check-in state, and
+/// is the only component that decides which scan is the first.
+/// </summary>
 [Alias("actors.tallying.certificate")]
 public interface ICertificateGrain : IGrainWithStringKey
 {
     /// <summary>Creates or updates the certificate and signs its new version.</summary>
-    [Alias("save")]
+    [Alias("save"), Idempotent]
     Task<SaveCertificateOutcome> SaveAsync(SaveCertificate command);
 
-    /// <summary>The certificate, or null when it was never created.</summary>
-    [Alias("get"), AlwaysInterleave]
+    /// <summary>Returns the certificate, or null if it does not exist.</summary>
+    [Alias("get"), Idempotent, AlwaysInterleave]
     Task<CertificateInfo?> GetAsync();
 
-    /// <summary>Revokes the certificate for good; repeating it changes nothing. Null when there is no such certificate.</summary>
-    [Alias("revoke")]
+    /// <summary>Revokes the certificate permanently.</summary>
+    /// <returns>The revoked certificate, or null if it does not exist in this campaign.</returns>
+    [Alias("revoke"), Idempotent]
     Task<CertificateInfo?> RevokeAsync(string campaign);
 
-    /// <summary>Of the metadata, the values of these keys that exist. Null when there is no such certificate in this campaign.</summary>
-    [Alias("metadata"), AlwaysInterleave]
+    /// <summary>Returns the metadata entries with the given keys. Missing keys are omitted.</summary>
+    /// <returns>The entries, or null if the certificate does not exist in this campaign.</returns>
+    [Alias("metadata"), Idempotent, AlwaysInterleave]
     Task<ImmutableArray<TextPair>?> ReadMetadataAsync(string campaign, ImmutableArray<string> keys);
 
-    /// <summary>Decides one scan; durable before it answers. The same event always gets the same answer.</summary>
-    [Alias("scan")]
+    /// <summary>
+    /// Decides the outcome of a scan and stores it durably before returning. A retry with the same event ID returns
+    /// the original decision.
+    /// </summary>
+    [Alias("scan"), Idempotent]
     Task<ScanAnswer> ScanAsync(Scan scan);
 }
 
-/// <summary>A named text.</summary>
+/// <summary>A key-value entry in a certificate's data or metadata.</summary>
 [GenerateSerializer, Immutable, Alias("actors.tallying.text-pair")]
 public sealed record TextPair(string Key, string Value);
 
-/// <summary>What a certificate shall say from now on. Limits: 64 data and 64 metadata entries of different names, data 1,400 bytes in all (a QR code's room), metadata 32 KB.</summary>
-/// <param name="Campaign">Slug of the campaign it belongs to; an existing certificate keeps its own.</param>
-/// <param name="Metadata">Kept on the server, shown key by key to readers allowed to.</param>
-/// <param name="ValidityStart">Not valid before.</param>
-/// <param name="ValidityEnd">Not valid from then on.</param>
+/// <summary>The command to create a certificate or replace its content.</summary>
+/// <param name="Campaign">The campaign's slug. An existing certificate cannot move to another campaign.</param>
+/// <param name="Data">
+/// The entries encoded in the QR code: at most 64, with unique keys, and 1,400 bytes in total.
+/// </param>
+/// <param name="Metadata">
+/// The entries that are not in the QR code: at most 64, with unique keys, and 32 KB in total. A reader can read only
+/// the keys that it has been granted.
+/// </param>
+/// <param name="ValidityStart">The inclusive start of the validity period, or null for no limit.</param>
+/// <param name="ValidityEnd">The exclusive end of the validity period, or null for no limit.</param>
 [GenerateSerializer, Immutable, Alias("actors.tallying.save-certificate")]
 public sealed record SaveCertificate(
     string Campaign,
@@ -43,29 +57,32 @@ public sealed record SaveCertificate(
     DateTimeOffset? ValidityEnd
 );
 
-/// <summary>How saving a certificate ended.</summary>
+/// <summary>The result of saving a certificate.</summary>
+/// <param name="Certificate">The saved certificate, or null if the command was rejected.</param>
 [GenerateSerializer, Immutable, Alias("actors.tallying.save-certificate-outcome")]
 public sealed record SaveCertificateOutcome(SaveCertificateStatus Status, CertificateInfo? Certificate);
 
-/// <summary>The ways in which it can.</summary>
+/// <summary>Indicates whether a certificate was saved, or why it was rejected.</summary>
 [GenerateSerializer, Alias("actors.tallying.save-certificate-status")]
 public enum SaveCertificateStatus
 {
     Saved,
     UnknownCampaign,
 
-    /// <summary>The uuid belongs to a certificate of another campaign.</summary>
+    /// <summary>The UUID belongs to a certificate of another campaign.</summary>
     OtherCampaign,
 
-    /// <summary>It was revoked and cannot be changed any more.</summary>
+    /// <summary>The certificate is revoked and can no longer be changed.</summary>
     Revoked,
 
-    /// <summary>The data or metadata are above the limits, or a name comes twice.</summary>
+    /// <summary>The data or metadata exceeds a limit or contains a duplicate key.</summary>
     TooLarge,
 }
 
-/// <summary>A certificate as it stands: what was saved, and its QR code.</summary>
-/// <param name="Version">When this version was signed: the claim <c>iat</c>, seconds since the Unix epoch; rises with each save.</param>
+/// <summary>The current content of a certificate and the text of its QR code.</summary>
+/// <param name="Version">
+/// The time of signing (the <c>iat</c> claim), in seconds since the Unix epoch. It increases with every update.
+/// </param>
 [GenerateSerializer, Immutable, Alias("actors.tallying.certificate-info")]
 public sealed record CertificateInfo(
     Guid Id,
@@ -79,17 +96,21 @@ public sealed record CertificateInfo(
     string QrText
 );
 
-/// <summary>A scan as its reader grain hands it to the certificate.</summary>
-/// <param name="EventId">The event's uuid, made by the page.</param>
+/// <summary>A scan with its corrected time, as the reader grain passes it to the certificate grain.</summary>
+/// <param name="EventId">The event's UUID, generated by the reader page. It is the idempotency key.</param>
+/// <param name="Time">The corrected time of the scan, which determines the order of scans.</param>
 /// <param name="RelatedEventId">
-/// Of an undo, the event that is taken back, of a resolve the scan that is dealt with; decided before.
-/// Of an entry that is moved from a replaced certificate, the original; pages cannot send that.
+/// For an undo or a resolve, the target scan, which must already be stored. For an entry that is moved from a replaced
+/// certificate, the original entry. Reader pages cannot send moved entries.
 /// </param>
-/// <param name="Offset">Server clock minus reader clock at sending, 0 when the page did not tell.</param>
-/// <param name="NotBefore">The reader's last complete synchronisation, or its creation: no scan counts earlier.</param>
-/// <param name="Offline">Whether the page said that it answered by itself, without the server.</param>
-/// <param name="Gate">The reader's gate at that time, when it had one.</param>
-/// <param name="EntryOnly">Whether the reader's direction is entry when the scan is received. Not stored.</param>
+/// <param name="ReaderTime">The time of the scan by the reader's clock.</param>
+/// <param name="Offset">The silo's clock minus the reader's clock, or zero if the reader sent no current time.</param>
+/// <param name="NotBefore">
+/// The lower bound of <paramref name="Time"/>: the reader's last complete sync, or its creation.
+/// </param>
+/// <param name="Offline">Whether the reader page decided the scan locally, without a response from the API.</param>
+/// <param name="Gate">The reader's gate when the scan was received, or null if it had none.</param>
+/// <param name="EntryOnly">Whether the reader was an entry reader when the scan was received. Not stored.</param>
 [GenerateSerializer, Immutable, Alias("actors.tallying.scan")]
 public sealed record Scan(
     Guid EventId,
@@ -108,10 +129,10 @@ public sealed record Scan(
     bool EntryOnly = false
 );
 
-/// <summary>A certificate's answer to a scan.</summary>
-/// <param name="Place">The scan's place in the campaign's log, when this call stored it; null when it was there already.</param>
-/// <param name="Returning">Whether it lets in somebody who had left.</param>
-/// <param name="WrongDirection">Whether it was refused because the reader's direction did not allow it.</param>
+/// <summary>The certificate grain's response to a scan.</summary>
+/// <param name="Place">The scan's position in the log, or null if an earlier call had already stored it.</param>
+/// <param name="Returning">Whether the scan readmits an attendee who had checked out.</param>
+/// <param name="WrongDirection">Whether the scan was rejected because of the reader's direction.</param>
 [GenerateSerializer, Immutable, Alias("actors.tallying.scan-answer")]
 public sealed record ScanAnswer(
     ScanDecision Decision,
@@ -120,24 +141,30 @@ public sealed record ScanAnswer(
     bool WrongDirection = false
 );
 
-/// <summary>A certificate's decision on a scan.</summary>
-/// <param name="Outcome">The decision; it never changes.</param>
-/// <param name="First">The scan that counts as the first of this stay, when there is one.</param>
-/// <param name="Displaced">The scan that counted as the first until this earlier one came, when there was one.</param>
+/// <summary>The decision on a scan, as stored in the log.</summary>
+/// <param name="Outcome">The outcome, which never changes once it is stored.</param>
+/// <param name="First">The first scan of the visit, or null if there is none.</param>
+/// <param name="Displaced">
+/// The previous first scan, if this scan arrived later but has an earlier time and replaced it; otherwise null.
+/// </param>
 [GenerateSerializer, Immutable, Alias("actors.tallying.scan-decision")]
 public sealed record ScanDecision(ScanOutcome Outcome, FirstScan? First, FirstScan? Displaced);
 
-/// <summary>The scan that counts as the first of a stay.</summary>
+/// <summary>The earliest entry scan of a visit. A visit lasts from check-in to check-out.</summary>
 [GenerateSerializer, Immutable, Alias("actors.tallying.first-scan")]
 public sealed record FirstScan(Guid EventId, Guid ReaderId, string ReaderName, DateTimeOffset Time);
 
-/// <summary>What a scan was at its reception. Numbers are stored: never renumber.</summary>
+/// <summary>The outcome of a scan when it was received. The values are stored, so do not renumber them.</summary>
 [GenerateSerializer, Alias("actors.tallying.scan-outcome")]
 public enum ScanOutcome
 {
-    /// <summary>Not decided: the certificate could not be asked. Never stored as a decision.</summary>
+    /// <summary>The certificate grain failed or timed out, and the client must retry. Never stored.</summary>
     Unconfirmed = 0,
+
+    /// <summary>The scan checked the attendee in.</summary>
     First = 1,
+
+    /// <summary>The attendee was already checked in.</summary>
     Duplicate = 2,
 
     /// <summary>There is no such certificate.</summary>
@@ -147,41 +174,41 @@ public enum ScanOutcome
     Foreign = 4,
     Expired = 5,
 
-    /// <summary>Its validity had not begun.</summary>
+    /// <summary>The certificate was not valid yet.</summary>
     Early = 6,
     Revoked = 7,
 
-    /// <summary>An exit: the bearer was inside and left.</summary>
+    /// <summary>The scan checked the attendee out.</summary>
     Left = 8,
 
     /// <summary>
-    /// An exit of somebody who was not inside. In a <see cref="TallyEventType.Refused"/> row, a scan against its
-    /// reader's direction.
+    /// An exit scan for an attendee who was not checked in. In a <see cref="TallyEventType.Refused"/> row, a scan that
+    /// the reader's direction does not allow.
     /// </summary>
     Absent = 9,
 
-    /// <summary>An undo that took an entry back: the next scan is a first again.</summary>
+    /// <summary>An undo cancelled a check-in, so the next scan checks the attendee in again.</summary>
     Undone = 10,
 
-    /// <summary>An undo that took an exit back: the bearer is inside again.</summary>
+    /// <summary>An undo cancelled a check-out, so the attendee is checked in again.</summary>
     Reinstated = 11,
 
-    /// <summary>An undo of a scan on which nothing depended; the log says that it was taken back.</summary>
+    /// <summary>An undo was logged but did not change whether the attendee is checked in.</summary>
     Unchanged = 12,
 
-    /// <summary>A code that no key of the campaign has signed.</summary>
+    /// <summary>The QR code was not signed by any of the campaign's keys.</summary>
     Forged = 13,
 
-    /// <summary>A scan was marked as dealt with.</summary>
+    /// <summary>A conflicting scan was marked as resolved.</summary>
     Resolved = 14,
 }
 
-/// <summary>Certificates of a campaign in the order of their last change.</summary>
-/// <param name="Cursor">Asks for what comes after this page.</param>
+/// <summary>A page of a campaign's certificates, ordered by their last change.</summary>
+/// <param name="Cursor">The cursor with which to request the next page.</param>
 [GenerateSerializer, Immutable, Alias("actors.tallying.certificate-changes")]
 public sealed record CertificateChanges(long Cursor, bool More, ImmutableArray<CertificateChange> Certificates);
 
-/// <summary>A certificate as readers hold it offline.</summary>
+/// <summary>The part of a certificate that readers cache for offline use.</summary>
 [GenerateSerializer, Immutable, Alias("actors.tallying.certificate-change")]
 public sealed record CertificateChange(
     Guid Id,
@@ -192,20 +219,28 @@ public sealed record CertificateChange(
     ImmutableArray<TextPair> Data
 );
 
-/// <summary>Events of a campaign, in order.</summary>
-/// <param name="Cursor">The position of the last one, or the one that was asked for when there is none.</param>
-/// <param name="HasGap">Whether it was answered from memory, without the log, and earlier events are missing.</param>
+/// <summary>A page of a campaign's events, in log order.</summary>
+/// <param name="Cursor">The position of the last event, or the requested cursor if the page is empty.</param>
+/// <param name="HasGap">Whether the page came from the in-memory cache and earlier events are missing.</param>
 [GenerateSerializer, Immutable, Alias("actors.tallying.event-page")]
 public sealed record EventPage(long Cursor, bool More, ImmutableArray<TallyEvent> Events, bool HasGap = false);
 
-/// <summary>One row of a campaign's log.</summary>
-/// <param name="Position">The place of its row in the log: microseconds since the Unix epoch, rising. A scan that took the place of another is two events of one row.</param>
-/// <param name="ReaderId">The reader through which it was first received.</param>
-/// <param name="Offset">The correction: server clock minus reader clock at sending, 0 when the page did not tell.</param>
-/// <param name="RelatedEventId">Of a <see cref="TallyEventType.Reorder"/> row, the event that no longer counts as the first.</param>
-/// <param name="WinnerEventId">Of a <see cref="TallyEventType.Reorder"/> row, the event that does.</param>
-/// <param name="Offline">Whether the page said that it answered by itself, without the server.</param>
-/// <param name="Gate">The reader's gate at that time, when it had one.</param>
+/// <summary>An event in a campaign's log.</summary>
+/// <param name="Position">
+/// The position of the event's row in the log, in microseconds since the Unix epoch. Positions increase from row to
+/// row. A scan that displaces the first scan produces two events with the same position.
+/// </param>
+/// <param name="ReaderId">The reader through which the event was first received.</param>
+/// <param name="Time">The corrected time of the scan.</param>
+/// <param name="ReaderTime">The time of the scan by the reader's clock.</param>
+/// <param name="Offset">The silo's clock minus the reader's clock, or zero if the reader sent no current time.</param>
+/// <param name="RelatedEventId">
+/// For a <see cref="TallyEventType.Reorder"/> event, the displaced scan. For other events, see
+/// <see cref="Scan.RelatedEventId"/>.
+/// </param>
+/// <param name="WinnerEventId">For a <see cref="TallyEventType.Reorder"/> event, the new first scan.</param>
+/// <param name="Offline">Whether the reader page decided the scan locally, without a response from the API.</param>
+/// <param name="Gate">The reader's gate when the scan was received, or null if it had none.</param>
 [GenerateSerializer, Immutable, Alias("actors.tallying.event")]
 public sealed record TallyEvent(
     long Position,
@@ -225,30 +260,34 @@ public sealed record TallyEvent(
     string? Gate = null
 );
 
-/// <summary>What a row of the log is. Numbers are stored: never renumber.</summary>
+/// <summary>The type of an event in the log. The values are stored, so do not renumber them.</summary>
 [GenerateSerializer, Alias("actors.tallying.event-type")]
 public enum TallyEventType
 {
+    /// <summary>An entry scan.</summary>
     Seen = 1,
 
-    /// <summary>An earlier scan took the place of the first.</summary>
+    /// <summary>A scan that arrived late had an earlier time than the first scan and displaced it.</summary>
     Reorder = 2,
 
-    /// <summary>The bearer left: the next scan is a first again.</summary>
+    /// <summary>An exit scan. After a check-out, the next entry scan starts a new visit.</summary>
     Exit = 3,
 
-    /// <summary>A wrong scan is taken back; it stays in the log.</summary>
+    /// <summary>Cancels a mistaken scan. The cancelled scan stays in the log.</summary>
     Undo = 4,
 
     /// <summary>
-    /// A code was shown that the page refused by itself: forged, foreign, expired, early or revoked. Also an entry or
-    /// exit against its reader's direction.
+    /// A code that the reader page rejected locally as forged, foreign, expired, not yet valid or revoked. Also an
+    /// entry or exit that the reader's direction does not allow.
     /// </summary>
     Refused = 5,
 
-    /// <summary>The certificate was revoked. In no list: readers learn it from the certificates' changes.</summary>
+    /// <summary>
+    /// The certificate was revoked. Event lists omit this type, because readers get revocations from
+    /// <see cref="CertificateChanges"/>.
+    /// </summary>
     Revoked = 6,
 
-    /// <summary>A person has dealt with a scan that was in conflict; who is inside does not change.</summary>
+    /// <summary>Marks a conflicting scan as resolved. It does not change the check-in state.</summary>
     Resolve = 7,
 }

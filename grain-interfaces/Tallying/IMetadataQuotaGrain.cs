@@ -9,6 +9,6 @@ public interface IMetadataQuotaGrain : IGrainWithStringKey
 {
     /// <summary>Counts a read. May be retried, because a certificate counts once per minute.</summary>
     /// <returns>Null if the read is allowed; otherwise the time until the quota has room again.</returns>
-    [Alias("acquire")]
+    [Alias("acquire"), Idempotent]
     Task<TimeSpan?> AcquireAsync(Guid certificate);
 }

@@ -1,35 +1,36 @@
 namespace Actors.Tallying;
 
 /// <summary>
-/// Lets the phones of a campaign find each other, so that they can link directly. Kept in memory only, since every phone reports
-/// every few seconds; its key is the campaign's.
+/// The discovery and signalling service through which a campaign's phones open direct WebRTC links. The key is the
+/// campaign's slug. The state is kept in memory only, because every phone reports every few seconds.
 /// </summary>
 [Alias("actors.tallying.peer-directory")]
 public interface IPeerDirectoryGrain : IGrainWithStringKey
 {
-    /// <summary>Notes a phone and its calls, and hands over, once, the calls that wait for it.</summary>
-    [Alias("report")]
+    /// <summary>Registers a phone, queues its outgoing calls, and dequeues the calls addressed to it.</summary>
+    [Alias("report"), Idempotent]
     Task<PeerNews> ReportAsync(PeerReport report);
 }
 
-/// <summary>A phone that is online.</summary>
-/// <param name="Reader">The public id of its reader.</param>
-/// <param name="Network">Where its request came from: phones of one network are likely to reach each other.</param>
-/// <param name="Calls">Each with the phone that it is for.</param>
+/// <summary>The periodic report of a phone that is online.</summary>
+/// <param name="Reader">The public ID of the phone's reader.</param>
+/// <param name="Network">The request's source network. Phones on one network can usually reach each other.</param>
+/// <param name="Calls">The signalling messages to deliver to other phones.</param>
 [GenerateSerializer, Immutable, Alias("actors.tallying.peer-report")]
 public sealed record PeerReport(Guid Phone, Guid Reader, string Network, ImmutableArray<PeerCall> Calls);
 
-/// <summary>A link code on its way from one phone to another.</summary>
-/// <param name="Phone">To the directory, the phone that it is for; from the directory, the one that sent it.</param>
-/// <param name="Code">What a phone shows as a QR code when links are made by hand.</param>
-/// <param name="Answers">The code that it answers; null for a first one.</param>
-/// <param name="Reader">The public id of the sender's reader; set by the directory.</param>
+/// <summary>A signalling message that carries a link code (an offer or an answer) from one phone to another.</summary>
+/// <param name="Phone">The recipient in a request, or the sender in a response.</param>
+/// <param name="Code">The link code, which is the text that a phone shows as a QR code for manual pairing.</param>
+/// <param name="Answers">The offer that this code replies to, or null if this code is an offer.</param>
+/// <param name="Reader">The public ID of the sender's reader. Set by the directory.</param>
 [GenerateSerializer, Immutable, Alias("actors.tallying.peer-call")]
 public sealed record PeerCall(Guid Phone, string Code, string? Answers = null, Guid? Reader = null);
 
-/// <summary>What a phone is told.</summary>
-/// <param name="Phones">Whom it may call, the most promising first.</param>
-/// <param name="Revoked">Public ids of readers that may tally no more, in a steady order.</param>
+/// <summary>The directory's response to a phone's report.</summary>
+/// <param name="Phones">The phones to connect to, best candidates first.</param>
+/// <param name="Calls">The signalling messages that arrived since the phone's last report.</param>
+/// <param name="Revoked">The sorted public IDs of readers that may no longer record scans.</param>
 [GenerateSerializer, Immutable, Alias("actors.tallying.peer-news")]
 public sealed record PeerNews(
     ImmutableArray<Guid> Phones,

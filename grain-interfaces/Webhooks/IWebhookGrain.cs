@@ -1,10 +1,10 @@
 namespace Actors.Webhooks;
 
-/// <summary>The one sender of a webhook: it posts what waits for the hook, one event after the other.</summary>
+/// <summary>Delivers one webhook's queued events in order, one at a time. The key is the webhook's ID.</summary>
 [Alias("actors.webhooks.webhook")]
 public interface IWebhookGrain : IGrainWithStringKey
 {
-    /// <summary>Activates it; from then on it looks for events by itself, until the hook is deleted.</summary>
-    [Alias("wake")]
+    /// <summary>Activates the grain, which then polls for events until the webhook is deleted.</summary>
+    [Alias("wake"), Idempotent]
     Task WakeAsync();
 }

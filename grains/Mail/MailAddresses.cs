@@ -2,7 +2,7 @@ using MimeKit;
 
 namespace Actors.Mail;
 
-/// <summary>Brings addresses into the form that any mail server takes.</summary>
+/// <summary>Parses email addresses and normalizes them to a form that every mail server accepts.</summary>
 internal static class MailAddresses
 {
     private const int MaxLength = 254;
@@ -14,17 +14,19 @@ internal static class MailAddresses
         AllowUnquotedCommasInAddresses = false,
     };
 
-    /// <summary>The address with its domain in ASCII; nothing that could end a command or a header gets through.</summary>
-    /// <exception cref="ArgumentException">No mail server would take it.</exception>
+    /// <summary>
+    /// Converts the domain to ASCII, and rejects characters that would allow SMTP command or header injection.
+    /// </summary>
+    /// <exception cref="ArgumentException">The address is invalid.</exception>
     public static MailParty Normalize(MailParty party) => TryNormalize(party) ?? throw Refuse(party.Address);
 
-    /// <summary>Reads <c>The counter &lt;counter@example.org&gt;</c>.</summary>
+    /// <summary>Parses an address with an optional name, such as <c>Ada &lt;ada@example.org&gt;</c>.</summary>
     public static MailParty Parse(string text) => TryParse(text) ?? throw Refuse(text);
 
-    /// <summary>Whether <see cref="Parse"/> takes it.</summary>
+    /// <summary>Returns whether <see cref="Parse"/> accepts the text.</summary>
     public static bool IsValid(string text) => TryParse(text) is not null;
 
-    /// <summary>The addresses of a setting, between commas or semicolons.</summary>
+    /// <summary>Splits a list of addresses that are separated by commas or semicolons.</summary>
     public static string[] Split(string? addresses) =>
         addresses?.Split([',', ';'], StringSplitOptions.RemoveEmptyEntries | StringSplitOptions.TrimEntries) ?? [];
 
@@ -58,7 +60,7 @@ internal static class MailAddresses
         {
             return MailboxAddress.TryParse(s_strict, text, out var parsed) ? parsed : null;
         }
-        catch (Exception failure) when (failure is ArgumentException or FormatException)
+        catch (Exception exception) when (exception is ArgumentException or FormatException)
         {
             return null;
         }
@@ -96,5 +98,5 @@ internal static class MailAddresses
     }
 
     private static ArgumentException Refuse(string text) =>
-        new($"'{text.ReplaceLineEndings(" ")}' is no mail address.", nameof(text));
+        new($"'{text.ReplaceLineEndings(" ")}' is not a valid email address.", nameof(text));
 }

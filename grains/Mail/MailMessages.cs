@@ -3,7 +3,7 @@ using MimeKit.Text;
 
 namespace Actors.Mail;
 
-/// <summary>Mails as MimeKit writes them. The same mail gives the same bytes.</summary>
+/// <summary>Builds MIME messages. The output is deterministic: the same email produces the same bytes.</summary>
 internal static class MailMessages
 {
     public static MimeMessage Make(OutgoingMail mail, MailParty from, DateTimeOffset date)
@@ -23,7 +23,7 @@ internal static class MailMessages
             message.ReplyTo.Add(Mailbox(mail.ReplyTo));
         }
 
-        // stable, so that a mail sent twice after a lost answer can be told to be one
+        // A stable Message-ID lets recipients deduplicate an email that was resent after a lost SMTP response.
         message.MessageId = $"{mark}@{from.Address[(from.Address.LastIndexOf('@') + 1)..]}";
         message.Headers.Add("Auto-Submitted", "auto-generated");
         message.Prepare(EncodingConstraint.SevenBit);
@@ -41,7 +41,7 @@ internal static class MailMessages
         var attachments = mail.Attachments.Select(Attachment).ToList();
         if (mail.Calendar is { } calendar)
         {
-            // the method stands in the type, too, or calendars pass over it (RFC 6047, section 2.4)
+            // Calendars ignore the part unless the content type also has the method (RFC 6047, section 2.4).
             var invitation = new TextPart("calendar") { Text = calendar.Text };
             invitation.ContentType.Parameters.Add("method", calendar.Method);
             alternatives.Add(invitation);
@@ -57,22 +57,24 @@ internal static class MailMessages
     private static Multipart Multipart(string kind, string boundary, IEnumerable<MimeEntity> parts) =>
         new(kind, [.. parts]) { Boundary = boundary };
 
-    private static MimeEntity Attachment(MailAttachment attachment) =>
-        new MimePart(
-            ContentType.TryParse(attachment.ContentType, out var type) && !attachment.ContentType.Any(char.IsControl)
-                ? type
-                : new ContentType("application", "octet-stream")
-        )
+    private static MimeEntity Attachment(MailAttachment attachment)
+    {
+        var contentType =
+            ContentType.TryParse(attachment.ContentType, out var parsed) && !attachment.ContentType.Any(char.IsControl)
+                ? parsed
+                : new ContentType("application", "octet-stream");
+        return new MimePart(contentType)
         {
             Content = new MimeContent(new MemoryStream(attachment.Content.ToArray())),
             ContentTransferEncoding = ContentEncoding.Base64,
             ContentDisposition = new ContentDisposition(ContentDisposition.Attachment),
             FileName = OneLine(attachment.FileName).Replace('/', '_').Replace('\\', '_'),
         };
+    }
 
     private static MailboxAddress Mailbox(MailParty party) =>
         new(party.Name is null ? null : OneLine(party.Name), party.Address);
 
-    /// <summary>Line breaks in a header would begin another header.</summary>
+    /// <summary>Replaces line breaks and other control characters with spaces, to prevent header injection.</summary>
     public static string OneLine(string text) => new([.. text.Trim().Select(c => char.IsControl(c) ? ' ' : c)]);
 }

@@ -1,6 +1,9 @@
 namespace Actors.Mail;
 
-/// <summary>The server that takes our mail. Without a host, mail is queued and waits. Names in capitals are those of seed 002.</summary>
+/// <summary>
+/// Settings for the outgoing mail server. Without a host, mail stays in the queue. The upper-case alternative names
+/// come from the original specification (seed 002).
+/// </summary>
 internal sealed class MailOptions : ISettings
 {
     private const int SubmissionPort = 587;
@@ -10,47 +13,52 @@ internal sealed class MailOptions : ISettings
     /// <inheritdoc/>
     public static string Section => "Mail";
 
-    /// <summary>Whether mail is sent; otherwise it is queued and waits. Default: true.</summary>
+    /// <summary>Whether mail is sent. If false, it stays in the queue. Default: true.</summary>
     [AlsoNamed("MAIL_ENABLED")]
     public bool Enabled { get; set; } = true;
 
-    /// <summary>Name or address of the server. Default: none.</summary>
+    /// <summary>The host name or IP address of the mail server. Default: none.</summary>
     [AlsoNamed("MAIL_HOST"), NotSecret]
     public string? Host { get; set; }
 
-    /// <summary>Its port. Default: 587 for starttls, 465 for tls, 25 for none.</summary>
+    /// <summary>The port of the mail server. Default: 587 for starttls, 465 for tls, 25 for none.</summary>
     [AlsoNamed("MAIL_PORT")]
     [Range(1, 65535, ErrorMessage = "{0} must be a port, {1} to {2}")]
     public int? Port { get; set; }
 
-    /// <summary>starttls (required, never passed over), tls (from the first byte) or none. Default: as Mail:UseTls says.</summary>
+    /// <summary>starttls (mandatory STARTTLS), tls (implicit TLS) or none. Default: derived from Mail:UseTls.</summary>
     public MailSecurity? Security { get; set; }
 
-    /// <summary>Whether the connection is encrypted: from the first byte at port 465, by starttls at others. Default: true.</summary>
+    /// <summary>Whether to encrypt, with implicit TLS on port 465 and STARTTLS on others. Default: true.</summary>
     [AlsoNamed("MAIL_USE_TLS")]
     public bool? UseTls { get; set; }
 
-    /// <summary>The account, when the server wants one. Default: none.</summary>
+    /// <summary>The user name, if the mail server requires authentication. Default: none.</summary>
     [AlsoNamed("Mail:Username", "MAIL_USERNAME")]
     public string? User { get; set; }
 
-    /// <summary>Its password. Default: none.</summary>
+    /// <summary>The password for Mail:User. Default: none.</summary>
     [AlsoNamed("MAIL_PASSWORD")]
     public string? Password { get; set; }
 
-    /// <summary>A file with the authority (PEM) that signed the server's certificate, when the system does not know it. Default: none.</summary>
+    /// <summary>
+    /// A PEM file with the certificate authority of the mail server, if the system does not trust it. Default: none.
+    /// </summary>
     [NotSecret]
     public string? Authority { get; set; }
 
-    /// <summary>Sender of mails that name none, <c>counter@example.org</c> or <c>The counter &lt;counter@example.org&gt;</c>. Default: none; needed with a host.</summary>
+    /// <summary>
+    /// The default sender, such as <c>counter@example.org</c> or <c>The counter &lt;counter@example.org&gt;</c>.
+    /// Required if Mail:Host is set. Default: none.
+    /// </summary>
     [AlsoNamed("MAIL_FROM"), NotSecret]
     public string? From { get; set; }
 
-    /// <summary>A folder with templates of mails that stand in for those of the program. Default: none.</summary>
+    /// <summary>A folder with mail templates that override the built-in ones. Default: none.</summary>
     [NotSecret]
     public string? Templates { get; set; }
 
-    /// <summary>The longest wait for one answer of the server. Default: 00:00:30.</summary>
+    /// <summary>The timeout for each response from the mail server. Default: 00:00:30.</summary>
     [Range(typeof(TimeSpan), "00:00:01", "00:10:00", ErrorMessage = "{0} must be {1} to {2}")]
     public TimeSpan Timeout { get; set; } = TimeSpan.FromSeconds(30);
 
@@ -79,22 +87,23 @@ internal sealed class MailOptions : ISettings
     {
         if (Host is not null && Uri.CheckHostName(Host) is UriHostNameType.Unknown)
         {
-            yield return $"Mail:Host is '{Host}', which is no name and no address of a machine.";
+            yield return $"Mail:Host is '{Host}', which is not a valid host name or IP address.";
         }
 
         if (Host is not null && From is null)
         {
-            yield return "Mail:From is missing: with Mail:Host, say who sends.";
+            yield return "Mail:From is missing: it is required when Mail:Host is set.";
         }
 
         if (From is not null && !MailAddresses.IsValid(From))
         {
-            yield return $"Mail:From is '{From}', which is no mail address.";
+            yield return $"Mail:From is '{From}', which is not a valid email address.";
         }
 
         if ((User is null) != (Password is null))
         {
-            yield return $"Mail:{(User is null ? "User" : "Password")} is missing: Mail:User and Mail:Password go together.";
+            var missing = User is null ? "User" : "Password";
+            yield return $"Mail:{missing} is missing: set both Mail:User and Mail:Password, or neither.";
         }
 
         if (Authority is not null && !File.Exists(Authority))
@@ -104,7 +113,7 @@ internal sealed class MailOptions : ISettings
 
         if (Security is { } security && UseTls is { } useTls && useTls == (security is MailSecurity.None))
         {
-            yield return "Mail:Security and Mail:UseTls contradict each other: leave one of them out.";
+            yield return "Mail:Security and Mail:UseTls contradict each other: remove one of them.";
         }
 
         if (
@@ -113,16 +122,24 @@ internal sealed class MailOptions : ISettings
             && Host is not ("localhost" or "127.0.0.1" or "::1")
         )
         {
-            yield return "Mail:Security is none, or Mail:UseTls false, but a password must not cross the network unencrypted: use starttls or tls.";
+            yield return "Mail:Security is none or Mail:UseTls is false, so the password would be sent unencrypted: "
+                + "use starttls or tls.";
         }
 
-        foreach (
-            var fault in Templates is null ? []
-            : Directory.Exists(Templates) ? MailTemplates.Problems(Templates)
-            : [$"Mail:Templates is '{Templates}', but there is no such folder."]
-        )
+        if (Templates is null)
         {
-            yield return fault;
+            yield break;
+        }
+
+        if (!Directory.Exists(Templates))
+        {
+            yield return $"Mail:Templates is '{Templates}', but there is no such folder.";
+            yield break;
+        }
+
+        foreach (var error in MailTemplates.Problems(Templates))
+        {
+            yield return error;
         }
     }
 }
@@ -130,10 +147,12 @@ internal sealed class MailOptions : ISettings
 /// <summary>How the connection to the mail server is protected.</summary>
 public enum MailSecurity
 {
-    /// <summary>Plain at first, encrypted before anything is said; a server without it is refused.</summary>
+    /// <summary>Upgrades the connection with STARTTLS, and fails if the mail server does not support it.</summary>
     StartTls,
+
+    /// <summary>Uses TLS from the start of the connection (implicit TLS).</summary>
     Tls,
 
-    /// <summary>Not at all.</summary>
+    /// <summary>Does not encrypt the connection.</summary>
     None,
 }

@@ -3,16 +3,16 @@ using System.Threading.Channels;
 
 namespace Actors.Mail;
 
-/// <summary>The queue: a row per recipient, so that each has its own tries and its own end.</summary>
+/// <summary>The mail outbox. It stores one row per recipient, so that each recipient is retried separately.</summary>
 internal sealed class MailQueue(MailStore store, MailSignal signal, TimeProvider time)
 {
-    /// <summary>Queues a mail; durable when it returns. An id that was queued before is not queued again, so that a command can be repeated.</summary>
-    /// <exception cref="ArgumentException">An address that no mail server would take.</exception>
+    /// <summary>Queues an email durably. Idempotent: an id that was queued before is ignored.</summary>
+    /// <exception cref="ArgumentException">The id or the recipients are missing, or an address is invalid.</exception>
     public async ValueTask EnqueueAsync(OutgoingMail mail, CancellationToken cancellationToken)
     {
         if (mail.Id.Length == 0)
         {
-            throw new ArgumentException("A mail needs an id.", nameof(mail));
+            throw new ArgumentException("The email must have an id.", nameof(mail));
         }
 
         var now = time.GetUtcNow();
@@ -30,7 +30,7 @@ internal sealed class MailQueue(MailStore store, MailSignal signal, TimeProvider
             .ToArray();
         if (recipients.Length == 0)
         {
-            throw new ArgumentException("A mail needs a recipient.", nameof(mail));
+            throw new ArgumentException("The email must have at least one recipient.", nameof(mail));
         }
 
         foreach (var recipient in recipients)
@@ -43,16 +43,16 @@ internal sealed class MailQueue(MailStore store, MailSignal signal, TimeProvider
     }
 }
 
-/// <summary>What a row of the queue holds.</summary>
-/// <param name="QueuedAt">When it was queued: its date, and the beginning of its tries.</param>
+/// <summary>The JSON payload of an outbox row.</summary>
+/// <param name="QueuedAt">When the email was queued. Used for its Date header.</param>
 internal sealed record MailJob(OutgoingMail Mail, string Recipient, DateTimeOffset QueuedAt);
 
-/// <summary>The durable queue of outgoing mail. The id makes enqueueing idempotent, and goes into the Message-ID.</summary>
+/// <summary>Stores the rows of the mail outbox. The row id makes enqueueing idempotent.</summary>
 internal class MailStore(Tables tables)
 {
     private const string Columns = "id, payload, tries, next_attempt_at, state, last_error";
 
-    /// <summary>Queues a mail; false when the id is known already, whatever became of it.</summary>
+    /// <summary>Queues an email. Returns false if a row with this id already exists, in any state.</summary>
     public virtual async ValueTask<bool> EnqueueAsync(
         string id,
         byte[] payload,
@@ -60,7 +60,10 @@ internal class MailStore(Tables tables)
         CancellationToken cancellationToken
     ) =>
         await tables.WriteAsync(
-            "INSERT INTO mail (id, state, tries, next_attempt_at, payload) VALUES (@id, 1, 0, @dueAt, @payload) ON CONFLICT (id) DO NOTHING",
+            """
+            INSERT INTO mail (id, state, tries, next_attempt_at, payload) VALUES (@id, 1, 0, @dueAt, @payload)
+            ON CONFLICT (id) DO NOTHING
+            """,
             new
             {
                 id,
@@ -70,8 +73,11 @@ internal class MailStore(Tables tables)
             cancellationToken
         ) == 1;
 
-    /// <summary>Takes mails that are due, the earliest first: each counts one try more and is due again at <paramref name="until"/> unless marked before.</summary>
-    /// <remarks>Of several processes that find the same mails due, each claims others: whoever comes second finds them due no more.</remarks>
+    /// <summary>
+    /// Leases a batch of due emails, earliest first, and increments their attempt counts. An email becomes due again at
+    /// <paramref name="until"/> unless it is marked as sent or failed before then.
+    /// </summary>
+    /// <remarks>The UPDATE rechecks that each row is due, so two processes never claim the same email.</remarks>
     public async ValueTask<ImmutableArray<QueuedMail>> ClaimDueAsync(
         DateTimeOffset now,
         DateTimeOffset until,
@@ -92,7 +98,10 @@ internal class MailStore(Tables tables)
         }
 
         var claimed = await tables.WriteAsync(
-            $"UPDATE mail SET tries = tries + 1, next_attempt_at = @until WHERE id IN {tables.Each("@ids")} AND {Due} RETURNING {Columns}",
+            $"""
+            UPDATE mail SET tries = tries + 1, next_attempt_at = @until
+            WHERE id IN {tables.Each("@ids")} AND {Due} RETURNING {Columns}
+            """,
             new
             {
                 now,
@@ -105,7 +114,7 @@ internal class MailStore(Tables tables)
         return [.. claimed.OrderBy(mail => ids.IndexOf(mail.Id))];
     }
 
-    /// <summary>A late answer of another try changes nothing any more.</summary>
+    /// <summary>Marks an email as sent. This state is final: a late result of another attempt is ignored.</summary>
     public async ValueTask MarkSentAsync(string id, CancellationToken cancellationToken) =>
         await tables.WriteAsync(
             "UPDATE mail SET state = 2, last_error = NULL WHERE id = @id AND state <> 2",
@@ -113,7 +122,8 @@ internal class MailStore(Tables tables)
             cancellationToken
         );
 
-    /// <summary>Records a failed try, to be repeated at <paramref name="retryAt"/>, or given up when that is null.</summary>
+    /// <summary>Records a failed attempt.</summary>
+    /// <param name="retryAt">When to retry, or null to fail the email permanently.</param>
     public async ValueTask MarkFailedAsync(
         string id,
         string reason,
@@ -121,7 +131,11 @@ internal class MailStore(Tables tables)
         CancellationToken cancellationToken
     ) =>
         await tables.WriteAsync(
-            "UPDATE mail SET state = @state, last_error = @reason, next_attempt_at = coalesce(CAST(@retryAt AS bigint), next_attempt_at) WHERE id = @id AND state <> 2",
+            """
+            UPDATE mail SET state = @state, last_error = @reason,
+              next_attempt_at = coalesce(CAST(@retryAt AS bigint), next_attempt_at)
+            WHERE id = @id AND state <> 2
+            """,
             new
             {
                 id,
@@ -135,7 +149,7 @@ internal class MailStore(Tables tables)
     public ValueTask<QueuedMail?> ReadAsync(string id, CancellationToken cancellationToken) =>
         tables.FindAsync($"SELECT {Columns} FROM mail WHERE id = @id", new { id }, Read, cancellationToken);
 
-    /// <summary>When the next mail is due, or null when none is queued.</summary>
+    /// <summary>Returns when the next email is due, or null if the queue is empty.</summary>
     public ValueTask<DateTimeOffset?> NextDueAsync(CancellationToken cancellationToken) =>
         tables.FindAsync(
             "SELECT min(next_attempt_at) FROM mail WHERE state = 1",
@@ -144,10 +158,14 @@ internal class MailStore(Tables tables)
             cancellationToken
         );
 
-    /// <summary>Forgets mails that were sent or given up and were last due before a time; how many.</summary>
+    /// <summary>Deletes a batch of sent or failed emails that were last due before a time.</summary>
+    /// <returns>The number of rows deleted.</returns>
     public ValueTask<int> DeleteDoneAsync(DateTimeOffset before, int limit, CancellationToken cancellationToken) =>
         tables.WriteAsync(
-            "DELETE FROM mail WHERE id IN (SELECT id FROM mail WHERE state <> 1 AND next_attempt_at < @before LIMIT @limit)",
+            """
+            DELETE FROM mail WHERE id IN (
+              SELECT id FROM mail WHERE state <> 1 AND next_attempt_at < @before LIMIT @limit)
+            """,
             new { before, limit },
             cancellationToken
         );
@@ -163,7 +181,7 @@ internal class MailStore(Tables tables)
         );
 }
 
-/// <summary>Wakes the sender when a mail was queued in this process.</summary>
+/// <summary>Wakes <see cref="MailSender"/> when an email is queued in this process.</summary>
 internal sealed class MailSignal
 {
     private readonly Channel<bool> _raised = Channel.CreateBounded<bool>(
@@ -172,35 +190,35 @@ internal sealed class MailSignal
 
     public void Raise() => _raised.Writer.TryWrite(true);
 
-    /// <summary>Waits until it is raised or the time is over.</summary>
-    public async Task WaitAsync(TimeSpan atMost, TimeProvider time, CancellationToken cancellationToken)
+    /// <summary>Waits until the signal is raised or the timeout elapses.</summary>
+    public async Task WaitAsync(TimeSpan timeout, TimeProvider time, CancellationToken cancellationToken)
     {
-        using var limit = new CancellationTokenSource(atMost, time);
-        using var both = CancellationTokenSource.CreateLinkedTokenSource(limit.Token, cancellationToken);
+        using var timeoutSource = new CancellationTokenSource(timeout, time);
+        using var linked = CancellationTokenSource.CreateLinkedTokenSource(timeoutSource.Token, cancellationToken);
         try
         {
-            await _raised.Reader.ReadAsync(both.Token);
+            await _raised.Reader.ReadAsync(linked.Token);
         }
         catch (OperationCanceledException) when (!cancellationToken.IsCancellationRequested)
         {
-            // the time is over
+            // The timeout elapsed.
         }
     }
 }
 
-/// <summary>A mail to send.</summary>
-/// <param name="Id">Names it for ever: the same id is the same mail.</param>
+/// <summary>An email to send.</summary>
+/// <param name="Id">The idempotency key. The Message-ID header is derived from it.</param>
 internal sealed record OutgoingMail(string Id, ImmutableArray<MailParty> To, string Subject, string Text)
 {
     public ImmutableArray<MailParty> Cc { get; init; } = [];
 
-    /// <summary>Who sends it; the setting Mail:From when null.</summary>
+    /// <summary>The sender, or null to use Mail:From.</summary>
     public MailParty? From { get; init; }
 
-    /// <summary>Where answers go, when not to the sender.</summary>
+    /// <summary>The address for replies, or null if they go to the sender.</summary>
     public MailParty? ReplyTo { get; init; }
 
-    /// <summary>The same mail as HTML, for those who show it.</summary>
+    /// <summary>The HTML alternative to the plain text, or null.</summary>
     public string? Html { get; init; }
 
     public MailCalendar? Calendar { get; init; }
@@ -208,21 +226,24 @@ internal sealed record OutgoingMail(string Id, ImmutableArray<MailParty> To, str
     public ImmutableArray<MailAttachment> Attachments { get; init; } = [];
 }
 
-/// <summary>Somebody with a mail address.</summary>
-/// <param name="Address">The address alone, <c>a@example.org</c>; its part before the @ is ASCII.</param>
+/// <summary>An email address with an optional display name.</summary>
+/// <param name="Address">The bare address, such as <c>a@example.org</c>. The local part must be ASCII.</param>
 internal sealed record MailParty(string Address, string? Name = null);
 
-/// <summary>A file in a mail.</summary>
-/// <param name="ContentType">Its type, such as <c>application/pdf</c>.</param>
+/// <summary>A file attached to an email.</summary>
+/// <param name="ContentType">The media type, such as <c>application/pdf</c>.</param>
 internal sealed record MailAttachment(string FileName, string ContentType, ReadOnlyMemory<byte> Content);
 
-/// <summary>An appointment in a mail: shown by calendars, and attached for those who read mail without one (RFC 6047).</summary>
-/// <param name="Method">Its method in capital letters, as in its text: <c>PUBLISH</c> or <c>CANCEL</c> (RFC 5546).</param>
-/// <param name="Text">The appointment as iCalendar (RFC 5545).</param>
+/// <summary>
+/// A calendar event in an email (RFC 6047). It is sent both inline and as an attachment, for mail clients without
+/// calendar support.
+/// </summary>
+/// <param name="Method"><c>PUBLISH</c> or <c>CANCEL</c> (RFC 5546). Must match the METHOD in the text.</param>
+/// <param name="Text">The event in iCalendar format (RFC 5545).</param>
 internal sealed record MailCalendar(string Method, string Text);
 
-/// <summary>A mail in the queue.</summary>
-/// <param name="NextAttemptAt">When it is due (again).</param>
+/// <summary>A row of the mail outbox.</summary>
+/// <param name="NextAttemptAt">When the next attempt is due.</param>
 internal sealed record QueuedMail(
     string Id,
     byte[] Payload,
@@ -232,7 +253,7 @@ internal sealed record QueuedMail(
     string? LastError
 );
 
-/// <summary>What became of a mail. Numbers are stored: never renumber.</summary>
+/// <summary>The state of a queued email. The values are persisted: do not renumber.</summary>
 public enum MailState
 {
     Queued = 1,
@@ -240,11 +261,11 @@ public enum MailState
     Failed = 3,
 }
 
-/// <summary>The mail queue, its sender, and the templates of mails.</summary>
+/// <summary>Registers the mail services.</summary>
 internal static class MailServiceCollectionExtensions
 {
-    /// <summary>Needs storage and <see cref="MailOptions"/>.</summary>
-    /// <param name="sends">Whether this process sends what is queued; in a cluster the silos do.</param>
+    /// <summary>Adds the mail queue, templates and sender. Requires storage and <see cref="MailOptions"/>.</summary>
+    /// <param name="sends">Whether this process sends queued mail. In a cluster, only the silos do.</param>
     public static IServiceCollection AddMail(this IServiceCollection services, bool sends = true)
     {
         services.AddSingleton<MailSignal>().AddSingleton<MailQueue>().AddSingleton<MailTemplates>();

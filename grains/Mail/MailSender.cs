@@ -2,7 +2,7 @@ using System.Diagnostics.Metrics;
 
 namespace Actors.Mail;
 
-/// <summary>Takes due mails from the queue and hands them to the mail server.</summary>
+/// <summary>Sends due emails from the outbox to the mail server, and schedules retries.</summary>
 internal sealed partial class MailSender(
     MailStore store,
     MailOptions options,
@@ -14,7 +14,7 @@ internal sealed partial class MailSender(
     private const int Batch = 10;
     private const int MaxReasonLength = 1_000;
 
-    // longer than a batch can take, so that no mail is claimed twice
+    // The lease is longer than a batch can take, so that no email is claimed twice.
     private static readonly TimeSpan Claim = TimeSpan.FromMinutes(30);
     private static readonly TimeSpan LongestWait = TimeSpan.FromMinutes(1);
     private static readonly TimeSpan KeepDone = TimeSpan.FromDays(30);
@@ -23,7 +23,7 @@ internal sealed partial class MailSender(
 
     protected override async Task ExecuteAsync(CancellationToken stoppingToken)
     {
-        // makes the counters, before anything can fail
+        // Create the counters now, so that they are exported as zero before the first failure.
         MailInstruments.Failed.Add(0);
         if (!options.Sends)
         {
@@ -43,16 +43,16 @@ internal sealed partial class MailSender(
                     await WaitAsync(stoppingToken);
                 }
             }
-            catch (Exception failure)
-                when (failure is not OutOfMemoryException && !stoppingToken.IsCancellationRequested)
+            catch (Exception exception)
+                when (exception is not OutOfMemoryException && !stoppingToken.IsCancellationRequested)
             {
-                StorageFailed(logger, failure);
+                StorageFailed(logger, exception);
                 await Task.Delay(StoragePause, time, stoppingToken);
             }
         }
     }
 
-    /// <summary>Sends a batch of what is due; how many that was.</summary>
+    /// <summary>Sends one batch of due emails and returns the size of the batch.</summary>
     internal async Task<int> SendDueAsync(CancellationToken cancellationToken)
     {
         var now = time.GetUtcNow();
@@ -64,25 +64,25 @@ internal sealed partial class MailSender(
             SmtpResult result;
             try
             {
-                // a server that is away is not knocked at for each mail
+                // After a connection failure, defer the rest of the batch.
                 result = broken is null
                     ? await OfferAsync(session, mail, cancellationToken)
                     : new SmtpResult(SmtpVerdict.Later, broken);
             }
-            catch (Exception failure) when (session.ConnectFailed && !cancellationToken.IsCancellationRequested)
+            catch (Exception exception) when (session.ConnectFailed && !cancellationToken.IsCancellationRequested)
             {
-                broken = failure.Message;
+                broken = exception.Message;
                 result = new SmtpResult(SmtpVerdict.Later, broken);
             }
-            catch (Exception failure) when (Failures.IsBadItem(failure))
+            catch (Exception exception) when (Failures.IsBadItem(exception))
             {
-                // a mail that cannot be written must not stop those behind it
-                result = new SmtpResult(SmtpVerdict.Refused, failure.GetType().Name);
+                // An email that cannot be built fails permanently, so that it does not block the queue.
+                result = new SmtpResult(SmtpVerdict.Refused, exception.GetType().Name);
             }
-            catch (IOException failure)
+            catch (IOException exception)
             {
                 // This email may be the reason why the connection broke, so the next one reconnects.
-                result = new SmtpResult(SmtpVerdict.Later, failure.Message);
+                result = new SmtpResult(SmtpVerdict.Later, exception.Message);
             }
 
             await RecordAsync(mail, result, cancellationToken);
@@ -118,8 +118,12 @@ internal sealed partial class MailSender(
             return;
         }
 
-        (retryAt is null ? MailInstruments.Failed : MailInstruments.Deferred).Add(1);
-        var (id, reason) = (mail.Id.Split('>')[0], Code(result.Reason));
+        var counter = retryAt is null ? MailInstruments.Failed : MailInstruments.Deferred;
+        counter.Add(1);
+
+        // The row id ends with the recipient's address, which must not be logged.
+        var id = mail.Id.Split('>')[0];
+        var reason = Code(result.Reason);
         Unsent(
             logger,
             retryAt is null ? LogLevel.Error : LogLevel.Warning,
@@ -149,23 +153,31 @@ internal sealed partial class MailSender(
         }
     }
 
-    /// <summary>Servers repeat addresses in their answers, and addresses do not belong in logs.</summary>
-    private static string Code(string? reason) =>
-        reason is null ? ""
-        : char.IsAsciiDigit(reason.FirstOrDefault()) ? reason.Split(' ')[0]
-        : reason;
+    /// <summary>Reduces an SMTP response to its status code, because its text can contain email addresses.</summary>
+    private static string Code(string? reason)
+    {
+        if (reason is null)
+        {
+            return "";
+        }
 
-    [LoggerMessage(EventId = 1, Level = LogLevel.Information, Message = "{Reason}: mail is queued and waits")]
+        return char.IsAsciiDigit(reason.FirstOrDefault()) ? reason.Split(' ')[0] : reason;
+    }
+
+    [LoggerMessage(EventId = 1, Level = LogLevel.Information, Message = "{Reason}. Mail stays in the queue.")]
     private static partial void NoServer(ILogger logger, string reason);
 
     [LoggerMessage(
         EventId = 2,
         Level = LogLevel.Warning,
-        Message = "The mail queue could not be read or written; trying again"
+        Message = "Could not read or update the mail queue. Retrying."
     )]
-    private static partial void StorageFailed(ILogger logger, Exception failure);
+    private static partial void StorageFailed(ILogger logger, Exception exception);
 
-    [LoggerMessage(EventId = 3, Message = "Mail {MailId}, try {Try}: {Verdict} ({Reason}); next at {RetryAt}")]
+    [LoggerMessage(
+        EventId = 3,
+        Message = "Mail {MailId} was not sent on attempt {Try}: {Verdict} ({Reason}). Next retry: {RetryAt}"
+    )]
     private static partial void Unsent(
         ILogger logger,
         LogLevel level,
@@ -177,15 +189,19 @@ internal sealed partial class MailSender(
     );
 }
 
+/// <summary>The retry schedule for outgoing mail.</summary>
 internal static class MailRetry
 {
-    /// <summary>Three days, most of them hourly.</summary>
+    /// <summary>Covers about three days. All but the first few retries are an hour apart.</summary>
     public const int MaxTries = 77;
 
     private static readonly TimeSpan First = TimeSpan.FromMinutes(1);
     private static readonly TimeSpan Longest = TimeSpan.FromHours(1);
 
-    /// <summary>Twice as late each time, an hour at most, give or take a fifth; null when it is not worth it any more.</summary>
+    /// <summary>
+    /// Returns the time of the next retry, or null after the last attempt. Uses exponential backoff, capped at one
+    /// hour, with 20 % jitter.
+    /// </summary>
     public static DateTimeOffset? Next(int tries, DateTimeOffset now)
     {
         if (tries >= MaxTries)
@@ -193,26 +209,28 @@ internal static class MailRetry
             return null;
         }
 
-        var pause = Math.Min(
-            First.TotalSeconds * Math.Pow(2, Math.Min(Math.Max(0, tries - 1), 16)),
-            Longest.TotalSeconds
-        );
-        return now + TimeSpan.FromSeconds(pause * (0.8 + (0.4 * Random.Shared.NextDouble())));
+        var exponent = Math.Clamp(tries - 1, 0, 16);
+        var delaySeconds = Math.Min(First.TotalSeconds * Math.Pow(2, exponent), Longest.TotalSeconds);
+        var jitter = 0.8 + (0.4 * Random.Shared.NextDouble());
+        return now + TimeSpan.FromSeconds(delaySeconds * jitter);
     }
 }
 
-/// <summary>Counts of mails, a mail to two recipients being two.</summary>
+/// <summary>Mail metrics. An email is counted once per recipient.</summary>
 internal static class MailInstruments
 {
     private static readonly Meter Meter = new("Actors.Mail");
 
     public static readonly Counter<long> Sent = Meter.CreateCounterAtZero(
         "actors.mail.sent",
-        "Mails that the server took"
+        "Emails that the mail server accepted"
     );
     public static readonly Counter<long> Deferred = Meter.CreateCounterAtZero(
         "actors.mail.deferred",
-        "Tries to be repeated"
+        "Failed attempts that will be retried"
     );
-    public static readonly Counter<long> Failed = Meter.CreateCounterAtZero("actors.mail.failed", "Mails given up");
+    public static readonly Counter<long> Failed = Meter.CreateCounterAtZero(
+        "actors.mail.failed",
+        "Emails that failed permanently"
+    );
 }

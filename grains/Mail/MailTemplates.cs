@@ -6,7 +6,7 @@ using Fluid;
 
 namespace Actors.Mail;
 
-/// <summary>Mails from files: those of the program, and in their place those that an operator put into Mail:Templates.</summary>
+/// <summary>Renders emails from Liquid templates. Files in Mail:Templates override the built-in ones.</summary>
 internal sealed class MailTemplates(MailOptions options)
 {
     private const string Frame = "frame";
@@ -17,7 +17,7 @@ internal sealed class MailTemplates(MailOptions options)
 
     public static TemplateKind? Find(string name) => Kinds.FirstOrDefault(kind => kind.Name == name);
 
-    /// <summary>What is wrong with an operator's files, one sentence each.</summary>
+    /// <summary>Validates a folder of template overrides and returns the error messages.</summary>
     public static IEnumerable<string> Problems(string folder)
     {
         var names = Kinds
@@ -28,7 +28,7 @@ internal sealed class MailTemplates(MailOptions options)
         var files = Directory.EnumerateFiles(folder).Where(file => Path.GetExtension(file) is ".txt" or ".html");
         foreach (var file in files.Where(file => !names.Contains(Path.GetFileName(file))))
         {
-            yield return $"{file} is no template of a mail: these are {string.Join(", ", names)}.";
+            yield return $"{file} is not a known mail template. The valid names are {string.Join(", ", names)}.";
         }
 
         string? fault = null;
@@ -40,9 +40,9 @@ internal sealed class MailTemplates(MailOptions options)
                 own.Render(kind.Name, kind.Example());
             }
         }
-        catch (TemplateException failure)
+        catch (TemplateException exception)
         {
-            fault = failure.Message;
+            fault = exception.Message;
         }
 
         if (fault is not null)
@@ -51,11 +51,12 @@ internal sealed class MailTemplates(MailOptions options)
         }
     }
 
-    /// <summary>Fills a template in.</summary>
-    /// <exception cref="TemplateException">The template names what is not there for this mail.</exception>
+    /// <summary>Renders the subject, text and HTML of an email inside the shared layout.</summary>
+    /// <exception cref="TemplateException">The template uses a variable that this email does not provide.</exception>
     public RenderedMail Render(string name, IReadOnlyDictionary<string, object> values)
     {
-        var (template, frame) = (_templates.Value[name], _templates.Value[Frame]);
+        var template = _templates.Value[name];
+        var frame = _templates.Value[Frame];
         var subject = MailMessages.OneLine(template.Subject!.Render(values, isHtml: false));
         var all = new Dictionary<string, object>(values) { ["subject"] = subject };
         return new RenderedMail(
@@ -71,41 +72,43 @@ internal sealed class MailTemplates(MailOptions options)
             kind => kind.Name,
             kind =>
             {
-                var (subject, text) = TemplateFile.ReadMail(Find(folder, $"{kind.Name}.txt"));
-                return new Template(subject, text, TemplateFile.Read(Find(folder, $"{kind.Name}.html")));
+                var (subject, text) = TemplateFile.ReadMail(ResolvePath(folder, $"{kind.Name}.txt"));
+                return new Template(subject, text, TemplateFile.Read(ResolvePath(folder, $"{kind.Name}.html")));
             }
         );
         templates[Frame] = new Template(
             Subject: null,
-            TemplateFile.Read(Find(folder, $"{Frame}.txt")),
-            TemplateFile.Read(Find(folder, $"{Frame}.html"))
+            TemplateFile.Read(ResolvePath(folder, $"{Frame}.txt")),
+            TemplateFile.Read(ResolvePath(folder, $"{Frame}.html"))
         );
         return templates;
     }
 
-    private static string Find(string? folder, string file) =>
-        folder is not null && Path.Combine(folder, file) is var own && File.Exists(own)
-            ? own
-            : Path.Combine(s_shipped, file);
+    private static string ResolvePath(string? folder, string file)
+    {
+        var overridePath = folder is null ? null : Path.Combine(folder, file);
+        return File.Exists(overridePath) ? overridePath : Path.Combine(s_shipped, file);
+    }
 
     private sealed record Template(TemplateFile? Subject, TemplateFile Text, TemplateFile Html);
 }
 
-/// <summary>A mail that has a template: its name, and what the template is given.</summary>
-/// <param name="Name">Its name; the files are <c>name.txt</c> and <c>name.html</c>.</param>
-/// <param name="Example">Values as they may be, for previews and to find what a template names in vain.</param>
+/// <summary>A kind of templated email.</summary>
+/// <param name="Name">The base name of its template files, <c>name.txt</c> and <c>name.html</c>.</param>
+/// <param name="Example">Creates sample values, for previews and for detecting undefined variables.</param>
 internal sealed record TemplateKind(string Name, Func<IReadOnlyDictionary<string, object>> Example);
 
+/// <summary>The output of a mail template.</summary>
 internal sealed record RenderedMail(string Subject, string Text, string Html);
 
-/// <summary>A file in the language Liquid, parsed. Values are never read as markup or as Liquid.</summary>
+/// <summary>A parsed Liquid template. Values are never interpreted as markup or as Liquid.</summary>
 internal sealed partial class TemplateFile
 {
     private const int MaxBytes = 256 * 1024;
     private static readonly FluidParser s_parser = new();
     private static readonly HtmlEncoder s_html = HtmlEncoder.Create(UnicodeRanges.All);
 
-    // a template of the operator's may loop, but neither for ever nor until the memory is full
+    // Operators can write loops in their templates, so limit the number of steps and the output size.
     private static readonly TemplateOptions s_options = new TemplateOptionsBuilder()
         .WithStrictVariables()
         .WithStrictFilters()
@@ -120,37 +123,44 @@ internal sealed partial class TemplateFile
 
     private TemplateFile(string path, string source, int firstLine)
     {
-        (_path, _source, _firstLine) = (path, source, firstLine);
+        _path = path;
+        _source = source;
+        _firstLine = firstLine;
         if (!s_parser.TryParse(source, out _template!, out var error))
         {
-            throw Fault(
-                Place().Match(error) is { Success: true } place
-                    ? int.Parse(place.Groups["line"].Value, CultureInfo.InvariantCulture)
-                    : 1,
-                error.ReplaceLineEndings(" ")
-            );
+            var position = Place().Match(error);
+            var line = position.Success ? int.Parse(position.Groups["line"].Value, CultureInfo.InvariantCulture) : 1;
+            throw Fault(line, error.ReplaceLineEndings(" "));
         }
     }
 
-    /// <exception cref="TemplateException">It cannot be read, or is no Liquid.</exception>
+    /// <exception cref="TemplateException">The file cannot be read or is not valid Liquid.</exception>
     public static TemplateFile Read(string path) => new(path, Load(path), firstLine: 1);
 
-    /// <summary>Reads a mail as text: its first line is <c>Subject: …</c>, then a blank one follows.</summary>
-    /// <exception cref="TemplateException">It cannot be read, has no subject, or is no Liquid.</exception>
+    /// <summary>Reads a text template that starts with a <c>Subject: …</c> line followed by a blank line.</summary>
+    /// <exception cref="TemplateException">The file cannot be read, has no subject or is not valid Liquid.</exception>
     public static (TemplateFile Subject, TemplateFile Text) ReadMail(string path)
     {
-        const string Mark = "Subject:";
+        const string SubjectPrefix = "Subject:";
         var lines = Load(path).Split('\n', 3);
-        return
+        var hasSubject =
             lines.Length == 3
-            && lines[0].StartsWith(Mark, StringComparison.Ordinal)
-            && string.IsNullOrWhiteSpace(lines[1])
-            ? (new(path, lines[0][Mark.Length..].Trim(), firstLine: 1), new(path, lines[2], firstLine: 3))
-            : throw new TemplateException($"{path}, line 1: a mail begins with a line 'Subject: …' and a blank one.");
+            && lines[0].StartsWith(SubjectPrefix, StringComparison.Ordinal)
+            && string.IsNullOrWhiteSpace(lines[1]);
+        if (!hasSubject)
+        {
+            throw new TemplateException(
+                $"{path}, line 1: the template must start with a 'Subject: …' line followed by a blank line."
+            );
+        }
+
+        var subject = new TemplateFile(path, lines[0][SubjectPrefix.Length..].Trim(), firstLine: 1);
+        var text = new TemplateFile(path, lines[2], firstLine: 3);
+        return (subject, text);
     }
 
-    /// <summary>Fills it in.</summary>
-    /// <exception cref="TemplateException">It names something that is not there, or does not end.</exception>
+    /// <summary>Renders the template with the given values.</summary>
+    /// <exception cref="TemplateException">The template uses an undefined name or exceeds a limit.</exception>
     public string Render(IReadOnlyDictionary<string, object> values, bool isHtml, string? content = null)
     {
         var context = new TemplateContext(s_options);
@@ -168,9 +178,9 @@ internal sealed partial class TemplateFile
         {
             return _template.Render(context, isHtml ? s_html : NullEncoder.Default);
         }
-        catch (Exception failure) when (failure is FluidException or InvalidOperationException)
+        catch (Exception exception) when (exception is FluidException or InvalidOperationException)
         {
-            throw Fault(LineOf(failure.Message), failure.Message.ReplaceLineEndings(" "));
+            throw Fault(LineOf(exception.Message), exception.Message.ReplaceLineEndings(" "));
         }
     }
 
@@ -182,13 +192,16 @@ internal sealed partial class TemplateFile
                 ? File.ReadAllText(path).ReplaceLineEndings("\n")
                 : throw new TemplateException($"{path} is larger than {MaxBytes / 1024} KiB.");
         }
-        catch (Exception failure) when (failure is IOException or UnauthorizedAccessException)
+        catch (Exception exception) when (exception is IOException or UnauthorizedAccessException)
         {
-            throw new TemplateException($"{path} cannot be read: {failure.Message}");
+            throw new TemplateException($"{path} cannot be read: {exception.Message}");
         }
     }
 
-    /// <summary>A fault found while filling in has no place: it is where the word stands that it speaks of.</summary>
+    /// <summary>
+    /// Estimates the line of a render error, which has no position, by searching the source for the name that the error
+    /// message quotes.
+    /// </summary>
     private int LineOf(string message)
     {
         var places = Word()
@@ -207,10 +220,10 @@ internal sealed partial class TemplateFile
     private static partial Regex Word();
 }
 
-/// <summary>A template that cannot be used; the message names the file and the line.</summary>
+/// <summary>Thrown when a template is invalid. The message includes the file and line.</summary>
 internal sealed class TemplateException(string message) : Exception(message);
 
-/// <summary>Names of days and months: the program runs without the cultures that know them.</summary>
+/// <summary>French day and month names, which the runtime lacks because it uses InvariantGlobalization.</summary>
 internal static class FrenchDates
 {
     private static readonly string[] s_days = ["dimanche", "lundi", "mardi", "mercredi", "jeudi", "vendredi", "samedi"];

@@ -7,7 +7,7 @@ using MimeKit;
 
 namespace Actors.Mail;
 
-/// <summary>A conversation with the mail server, encrypted and signed in as the settings say.</summary>
+/// <summary>An SMTP connection that is opened on first use, with the configured encryption and credentials.</summary>
 internal sealed class SmtpSession : IDisposable
 {
     private readonly SmtpClient _client;
@@ -29,11 +29,13 @@ internal sealed class SmtpSession : IDisposable
         }
     }
 
-    /// <summary>Whether the last attempt to connect and sign in failed.</summary>
+    /// <summary>Whether the last attempt to connect and authenticate failed.</summary>
     public bool ConnectFailed { get; private set; }
 
-    /// <summary>Hands one mail over for one recipient.</summary>
-    /// <exception cref="IOException">The server is away, or does not offer what the settings ask for; the mail is not to blame.</exception>
+    /// <summary>Sends an email to one recipient.</summary>
+    /// <exception cref="IOException">
+    /// The connection failed, or the mail server does not support the configured encryption or authentication.
+    /// </exception>
     public async Task<SmtpResult> SendAsync(
         MimeMessage message,
         string from,
@@ -58,32 +60,32 @@ internal sealed class SmtpSession : IDisposable
             );
             return new SmtpResult(SmtpVerdict.Taken, Reason: null);
         }
-        catch (SmtpCommandException problem)
+        catch (SmtpCommandException exception)
         {
-            // these say something of us and not of the mail: another day or other settings may help
-            var code = (int)problem.StatusCode;
-            return new SmtpResult(
-                code >= 500 && code is not (530 or 534 or 535 or 538) ? SmtpVerdict.Refused : SmtpVerdict.Later,
-                $"{code} {problem.Message}"
-            );
+            // Authentication errors are retried despite their 5xx codes, because correcting the settings fixes them.
+            var code = (int)exception.StatusCode;
+            var isAuthenticationError = code is 530 or 534 or 535 or 538;
+            var verdict = code >= 500 && !isAuthenticationError ? SmtpVerdict.Refused : SmtpVerdict.Later;
+            return new SmtpResult(verdict, $"{code} {exception.Message}");
         }
-        catch (NotSupportedException failure)
-        {
-            throw new IOException(
-                "the server offers no STARTTLS or no way to sign in, and mail is not sent without (setting Mail:Security)",
-                failure
-            );
-        }
-        catch (SslHandshakeException failure)
+        catch (NotSupportedException exception)
         {
             throw new IOException(
-                "the server's certificate is not good, or it speaks no TLS there (settings Mail:Authority and Mail:Security)",
-                failure
+                "The mail server offers no STARTTLS or no supported authentication mechanism. Check Mail:Security.",
+                exception
             );
         }
-        // the library has a type of exception for each thing that can be wrong with a server
-        catch (Exception failure)
-            when (failure
+        catch (SslHandshakeException exception)
+        {
+            throw new IOException(
+                "The mail server's certificate is not trusted, or the port does not use TLS. "
+                    + "Check Mail:Authority and Mail:Security.",
+                exception
+            );
+        }
+        // MailKit throws many unrelated exception types for connection problems. Wrap them all in IOException.
+        catch (Exception exception)
+            when (exception
                     is ProtocolException
                         or System.Security.Authentication.AuthenticationException
                         or MailKit.Security.AuthenticationException
@@ -93,11 +95,11 @@ internal sealed class SmtpSession : IDisposable
                         or ServiceNotAuthenticatedException
             )
         {
-            throw new IOException(failure.Message, failure);
+            throw new IOException(exception.Message, exception);
         }
     }
 
-    /// <summary>Says goodbye; the mails are safe whether or not the server hears it.</summary>
+    /// <summary>Sends QUIT and disconnects. Emails that were already accepted do not depend on it.</summary>
     public Task QuitAsync(CancellationToken cancellationToken) =>
         _client.DisconnectAsync(quit: true, cancellationToken);
 
@@ -123,10 +125,10 @@ internal sealed class SmtpSession : IDisposable
                 await _client.AuthenticateAsync(_options.User, _options.Password!, cancellationToken);
             }
         }
-        catch (SmtpCommandException failure)
+        catch (SmtpCommandException exception)
         {
-            // a server that takes nobody now: no mail is to blame
-            throw new IOException(failure.Message, failure);
+            // The mail server rejected the connection itself, so the email must not fail permanently.
+            throw new IOException(exception.Message, exception);
         }
     }
 
@@ -141,17 +143,23 @@ internal sealed class SmtpSession : IDisposable
             },
         };
         chain.ChainPolicy.CustomTrustStore.ImportFromPemFile(authority);
-        return certificate is X509Certificate2 shown && chain.Build(shown);
+        return certificate is X509Certificate2 serverCertificate && chain.Build(serverCertificate);
     }
 }
 
-/// <summary>What became of a mail that was offered to the server.</summary>
+/// <summary>The result of an attempt to send an email.</summary>
+/// <param name="Reason">The SMTP response or error message, or null on success.</param>
 internal sealed record SmtpResult(SmtpVerdict Verdict, string? Reason);
 
-/// <summary>What follows from the server's answer.</summary>
+/// <summary>Classifies the mail server's response.</summary>
 public enum SmtpVerdict
 {
+    /// <summary>The mail server accepted the email.</summary>
     Taken,
+
+    /// <summary>The failure is transient, and the email should be retried.</summary>
     Later,
+
+    /// <summary>The failure is permanent.</summary>
     Refused,
 }

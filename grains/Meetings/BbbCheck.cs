@@ -1,122 +1,132 @@
 namespace Actors.Meetings;
 
-/// <summary>Tries the servers: whether each answers, knows our secret and has the right time; and what to do when not.</summary>
+/// <summary>Tests the connectivity, secret and clock of BigBlueButton servers, and suggests a fix on failure.</summary>
 internal sealed class BbbCheck(BbbHttp http, BbbServers servers, IOptions<MeetingOptions> options, TimeProvider time)
 {
-    /// <summary>From there on a clock is wrong: certificates and times of meetings depend on it.</summary>
-    private static readonly TimeSpan LargeSkew = TimeSpan.FromMinutes(2);
+    /// <summary>The largest accepted clock difference. TLS certificates and meeting times rely on the clock.</summary>
+    private static readonly TimeSpan MaxClockSkew = TimeSpan.FromMinutes(2);
 
-    /// <summary>All servers, in the order of their names, at once; each within the setting Bbb:Timeout for each of its calls.</summary>
-    public async Task<ImmutableArray<ServerCheck>> RunAsync(CancellationToken cancellationToken) =>
-        [
-            .. await Task.WhenAll(
-                (await servers.ReadAsync(cancellationToken))
-                    .All
-                    // one that is simulated has no address
-                    .Where(server => server.Value.Url is not null)
-                    .OrderBy(server => server.Key, StringComparer.Ordinal)
-                    .Select(server => RunAsync(server.Key, server.Value, cancellationToken))
-            ),
-        ];
+    /// <summary>Tests all servers concurrently and returns the results ordered by name.</summary>
+    /// <remarks><c>Bbb:Timeout</c> applies to each request.</remarks>
+    public async Task<ImmutableArray<ServerCheck>> RunAsync(CancellationToken cancellationToken)
+    {
+        var serverSet = await servers.ReadAsync(cancellationToken);
+
+        // The simulated demo server has no URL.
+        var checks = serverSet
+            .All.Where(server => server.Value.Url is not null)
+            .OrderBy(server => server.Key, StringComparer.Ordinal)
+            .Select(server => RunAsync(server.Key, server.Value, cancellationToken));
+        return [.. await Task.WhenAll(checks)];
+    }
 
     public async Task<ServerCheck> RunAsync(string name, BbbServerOptions server, CancellationToken cancellationToken)
     {
         var address = server.Url!.GetLeftPart(UriPartial.Path);
         var check = new ServerCheck(name, address, server.Weight == 0);
-        var began = time.GetTimestamp();
+        var started = time.GetTimestamp();
         try
         {
             var (root, date) = await http.GetAsync(new Uri(address.TrimEnd('/') + "/api"), cancellationToken);
             var skew = date - time.GetUtcNow();
             check = check with
             {
-                Milliseconds = Math.Round(time.GetElapsedTime(began).TotalMilliseconds, 1),
-                Version = ValueOf(root, "bbbVersion") is { Length: > 0 } own ? own : ValueOf(root, "version"),
+                Milliseconds = Math.Round(time.GetElapsedTime(started).TotalMilliseconds, 1),
+                Version = GetValue(root, "bbbVersion") is { Length: > 0 } own ? own : GetValue(root, "version"),
                 ClockSkewSeconds = skew is { } known ? Math.Round(known.TotalSeconds) : null,
             };
-            check = await SecretsAsync(check, server, cancellationToken);
-            return check.Good && skew?.Duration() > LargeSkew
-                ? check.Failed(
-                    $"Its clock differs from ours by {check.ClockSkewSeconds} s.",
-                    "Set the clocks of both machines by NTP.",
+            check = await CheckSecretAsync(check, server, cancellationToken);
+            if (check.Good && skew?.Duration() > MaxClockSkew)
+            {
+                return check.Failed(
+                    $"The BigBlueButton server's clock differs from this host's by {check.ClockSkewSeconds} s.",
+                    "Synchronize both clocks with NTP.",
                     $"Son horloge diffère de la nôtre de {check.ClockSkewSeconds} s. Réglez les deux machines par NTP."
-                )
-                : check;
+                );
+            }
+
+            return check;
         }
-        catch (IOException failure)
+        catch (IOException exception)
         {
             return check.Failed(
-                failure.Message,
-                $"Check {Setting(check, "Url", "its address")} (the part before /api, usually ending with /bigbluebutton/), the network, "
-                    + "and the server by bbb-conf --status.",
-                $"BigBlueButton ne répond pas. Vérifiez {Setting(check, "Url", "son adresse")} (elle finit en général par /bigbluebutton/), le réseau, "
-                    + "et le serveur avec bbb-conf --status."
+                exception.Message,
+                $"Check {DescribeSetting(check, "Url", "the URL")} (the part before /api, usually ending with "
+                    + "/bigbluebutton/) and the network, and run bbb-conf --status on the BigBlueButton server.",
+                $"BigBlueButton ne répond pas. Vérifiez {DescribeSetting(check, "Url", "son adresse")} "
+                    + "(elle finit en général par /bigbluebutton/), le réseau, et le serveur avec bbb-conf --status."
             );
         }
     }
 
-    private async Task<ServerCheck> SecretsAsync(
+    private async Task<ServerCheck> CheckSecretAsync(
         ServerCheck check,
         BbbServerOptions server,
         CancellationToken cancellationToken
     )
     {
-        var answer = await AskAsync(server, server.Algorithm, server.Secret!, cancellationToken);
-        if (answer.IsSuccess)
+        var response = await GetMeetingsAsync(server, server.Algorithm, server.Secret!, cancellationToken);
+        if (response.IsSuccess)
         {
-            return Counted(check, answer) with { Secret = "current" };
+            return WithCounts(check, response) with { Secret = "current" };
         }
 
-        if (answer.MessageKey == BbbAnswer.Redirected)
+        if (response.MessageKey == BbbAnswer.Redirected)
         {
             return check.Failed(
-                answer.Message,
-                $"Set {Setting(check, "Url", "its address")} to that address, up to /api.",
-                $"Il redirige ailleurs. Corrigez {Setting(check, "Url", "son adresse")}. ({answer.Message})"
+                response.Message,
+                $"Set {DescribeSetting(check, "Url", "the URL")} to the part of that address before /api.",
+                $"Il redirige ailleurs. Corrigez {DescribeSetting(check, "Url", "son adresse")}. ({response.Message})"
             );
         }
 
-        if (answer.MessageKey != BbbAnswer.ChecksumError)
+        if (response.MessageKey != BbbAnswer.ChecksumError)
         {
             return check.Failed(
-                $"It refuses to be asked: {answer.MessageKey}.",
-                "Look into the server's log.",
-                $"Il refuse la demande : {answer.MessageKey}. Consultez son journal."
+                $"The BigBlueButton server rejected the request: {response.MessageKey}.",
+                "Check the BigBlueButton server's log.",
+                $"Il refuse la demande : {response.MessageKey}. Consultez son journal."
             );
         }
 
-        if (
-            server.PreviousSecret is { } previous
-            && await AskAsync(server, server.Algorithm, previous, cancellationToken) is { IsSuccess: true } old
-        )
+        if (server.PreviousSecret is { } previous)
         {
-            return Counted(check, old) with { Secret = "previous" };
+            var previousResponse = await GetMeetingsAsync(server, server.Algorithm, previous, cancellationToken);
+            if (previousResponse.IsSuccess)
+            {
+                return WithCounts(check, previousResponse) with { Secret = "previous" };
+            }
         }
 
         foreach (var algorithm in Enum.GetValues<BbbAlgorithm>().Where(algorithm => algorithm != server.Algorithm))
         {
-            if ((await AskAsync(server, algorithm, server.Secret!, cancellationToken)).IsSuccess)
+            if ((await GetMeetingsAsync(server, algorithm, server.Secret!, cancellationToken)).IsSuccess)
             {
+                var configured = GetName(server.Algorithm);
+                var supported = GetName(algorithm);
                 return check.Failed(
-                    $"It does not take {NameOf(server.Algorithm)}.",
-                    $"Set {Setting(check, "Algorithm", "its algorithm")} to {NameOf(algorithm)}, which it takes.",
-                    $"Il n’accepte pas {NameOf(server.Algorithm)}. Réglez {Setting(check, "Algorithm", "son algorithme")} sur {NameOf(algorithm)}."
+                    $"The BigBlueButton server does not support {configured}.",
+                    $"Set {DescribeSetting(check, "Algorithm", "the algorithm")} to {supported}.",
+                    $"Il n’accepte pas {configured}. "
+                        + $"Réglez {DescribeSetting(check, "Algorithm", "son algorithme")} sur {supported}."
                 );
             }
         }
 
         return check.Failed(
             "The secret is wrong.",
-            $"Set {Setting(check, "Secret", "it")} to what bbb-conf --secret prints on the server.",
-            $"Le secret est incorrect. Remplacez {Setting(check, "Secret", "sa valeur")} par ce qu’affiche bbb-conf --secret sur le serveur."
+            $"Set {DescribeSetting(check, "Secret", "it")} to the value that bbb-conf --secret prints "
+                + "on the BigBlueButton server.",
+            $"Le secret est incorrect. Remplacez {DescribeSetting(check, "Secret", "sa valeur")} "
+                + "par ce qu’affiche bbb-conf --secret sur le serveur."
         );
     }
 
-    /// <summary>The setting to change; plain words for a server that was added at run time.</summary>
-    private string Setting(ServerCheck check, string key, string words) =>
-        options.Value.Servers.ContainsKey(check.Name) ? $"Bbb:Servers:{check.Name}:{key}" : words;
+    /// <summary>Returns the setting's full name, or the fallback text for a server added at run time.</summary>
+    private string DescribeSetting(ServerCheck check, string key, string fallback) =>
+        options.Value.Servers.ContainsKey(check.Name) ? $"Bbb:Servers:{check.Name}:{key}" : fallback;
 
-    private async Task<BbbAnswer> AskAsync(
+    private async Task<BbbAnswer> GetMeetingsAsync(
         BbbServerOptions server,
         BbbAlgorithm algorithm,
         string secret,
@@ -124,36 +134,36 @@ internal sealed class BbbCheck(BbbHttp http, BbbServers servers, IOptions<Meetin
     )
     {
         const string call = "getMeetings";
-        return (
-            await http.GetAsync(
-                new Uri(BbbQuery.Address(server.Url!, call, "", BbbQuery.Checksum(algorithm, call, "", secret))),
-                cancellationToken
-            )
-        ).Answer;
+        var checksum = BbbQuery.Checksum(algorithm, call, "", secret);
+        var url = new Uri(BbbQuery.Address(server.Url!, call, "", checksum));
+        var (response, _) = await http.GetAsync(url, cancellationToken);
+        return response;
     }
 
-    private static ServerCheck Counted(ServerCheck check, BbbAnswer answer) =>
+    private static ServerCheck WithCounts(ServerCheck check, BbbAnswer response) =>
         check with
         {
-            Meetings = answer.Meetings.Length,
-            Participants = answer.Meetings.Sum(meeting => meeting.Participants),
+            Meetings = response.Meetings.Length,
+            Participants = response.Meetings.Sum(meeting => meeting.Participants),
         };
 
-    private static string? ValueOf(BbbAnswer answer, string name) =>
-        answer.Values.FirstOrDefault(value => value.Name == name)?.Value;
+    private static string? GetValue(BbbAnswer response, string name) =>
+        response.Values.FirstOrDefault(value => value.Name == name)?.Value;
 
-    private static string NameOf(BbbAlgorithm algorithm) => algorithm.ToString().ToLowerInvariant();
+    private static string GetName(BbbAlgorithm algorithm) => algorithm.ToString().ToLowerInvariant();
 }
 
-/// <summary>How a BigBlueButton server does.</summary>
-/// <param name="Problem">What is wrong, or null.</param>
-/// <param name="Remedy">What to do about it, or null.</param>
-/// <param name="Version">BigBlueButton's version, or else that of its API; null when it does not say.</param>
-/// <param name="Milliseconds">How long its first answer took, or null.</param>
-/// <param name="ClockSkewSeconds">Its clock minus ours, or null when it does not say.</param>
-/// <param name="Secret">Which secret it knows: <c>current</c>, <c>none</c>, or <c>previous</c>, when the change is not done on the server yet.</param>
-/// <param name="Drained">Whether it takes no new conferences (weight 0).</param>
-/// <param name="Meetings">Conferences on it, ours and others'.</param>
+/// <summary>The result of testing a BigBlueButton server.</summary>
+/// <param name="Problem">A description of the failure, or null if the test passed.</param>
+/// <param name="Remedy">The suggested fix, or null if the test passed.</param>
+/// <param name="Version">The BigBlueButton version, or else the API version. Null if neither is reported.</param>
+/// <param name="Milliseconds">The latency of the first request, or null if it failed.</param>
+/// <param name="ClockSkewSeconds">The BigBlueButton server's time minus this host's time, or null if unknown.</param>
+/// <param name="Secret">
+/// The secret that was accepted: <c>current</c>, <c>previous</c> (the rotation is not finished) or <c>none</c>.
+/// </param>
+/// <param name="Drained">Whether the server has weight 0 and therefore gets no new conferences.</param>
+/// <param name="Meetings">The number of conferences, including those created by other applications.</param>
 public sealed record ServerCheck(
     string Name,
     string Url,
@@ -170,7 +180,7 @@ public sealed record ServerCheck(
 {
     public bool Good => Problem is null;
 
-    /// <summary>Problem and remedy in the French console.</summary>
+    /// <summary>Gets the problem and the remedy in French, for the console.</summary>
     internal string? French { get; private init; }
 
     internal ServerCheck Failed(string problem, string remedy, string french) =>

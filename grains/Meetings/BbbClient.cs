@@ -5,39 +5,43 @@ using System.Xml.Linq;
 
 namespace Actors.Meetings;
 
-/// <summary>The API of BigBlueButton servers. What they refuse is a value; that they cannot be asked is an <see cref="IOException"/>.</summary>
+/// <summary>The BigBlueButton API. Each method takes the name of a BigBlueButton server.</summary>
 internal interface IBbbApi
 {
-    /// <summary>Makes a conference, or finds it when it is there.</summary>
-    /// <exception cref="IOException">No answer, or nonsense; the message says what, without an address.</exception>
+    /// <summary>Creates a conference, or returns the existing one. A rejection is returned, not thrown.</summary>
+    /// <exception cref="IOException">The server is unreachable, or its response is invalid.</exception>
     Task<BbbCreated> CreateAsync(
         string server,
         ImmutableArray<MeetingParameter> parameters,
         CancellationToken cancellationToken
     );
 
-    /// <exception cref="IOException">No answer, or nonsense, or a refusal.</exception>
+    /// <summary>Returns all conferences on the BigBlueButton server.</summary>
+    /// <exception cref="IOException">The server is unreachable, responds invalidly or rejects the call.</exception>
     Task<ImmutableArray<BbbMeeting>> GetMeetingsAsync(string server, CancellationToken cancellationToken);
 
-    /// <summary>Ends a conference, if it is there.</summary>
-    /// <exception cref="IOException">No answer, or nonsense, or a refusal.</exception>
+    /// <summary>Ends a conference. Succeeds if the conference does not exist.</summary>
+    /// <exception cref="IOException">The server is unreachable, responds invalidly or rejects the call.</exception>
     Task EndAsync(string server, string meeting, string moderatorPassword, CancellationToken cancellationToken);
 
+    /// <summary>Returns the signed URL to which a participant's browser is redirected.</summary>
     Uri JoinUrl(string server, ImmutableArray<MeetingParameter> parameters);
 }
 
+/// <summary>The result of a <c>create</c> call: either an error or the returned values.</summary>
 internal sealed record BbbCreated(BbbProblem? Problem, ImmutableArray<MeetingParameter> Values);
 
+/// <summary>A conference in a <c>getMeetings</c> response.</summary>
 internal sealed record BbbMeeting(string Id, bool Running, int Participants, int Moderators)
 {
     public ImmutableArray<MeetingAttendee> Attendees { get; init; } = [];
 }
 
-/// <summary>Calls the servers, and signs what browsers are sent to.</summary>
+/// <summary>Implements the BigBlueButton API with signed HTTP requests.</summary>
 internal sealed class BbbClient(BbbHttp http, BbbServers servers) : IBbbApi
 {
-    /// <summary>While the secret is being changed: which of the two a server knew the last time.</summary>
-    private readonly ConcurrentDictionary<string, string> _known = new(StringComparer.Ordinal);
+    /// <summary>The secret that each server last accepted. During a secret rotation, it is tried first.</summary>
+    private readonly ConcurrentDictionary<string, string> _acceptedSecrets = new(StringComparer.Ordinal);
 
     public async Task<BbbCreated> CreateAsync(
         string server,
@@ -45,18 +49,23 @@ internal sealed class BbbClient(BbbHttp http, BbbServers servers) : IBbbApi
         CancellationToken cancellationToken
     )
     {
-        var answer = await CallAsync(server, "create", parameters, cancellationToken);
-        return answer.IsSuccess
-            ? new(Problem: null, answer.Values)
-            : new(new BbbProblem(answer.MessageKey, answer.Message), []);
+        var response = await CallAsync(server, "create", parameters, cancellationToken);
+        return response.IsSuccess
+            ? new(Problem: null, response.Values)
+            : new(new BbbProblem(response.MessageKey, response.Message), []);
     }
 
     public async Task<ImmutableArray<BbbMeeting>> GetMeetingsAsync(string server, CancellationToken cancellationToken)
     {
-        var answer = await CallAsync(server, "getMeetings", [], cancellationToken);
-        return answer.IsSuccess
-            ? answer.Meetings
-            : throw new IOException($"The server refuses to be asked: {answer.MessageKey}. {answer.Message}");
+        var response = await CallAsync(server, "getMeetings", [], cancellationToken);
+        if (!response.IsSuccess)
+        {
+            throw new IOException(
+                $"The BigBlueButton server rejected getMeetings: {response.MessageKey}. {response.Message}"
+            );
+        }
+
+        return response.Meetings;
     }
 
     public async Task EndAsync(
@@ -66,37 +75,43 @@ internal sealed class BbbClient(BbbHttp http, BbbServers servers) : IBbbApi
         CancellationToken cancellationToken
     )
     {
-        var answer = await CallAsync(
+        var response = await CallAsync(
             server,
             "end",
             [new("meetingID", meeting), new("password", moderatorPassword)],
             cancellationToken
         );
-        if (answer is { IsSuccess: false, MessageKey: not ("notFound" or "invalidMeetingIdentifier") })
+        if (response is { IsSuccess: false, MessageKey: not ("notFound" or "invalidMeetingIdentifier") })
         {
-            throw new IOException($"The server refuses to end the conference: {answer.MessageKey}.");
+            throw new IOException($"The BigBlueButton server refused to end the conference: {response.MessageKey}.");
         }
     }
 
     public Uri JoinUrl(string server, ImmutableArray<MeetingParameter> parameters) =>
-        Address(ServerOf(server), "join", BbbQuery.Write(parameters), SecretsOf(server)[0]);
+        BuildUrl(GetServer(server), "join", BbbQuery.Write(parameters), GetSecrets(server)[0]);
 
-    private static Uri Address(BbbServerOptions server, string call, string query, string secret) =>
+    private static Uri BuildUrl(BbbServerOptions server, string call, string query, string secret) =>
         new(BbbQuery.Address(server.Url!, call, query, BbbQuery.Checksum(server.Algorithm, call, query, secret)));
 
-    private BbbServerOptions ServerOf(string name) =>
+    private BbbServerOptions GetServer(string name) =>
         servers.Last.All.TryGetValue(name, out var server)
             ? server
-            : throw new IOException($"There is no server {name}.");
+            : throw new IOException($"The BigBlueButton server {name} is not configured.");
 
-    /// <summary>Those of a server, the one that it knew the last time first.</summary>
-    private string[] SecretsOf(string name)
+    /// <summary>Returns a server's current and previous secrets, with the last accepted one first.</summary>
+    private string[] GetSecrets(string name)
     {
-        var server = ServerOf(name);
+        var server = GetServer(name);
         string[] secrets = server.PreviousSecret is { } previous ? [server.Secret!, previous] : [server.Secret!];
-        return _known.TryGetValue(name, out var known) ? [.. secrets.OrderBy(secret => secret != known)] : secrets;
+        if (!_acceptedSecrets.TryGetValue(name, out var accepted))
+        {
+            return secrets;
+        }
+
+        return [.. secrets.OrderBy(secret => secret != accepted)];
     }
 
+    /// <summary>Calls the API, and retries with the other secret after a checksum error.</summary>
     private async Task<BbbAnswer> CallAsync(
         string name,
         string call,
@@ -104,27 +119,27 @@ internal sealed class BbbClient(BbbHttp http, BbbServers servers) : IBbbApi
         CancellationToken cancellationToken
     )
     {
-        var server = ServerOf(name);
+        var server = GetServer(name);
         var query = BbbQuery.Write(parameters);
-        BbbAnswer? answer = null;
-        foreach (var secret in SecretsOf(name))
+        BbbAnswer? response = null;
+        foreach (var secret in GetSecrets(name))
         {
-            (answer, _) = await http.GetAsync(Address(server, call, query, secret), cancellationToken);
-            if (answer.IsSuccess || answer.MessageKey != BbbAnswer.ChecksumError)
+            (response, _) = await http.GetAsync(BuildUrl(server, call, query, secret), cancellationToken);
+            if (response.IsSuccess || response.MessageKey != BbbAnswer.ChecksumError)
             {
-                _known[name] = secret;
+                _acceptedSecrets[name] = secret;
                 break;
             }
         }
 
-        return answer!;
+        return response!;
     }
 }
 
-/// <summary>How calls are written and signed (BigBlueButton API, "API Security Model").</summary>
+/// <summary>Builds and signs request URLs (BigBlueButton API, "API Security Model").</summary>
 internal static class BbbQuery
 {
-    /// <summary>The parameters as they are sent, and as they are signed.</summary>
+    /// <summary>Encodes parameters as the query string that is both signed and sent.</summary>
     public static string Write(ImmutableArray<MeetingParameter> parameters) =>
         string.Join(
             '&',
@@ -133,12 +148,12 @@ internal static class BbbQuery
             )
         );
 
-    /// <summary>The checksum of a call, in lower-case hexadecimal digits.</summary>
+    /// <summary>Computes the checksum of a call as lowercase hexadecimal.</summary>
     /// <param name="query">The query exactly as it is sent, without the checksum.</param>
     public static string Checksum(BbbAlgorithm algorithm, string call, string query, string secret)
     {
         var text = Encoding.UTF8.GetBytes(call + query + secret);
-#pragma warning disable CA5350 // what an old server knows; the secret is in the hash, and nothing else protects its calls
+#pragma warning disable CA5350 // Old BigBlueButton servers support only SHA-1 checksums.
         return Convert.ToHexStringLower(
             algorithm switch
             {
@@ -158,7 +173,8 @@ internal static class BbbQuery
     }
 }
 
-/// <summary>Fetches answers of BigBlueButton servers, of which nothing is believed. Addresses carry the checksum, which is as good as a password: none is in a message.</summary>
+/// <summary>Sends HTTP requests to BigBlueButton servers and treats their responses as untrusted.</summary>
+/// <remarks>A signed URL is as sensitive as a password, so error messages never include the query string.</remarks>
 internal sealed class BbbHttp(IOptions<MeetingOptions> options, TimeProvider time) : IDisposable
 {
     private readonly HttpClient _http = new(
@@ -178,67 +194,69 @@ internal sealed class BbbHttp(IOptions<MeetingOptions> options, TimeProvider tim
 
     public void Dispose() => _http.Dispose();
 
-    /// <summary>An answer, and the time that the server's clock shows.</summary>
-    /// <exception cref="IOException">None, or none of BigBlueButton's.</exception>
+    /// <summary>Sends a GET request and returns the parsed response and its <c>Date</c> header.</summary>
+    /// <exception cref="IOException">The request failed or timed out, or the response is invalid.</exception>
     internal async Task<(BbbAnswer Answer, DateTimeOffset? Date)> GetAsync(
         Uri address,
         CancellationToken cancellationToken
     )
     {
-        using var late = new CancellationTokenSource(options.Value.Timeout, time);
-        using var limit = CancellationTokenSource.CreateLinkedTokenSource(late.Token, cancellationToken);
+        using var timeout = new CancellationTokenSource(options.Value.Timeout, time);
+        using var linked = CancellationTokenSource.CreateLinkedTokenSource(timeout.Token, cancellationToken);
         try
         {
-            using var response = await _http.GetAsync(address, limit.Token);
-            var answer = (int)response.StatusCode switch
+            using var response = await _http.GetAsync(address, linked.Token);
+            var result = (int)response.StatusCode switch
             {
-                >= 300 and < 400 when Uri.TryCreate(address, response.Headers.Location, out var target) => Redirect(
-                    response.StatusCode,
-                    address,
-                    target
-                ),
+                >= 300 and < 400 when Uri.TryCreate(address, response.Headers.Location, out var target) =>
+                    HandleRedirect(response.StatusCode, address, target),
                 413 or 414 or 431 => BbbAnswer.Failed(
                     "requestTooLong",
-                    "The parameters are too long for the server: shorten them, such as welcome."
+                    "The request is too long for the BigBlueButton server. Shorten long parameters such as welcome."
                 ),
-                >= 500 and var status => throw new IOException($"The server answered with the status {status}."),
-                _ => BbbAnswer.Read(await response.Content.ReadAsStreamAsync(limit.Token)),
+                >= 500 and var status => throw new IOException($"The BigBlueButton server returned HTTP {status}."),
+                _ => BbbAnswer.Read(await response.Content.ReadAsStreamAsync(linked.Token)),
             };
-            return (answer, response.Headers.Date);
+            return (result, response.Headers.Date);
         }
-        catch (OperationCanceledException failure) when (!cancellationToken.IsCancellationRequested)
+        catch (OperationCanceledException exception) when (!cancellationToken.IsCancellationRequested)
         {
-            throw new IOException("The server did not answer in time.", failure);
+            throw new IOException("The request to the BigBlueButton server timed out.", exception);
         }
-        catch (HttpRequestException failure)
+        catch (HttpRequestException exception)
         {
-            var isEndless = failure.HttpRequestError is HttpRequestError.ConfigurationLimitExceeded;
+            var isTooLarge = exception.HttpRequestError is HttpRequestError.ConfigurationLimitExceeded;
             throw new IOException(
-                isEndless
-                    ? "The server's answer does not end."
-                    : $"The server cannot be reached ({failure.HttpRequestError}).",
-                failure
+                isTooLarge
+                    ? "The BigBlueButton server's response is too large."
+                    : $"The BigBlueButton server cannot be reached ({exception.HttpRequestError}).",
+                exception
             );
         }
     }
 
-    /// <summary>A permanent redirect, or one to https, needs another setting. Any other may pass, like one to a maintenance page.</summary>
-    private static BbbAnswer Redirect(HttpStatusCode status, Uri address, Uri target)
+    /// <summary>
+    /// Reports a permanent redirect or a change of scheme as a configuration error. Throws for any other redirect, such
+    /// as one to a maintenance page, because it may be transient.
+    /// </summary>
+    private static BbbAnswer HandleRedirect(HttpStatusCode status, Uri address, Uri target)
     {
-        var message =
-            $"The server redirects to {target.Scheme}://{target.Authority}{target.AbsolutePath}, and redirects are not followed.";
-        return
-            status is HttpStatusCode.MovedPermanently or HttpStatusCode.PermanentRedirect
-            || target.Scheme != address.Scheme
-            ? BbbAnswer.Failed(BbbAnswer.Redirected, message)
-            : throw new IOException(message);
+        var location = $"{target.Scheme}://{target.Authority}{target.AbsolutePath}";
+        var message = $"The BigBlueButton server redirects to {location}, and redirects are not followed.";
+        var isPermanent = status is HttpStatusCode.MovedPermanently or HttpStatusCode.PermanentRedirect;
+        if (isPermanent || target.Scheme != address.Scheme)
+        {
+            return BbbAnswer.Failed(BbbAnswer.Redirected, message);
+        }
+
+        throw new IOException(message);
     }
 }
 
-/// <summary>An answer of a server: XML of which nothing is believed, neither its size nor that it is XML.</summary>
-/// <param name="MessageKey">What programs compare; empty when there is none.</param>
-/// <param name="Message">What people read; empty when there is none.</param>
-/// <param name="Values">The other elements of the answer that hold a text.</param>
+/// <summary>A BigBlueButton response, parsed from untrusted XML with limits on its size and depth.</summary>
+/// <param name="MessageKey">The machine-readable error code, or an empty string.</param>
+/// <param name="Message">The human-readable message, or an empty string.</param>
+/// <param name="Values">The text of each top-level element except <c>returncode</c> and <c>meetings</c>.</param>
 internal sealed record BbbAnswer(
     bool IsSuccess,
     string MessageKey,
@@ -253,8 +271,8 @@ internal sealed record BbbAnswer(
     private const int MaxValues = 200;
     private const int MaxDepth = 32;
     private const int MaxAttendees = 1_000;
-    private const int MaxText = 8_192;
-    private const string Nonsense = "The server's answer is none of BigBlueButton's.";
+    private const int MaxTextLength = 8_192;
+    private const string InvalidResponseMessage = "The response is not a valid BigBlueButton response.";
 
     private static readonly XmlReaderSettings s_settings = new()
     {
@@ -265,40 +283,48 @@ internal sealed record BbbAnswer(
 
     public static BbbAnswer Failed(string key, string message) => new(IsSuccess: false, key, message, [], []);
 
-    /// <exception cref="IOException">It is no answer of BigBlueButton.</exception>
+    /// <summary>Parses a response from a seekable stream.</summary>
+    /// <exception cref="IOException">The body is not a valid BigBlueButton response.</exception>
     public static BbbAnswer Read(Stream body)
     {
-        XElement answer;
+        XElement root;
         try
         {
             CheckDepth(body);
             using var xml = XmlReader.Create(body, s_settings);
-            answer = XElement.Load(xml);
+            root = XElement.Load(xml);
         }
-        catch (Exception failure) when (failure is XmlException or InvalidOperationException)
+        catch (Exception exception) when (exception is XmlException or InvalidOperationException)
         {
-            throw new IOException(Nonsense, failure);
+            throw new IOException(InvalidResponseMessage, exception);
         }
 
-        var values = answer
-            .Elements()
+        var values = root.Elements()
             .Where(element => element.Name != "meetings")
             .Take(MaxValues)
-            .Select(element => new MeetingParameter(element.Name.LocalName, TextOf(element)))
+            .Select(element => new MeetingParameter(element.Name.LocalName, GetText(element)))
             .ToImmutableArray();
-        string Value(string name) => values.FirstOrDefault(value => value.Name == name)?.Value ?? "";
-        return answer.Name == "response" && Value("returncode") is ("SUCCESS" or "FAILED") and var code
-            ? new(
-                code is "SUCCESS",
-                Value("messageKey"),
-                Value("message"),
-                [.. values.Where(value => value.Name is not "returncode")],
-                [.. answer.Elements("meetings").Elements("meeting").Select(MeetingOf)]
-            )
-            : throw new IOException(Nonsense);
+        var returnCode = GetValue("returncode");
+        if (root.Name != "response" || returnCode is not ("SUCCESS" or "FAILED"))
+        {
+            throw new IOException(InvalidResponseMessage);
+        }
+
+        return new(
+            returnCode is "SUCCESS",
+            GetValue("messageKey"),
+            GetValue("message"),
+            [.. values.Where(value => value.Name is not "returncode")],
+            [.. root.Elements("meetings").Elements("meeting").Select(ParseMeeting)]
+        );
+
+        string GetValue(string name) => values.FirstOrDefault(value => value.Name == name)?.Value ?? "";
     }
 
-    /// <summary>Building a tree takes the square of its depth: 20 seconds for 300 kB of opening tags.</summary>
+    /// <summary>
+    /// Rejects deeply nested XML before it is loaded. Loading is quadratic in the depth: 300 kB of opening tags takes
+    /// 20 seconds.
+    /// </summary>
     private static void CheckDepth(Stream body)
     {
         using var xml = XmlReader.Create(body, s_settings);
@@ -306,30 +332,33 @@ internal sealed record BbbAnswer(
         {
             if (xml.Depth > MaxDepth)
             {
-                throw new IOException(Nonsense);
+                throw new IOException(InvalidResponseMessage);
             }
         }
 
         body.Position = 0;
     }
 
-    private static BbbMeeting MeetingOf(XElement meeting) =>
+    private static BbbMeeting ParseMeeting(XElement meeting) =>
         new(
-            TextOf(meeting.Element("meetingID")),
-            TextOf(meeting.Element("running")) is "true",
-            NumberOf(meeting.Element("participantCount")),
-            NumberOf(meeting.Element("moderatorCount"))
+            GetText(meeting.Element("meetingID")),
+            GetText(meeting.Element("running")) is "true",
+            GetNumber(meeting.Element("participantCount")),
+            GetNumber(meeting.Element("moderatorCount"))
         )
         {
-            Attendees = [.. meeting.Elements("attendees").Elements("attendee").Take(MaxAttendees).Select(AttendeeOf)],
+            Attendees =
+            [
+                .. meeting.Elements("attendees").Elements("attendee").Take(MaxAttendees).Select(ParseAttendee),
+            ],
         };
 
-    private static MeetingAttendee AttendeeOf(XElement attendee) =>
-        new(TextOf(attendee.Element("fullName")), TextOf(attendee.Element("role")) is "MODERATOR");
+    private static MeetingAttendee ParseAttendee(XElement attendee) =>
+        new(GetText(attendee.Element("fullName")), GetText(attendee.Element("role")) is "MODERATOR");
 
-    private static string TextOf(XElement? element) =>
-        element is { HasElements: false, Value: { Length: <= MaxText } text } ? text.Trim() : "";
+    private static string GetText(XElement? element) =>
+        element is { HasElements: false, Value: { Length: <= MaxTextLength } text } ? text.Trim() : "";
 
-    private static int NumberOf(XElement? element) =>
-        int.TryParse(TextOf(element), NumberStyles.None, CultureInfo.InvariantCulture, out var number) ? number : 0;
+    private static int GetNumber(XElement? element) =>
+        int.TryParse(GetText(element), NumberStyles.None, CultureInfo.InvariantCulture, out var number) ? number : 0;
 }

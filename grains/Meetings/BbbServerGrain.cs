@@ -7,28 +7,30 @@ internal sealed partial class BbbServerGrain(
     MeetingInstruments instruments,
     IOptions<MeetingOptions> options,
     TimeProvider time,
-    ILogger<BbbServerGrain> log
+    ILogger<BbbServerGrain> logger
 ) : Grain, IBbbServerGrain
 {
-    /// <summary>How long somebody who looked, or a conference that was put there, makes the server be asked often.</summary>
-    private static readonly TimeSpan Interest = TimeSpan.FromMinutes(2);
+    private const int NotifyBatchSize = 16;
 
-    /// <summary>How long the people of a new conference are on their way.</summary>
-    private static readonly TimeSpan OnTheirWay = TimeSpan.FromMinutes(15);
+    /// <summary>How long fast polling continues after a meeting was queried or a conference was created.</summary>
+    private static readonly TimeSpan ActivePollingDuration = TimeSpan.FromMinutes(2);
 
-    private static readonly TimeSpan BetweenDoubts = TimeSpan.FromMilliseconds(300);
+    /// <summary>How long a new conference counts as extra load while its participants arrive.</summary>
+    private static readonly TimeSpan PlacementWindow = TimeSpan.FromMinutes(15);
+
+    private static readonly TimeSpan MinProbeInterval = TimeSpan.FromMilliseconds(300);
     private static readonly TimeSpan NotifyTimeout = TimeSpan.FromSeconds(2);
 
     private readonly MeetingOptions _options = options.Value;
-    private readonly List<DateTimeOffset> _placed = [];
+    private readonly List<DateTimeOffset> _placements = [];
 
-    /// <summary>What each meeting was told; those that could not be told are told again.</summary>
+    /// <summary>The presence last delivered to each meeting. The next poll retries failed notifications.</summary>
     private readonly Dictionary<Guid, MeetingPresence> _notified = [];
 
-    private Dictionary<Guid, MeetingPresence> _present = [];
+    private Dictionary<Guid, MeetingPresence> _presenceByMeeting = [];
     private ImmutableArray<BbbMeeting> _meetings = [];
     private BbbServerStatus _status = new(Answers: true, 0, SilentSince: null, Problem: null, 0, 0, 0, AskedAt: null);
-    private DateTimeOffset _interestUntil;
+    private DateTimeOffset _activeUntil;
     private DateTimeOffset _nextPoll;
     private DateTimeOffset _polledAt;
     private Task _polling = Task.CompletedTask;
@@ -37,37 +39,40 @@ internal sealed partial class BbbServerGrain(
 
     public override Task OnActivateAsync(CancellationToken cancellationToken)
     {
-        _interestUntil = time.GetUtcNow() + Interest;
+        _activeUntil = time.GetUtcNow() + ActivePollingDuration;
         this.RegisterGrainTimer(TickAsync, TimeSpan.Zero, _options.PollInterval);
         return Task.CompletedTask;
     }
 
     public Task<BbbServerStatus> GetStatusAsync()
     {
-        _placed.RemoveAll(at => time.GetUtcNow() - at > OnTheirWay);
-        return Task.FromResult(_status with { Placed = _placed.Count });
+        _placements.RemoveAll(at => time.GetUtcNow() - at > PlacementWindow);
+        return Task.FromResult(_status with { Placed = _placements.Count });
     }
 
     public Task<MeetingPresence?> LookAsync(Guid meeting)
     {
-        _interestUntil = time.GetUtcNow() + Interest;
-        return Task.FromResult(
-            _present.TryGetValue(meeting, out var presence) ? presence
-            : _status.AskedAt is { } asked ? MeetingPresence.Nobody(asked)
-            : null
+        _activeUntil = time.GetUtcNow() + ActivePollingDuration;
+        if (_presenceByMeeting.TryGetValue(meeting, out var presence))
+        {
+            return Task.FromResult<MeetingPresence?>(presence);
+        }
+
+        return Task.FromResult<MeetingPresence?>(
+            _status.AskedAt is { } polledAt ? MeetingPresence.Nobody(polledAt) : null
         );
     }
 
     public Task<ImmutableArray<RunningConference>> GetRunningAsync() =>
         Task.FromResult<ImmutableArray<RunningConference>>([
-            .. _present
+            .. _presenceByMeeting
                 .Where(meeting => meeting.Value.Running)
                 .Select(meeting => new RunningConference(meeting.Key, meeting.Value.Participants)),
         ]);
 
     public Task<ImmutableArray<MeetingAttendee>> GetAttendeesAsync(Guid meeting)
     {
-        _interestUntil = time.GetUtcNow() + Interest;
+        _activeUntil = time.GetUtcNow() + ActivePollingDuration;
         var id = $"{meeting:D}";
         return Task.FromResult(
             _meetings
@@ -79,26 +84,26 @@ internal sealed partial class BbbServerGrain(
 
     public async Task<bool> HasEndedAsync(Guid meeting)
     {
-        // a list that is under way may be older than the conference: then the next one counts
+        // A poll in progress may have started before the conference was created, so wait for it and poll again.
         for (var polls = _polling.IsCompleted ? 1 : 2; polls > 0 && _status.Answers; polls--)
         {
             await PollAsync();
         }
 
-        return _status.Answers && !_present.ContainsKey(meeting);
+        return _status.Answers && !_presenceByMeeting.ContainsKey(meeting);
     }
 
     public Task PlacedAsync()
     {
-        _interestUntil = time.GetUtcNow() + Interest;
-        _placed.Add(time.GetUtcNow());
+        _activeUntil = time.GetUtcNow() + ActivePollingDuration;
+        _placements.Add(time.GetUtcNow());
         return Task.CompletedTask;
     }
 
     public async Task<BbbServerStatus> DoubtAsync()
     {
-        _interestUntil = time.GetUtcNow() + Interest;
-        if (!_polling.IsCompleted || time.GetUtcNow() - _polledAt >= BetweenDoubts)
+        _activeUntil = time.GetUtcNow() + ActivePollingDuration;
+        if (!_polling.IsCompleted || time.GetUtcNow() - _polledAt >= MinProbeInterval)
         {
             await PollAsync();
         }
@@ -108,10 +113,10 @@ internal sealed partial class BbbServerGrain(
 
     public async Task RefreshAsync()
     {
-        _interestUntil = time.GetUtcNow() + Interest;
+        _activeUntil = time.GetUtcNow() + ActivePollingDuration;
         if (!_polling.IsCompleted)
         {
-            // the question under way may have used the former address or secret
+            // The poll in progress may be using the old URL or secret, so wait for it first.
             await PollAsync();
         }
 
@@ -121,42 +126,50 @@ internal sealed partial class BbbServerGrain(
     private async Task TickAsync(CancellationToken cancellationToken)
     {
         var now = time.GetUtcNow();
-        if (now < _interestUntil || now >= _nextPoll || _present.Values.Any(presence => presence.Running))
+        if (now < _activeUntil || now >= _nextPoll || _presenceByMeeting.Values.Any(presence => presence.Running))
         {
             await PollAsync();
             _nextPoll = time.GetUtcNow() + _options.IdlePollInterval;
         }
     }
 
-    /// <summary>One question at a time; who wants another one waits for this one's answer.</summary>
-    private Task PollAsync() => _polling.IsCompleted ? _polling = PollNowAsync() : _polling;
+    /// <summary>Starts a poll, or returns the one in progress so that concurrent callers share it.</summary>
+    private Task PollAsync()
+    {
+        if (_polling.IsCompleted)
+        {
+            _polling = PollNowAsync();
+        }
+
+        return _polling;
+    }
 
     private async Task PollNowAsync()
     {
-        var asked = time.GetUtcNow();
+        var polledAt = time.GetUtcNow();
         ImmutableArray<BbbMeeting> meetings;
         try
         {
-            // a server that was removed has no conferences of ours
+            // A server that has been removed is treated as having no conferences.
             meetings = (await servers.ReadOrLastAsync()).All.ContainsKey(Name)
                 ? await bbb.GetMeetingsAsync(Name, CancellationToken.None)
                 : [];
             instruments.Polls.Count("Done");
         }
-        catch (IOException failure)
+        catch (IOException exception)
         {
             instruments.Polls.Count("Failed");
             if (_status.Answers)
             {
-                LogSilent(Name, failure.Message);
+                LogUnreachable(Name, exception.Message);
             }
 
             _status = _status with
             {
                 Answers = false,
                 Failures = _status.Failures + 1,
-                SilentSince = _status.SilentSince ?? asked,
-                Problem = failure.Message,
+                SilentSince = _status.SilentSince ?? polledAt,
+                Problem = exception.Message,
             };
             return;
         }
@@ -167,21 +180,21 @@ internal sealed partial class BbbServerGrain(
 
         if (!_status.Answers)
         {
-            LogAnswers(Name);
+            LogReachable(Name);
         }
 
         _meetings = meetings;
-        _present = meetings
+        _presenceByMeeting = meetings
             .Where(meeting => Guid.TryParseExact(meeting.Id, "D", out _))
             .GroupBy(meeting => Guid.ParseExact(meeting.Id, "D"))
-            // two of one name were seen: https://github.com/bigbluebutton/bigbluebutton/issues/9980
+            // BigBlueButton can list an ID twice: https://github.com/bigbluebutton/bigbluebutton/issues/9980
             .ToDictionary(
-                same => same.Key,
-                same => new MeetingPresence(
-                    same.Any(meeting => meeting.Running),
-                    same.Sum(meeting => meeting.Participants),
-                    same.Sum(meeting => meeting.Moderators),
-                    asked
+                group => group.Key,
+                group => new MeetingPresence(
+                    group.Any(meeting => meeting.Running),
+                    group.Sum(meeting => meeting.Participants),
+                    group.Sum(meeting => meeting.Moderators),
+                    polledAt
                 )
             );
         _status = new(
@@ -192,27 +205,25 @@ internal sealed partial class BbbServerGrain(
             meetings.Length,
             meetings.Sum(meeting => meeting.Participants),
             0,
-            asked
+            polledAt
         );
-        await NotifyAsync(asked);
+        await NotifyAsync(polledAt);
     }
 
-    /// <summary>Tells the meetings of which something changed.</summary>
-    private async Task NotifyAsync(DateTimeOffset asked)
+    /// <summary>Notifies, in batches, the meetings whose presence has changed or whose conference has ended.</summary>
+    private async Task NotifyAsync(DateTimeOffset polledAt)
     {
-        var changes = _present
-            .Where(now =>
-                !_notified.TryGetValue(now.Key, out var before) || before with { At = now.Value.At } != now.Value
-            )
-            .Concat(
-                _notified
-                    .Keys.Where(meeting => !_present.ContainsKey(meeting))
-                    .Select(gone => KeyValuePair.Create(gone, MeetingPresence.Nobody(asked)))
-            )
-            .ToList();
-        foreach (var some in changes.Chunk(16))
+        var changed = _presenceByMeeting.Where(current =>
+            !_notified.TryGetValue(current.Key, out var previous)
+            || previous with { At = current.Value.At } != current.Value
+        );
+        var ended = _notified
+            .Keys.Where(meeting => !_presenceByMeeting.ContainsKey(meeting))
+            .Select(meeting => KeyValuePair.Create(meeting, MeetingPresence.Nobody(polledAt)));
+        var changes = changed.Concat(ended).ToList();
+        foreach (var batch in changes.Chunk(NotifyBatchSize))
         {
-            await Task.WhenAll(some.Select(change => NotifyAsync(change.Key, change.Value)));
+            await Task.WhenAll(batch.Select(change => NotifyAsync(change.Key, change.Value)));
         }
     }
 
@@ -222,13 +233,13 @@ internal sealed partial class BbbServerGrain(
         {
             await GrainFactory.GetMeetingGrain(meeting).SeenAsync(Name, presence).WaitAsync(NotifyTimeout, time);
         }
-        catch (Exception failure) when (failure is TimeoutException or OrleansException or IOException)
+        catch (Exception exception) when (exception is TimeoutException or OrleansException or IOException)
         {
-            // told again with the next answer
+            // The next successful poll retries the notification.
             return;
         }
 
-        if (_present.ContainsKey(meeting))
+        if (_presenceByMeeting.ContainsKey(meeting))
         {
             _notified[meeting] = presence;
         }
@@ -238,19 +249,24 @@ internal sealed partial class BbbServerGrain(
         }
     }
 
-    [LoggerMessage(Level = LogLevel.Warning, Message = "Server {Server} does not answer: {Problem}")]
-    private partial void LogSilent(string server, string problem);
+    [LoggerMessage(Level = LogLevel.Warning, Message = "BigBlueButton server {Server} is unreachable: {Problem}")]
+    private partial void LogUnreachable(string server, string problem);
 
-    [LoggerMessage(Level = LogLevel.Information, Message = "Server {Server} answers again.")]
-    private partial void LogAnswers(string server);
+    [LoggerMessage(Level = LogLevel.Information, Message = "BigBlueButton server {Server} is reachable again.")]
+    private partial void LogReachable(string server);
 }
 
-/// <summary>Keeps the grains of the servers in memory, so that each is asked whether or not somebody looks.</summary>
-internal sealed class ServerWatch(IGrainFactory grains, BbbServers servers, TimeProvider time, ILogger<ServerWatch> log)
-    : PeriodicService(TimeSpan.FromSeconds(30), time, log)
+/// <summary>Keeps the grain of each BigBlueButton server active, so that polling continues without callers.</summary>
+internal sealed class ServerWatch(
+    IGrainFactory grains,
+    BbbServers servers,
+    TimeProvider time,
+    ILogger<ServerWatch> logger
+) : PeriodicService(TimeSpan.FromSeconds(30), time, logger)
 {
-    protected override async Task RunOnceAsync(CancellationToken cancellationToken) =>
-        await Task.WhenAll(
-            (await servers.ReadOrLastAsync()).All.Keys.Select(name => grains.GetBbbServerGrain(name).GetStatusAsync())
-        );
+    protected override async Task RunOnceAsync(CancellationToken cancellationToken)
+    {
+        var serverSet = await servers.ReadOrLastAsync();
+        await Task.WhenAll(serverSet.All.Keys.Select(name => grains.GetBbbServerGrain(name).GetStatusAsync()));
+    }
 }

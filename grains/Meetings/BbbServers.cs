@@ -1,34 +1,39 @@
 namespace Actors.Meetings;
 
-/// <summary>The BigBlueButton servers in force: those of the settings, and those that were added at run time.</summary>
+/// <summary>Provides the BigBlueButton servers from the settings and those added at run time.</summary>
 internal sealed class BbbServers(BbbServerStore store, IOptions<MeetingOptions> options, TimeProvider time)
 {
-    private static readonly TimeSpan Patience = TimeSpan.FromSeconds(1);
+    private static readonly TimeSpan ReadTimeout = TimeSpan.FromSeconds(1);
 
-    private volatile BbbServerSet? _last;
+    private volatile BbbServerSet? _cached;
 
-    /// <summary>As this process read them last.</summary>
-    public BbbServerSet Last => _last ?? new(options.Value, []);
+    /// <summary>Gets the set that this process last read, or only the configured servers before any read.</summary>
+    public BbbServerSet Last => _cached ?? new(options.Value, []);
 
-    public async Task<BbbServerSet> ReadAsync(CancellationToken cancellationToken) =>
-        _last = new(options.Value, await store.ListAsync(cancellationToken));
+    /// <summary>Reads the added servers from the database and updates the cache.</summary>
+    public async Task<BbbServerSet> ReadAsync(CancellationToken cancellationToken)
+    {
+        var servers = new BbbServerSet(options.Value, await store.ListAsync(cancellationToken));
+        _cached = servers;
+        return servers;
+    }
 
-    /// <summary>Falls back on the last reading, so that people can join while the database is away.</summary>
+    /// <summary>Reads the servers, falling back to the cache so that joins work during a database outage.</summary>
     public async Task<BbbServerSet> ReadOrLastAsync()
     {
         try
         {
             return await ReadAsync(CancellationToken.None)
-                .WaitAsync(_last is null ? Timeout.InfiniteTimeSpan : Patience, time);
+                .WaitAsync(_cached is null ? Timeout.InfiniteTimeSpan : ReadTimeout, time);
         }
-        catch (Exception failure) when (failure is IOException or TimeoutException && _last is not null)
+        catch (Exception exception) when (exception is IOException or TimeoutException && _cached is not null)
         {
             return Last;
         }
     }
 }
 
-/// <summary>The servers at one moment. Of two with the same name, that of the settings counts.</summary>
+/// <summary>A snapshot of the BigBlueButton servers. A configured server hides an added one of the same name.</summary>
 internal sealed class BbbServerSet
 {
     private readonly MeetingOptions _settings;
@@ -46,31 +51,31 @@ internal sealed class BbbServerSet
 
     public IReadOnlyDictionary<string, AddedBbbServer> Added { get; }
 
-    /// <summary>The names of the servers behind a slug; none when it is unknown.</summary>
+    /// <summary>Returns the names of the servers behind a slug, or an empty list if the slug is unknown.</summary>
     public IReadOnlyList<string> ServersOf(string slug) =>
         [
             .. _settings.ServersOf(slug),
             .. Added.Values.Where(server => server.Name == slug || server.Pool == slug).Select(server => server.Name),
         ];
 
-    /// <summary>The pools that a server is in, or else its own name.</summary>
-    public IReadOnlyList<string> SlugsOf(string name) =>
-        Added.TryGetValue(name, out var server)
-            ? [server.Pool ?? name]
-            :
-            [
-                .. _settings
-                    .Pools.Where(pool => pool.Value.Contains(name))
-                    .Select(pool => pool.Key)
-                    .DefaultIfEmpty(name),
-            ];
+    /// <summary>Returns the pools that contain a server, or the server's own name if it is in no pool.</summary>
+    public IReadOnlyList<string> SlugsOf(string name)
+    {
+        if (Added.TryGetValue(name, out var server))
+        {
+            return [server.Pool ?? name];
+        }
+
+        var pools = _settings.Pools.Where(pool => pool.Value.Contains(name)).Select(pool => pool.Key);
+        return [.. pools.DefaultIfEmpty(name)];
+    }
 }
 
-/// <summary>A server that was added at run time.</summary>
-/// <param name="Pool">The slug whose meetings it shares, or null.</param>
+/// <summary>A BigBlueButton server that was added at run time.</summary>
+/// <param name="Pool">The slug of the pool that it belongs to, or null.</param>
 internal sealed record AddedBbbServer(string Name, string? Pool, BbbServerOptions Settings);
 
-/// <summary>The servers that were added at run time.</summary>
+/// <summary>Stores the BigBlueButton servers that were added at run time.</summary>
 internal sealed class BbbServerStore(Tables tables)
 {
     public ValueTask<ImmutableArray<AddedBbbServer>> ListAsync(CancellationToken cancellationToken) =>
@@ -81,11 +86,12 @@ internal sealed class BbbServerStore(Tables tables)
             cancellationToken
         );
 
-    /// <summary>False when a server with other values has the name.</summary>
+    /// <summary>Adds a server idempotently. Returns false if the name is taken by one with different values.</summary>
     public Task<bool> AddAsync(AddedBbbServer server, CancellationToken cancellationToken) =>
         WriteAsync(
             """
-            INSERT INTO bbb_server (name, pool, settings) VALUES (@Name, @Pool, @settings) ON CONFLICT (name) DO UPDATE SET pool = excluded.pool
+            INSERT INTO bbb_server (name, pool, settings) VALUES (@Name, @Pool, @settings)
+            ON CONFLICT (name) DO UPDATE SET pool = excluded.pool
             WHERE bbb_server.settings = excluded.settings AND bbb_server.pool IS NOT DISTINCT FROM excluded.pool
             """,
             server,

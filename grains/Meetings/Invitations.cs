@@ -7,17 +7,19 @@ using Calendar = Ical.Net.Calendar;
 
 namespace Actors.Meetings;
 
+/// <summary>Queues invitation and cancellation emails for personal links.</summary>
 internal sealed class Invitations(MailQueue mails, MailOptions mail, IOptions<PublicOptions> organisation)
 {
-    /// <summary>Puts an invitation, or its end, into the mail; durable when it returns. The same sequence of the same link goes once.</summary>
-    /// <exception cref="ArgumentException">An address that no mail server would take.</exception>
+    /// <summary>Durably queues an invitation or cancellation. Idempotent for each link and sequence number.</summary>
+    /// <exception cref="ArgumentException">An email address is invalid.</exception>
     public ValueTask SendAsync(Invitation invitation, CancellationToken cancellationToken)
     {
         var texts = InvitationTexts.For(invitation.Person.Locale, organisation.Value.Zone);
         var organizer = mail.From is null ? null : MailAddresses.Parse(mail.From);
-        // what it says has a number, so that the same is never sent twice and a later one is not taken for it
-        var id =
-            $"meeting-{invitation.Meeting:N}-{invitation.Link}-{invitation.Created.ToUnixTimeSeconds()}-{invitation.Sequence}";
+
+        // The mail queue deduplicates by ID. Including the sequence number drops retries but lets updates through.
+        var created = invitation.Created.ToUnixTimeSeconds();
+        var id = $"meeting-{invitation.Meeting:N}-{invitation.Link}-{created}-{invitation.Sequence}";
         var recipient = MailAddresses.Parse(invitation.Person.Email!) with { Name = invitation.Person.Name };
         return mails.EnqueueAsync(
             new OutgoingMail(id, [recipient], texts.Subject(invitation), texts.Text(invitation))
@@ -30,7 +32,11 @@ internal sealed class Invitations(MailQueue mails, MailOptions mail, IOptions<Pu
     }
 }
 
-/// <param name="Sequence">How often what it says has changed (RFC 5545, section 3.8.7.4).</param>
+/// <summary>The data for one invitation or cancellation email.</summary>
+/// <param name="Link">The link's number within the meeting.</param>
+/// <param name="Sequence">The revision number of the calendar event (RFC 5545, section 3.8.7.4).</param>
+/// <param name="Created">When the link was created.</param>
+/// <param name="At">When the invitation was requested or the link was revoked.</param>
 internal sealed record Invitation(
     Guid Meeting,
     int Link,
@@ -44,14 +50,16 @@ internal sealed record Invitation(
 );
 
 /// <summary>
-/// The appointment of an invitation. PUBLISH and not REQUEST (RFC 5546, sections 3.2.1 and 3.2.2): a request asks for an
-/// answer to an organizer's mailbox, which nobody reads here.
+/// Builds the iCalendar attachment of an invitation. It uses PUBLISH rather than REQUEST (RFC 5546, sections 3.2.1 and
+/// 3.2.2), because REQUEST solicits replies to the organizer's mailbox, which is not monitored.
 /// </summary>
 internal static class Appointment
 {
-    private static readonly TimeSpan Reminder = TimeSpan.FromMinutes(15);
+    private const int DefaultDurationMinutes = 30;
 
-    /// <summary>The appointment, or null where nobody said when the meeting is.</summary>
+    private static readonly TimeSpan AlarmLeadTime = TimeSpan.FromMinutes(15);
+
+    /// <summary>Creates the attachment, or returns null if the start time is unknown.</summary>
     public static MailCalendar? Of(Invitation invitation, InvitationTexts texts, MailParty? organizer)
     {
         if (TimeOf(invitation, texts.Zone) is not { } time)
@@ -63,9 +71,9 @@ internal static class Appointment
         {
             Uid = $"{invitation.Meeting:N}-{invitation.Link}-{invitation.Created.ToUnixTimeSeconds()}@actors",
             Sequence = invitation.Sequence,
-            DtStamp = Utc(invitation.At),
-            Start = Utc(time.Start),
-            End = Utc(time.End),
+            DtStamp = ToUtc(invitation.At),
+            Start = ToUtc(time.Start),
+            End = ToUtc(time.End),
             Summary = invitation.Content.Name,
             Location = MeetingPlan.Of(invitation.Content.Metadata, texts.Zone).Place ?? texts.Video,
             Status = invitation.IsCancelled ? EventStatus.Cancelled : EventStatus.Confirmed,
@@ -85,7 +93,7 @@ internal static class Appointment
                 {
                     Action = AlarmAction.Display,
                     Description = invitation.Content.Name,
-                    Trigger = new Trigger(Duration.FromTimeSpanExact(-Reminder)),
+                    Trigger = new Trigger(Duration.FromTimeSpanExact(-AlarmLeadTime)),
                 }
             );
         }
@@ -100,7 +108,7 @@ internal static class Appointment
         return new MailCalendar(method, new CalendarSerializer().SerializeToString(calendar)!);
     }
 
-    /// <summary>The meeting's beginning and length, or else the window of the link.</summary>
+    /// <summary>Returns the planned start and end, falling back to the join window. Null without a start.</summary>
     public static (DateTimeOffset Start, DateTimeOffset End)? TimeOf(Invitation invitation, TimeZoneInfo zone)
     {
         var plan = MeetingPlan.Of(invitation.Content.Metadata, zone);
@@ -109,63 +117,76 @@ internal static class Appointment
             return null;
         }
 
-        var end =
-            plan.Minutes is { } minutes ? start.AddMinutes(minutes)
-            : plan.Start is null ? invitation.Person.NotAfter ?? invitation.Content.NotAfter
-            : null;
-        return (start, end > start ? end.Value : start.AddMinutes(30));
+        DateTimeOffset? end = null;
+        if (plan.Minutes is { } minutes)
+        {
+            end = start.AddMinutes(minutes);
+        }
+        else if (plan.Start is null)
+        {
+            end = invitation.Person.NotAfter ?? invitation.Content.NotAfter;
+        }
+
+        return (start, end > start ? end.Value : start.AddMinutes(DefaultDurationMinutes));
     }
 
-    private static CalDateTime Utc(DateTimeOffset time) => new(time.UtcDateTime, CalDateTime.UtcTzId);
+    private static CalDateTime ToUtc(DateTimeOffset time) => new(time.UtcDateTime, CalDateTime.UtcTzId);
 }
 
-/// <summary>What invitations say, in French or English.</summary>
+/// <summary>The texts of invitations and reminders, in French or English.</summary>
 internal sealed class InvitationTexts
 {
     private readonly bool _isFrench;
 
-    private InvitationTexts(bool isFrench, TimeZoneInfo zone) => (_isFrench, Zone) = (isFrench, zone);
+    private InvitationTexts(bool isFrench, TimeZoneInfo zone)
+    {
+        _isFrench = isFrench;
+        Zone = zone;
+    }
 
     public TimeZoneInfo Zone { get; }
 
-    /// <summary>Where a meeting takes place that names no place.</summary>
+    /// <summary>Gets the calendar location for a meeting that specifies no place.</summary>
     public string Video => _isFrench ? "Visioconférence" : "Video conference";
 
-    /// <summary>The texts in a language; times are those of a zone, since a mail cannot know where it is read.</summary>
+    /// <summary>Returns the texts for a locale. Times use the given zone, because the recipient's is unknown.</summary>
     public static InvitationTexts For(string locale, TimeZoneInfo zone) => new(locale != "en", zone);
 
-    public string Subject(Invitation invitation) =>
-        (
-            invitation.IsCancelled
-                ? _isFrench
-                    ? "Annulé : "
-                    : "Cancelled: "
-                : _isFrench
-                    ? "Rendez-vous : "
-                    : "Meeting: "
-        ) + invitation.Content.Name;
+    public string Subject(Invitation invitation)
+    {
+        if (invitation.IsCancelled)
+        {
+            return (_isFrench ? "Annulé : " : "Cancelled: ") + invitation.Content.Name;
+        }
+
+        return (_isFrench ? "Rendez-vous : " : "Meeting: ") + invitation.Content.Name;
+    }
 
     public string Text(Invitation invitation)
     {
-        var lines = string.Concat(Lines(invitation).Select(line => line + "\n\n"));
-        return invitation.IsCancelled ? lines : $"{lines}{Link}\n{invitation.Url}\n\n{Private(invitation)}\n";
+        var lines = string.Concat(GetParagraphs(invitation).Select(line => line + "\n\n"));
+        return invitation.IsCancelled ? lines : $"{lines}{Link}\n{invitation.Url}\n\n{GetPrivacyNotice(invitation)}\n";
     }
 
     public string Html(Invitation invitation)
     {
-        var lines = string.Concat(Lines(invitation).Select(line => $"<p>{WebUtility.HtmlEncode(line)}</p>"));
+        var lines = string.Concat(GetParagraphs(invitation).Select(line => $"<p>{WebUtility.HtmlEncode(line)}</p>"));
         const string button =
-            "display:inline-block;padding:12px 24px;background:#0b3f46;color:#ffffff;text-decoration:none;border-radius:8px";
-        var link =
-            $"<p><a href=\"{WebUtility.HtmlEncode(invitation.Url)}\" style=\"{button}\">{(_isFrench ? "Entrer dans la salle" : "Enter the room")}</a></p>";
-        var body = invitation.IsCancelled ? lines : $"{lines}{link}<p>{WebUtility.HtmlEncode(Private(invitation))}</p>";
-        return $"<!doctype html><html lang=\"{(_isFrench ? "fr" : "en")}\"><body style=\"font-family:sans-serif;font-size:16px;line-height:1.5\">{body}</body></html>";
+            "display:inline-block;padding:12px 24px;background:#0b3f46;color:#ffffff;"
+            + "text-decoration:none;border-radius:8px";
+        const string page = "font-family:sans-serif;font-size:16px;line-height:1.5";
+        var label = _isFrench ? "Entrer dans la salle" : "Enter the room";
+        var link = $"<p><a href=\"{WebUtility.HtmlEncode(invitation.Url)}\" style=\"{button}\">{label}</a></p>";
+        var notice = WebUtility.HtmlEncode(GetPrivacyNotice(invitation));
+        var body = invitation.IsCancelled ? lines : $"{lines}{link}<p>{notice}</p>";
+        var language = _isFrench ? "fr" : "en";
+        return $"<!doctype html><html lang=\"{language}\"><body style=\"{page}\">{body}</body></html>";
     }
 
-    public string Description(Invitation invitation) => $"{Link} {invitation.Url}\n{Private(invitation)}";
+    public string Description(Invitation invitation) => $"{Link} {invitation.Url}\n{GetPrivacyNotice(invitation)}";
 
-    /// <summary>What a notification says shortly before the meeting: its title and its text.</summary>
-    /// <param name="locale"><c>en</c>, or else French.</param>
+    /// <summary>Returns the title and body of the push reminder that is sent shortly before the meeting.</summary>
+    /// <param name="locale"><c>en</c> for English. Any other value selects French.</param>
     public static (string Summary, string Body) Reminder(
         string name,
         DateTimeOffset start,
@@ -182,15 +203,17 @@ internal sealed class InvitationTexts
 
     private string Link => _isFrench ? "Votre lien personnel :" : "Your personal link:";
 
-    private IEnumerable<string> Lines(Invitation invitation)
+    private IEnumerable<string> GetParagraphs(Invitation invitation)
     {
         var plan = MeetingPlan.Of(invitation.Content.Metadata, Zone);
         yield return _isFrench ? $"Bonjour {invitation.Person.Name}," : $"Hello {invitation.Person.Name},";
         if (invitation.IsCancelled)
         {
             yield return _isFrench
-                ? $"le rendez-vous « {invitation.Content.Name} » n'a plus besoin de vous : votre lien ne mène plus nulle part."
-                : $"you are not expected any more at the meeting “{invitation.Content.Name}”: your link leads nowhere now.";
+                ? $"le rendez-vous « {invitation.Content.Name} » n'a plus besoin de vous : "
+                    + "votre lien ne mène plus nulle part."
+                : $"you are not expected any more at the meeting “{invitation.Content.Name}”: "
+                    + "your link leads nowhere now.";
             yield break;
         }
 
@@ -213,21 +236,28 @@ internal sealed class InvitationTexts
         }
     }
 
-    private string Private(Invitation invitation) =>
-        invitation.Person.IsSingle
-            ? _isFrench
+    private string GetPrivacyNotice(Invitation invitation)
+    {
+        if (invitation.Person.IsSingle)
+        {
+            return _isFrench
                 ? "Ce lien est à vous seul(e) et ne sert qu'une fois : ne le transmettez pas."
-                : "This link is yours alone and works once: do not pass it on."
-            : _isFrench
-                ? "Ce lien est à vous seul(e) : ne le transmettez pas."
-                : "This link is yours alone: do not pass it on.";
+                : "This link is yours alone and works once: do not pass it on.";
+        }
+
+        return _isFrench
+            ? "Ce lien est à vous seul(e) : ne le transmettez pas."
+            : "This link is yours alone: do not pass it on.";
+    }
 
     public string When(DateTimeOffset time)
     {
         var local = TimeZoneInfo.ConvertTime(time, Zone);
         var clock = local.ToString("HH:mm", CultureInfo.InvariantCulture);
+        var day = local.Day.ToString(CultureInfo.InvariantCulture);
+        var year = local.Year.ToString(CultureInfo.InvariantCulture);
         return _isFrench
-            ? $"{FrenchDates.Day(local.DayOfWeek)} {local.Day.ToString(CultureInfo.InvariantCulture)} {FrenchDates.Month(local.Month)} {local.Year.ToString(CultureInfo.InvariantCulture)} à {clock} ({Zone.Id})"
+            ? $"{FrenchDates.Day(local.DayOfWeek)} {day} {FrenchDates.Month(local.Month)} {year} à {clock} ({Zone.Id})"
             : local.ToString("dddd d MMMM yyyy 'at' HH:mm", CultureInfo.InvariantCulture) + $" ({Zone.Id})";
     }
 }

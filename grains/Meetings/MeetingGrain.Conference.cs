@@ -1,37 +1,45 @@
 namespace Actors.Meetings;
 
-/// <summary>Finding the conference, or making it; one caller at a time.</summary>
+// Selects a BigBlueButton server and creates the conference on it. These calls are not interleaved.
 internal sealed partial class MeetingGrain
 {
-    /// <summary>Who comes that soon after somebody else needs not ask again; no longer, since a server may die meanwhile.</summary>
-    private static readonly TimeSpan Fresh = TimeSpan.FromSeconds(1);
+    /// <summary>The number of participants assumed for each new conference when estimating load.</summary>
+    private const int ParticipantsPerNewConference = 15;
 
-    /// <summary>Who comes that soon after nobody answered is told so at once: those behind him wait, too.</summary>
-    private static readonly TimeSpan StillSilent = TimeSpan.FromSeconds(1);
+    /// <summary>How long a confirmed conference is cached. Short, because its server can fail at any time.</summary>
+    private static readonly TimeSpan ConferenceCacheDuration = TimeSpan.FromSeconds(1);
 
-    private static readonly TimeSpan Pause = TimeSpan.FromMilliseconds(400);
+    /// <summary>How long calls fail fast after all retries failed, so that queued calls do not each wait.</summary>
+    private static readonly TimeSpan FailFastDuration = TimeSpan.FromSeconds(1);
+
+    private static readonly TimeSpan RetryDelay = TimeSpan.FromMilliseconds(400);
 
     private Conference? _conference;
     private string? _createTime;
-    private long? _silentAt;
+    private long? _unavailableAt;
 
-    private async Task<ConferenceOutcome> FindConferenceAsync(StoredMeeting meeting)
+    /// <summary>Finds or creates the conference, with retries and failover for up to <c>Bbb:Patience</c>.</summary>
+    private async Task<ConferenceOutcome> EnsureConferenceAsync(StoredMeeting meeting)
     {
-        if (_conference is { } known && known.Server == meeting.Server && time.GetUtcNow() - known.ConfirmedAt < Fresh)
+        if (
+            _conference is { } known
+            && known.Server == meeting.Server
+            && time.GetUtcNow() - known.ConfirmedAt < ConferenceCacheDuration
+        )
         {
             return new(MeetingStatus.Done, known);
         }
 
-        if (_silentAt is { } silent && time.GetElapsedTime(silent) < StillSilent)
+        if (_unavailableAt is { } unavailableAt && time.GetElapsedTime(unavailableAt) < FailFastDuration)
         {
             return new(MeetingStatus.Unavailable);
         }
 
-        var began = time.GetTimestamp();
+        var started = time.GetTimestamp();
         var pool = await servers.ReadOrLastAsync();
         var server = await NeedsNewServerAsync(pool, meeting) ? "" : meeting.Server;
         _conference = null;
-        while (await ChooseAsync(pool, meeting.Content.Slug, server) is { } next)
+        while (await ChooseServerAsync(pool, meeting.Content.Slug, server) is { } next)
         {
             if (server.Length > 0 && next != server)
             {
@@ -39,30 +47,36 @@ internal sealed partial class MeetingGrain
             }
 
             server = next;
-            if (await AskAsync(meeting, server) is { } outcome)
+            if (await TryCreateConferenceAsync(meeting, server) is { } outcome)
             {
-                _silentAt = null;
+                _unavailableAt = null;
                 return outcome;
             }
 
-            if (time.GetElapsedTime(began) + Pause >= _options.Patience)
+            if (time.GetElapsedTime(started) + RetryDelay >= _options.Patience)
             {
-                _silentAt = time.GetTimestamp();
+                _unavailableAt = time.GetTimestamp();
                 return new(MeetingStatus.Unavailable);
             }
 
-            await Task.Delay(Pause, time);
+            await Task.Delay(RetryDelay, time);
         }
 
-        return pool.ServersOf(meeting.Content.Slug).Count == 0
-            ? new(MeetingStatus.NoServer)
-            : new(
-                MeetingStatus.Unavailable,
-                Problem: new("drained", "No BigBlueButton server takes new conferences now: all have the weight 0.")
-            );
+        if (pool.ServersOf(meeting.Content.Slug).Count == 0)
+        {
+            return new(MeetingStatus.NoServer);
+        }
+
+        return new(
+            MeetingStatus.Unavailable,
+            Problem: new("drained", "No BigBlueButton server accepts new conferences, because all have weight 0.")
+        );
     }
 
-    /// <summary>A meeting whose conference has ended is placed like a new one.</summary>
+    /// <summary>
+    /// Returns whether to select a BigBlueButton server again: the current one is gone, or the conference has ended and
+    /// the server is either drained or one of several.
+    /// </summary>
     private async Task<bool> NeedsNewServerAsync(BbbServerSet pool, StoredMeeting meeting)
     {
         if (!pool.All.TryGetValue(meeting.Server, out var server))
@@ -76,26 +90,26 @@ internal sealed partial class MeetingGrain
             && await GrainFactory.GetBbbServerGrain(meeting.Server).HasEndedAsync(Id);
     }
 
-    /// <summary>The conference, or the server's refusal; null when it did not answer.</summary>
-    private async Task<ConferenceOutcome?> AskAsync(StoredMeeting meeting, string server)
+    /// <summary>Calls BigBlueButton's idempotent <c>create</c>. Returns null if the server is unreachable.</summary>
+    private async Task<ConferenceOutcome?> TryCreateConferenceAsync(StoredMeeting meeting, string server)
     {
         var attendee = await secrets.DeriveAsync(AttendeePurpose, Id, CancellationToken.None);
         var moderator = await secrets.DeriveAsync(ModeratorPurpose, Id, CancellationToken.None);
-        var ended =
-            $"{meeting.Content.UrlAt(meeting.Address, Id)}ended/{await secrets.DeriveAsync(EndedPurpose, Id, CancellationToken.None)}/";
+        var endedToken = await secrets.DeriveAsync(EndedPurpose, Id, CancellationToken.None);
+        var endedUrl = $"{meeting.Content.UrlAt(meeting.Address, Id)}ended/{endedToken}/";
         try
         {
-            var answer = await bbb.CreateAsync(
+            var response = await bbb.CreateAsync(
                 server,
-                ConferenceCalls.Create(Id, meeting.Content, attendee, moderator, ended),
+                ConferenceCalls.Create(Id, meeting.Content, attendee, moderator, endedUrl),
                 CancellationToken.None
             );
-            if (answer.Problem is { } problem)
+            if (response.Problem is { } problem)
             {
                 return new(MeetingStatus.Refused, Problem: problem);
             }
 
-            var conference = new Conference(server, answer.Values, time.GetUtcNow());
+            var conference = new Conference(server, response.Values, time.GetUtcNow());
             if (conference.CreateTime != _createTime)
             {
                 _createTime = conference.CreateTime;
@@ -105,74 +119,81 @@ internal sealed partial class MeetingGrain
             _conference = conference;
             return new(MeetingStatus.Done, conference);
         }
-        catch (IOException failure)
+        catch (IOException exception)
         {
-            LogUnreachable(server, Id, failure.Message);
+            LogUnreachable(server, Id, exception.Message);
             await GrainFactory.GetBbbServerGrain(server).DoubtAsync();
             return null;
         }
     }
 
-    /// <summary>The server that the meeting has, unless that is silent for too long and another one answers; null when there is none.</summary>
-    private async Task<string?> ChooseAsync(BbbServerSet pool, string slug, string current)
+    /// <summary>
+    /// Returns the current BigBlueButton server, unless it has been unreachable for <c>Bbb:MoveAfter</c> and the pool
+    /// has another one. Returns null if no server can be used.
+    /// </summary>
+    private async Task<string?> ChooseServerAsync(BbbServerSet pool, string slug, string current)
     {
         var names = pool.ServersOf(slug);
-        if (pool.All.ContainsKey(current) && (names.Count < 2 || !await IsLostAsync(current)))
+        if (pool.All.ContainsKey(current) && (names.Count < 2 || !await ShouldFailOverAsync(current)))
         {
             return current;
         }
 
-        // to the server that answers and has the least people for its weight; a conference whose people have not come yet counts as 15
         var others = names.Where(name => name != current && pool.All[name].Weight > 0);
-        var known = await Task.WhenAll(others.Select(async name => (Name: name, Status: await StatusOfAsync(name))));
-        return known
+        var candidates = await Task.WhenAll(
+            others.Select(async name => (Name: name, Status: await TryGetStatusAsync(name)))
+        );
+
+        // Prefer reachable servers, then the lowest load relative to the weight.
+        var best = candidates
             .OrderBy(server => server.Status?.Answers is false)
-            .ThenBy(server =>
-                (server.Status is { } status ? status.Participants + 15 * status.Placed : 0)
-                / pool.All[server.Name].Weight
-            )
+            .ThenBy(server => EstimateLoad(server.Status) / pool.All[server.Name].Weight)
             .Select(server => server.Name)
-            .FirstOrDefault()
-            ?? (pool.All.ContainsKey(current) ? current : null);
+            .FirstOrDefault();
+        return best ?? (pool.All.ContainsKey(current) ? current : null);
+
+        static int EstimateLoad(BbbServerStatus? status) =>
+            status is null ? 0 : status.Participants + (ParticipantsPerNewConference * status.Placed);
     }
 
-    private async Task<bool> IsLostAsync(string server) =>
-        await StatusOfAsync(server) is { Answers: false, SilentSince: { } since }
+    private async Task<bool> ShouldFailOverAsync(string server) =>
+        await TryGetStatusAsync(server) is { Answers: false, SilentSince: { } since }
         && time.GetUtcNow() - since >= _options.MoveAfter;
 
-    private async Task<BbbServerStatus?> StatusOfAsync(string server)
+    private async Task<BbbServerStatus?> TryGetStatusAsync(string server)
     {
         try
         {
             return await GrainFactory.GetBbbServerGrain(server).GetStatusAsync();
         }
-        catch (Exception failure) when (failure is TimeoutException or OrleansException)
+        catch (Exception exception) when (exception is TimeoutException or OrleansException)
         {
-            // nothing is known of it
+            // Callers treat a server with an unknown status as reachable and idle.
             return null;
         }
     }
 }
 
-/// <summary>A conference that was there a moment ago.</summary>
-/// <param name="Answer">What create answered.</param>
+/// <summary>A conference that BigBlueButton recently confirmed to exist.</summary>
+/// <param name="Answer">The values returned by <c>create</c>.</param>
 internal sealed record Conference(string Server, ImmutableArray<MeetingParameter> Answer, DateTimeOffset ConfirmedAt)
 {
-    /// <summary>When the server made it, as it writes that: what tells it from the next one of the same name.</summary>
+    /// <summary>Gets BigBlueButton's creation timestamp, which distinguishes conferences with the same ID.</summary>
     public string? CreateTime => Answer.FirstOrDefault(value => value.Name == "createTime")?.Value;
 }
 
+/// <summary>The result of finding or creating a conference.</summary>
 internal sealed record ConferenceOutcome(
     MeetingStatus Status,
     Conference? Conference = null,
     BbbProblem? Problem = null
 );
 
-/// <summary>The parameters of our calls; what is ours wins over what the caller gave.</summary>
+/// <summary>Builds the parameters of BigBlueButton calls. Reserved parameters override the caller's.</summary>
 internal static class ConferenceCalls
 {
-    /// <summary>What BigBlueButton takes as a name at most.</summary>
-    private const int MaxName = 64;
+    /// <summary>The longest name that BigBlueButton accepts.</summary>
+    private const int MaxNameLength = 64;
 
     public static ImmutableArray<MeetingParameter> Create(
         Guid meeting,
@@ -182,16 +203,17 @@ internal static class ConferenceCalls
         string endedUrl
     )
     {
-        ImmutableArray<MeetingParameter> own =
+        ImmutableArray<MeetingParameter> reserved =
         [
-            new("name", Shorten(content.Name)),
+            new("name", Truncate(content.Name)),
             new("meetingID", meeting.ToString("D")),
-            // both and always the same: else a second create of the same conference is refused (facts, 1.3)
+            // Both passwords must be sent and stable, or BigBlueButton rejects a repeated create
+            // (protocols/facts.md, 1.3).
             new("attendeePW", attendee),
             new("moderatorPW", moderator),
             new("meetingEndedURL", endedUrl),
         ];
-        return With(own, content.CreateParameters);
+        return Merge(reserved, content.CreateParameters);
     }
 
     public static ImmutableArray<MeetingParameter> Join(
@@ -204,36 +226,43 @@ internal static class ConferenceCalls
     )
     {
         var isAgent = join.Role is MeetingRole.Agent;
-        // who has a link of his own comes in as himself
-        var name = userId is not null
-            ? join.FullName!
-            : (isAgent ? content.AgentFullName : content.UserFullName)
-                ?? join.FullName
-                ?? (isAgent ? "Agent" : "Usager");
-        ImmutableArray<MeetingParameter> own =
+        var presetName = isAgent ? content.AgentFullName : content.UserFullName;
+        var defaultName = isAgent ? "Agent" : "Usager";
+
+        // The name on a personal link overrides the meeting's preset name.
+        var name = userId is not null ? join.FullName! : presetName ?? join.FullName ?? defaultName;
+        ImmutableArray<MeetingParameter> reserved =
         [
-            new("fullName", Shorten(name)),
+            new("fullName", Truncate(name)),
             new("meetingID", meeting.ToString("D")),
             new("role", isAgent ? "MODERATOR" : "VIEWER"),
-            // servers before 2.4 know no roles
+            // BigBlueButton before 2.4 ignores the role and derives it from the password.
             new("password", password),
             .. createTime is null ? [] : new MeetingParameter[] { new("createTime", createTime) },
             .. userId is null ? [] : new MeetingParameter[] { new("userID", userId) },
         ];
-        return With(own, isAgent ? content.AgentParameters : content.UserParameters);
+        return Merge(reserved, isAgent ? content.AgentParameters : content.UserParameters);
     }
 
-    private static ImmutableArray<MeetingParameter> With(
-        ImmutableArray<MeetingParameter> own,
-        ImmutableArray<MeetingParameter> given
+    private static ImmutableArray<MeetingParameter> Merge(
+        ImmutableArray<MeetingParameter> reserved,
+        ImmutableArray<MeetingParameter> supplied
     ) =>
-        own.AddRange(
-            given.Where(parameter =>
-                !own.Any(ours => string.Equals(ours.Name, parameter.Name, StringComparison.OrdinalIgnoreCase))
+        reserved.AddRange(
+            supplied.Where(parameter =>
+                !reserved.Any(other => string.Equals(other.Name, parameter.Name, StringComparison.OrdinalIgnoreCase))
             )
         );
 
-    /// <summary>Never half a character.</summary>
-    private static string Shorten(string name) =>
-        name.Length <= MaxName ? name : name[..(char.IsHighSurrogate(name[MaxName - 1]) ? MaxName - 1 : MaxName)];
+    /// <summary>Truncates a name without splitting a surrogate pair.</summary>
+    private static string Truncate(string name)
+    {
+        if (name.Length <= MaxNameLength)
+        {
+            return name;
+        }
+
+        var length = char.IsHighSurrogate(name[MaxNameLength - 1]) ? MaxNameLength - 1 : MaxNameLength;
+        return name[..length];
+    }
 }

@@ -1,6 +1,6 @@
 namespace Actors.Meetings;
 
-/// <summary>Ending the conference, and closing the meeting for good.</summary>
+// Ends the conference and permanently closes the meeting.
 internal sealed partial class MeetingGrain
 {
     public async Task<MeetingStatus> EndAsync(bool closes)
@@ -26,13 +26,13 @@ internal sealed partial class MeetingGrain
         {
             await bbb.EndAsync(meeting.Server, $"{Id:D}", password, CancellationToken.None);
         }
-        catch (IOException failure)
+        catch (IOException exception)
         {
-            LogUnreachable(meeting.Server, Id, failure.Message);
+            LogUnreachable(meeting.Server, Id, exception.Message);
             return MeetingStatus.Unavailable;
         }
 
-        // refreshes who is in it
+        // Called for its side effect: the poll refreshes this meeting's presence.
         await GrainFactory.GetBbbServerGrain(meeting.Server).HasEndedAsync(Id);
         return MeetingStatus.Done;
     }
@@ -41,12 +41,13 @@ internal sealed partial class MeetingGrain
     {
         if (meeting.Closed is null)
         {
-            // finishes the closing if this request does not
-            await this.RegisterOrUpdateReminder(Remind, BetweenTries, BetweenTries);
-            // appointments that lie ahead are taken out of the calendars
+            // If this request fails partway, the reminder completes the remaining steps.
+            await this.RegisterOrUpdateReminder(NotifyReminder, RetryInterval, RetryInterval);
+
+            // Revoke the links whose start is in the future, so that invitees receive a calendar cancellation.
             var now = time.GetUtcNow();
             var links = _links.Select(link =>
-                link.Revoked is null && StartOf(meeting, link) > now ? link.RevokedAt(now) : link
+                link.Revoked is null && GetStart(meeting, link) > now ? link.RevokedAt(now) : link
             );
             await StoreAsync(state.State with { Meeting = meeting with { Closed = now }, Links = [.. links] });
         }
@@ -54,6 +55,6 @@ internal sealed partial class MeetingGrain
         await UpdateListAsync();
         await _watchers.NotifyAsync(new PresencePush(_presence ?? MeetingPresence.Nobody(time.GetUtcNow())));
         await SendPendingInvitationsAsync(meeting);
-        await EndReminderAsync(Remind);
+        await CancelReminderAsync(NotifyReminder);
     }
 }

@@ -1,16 +1,14 @@
 namespace Actors.Meetings;
 
-/// <summary>
-/// Links of one person each, and telling people of them by mail. That somebody has to be told is stored first; it is done by the same
-/// request, or, when this process ends in between, by its repetition or the next reminder. The queue takes each mail once.
-/// </summary>
+// Manages personal links and their invitations. The links act as an outbox: a pending email is persisted first and then
+// queued by the same request or, after a crash, by a retry or the next reminder. The mail queue deduplicates.
 internal sealed partial class MeetingGrain
 {
-    /// <summary>So long the browser that a link led in may be led in again: its network may have lost the first answer.</summary>
-    private static readonly TimeSpan Grace = TimeSpan.FromMinutes(2);
+    /// <summary>How long the same browser can reuse a single-use link, in case the first response was lost.</summary>
+    private static readonly TimeSpan RejoinGracePeriod = TimeSpan.FromMinutes(2);
 
-    /// <summary>Who asks again that soon has lost the answer, or pressed twice.</summary>
-    private static readonly TimeSpan BetweenInvitations = TimeSpan.FromMinutes(1);
+    /// <summary>A second invitation request within this interval is treated as a retry or a double click.</summary>
+    private static readonly TimeSpan MinInvitationInterval = TimeSpan.FromMinutes(1);
 
     private ImmutableArray<StoredLink> _links = [];
 
@@ -26,11 +24,19 @@ internal sealed partial class MeetingGrain
             return new(LinkStatus.Closed);
         }
 
-        if (Find(command.Content.Id) is { } present)
+        if (FindActiveLink(command.Content.Id) is { } existing)
         {
-            return present.Content != command.Content ? new(LinkStatus.NotUnique)
-                : command.Invites && present.Invited is null ? await InviteAsync(meeting, present, command.Address)
-                : await NotifyAsync(meeting, present);
+            if (existing.Content != command.Content)
+            {
+                return new(LinkStatus.NotUnique);
+            }
+
+            if (command.Invites && existing.Invited is null)
+            {
+                return await InviteAsync(meeting, existing, command.Address);
+            }
+
+            return await SendPendingInvitationAsync(meeting, existing);
         }
 
         if (_links.Count(link => link.Revoked is null) >= _options.MaxLinks)
@@ -53,12 +59,13 @@ internal sealed partial class MeetingGrain
             Joined: 0,
             IsReminded: false
         );
-        await ScheduleAsync(meeting, [.. _links, link]);
-        // revoked ones are kept to say so, while there is room
+        await ScheduleReminderAsync(meeting, [.. _links, link]);
+
+        // Revoked links are kept so that visitors get a specific error. At the limit, the oldest one is dropped.
         var kept =
             _links.Length < _options.MaxLinks ? _links : _links.Remove(_links.First(old => old.Revoked is not null));
         await StoreAsync(state.State with { Links = [.. kept, link], LastLink = link.Number });
-        return await NotifyAsync(meeting, link);
+        return await SendPendingInvitationAsync(meeting, link);
     }
 
     public async Task<ImmutableArray<LinkInfo>?> GetLinksAsync() =>
@@ -71,17 +78,21 @@ internal sealed partial class MeetingGrain
             return new(LinkStatus.UnknownMeeting);
         }
 
-        if (Find(id) is not { } link)
+        if (FindActiveLink(id) is not { } link)
         {
-            // revoked before
-            return _links.LastOrDefault(old => old.Content.Id == id) is { } gone
-                ? await NotifyAsync(meeting, gone)
-                : new(LinkStatus.UnknownLink);
+            // The link may already be revoked, with its cancellation email still pending.
+            var alreadyRevoked = _links.LastOrDefault(old => old.Content.Id == id);
+            if (alreadyRevoked is null)
+            {
+                return new(LinkStatus.UnknownLink);
+            }
+
+            return await SendPendingInvitationAsync(meeting, alreadyRevoked);
         }
 
         var revoked = link.RevokedAt(time.GetUtcNow());
-        await ReplaceAsync(revoked);
-        return await NotifyAsync(meeting, revoked);
+        await StoreLinkAsync(revoked);
+        return await SendPendingInvitationAsync(meeting, revoked);
     }
 
     public async Task<LinkOutcome> InviteAsync(string id, string address)
@@ -91,11 +102,27 @@ internal sealed partial class MeetingGrain
             return new(LinkStatus.UnknownMeeting);
         }
 
-        return Find(id) is not { } link ? new(LinkStatus.UnknownLink)
-            : meeting.Closed is not null ? new(LinkStatus.Closed)
-            : link.Content.Email is null ? new(LinkStatus.NotInvitable)
-            : time.GetUtcNow() - link.Invited < BetweenInvitations ? await NotifyAsync(meeting, link)
-            : await InviteAsync(meeting, link, address);
+        if (FindActiveLink(id) is not { } link)
+        {
+            return new(LinkStatus.UnknownLink);
+        }
+
+        if (meeting.Closed is not null)
+        {
+            return new(LinkStatus.Closed);
+        }
+
+        if (link.Content.Email is null)
+        {
+            return new(LinkStatus.NotInvitable);
+        }
+
+        if (time.GetUtcNow() - link.Invited < MinInvitationInterval)
+        {
+            return await SendPendingInvitationAsync(meeting, link);
+        }
+
+        return await InviteAsync(meeting, link, address);
     }
 
     public async Task<LinkJoinOutcome> JoinByLinkAsync(JoinByLink command)
@@ -120,19 +147,19 @@ internal sealed partial class MeetingGrain
         }
 
         var now = time.GetUtcNow();
-        var isAgain =
+        var isRejoin =
             link.FirstUsed is { } first
             && link.UsedBy is { } browser
             && browser == command.Visitor
-            && now - first <= Grace;
-        if (link.Content.IsSingle && link.FirstUsed is not null && !isAgain)
+            && now - first <= RejoinGracePeriod;
+        if (link.Content.IsSingle && link.FirstUsed is not null && !isRejoin)
         {
             return new(MeetingStatus.Used);
         }
 
-        if (CheckWindow(meeting, link.Content.Role, link.Content) is { } closed)
+        if (CheckWindow(meeting, link.Content.Role, link.Content) is { } rejection)
         {
-            return closed;
+            return rejection;
         }
 
         if (link.Content.IsSingle && !command.Confirms)
@@ -142,14 +169,16 @@ internal sealed partial class MeetingGrain
 
         var join = new JoinMeeting(link.Content.Role, command.Key, link.Content.Name);
         var userId = await secrets.DeriveAsync($"link-user-{link.Number}", Id, CancellationToken.None);
-        // used up with the same write that lets him in: not before there is a conference, and not after he is there
+
+        // AdmitAsync stores this after the conference exists and before it returns the URL, so a BigBlueButton failure
+        // does not consume a single-use link.
         var used = link with
         {
             FirstUsed = link.FirstUsed ?? now,
             UsedBy = link.Content.IsSingle ? command.Visitor : null,
             Joined = link.Joined + 1,
         };
-        return await EnterAsync(meeting, join, userId, used);
+        return await AdmitAsync(meeting, join, userId, used);
     }
 
     private async Task<LinkOutcome> InviteAsync(StoredMeeting meeting, StoredLink link, string address)
@@ -160,16 +189,16 @@ internal sealed partial class MeetingGrain
             Sequence = link.Invited is null ? 0 : link.Sequence + 1,
             Address = address,
         };
-        await ReplaceAsync(next);
-        return await NotifyAsync(meeting, next);
+        await StoreLinkAsync(next);
+        return await SendPendingInvitationAsync(meeting, next);
     }
 
-    /// <summary>Puts into the mail what is not known to be there.</summary>
-    private async Task<LinkOutcome> NotifyAsync(StoredMeeting meeting, StoredLink link)
+    /// <summary>Queues the link's pending invitation or cancellation, if any, and returns the link.</summary>
+    private async Task<LinkOutcome> SendPendingInvitationAsync(StoredMeeting meeting, StoredLink link)
     {
         if (link.HasToNotify)
         {
-            var url = $"{meeting.Content.UrlAt(link.Address!, Id)}join/link/{await KeyOfAsync(link)}/";
+            var url = $"{meeting.Content.UrlAt(link.Address!, Id)}join/link/{await DeriveLinkKeyAsync(link)}/";
             await invitations.SendAsync(
                 new Invitation(
                     Id,
@@ -184,34 +213,36 @@ internal sealed partial class MeetingGrain
                 ),
                 CancellationToken.None
             );
-            await ReplaceAsync(link with { Mailed = link.Sequence + 1 });
+            await StoreLinkAsync(link with { Mailed = link.Sequence + 1 });
         }
 
         return new(LinkStatus.Done, await DescribeAsync(link));
     }
 
-    private Task ReplaceAsync(StoredLink link) => StoreAsync(state.State with { Links = With(link) });
+    private Task StoreLinkAsync(StoredLink link) => StoreAsync(state.State with { Links = GetLinksWith(link) });
 
-    private List<StoredLink> With(StoredLink link) =>
+    private List<StoredLink> GetLinksWith(StoredLink link) =>
         [.. state.State.Links.Select(known => known.Number == link.Number ? link : known)];
 
-    private StoredLink? Find(string id) => _links.LastOrDefault(link => link.Content.Id == id && link.Revoked is null);
+    private StoredLink? FindActiveLink(string id) =>
+        _links.LastOrDefault(link => link.Content.Id == id && link.Revoked is null);
 
     private async Task<StoredLink?> FindByKeyAsync(string key)
     {
         var isNumber = int.TryParse(key.Split('-')[0], NumberStyles.None, CultureInfo.InvariantCulture, out var number);
         var link = isNumber ? _links.FirstOrDefault(link => link.Number == number) : null;
-        // computed also where there is none: how long it takes tells nothing
-        var right = await KeyOfAsync(number, link?.Created ?? default);
-        return CryptographicOperations.FixedTimeEquals(Encoding.UTF8.GetBytes(right), Encoding.UTF8.GetBytes(key))
+
+        // Derive a key even if the link does not exist, so that timing does not reveal which links exist.
+        var expected = await DeriveLinkKeyAsync(number, link?.Created ?? default);
+        return CryptographicOperations.FixedTimeEquals(Encoding.UTF8.GetBytes(expected), Encoding.UTF8.GetBytes(key))
             ? link
             : null;
     }
 
-    private Task<string> KeyOfAsync(StoredLink link) => KeyOfAsync(link.Number, link.Created);
+    private Task<string> DeriveLinkKeyAsync(StoredLink link) => DeriveLinkKeyAsync(link.Number, link.Created);
 
-    /// <summary>With the time, so that a meeting that was forgotten and made again has other links.</summary>
-    private async Task<string> KeyOfAsync(int number, DateTimeOffset created)
+    /// <summary>Derives a link's key. The creation time keeps old keys invalid if the meeting is recreated.</summary>
+    private async Task<string> DeriveLinkKeyAsync(int number, DateTimeOffset created)
     {
         var purpose = $"link-{number}-{created.UtcTicks}";
         return $"{number}-{await secrets.DeriveAsync(purpose, Id, CancellationToken.None)}";
@@ -220,7 +251,7 @@ internal sealed partial class MeetingGrain
     private async Task<LinkInfo> DescribeAsync(StoredLink link) =>
         new(
             link.Content,
-            await KeyOfAsync(link),
+            await DeriveLinkKeyAsync(link),
             link.Created,
             link.FirstUsed,
             link.Revoked,

@@ -1,18 +1,18 @@
 namespace Actors.Meetings;
 
-/// <summary>Who is in it, in memory; what lasts of it is written beside the callers.</summary>
+// Tracks presence in memory. Only LastTimeRunning is persisted, on a timer, so that callers do not wait for the write.
 internal sealed partial class MeetingGrain
 {
-    /// <summary>What is older was not told by a server's grain that lives: it is asked.</summary>
-    private static readonly TimeSpan Stale = TimeSpan.FromMinutes(1);
+    /// <summary>The age after which the cached presence is reloaded from the BigBlueButton server's grain.</summary>
+    private static readonly TimeSpan PresenceMaxAge = TimeSpan.FromMinutes(1);
 
-    private static readonly TimeSpan LookPatience = TimeSpan.FromSeconds(1);
-    private static readonly TimeSpan BetweenWrites = TimeSpan.FromMinutes(1);
-    private static readonly TimeSpan BetweenTouches = TimeSpan.FromDays(1);
+    private static readonly TimeSpan RefreshTimeout = TimeSpan.FromSeconds(1);
+    private static readonly TimeSpan WriteInterval = TimeSpan.FromMinutes(1);
+    private static readonly TimeSpan TouchInterval = TimeSpan.FromDays(1);
 
     private MeetingPresence? _presence;
     private DateTimeOffset? _lastSeen;
-    private IGrainTimer? _writing;
+    private IGrainTimer? _writeTimer;
 
     private DateTimeOffset? LastTimeRunning => _lastSeen ?? _meeting?.LastTimeRunning;
 
@@ -23,7 +23,7 @@ internal sealed partial class MeetingGrain
             return null;
         }
 
-        await LookAsync();
+        await RefreshPresenceAsync();
         return _presence ?? MeetingPresence.Nobody(time.GetUtcNow());
     }
 
@@ -31,7 +31,7 @@ internal sealed partial class MeetingGrain
     {
         if (_meeting is { } meeting && meeting.Server == server)
         {
-            Take(presence);
+            ApplyPresence(presence);
             await _watchers.NotifyAsync(new PresencePush(presence));
             await events.NoteAsync(Id, server, meeting.Content, presence);
         }
@@ -57,32 +57,33 @@ internal sealed partial class MeetingGrain
         return Task.CompletedTask;
     }
 
-    /// <summary>Asks the server's grain, which answers from its memory, where nothing was told of late.</summary>
-    private async Task LookAsync()
+    /// <summary>Reloads a missing or stale presence from the BigBlueButton server's grain, which caches it.</summary>
+    private async Task RefreshPresenceAsync()
     {
-        if (
-            _meeting is not { Server.Length: > 0 } meeting
-            || (_presence is { } known && time.GetUtcNow() - known.At < Stale)
-        )
+        var isFresh = _presence is { } cached && time.GetUtcNow() - cached.At < PresenceMaxAge;
+        if (isFresh || _meeting is not { Server.Length: > 0 } meeting)
         {
             return;
         }
 
         try
         {
-            var seen = await GrainFactory.GetBbbServerGrain(meeting.Server).LookAsync(Id).WaitAsync(LookPatience, time);
+            var seen = await GrainFactory
+                .GetBbbServerGrain(meeting.Server)
+                .LookAsync(Id)
+                .WaitAsync(RefreshTimeout, time);
             if (seen is not null && (_presence is null || seen.At > _presence.At))
             {
-                Take(seen);
+                ApplyPresence(seen);
             }
         }
-        catch (Exception failure) when (failure is TimeoutException or OrleansException)
+        catch (Exception exception) when (exception is TimeoutException or OrleansException)
         {
-            // what was known stays known
+            // Keep the cached presence.
         }
     }
 
-    private void Take(MeetingPresence presence)
+    private void ApplyPresence(MeetingPresence presence)
     {
         var wasRunning = _presence?.Running ?? false;
         _presence = presence;
@@ -92,28 +93,29 @@ internal sealed partial class MeetingGrain
         }
         else if (wasRunning)
         {
-            // who comes now finds no conference, or another one
+            // The conference has ended, so the next join must create a new one.
             _conference = null;
         }
 
-        if (
-            _lastSeen is { } seen
-            && _writing is null
-            && (
-                _meeting!.LastTimeRunning is not { } written
-                || presence.Running != wasRunning
-                || seen - written > BetweenWrites
-            )
-        )
+        if (_lastSeen is not { } seen || _writeTimer is not null)
         {
-            _writing = this.RegisterGrainTimer(WriteLastSeenAsync, TimeSpan.Zero, Timeout.InfiniteTimeSpan);
+            return;
+        }
+
+        var isWriteDue =
+            _meeting!.LastTimeRunning is not { } written
+            || presence.Running != wasRunning
+            || seen - written > WriteInterval;
+        if (isWriteDue)
+        {
+            _writeTimer = this.RegisterGrainTimer(WriteLastSeenAsync, TimeSpan.Zero, Timeout.InfiniteTimeSpan);
         }
     }
 
     private async Task WriteLastSeenAsync(CancellationToken cancellationToken)
     {
-        _writing?.Dispose();
-        _writing = null;
+        _writeTimer?.Dispose();
+        _writeTimer = null;
         if (_meeting is { } meeting && _lastSeen is { } seen && seen != meeting.LastTimeRunning)
         {
             await StoreAsync(state.State with { Meeting = meeting with { LastTimeRunning = seen } });

@@ -3,25 +3,26 @@ using Actors.Tallying;
 
 namespace Actors.Meetings;
 
-/// <summary>What is done later: reminding the users of personal links shortly before the meeting, and forgetting the meeting when it is old.</summary>
+// Sends push reminders to the users of personal links shortly before the meeting, and deletes the expired meeting.
 internal sealed partial class MeetingGrain
 {
-    private const string Expiry = "expiry";
-    private const string Remind = "remind";
-    private static readonly TimeSpan ExpiryCheck = TimeSpan.FromDays(1);
+    private const string ExpiryReminder = "expiry";
+    private const string NotifyReminder = "remind";
+    private const int DefaultDurationMinutes = 60;
+    private static readonly TimeSpan ExpiryCheckInterval = TimeSpan.FromDays(1);
 
-    /// <summary>The shortest that a reminder knows: tried so often until it is done.</summary>
-    private static readonly TimeSpan BetweenTries = TimeSpan.FromMinutes(1);
+    /// <summary>The retry interval for failed reminder work. One minute is Orleans' minimum reminder period.</summary>
+    private static readonly TimeSpan RetryInterval = TimeSpan.FromMinutes(1);
 
     public async Task ReceiveReminder(string reminderName, TickStatus status)
     {
-        if (reminderName == Remind)
+        if (reminderName == NotifyReminder)
         {
             await RemindAsync();
             return;
         }
 
-        if (_meeting is { } meeting && LastUseOf(meeting) > time.GetUtcNow() - _options.KeepFor)
+        if (_meeting is { } meeting && GetLastUse(meeting) > time.GetUtcNow() - _options.KeepFor)
         {
             await SendPendingInvitationsAsync(meeting);
             await UpdateListAsync();
@@ -30,17 +31,18 @@ internal sealed partial class MeetingGrain
 
         await list.RemoveAsync(Id, CancellationToken.None);
         await this.OrDeactivateAsync(state.ClearStateAsync);
-        (_meeting, _links) = (null, []);
-        await EndReminderAsync(Expiry);
-        await EndReminderAsync(Remind);
-        LogForgotten(Id);
+        _meeting = null;
+        _links = [];
+        await CancelReminderAsync(ExpiryReminder);
+        await CancelReminderAsync(NotifyReminder);
+        LogExpired(Id);
     }
 
-    /// <summary>Past or planned.</summary>
-    private DateTimeOffset? LastUseOf(StoredMeeting meeting) =>
-        meeting.Closed ?? new[] { meeting.Updated, StartOf(meeting), meeting.Content.NotAfter, LastTimeRunning }.Max();
+    /// <summary>Returns the start of the retention period: the closing time, or the last past or planned use.</summary>
+    private DateTimeOffset? GetLastUse(StoredMeeting meeting) =>
+        meeting.Closed ?? new[] { meeting.Updated, GetStart(meeting), meeting.Content.NotAfter, LastTimeRunning }.Max();
 
-    private async Task EndReminderAsync(string name)
+    private async Task CancelReminderAsync(string name)
     {
         if (await this.GetReminder(name) is { } reminder)
         {
@@ -48,8 +50,9 @@ internal sealed partial class MeetingGrain
         }
     }
 
-    /// <summary>Sees to it that whoever is to be reminded next is; before the link is stored, so that none is forgotten.</summary>
-    private async Task ScheduleAsync(StoredMeeting meeting, ImmutableArray<StoredLink> links)
+    /// <summary>Schedules the Orleans reminder for the next push reminder that is due.</summary>
+    /// <remarks>Call this before storing a new link, so that a crash cannot lose the link's reminder.</remarks>
+    private async Task ScheduleReminderAsync(StoredMeeting meeting, ImmutableArray<StoredLink> links)
     {
         if (links.All(link => link.Content.User is null))
         {
@@ -57,13 +60,13 @@ internal sealed partial class MeetingGrain
         }
 
         var now = time.GetUtcNow();
-        if (links.Select(link => DueAt(meeting, link, now)).Min() is { } due)
+        if (links.Select(link => GetReminderTime(meeting, link, now)).Min() is { } due)
         {
-            await this.RegisterOrUpdateReminder(Remind, due > now ? due - now : TimeSpan.Zero, BetweenTries);
+            await this.RegisterOrUpdateReminder(NotifyReminder, due > now ? due - now : TimeSpan.Zero, RetryInterval);
         }
         else
         {
-            await EndReminderAsync(Remind);
+            await CancelReminderAsync(NotifyReminder);
         }
     }
 
@@ -77,19 +80,19 @@ internal sealed partial class MeetingGrain
 
         if (_meeting is not { } meeting || _links.All(link => link.Content.User is null))
         {
-            await EndReminderAsync(Remind);
+            await CancelReminderAsync(NotifyReminder);
             return;
         }
 
         var now = time.GetUtcNow();
-        foreach (var link in _links.Where(link => DueAt(meeting, link, now) <= now))
+        foreach (var link in _links.Where(link => GetReminderTime(meeting, link, now) <= now))
         {
             var item = $"the reminder of link {link.Number} of meeting {new Masked(Id)}";
             await skipped.RunOrSkipAsync(nameof(MeetingGrain), item, () => SendReminderAsync(meeting, link, now));
-            await ReplaceAsync(link with { IsReminded = true });
+            await StoreLinkAsync(link with { IsReminded = true });
         }
 
-        await ScheduleAsync(meeting, _links);
+        await ScheduleReminderAsync(meeting, _links);
     }
 
     private async Task SendReminderAsync(StoredMeeting meeting, StoredLink link, DateTimeOffset now)
@@ -100,7 +103,7 @@ internal sealed partial class MeetingGrain
             + await secrets.DeriveAsync($"reminder-{link.Number}-{link.Created.UtcTicks}", Id, CancellationToken.None);
         var command = new SendMessage(
             [.. SHA256.HashData(Encoding.UTF8.GetBytes(id))],
-            await ContentAsync(meeting, link, now),
+            await CreateReminderContentAsync(meeting, link, now),
             link.Content.User,
             Users: [],
             Group: null
@@ -113,39 +116,46 @@ internal sealed partial class MeetingGrain
         foreach (var link in _links.Where(link => link.HasToNotify))
         {
             var item = $"the invitation of link {link.Number} of meeting {new Masked(Id)}";
-            await skipped.RunOrSkipAsync(nameof(MeetingGrain), item, () => NotifyAsync(meeting, link));
+            await skipped.RunOrSkipAsync(nameof(MeetingGrain), item, () => SendPendingInvitationAsync(meeting, link));
         }
     }
 
-    /// <summary>When the user of a link is to be reminded; null when he is not, or not any more.</summary>
-    private DateTimeOffset? DueAt(StoredMeeting meeting, StoredLink link, DateTimeOffset now) =>
-        link is { IsReminded: false, Revoked: null, Content.User: not null }
-        && _options.RemindBefore > TimeSpan.Zero
-        && StartOf(meeting, link) is { } start
-        && start > now
-            ? start - _options.RemindBefore
-            : null;
-
-    private DateTimeOffset? StartOf(StoredMeeting meeting, StoredLink? link = null) =>
-        new[]
-        {
-            MeetingPlan.Of(meeting.Content.Metadata, organisation.Value.Zone).Start ?? meeting.Content.NotBefore,
-            link?.Content.NotBefore,
-        }.Max();
-
-    private async Task<NotificationContent> ContentAsync(StoredMeeting meeting, StoredLink link, DateTimeOffset now)
+    /// <summary>Returns when a link's push reminder is due, or null if none is pending.</summary>
+    private DateTimeOffset? GetReminderTime(StoredMeeting meeting, StoredLink link, DateTimeOffset now)
     {
-        var start = StartOf(meeting, link)!.Value;
-        var end =
-            start
-            + TimeSpan.FromMinutes(MeetingPlan.Of(meeting.Content.Metadata, organisation.Value.Zone).Minutes ?? 60);
+        var isPending = link is { IsReminded: false, Revoked: null, Content.User: not null };
+        if (!isPending || _options.RemindBefore <= TimeSpan.Zero)
+        {
+            return null;
+        }
+
+        var start = GetStart(meeting, link);
+        return start > now ? start - _options.RemindBefore : null;
+    }
+
+    /// <summary>Returns the later of the meeting's start and the link's opening time, or null without either.</summary>
+    private DateTimeOffset? GetStart(StoredMeeting meeting, StoredLink? link = null)
+    {
+        var plan = MeetingPlan.Of(meeting.Content.Metadata, organisation.Value.Zone);
+        return new[] { plan.Start ?? meeting.Content.NotBefore, link?.Content.NotBefore }.Max();
+    }
+
+    private async Task<NotificationContent> CreateReminderContentAsync(
+        StoredMeeting meeting,
+        StoredLink link,
+        DateTimeOffset now
+    )
+    {
+        var start = GetStart(meeting, link)!.Value;
+        var plan = MeetingPlan.Of(meeting.Content.Metadata, organisation.Value.Zone);
+        var end = start + TimeSpan.FromMinutes(plan.Minutes ?? DefaultDurationMinutes);
         var (summary, body) = InvitationTexts.Reminder(
             meeting.Content.Name,
             start,
             link.Content.Locale,
             organisation.Value.Zone
         );
-        var url = $"{link.Address ?? meeting.Address}/meeting/{Id:D}#link={await KeyOfAsync(link)}";
+        var url = $"{link.Address ?? meeting.Address}/meeting/{Id:D}#link={await DeriveLinkKeyAsync(link)}";
         return new NotificationContent(
             "meetings",
             summary,

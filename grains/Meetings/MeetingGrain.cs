@@ -17,7 +17,7 @@ internal sealed partial class MeetingGrain(
     IOptions<MeetingOptions> options,
     IOptions<PublicOptions> organisation,
     TimeProvider time,
-    ILogger<MeetingGrain> log
+    ILogger<MeetingGrain> logger
 ) : Grain, IMeetingGrain, IRemindable, IMayBeEmpty
 {
     private const string UserPurpose = "join-user";
@@ -27,9 +27,9 @@ internal sealed partial class MeetingGrain(
     private const string EndedPurpose = "ended";
 
     private readonly MeetingOptions _options = options.Value;
-    private readonly Watchers _watchers = new(time, log);
+    private readonly Watchers _watchers = new(time, logger);
 
-    /// <summary>What is known to be stored: interleaved readers never see a write that is under way.</summary>
+    /// <summary>The last persisted meeting. Interleaved calls read this copy and never see a pending write.</summary>
     private StoredMeeting? _meeting;
 
     private Guid Id => Guid.Parse(this.GetId());
@@ -38,17 +38,18 @@ internal sealed partial class MeetingGrain(
 
     public override Task OnActivateAsync(CancellationToken cancellationToken)
     {
-        (_meeting, _links) = (state.State.Meeting, [.. state.State.Links]);
+        _meeting = state.State.Meeting;
+        _links = [.. state.State.Links];
         return Task.CompletedTask;
     }
 
     public async Task<CreateMeetingOutcome> CreateAsync(CreateMeeting command)
     {
-        if (_meeting is { } present)
+        if (_meeting is { } existing)
         {
             await UpdateListAsync();
-            return present.Content.IsSame(command.Content)
-                ? new(MeetingStatus.Done, await DescribeAsync(present))
+            return existing.Content.IsSame(command.Content)
+                ? new(MeetingStatus.Done, await DescribeAsync(existing))
                 : new(MeetingStatus.NotUnique);
         }
 
@@ -62,14 +63,14 @@ internal sealed partial class MeetingGrain(
             CreateAnswer: [],
             LastTimeRunning: null
         );
-        var outcome = await FindConferenceAsync(next);
+        var outcome = await EnsureConferenceAsync(next);
         if (outcome is not { Status: MeetingStatus.Done, Conference: { } conference })
         {
             return new(outcome.Status, Problem: outcome.Problem);
         }
 
-        // first what ends it, so that nothing stays for ever
-        await this.RegisterOrUpdateReminder(Expiry, ExpiryCheck, ExpiryCheck);
+        // Register the reminder before writing the state, so that a crash cannot leave a meeting that never expires.
+        await this.RegisterOrUpdateReminder(ExpiryReminder, ExpiryCheckInterval, ExpiryCheckInterval);
         await StoreAsync(
             state.State with
             {
@@ -88,62 +89,65 @@ internal sealed partial class MeetingGrain(
             return null;
         }
 
-        await LookAsync();
+        await RefreshPresenceAsync();
         return await DescribeAsync(meeting);
     }
 
     public async Task<JoinOutcome> JoinAsync(JoinMeeting command)
     {
-        if (
-            _meeting is not { } meeting
-            || !await IsKeyAsync(command.Role is MeetingRole.Agent ? AgentPurpose : UserPurpose, command.Key)
-        )
+        var purpose = command.Role is MeetingRole.Agent ? AgentPurpose : UserPurpose;
+        if (_meeting is not { } meeting || !await IsValidKeyAsync(purpose, command.Key))
         {
             return new(MeetingStatus.Unknown);
         }
 
-        return CheckWindow(meeting, command.Role, link: null) ?? await EnterAsync(meeting, command);
+        return CheckWindow(meeting, command.Role, link: null) ?? await AdmitAsync(meeting, command);
     }
 
     public async Task<bool> EndedAsync(string token)
     {
-        if (_meeting is not { } meeting || !await IsKeyAsync(EndedPurpose, token))
+        if (_meeting is not { } meeting || !await IsValidKeyAsync(EndedPurpose, token))
         {
             return false;
         }
 
-        // the callback is not signed: it is a reason to ask, and the server's list is the answer
+        // The callback is not signed, so it only triggers a poll. The poll decides whether the conference has ended.
         _conference = null;
         await GrainFactory.GetBbbServerGrain(meeting.Server).DoubtAsync();
         return true;
     }
 
-    /// <summary>Why nobody comes in at this time, or null. Agents are not bound by the meeting's opening: somebody has to open the door.</summary>
+    /// <summary>Returns a rejection if the current time is outside the join window, otherwise null.</summary>
+    /// <remarks>The meeting's opening time does not apply to agents, or once the conference is running.</remarks>
     private JoinOutcome? CheckWindow(StoredMeeting meeting, MeetingRole role, LinkContent? link)
     {
-        var now = time.GetUtcNow();
-        var opens = new[]
+        if (meeting.Closed is { } closed)
         {
-            role is MeetingRole.User && _presence?.Running is not true ? meeting.Content.NotBefore : null,
-            link?.NotBefore,
-        }.Max();
+            return new(MeetingStatus.TooLate, At: closed);
+        }
+
+        var now = time.GetUtcNow();
+        var mustWaitForOpening = role is MeetingRole.User && _presence?.Running is not true;
+        var opens = new[] { mustWaitForOpening ? meeting.Content.NotBefore : null, link?.NotBefore }.Max();
+        if (now < opens)
+        {
+            return new(MeetingStatus.TooEarly, At: opens);
+        }
+
         var closes = new[] { meeting.Content.NotAfter, link?.NotAfter }.Min();
-        return meeting.Closed is { } closed ? new(MeetingStatus.TooLate, At: closed)
-            : now < opens ? new(MeetingStatus.TooEarly, At: opens)
-            : now > closes ? new(MeetingStatus.TooLate, At: closes)
-            : null;
+        return now > closes ? new(MeetingStatus.TooLate, At: closes) : null;
     }
 
-    /// <summary>Leads somebody in who may: finds or makes the conference, and stores what has to be known before he is there.</summary>
-    /// <param name="used">The personal link by which he comes, as it is from now on; or null.</param>
-    private async Task<JoinOutcome> EnterAsync(
+    /// <summary>Ensures that the conference exists and returns the join URL for an authorized participant.</summary>
+    /// <param name="used">The participant's personal link with this use recorded, or null for a shared link.</param>
+    private async Task<JoinOutcome> AdmitAsync(
         StoredMeeting meeting,
         JoinMeeting command,
         string? userId = null,
         StoredLink? used = null
     )
     {
-        var outcome = await FindConferenceAsync(meeting);
+        var outcome = await EnsureConferenceAsync(meeting);
         instruments.Joins.Count(outcome.Status.ToString());
         if (outcome is not { Status: MeetingStatus.Done, Conference: { } conference })
         {
@@ -151,16 +155,16 @@ internal sealed partial class MeetingGrain(
         }
 
         var now = time.GetUtcNow();
-        var isTouched = conference.Server != meeting.Server || now - meeting.Updated > BetweenTouches;
+        var isTouched = conference.Server != meeting.Server || now - meeting.Updated > TouchInterval;
         var next = isTouched ? _meeting! with { Server = conference.Server, Updated = now } : _meeting!;
         if (next != _meeting || used is not null)
         {
-            // before anybody is sent there: who comes later must find the same server
+            // Persist before redirecting, so that later participants are sent to the same BigBlueButton server.
             await StoreAsync(
                 state.State with
                 {
                     Meeting = next,
-                    Links = used is null ? state.State.Links : With(used),
+                    Links = used is null ? state.State.Links : GetLinksWith(used),
                 }
             );
         }
@@ -177,10 +181,10 @@ internal sealed partial class MeetingGrain(
         return new(MeetingStatus.Done, url.IsAbsoluteUri ? url.AbsoluteUri : url.OriginalString);
     }
 
-    private async Task<bool> IsKeyAsync(string purpose, string key)
+    private async Task<bool> IsValidKeyAsync(string purpose, string key)
     {
-        var right = await secrets.DeriveAsync(purpose, Id, CancellationToken.None);
-        return CryptographicOperations.FixedTimeEquals(Encoding.UTF8.GetBytes(right), Encoding.UTF8.GetBytes(key));
+        var expected = await secrets.DeriveAsync(purpose, Id, CancellationToken.None);
+        return CryptographicOperations.FixedTimeEquals(Encoding.UTF8.GetBytes(expected), Encoding.UTF8.GetBytes(key));
     }
 
     private async Task<MeetingInfo> DescribeAsync(StoredMeeting meeting) =>
@@ -199,57 +203,62 @@ internal sealed partial class MeetingGrain(
             meeting.Closed
         );
 
-    /// <summary>Follows the write of the state; a repeated request or the daily reminder makes up for a crash in between.</summary>
+    /// <summary>Updates the meeting's row in the list after the state has been written.</summary>
+    /// <remarks>After a crash between the two writes, a retry or the daily reminder repairs the row.</remarks>
     private Task UpdateListAsync() => list.PutAsync([(Id, _meeting!)], organisation.Value.Zone, CancellationToken.None);
 
     private async Task StoreAsync(MeetingState next)
     {
         await this.StoreAsync(state, next);
-        (_meeting, _links) = (next.Meeting, [.. next.Links]);
+        _meeting = next.Meeting;
+        _links = [.. next.Links];
     }
 
-    [LoggerMessage(Level = LogLevel.Information, Message = "Meeting {Meeting} was made on server {Server}.")]
+    [LoggerMessage(
+        Level = LogLevel.Information,
+        Message = "Created meeting {Meeting} on BigBlueButton server {Server}."
+    )]
     private partial void LogCreated(Guid meeting, string server);
 
     [LoggerMessage(
         Level = LogLevel.Warning,
-        Message = "Meeting {Meeting} moves from server {From}, which does not answer, to {To}."
+        Message = "Moving meeting {Meeting} from unreachable BigBlueButton server {From} to {To}."
     )]
     private partial void LogMoved(Guid meeting, string from, string to);
 
     [LoggerMessage(
         Level = LogLevel.Warning,
-        Message = "Server {Server} could not be asked for meeting {Meeting}: {Problem}"
+        Message = "Request to BigBlueButton server {Server} for meeting {Meeting} failed: {Problem}"
     )]
     private partial void LogUnreachable(string server, Guid meeting, string problem);
 
-    [LoggerMessage(Level = LogLevel.Information, Message = "Meeting {Meeting} was forgotten: its time is over.")]
-    private partial void LogForgotten(Guid meeting);
+    [LoggerMessage(Level = LogLevel.Information, Message = "Deleted expired meeting {Meeting}.")]
+    private partial void LogExpired(Guid meeting);
 }
 
-/// <summary>A meeting's row.</summary>
+/// <summary>The persistent state of a meeting grain.</summary>
 [GenerateSerializer, Alias("actors.meetings.state")]
 internal sealed record MeetingState
 {
     [Id(0)]
     public StoredMeeting? Meeting { get; set; }
 
-    /// <summary>Its personal links, the oldest first; bounded by the settings.</summary>
+    /// <summary>The personal links, oldest first. Limited by <c>Bbb:MaxLinks</c>.</summary>
     [Id(1)]
     public List<StoredLink> Links { get; set; } = [];
 
-    /// <summary>How many links were ever made: the number of the newest.</summary>
+    /// <summary>The number assigned to the most recently created link.</summary>
     [Id(2)]
     public int LastLink { get; set; }
 }
 
-/// <summary>A personal link, as stored. Its key is derived from its number and stored nowhere.</summary>
-/// <param name="Number">Its number in the meeting, from 1; never used again.</param>
-/// <param name="UsedBy">A hash of the browser that it led in, for a link of one use; or null.</param>
-/// <param name="Invited">When an invitation was last put into the mail, or null.</param>
-/// <param name="Sequence">How often what the invitation says has changed (RFC 5545, section 3.8.7.4).</param>
-/// <param name="Address">The beginning of our addresses in its invitation, or null.</param>
-/// <param name="Mailed">One more than the last sequence that is known to be in the mail; 0 before the first.</param>
+/// <summary>A persisted personal link. Its key is not stored but derived from its number and creation time.</summary>
+/// <param name="Number">The link's number within the meeting. Numbers start at 1 and are never reused.</param>
+/// <param name="UsedBy">For a single-use link, the hash of the browser that used it. Otherwise null.</param>
+/// <param name="Invited">When an invitation was last requested, or null.</param>
+/// <param name="Sequence">The revision number of the calendar event (RFC 5545, section 3.8.7.4).</param>
+/// <param name="Address">The base URL to use in the invitation, or null.</param>
+/// <param name="Mailed">The last sequence number known to be in the mail queue plus one, or 0 if there is none.</param>
 [GenerateSerializer, Immutable, Alias("actors.meetings.stored-link")]
 internal sealed record StoredLink(
     int Number,
@@ -266,9 +275,10 @@ internal sealed record StoredLink(
     bool IsReminded
 )
 {
-    /// <summary>Whether its person has to be told something that may not be in the mail yet.</summary>
+    /// <summary>Whether the latest invitation or cancellation still has to be queued.</summary>
     public bool HasToNotify => Invited is not null && Mailed <= Sequence;
 
+    /// <summary>Returns a revoked copy. If an invitation was requested, a cancellation becomes pending.</summary>
     public StoredLink RevokedAt(DateTimeOffset now) =>
         this with
         {
@@ -277,7 +287,8 @@ internal sealed record StoredLink(
         };
 }
 
-/// <summary>A meeting, as stored.</summary>
+/// <summary>A persisted meeting. <see cref="MeetingInfo"/> describes the properties.</summary>
+/// <param name="Address">The public base URL of this service when the meeting was created.</param>
 [GenerateSerializer, Immutable, Alias("actors.meetings.stored")]
 internal sealed record StoredMeeting(
     MeetingContent Content,

@@ -2,7 +2,7 @@ using System.Diagnostics.Metrics;
 
 namespace Actors.Meetings;
 
-/// <summary>What meetings measure.</summary>
+/// <summary>The metrics for meetings.</summary>
 internal sealed class MeetingInstruments(IMeterFactory meters)
 {
     public const string MeterName = "Actors.Meetings";
@@ -12,7 +12,7 @@ internal sealed class MeetingInstruments(IMeterFactory meters)
             .Create(MeterName)
             .CreateCounterAtZero(
                 "actors.meetings.joins",
-                "People with a good link, by whether they got a conference.",
+                "Join attempts with a valid link, by outcome.",
                 nameof(MeetingStatus.Done),
                 nameof(MeetingStatus.Refused),
                 nameof(MeetingStatus.Unavailable),
@@ -24,7 +24,7 @@ internal sealed class MeetingInstruments(IMeterFactory meters)
             .Create(MeterName)
             .CreateCounterAtZero(
                 "actors.meetings.polls",
-                "How often BigBlueButton servers were asked for their conferences.",
+                "Polls of BigBlueButton servers, by outcome.",
                 "Done",
                 "Failed"
             );

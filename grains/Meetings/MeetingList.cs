@@ -3,16 +3,18 @@ using Dapper;
 
 namespace Actors.Meetings;
 
-/// <summary>The list of all meetings, which their grains keep up to date.</summary>
+/// <summary>The searchable table of all meetings. Each meeting's grain keeps its own row up to date.</summary>
 internal sealed class MeetingList(Tables tables, OrleansDatabase states, SettingStore settings)
 {
     private const string Columns = "number, id, slug, name, created, starts, closed";
-    private const string Written =
+    private const string InsertColumns =
         "id text, slug text, name text, search_key text, created bigint, starts bigint, closed bigint";
-    private const string Backfilled = "meetings-listed";
+    private const string BackfilledSetting = "meetings-listed";
+    private const int BackfillBatchSize = 500;
 
-    private static readonly JsonStateSerializer s_states = new();
+    private static readonly JsonStateSerializer s_serializer = new();
 
+    /// <summary>Inserts meetings. For an existing row, only records that the meeting was closed.</summary>
     public async Task PutAsync(
         IEnumerable<(Guid Id, StoredMeeting Meeting)> meetings,
         TimeZoneInfo zone,
@@ -33,8 +35,10 @@ internal sealed class MeetingList(Tables tables, OrleansDatabase states, Setting
         });
         await tables.WriteAsync(
             $"""
-            INSERT INTO meeting ({Tables.NamesOf(Written)}) SELECT * FROM {tables.Rows("@rows", Written)} WHERE true
-            ON CONFLICT (id) DO UPDATE SET closed = excluded.closed WHERE meeting.closed IS NULL AND excluded.closed IS NOT NULL
+            INSERT INTO meeting ({Tables.NamesOf(InsertColumns)})
+            SELECT * FROM {tables.Rows("@rows", InsertColumns)} WHERE true
+            ON CONFLICT (id) DO UPDATE SET closed = excluded.closed
+            WHERE meeting.closed IS NULL AND excluded.closed IS NOT NULL
             """,
             new { rows = ColumnTypes.Json(rows) },
             cancellationToken
@@ -52,8 +56,9 @@ internal sealed class MeetingList(Tables tables, OrleansDatabase states, Setting
             cancellationToken
         );
 
-    /// <summary>The newest first; with <paramref name="from"/>, the open ones that start from then on, the next first.</summary>
-    /// <param name="only">Which meetings, or null for all.</param>
+    /// <summary>Returns a page of meetings, newest first by default.</summary>
+    /// <param name="only">The meetings to include, or null for all.</param>
+    /// <param name="from">If set, lists only open meetings that start at or after this time, earliest first.</param>
     public Task<ListPage<ListedMeeting>> ListAsync(
         ListQuery query,
         IEnumerable<Guid>? only,
@@ -83,12 +88,16 @@ internal sealed class MeetingList(Tables tables, OrleansDatabase states, Setting
         );
     }
 
-    /// <summary>The last mail of each link, as long as the mail queue remembers it.</summary>
+    /// <summary>Returns the latest email for each link, if the mail queue still has it.</summary>
     public async Task<IReadOnlyList<InvitationMail>> ListMailsAsync(Guid meeting, CancellationToken cancellationToken)
     {
-        // ids are meeting-{guid}-{link}-{created}-{sequence}>{recipient}: of one link, the longest and highest is the last
+        // Mail IDs have the form meeting-{guid}-{link}-{created}-{sequence}>{recipient}. The sequence is not padded,
+        // so sorting by length and then by ID puts each link's latest email first.
         var mails = await tables.ListAsync(
-            "SELECT id, state, last_error FROM mail WHERE id > @first AND id < @last ORDER BY length(id) DESC, id DESC LIMIT 10000",
+            """
+            SELECT id, state, last_error FROM mail WHERE id > @first AND id < @last
+            ORDER BY length(id) DESC, id DESC LIMIT 10000
+            """,
             new { first = $"meeting-{meeting:N}-", last = $"meeting-{meeting:N}." },
             row => new InvitationMail(
                 row.GetString(0).Split('-')[2],
@@ -101,37 +110,41 @@ internal sealed class MeetingList(Tables tables, OrleansDatabase states, Setting
         return [.. mails.DistinctBy(mail => mail.Link)];
     }
 
-    /// <summary>Adds the meetings of versions that had no list, once. They are in the state of grains, which may be another database.</summary>
+    /// <summary>Adds the meetings that were created before this table existed. Runs once.</summary>
+    /// <remarks>The rows are copied in code because grain state can be in a different database.</remarks>
     public async Task BackfillAsync(TimeZoneInfo zone, CancellationToken cancellationToken)
     {
-        if (await settings.ReadAsync(Backfilled, cancellationToken) is not null)
+        if (await settings.ReadAsync(BackfilledSetting, cancellationToken) is not null)
         {
             return;
         }
 
         await using var connection = await states.Source.OpenConnectionAsync(cancellationToken);
         var rows = connection.QueryUnbufferedAsync<(string Key, string State)>(
-            $"SELECT key, payload FROM grain_state WHERE service = '{OrleansDatabase.ServiceId}' AND grain_type = 'meeting'"
+            $"""
+            SELECT key, payload FROM grain_state
+            WHERE service = '{OrleansDatabase.ServiceId}' AND grain_type = 'meeting'
+            """
         );
-        await foreach (var chunk in rows.Chunk(500).WithCancellation(cancellationToken))
+        await foreach (var chunk in rows.Chunk(BackfillBatchSize).WithCancellation(cancellationToken))
         {
             await PutAsync(chunk.SelectMany(row => Parse(row.Key, row.State)), zone, cancellationToken);
         }
 
-        await settings.GetOrCreateAsync(Backfilled, () => [1], cancellationToken);
+        await settings.GetOrCreateAsync(BackfilledSetting, () => [1], cancellationToken);
     }
 
     private static (Guid, StoredMeeting)[] Parse(string key, string state)
     {
         try
         {
-            return s_states.Deserialize<MeetingState>(BinaryData.FromString(state)).Meeting is { } meeting
+            return s_serializer.Deserialize<MeetingState>(BinaryData.FromString(state)).Meeting is { } meeting
                 ? [(Guid.Parse(key.Split(':')[1]), meeting)]
                 : [];
         }
         catch (JsonException)
         {
-            // its grain cannot read it either
+            // Skip corrupt state, which the grain cannot load either.
             return [];
         }
     }
@@ -148,9 +161,9 @@ internal sealed class MeetingList(Tables tables, OrleansDatabase states, Setting
         );
 }
 
-/// <summary>A meeting in the list.</summary>
-/// <param name="Number">Names it in the console's addresses; unlike its guid, it lets nobody in.</param>
-/// <param name="Participants">How many are in it now.</param>
+/// <summary>A row in the list of meetings.</summary>
+/// <param name="Number">The meeting's ID in console URLs. Unlike the GUID, it does not grant access.</param>
+/// <param name="Participants">The current number of participants.</param>
 internal sealed record ListedMeeting(
     long Number,
     Guid Guid,
@@ -162,6 +175,6 @@ internal sealed record ListedMeeting(
     int Participants = 0
 );
 
-/// <summary>What became of the last mail for a personal link.</summary>
-/// <param name="Link">The number with which the link's key begins.</param>
+/// <summary>The delivery status of the latest email for a personal link.</summary>
+/// <param name="Link">The link's number, which is also the prefix of its key.</param>
 internal sealed record InvitationMail(string Link, string Email, MailState State, string? Error);

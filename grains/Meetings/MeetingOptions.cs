@@ -2,60 +2,71 @@ using System.Text.RegularExpressions;
 
 namespace Actors.Meetings;
 
-/// <summary>The BigBlueButton servers and how meetings behave.</summary>
+/// <summary>Settings for meetings and BigBlueButton servers.</summary>
 internal sealed partial class MeetingOptions : ISettings
 {
     public static string Section => "Bbb";
 
-    /// <summary>The servers by their names. A name that is in no pool is a slug of its own.</summary>
+    /// <summary>The BigBlueButton servers, by name. A server's name can also be used as a slug in URLs.</summary>
     public IReadOnlyDictionary<string, BbbServerOptions> Servers { get; set; } =
         new Dictionary<string, BbbServerOptions>(StringComparer.Ordinal);
 
-    /// <summary>Several servers behind one slug, by their names.</summary>
+    /// <summary>Pools of BigBlueButton servers. Each entry maps a slug to a list of server names.</summary>
     [NotSecret]
     public IReadOnlyDictionary<string, IReadOnlyList<string>> Pools { get; set; } =
         new Dictionary<string, IReadOnlyList<string>>(StringComparer.Ordinal);
 
-    /// <summary>The longest wait for one answer of a server. Default: 00:00:04.</summary>
+    /// <summary>The timeout for one request to a BigBlueButton server. Default: 00:00:04.</summary>
     [Range(typeof(TimeSpan), "00:00:00.1000000", "00:00:30", ErrorMessage = "{0} must be {1} to {2}")]
     public TimeSpan Timeout { get; set; } = TimeSpan.FromSeconds(4);
 
-    /// <summary>How long one request tries to reach a server before it is told to come again. Default: 00:00:09.</summary>
+    /// <summary>How long a create or join request retries BigBlueButton before failing. Default: 00:00:09.</summary>
     [Range(typeof(TimeSpan), "00:00:00.1000000", "00:01:00", ErrorMessage = "{0} must be {1} to {2}")]
     public TimeSpan Patience { get; set; } = TimeSpan.FromSeconds(9);
 
-    /// <summary>How often a server is asked for its meetings while somebody looks or talks. Default: 00:00:03.</summary>
+    /// <summary>How often a BigBlueButton server is polled while it is in use or watched. Default: 00:00:03.</summary>
     [Range(typeof(TimeSpan), "00:00:00.1000000", "00:10:00", ErrorMessage = "{0} must be {1} to {2}")]
     public TimeSpan PollInterval { get; set; } = TimeSpan.FromSeconds(3);
 
-    /// <summary>How often it is asked otherwise. Default: 00:00:30.</summary>
+    /// <summary>How often an idle BigBlueButton server is polled. Default: 00:00:30.</summary>
     [Range(typeof(TimeSpan), "00:00:00.1000000", "01:00:00", ErrorMessage = "{0} must be {1} to {2}")]
     public TimeSpan IdlePollInterval { get; set; } = TimeSpan.FromSeconds(30);
 
-    /// <summary>How long a server of a pool may be silent before its meetings move to another one. Default: 00:00:02.</summary>
+    /// <summary>How long a pooled server can be unreachable before its meetings fail over. Default: 00:00:02.</summary>
     [Range(typeof(TimeSpan), "00:00:00", "01:00:00", ErrorMessage = "{0} must be {1} to {2}")]
     public TimeSpan MoveAfter { get; set; } = TimeSpan.FromSeconds(2);
 
-    /// <summary>How long a meeting is kept after it was made or last used. Default: 365 days.</summary>
+    /// <summary>How long a meeting is kept after it was created or last used. Default: 365 days.</summary>
     [Range(typeof(TimeSpan), "1.00:00:00", "3650.00:00:00", ErrorMessage = "{0} must be {1} to {2}")]
     public TimeSpan KeepFor { get; set; } = TimeSpan.FromDays(365);
 
-    /// <summary>Personal links of one meeting at most; revoked ones make room. Default: 200.</summary>
+    /// <summary>The maximum number of personal links per meeting, not counting revoked ones. Default: 200.</summary>
     [Range(0, 2_000, ErrorMessage = "{0} must be {1} to {2}")]
     public int MaxLinks { get; set; } = 200;
 
-    /// <summary>How long before a meeting the users of personal links are reminded by a notification; 00:00:00 for never. Default: 15 minutes.</summary>
+    /// <summary>
+    /// How long before a meeting the users of personal links receive a push reminder. 00:00:00 disables reminders.
+    /// Default: 15 minutes.
+    /// </summary>
     [Range(typeof(TimeSpan), "00:00:00", "7.00:00:00", ErrorMessage = "{0} must be {1} to {2}")]
     public TimeSpan RemindBefore { get; set; } = TimeSpan.FromMinutes(15);
 
-    /// <summary>Whether there is a simulated server of the name demo for those who try. Default: while this process is alone and no server is named.</summary>
+    /// <summary>
+    /// Whether to provide a simulated BigBlueButton server named demo. Default: enabled in single-process mode when no
+    /// BigBlueButton server is configured.
+    /// </summary>
     public bool? Demo { get; set; }
 
-    /// <summary>The names of the servers behind a slug; none when it is unknown.</summary>
-    public IReadOnlyList<string> ServersOf(string slug) =>
-        Pools.TryGetValue(slug, out var pool) ? pool
-        : Servers.ContainsKey(slug) ? [slug]
-        : [];
+    /// <summary>Returns the names of the servers behind a slug, or an empty list if the slug is unknown.</summary>
+    public IReadOnlyList<string> ServersOf(string slug)
+    {
+        if (Pools.TryGetValue(slug, out var pool))
+        {
+            return pool;
+        }
+
+        return Servers.ContainsKey(slug) ? [slug] : [];
+    }
 
     public static bool IsSlug(string name) => Slug().IsMatch(name);
 
@@ -63,7 +74,8 @@ internal sealed partial class MeetingOptions : ISettings
     {
         foreach (var name in Servers.Keys.Concat(Pools.Keys).Where(name => !IsSlug(name)))
         {
-            yield return $"'{name}' in Bbb:Servers or Bbb:Pools is no part of an address: letters, digits, - and _, 50 at most.";
+            yield return $"'{name}' in Bbb:Servers or Bbb:Pools is not a valid name. "
+                + "Use up to 50 letters, digits, - and _, starting with a letter or digit.";
         }
 
         foreach (var (name, server) in Servers)
@@ -87,29 +99,29 @@ internal sealed partial class MeetingOptions : ISettings
     private static partial Regex Slug();
 }
 
-/// <summary>A BigBlueButton server.</summary>
+/// <summary>The connection settings for one BigBlueButton server.</summary>
 internal sealed class BbbServerOptions
 {
-    /// <summary>Its address, usually ending with /bigbluebutton/.</summary>
+    /// <summary>The BigBlueButton server's URL, usually ending with /bigbluebutton/.</summary>
     [Required, NotSecret]
     public Uri? Url { get; set; }
 
-    /// <summary>The secret that it shares with us (bbb-conf --secret).</summary>
+    /// <summary>The shared secret, as printed by bbb-conf --secret.</summary>
     [Required]
     public string? Secret { get; set; }
 
-    /// <summary>The secret before, while the two are being changed: whichever the server knows is used.</summary>
+    /// <summary>The old secret during a rotation. Whichever secret the BigBlueButton server accepts is used.</summary>
     public string? PreviousSecret { get; set; }
 
-    /// <summary>sha1, sha256, sha384 or sha512. Default: sha256.</summary>
+    /// <summary>The checksum algorithm: sha1, sha256, sha384 or sha512. Default: sha256.</summary>
     public BbbAlgorithm Algorithm { get; set; } = BbbAlgorithm.Sha256;
 
-    /// <summary>How much it carries compared with others of its pool; 0 takes no new conferences. Default: 1.</summary>
+    /// <summary>The relative capacity within a pool. A server with 0 gets no new conferences. Default: 1.</summary>
     [Range(0.0, 1_000.0)]
     public double Weight { get; set; } = 1;
 }
 
-/// <summary>How calls are signed. Numbers are stored: never reorder.</summary>
+/// <summary>The hash algorithm for request checksums. The numeric values are stored, so do not reorder them.</summary>
 public enum BbbAlgorithm
 {
     Sha1,

@@ -1,7 +1,11 @@
 namespace Actors.Meetings;
 
-/// <summary>What a meeting's metadata say to its people: <c>start</c>, <c>duration</c>, <c>place</c>, <c>prepare</c> (protocols/meetings.md).</summary>
-/// <param name="Prepare">What to have at hand, at most 50 texts.</param>
+/// <summary>
+/// The metadata that is shown to participants: <c>start</c>, <c>duration</c>, <c>place</c> and <c>prepare</c>
+/// (protocols/meetings.md).
+/// </summary>
+/// <param name="Minutes">The planned duration in minutes, or null.</param>
+/// <param name="Prepare">Up to 50 things that participants should have ready, such as documents.</param>
 internal sealed record MeetingPlan(
     DateTimeOffset? Start,
     double? Minutes,
@@ -9,30 +13,30 @@ internal sealed record MeetingPlan(
     ImmutableArray<string> Prepare
 )
 {
-    private const int MaxTexts = 50;
+    private const int MaxStrings = 50;
 
-    /// <summary>Reads it; what is not written as it should be is not there.</summary>
+    /// <summary>Parses a meeting's metadata JSON. Malformed values are treated as missing.</summary>
     public static MeetingPlan Of(string metadata, TimeZoneInfo zone)
     {
         using var document = JsonDocument.Parse(metadata);
         var root = document.RootElement;
-        var place = Texts(root, "place");
+        var place = ReadStrings(root, "place");
         return new MeetingPlan(
-            Time(root, zone),
-            Number(root, "duration"),
+            ReadStart(root, zone),
+            ReadNumber(root, "duration"),
             place.IsEmpty ? null : place[0],
-            Texts(root, "prepare")
+            ReadStrings(root, "prepare")
         );
     }
 
-    private static DateTimeOffset? Time(JsonElement metadata, TimeZoneInfo zone) =>
+    private static DateTimeOffset? ReadStart(JsonElement metadata, TimeZoneInfo zone) =>
         metadata.TryGetProperty("start", out var value)
         && value.ValueKind is JsonValueKind.String
         && Times.TryParse(value.GetString(), zone, out var time, "yyyy-MM-dd HH:mm:ss K")
             ? time
             : null;
 
-    private static double? Number(JsonElement metadata, string name) =>
+    private static double? ReadNumber(JsonElement metadata, string name) =>
         metadata.TryGetProperty(name, out var value)
         && double.TryParse(
             value.ToString(),
@@ -44,20 +48,25 @@ internal sealed record MeetingPlan(
             ? number
             : null;
 
-    private static ImmutableArray<string> Texts(JsonElement metadata, string name) =>
-        metadata.TryGetProperty(name, out var value)
-            ? value.ValueKind switch
-            {
-                JsonValueKind.String or JsonValueKind.Number => [value.ToString()],
-                JsonValueKind.Array =>
-                [
-                    .. value
-                        .EnumerateArray()
-                        .Where(item => item.ValueKind is JsonValueKind.String)
-                        .Select(item => item.GetString()!)
-                        .Take(MaxTexts),
-                ],
-                _ => [],
-            }
-            : [];
+    private static ImmutableArray<string> ReadStrings(JsonElement metadata, string name)
+    {
+        if (!metadata.TryGetProperty(name, out var value))
+        {
+            return [];
+        }
+
+        return value.ValueKind switch
+        {
+            JsonValueKind.String or JsonValueKind.Number => [value.ToString()],
+            JsonValueKind.Array =>
+            [
+                .. value
+                    .EnumerateArray()
+                    .Where(item => item.ValueKind is JsonValueKind.String)
+                    .Select(item => item.GetString()!)
+                    .Take(MaxStrings),
+            ],
+            _ => [],
+        };
+    }
 }

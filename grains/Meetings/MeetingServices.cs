@@ -1,15 +1,17 @@
 namespace Actors.Meetings;
 
+/// <summary>Registers the services for meetings.</summary>
 internal static class MeetingServiceCollectionExtensions
 {
-    /// <summary>The watch over the servers, in a silo; options, storage and the servers' API come from the host.</summary>
+    /// <summary>Adds metrics and BigBlueButton monitoring to a silo.</summary>
+    /// <remarks>The host must register the options, the storage and <see cref="IBbbApi"/>.</remarks>
     public static IServiceCollection AddMeetings(this IServiceCollection services)
     {
         services.TryAddSingleton<BbbServers>();
         return services.AddSingleton<MeetingInstruments>().AddHostedService<ServerWatch>();
     }
 
-    /// <summary>What silos and servers have in common: the servers' API and invitations by mail.</summary>
+    /// <summary>Adds the services that silos and API processes share: BigBlueButton access and invitations.</summary>
     public static IServiceCollection AddConferences(this IServiceCollection services) =>
         services
             .AddSingleton<MeetingSecrets>()
@@ -20,25 +22,31 @@ internal static class MeetingServiceCollectionExtensions
             .AddSingleton<Invitations>();
 }
 
-/// <summary>Derives by HMAC-SHA-256 (RFC 2104) from a key that lies in the database, so that every process derives the same.</summary>
+/// <summary>
+/// Derives meeting GUIDs, join keys and passwords with HMAC-SHA-256 (RFC 2104). The master key is stored in the
+/// database, so every process derives the same values.
+/// </summary>
 internal sealed class MeetingSecrets(SettingStore settings)
 {
     private const int SecretBytes = 16;
 
     private byte[]? _key;
 
-    /// <returns>32 lower-case hexadecimal digits.</returns>
-    /// <exception cref="IOException">The key cannot be read.</exception>
-    public async ValueTask<string> DeriveAsync(string purpose, Guid meeting, CancellationToken cancellationToken) =>
-        Convert.ToHexStringLower(
-            (await HashAsync($"{purpose}\n{meeting:D}", cancellationToken)).AsSpan(0, SecretBytes)
-        );
+    /// <summary>Derives a meeting's secret for one purpose, as 32 lowercase hexadecimal digits.</summary>
+    /// <exception cref="IOException">The master key cannot be read.</exception>
+    public async ValueTask<string> DeriveAsync(string purpose, Guid meeting, CancellationToken cancellationToken)
+    {
+        var hash = await HashAsync($"{purpose}\n{meeting:D}", cancellationToken);
+        return Convert.ToHexStringLower(hash.AsSpan(0, SecretBytes));
+    }
 
-    /// <exception cref="IOException">The key cannot be read.</exception>
+    /// <summary>Derives an unguessable meeting GUID from a slug and the caller's idempotency key.</summary>
+    /// <exception cref="IOException">The master key cannot be read.</exception>
     public async ValueTask<Guid> GuidOfAsync(string slug, string idempotentId, CancellationToken cancellationToken)
     {
         var bytes = (await HashAsync($"guid\n{slug}\n{idempotentId}", cancellationToken)).AsSpan(0, SecretBytes);
-        // version 8, of one's own making (RFC 9562, section 5.8)
+
+        // Set the version and variant bits of a custom (version 8) UUID (RFC 9562, section 5.8).
         bytes[6] = (byte)((bytes[6] & 0x0F) | (8 << 4));
         bytes[8] = (byte)((bytes[8] & 0x3F) | 0x80);
         return new Guid(bytes, bigEndian: true);

@@ -1,14 +1,15 @@
 namespace Actors.Notifications;
 
+/// <summary>The partitioning, retry and time-to-live rules for push deliveries.</summary>
 internal static class DeliveryRules
 {
-    /// <summary>Into how many queues the deliveries to one push service are divided.</summary>
+    /// <summary>The number of queue partitions per push service.</summary>
     public const int Parts = 8;
 
-    /// <summary>The part of its queues that a user's deliveries are in: the same for ever.</summary>
+    /// <summary>Returns the queue partition of a user. The mapping is persisted and must not change.</summary>
     public static int PartOf(string user)
     {
-        // FNV-1a: string.GetHashCode differs from process to process
+        // Use FNV-1a, because string.GetHashCode differs between processes.
         var hash = 2_166_136_261u;
         foreach (var octet in Encoding.UTF8.GetBytes(user))
         {
@@ -18,57 +19,70 @@ internal static class DeliveryRules
         return (int)((hash ^ hash >> 16) % Parts);
     }
 
-    /// <summary>Whether a device takes pushes that show nothing. Safari ends a subscription after three, Firefox after some sixteen.</summary>
-    /// <param name="label">Browser and system, such as <c>Firefox, Linux</c>.</param>
+    /// <summary>
+    /// Returns whether a device tolerates silent pushes, which display nothing. Safari cancels the subscription after
+    /// three of them, and Firefox after about sixteen.
+    /// </summary>
+    /// <param name="label">The browser and operating system, such as <c>Firefox, Linux</c>.</param>
     public static bool MayBeSilent(string endpoint, string label) =>
         label.Split(',')[0] is not ("Firefox" or "Safari")
         && new Uri(endpoint).Host.Split('.') is not [.., "apple" or "mozilla", "com"];
 
-    /// <summary>The wait before something is sent again: doubled each time, and between half and all of it, so that what failed together does not come together.</summary>
-    /// <param name="attempts">How often it was sent, from 1.</param>
+    /// <summary>
+    /// Returns the delay before a retry: exponential backoff, scaled by a jitter of 50 to 100 % so that deliveries that
+    /// failed together are not retried together.
+    /// </summary>
+    /// <param name="attempts">The number of attempts so far, at least 1.</param>
+    /// <param name="random">A random number between 0 and 1.</param>
     public static TimeSpan Backoff(int attempts, PushOptions options, double random)
     {
-        var whole = options.RetryDelay * Math.Pow(2, Math.Clamp(attempts - 1, 0, 30));
-        return new[] { whole, options.MaxRetryDelay }.Min() * (0.5 + random / 2);
+        var delay = options.RetryDelay * Math.Pow(2, Math.Clamp(attempts - 1, 0, 30));
+        var cappedDelay = delay < options.MaxRetryDelay ? delay : options.MaxRetryDelay;
+        return cappedDelay * (0.5 + random / 2);
     }
 
+    /// <summary>Determines the state of a delivery after an attempt, and when to retry it.</summary>
     public static DeliveryResult After(
         DueDelivery due,
-        PushAnswer answer,
+        PushAnswer response,
         PushOptions options,
         DateTimeOffset now,
         double random
     )
     {
         var delivery = due.Delivery;
-        return answer.Kind switch
+        return response.Kind switch
         {
-            PushAnswerKind.Accepted => Result(DeliveryState.Sent, now),
-            PushAnswerKind.Gone => Result(DeliveryState.Gone, now),
-            PushAnswerKind.Retry or PushAnswerKind.Refused => Again(
-                new[] { Backoff(due.Attempts + 1, options, random), answer.RetryAfter ?? TimeSpan.Zero }.Max()
-            ),
-            _ => Result(DeliveryState.Failed, now),
+            PushAnswerKind.Accepted => CreateResult(DeliveryState.Sent, now),
+            PushAnswerKind.Gone => CreateResult(DeliveryState.Gone, now),
+            PushAnswerKind.Retry or PushAnswerKind.Refused => RetryOrExpire(),
+            _ => CreateResult(DeliveryState.Failed, now),
         };
 
-        DeliveryResult Again(TimeSpan wait) =>
-            now + wait < delivery.Expires
-                ? Result(DeliveryState.Retrying, now + wait)
-                : Result(DeliveryState.Expired, now);
+        DeliveryResult RetryOrExpire()
+        {
+            var backoff = Backoff(due.Attempts + 1, options, random);
+            var retryAfter = response.RetryAfter ?? TimeSpan.Zero;
+            var retryAt = now + (backoff > retryAfter ? backoff : retryAfter);
+            return retryAt < delivery.Expires
+                ? CreateResult(DeliveryState.Retrying, retryAt)
+                : CreateResult(DeliveryState.Expired, now);
+        }
 
-        DeliveryResult Result(DeliveryState state, DateTimeOffset next) =>
+        DeliveryResult CreateResult(DeliveryState state, DateTimeOffset next) =>
             new(
                 delivery.Notification,
                 delivery.Device,
                 delivery.Kind,
                 state,
-                answer.Kind is not PushAnswerKind.Forbidden,
-                answer.Status,
+                response.Kind is not PushAnswerKind.Forbidden,
+                response.Status,
                 now,
                 next
             );
     }
 
+    /// <summary>Returns the value of the TTL header: the remaining lifetime of the delivery, in seconds.</summary>
     public static int TtlSeconds(NotificationContent content, NewDelivery delivery, DateTimeOffset now)
     {
         if (delivery.Kind is DeliveryKind.Remove)
@@ -76,7 +90,12 @@ internal static class DeliveryRules
             return (int)Math.Max(0, (delivery.Expires - now).TotalSeconds);
         }
 
-        var left = content.Ttl == 0 ? 0 : Math.Max(1, content.Ttl - (now - delivery.Queued).TotalSeconds);
-        return (int)Math.Max(0, content.ValidTo is { } end ? Math.Min(left, (end - now).TotalSeconds) : left);
+        var remaining = content.Ttl == 0 ? 0 : Math.Max(1, content.Ttl - (now - delivery.Queued).TotalSeconds);
+        if (content.ValidTo is { } validTo)
+        {
+            remaining = Math.Min(remaining, (validTo - now).TotalSeconds);
+        }
+
+        return (int)Math.Max(0, remaining);
     }
 }

@@ -3,7 +3,9 @@ using Actors.Webhooks;
 
 namespace Actors.Notifications;
 
-/// <summary>What is to be sent to devices, and what came of it. A delivery is one notification, one device, one kind.</summary>
+/// <summary>
+/// The outbox of push deliveries and their results. A delivery is identified by notification, device and kind.
+/// </summary>
 internal sealed class DeliveryStore(Tables tables, TimeProvider time)
 {
     public const string InfoColumns =
@@ -15,7 +17,8 @@ internal sealed class DeliveryStore(Tables tables, TimeProvider time)
 
     private const string DeleteSubscriber = "DELETE FROM push_subscriber WHERE user_id = @user AND device = @device";
 
-    /// <param name="limit">1 to 1,000.</param>
+    /// <summary>Returns a queue's due deliveries, ordered by priority and then by due time.</summary>
+    /// <param name="limit">The batch size, 1 to 1,000.</param>
     public async ValueTask<ImmutableArray<DueDelivery>> ReadDueAsync(
         PushQueueKey queue,
         DeliveryPriority maxPriority,
@@ -30,8 +33,10 @@ internal sealed class DeliveryStore(Tables tables, TimeProvider time)
             due = due.AddRange(
                 await tables.ListAsync(
                     $"""
-                    SELECT d.notification, d.user_id, d.device, d.kind, d.message, d.priority, d.origin, d.part, d.endpoint, d.p256dh, d.auth, d.queued, d.due, d.expires, m.content, d.attempts
-                    FROM push_delivery d JOIN push_message m ON m.id = d.message WHERE {InQueue} @priority AND d.due <= @now ORDER BY d.due LIMIT @limit
+                    SELECT d.notification, d.user_id, d.device, d.kind, d.message, d.priority, d.origin, d.part,
+                      d.endpoint, d.p256dh, d.auth, d.queued, d.due, d.expires, m.content, d.attempts
+                    FROM push_delivery d JOIN push_message m ON m.id = d.message
+                    WHERE {InQueue} @priority AND d.due <= @now ORDER BY d.due LIMIT @limit
                     """,
                     new
                     {
@@ -52,13 +57,18 @@ internal sealed class DeliveryStore(Tables tables, TimeProvider time)
 
     public ValueTask<DateTimeOffset?> NextDueAsync(PushQueueKey queue, CancellationToken cancellationToken) =>
         tables.FindAsync(
-            $"SELECT min(due) FROM (SELECT min(d.due) AS due FROM push_delivery d WHERE {InQueue} 0 UNION ALL SELECT min(d.due) FROM push_delivery d WHERE {InQueue} 1) AS priority",
+            $"""
+            SELECT min(due) FROM (
+              SELECT min(d.due) AS due FROM push_delivery d WHERE {InQueue} 0
+              UNION ALL SELECT min(d.due) FROM push_delivery d WHERE {InQueue} 1) AS priority
+            """,
             new { origin = queue.Origin, part = queue.Part },
             row => row.TimeOrNull(0),
             cancellationToken
         );
 
-    /// <summary>From queue to queue by the index, whatever waits in each.</summary>
+    /// <summary>Returns the queues that have due deliveries.</summary>
+    /// <remarks>The query is an index skip scan, so its cost does not depend on the length of the queues.</remarks>
     public ValueTask<ImmutableArray<PushQueueKey>> QueuesAsync(
         DateTimeOffset now,
         int limit,
@@ -67,33 +77,47 @@ internal sealed class DeliveryStore(Tables tables, TimeProvider time)
         tables.ListAsync(
             $"""
             WITH RECURSIVE queue (origin, part) AS (
-              SELECT origin, part FROM (SELECT origin, part FROM push_delivery WHERE {Waiting} ORDER BY origin, part LIMIT 1) AS first
+              SELECT origin, part FROM (
+                SELECT origin, part FROM push_delivery WHERE {Waiting} ORDER BY origin, part LIMIT 1) AS first
               UNION ALL
               SELECT d.origin, d.part FROM queue JOIN push_delivery d ON d.place = (
-                SELECT n.place FROM push_delivery n WHERE n.state < 2 AND (n.origin, n.part) > (queue.origin, queue.part) ORDER BY n.origin, n.part LIMIT 1))
-            SELECT origin, part FROM queue q WHERE EXISTS (SELECT 1 FROM push_delivery d WHERE d.state < 2 AND d.origin = q.origin AND d.part = q.part AND d.priority = 0 AND d.due <= @now)
-              OR EXISTS (SELECT 1 FROM push_delivery d WHERE d.state < 2 AND d.origin = q.origin AND d.part = q.part AND d.priority = 1 AND d.due <= @now) LIMIT @limit
+                SELECT n.place FROM push_delivery n
+                WHERE n.state < 2 AND (n.origin, n.part) > (queue.origin, queue.part)
+                ORDER BY n.origin, n.part LIMIT 1))
+            SELECT origin, part FROM queue q
+            WHERE EXISTS (
+                SELECT 1 FROM push_delivery d
+                WHERE d.state < 2 AND d.origin = q.origin AND d.part = q.part AND d.priority = 0 AND d.due <= @now)
+              OR EXISTS (
+                SELECT 1 FROM push_delivery d
+                WHERE d.state < 2 AND d.origin = q.origin AND d.part = q.part AND d.priority = 1 AND d.due <= @now)
+            LIMIT @limit
             """,
             new { now, limit },
             row => new PushQueueKey(row.GetString(0), row.GetInt32(1)),
             cancellationToken
         );
 
-    /// <summary>Writes what came of some, in one transaction. Only pending and retrying ones change; attempts count one up where <see cref="DeliveryResult.IsAttempt"/>.</summary>
+    /// <summary>
+    /// Stores a batch of results and their webhook events in one transaction. Only pending and retrying deliveries are
+    /// updated. The attempt count is incremented if <see cref="DeliveryResult.IsAttempt"/> is true.
+    /// </summary>
     public async ValueTask RecordAsync(
         ImmutableArray<DeliveryResult> results,
         CancellationToken cancellationToken,
         WebhookEvent[]? events = null
-    ) =>
+    )
+    {
+        const string ResultColumns =
+            "id text, to_device text, what smallint, new_state smallint, "
+            + "attempt integer, status integer, at bigint, next bigint";
         await tables.WriteAsync(
             $"""
             {WebhookQueue.Insert(tables, events)}
             UPDATE push_delivery SET state = item.new_state, attempts = attempts + item.attempt, due = item.next,
-              last_status = CASE WHEN item.attempt = 1 THEN item.status ELSE last_status END, last_attempt = CASE WHEN item.attempt = 1 THEN item.at ELSE last_attempt END
-            FROM {tables.Rows(
-                "@results",
-                "id text, to_device text, what smallint, new_state smallint, attempt integer, status integer, at bigint, next bigint"
-            )}
+              last_status = CASE WHEN item.attempt = 1 THEN item.status ELSE last_status END,
+              last_attempt = CASE WHEN item.attempt = 1 THEN item.at ELSE last_attempt END
+            FROM {tables.Rows("@results", ResultColumns)}
             WHERE notification = item.id AND device = item.to_device AND kind = item.what AND {Waiting}
             """,
             new
@@ -115,15 +139,19 @@ internal sealed class DeliveryStore(Tables tables, TimeProvider time)
             },
             cancellationToken
         );
+    }
 
-    /// <summary>The deliveries of a notification (kind Show), by device, at most <paramref name="limit"/>.</summary>
+    /// <summary>Returns the deliveries of a notification, excluding removals, ordered by device id.</summary>
     public ValueTask<ImmutableArray<DeliveryInfo>> ListAsync(
         string notification,
         int limit,
         CancellationToken cancellationToken
     ) =>
         tables.ListAsync(
-            $"SELECT {InfoColumns} FROM push_delivery WHERE notification = @notification AND kind = 0 ORDER BY device LIMIT @limit",
+            $"""
+            SELECT {InfoColumns} FROM push_delivery
+            WHERE notification = @notification AND kind = 0 ORDER BY device LIMIT @limit
+            """,
             new { notification, limit },
             ReadInfo,
             cancellationToken
@@ -141,10 +169,13 @@ internal sealed class DeliveryStore(Tables tables, TimeProvider time)
             row.TimeOrNull(7)
         );
 
-    /// <summary>How the deliveries (kind Show) of a whole message stand, by state; states without any are left out.</summary>
+    /// <summary>Counts a message's deliveries by state, excluding removals. Omits states without deliveries.</summary>
     public ValueTask<ImmutableArray<DeliveryCount>> CountAsync(string message, CancellationToken cancellationToken) =>
         tables.ListAsync(
-            "SELECT state, count(*) FROM push_delivery WHERE message = @message AND kind = 0 GROUP BY state ORDER BY state",
+            """
+            SELECT state, count(*) FROM push_delivery
+            WHERE message = @message AND kind = 0 GROUP BY state ORDER BY state
+            """,
             new { message },
             row => new DeliveryCount((DeliveryState)row.GetInt32(0), row.GetInt64(1)),
             cancellationToken
@@ -155,13 +186,16 @@ internal sealed class DeliveryStore(Tables tables, TimeProvider time)
         CancellationToken cancellationToken
     ) =>
         tables.ListAsync(
-            "SELECT device, max(last_attempt) FROM push_delivery WHERE user_id = @user AND state = 2 GROUP BY device ORDER BY device",
+            """
+            SELECT device, max(last_attempt) FROM push_delivery
+            WHERE user_id = @user AND state = 2 GROUP BY device ORDER BY device
+            """,
             new { user },
             row => new DeviceSuccess(row.GetString(0), row.Time(1)),
             cancellationToken
         );
 
-    /// <summary>A device has a new subscription: what was not sent yet goes there.</summary>
+    /// <summary>Redirects a device's pending deliveries to its new subscription.</summary>
     public async ValueTask RedirectAsync(
         string user,
         string device,
@@ -169,7 +203,11 @@ internal sealed class DeliveryStore(Tables tables, TimeProvider time)
         CancellationToken cancellationToken
     ) =>
         await tables.WriteAsync(
-            $"UPDATE push_delivery SET origin = @Origin, part = @Part, endpoint = @Endpoint, p256dh = @p256dh, auth = @auth WHERE user_id = @user AND device = @device AND {Waiting}",
+            $"""
+            UPDATE push_delivery SET origin = @Origin, part = @Part, endpoint = @Endpoint, p256dh = @p256dh,
+              auth = @auth
+            WHERE user_id = @user AND device = @device AND {Waiting}
+            """,
             new
             {
                 user,
@@ -191,7 +229,10 @@ internal sealed class DeliveryStore(Tables tables, TimeProvider time)
         CancellationToken cancellationToken
     ) =>
         await tables.WriteAsync(
-            $"{DeleteSubscriber}; INSERT INTO push_subscriber (endpoint, user_id, device) VALUES (@endpoint, @user, @device)",
+            $"""
+            {DeleteSubscriber};
+            INSERT INTO push_subscriber (endpoint, user_id, device) VALUES (@endpoint, @user, @device)
+            """,
             new
             {
                 user,
@@ -204,7 +245,7 @@ internal sealed class DeliveryStore(Tables tables, TimeProvider time)
     public async ValueTask ReleaseEndpointAsync(string user, string device, CancellationToken cancellationToken) =>
         await tables.WriteAsync(DeleteSubscriber, new { user, device }, cancellationToken);
 
-    /// <summary>The user who claimed an endpoint last, or null.</summary>
+    /// <summary>Returns the user who most recently claimed an endpoint, or null.</summary>
     public ValueTask<string?> OwnerAsync(string endpoint, CancellationToken cancellationToken) =>
         tables.FindAsync(
             "SELECT user_id FROM push_subscriber WHERE endpoint = @endpoint ORDER BY place DESC LIMIT 1",
@@ -213,33 +254,38 @@ internal sealed class DeliveryStore(Tables tables, TimeProvider time)
             cancellationToken
         );
 
-    /// <summary>The devices that claimed an endpoint before its owner and have not released it.</summary>
+    /// <summary>Returns the devices that claimed an endpoint before its current owner and still hold it.</summary>
     public ValueTask<ImmutableArray<(string User, string Device)>> FormerOwnersAsync(
         string endpoint,
         CancellationToken cancellationToken
     ) =>
         tables.ListAsync(
-            "SELECT user_id, device FROM push_subscriber WHERE endpoint = @endpoint ORDER BY place DESC LIMIT 100 OFFSET 1",
+            """
+            SELECT user_id, device FROM push_subscriber
+            WHERE endpoint = @endpoint ORDER BY place DESC LIMIT 100 OFFSET 1
+            """,
             new { endpoint },
             row => (row.GetString(0), row.GetString(1)),
             cancellationToken
         );
 
-    /// <summary>Devices whose endpoint another user has too, as earlier versions allowed; 1,000 at most.</summary>
+    /// <summary>Returns up to 1,000 devices whose endpoint several users share, as earlier versions allowed.</summary>
     public ValueTask<ImmutableArray<(string User, string Device, string Endpoint)>> SharedAsync(
         CancellationToken cancellationToken
     ) =>
         tables.ListAsync(
             """
             SELECT user_id, device, endpoint FROM push_subscriber
-            WHERE endpoint IN (SELECT endpoint FROM push_subscriber GROUP BY endpoint HAVING count(DISTINCT user_id) > 1) ORDER BY place DESC LIMIT 1000
+            WHERE endpoint IN (
+              SELECT endpoint FROM push_subscriber GROUP BY endpoint HAVING count(DISTINCT user_id) > 1)
+            ORDER BY place DESC LIMIT 1000
             """,
             parameters: null,
             row => (row.GetString(0), row.GetString(1), row.GetString(2)),
             cancellationToken
         );
 
-    /// <summary>A device is subscribed no more: what was not sent yet is gone.</summary>
+    /// <summary>Cancels a device's pending deliveries by marking them <see cref="DeliveryState.Gone"/>.</summary>
     public async ValueTask CancelAsync(string user, string device, CancellationToken cancellationToken)
     {
         const string Unsent = $"user_id = @user AND device = @device AND {Waiting}";
@@ -264,7 +310,8 @@ internal sealed class DeliveryStore(Tables tables, TimeProvider time)
         );
     }
 
-    /// <summary>A device says that it shows a notification; the first time counts. False when there was no such delivery.</summary>
+    /// <summary>Records when a device first displayed a notification.</summary>
+    /// <returns>False if the delivery does not exist.</returns>
     public async ValueTask<bool> ShownAsync(
         string notification,
         string device,
@@ -272,7 +319,10 @@ internal sealed class DeliveryStore(Tables tables, TimeProvider time)
         CancellationToken cancellationToken
     ) =>
         await tables.WriteAsync(
-            "UPDATE push_delivery SET shown_at = coalesce(shown_at, @at) WHERE notification = @notification AND device = @device AND kind = 0",
+            """
+            UPDATE push_delivery SET shown_at = coalesce(shown_at, @at)
+            WHERE notification = @notification AND device = @device AND kind = 0
+            """,
             new
             {
                 notification,
@@ -282,7 +332,9 @@ internal sealed class DeliveryStore(Tables tables, TimeProvider time)
             cancellationToken
         ) == 1;
 
-    /// <summary>How much waits, by push service. What is held for quiet hours counts from their end.</summary>
+    /// <summary>
+    /// Returns the backlog of each push service. A delivery deferred by quiet hours counts only from their end.
+    /// </summary>
     public ValueTask<ImmutableArray<QueueLength>> LengthsAsync(
         DateTimeOffset now,
         int limit,
@@ -290,7 +342,8 @@ internal sealed class DeliveryStore(Tables tables, TimeProvider time)
     ) =>
         tables.ListAsync(
             $"""
-            SELECT origin, count(*), min(CASE WHEN state = 0 AND due > queued THEN due ELSE queued END) FROM push_delivery
+            SELECT origin, count(*), min(CASE WHEN state = 0 AND due > queued THEN due ELSE queued END)
+            FROM push_delivery
             WHERE {Waiting} AND (state = 1 OR due <= @now) GROUP BY origin ORDER BY origin LIMIT @limit
             """,
             new { now, limit },
@@ -298,10 +351,15 @@ internal sealed class DeliveryStore(Tables tables, TimeProvider time)
             cancellationToken
         );
 
-    /// <summary>They lie nearly in the order of their times.</summary>
+    /// <summary>Deletes a batch of deliveries queued before a time, and returns how many were deleted.</summary>
+    /// <remarks>Only the first rows are examined, because insertion order is nearly chronological.</remarks>
     public ValueTask<int> DeleteAsync(DateTimeOffset before, int limit, CancellationToken cancellationToken) =>
         tables.WriteAsync(
-            "DELETE FROM push_delivery WHERE place IN (SELECT place FROM (SELECT place, queued FROM push_delivery ORDER BY place LIMIT @limit) AS oldest WHERE queued < @before)",
+            """
+            DELETE FROM push_delivery WHERE place IN (
+              SELECT place FROM (SELECT place, queued FROM push_delivery ORDER BY place LIMIT @limit) AS oldest
+              WHERE queued < @before)
+            """,
             new { before, limit },
             cancellationToken
         );
@@ -330,19 +388,22 @@ internal sealed class DeliveryStore(Tables tables, TimeProvider time)
         );
 }
 
-/// <summary>Deliveries put into the queues together with the notification that they are for.</summary>
+/// <summary>Builds the SQL that queues deliveries in the same transaction as their notification.</summary>
 internal static class DeliveryRows
 {
     private const string Columns =
-        "notification text, device text, kind smallint, user_id text, message text, priority smallint, origin text, part smallint, endpoint text, "
+        "notification text, device text, kind smallint, user_id text, message text, priority smallint, "
+        + "origin text, part smallint, endpoint text, "
         + "p256dh bytea, auth bytea, queued bigint, due bigint, expires bigint";
 
-    /// <summary>The statement, for <see cref="Json"/> as the parameter <c>@deliveries</c>.</summary>
-    /// <param name="condition">What must hold at that moment.</param>
+    /// <summary>Returns the INSERT statement. Pass the result of <see cref="Json"/> as <c>@deliveries</c>.</summary>
+    /// <param name="condition">A SQL condition. If it is false, no rows are inserted.</param>
     public static string Insert(Tables tables, string condition) =>
         $"""
-            INSERT INTO push_delivery (notification, device, kind, user_id, message, priority, origin, part, endpoint, p256dh, auth, queued, due, expires)
-              SELECT notification, device, kind, user_id, message, priority, origin, part, endpoint, p256dh, auth, queued, due, expires
+            INSERT INTO push_delivery (notification, device, kind, user_id, message, priority, origin, part,
+                endpoint, p256dh, auth, queued, due, expires)
+              SELECT notification, device, kind, user_id, message, priority, origin, part,
+                endpoint, p256dh, auth, queued, due, expires
               FROM {tables.Rows("@deliveries", Columns)} WHERE {condition} ON CONFLICT DO NOTHING
             """;
 
@@ -368,25 +429,25 @@ internal static class DeliveryRows
         );
 }
 
-/// <summary>What a delivery is for. Numbers are stored: never renumber.</summary>
+/// <summary>The purpose of a delivery. The values are persisted: do not renumber.</summary>
 public enum DeliveryKind
 {
     Show = 0,
 
-    /// <summary>To take it away, since it was acknowledged elsewhere.</summary>
+    /// <summary>Removes a displayed notification that the user acknowledged or dismissed elsewhere.</summary>
     Remove = 1,
 }
 
-/// <summary>Which go first. Numbers are stored: never renumber.</summary>
+/// <summary>The priority of a delivery. Lower values go first. The values are persisted: do not renumber.</summary>
 public enum DeliveryPriority
 {
     Direct = 0,
     Bulk = 1,
 }
 
-/// <summary>Where a device is reached.</summary>
-/// <param name="P256dh">Its public key: 65 bytes.</param>
-/// <param name="Auth">Its secret: 16 bytes.</param>
+/// <summary>The queue, endpoint and encryption keys used to reach a device.</summary>
+/// <param name="P256dh">The device's public key, 65 bytes.</param>
+/// <param name="Auth">The device's authentication secret, 16 bytes.</param>
 internal sealed record PushTarget(
     PushQueueKey Queue,
     string Endpoint,
@@ -394,6 +455,7 @@ internal sealed record PushTarget(
     ReadOnlyMemory<byte> Auth
 );
 
+/// <summary>A delivery as it is written to the queue.</summary>
 internal sealed record NewDelivery(
     string Notification,
     string User,
@@ -407,10 +469,13 @@ internal sealed record NewDelivery(
     DateTimeOffset Expires
 );
 
+/// <summary>A due delivery with its encoded message content and the number of previous attempts.</summary>
 internal sealed record DueDelivery(NewDelivery Delivery, ReadOnlyMemory<byte> Content, int Attempts);
 
-/// <param name="IsAttempt">Whether the push service was asked at all; else attempts and last status stay as they are.</param>
-/// <param name="Status">Its answer, 0 when there was none.</param>
+/// <summary>The new state of a delivery after it was attempted or has expired.</summary>
+/// <param name="IsAttempt">Whether it counts as an attempt. If not, attempts and last status are unchanged.</param>
+/// <param name="Status">The HTTP status, or 0 if there was no response.</param>
+/// <param name="Due">When to retry, if the state is <see cref="DeliveryState.Retrying"/>.</param>
 internal sealed record DeliveryResult(
     string Notification,
     string Device,
@@ -422,6 +487,8 @@ internal sealed record DeliveryResult(
     DateTimeOffset Due
 );
 
+/// <summary>The time of the last successful delivery to a device.</summary>
 internal sealed record DeviceSuccess(string Device, DateTimeOffset At);
 
+/// <summary>The backlog of a push service: the number of pending deliveries and when the oldest was queued.</summary>
 internal sealed record QueueLength(string Origin, long Waiting, DateTimeOffset Oldest);

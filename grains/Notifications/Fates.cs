@@ -1,9 +1,9 @@
 namespace Actors.Notifications;
 
-/// <summary>What became of a notification on a device, and why. Numbers are stored: never renumber.</summary>
+/// <summary>The outcome of a notification on one device. The values are persisted: do not renumber.</summary>
 public enum PushFate
 {
-    /// <summary>The records are too old to tell.</summary>
+    /// <summary>The delivery records are too old to determine the outcome.</summary>
     Unknown = 0,
     NoDevice = 1,
     DeviceOff = 2,
@@ -12,29 +12,29 @@ public enum PushFate
     Waiting = 5,
     Retrying = 6,
 
-    /// <summary>The push service took it; the device has not confirmed it.</summary>
+    /// <summary>The push service accepted the message, but the device has not confirmed displaying it.</summary>
     Sent = 7,
     Shown = 8,
     Refused = 9,
 
-    /// <summary>The push service refuses this server's keys.</summary>
+    /// <summary>The push service rejects this installation's VAPID keys.</summary>
     KeysRefused = 10,
     Expired = 11,
     ExpiredInQuietHours = 12,
 
-    /// <summary>The user dealt with it before it was sent.</summary>
+    /// <summary>The user acknowledged or dismissed the notification before it was sent.</summary>
     AlreadyRead = 13,
     Unsubscribed = 14,
 }
 
-/// <summary>What became of a notification on one device.</summary>
-/// <param name="Device">Its name at the time; null where there was none.</param>
-/// <param name="At">When that happened; for what waits, when it is due.</param>
+/// <summary>The outcome of a notification on one device.</summary>
+/// <param name="Device">The device's name when the user was notified, or null if no device is known.</param>
+/// <param name="At">When the outcome occurred or, for a pending delivery, when it is due.</param>
 /// <param name="Status">The push service's last HTTP status, or null.</param>
 public sealed record DeviceFate(string? Device, PushFate Fate, DateTimeOffset? At = null, int? Status = null);
 
-/// <summary>A device as it was when its user was notified.</summary>
-/// <param name="Hold">What kept the notification from going there at once, or null.</param>
+/// <summary>A snapshot of a device at the time its user was notified.</summary>
+/// <param name="Hold">Why the delivery was skipped or deferred, or null if it was due immediately.</param>
 internal sealed record NotifiedDevice(string Id, string Name, PushFate? Hold = null);
 
 /// <summary>A delivery with its push service and its deadlines.</summary>
@@ -43,27 +43,36 @@ internal sealed record TracedDelivery(DeliveryInfo Info, string Service, DateTim
 /// <summary>Explains why a notification did or did not arrive.</summary>
 internal static class Fates
 {
-    /// <param name="devices">Null for notifications of versions that did not record them.</param>
-    /// <param name="read">When the user dealt with it, or null.</param>
+    /// <summary>Returns the outcome for each device, or a single placeholder entry if there are no devices.</summary>
+    /// <param name="devices">The device snapshots, or null if an earlier version created the notification.</param>
+    /// <param name="readAt">When the user acknowledged or dismissed the notification, or null.</param>
     public static IReadOnlyList<DeviceFate> Of(
         IReadOnlyList<NotifiedDevice>? devices,
         IEnumerable<TracedDelivery> deliveries,
-        DateTimeOffset? read
-    ) =>
-        [
-            .. (devices ?? deliveries.Select(delivery => new NotifiedDevice(delivery.Info.Device, delivery.Service)))
-                .Select(device =>
-                    deliveries.FirstOrDefault(delivery => delivery.Info.Device == device.Id) is { } found
-                        ? Of(device, found, read)
-                        : new(
-                            device.Name,
-                            device.Hold is PushFate.DeviceOff or PushFate.Muted ? device.Hold.Value : PushFate.Unknown
-                        )
-                )
-                .DefaultIfEmpty(new(Device: null, devices is null ? PushFate.Unknown : PushFate.NoDevice)),
-        ];
+        DateTimeOffset? readAt
+    )
+    {
+        var knownDevices = devices
+            ?? deliveries.Select(delivery => new NotifiedDevice(delivery.Info.Device, delivery.Service));
+        var outcomes = new List<DeviceFate>();
+        foreach (var device in knownDevices)
+        {
+            var delivery = deliveries.FirstOrDefault(candidate => candidate.Info.Device == device.Id);
+            outcomes.Add(delivery is null ? ExplainMissingDelivery(device) : ExplainDelivery(device, delivery, readAt));
+        }
 
-    private static DeviceFate Of(NotifiedDevice device, TracedDelivery delivery, DateTimeOffset? read)
+        if (outcomes.Count == 0)
+        {
+            outcomes.Add(new(Device: null, devices is null ? PushFate.Unknown : PushFate.NoDevice));
+        }
+
+        return outcomes;
+    }
+
+    private static DeviceFate ExplainMissingDelivery(NotifiedDevice device) =>
+        new(device.Name, device.Hold is PushFate.DeviceOff or PushFate.Muted ? device.Hold.Value : PushFate.Unknown);
+
+    private static DeviceFate ExplainDelivery(NotifiedDevice device, TracedDelivery delivery, DateTimeOffset? readAt)
     {
         var info = delivery.Info;
         var isHeld = device.Hold is PushFate.QuietHours && info.Attempts == 0;
@@ -74,7 +83,7 @@ internal static class Fates
             DeliveryState.Gone => (PushFate.Unsubscribed, info.LastAttempt),
             DeliveryState.Failed => (PushFate.Refused, info.LastAttempt),
             _ when info.LastStatus is 401 or 403 => (PushFate.KeysRefused, info.LastAttempt),
-            DeliveryState.Expired when read < delivery.Expires => (PushFate.AlreadyRead, read),
+            DeliveryState.Expired when readAt < delivery.Expires => (PushFate.AlreadyRead, readAt),
             _ when isHeld && delivery.Due >= delivery.Expires => (PushFate.ExpiredInQuietHours, delivery.Expires),
             DeliveryState.Expired => (PushFate.Expired, info.LastAttempt ?? delivery.Expires),
             DeliveryState.Retrying => (PushFate.Retrying, delivery.Due),

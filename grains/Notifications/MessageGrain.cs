@@ -5,8 +5,8 @@ namespace Actors.Notifications;
 
 /// <inheritdoc cref="IMessageGrain"/>
 /// <remarks>
-/// It has no state of its own: the message is a row, and how far it is done another column of it. Whoever is activated
-/// next goes on there, and says to some what was said to them before, which changes nothing.
+/// The grain has no grain state: the message and its progress are one database row. A new activation resumes from the
+/// stored progress and may notify some users again, which is safe because user grains deduplicate notifications.
 /// </remarks>
 internal sealed partial class MessageGrain(
     MessageStore messages,
@@ -15,10 +15,11 @@ internal sealed partial class MessageGrain(
     SkippedItems skipped,
     IOptions<PushOptions> options,
     TimeProvider time,
-    ILogger<MessageGrain> log
+    ILogger<MessageGrain> logger
 ) : Grain, IMessageGrain, IMayBeEmpty
 {
     private const int BatchSize = 512;
+    private const int MaxListedDeliveries = 200;
 
     private readonly PushOptions _options = options.Value;
     private IGrainTimer? _timer;
@@ -55,23 +56,29 @@ internal sealed partial class MessageGrain(
         return SendStatus.Accepted;
     }
 
-    public async Task<MessageInfo?> GetAsync() =>
-        await messages.ReadAsync(Id, CancellationToken.None) is { } message
-            ? new(
-                message.Id,
-                ContentCodec.Decode(message.Content),
-                message.Created,
-                message.User,
-                message.Group,
-                message.Total,
-                message.Progress.Notified,
-                message.Progress.IsDone,
-                await deliveries.CountAsync(Id, CancellationToken.None)
-            )
-            : null;
+    public async Task<MessageInfo?> GetAsync()
+    {
+        var message = await messages.ReadAsync(Id, CancellationToken.None);
+        if (message is null)
+        {
+            return null;
+        }
+
+        return new(
+            message.Id,
+            ContentCodec.Decode(message.Content),
+            message.Created,
+            message.User,
+            message.Group,
+            message.Total,
+            message.Progress.Notified,
+            message.Progress.IsDone,
+            await deliveries.CountAsync(Id, CancellationToken.None)
+        );
+    }
 
     public async Task<ImmutableArray<DeliveryInfo>> GetDeliveriesAsync(string notification) =>
-        await deliveries.ListAsync(notification, 200, CancellationToken.None);
+        await deliveries.ListAsync(notification, MaxListedDeliveries, CancellationToken.None);
 
     public async Task WakeAsync()
     {
@@ -81,7 +88,7 @@ internal sealed partial class MessageGrain(
         }
     }
 
-    /// <summary>Who is to be told is told in turns of their own, so that the caller has his answer.</summary>
+    /// <summary>Starts the fan-out on a timer, so that the call returns immediately.</summary>
     private void Begin(StoredMessage message)
     {
         if (_isTelling || message.Progress.IsDone || message.Due > time.GetUtcNow())
@@ -117,10 +124,10 @@ internal sealed partial class MessageGrain(
                 progress = await NotifyBatchAsync(message, content, progress);
             }
         }
-        catch (Exception failure) when (failure is not OutOfMemoryException)
+        catch (Exception exception) when (exception is not OutOfMemoryException)
         {
-            // the sweep wakes it, and it goes on with this batch
-            LogInterrupted(failure, Id);
+            // The sweep wakes the grain again, and the fan-out retries this batch.
+            LogInterrupted(exception, Id);
         }
         finally
         {
@@ -134,9 +141,9 @@ internal sealed partial class MessageGrain(
         {
             return ContentCodec.Decode(message.Content);
         }
-        catch (Exception failure) when (Failures.IsBadItem(failure))
+        catch (Exception exception) when (Failures.IsBadItem(exception))
         {
-            skipped.Add(nameof(MessageGrain), $"message {Id}", failure);
+            skipped.Add(nameof(MessageGrain), $"message {Id}", exception);
             return null;
         }
     }
@@ -147,13 +154,9 @@ internal sealed partial class MessageGrain(
         MessageProgress progress
     )
     {
-        ImmutableArray<string> users =
-            message.User is { } only ? [only]
-            : message.Group is { } group
-                ? await groups.ListAsync(group, progress.Last, message.Created, BatchSize, CancellationToken.None)
-            : await messages.UsersAsync(Id, progress.Notified, BatchSize, CancellationToken.None);
-        var isOver = content.ValidTo <= time.GetUtcNow();
-        if (!isOver)
+        var users = await ReadRecipientsAsync(message, progress);
+        var isExpired = content.ValidTo <= time.GetUtcNow();
+        if (!isExpired)
         {
             var isBulk = message.User is null;
             var created = message.Due > message.Created ? message.Due : message.Created;
@@ -169,7 +172,7 @@ internal sealed partial class MessageGrain(
                         var command = new NotifyUser(id, Id, content, created, isBulk);
                         var woken = await GrainFactory.GetUserGrain(user).NotifyAsync(command);
 
-                        // turns of a grain never run on two threads
+                        // No lock is needed, because a grain's turns never run in parallel.
                         queues.UnionWith(woken);
                     });
                     return true;
@@ -179,9 +182,9 @@ internal sealed partial class MessageGrain(
             GrainFactory.WakeQueues(queues);
         }
 
-        var isLast = isOver || message.User is not null || users.Length < BatchSize;
+        var isLast = isExpired || message.User is not null || users.Length < BatchSize;
         var next = new MessageProgress(
-            progress.Notified + (isOver ? 0 : users.Length),
+            progress.Notified + (isExpired ? 0 : users.Length),
             users.IsEmpty ? progress.Last : users[^1],
             isLast
         );
@@ -189,11 +192,27 @@ internal sealed partial class MessageGrain(
         return next;
     }
 
+    /// <summary>Returns the next batch of recipients.</summary>
+    private async Task<ImmutableArray<string>> ReadRecipientsAsync(StoredMessage message, MessageProgress progress)
+    {
+        if (message.User is { } user)
+        {
+            return [user];
+        }
+
+        if (message.Group is { } group)
+        {
+            return await groups.ListAsync(group, progress.Last, message.Created, BatchSize, CancellationToken.None);
+        }
+
+        return await messages.UsersAsync(Id, progress.Notified, BatchSize, CancellationToken.None);
+    }
+
     [LoggerMessage(
         Level = LogLevel.Warning,
-        Message = "Message {Message} could not be told to all; it goes on in a moment."
+        Message = "The fan-out of message {Message} was interrupted. The next sweep will resume it."
     )]
-    private partial void LogInterrupted(Exception failure, string message);
+    private partial void LogInterrupted(Exception exception, string message);
 }
 
 /// <inheritdoc cref="IGroupGrain"/>
@@ -217,7 +236,7 @@ internal sealed class GroupGrain(GroupStore groups, TimeProvider time) : Grain, 
         );
 }
 
-/// <summary>What a message says, as it is stored: JSON, so that fields can be added.</summary>
+/// <summary>Serializes message content for storage. The format is JSON, so that fields can be added.</summary>
 internal static class ContentCodec
 {
     private static readonly JsonSerializerOptions s_options = new(JsonSerializerDefaults.Web)
@@ -231,15 +250,15 @@ internal static class ContentCodec
     public static NotificationContent Decode(ReadOnlyMemory<byte> bytes)
     {
         var content = JsonSerializer.Deserialize<NotificationContent>(bytes.Span, s_options)
-            ?? throw new InvalidDataException("A message without content.");
+            ?? throw new InvalidDataException("The stored message has no content.");
         return content.Actions.IsDefault ? content with { Actions = [] } : content;
     }
 }
 
-/// <summary>Ids of notifications follow from their message's, so that whoever says it again says the same.</summary>
+/// <summary>Derives notification ids from message ids, so that a repeated fan-out produces the same ids.</summary>
 internal static class NotificationIds
 {
-    /// <summary>The id of a message's notification to one of many users.</summary>
+    /// <summary>Returns the notification id for one recipient of a message to a list or a group.</summary>
     public static string OfMany(string message, string user) =>
         $"{message}.{Convert.ToHexStringLower(SHA256.HashData(Encoding.UTF8.GetBytes(user)).AsSpan(0, 8))}";
 

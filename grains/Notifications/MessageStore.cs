@@ -3,16 +3,18 @@ using System.Runtime.InteropServices;
 
 namespace Actors.Notifications;
 
-/// <summary>Messages: what was to be said, to whom, and how far that is done.</summary>
+/// <summary>Stores messages with their recipients and fan-out progress.</summary>
 internal sealed class MessageStore(Tables tables)
 {
-    /// <summary>Users in a row, as a JSON array: 100,000 are stored while a caller waits.</summary>
+    /// <summary>
+    /// The number of recipients per row, stored as a JSON array. Chunking lets one request store 100,000 recipients.
+    /// </summary>
     private const int ChunkSize = 1_000;
 
     private const string Columns = "id, fingerprint, content, created, due, group_id, user_id, total, told, last, done";
 
-    /// <summary>Adds a message with the users it is for (none when it is for a group), in one transaction.</summary>
-    /// <returns>The message that is stored: this one, or the one that had the id before.</returns>
+    /// <summary>Adds a message and its list of recipients (empty for a group) in one transaction.</summary>
+    /// <returns>The new message, or the existing message if the id is already in use.</returns>
     public async ValueTask<StoredMessage> AddAsync(
         StoredMessage message,
         ImmutableArray<string> users,
@@ -22,15 +24,17 @@ internal sealed class MessageStore(Tables tables)
         var chunks = users
             .Chunk(ChunkSize)
             .Select((chunk, number) => new { chunk = number, users = JsonSerializer.Serialize(chunk) });
+        var chunkRows = tables.Rows("@chunks", "chunk integer, users text");
         var stored = await tables.WriteAsync(
             $"""
             INSERT INTO push_message ({Columns}, reference, search_key)
-              VALUES (@Id, @fingerprint, @content, @Created, @Due, @Group, @User, @Total, @Notified, @Last, @IsDone, @reference, @SearchKey) ON CONFLICT DO NOTHING;
-            INSERT INTO push_message_users (message, chunk, users) SELECT @Id, chunk, users FROM {tables.Rows(
-                "@chunks",
-                "chunk integer, users text"
-            )}
-              WHERE EXISTS (SELECT 1 FROM push_message WHERE id = @Id AND fingerprint = @fingerprint AND created = @Created) ON CONFLICT DO NOTHING;
+              VALUES (@Id, @fingerprint, @content, @Created, @Due, @Group, @User, @Total, @Notified, @Last, @IsDone,
+                @reference, @SearchKey)
+              ON CONFLICT DO NOTHING;
+            INSERT INTO push_message_users (message, chunk, users) SELECT @Id, chunk, users FROM {chunkRows}
+              WHERE EXISTS (
+                SELECT 1 FROM push_message WHERE id = @Id AND fingerprint = @fingerprint AND created = @Created)
+              ON CONFLICT DO NOTHING;
             SELECT {Columns} FROM push_message WHERE id = @Id
             """,
             new
@@ -59,7 +63,9 @@ internal sealed class MessageStore(Tables tables)
     public ValueTask<StoredMessage?> ReadAsync(string id, CancellationToken cancellationToken) =>
         tables.FindAsync($"SELECT {Columns} FROM push_message WHERE id = @id", new { id }, Read, cancellationToken);
 
-    /// <param name="limit">1 to 1,000.</param>
+    /// <summary>Returns a batch of a message's recipients.</summary>
+    /// <param name="from">The zero-based index of the first recipient.</param>
+    /// <param name="limit">The batch size, 1 to 1,000.</param>
     public async ValueTask<ImmutableArray<string>> UsersAsync(
         string id,
         int from,
@@ -69,7 +75,10 @@ internal sealed class MessageStore(Tables tables)
     {
         var first = from / ChunkSize;
         var chunks = await tables.ListAsync(
-            "SELECT users FROM push_message_users WHERE message = @id AND chunk >= @first AND chunk <= @last ORDER BY chunk",
+            """
+            SELECT users FROM push_message_users
+            WHERE message = @id AND chunk >= @first AND chunk <= @last ORDER BY chunk
+            """,
             new
             {
                 id,
@@ -82,7 +91,7 @@ internal sealed class MessageStore(Tables tables)
         return [.. chunks.SelectMany(chunk => chunk).Skip(from - (first * ChunkSize)).Take(limit)];
     }
 
-    /// <summary>Writes how far it is done; what is done stays done.</summary>
+    /// <summary>Stores the fan-out progress. A finished message is never updated again.</summary>
     public async ValueTask AdvanceAsync(string id, MessageProgress progress, CancellationToken cancellationToken) =>
         await tables.WriteAsync(
             "UPDATE push_message SET told = @Notified, last = @Last, done = @IsDone WHERE id = @id AND NOT done",
@@ -96,7 +105,7 @@ internal sealed class MessageStore(Tables tables)
             cancellationToken
         );
 
-    /// <summary>Ids of messages that are due and not done, the earliest first.</summary>
+    /// <summary>Returns the ids of due messages whose fan-out is unfinished, earliest first.</summary>
     public ValueTask<ImmutableArray<string>> UnfinishedAsync(
         DateTimeOffset now,
         int limit,
@@ -109,7 +118,8 @@ internal sealed class MessageStore(Tables tables)
             cancellationToken
         );
 
-    /// <summary>Deletes messages that are done and were made before a time, with their users, at most <paramref name="limit"/>; how many.</summary>
+    /// <summary>Deletes a batch of finished messages created before a time, including their recipient lists.</summary>
+    /// <returns>The number of messages deleted.</returns>
     public async ValueTask<int> DeleteAsync(DateTimeOffset before, int limit, CancellationToken cancellationToken)
     {
         var ids = await tables.ListAsync(
@@ -119,7 +129,10 @@ internal sealed class MessageStore(Tables tables)
             cancellationToken
         );
         await tables.WriteAsync(
-            $"DELETE FROM push_message_users WHERE message IN {tables.Each("@ids")}; DELETE FROM push_message WHERE id IN {tables.Each("@ids")}",
+            $"""
+            DELETE FROM push_message_users WHERE message IN {tables.Each("@ids")};
+            DELETE FROM push_message WHERE id IN {tables.Each("@ids")}
+            """,
             new { ids = JsonSerializer.Serialize(ids) },
             cancellationToken
         );
@@ -140,44 +153,52 @@ internal sealed class MessageStore(Tables tables)
         );
 }
 
-/// <summary>The lists of notifications of all users. What a notification says lies with its message, once for all who get it.</summary>
+/// <summary>Stores the users' notification lists. The content is stored only once, with the message.</summary>
 internal sealed class NotificationStore(Tables tables)
 {
-    private const string Columns =
-        "SELECT n.user_id, n.id, n.message, n.created, n.valid_to, m.content, n.mark, n.marked_at FROM notification n JOIN push_message m ON m.id = n.message WHERE n.user_id = @user";
+    private const string Columns = """
+        SELECT n.user_id, n.id, n.message, n.created, n.valid_to, m.content, n.mark, n.marked_at
+        FROM notification n JOIN push_message m ON m.id = n.message WHERE n.user_id = @user
+        """;
     private const string This = "SELECT mark FROM notification WHERE user_id = @user AND id = @id";
     private const string Valid = "(valid_to IS NULL OR valid_to > @now)";
 
-    /// <summary>Puts a notification on a user's list, and what is to be sent for it into the queues, in one transaction; false when it is there already, and then nothing changes.</summary>
+    /// <summary>Adds a notification to a user's list and queues its deliveries, in one transaction.</summary>
+    /// <returns>False if the notification already exists, in which case nothing changes.</returns>
     public async ValueTask<bool> AddAsync(
         StoredNotification notification,
         ImmutableArray<NewDelivery> deliveries,
         CancellationToken cancellationToken
-    ) =>
-        (
-            await tables.WriteAsync(
-                $"""
-                {DeliveryRows.Insert(tables, $"NOT EXISTS ({This})")};
-                INSERT INTO notification (user_id, id, message, created, valid_to, devices)
-                  VALUES (@user, @id, @Message, @Created, @ValidTo, @devices) ON CONFLICT DO NOTHING RETURNING 1
-                """,
-                new
-                {
-                    user = notification.User,
-                    id = notification.Id,
-                    notification.Message,
-                    notification.Created,
-                    notification.ValidTo,
-                    devices = notification.Devices is null ? null : ColumnTypes.Json(notification.Devices),
-                    deliveries = DeliveryRows.Json(deliveries),
-                },
-                static _ => true,
-                cancellationToken
-            )
-        ).Any();
+    )
+    {
+        var insertDeliveries = DeliveryRows.Insert(tables, $"NOT EXISTS ({This})");
+        var inserted = await tables.WriteAsync(
+            $"""
+            {insertDeliveries};
+            INSERT INTO notification (user_id, id, message, created, valid_to, devices)
+              VALUES (@user, @id, @Message, @Created, @ValidTo, @devices) ON CONFLICT DO NOTHING RETURNING 1
+            """,
+            new
+            {
+                user = notification.User,
+                id = notification.Id,
+                notification.Message,
+                notification.Created,
+                notification.ValidTo,
+                devices = notification.Devices is null ? null : ColumnTypes.Json(notification.Devices),
+                deliveries = DeliveryRows.Json(deliveries),
+            },
+            static _ => true,
+            cancellationToken
+        );
+        return !inserted.IsEmpty;
+    }
 
-    /// <summary>A page of a user's list, the newest first (by <see cref="StoredNotification.Created"/>, then id, both falling), without forgotten ones and those whose time is over.</summary>
-    /// <param name="limit">1 to 1,000.</param>
+    /// <summary>
+    /// Returns a page of a user's notifications in descending order of creation time and id, excluding dismissed and
+    /// expired ones.
+    /// </summary>
+    /// <param name="limit">The page size, 1 to 1,000.</param>
     public ValueTask<ImmutableArray<ListedNotification>> ListAsync(
         string user,
         bool isNew,
@@ -187,7 +208,10 @@ internal sealed class NotificationStore(Tables tables)
         CancellationToken cancellationToken
     ) =>
         tables.ListAsync(
-            $"{Columns} AND n.mark {(isNew ? "= 0" : "< 2")} AND (n.created, n.id) < (@created, @id) AND {Valid} ORDER BY n.created DESC, n.id DESC LIMIT @limit",
+            $"""
+            {Columns} AND n.mark {(isNew ? "= 0" : "< 2")} AND (n.created, n.id) < (@created, @id) AND {Valid}
+            ORDER BY n.created DESC, n.id DESC LIMIT @limit
+            """,
             new
             {
                 user,
@@ -203,7 +227,7 @@ internal sealed class NotificationStore(Tables tables)
     public ValueTask<ListedNotification?> ReadAsync(string user, string id, CancellationToken cancellationToken) =>
         tables.FindAsync($"{Columns} AND n.id = @id", new { user, id }, Read, cancellationToken);
 
-    /// <summary>How many notifications a user did nothing with, of those that are valid; counts to a limit.</summary>
+    /// <summary>Counts a user's unread, unexpired notifications, up to <paramref name="limit"/>.</summary>
     public ValueTask<int> CountNewAsync(
         string user,
         DateTimeOffset now,
@@ -211,7 +235,10 @@ internal sealed class NotificationStore(Tables tables)
         CancellationToken cancellationToken
     ) =>
         tables.FindAsync(
-            $"SELECT count(*) FROM (SELECT 1 FROM notification WHERE user_id = @user AND mark = 0 AND {Valid} LIMIT @limit) AS new",
+            $"""
+            SELECT count(*) FROM (
+              SELECT 1 FROM notification WHERE user_id = @user AND mark = 0 AND {Valid} LIMIT @limit) AS new
+            """,
             new
             {
                 user,
@@ -222,7 +249,9 @@ internal sealed class NotificationStore(Tables tables)
             cancellationToken
         );
 
-    /// <summary>What follows from the mark is written before it, while it can be seen whether there is a change.</summary>
+    /// <summary>Raises a notification's mark, cancels its pending deliveries and queues the removals.</summary>
+    /// <remarks>The mark is updated last, because the other statements check whether it is about to change.</remarks>
+    /// <returns>The previous mark, or null if the notification does not exist.</returns>
     public async ValueTask<NotificationMark?> MarkAsync(
         string user,
         string id,
@@ -235,9 +264,12 @@ internal sealed class NotificationStore(Tables tables)
         var before = await tables.WriteAsync(
             $"""
             {DeliveryRows.Insert(tables, $"EXISTS ({This} AND mark < @mark)")};
-            UPDATE push_delivery SET state = 4 WHERE notification = @id AND kind = 0 AND user_id = @user AND state < 2 AND EXISTS ({This} AND mark < @mark);
+            UPDATE push_delivery SET state = 4
+              WHERE notification = @id AND kind = 0 AND user_id = @user AND state < 2
+                AND EXISTS ({This} AND mark < @mark);
             {This};
-            UPDATE notification SET mark = @mark, marked_at = coalesce(marked_at, @at) WHERE user_id = @user AND id = @id AND mark < @mark
+            UPDATE notification SET mark = @mark, marked_at = coalesce(marked_at, @at)
+              WHERE user_id = @user AND id = @id AND mark < @mark
             """,
             new
             {
@@ -253,10 +285,15 @@ internal sealed class NotificationStore(Tables tables)
         return before.IsEmpty ? null : before[0];
     }
 
-    /// <summary>They lie nearly in the order of their times.</summary>
+    /// <summary>Deletes a batch of notifications created before a time, and returns how many were deleted.</summary>
+    /// <remarks>Only the first rows are examined, because insertion order is nearly chronological.</remarks>
     public ValueTask<int> DeleteAsync(DateTimeOffset before, int limit, CancellationToken cancellationToken) =>
         tables.WriteAsync(
-            "DELETE FROM notification WHERE place IN (SELECT place FROM (SELECT place, created FROM notification ORDER BY place LIMIT @limit) AS oldest WHERE created < @before)",
+            """
+            DELETE FROM notification WHERE place IN (
+              SELECT place FROM (SELECT place, created FROM notification ORDER BY place LIMIT @limit) AS oldest
+              WHERE created < @before)
+            """,
             new { before, limit },
             cancellationToken
         );
@@ -276,13 +313,16 @@ internal sealed class NotificationStore(Tables tables)
         );
 }
 
-/// <summary>Who belongs to which group.</summary>
+/// <summary>Stores group memberships.</summary>
 internal sealed class GroupStore(Tables tables)
 {
     private string Add =>
-        $"INSERT INTO push_group_member (group_id, user_id, added) SELECT @group, value, @at FROM {tables.Each("@users")} AS item WHERE true ON CONFLICT DO NOTHING";
+        $"""
+            INSERT INTO push_group_member (group_id, user_id, added)
+            SELECT @group, value, @at FROM {tables.Each("@users")} AS item WHERE true ON CONFLICT DO NOTHING
+            """;
 
-    /// <summary>Makes these the members, all of them, in one transaction; those that were members already keep their time.</summary>
+    /// <summary>Replaces all members in one transaction. Existing members keep the time they were added.</summary>
     public async ValueTask ReplaceAsync(
         string group,
         ImmutableArray<string> users,
@@ -328,9 +368,10 @@ internal sealed class GroupStore(Tables tables)
             cancellationToken
         );
 
-    /// <summary>Members in ordinal order of their ids (UTF-8), after one, or from the first.</summary>
-    /// <param name="until">Only those who were added up to then, or null for all.</param>
-    /// <param name="limit">1 to 1,000.</param>
+    /// <summary>Returns a page of members in ordinal (UTF-8) order of their ids.</summary>
+    /// <param name="after">The last user id of the previous page, or null for the first page.</param>
+    /// <param name="until">Excludes members who were added after this time. Null includes all members.</param>
+    /// <param name="limit">The page size, 1 to 1,000.</param>
     public ValueTask<ImmutableArray<string>> ListAsync(
         string group,
         string? after,
@@ -339,7 +380,10 @@ internal sealed class GroupStore(Tables tables)
         CancellationToken cancellationToken
     ) =>
         tables.ListAsync(
-            "SELECT user_id FROM push_group_member WHERE group_id = @group AND user_id > @after AND added <= @until ORDER BY user_id LIMIT @limit",
+            """
+            SELECT user_id FROM push_group_member
+            WHERE group_id = @group AND user_id > @after AND added <= @until ORDER BY user_id LIMIT @limit
+            """,
             new
             {
                 group,
@@ -360,9 +404,10 @@ internal sealed class GroupStore(Tables tables)
         );
 }
 
-/// <param name="Fingerprint">A hash of all that was asked: a repeat has the same.</param>
-/// <param name="Total">For how many users it is; 0 for a group.</param>
-/// <param name="SearchKey">Written for <see cref="PushHistory"/>; not read back.</param>
+/// <summary>A row of the <c>push_message</c> table.</summary>
+/// <param name="Fingerprint">A hash of the content and recipients. Distinguishes a retry from a reused id.</param>
+/// <param name="Total">The number of recipients, or 0 for a message to a group.</param>
+/// <param name="SearchKey">Written for <see cref="PushHistory"/>. Not populated when the row is read.</param>
 internal sealed record StoredMessage(
     string Id,
     ImmutableArray<byte> Fingerprint,
@@ -376,11 +421,14 @@ internal sealed record StoredMessage(
     string SearchKey = ""
 );
 
+/// <summary>The progress of a message's fan-out.</summary>
+/// <param name="Notified">The number of recipients processed so far. This is the cursor into a recipient list.</param>
+/// <param name="Last">The id of the last recipient processed. This is the cursor into a group.</param>
 internal sealed record MessageProgress(int Notified, string? Last, bool IsDone);
 
-/// <summary>A notification on a user's list.</summary>
-/// <param name="Id">Its id: the message's, or that and a part of its own after a point.</param>
-/// <param name="Devices">Written for <see cref="PushHistory"/>; not read back.</param>
+/// <summary>A notification in a user's list.</summary>
+/// <param name="Id">The message id, followed for a bulk message by a dot and a hash of the user id.</param>
+/// <param name="Devices">Written for <see cref="PushHistory"/>. Not populated when the row is read.</param>
 internal sealed record StoredNotification(
     string User,
     string Id,
@@ -390,7 +438,7 @@ internal sealed record StoredNotification(
     IReadOnlyList<NotifiedDevice>? Devices = null
 );
 
-/// <summary>A notification and what was done with it.</summary>
+/// <summary>A stored notification with its content and read state.</summary>
 internal sealed record ListedNotification(
     StoredNotification Notification,
     ReadOnlyMemory<byte> Content,

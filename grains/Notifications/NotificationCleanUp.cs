@@ -1,6 +1,9 @@
 namespace Actors.Notifications;
 
-/// <summary>Finds what a process that ended left behind, or what is due later than its grain lives; counts what waits; deletes what is old.</summary>
+/// <summary>
+/// The periodic sweep for notifications. It wakes messages and queues that have due work (scheduled, or left over after
+/// a crash), publishes statistics and deletes old rows.
+/// </summary>
 internal sealed class NotificationCleanUp(
     IGrainFactory grains,
     NotificationStore notifications,
@@ -9,8 +12,8 @@ internal sealed class NotificationCleanUp(
     PushInstruments instruments,
     IOptions<PushOptions> options,
     TimeProvider time,
-    ILogger<NotificationCleanUp> log
-) : PeriodicService(options.Value.SweepInterval, time, log)
+    ILogger<NotificationCleanUp> logger
+) : PeriodicService(options.Value.SweepInterval, time, logger)
 {
     private const int MaxFound = 100;
 
@@ -46,7 +49,7 @@ internal sealed class NotificationCleanUp(
         instruments.Queued(await deliveries.LengthsAsync(now, MaxFound, cancellationToken));
     }
 
-    /// <summary>A failed deletion stays due, so that the following rounds retry and report it.</summary>
+    /// <summary>Runs the hourly deletion. If it fails, it stays due, so the next sweep retries it.</summary>
     private async Task DeleteHourlyAsync(DateTimeOffset now, CancellationToken cancellationToken)
     {
         if (now >= _nextDeletion)
@@ -59,7 +62,9 @@ internal sealed class NotificationCleanUp(
         }
     }
 
-    /// <summary>The owner of a device that several users share is unknown, so each has to subscribe again.</summary>
+    /// <summary>
+    /// Removes devices whose endpoint is registered to several users. The real owner is unknown and must resubscribe.
+    /// </summary>
     private async Task RemoveSharedDevicesAsync(CancellationToken cancellationToken) =>
         await FanOut.EachAsync(
             await deliveries.SharedAsync(cancellationToken),
@@ -73,7 +78,7 @@ internal sealed class NotificationCleanUp(
 
     private async Task DeleteOldAsync(DateTimeOffset now, CancellationToken cancellationToken)
     {
-        // deliveries before their notifications, and those before their messages, which hold what they say
+        // Delete deliveries first, then notifications, and last the messages that hold their content.
         await Tables.DeleteInStepsAsync(limit =>
             deliveries.DeleteAsync(now - _options.KeepDeliveries, limit, cancellationToken)
         );
@@ -87,32 +92,33 @@ internal sealed class NotificationCleanUp(
 
     private async Task PublishStatisticsAsync(CancellationToken cancellationToken)
     {
-        var answers = instruments.Answers.Take();
-        if (answers.IsEmpty)
+        var statistics = instruments.Answers.Take();
+        if (statistics.IsEmpty)
         {
             return;
         }
 
         try
         {
-            await grains.GetPushStatisticsGrain().AddAsync(answers).WaitAsync(cancellationToken);
+            await grains.GetPushStatisticsGrain().AddAsync(statistics).WaitAsync(cancellationToken);
         }
         catch
         {
-            // told with the next round; where only the answer was lost, once too often
-            instruments.Answers.Add(answers);
+            // Retry in the next sweep. If only the response was lost, these entries are counted twice.
+            instruments.Answers.Add(statistics);
             throw;
         }
     }
 }
 
+/// <summary>Registers the notification services.</summary>
 internal static class NotificationServiceCollectionExtensions
 {
-    /// <summary>Instruments and the clean-up, in a silo; options, storage and the sender come from the host.</summary>
+    /// <summary>Adds the metrics and the sweep to a silo. The host must add options, storage and the sender.</summary>
     public static IServiceCollection AddNotifications(this IServiceCollection services) =>
         services.AddSingleton<PushInstruments>().AddHostedService<NotificationCleanUp>();
 
-    /// <summary>What silos and servers have in common: keys, rules for endpoints, and the sender.</summary>
+    /// <summary>Adds the services that silos and API processes share: keys, endpoint rules and the sender.</summary>
     public static IServiceCollection AddPushSending(this IServiceCollection services)
     {
         services.TryAddSingleton(TimeProvider.System);

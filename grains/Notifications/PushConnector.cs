@@ -5,8 +5,9 @@ using System.Net.Sockets;
 namespace Actors.Notifications;
 
 /// <summary>
-/// Connects to where an endpoint leads, unless that is inside: the address that was judged is the one connected to, whatever
-/// the name says next. A name of the inside fails as one that does not exist, or its answers would tell which names exist.
+/// Connects only to public addresses, to prevent server-side request forgery. It connects to the address that it
+/// validated, which defeats DNS rebinding. An internal host fails like an unknown host, so that callers cannot discover
+/// internal names.
 /// </summary>
 internal sealed class PushConnector(IPushNetwork network, bool allowPrivate)
 {
@@ -28,27 +29,28 @@ internal sealed class PushConnector(IPushNetwork network, bool allowPrivate)
             {
                 return await network.ConnectAsync(new IPEndPoint(address, end.Port), cancellationToken);
             }
-            catch (SocketException failure)
+            catch (SocketException exception)
             {
-                // the next address may answer; the last failure is told
-                last = failure;
+                // Try the next address. Only the last error is reported.
+                last = exception;
             }
         }
 
         throw new HttpRequestException(
             HttpRequestError.ConnectionError,
-            "No address of the push service answers.",
+            "Could not connect to any address of the push service.",
             last
         );
     }
 }
 
+/// <summary>Abstracts DNS and TCP connections, so that tests can replace them.</summary>
 internal interface IPushNetwork
 {
-    /// <exception cref="SocketException">There are none.</exception>
+    /// <exception cref="SocketException">The host cannot be resolved.</exception>
     Task<IPAddress[]> ResolveAsync(string host, CancellationToken cancellationToken);
 
-    /// <exception cref="SocketException">It does not answer.</exception>
+    /// <exception cref="SocketException">The connection failed.</exception>
     ValueTask<Stream> ConnectAsync(IPEndPoint end, CancellationToken cancellationToken);
 }
 
@@ -74,7 +76,7 @@ internal sealed class PushNetwork : IPushNetwork
     }
 }
 
-/// <summary>Which addresses are of the public internet (the registries of RFC 6890 and its successors).</summary>
+/// <summary>Distinguishes public IP addresses from special-purpose ones (RFC 6890 and its successors).</summary>
 internal static class PublicAddresses
 {
     private static readonly IPNetwork[] s_special =
@@ -110,50 +112,92 @@ internal static class PublicAddresses
     private static readonly IPNetwork s_global = IPNetwork.Parse("2000::/3");
     private static readonly IPNetwork s_translated = IPNetwork.Parse("64:ff9b::/96");
 
-    public static bool Include(IPAddress address) =>
-        address.IsIPv4MappedToIPv6 ? Include(address.MapToIPv4())
-        // an IPv4 address within: where the packets end
-        : s_translated.Contains(address) ? Include(new IPAddress(address.GetAddressBytes().AsSpan(12, 4)))
-        : (address.AddressFamily is AddressFamily.InterNetwork || s_global.Contains(address))
+    public static bool Include(IPAddress address)
+    {
+        if (address.IsIPv4MappedToIPv6)
+        {
+            return Include(address.MapToIPv4());
+        }
+
+        if (s_translated.Contains(address))
+        {
+            // The last four bytes of a NAT64 address are the real IPv4 destination.
+            return Include(new IPAddress(address.GetAddressBytes().AsSpan(12, 4)));
+        }
+
+        return (address.AddressFamily is AddressFamily.InterNetwork || s_global.Contains(address))
             && !s_special.Any(network => network.Contains(address));
+    }
 }
 
-/// <summary>Which endpoints may be subscribed, judged by their text alone; where they lead is judged when something is sent.</summary>
+/// <summary>
+/// Validates subscription endpoints without resolving them. <see cref="PushConnector"/> checks the resolved addresses
+/// when a message is sent.
+/// </summary>
 internal sealed class PushEndpointRules(IOptions<PushOptions> settings)
 {
+    private const int MaxEndpointLength = 2_048;
     private const string Localhost = "localhost";
     private readonly PushOptions _settings = settings.Value;
 
     public bool IsAllowed(string endpoint, [NotNullWhen(true)] out Uri? uri, [NotNullWhen(false)] out string? reason)
     {
-        reason =
-            endpoint.Length > 2_048 ? "The endpoint is longer than 2,048 characters."
-            : !Uri.TryCreate(endpoint, UriKind.Absolute, out uri) || !IsWeb(uri) ? "The endpoint is no https: address."
-            : uri.AbsoluteUri.Length > 2_048 ? "The endpoint is longer than 2,048 characters when it is escaped."
-            : uri.UserInfo.Length > 0 || uri.Fragment.Length > 0
-                ? "The endpoint has a user or a fragment, which no push service gives."
-            : !_settings.AllowPrivateEndpoints
-            && IPAddress.TryParse(uri.IdnHost, out var address)
-            && !PublicAddresses.Include(address)
-                ? "The endpoint is not on the public internet."
-            : !_settings.AllowPrivateEndpoints && IsLocal(uri) ? "The endpoint is not on the public internet."
-            : !IsKnown(uri.IdnHost) ? "The endpoint's host is not among those of the setting Push:AllowedHosts."
-            : null;
-        uri = reason is null ? new Uri(endpoint) : null;
-        return reason is null;
+        reason = Validate(endpoint);
+        if (reason is not null)
+        {
+            uri = null;
+            return false;
+        }
+
+        uri = new Uri(endpoint);
+        return true;
+    }
+
+    /// <summary>Returns the reason for rejecting an endpoint, or null if it is allowed.</summary>
+    private string? Validate(string endpoint)
+    {
+        if (endpoint.Length > MaxEndpointLength)
+        {
+            return "The endpoint is longer than 2,048 characters.";
+        }
+
+        if (!Uri.TryCreate(endpoint, UriKind.Absolute, out var uri) || !IsWeb(uri))
+        {
+            return "The endpoint must be an https: URL.";
+        }
+
+        if (uri.AbsoluteUri.Length > MaxEndpointLength)
+        {
+            return "The endpoint is longer than 2,048 characters when it is escaped.";
+        }
+
+        if (uri.UserInfo.Length > 0 || uri.Fragment.Length > 0)
+        {
+            return "The endpoint must not contain user information or a fragment.";
+        }
+
+        if (!_settings.AllowPrivateEndpoints && (IsPrivateAddress(uri) || IsLocal(uri)))
+        {
+            return "The endpoint is not on the public internet.";
+        }
+
+        return IsKnown(uri.IdnHost) ? null : "The endpoint's host is not listed in Push:AllowedHosts.";
     }
 
     private bool IsWeb(Uri uri) =>
         uri.Scheme == Uri.UriSchemeHttps || _settings.AllowPrivateEndpoints && uri.Scheme == Uri.UriSchemeHttp;
 
-    // a name may end with a point, and all below localhost is this machine (RFC 6761, section 6.3)
-    private static bool IsLocal(Uri uri) =>
-        uri.IsLoopback
-        || uri.IdnHost.TrimEnd('.') is var host
-            && (
-                host.Equals(Localhost, StringComparison.OrdinalIgnoreCase)
-                || host.EndsWith("." + Localhost, StringComparison.OrdinalIgnoreCase)
-            );
+    private static bool IsPrivateAddress(Uri uri) =>
+        IPAddress.TryParse(uri.IdnHost, out var address) && !PublicAddresses.Include(address);
+
+    private static bool IsLocal(Uri uri)
+    {
+        // A host name can end with a dot, and every subdomain of localhost is local (RFC 6761, section 6.3).
+        var host = uri.IdnHost.TrimEnd('.');
+        return uri.IsLoopback
+            || host.Equals(Localhost, StringComparison.OrdinalIgnoreCase)
+            || host.EndsWith("." + Localhost, StringComparison.OrdinalIgnoreCase);
+    }
 
     private bool IsKnown(string host) =>
         _settings.AllowedHosts.Count == 0

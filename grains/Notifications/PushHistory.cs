@@ -3,8 +3,9 @@ using System.Data.Common;
 namespace Actors.Notifications;
 
 /// <summary>
-/// What staff read of all senders' messages. A message's link may be personal, as that of a meeting's reminder is, and its id gives the
-/// link to any sender; so neither is returned, and a message is known by its reference.
+/// Queries the messages of all senders for staff. A message's URL can be personal (a meeting reminder, for example),
+/// and any sender can look up the URL by message id. The results therefore omit both and use a reference, which is a
+/// hash of the id.
 /// </summary>
 internal sealed class PushHistory(Tables tables)
 {
@@ -35,14 +36,18 @@ internal sealed class PushHistory(Tables tables)
         await BackfillAsync(cancellationToken);
         const string Count = "SELECT count(*) FROM push_delivery d WHERE d.message = m.id AND d.kind = 0 AND d.state";
         return await tables.FindAsync(
-            $"SELECT {MessageColumns}, ({Count} = 2), ({Count} < 2), ({Count} > 2) FROM push_message m WHERE m.reference = @reference",
+            $"""
+            SELECT {MessageColumns}, ({Count} = 2), ({Count} < 2), ({Count} > 2)
+            FROM push_message m WHERE m.reference = @reference
+            """,
             new { reference },
             row => new MessageReport(ReadMessage(row), row.GetInt64(9), row.GetInt64(10), row.GetInt64(11)),
             cancellationToken
         );
     }
 
-    /// <param name="undelivered">Only those for whom no push service took it, and who have not read it on the portal.</param>
+    /// <summary>Lists the recipients of a message with the outcome on each of their devices.</summary>
+    /// <param name="undelivered">Whether to list only unread notifications that no push service accepted.</param>
     public Task<ListPage<PushReceipt>> ListRecipientsAsync(
         string reference,
         bool undelivered,
@@ -77,7 +82,7 @@ internal sealed class PushHistory(Tables tables)
             cancellationToken
         );
 
-    /// <summary>The next 20 messages to a user or to one of the user's groups that are not due yet.</summary>
+    /// <summary>Lists the next 20 scheduled messages for a user or for one of the user's groups.</summary>
     public ValueTask<ImmutableArray<ListedMessage>> ListScheduledAsync(
         string user,
         DateTimeOffset now,
@@ -85,15 +90,18 @@ internal sealed class PushHistory(Tables tables)
     ) =>
         tables.ListAsync(
             $"""
-            SELECT {MessageColumns} FROM push_message m WHERE NOT done AND m.due > @now AND (m.user_id = @user OR EXISTS (
-              SELECT 1 FROM push_group_member g WHERE g.group_id = m.group_id AND g.user_id = @user AND g.added <= m.created)) ORDER BY m.due LIMIT 20
+            SELECT {MessageColumns} FROM push_message m
+            WHERE NOT done AND m.due > @now AND (m.user_id = @user OR EXISTS (
+              SELECT 1 FROM push_group_member g
+              WHERE g.group_id = m.group_id AND g.user_id = @user AND g.added <= m.created))
+            ORDER BY m.due LIMIT 20
             """,
             new { user, now },
             ReadMessage,
             cancellationToken
         );
 
-    /// <summary>Users who have a device.</summary>
+    /// <summary>Lists the users who have at least one device.</summary>
     public Task<ListPage<ListedUser>> ListUsersAsync(ListQuery query, CancellationToken cancellationToken) =>
         tables.PageAsync(
             Counted("push_subscriber", "user_id"),
@@ -178,7 +186,10 @@ internal sealed class PushHistory(Tables tables)
             cancellationToken
         );
         var deliveries = await tables.ListAsync(
-            $"SELECT {DeliveryStore.InfoColumns}, origin, due, expires FROM push_delivery WHERE notification IN {tables.Each("@ids")} AND kind = 0",
+            $"""
+            SELECT {DeliveryStore.InfoColumns}, origin, due, expires FROM push_delivery
+            WHERE notification IN {tables.Each("@ids")} AND kind = 0
+            """,
             new { ids = ColumnTypes.Json(page.Items.Select(row => row.Id)) },
             row => new TracedDelivery(DeliveryStore.ReadInfo(row), row.GetString(8), row.Time(9), row.Time(10)),
             cancellationToken
@@ -192,11 +203,12 @@ internal sealed class PushHistory(Tables tables)
         ));
     }
 
-    /// <summary>Gives the messages of earlier versions their reference and search key.</summary>
+    /// <summary>Adds the reference and search key to messages that an earlier version stored without them.</summary>
     private async Task BackfillAsync(CancellationToken cancellationToken)
     {
-        while (
-            await tables.ListAsync(
+        while (true)
+        {
+            var rows = await tables.ListAsync(
                 "SELECT id, content FROM push_message WHERE reference IS NULL LIMIT 500",
                 parameters: null,
                 row => new
@@ -206,10 +218,12 @@ internal sealed class PushHistory(Tables tables)
                     words = SearchKeyOf(ContentCodec.Decode(row.Bytes(1))),
                 },
                 cancellationToken
-            )
-                is { IsEmpty: false } rows
-        )
-        {
+            );
+            if (rows.IsEmpty)
+            {
+                return;
+            }
+
             await tables.WriteAsync(
                 $"""
                 UPDATE push_message SET reference = item.hash, search_key = item.words
@@ -226,7 +240,7 @@ internal sealed class PushHistory(Tables tables)
     private static ListedMessage ReadMessage(DbDataReader row)
     {
         var content = ContentCodec.Decode(row.Bytes(1));
-        // a pin opens its file
+        // Hide the body of personal printer notifications, because it contains a PIN that gives access to the file.
         var body = Printing.PersonalPrinter.IsUser(row.TextOrNull(4)) ? "" : content.Body;
         return new(
             ReferenceOf(row.GetString(0)),
@@ -245,12 +259,12 @@ internal sealed class PushHistory(Tables tables)
     }
 }
 
-/// <summary>A message as staff see it.</summary>
-/// <param name="Reference">The first 24 hexadecimal digits of the SHA-256 of its id.</param>
-/// <param name="Due">When it goes, or went, out.</param>
-/// <param name="Total">For how many users it is; 0 for a group.</param>
-/// <param name="Told">How many have it on their lists.</param>
-/// <param name="Done">Whether nobody is left to tell.</param>
+/// <summary>A message as shown to staff, without its id and URL.</summary>
+/// <param name="Reference">The first 24 hexadecimal digits of the SHA-256 hash of the message id.</param>
+/// <param name="Due">When the message is or was due to be sent.</param>
+/// <param name="Total">The number of recipients, or 0 for a message to a group.</param>
+/// <param name="Told">The number of recipients notified so far.</param>
+/// <param name="Done">Whether all recipients have been processed. Deliveries can still be pending.</param>
 public sealed record ListedMessage(
     string Reference,
     string Origin,
@@ -266,10 +280,10 @@ public sealed record ListedMessage(
     bool Done
 );
 
-/// <summary>A message, and its deliveries counted by device.</summary>
+/// <summary>A message with the number of its sent, pending and undelivered deliveries (one per device).</summary>
 internal sealed record MessageReport(ListedMessage Message, long Sent, long Waiting, long Undelivered);
 
-/// <summary>What became of a message for one user.</summary>
+/// <summary>The outcome of a message for one user.</summary>
 /// <param name="Read">When the user acknowledged or dismissed it, or null.</param>
 public sealed record PushReceipt(
     string User,
@@ -278,11 +292,11 @@ public sealed record PushReceipt(
     IReadOnlyList<DeviceFate> Devices
 );
 
-/// <summary>A user who has devices.</summary>
+/// <summary>A user and the number of their devices.</summary>
 internal sealed record ListedUser(string Id, long Devices);
 
-/// <summary>A group; it exists as long as it has members.</summary>
+/// <summary>A group and the number of its members. A group exists only while it has members.</summary>
 internal sealed record ListedGroup(string Id, long Members);
 
-/// <summary>A user in a group, who gets the messages written since being added.</summary>
+/// <summary>A user's membership in a group. The user receives only messages created after being added.</summary>
 internal sealed record GroupMembership(string Group, string User, DateTimeOffset Added);

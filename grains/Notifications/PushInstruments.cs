@@ -3,7 +3,10 @@ using System.Diagnostics.Metrics;
 
 namespace Actors.Notifications;
 
-/// <summary>What notifications measure, by push service. Browsers name the services: only the first so many have a line of their own.</summary>
+/// <summary>
+/// Push delivery metrics, tagged by push service. Browsers supply the service origins, so only the first
+/// <see cref="MaxOrigins"/> get their own tag value.
+/// </summary>
 internal sealed class PushInstruments : IDisposable
 {
     public const string MeterName = "Actors.Notifications";
@@ -24,36 +27,37 @@ internal sealed class PushInstruments : IDisposable
 
     public PushInstruments(IMeterFactory meters, TimeProvider time)
     {
-        (_time, Answers) = (time, new AnswerTally(time));
+        _time = time;
+        Answers = new AnswerTally(time);
         _meter = meters.Create(MeterName);
         _sent = _meter.CreateCounter<long>(
             "actors.push.sent",
             "{message}",
-            "Messages that push services answered, by service and status; 0 is no answer."
+            "Requests to push services, by service and HTTP status. Status 0 means no response."
         );
         _duration = _meter.CreateHistogram<double>(
             "actors.push.duration",
             "s",
-            "From asking a push service to its answer.",
+            "Response time of push services.",
             advice: s_seconds
         );
         _wait = _meter.CreateHistogram<double>(
             "actors.push.wait",
             "s",
-            "From queueing a message to the push service's taking it.",
+            "Time from queueing a message until the push service accepts it.",
             advice: s_seconds
         );
         _meter.CreateObservableGauge(
             "actors.push.queue.length",
             () => Queues(queue => queue.Waiting),
             "{message}",
-            "Messages that wait, by service."
+            "Pending deliveries, by service."
         );
         _meter.CreateObservableGauge(
             "actors.push.queue.age",
             () => Queues(queue => (_time.GetUtcNow() - queue.Oldest).TotalSeconds),
             "s",
-            "How long the oldest waits, by service."
+            "Age of the oldest pending delivery, by service."
         );
     }
 
@@ -90,7 +94,7 @@ internal sealed class PushInstruments : IDisposable
     {
         if (_origins.Count < MaxOrigins)
         {
-            // it may be there: the parts of a queue meet it at the same time
+            // Several queue partitions can add the same origin concurrently.
             _origins.TryAdd(origin, value: true);
         }
 

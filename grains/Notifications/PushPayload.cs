@@ -4,13 +4,13 @@ using System.Text.Json.Serialization;
 
 namespace Actors.Notifications;
 
-/// <summary>What a push carries, for the service worker (protocols/push.md).</summary>
+/// <summary>Builds the JSON payloads that the service worker receives (protocols/push.md).</summary>
 internal static class PushPayload
 {
-    /// <summary>Bridges to old Androids carry no more (facts.md, section 3.1).</summary>
+    /// <summary>The largest payload that bridges to older Android devices deliver (facts.md, section 3.1).</summary>
     public const int MaxBytes = 2_700;
 
-    /// <summary>What is encrypted is as long as before: lengths would tell which message it is, so that they go up in steps.</summary>
+    /// <summary>Payloads are padded to a multiple of this size, because encryption does not hide the length.</summary>
     private const int Step = 256;
 
     private const string Ellipsis = "…";
@@ -21,9 +21,10 @@ internal static class PushPayload
         Encoder = JavaScriptEncoder.UnsafeRelaxedJsonEscaping,
     };
 
-    /// <summary>A notification, with as much of its text as fits; the whole is on the user's list.</summary>
+    /// <summary>Creates the payload that displays a notification, truncating the content if it is too large.</summary>
     public static byte[] Show(string id, NotificationContent content) => Pad(Fit(id, content));
 
+    /// <summary>Creates the payload that removes a displayed notification.</summary>
     public static byte[] Remove(string id) =>
         Pad(
             Write(
@@ -36,10 +37,11 @@ internal static class PushPayload
             )
         );
 
-    /// <summary>With blanks at its end, which JSON allows.</summary>
+    /// <summary>Pads the payload with trailing spaces, which JSON allows.</summary>
     private static byte[] Pad(byte[] json)
     {
-        var padded = new byte[Math.Max(json.Length, Math.Min((json.Length + Step - 1) / Step * Step, MaxBytes))];
+        var roundedUp = (json.Length + Step - 1) / Step * Step;
+        var padded = new byte[Math.Max(json.Length, Math.Min(roundedUp, MaxBytes))];
         padded.AsSpan(json.Length).Fill((byte)' ');
         json.CopyTo(padded, 0);
         return padded;
@@ -50,12 +52,13 @@ internal static class PushPayload
         var bytes = Write(id, content);
         if (bytes.Length > MaxBytes)
         {
-            // what only adorns goes first
+            // Drop the images first, because they are only decorative.
             content = content with { Image = null, Icon = null };
             bytes = Write(id, content);
         }
 
-        for (var body = content.Body; bytes.Length > MaxBytes && body.Length > 0; )
+        var body = content.Body;
+        while (bytes.Length > MaxBytes && body.Length > 0)
         {
             body = Cut(body, bytes.Length - MaxBytes);
             bytes = Write(id, content with { Body = body.Length > 0 ? body + Ellipsis : "" });
@@ -94,21 +97,32 @@ internal static class PushPayload
 
     private static byte[] Write(object payload) => JsonSerializer.SerializeToUtf8Bytes(payload, s_options);
 
-    /// <summary>Without its end, by at least a sixth of what is too much: a character is six bytes at most. Never half a pair.</summary>
-    private static string Cut(string text, int bytes)
+    /// <summary>
+    /// Removes one character for every six excess bytes, because a character takes at most six bytes in JSON. Never
+    /// splits a surrogate pair.
+    /// </summary>
+    private static string Cut(string text, int excessBytes)
     {
-        var length = Math.Max(0, text.Length - Math.Max(1, bytes / 6) - Ellipsis.Length);
-        return text[..(length > 0 && char.IsHighSurrogate(text[length - 1]) ? length - 1 : length)];
+        var length = Math.Max(0, text.Length - Math.Max(1, excessBytes / 6) - Ellipsis.Length);
+        if (length > 0 && char.IsHighSurrogate(text[length - 1]))
+        {
+            length--;
+        }
+
+        return text[..length];
     }
 }
 
 /// <summary>
-/// The topic of what is sent (RFC 8030, section 5.4). Each has one, so that what a service took, and a crash made us send
-/// again, is there once; and so that taking a notification away takes the place of one that is still on its way.
+/// Computes the Topic header (RFC 8030, section 5.4). Every delivery has one, so that the push service deduplicates a
+/// message that is resent after a crash, and so that a removal replaces a notification that is still undelivered.
 /// </summary>
 internal static class Topics
 {
-    /// <summary>The caller's topic, or the notification's own. What only takes away must not take the place of another notification.</summary>
+    /// <summary>
+    /// Derives the topic from the sender's topic or else from the notification id. A removal never uses the sender's
+    /// topic, because it could replace a different notification.
+    /// </summary>
     public static string Of(NewDelivery delivery, NotificationContent content) =>
         (delivery.Kind, content.Topic) switch
         {
@@ -117,12 +131,15 @@ internal static class Topics
             _ => Hash(delivery.Notification),
         };
 
-    /// <summary>24 bytes are the 32 characters that a topic may have. Apple refuses what is not valid base64url, such as 4n+1 letters.</summary>
+    /// <summary>
+    /// Hashes to 24 bytes, which encode to the maximum topic length of 32 characters. Apple rejects topics that are not
+    /// valid base64url, such as those with 4n+1 characters.
+    /// </summary>
     private static string Hash(string text) =>
         Base64Url.EncodeToString(SHA256.HashData(Encoding.UTF8.GetBytes(text)).AsSpan(0, 24));
 }
 
-/// <summary>Urgencies by their names in RFC 8030, section 5.3.</summary>
+/// <summary>Converts urgencies to and from their names in RFC 8030, section 5.3.</summary>
 internal static class Urgencies
 {
     public static string ToText(this Urgency urgency) =>

@@ -2,10 +2,10 @@ using Actors.Webhooks;
 
 namespace Actors.Notifications;
 
-/// <summary>One delivery, and what follows from the push service's answer.</summary>
+// Sends individual deliveries and handles the push service's responses.
 internal sealed partial class PushQueueGrain
 {
-    private List<(DueDelivery Due, DeliveryResult Result, PushAnswer Answer)> _results = [];
+    private List<(DueDelivery Due, DeliveryResult Result, PushAnswer Response)> _results = [];
 
     private async Task SendAsync(DueDelivery due)
     {
@@ -15,7 +15,7 @@ internal sealed partial class PushQueueGrain
             var now = time.GetUtcNow();
             if (now >= delivery.Expires)
             {
-                var over = new DeliveryResult(
+                var expired = new DeliveryResult(
                     delivery.Notification,
                     delivery.Device,
                     delivery.Kind,
@@ -25,20 +25,20 @@ internal sealed partial class PushQueueGrain
                     now,
                     now
                 );
-                _results.Add((due, over, default));
+                _results.Add((due, expired, default));
                 return;
             }
 
             var started = time.GetTimestamp();
-            var answer = await sender.SendAsync(MessageOf(due, now), CancellationToken.None);
-            instruments.Answered(delivery.Target.Queue.Origin, answer.Status, time.GetElapsedTime(started));
-            Take(due, answer);
+            var response = await sender.SendAsync(MessageOf(due, now), CancellationToken.None);
+            instruments.Answered(delivery.Target.Queue.Origin, response.Status, time.GetElapsedTime(started));
+            Take(due, response);
         }
-        catch (Exception failure) when (failure is not OutOfMemoryException)
+        catch (Exception exception) when (exception is not OutOfMemoryException)
         {
-            // a fault of ours: it must not be tried without end, nor hold up the others
-            LogFault(failure, due.Delivery.Notification);
-            Take(due, new PushAnswer(PushAnswerKind.Retry, Status: 0, Detail: failure.GetType().Name));
+            // An internal error counts as a failed attempt, so the delivery backs off, expires and blocks no others.
+            LogFault(exception, due.Delivery.Notification);
+            Take(due, new PushAnswer(PushAnswerKind.Retry, Status: 0, Detail: exception.GetType().Name));
         }
         finally
         {
@@ -63,17 +63,18 @@ internal sealed partial class PushQueueGrain
         );
     }
 
-    private void Take(DueDelivery due, PushAnswer answer)
+    private void Take(DueDelivery due, PushAnswer response)
     {
         var now = time.GetUtcNow();
-        _results.Add((due, DeliveryRules.After(due, answer, _options, now, Random.Shared.NextDouble()), answer));
-        var (pausedBefore, wasDown) = (_health.PausedUntil, _health.IsDown);
-        if (_health.Record(answer, now))
+        _results.Add((due, DeliveryRules.After(due, response, _options, now, Random.Shared.NextDouble()), response));
+        var pausedBefore = _health.PausedUntil;
+        var wasDown = _health.IsDown;
+        if (_health.Record(response, now))
         {
-            LogDown(Key.Origin, answer.Detail);
+            LogDown(Key.Origin, response.Detail);
         }
 
-        if (answer.RetryAfter is not null && _health.PausedUntil > pausedBefore)
+        if (response.RetryAfter is not null && _health.PausedUntil > pausedBefore)
         {
             NotifyOtherParts(queue => queue.PauseAsync(_health.PausedUntil));
         }
@@ -83,24 +84,24 @@ internal sealed partial class PushQueueGrain
             NotifyOtherParts(static queue => queue.RecoverAsync());
         }
 
-        switch (answer.Kind)
+        switch (response.Kind)
         {
             case PushAnswerKind.Accepted:
                 instruments.Delivered(Key.Origin, now - due.Delivery.Queued);
                 break;
             case PushAnswerKind.Refused:
-                LogRefused(Key.Origin, answer.Status);
+                LogRefused(Key.Origin, response.Status);
                 break;
             case PushAnswerKind.Wrong or PushAnswerKind.Forbidden:
-                LogWrong(Key.Origin, answer.Status, answer.Detail);
+                LogWrong(Key.Origin, response.Status, response.Detail);
                 break;
-            case PushAnswerKind.Retry when answer.Status >= 400:
-                LogBusy(Key.Origin, answer.Status);
+            case PushAnswerKind.Retry when response.Status >= 400:
+                LogBusy(Key.Origin, response.Status);
                 break;
         }
     }
 
-    /// <summary>Everything that came back since the last time, in one transaction.</summary>
+    /// <summary>Stores all results received since the last call, in one transaction.</summary>
     private async Task RecordAsync()
     {
         if (_results.Count == 0)
@@ -121,25 +122,28 @@ internal sealed partial class PushQueueGrain
             throw;
         }
 
-        foreach (var (due, _, answer) in results)
+        foreach (var (due, _, response) in results)
         {
             _known.Remove(IdOf(due));
-            NotifyUserGrain(due.Delivery, answer);
+            NotifyUserGrain(due.Delivery, response);
         }
     }
 
-    /// <summary>Not waited for: a service that refuses a device will do so again.</summary>
-    private void NotifyUserGrain(NewDelivery delivery, PushAnswer answer)
+    /// <summary>
+    /// Reports an ended subscription or a rejection to the user grain. The call is not awaited: if it is lost, the next
+    /// delivery to the device fails in the same way and reports it again.
+    /// </summary>
+    private void NotifyUserGrain(NewDelivery delivery, PushAnswer response)
     {
         var user = GrainFactory.GetUserGrain(delivery.User);
-        switch (answer.Kind)
+        switch (response.Kind)
         {
             case PushAnswerKind.Gone:
-                // by its endpoint: a subscription that was renewed meanwhile stays
+                // Pass the endpoint, so that a subscription that was renewed in the meantime is kept.
                 user.DeviceExpiredAsync(delivery.Device, delivery.Target.Endpoint).Ignore();
                 break;
             case PushAnswerKind.Refused or PushAnswerKind.Wrong or PushAnswerKind.Forbidden:
-                user.DeviceStruckAsync(delivery.Device, answer.Status).Ignore();
+                user.DeviceStruckAsync(delivery.Device, response.Status).Ignore();
                 break;
         }
     }
@@ -154,28 +158,29 @@ internal sealed partial class PushQueueGrain
 
     [LoggerMessage(
         Level = LogLevel.Warning,
-        Message = "Push service {Origin} does not answer ({Detail}); it is asked again from time to time."
+        Message = "Push service {Origin} is unavailable ({Detail}). Retrying with backoff."
     )]
     private partial void LogDown(string origin, string? detail);
 
-    [LoggerMessage(Level = LogLevel.Information, Message = "Push service {Origin} answers again.")]
+    [LoggerMessage(Level = LogLevel.Information, Message = "Push service {Origin} is available again.")]
     private partial void LogUp(string origin);
 
     [LoggerMessage(
         Level = LogLevel.Error,
-        Message = "Push service {Origin} refuses our keys ({Status}): see Push:Subject, Push:PublicKey, Push:PrivateKey and this machine's clock."
+        Message = "Push service {Origin} rejected the VAPID credentials ({Status}). "
+            + "Check Push:Subject, Push:PublicKey, Push:PrivateKey and the system clock."
     )]
     private partial void LogRefused(string origin, int status);
 
     [LoggerMessage(
         Level = LogLevel.Error,
-        Message = "Push service {Origin} refuses what we send ({Status} {Detail}); it is not sent again."
+        Message = "A delivery to push service {Origin} failed permanently ({Status} {Detail}) and will not be retried."
     )]
     private partial void LogWrong(string origin, int status, string? detail);
 
-    [LoggerMessage(Level = LogLevel.Information, Message = "Push service {Origin} asks us to come again ({Status}).")]
+    [LoggerMessage(Level = LogLevel.Information, Message = "Push service {Origin} returned retryable status {Status}.")]
     private partial void LogBusy(string origin, int status);
 
     [LoggerMessage(Level = LogLevel.Error, Message = "Notification {Notification} could not be sent.")]
-    private partial void LogFault(Exception failure, string notification);
+    private partial void LogFault(Exception exception, string notification);
 }

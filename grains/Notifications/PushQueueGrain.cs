@@ -2,8 +2,8 @@ namespace Actors.Notifications;
 
 /// <inheritdoc cref="IPushQueueGrain"/>
 /// <remarks>
-/// It holds nothing that is not in the table: what is under way when its process dies is sent again by the next one, with
-/// the same topic, so that the user sees it once.
+/// The delivery table is the only durable state. After a crash, the next activation resends the deliveries that were in
+/// flight. They have the same topic, so the user sees each notification only once.
 /// </remarks>
 internal sealed partial class PushQueueGrain(
     DeliveryStore deliveries,
@@ -11,12 +11,12 @@ internal sealed partial class PushQueueGrain(
     PushInstruments instruments,
     IOptions<PushOptions> options,
     TimeProvider time,
-    ILogger<PushQueueGrain> log
+    ILogger<PushQueueGrain> logger
 ) : Grain, IPushQueueGrain
 {
     private const int ReadAhead = 256;
 
-    /// <summary>Room that messages to many never take, so that one to a single user need not wait for theirs.</summary>
+    /// <summary>Extra in-flight slots for direct messages, so that they do not wait behind bulk messages.</summary>
     private const int Reserve = 8;
 
     private static readonly TimeSpan LongestSleep = TimeSpan.FromHours(1);
@@ -48,7 +48,7 @@ internal sealed partial class PushQueueGrain(
         return Task.CompletedTask;
     }
 
-    /// <summary>What was sent is written down before another silo reads what is to be sent.</summary>
+    /// <summary>Waits until in-flight results are stored, so that the next activation does not resend them.</summary>
     public override async Task OnDeactivateAsync(DeactivationReason reason, CancellationToken cancellationToken)
     {
         _isStopping = true;
@@ -85,7 +85,9 @@ internal sealed partial class PushQueueGrain(
     {
         if (_pump.IsCompleted && !_isStopping)
         {
-            await (_pump = PumpUntilIdleAsync());
+            var pump = PumpUntilIdleAsync();
+            _pump = pump;
+            await pump;
         }
     }
 
@@ -96,16 +98,20 @@ internal sealed partial class PushQueueGrain(
             _isWoken = true;
             while (await TurnAsync()) { }
         }
-        catch (Exception failure) when (failure is not OutOfMemoryException)
+        catch (Exception exception) when (exception is not OutOfMemoryException)
         {
-            // the table is not to be had: what was not written down is sent again
-            LogInterrupted(failure, Key.Origin, Key.Part);
+            // The database is unavailable. Retry later: deliveries without a stored result may be sent again.
+            LogInterrupted(exception, Key.Origin, Key.Part);
             Forget();
             Sleep(_options.SweepInterval);
         }
     }
 
-    /// <summary>Writes what came back, reads what is due, sends what there is room for, and waits; false when there is nothing left to do now.</summary>
+    /// <summary>
+    /// Runs one iteration of the pump: stores results, loads due deliveries, fills the free in-flight slots and waits
+    /// for a response or a wake-up.
+    /// </summary>
+    /// <returns>False if the queue is idle, paused or stopping.</returns>
     private async Task<bool> TurnAsync()
     {
         await RecordAsync();
@@ -139,11 +145,8 @@ internal sealed partial class PushQueueGrain(
             }
         }
 
-        if (
-            _results.Count == 0
-            && (!_isWoken || _isStopping || _health.PausedUntil > time.GetUtcNow())
-            && _underWay > 0
-        )
+        var canReadMore = _isWoken && !_isStopping && _health.PausedUntil <= time.GetUtcNow();
+        if (_results.Count == 0 && !canReadMore && _underWay > 0)
         {
             await _signal.Task;
         }
@@ -152,12 +155,13 @@ internal sealed partial class PushQueueGrain(
         return true;
     }
 
-    /// <summary>Who was just queued for one user goes first, even while many wait.</summary>
+    /// <summary>Fills the read-ahead buffer. New direct deliveries go to the front, ahead of bulk deliveries.</summary>
     private async Task FillAsync()
     {
         if (_isWoken)
         {
-            (_isWoken, _isEmpty) = (false, false);
+            _isWoken = false;
+            _isEmpty = false;
             await ReadAsync(DeliveryPriority.Direct, isFirst: true);
         }
 
@@ -167,7 +171,8 @@ internal sealed partial class PushQueueGrain(
         }
     }
 
-    /// <summary>Those of a lane that are not known yet; how many.</summary>
+    /// <summary>Buffers due deliveries up to a priority, skipping those that are already tracked.</summary>
+    /// <returns>The number of deliveries added.</returns>
     private async Task<int> ReadAsync(DeliveryPriority priority, bool isFirst)
     {
         var due = await deliveries.ReadDueAsync(
@@ -192,16 +197,23 @@ internal sealed partial class PushQueueGrain(
         }
     }
 
-    private int Capacity(DeliveryPriority priority) =>
-        _health.IsDown ? 1
-        : priority is DeliveryPriority.Direct ? _options.Window + Reserve
-        : _options.Window;
+    private int Capacity(DeliveryPriority priority)
+    {
+        if (_health.IsDown)
+        {
+            // Probe an unavailable push service with one delivery at a time.
+            return 1;
+        }
+
+        return priority is DeliveryPriority.Direct ? _options.Window + Reserve : _options.Window;
+    }
 
     private void Forget()
     {
         _known.ExceptWith(_ready.Select(IdOf));
         _ready.Clear();
-        (_isEmpty, _isWoken) = (false, true);
+        _isEmpty = false;
+        _isWoken = true;
     }
 
     private void Sleep(TimeSpan wait)
@@ -214,14 +226,14 @@ internal sealed partial class PushQueueGrain(
 
     [LoggerMessage(
         Level = LogLevel.Warning,
-        Message = "Deliveries to {Origin} (part {Part}) could not be read or written; they are tried again."
+        Message = "Could not read or update the deliveries for {Origin} (partition {Part}). Retrying later."
     )]
-    private partial void LogInterrupted(Exception failure, string origin, int part);
+    private partial void LogInterrupted(Exception exception, string origin, int part);
 }
 
 /// <summary>
-/// Whether a push service takes anything at the moment. One that is down is asked by one delivery at a time, after pauses
-/// that grow, so that the others keep their tries and are not sent into the void.
+/// A circuit breaker for one push service. While the service is down, the queue probes it with one delivery at a time
+/// and with exponential backoff, so that the other deliveries do not accumulate failed attempts.
 /// </summary>
 internal sealed class ServiceHealth
 {
@@ -237,30 +249,34 @@ internal sealed class ServiceHealth
 
     public bool IsDown => _failures >= Patience;
 
-    /// <summary>Leaves it alone until then, as it asked.</summary>
+    /// <summary>Pauses sending as requested by the push service. Never shortens an existing pause.</summary>
     public void Pause(DateTimeOffset until) => _askedUntil = until > _askedUntil ? until : _askedUntil;
 
-    /// <summary>It answers again, as somebody else heard; what it asked for still holds.</summary>
-    public void Recover() => (_failures, _downUntil) = (0, default);
-
-    /// <summary>Takes an answer into account; true when it is down from now on and was not before.</summary>
-    public bool Record(PushAnswer answer, DateTimeOffset now)
+    /// <summary>Marks the service as available. A pause requested with Retry-After remains in effect.</summary>
+    public void Recover()
     {
-        if (answer.Kind is not PushAnswerKind.Retry)
+        _failures = 0;
+        _downUntil = default;
+    }
+
+    /// <summary>Records a response, and returns true if it changed the service's state to down.</summary>
+    public bool Record(PushAnswer response, DateTimeOffset now)
+    {
+        if (response.Kind is not PushAnswerKind.Retry)
         {
             Recover();
             return false;
         }
 
-        if (answer.RetryAfter is not null || answer.Status == 429)
+        if (response.RetryAfter is not null || response.Status == 429)
         {
-            Pause(now + (answer.RetryAfter ?? FirstPause));
+            Pause(now + (response.RetryAfter ?? FirstPause));
             return false;
         }
 
         if (now < PausedUntil)
         {
-            // it was under way when the pause began
+            // The request was already in flight when the pause began, so it does not count as another failure.
             return false;
         }
 
@@ -275,9 +291,10 @@ internal sealed class ServiceHealth
     }
 }
 
+/// <summary>Extension methods for calling push queue grains.</summary>
 internal static class PushQueues
 {
-    /// <summary>They are not waited for: what they do not hear now the sweep tells them, in seconds.</summary>
+    /// <summary>Wakes queues without awaiting the calls. If a call is lost, the next sweep wakes the queue.</summary>
     public static void WakeQueues(this IGrainFactory grains, IEnumerable<string> queues)
     {
         foreach (var queue in queues)

@@ -9,23 +9,26 @@ using Lib.Net.Http.WebPush.Authentication;
 
 namespace Actors.Notifications;
 
-/// <summary>Sends to push services (RFC 8030): encrypted for the device (RFC 8291), signed by us (RFC 8292).</summary>
+/// <summary>Sends encrypted (RFC 8291) and VAPID-signed (RFC 8292) messages to push services (RFC 8030).</summary>
 internal interface IPushSender
 {
     /// <summary>
-    /// Sends a message and tells what came of it. Whatever a service or the network does is a value, never an exception; it
-    /// is bounded by a time-out of 10 seconds.
+    /// Sends a message with a timeout of 10 seconds. Push service and network errors are returned, not thrown.
     /// </summary>
-    /// <param name="cancellationToken">Gives it up; whether it was taken is then unknown.</param>
+    /// <param name="cancellationToken">Cancels the request. The service may already have accepted the message.</param>
     Task<PushAnswer> SendAsync(PushMessage message, CancellationToken cancellationToken);
 }
 
-/// <param name="P256dh">Its public key: 65 bytes.</param>
-/// <param name="Auth">Its secret: 16 bytes.</param>
-/// <param name="Payload">What it is to read, at most 3,993 bytes.</param>
-/// <param name="TtlSeconds">For how many seconds the service may keep it, from 0.</param>
-/// <param name="Urgency"><c>very-low</c>, <c>low</c>, <c>normal</c> or <c>high</c>; null for the service's default.</param>
-/// <param name="Topic">It takes the place of an undelivered one of the same topic; at most 32 of A-Z, a-z, 0-9, - and _; or null.</param>
+/// <summary>A Web Push request before encryption.</summary>
+/// <param name="P256dh">The device's public key, 65 bytes.</param>
+/// <param name="Auth">The device's authentication secret, 16 bytes.</param>
+/// <param name="Payload">The plaintext, at most 3,993 bytes.</param>
+/// <param name="TtlSeconds">How long the push service may store the message, in seconds (0 or more).</param>
+/// <param name="Urgency"><c>very-low</c>, <c>low</c>, <c>normal</c> or <c>high</c>. Null means normal.</param>
+/// <param name="Topic">
+/// The message replaces an undelivered one with the same topic. At most 32 characters from A-Z, a-z, 0-9, - and _, or
+/// null for no topic.
+/// </param>
 internal sealed record PushMessage(
     Uri Endpoint,
     byte[] P256dh,
@@ -36,9 +39,10 @@ internal sealed record PushMessage(
     string? Topic
 );
 
-/// <param name="Status">The HTTP status: 201 for whatever says that it was taken; 0 when there was no answer.</param>
-/// <param name="RetryAfter">For how long the service wants to be left alone, or null.</param>
-/// <param name="Detail">What went wrong, without addresses and keys; or null.</param>
+/// <summary>The result of a request to a push service.</summary>
+/// <param name="Status">The HTTP status. Every success is reported as 201, and 0 means no response.</param>
+/// <param name="RetryAfter">The delay that the service requested with a Retry-After header, or null.</param>
+/// <param name="Detail">An error description that contains no endpoints or keys, or null.</param>
 internal readonly record struct PushAnswer(
     PushAnswerKind Kind,
     int Status,
@@ -46,32 +50,32 @@ internal readonly record struct PushAnswer(
     string? Detail = null
 );
 
-/// <summary>What a push service's answer means (RFC 8030, section 5; facts.md, section 3.2).</summary>
+/// <summary>Classifies a push service's response (RFC 8030, section 5, and facts.md, section 3.2).</summary>
 public enum PushAnswerKind
 {
-    /// <summary>Taken: 201, or any other success.</summary>
+    /// <summary>The service accepted the message: 201 or any other success status.</summary>
     Accepted = 0,
 
     /// <summary>The subscription has ended: 404 or 410.</summary>
     Gone = 1,
 
-    /// <summary>Not now: 429, 5xx, no connection, no answer in time.</summary>
+    /// <summary>A transient failure: 408, 425, 429, 5xx, a connection error or a timeout.</summary>
     Retry = 2,
 
-    /// <summary>Our keys are refused: 401 or 403.</summary>
+    /// <summary>The service rejected the VAPID credentials: 401 or 403.</summary>
     Refused = 3,
 
-    /// <summary>The message is refused, and will be again: 400, 413 and all others.</summary>
+    /// <summary>The message is invalid and must not be retried: 400, 413 or any other status.</summary>
     Wrong = 4,
 
-    /// <summary>Not sent: the endpoint leads where it must not.</summary>
+    /// <summary>The message was not sent, because the endpoint is not allowed.</summary>
     Forbidden = 5,
 }
 
 /// <inheritdoc cref="IPushSender"/>
 internal sealed class PushSender : IPushSender, IDisposable
 {
-    /// <summary>A body has 4,096 bytes at most (RFC 8291, section 4), of which 103 are not the message's.</summary>
+    /// <summary>A body is limited to 4,096 bytes (RFC 8291, section 4), of which encryption uses 103.</summary>
     private const int MaxPayload = 3_993;
 
     private static readonly TimeSpan s_patience = TimeSpan.FromSeconds(10);
@@ -88,8 +92,8 @@ internal sealed class PushSender : IPushSender, IDisposable
     private readonly VapidTokenCache _tokens;
     private VapidAuthentication? _authentication;
 
-    /// <param name="rules">Which endpoints are sent to; they may have changed since the device was subscribed.</param>
-    /// <param name="trust">What certificates are judged by; null for what the machine trusts.</param>
+    /// <param name="rules">Checked on every send, because they may have changed since the device subscribed.</param>
+    /// <param name="trust">The certificate chain policy, or null to use the system trust store.</param>
     public PushSender(
         VapidKeys keys,
         PushEndpointRules rules,
@@ -99,7 +103,11 @@ internal sealed class PushSender : IPushSender, IDisposable
         X509ChainPolicy? trust = null
     )
     {
-        (_keys, _rules, _settings, _time, _tokens) = (keys, rules, settings.Value, time, new VapidTokenCache(time));
+        _keys = keys;
+        _rules = rules;
+        _settings = settings.Value;
+        _time = time;
+        _tokens = new VapidTokenCache(time);
         var connector = new PushConnector(network, settings.Value.AllowPrivateEndpoints);
         var sockets = new SocketsHttpHandler
         {
@@ -121,7 +129,9 @@ internal sealed class PushSender : IPushSender, IDisposable
         _client = new PushServiceClient(_http) { AutoRetryAfter = false };
     }
 
-    /// <summary>The origin of an endpoint, as its service reads it: without a user, without the scheme's own port, in ASCII (RFC 6454, section 6.2).</summary>
+    /// <summary>
+    /// Returns the ASCII origin of an endpoint, without user information or a default port (RFC 6454, section 6.2).
+    /// </summary>
     public static string OriginOf(Uri endpoint)
     {
         var host = endpoint.HostNameType is UriHostNameType.IPv6 ? endpoint.Host : endpoint.IdnHost;
@@ -143,15 +153,15 @@ internal sealed class PushSender : IPushSender, IDisposable
 
         if (message.Auth.Length != 16 || !EcPoints.IsPoint(message.P256dh))
         {
-            return None(PushAnswerKind.Wrong, "the device's keys are none");
+            return None(PushAnswerKind.Wrong, "the device's keys are invalid");
         }
 
         _authentication ??= await AuthenticationAsync(cancellationToken);
         var subscription = new Lib.Net.Http.WebPush.PushSubscription { Endpoint = endpoint.AbsoluteUri };
         subscription.SetKey(PushEncryptionKeyName.P256DH, Base64Url.EncodeToString(message.P256dh));
         subscription.SetKey(PushEncryptionKeyName.Auth, Base64Url.EncodeToString(message.Auth));
-        using var late = new CancellationTokenSource(s_patience, _time);
-        using var limit = CancellationTokenSource.CreateLinkedTokenSource(late.Token, cancellationToken);
+        using var timeout = new CancellationTokenSource(s_patience, _time);
+        using var linked = CancellationTokenSource.CreateLinkedTokenSource(timeout.Token, cancellationToken);
         try
         {
             await _client.RequestPushMessageDeliveryAsync(
@@ -159,26 +169,26 @@ internal sealed class PushSender : IPushSender, IDisposable
                 ToLibrary(message),
                 _authentication,
                 VapidAuthenticationScheme.Vapid,
-                limit.Token
+                linked.Token
             );
             return s_accepted;
         }
-        catch (PushServiceClientException answer)
+        catch (PushServiceClientException exception)
         {
-            return Judge((int)answer.StatusCode, answer.Headers?.RetryAfter, OriginOf(endpoint));
+            return Judge((int)exception.StatusCode, exception.Headers?.RetryAfter, OriginOf(endpoint));
         }
         catch (OperationCanceledException) when (!cancellationToken.IsCancellationRequested)
         {
             return None(
                 PushAnswerKind.Retry,
-                late.IsCancellationRequested ? "no answer within 10 seconds" : "no connection within 5 seconds"
+                timeout.IsCancellationRequested ? "no response within 10 seconds" : "the connection timed out"
             );
         }
-        catch (Exception failure) when (failure is HttpRequestException or IOException or AuthenticationException)
+        catch (Exception exception) when (exception is HttpRequestException or IOException or AuthenticationException)
         {
             return None(
                 PushAnswerKind.Retry,
-                (failure as HttpRequestException)?.HttpRequestError.ToString() ?? failure.GetType().Name
+                (exception as HttpRequestException)?.HttpRequestError.ToString() ?? exception.GetType().Name
             );
         }
     }
@@ -230,16 +240,21 @@ internal sealed class PushSender : IPushSender, IDisposable
         };
     }
 
-    private TimeSpan? WaitOf(RetryConditionHeaderValue? asked)
+    private TimeSpan? WaitOf(RetryConditionHeaderValue? header)
     {
-        var wait = asked?.Delta ?? (asked?.Date - _time.GetUtcNow());
-        return wait is not { } known ? null
-            : known < TimeSpan.Zero ? TimeSpan.Zero
-            : known > LongestWait ? LongestWait
-            : known;
+        var delay = header?.Delta ?? (header?.Date - _time.GetUtcNow());
+        if (delay is null)
+        {
+            return null;
+        }
+
+        return TimeSpan.FromTicks(Math.Clamp(delay.Value.Ticks, 0, LongestWait.Ticks));
     }
 
-    /// <summary>What the library leaves out: the port in the token, HTTP/2, and not to read what an answer says.</summary>
+    /// <summary>
+    /// Adds what the Web Push library lacks: includes the port in the token's audience, requests HTTP/2, and discards
+    /// the response body without reading it.
+    /// </summary>
     private sealed class RequestHandler(PushSender sender, HttpMessageHandler next) : DelegatingHandler(next)
     {
         protected override async Task<HttpResponseMessage> SendAsync(
@@ -252,7 +267,7 @@ internal sealed class PushSender : IPushSender, IDisposable
                 "vapid",
                 sender._authentication!.GetVapidSchemeAuthenticationHeaderValueParameter(OriginOf(endpoint))
             );
-            // over TLS both agree on it; in clear text nothing is agreed on
+            // HTTP/2 is negotiated only over TLS, so cleartext HTTP/2 must be requested exactly.
             request.Version = HttpVersion.Version20;
             request.VersionPolicy =
                 sender._settings.Http2Cleartext && endpoint.Scheme == Uri.UriSchemeHttp
@@ -266,7 +281,7 @@ internal sealed class PushSender : IPushSender, IDisposable
     }
 }
 
-/// <summary>Tokens by which push services know us (RFC 8292): one for each service, used again until shortly before its end.</summary>
+/// <summary>Caches one VAPID token (RFC 8292) per push service until shortly before it expires.</summary>
 internal sealed class VapidTokenCache(TimeProvider time) : IVapidTokenCache
 {
     private const int MaxOrigins = 1_000;
@@ -277,7 +292,7 @@ internal sealed class VapidTokenCache(TimeProvider time) : IVapidTokenCache
     );
 
     public string? Get(string audience) =>
-        _tokens.TryGetValue(audience, out var known) && known.Expires - time.GetUtcNow() > Renewal ? known.Token : null;
+        _tokens.TryGetValue(audience, out var entry) && entry.Expires - time.GetUtcNow() > Renewal ? entry.Token : null;
 
     public void Put(string audience, DateTimeOffset expiration, string token)
     {
@@ -289,6 +304,6 @@ internal sealed class VapidTokenCache(TimeProvider time) : IVapidTokenCache
         _tokens[audience] = (token, expiration);
     }
 
-    /// <summary>A service refuses our token: the next one is new.</summary>
+    /// <summary>Evicts a token that the push service rejected, so that the next request signs a new one.</summary>
     public void Forget(string audience) => _tokens.TryRemove(audience, out _);
 }

@@ -6,7 +6,7 @@ internal sealed class PushStatisticsGrain(
     TimeProvider time
 ) : Grain, IPushStatisticsGrain
 {
-    /// <summary>A day, and the hour that is under way.</summary>
+    /// <summary>24 full hours plus the current hour.</summary>
     private static readonly TimeSpan Kept = TimeSpan.FromHours(25);
 
     private ImmutableArray<PushAnswers> Answers => state.State.Answers.IsDefault ? [] : state.State.Answers;
@@ -21,25 +21,26 @@ internal sealed class PushStatisticsGrain(
         Task.FromResult(AnswerSums.Of(Answers, since));
 }
 
-/// <summary>The statistics' row: a day of sums, a few for each push service and hour.</summary>
+/// <summary>The persisted statistics: one day of totals per push service, hour and status.</summary>
 [GenerateSerializer, Alias("actors.notifications.push-statistics-state")]
 internal sealed class PushStatisticsState
 {
-    /// <summary>By service, then hour, then status.</summary>
+    /// <summary>The totals, ordered by service, hour and status.</summary>
     [Id(0)]
     public ImmutableArray<PushAnswers> Answers { get; set; }
 }
 
+/// <summary>Merges push response statistics.</summary>
 internal static class AnswerSums
 {
-    /// <summary>One sum for each service, hour and status, of the hours that began at or after a time.</summary>
-    public static ImmutableArray<PushAnswers> Of(IEnumerable<PushAnswers> answers, DateTimeOffset since) =>
+    /// <summary>Returns one total per service, hour and status, omitting hours that started before a time.</summary>
+    public static ImmutableArray<PushAnswers> Of(IEnumerable<PushAnswers> entries, DateTimeOffset since) =>
         [
-            .. from answer in answers
-            where answer.Hour >= since
-            group answer by (answer.Service, answer.Hour, answer.Status) into same
-            orderby same.Key.Service, same.Key.Hour, same.Key.Status
-            select same.Aggregate(Add),
+            .. from entry in entries
+            where entry.Hour >= since
+            group entry by (entry.Service, entry.Hour, entry.Status) into bucket
+            orderby bucket.Key.Service, bucket.Key.Hour, bucket.Key.Status
+            select bucket.Aggregate(Add),
         ];
 
     public static PushAnswers Add(PushAnswers one, PushAnswers other) =>
@@ -51,33 +52,36 @@ internal static class AnswerSums
         };
 }
 
-/// <summary>What push services answered to this process and the statistics were not told yet: seconds of it, which end with the process.</summary>
+/// <summary>
+/// Buffers this process's response statistics until they are published to <see cref="IPushStatisticsGrain"/>. The last
+/// few seconds are lost when the process exits.
+/// </summary>
 internal sealed class AnswerTally(TimeProvider time)
 {
     private readonly Lock _lock = new();
     private readonly Dictionary<(string Service, DateTimeOffset Hour, int Status), PushAnswers> _sums = [];
 
-    public void Add(string service, int status, TimeSpan took)
+    public void Add(string service, int status, TimeSpan duration)
     {
         var now = time.GetUtcNow();
         var hour = new DateTimeOffset(now.Ticks - now.Ticks % TimeSpan.TicksPerHour, TimeSpan.Zero);
-        Add([new PushAnswers(service, hour, status, Count: 1, took, took)]);
+        Add([new PushAnswers(service, hour, status, Count: 1, duration, duration)]);
     }
 
-    /// <summary>Adds sums; those too that were taken and could not be told.</summary>
-    public void Add(ImmutableArray<PushAnswers> answers)
+    /// <summary>Merges entries into the buffer. Also used to put back entries that could not be published.</summary>
+    public void Add(ImmutableArray<PushAnswers> entries)
     {
         lock (_lock)
         {
-            foreach (var answer in answers)
+            foreach (var entry in entries)
             {
-                var key = (answer.Service, answer.Hour, answer.Status);
-                _sums[key] = _sums.TryGetValue(key, out var sum) ? AnswerSums.Add(sum, answer) : answer;
+                var key = (entry.Service, entry.Hour, entry.Status);
+                _sums[key] = _sums.TryGetValue(key, out var sum) ? AnswerSums.Add(sum, entry) : entry;
             }
         }
     }
 
-    /// <summary>All sums; from now on it begins anew.</summary>
+    /// <summary>Returns all entries and clears the buffer.</summary>
     public ImmutableArray<PushAnswers> Take()
     {
         lock (_lock)

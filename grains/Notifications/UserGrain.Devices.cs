@@ -2,7 +2,7 @@ using System.Buffers.Text;
 
 namespace Actors.Notifications;
 
-/// <summary>The browsers that a user wants to be told by.</summary>
+// Manages the user's devices, which are browsers with a push subscription.
 internal sealed partial class UserGrain
 {
     private const int TestsPerMinute = 5;
@@ -18,7 +18,7 @@ internal sealed partial class UserGrain
             time.GetUtcNow()
         );
 
-        // first what waits, then the device: a crash between the two loses nothing
+        // Redirect pending deliveries before storing the device, so that a crash in between loses nothing.
         await deliveries.RedirectAsync(
             User,
             subscribed.Id,
@@ -94,7 +94,7 @@ internal sealed partial class UserGrain
     {
         if (Find(device) is not { } known)
         {
-            // an earlier removal may have been interrupted
+            // An earlier removal may have been interrupted before its cleanup.
             await CleanUpAsync(device);
         }
         else if (known.Subscription.Endpoint == endpoint)
@@ -147,16 +147,20 @@ internal sealed partial class UserGrain
     {
         var now = time.GetUtcNow();
         _tests.RemoveAll(earlier => now - earlier >= TimeSpan.FromMinutes(1));
-        if (Find(device) is not { IsOff: false } known || _tests.Count >= TestsPerMinute)
+        var known = Find(device);
+        if (known is null)
         {
-            return new(
-                Find(device) switch
-                {
-                    null => NotificationStatus.Unknown,
-                    { IsOff: true } => NotificationStatus.Off,
-                    _ => NotificationStatus.TooOften,
-                }
-            );
+            return new(NotificationStatus.Unknown);
+        }
+
+        if (known.IsOff)
+        {
+            return new(NotificationStatus.Off);
+        }
+
+        if (_tests.Count >= TestsPerMinute)
+        {
+            return new(NotificationStatus.TooOften);
         }
 
         _tests.Add(now);
@@ -207,10 +211,11 @@ internal sealed partial class UserGrain
         this.StoreAsync(state, state.State with { Devices = [.. devices] });
 }
 
-/// <summary>A user's devices: unique by endpoint, bounded, the oldest first.</summary>
+/// <summary>Operations on a user's device list, which is bounded, unique by endpoint and sorted oldest first.</summary>
 internal static class Devices
 {
-    /// <summary>With a browser's subscription in it, and which device that is; those that had to make room.</summary>
+    /// <summary>Adds or renews a subscription.</summary>
+    /// <returns>The new device list, the subscribed device, and the devices that were replaced or evicted.</returns>
     public static (
         ImmutableArray<StoredDevice> Devices,
         StoredDevice Subscribed,
@@ -245,16 +250,16 @@ internal static class Devices
             ? [.. devices, subscribed]
             : devices.Select(device => device.Id == known.Id ? subscribed : device).ToImmutableArray();
 
-        // a page that renews what another tab renewed before leaves its old self behind
-        var left =
+        // If another tab has already registered the new endpoint, the device named by Replaces is now obsolete.
+        var replaced =
             same is not null && command.Replaces is not null && command.Replaces != same.Id
                 ? all.Where(device => device.Id == command.Replaces).ToImmutableArray()
                 : [];
-        var kept = all.RemoveRange(left);
-        var gone = kept.Where(device => device.Id != subscribed.Id)
+        var kept = all.RemoveRange(replaced);
+        var evicted = kept.Where(device => device.Id != subscribed.Id)
             .Take(Math.Max(0, kept.Length - limit))
             .ToImmutableArray();
-        return (kept.RemoveRange(gone), subscribed, [.. left, .. gone]);
+        return (kept.RemoveRange(evicted), subscribed, [.. replaced, .. evicted]);
     }
 
     public static StoredDevice Change(StoredDevice device, ChangeDevice command) =>
@@ -275,7 +280,7 @@ internal static class Devices
                 : device.Preferences,
         };
 
-    /// <param name="lastSuccess">When its push service last took something, or null.</param>
+    /// <param name="lastSuccess">When the push service last accepted a message for the device, or null.</param>
     public static DeviceInfo Describe(StoredDevice device, DateTimeOffset? lastSuccess)
     {
         var isWell = device.LastStrike is null || lastSuccess >= device.LastStrike;
@@ -298,7 +303,7 @@ internal static class Devices
     public static string OriginOf(PushSubscription subscription) =>
         new Uri(subscription.Endpoint).GetLeftPart(UriPartial.Authority);
 
-    /// <summary>By it a page finds the device that it is, without being told addresses of others.</summary>
+    /// <summary>Returns a hash that lets a page identify its own device without seeing the other endpoints.</summary>
     public static string EndpointHash(string endpoint) =>
         Convert.ToHexStringLower(SHA256.HashData(Encoding.UTF8.GetBytes(endpoint)).AsSpan(0, 8));
 

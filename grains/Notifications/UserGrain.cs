@@ -8,11 +8,13 @@ internal sealed partial class UserGrain(
     MessageStore messages,
     IOptions<PushOptions> options,
     TimeProvider time,
-    ILogger<UserGrain> log
+    ILogger<UserGrain> logger
 ) : Grain, IUserGrain
 {
+    private const int MaxUnreadCount = 1_000;
+
     private readonly PushOptions _options = options.Value;
-    private readonly Watchers _watchers = new(time, log);
+    private readonly Watchers _watchers = new(time, logger);
 
     private string User => this.GetPortalId();
 
@@ -48,7 +50,7 @@ internal sealed partial class UserGrain(
             );
         }
 
-        // also when it was said before: whether its queues heard of it is not known
+        // Return the queues for a duplicate too, because the first call may have failed before they were woken.
         return QueuesOf(plan);
     }
 
@@ -74,15 +76,20 @@ internal sealed partial class UserGrain(
         var sent = await deliveries.ListAsync(notification, _options.MaxDevices * 2, CancellationToken.None);
         var mine = sent.Where(delivery => delivery.User == User).ToList();
         var removals = DeliveryPlan.Remove(User, state.State, notification, mine, device, _options.GiveUpAfter, now);
-        if (
-            await notifications.MarkAsync(User, notification, mark, now, removals, CancellationToken.None)
-            is not { } before
-        )
+        var previousMark = await notifications.MarkAsync(
+            User,
+            notification,
+            mark,
+            now,
+            removals,
+            CancellationToken.None
+        );
+        if (previousMark is null)
         {
             return NotificationStatus.Unknown;
         }
 
-        if (mark > before)
+        if (mark > previousMark)
         {
             GrainFactory.WakeQueues(QueuesOf(removals));
             await NotifyConnectionsAsync(new RemovedPush(notification));
@@ -126,9 +133,9 @@ internal sealed partial class UserGrain(
         [.. plan.Select(delivery => delivery.Target.Queue.ToString()).Distinct(StringComparer.Ordinal)];
 
     private ValueTask<int> CountNewAsync() =>
-        notifications.CountNewAsync(User, time.GetUtcNow(), 1_000, CancellationToken.None);
+        notifications.CountNewAsync(User, time.GetUtcNow(), MaxUnreadCount, CancellationToken.None);
 
-    /// <summary>What is new, and how many are; most users have no page open, and nothing is counted for them.</summary>
+    /// <summary>Sends a push and the unread count to open pages. Skips the count query if no page is open.</summary>
     private async Task NotifyConnectionsAsync(Push push)
     {
         if (_watchers.Any)
@@ -139,25 +146,27 @@ internal sealed partial class UserGrain(
     }
 }
 
+/// <summary>The persisted state of <see cref="UserGrain"/>.</summary>
 [GenerateSerializer, Alias("actors.notifications.user-state")]
 internal sealed record UserState
 {
-    /// <summary>His devices, the oldest first; bounded by the settings.</summary>
+    /// <summary>The devices, oldest first. Limited by <see cref="PushOptions.MaxDevices"/>.</summary>
     [Id(0)]
     public List<StoredDevice> Devices { get; set; } = [];
 
     [Id(1)]
     public PushPreferences? Preferences { get; set; }
 
-    /// <summary>The ids of the last devices that their push services dropped.</summary>
+    /// <summary>The ids of the most recent devices whose subscriptions the push service ended.</summary>
     [Id(2)]
     public List<string>? Expired { get; set; }
 }
 
-/// <summary>A device, as stored.</summary>
-/// <param name="Id">Its id; never used again.</param>
-/// <param name="Strikes">Problems since something was last taken, as far as they were written down.</param>
-/// <param name="LastStatus">What the push service last refused with, or null.</param>
+/// <summary>A device in the persisted user state.</summary>
+/// <param name="Id">A random id that is never reused.</param>
+/// <param name="Strikes">The number of rejected deliveries recorded since the device last subscribed.</param>
+/// <param name="LastStatus">The HTTP status of the last rejection, or null.</param>
+/// <param name="LastStrike">The time of the last rejection, or null.</param>
 [GenerateSerializer, Immutable, Alias("actors.notifications.stored-device")]
 internal sealed record StoredDevice(
     string Id,
@@ -172,14 +181,17 @@ internal sealed record StoredDevice(
     DateTimeOffset? LastStrike
 )
 {
-    /// <summary>The services of the portal that it is not to be told of.</summary>
+    /// <summary>The portal services that are muted on this device.</summary>
     public ImmutableArray<string> MutedOrigins => Preferences?.MutedOrigins ?? [];
 }
 
-/// <summary>What is to be sent to which of a user's devices, and when.</summary>
+/// <summary>Decides which of a user's devices receive a notification, and when.</summary>
 internal static class DeliveryPlan
 {
-    /// <summary>One delivery for each device that wants to hear of it.</summary>
+    /// <summary>A message with a shorter TTL, including 0, is still retried for this long.</summary>
+    private const int MinRetrySeconds = 60;
+
+    /// <summary>Creates a delivery for each device that is switched on and has not muted the origin.</summary>
     public static ImmutableArray<NewDelivery> Show(
         string user,
         UserState state,
@@ -190,25 +202,15 @@ internal static class DeliveryPlan
     {
         var content = command.Content;
         var isUrgent = content.Urgency is Urgency.High;
-        // what no push service is to keep (a ttl of 0) is still tried for a minute
-        var patience = TimeSpan.FromSeconds(Math.Clamp(content.Ttl, 60, giveUpAfter.TotalSeconds));
-        var expires = new[] { command.Created + patience, content.ValidTo }.Min()!.Value;
+        var retryPeriod = TimeSpan.FromSeconds(Math.Clamp(content.Ttl, MinRetrySeconds, giveUpAfter.TotalSeconds));
+        var retryDeadline = command.Created + retryPeriod;
+        var expires = content.ValidTo is { } validTo && validTo < retryDeadline ? validTo : retryDeadline;
         return
         [
             .. from device in state.Devices
-            where
-                !device.IsOff
-                && (
-                    isUrgent
-                    || !IsMuted(state.Preferences, content.Origin) && !IsMuted(device.Preferences, content.Origin)
-                )
-            let due = isUrgent
-                ? now
-                : new[]
-                {
-                    Quiet.EndAt(state.Preferences?.Quiet, now),
-                    Quiet.EndAt(device.Preferences?.Quiet, now),
-                }.Max()
+            let isMuted = IsMuted(state.Preferences, content.Origin) || IsMuted(device.Preferences, content.Origin)
+            where !device.IsOff && (isUrgent || !isMuted)
+            let due = isUrgent ? now : GetQuietHoursEnd(state, device, now)
             select new NewDelivery(
                 command.Id,
                 user,
@@ -224,7 +226,9 @@ internal static class DeliveryPlan
         ];
     }
 
-    /// <summary>Why a plan leaves a device out or makes it wait. It is stored, because the user's wishes may change afterwards.</summary>
+    /// <summary>
+    /// Returns why a plan skips or defers each device. The result is stored, because the preferences can change later.
+    /// </summary>
     public static List<NotifiedDevice> Explain(List<StoredDevice> devices, ImmutableArray<NewDelivery> plan) =>
         devices.ConvertAll(device => new NotifiedDevice(
             device.Id,
@@ -236,7 +240,7 @@ internal static class DeliveryPlan
             }
         ));
 
-    /// <summary>To a device alone, whatever it wants.</summary>
+    /// <summary>Creates a test delivery to one device, ignoring muted origins and quiet hours.</summary>
     public static NewDelivery Test(string user, StoredDevice device, string notification, DateTimeOffset now) =>
         new(
             notification,
@@ -251,7 +255,7 @@ internal static class DeliveryPlan
             now + TimeSpan.FromHours(1)
         );
 
-    /// <summary>What takes a notification away from the devices that were sent it.</summary>
+    /// <summary>Creates the silent pushes that remove a notification from the other devices that received it.</summary>
     public static ImmutableArray<NewDelivery> Remove(
         string user,
         UserState state,
@@ -291,13 +295,21 @@ internal static class DeliveryPlan
         );
     }
 
+    private static DateTimeOffset GetQuietHoursEnd(UserState state, StoredDevice device, DateTimeOffset now)
+    {
+        var userEnd = Quiet.EndAt(state.Preferences?.Quiet, now);
+        var deviceEnd = Quiet.EndAt(device.Preferences?.Quiet, now);
+        return deviceEnd > userEnd ? deviceEnd : userEnd;
+    }
+
     private static bool IsMuted(PushPreferences? preferences, string origin) =>
         preferences is not null && preferences.MutedOrigins.Contains(origin, StringComparer.Ordinal);
 }
 
+/// <summary>Evaluates quiet hours in their time zone.</summary>
 internal static class Quiet
 {
-    /// <summary>When the quiet hours end that a time lies in; the time itself when it lies in none.</summary>
+    /// <summary>Returns the end of the quiet hours that contain a time, or that time if it is outside them.</summary>
     public static DateTimeOffset EndAt(QuietHours? quiet, DateTimeOffset time)
     {
         if (quiet is null || quiet.From == quiet.To || !TimeZones.TryFind(quiet.TimeZone, out var zone))
@@ -307,19 +319,19 @@ internal static class Quiet
 
         var local = TimeZoneInfo.ConvertTime(time, zone);
         var minute = local.Hour * 60 + local.Minute;
-        if (
-            quiet.From < quiet.To
-                ? minute < quiet.From || minute >= quiet.To
-                : minute < quiet.From && minute >= quiet.To
-        )
+        var spansMidnight = quiet.From > quiet.To;
+        var isQuiet = spansMidnight
+            ? minute >= quiet.From || minute < quiet.To
+            : minute >= quiet.From && minute < quiet.To;
+        if (!isQuiet)
         {
             return time;
         }
 
-        var day = quiet.From > quiet.To && minute >= quiet.From ? local.Date.AddDays(1) : local.Date;
+        var day = spansMidnight && minute >= quiet.From ? local.Date.AddDays(1) : local.Date;
         var end = day.AddMinutes(quiet.To);
 
-        // an hour that summer time leaves out is the one after it
+        // If daylight saving time skips the end time, use the following hour.
         end = zone.IsInvalidTime(end) ? end.AddHours(1) : end;
         return new DateTimeOffset(end, zone.GetUtcOffset(end)).ToUniversalTime();
     }

@@ -3,7 +3,10 @@ using System.Diagnostics.CodeAnalysis;
 
 namespace Actors.Notifications;
 
-/// <summary>Our key pair: that of the settings, else one made at the first need and kept in the database, so that all processes have the same.</summary>
+/// <summary>
+/// Provides the VAPID key pair. If none is configured, one is generated on first use and stored in the database, so
+/// that all processes share it.
+/// </summary>
 internal sealed class VapidKeys(IOptions<PushOptions> settings, SettingStore store)
 {
     private const string KeyName = "vapid-key";
@@ -11,21 +14,33 @@ internal sealed class VapidKeys(IOptions<PushOptions> settings, SettingStore sto
     private VapidKeyPair? _pair;
 
     public async ValueTask<VapidKeyPair> GetAsync(CancellationToken cancellationToken) =>
-        _pair ??= settings.Value is { PublicKey: { } publicKey, PrivateKey: { } privateKey }
-            ? VapidKeyPair.TryParse(publicKey, privateKey, out var pair, out var wrong)
-                ? pair
-                : throw new InvalidDataException(wrong)
-            : VapidKeyPair.FromPrivate(await store.GetOrCreateAsync(KeyName, VapidKeyPair.NewSecret, cancellationToken))
-                ?? throw new InvalidDataException($"The setting {KeyName} in the database is no key of P-256.");
+        _pair ??= await LoadAsync(cancellationToken);
+
+    private async ValueTask<VapidKeyPair> LoadAsync(CancellationToken cancellationToken)
+    {
+        if (settings.Value is { PublicKey: { } publicKey, PrivateKey: { } privateKey })
+        {
+            if (!VapidKeyPair.TryParse(publicKey, privateKey, out var pair, out var error))
+            {
+                throw new InvalidDataException(error);
+            }
+
+            return pair;
+        }
+
+        var secret = await store.GetOrCreateAsync(KeyName, VapidKeyPair.NewSecret, cancellationToken);
+        return VapidKeyPair.FromPrivate(secret)
+            ?? throw new InvalidDataException($"The setting {KeyName} in the database is not a valid P-256 key.");
+    }
 }
 
-/// <summary>The key pair by which push services know us (RFC 8292, section 2).</summary>
+/// <summary>The key pair that identifies this installation to push services (RFC 8292, section 2).</summary>
 internal sealed class VapidKeyPair(string publicKey, string privateKey)
 {
-    /// <summary>65 bytes as base64url.</summary>
+    /// <summary>The uncompressed P-256 point: 65 bytes, encoded as base64url.</summary>
     public string PublicKey => publicKey;
 
-    /// <summary>32 bytes as base64url.</summary>
+    /// <summary>The P-256 private key: 32 bytes, encoded as base64url.</summary>
     public string PrivateKey => privateKey;
 
     public static VapidKeyPair Create() => FromPrivate(NewSecret())!;
@@ -36,24 +51,40 @@ internal sealed class VapidKeyPair(string publicKey, string privateKey)
         return key.ExportParameters(includePrivateParameters: true).D!;
     }
 
-    /// <summary>Takes a pair as it is written in settings, base64url or base64, with or without padding; or says what is wrong with it.</summary>
+    /// <summary>Parses and validates a configured pair. Accepts base64url or base64, with or without padding.</summary>
     public static bool TryParse(
         string publicKey,
         string privateKey,
         [NotNullWhen(true)] out VapidKeyPair? pair,
-        [NotNullWhen(false)] out string? wrong
+        [NotNullWhen(false)] out string? error
     )
     {
         pair = Decode(privateKey) is { Length: 32 } secret ? FromPrivate(secret) : null;
-        wrong =
-            pair is null ? "Push:PrivateKey must be a key of P-256: 32 bytes as base64url (api -- vapid makes a pair)."
-            : Decode(publicKey) is not { Length: EcPoints.Bytes } point || point[0] != EcPoints.Uncompressed
-                ? "Push:PublicKey must be 65 bytes as base64url, an uncompressed point of P-256 (api -- vapid makes a pair)."
-            : pair.PublicKey == Base64Url.EncodeToString(point) ? null
-            : "Push:PublicKey does not belong to Push:PrivateKey; every subscription would be refused.";
-        return wrong is null;
+        if (pair is null)
+        {
+            error = "Push:PrivateKey must be a key of P-256: 32 bytes as base64url. Generate a pair with api -- vapid.";
+            return false;
+        }
+
+        if (Decode(publicKey) is not { Length: EcPoints.Bytes } point || point[0] != EcPoints.Uncompressed)
+        {
+            error =
+                "Push:PublicKey must be 65 bytes as base64url (an uncompressed P-256 point). "
+                + "Generate a pair with api -- vapid.";
+            return false;
+        }
+
+        if (pair.PublicKey != Base64Url.EncodeToString(point))
+        {
+            error = "Push:PublicKey does not belong to Push:PrivateKey, so push services would reject every message.";
+            return false;
+        }
+
+        error = null;
+        return true;
     }
 
+    /// <summary>Derives the key pair from a private key, or returns null if the key is invalid.</summary>
     public static VapidKeyPair? FromPrivate(byte[] secret)
     {
         try
@@ -75,7 +106,7 @@ internal sealed class VapidKeyPair(string publicKey, string privateKey)
     }
 }
 
-/// <summary>Points of P-256 as web push writes them: uncompressed (SEC 1, section 2.3.3).</summary>
+/// <summary>Encodes and validates P-256 points in Web Push's uncompressed format (SEC 1, section 2.3.3).</summary>
 internal static class EcPoints
 {
     public const int Bytes = 1 + 2 * CoordinateBytes;
@@ -112,13 +143,13 @@ internal static class EcPoints
     }
 }
 
-/// <summary>Whom push services write to (RFC 8292, section 2.1).</summary>
+/// <summary>The contact address that push services can use to reach the operator (RFC 8292, section 2.1).</summary>
 internal static class VapidSubject
 {
-    /// <summary>Of those who give none. It is no address: Apple refuses it, the others do not look.</summary>
+    /// <summary>The placeholder used when no subject is configured. Apple rejects it. Others do not check.</summary>
     public const string None = "mailto:nobody@actors.invalid";
 
-    // never found from outside (RFC 2606, RFC 6761, RFC 6762, RFC 9476)
+    // Reserved domains that never resolve on the public internet (RFC 2606, RFC 6761, RFC 6762, RFC 9476).
     private static readonly string[] s_inside =
     [
         "localhost",
@@ -133,7 +164,7 @@ internal static class VapidSubject
         "home.arpa",
     ];
 
-    /// <summary>Whether somebody outside can reach it, as far as the text tells.</summary>
+    /// <summary>Returns whether the subject names a public domain. Does not perform a DNS lookup.</summary>
     public static bool LooksReachable(string? subject)
     {
         if (
@@ -151,19 +182,22 @@ internal static class VapidSubject
     }
 }
 
-/// <summary>Tells at the start what would be found out only when nobody with an iPhone is told anything.</summary>
-internal sealed partial class VapidSubjectCheck(IOptions<PushOptions> settings, ILogger<VapidSubjectCheck> log)
+/// <summary>
+/// Warns at startup about a missing or unreachable VAPID subject. Otherwise the only symptom would be that Apple
+/// devices receive no notifications.
+/// </summary>
+internal sealed partial class VapidSubjectCheck(IOptions<PushOptions> settings, ILogger<VapidSubjectCheck> logger)
     : IHostedService
 {
     public Task StartAsync(CancellationToken cancellationToken)
     {
         if (settings.Value.Subject is null)
         {
-            LogNoSubject(log);
+            LogNoSubject(logger);
         }
         else if (!VapidSubject.LooksReachable(settings.Value.Subject))
         {
-            LogUnreachable(log, settings.Value.Subject);
+            LogUnreachable(logger, settings.Value.Subject);
         }
 
         return Task.CompletedTask;
@@ -173,13 +207,15 @@ internal sealed partial class VapidSubjectCheck(IOptions<PushOptions> settings, 
 
     [LoggerMessage(
         Level = LogLevel.Warning,
-        Message = "Push:Subject is not set: Apple's push service refuses what is sent without an address to write to, such as mailto:it@your.domain"
+        Message = "Push:Subject is not set, so Apple's push service will reject all messages. "
+            + "Set it to a contact address, such as mailto:it@your.domain."
     )]
-    private static partial void LogNoSubject(ILogger log);
+    private static partial void LogNoSubject(ILogger logger);
 
     [LoggerMessage(
         Level = LogLevel.Warning,
-        Message = "Push:Subject is {Subject}, which nobody outside can reach: Apple's push service refuses what is sent so"
+        Message = "Push:Subject is {Subject}, which is not a public address, so Apple's push service will reject all "
+            + "messages. Use an address on a public domain."
     )]
-    private static partial void LogUnreachable(ILogger log, string subject);
+    private static partial void LogUnreachable(ILogger logger, string subject);
 }

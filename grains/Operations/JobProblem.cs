@@ -1,7 +1,7 @@
 namespace Actors.Operations;
 
 /// <summary>A problem of a queue or a periodic job in one process.</summary>
-/// <param name="Job">The name of its class, as in the process log.</param>
+/// <param name="Job">The job's class name, as it appears in the process log.</param>
 /// <param name="Since">When the problem began.</param>
 /// <param name="Count">How many rounds or items failed.</param>
 /// <param name="Error">The type of the last error. Its message may contain personal data and is only logged.</param>
@@ -13,7 +13,7 @@ internal enum JobProblemKind
     /// <summary>Several consecutive rounds have failed.</summary>
     Failing = 0,
 
-    /// <summary>The current round does not finish.</summary>
+    /// <summary>The current round has been running for too long.</summary>
     Stalled = 1,
 
     /// <summary>The job runs, but has skipped items.</summary>

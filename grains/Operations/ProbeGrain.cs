@@ -6,7 +6,7 @@ namespace Actors.Operations;
 /// <inheritdoc cref="IProbeGrain"/>
 internal sealed class ProbeGrain(MailOptions mail, BbbCheck bbb, TimeProvider time) : Grain, IProbeGrain
 {
-    private static readonly TimeSpan s_patience = TimeSpan.FromSeconds(30);
+    private static readonly TimeSpan s_timeout = TimeSpan.FromSeconds(30);
 
     private static readonly Bilingual s_checkAccount = new(
         "Check Mail:User and Mail:Password, then restart.",
@@ -48,50 +48,23 @@ internal sealed class ProbeGrain(MailOptions mail, BbbCheck bbb, TimeProvider ti
         try
         {
             var result = await SendAsync(MailAddresses.Parse(address));
-            return result.Verdict is SmtpVerdict.Taken
-                ? new(
-                    Process,
-                    Ok,
-                    new("The mail server took the mail.", "Le serveur de messagerie a accepté le courriel."),
-                    new(
-                        "Look for it in the inbox, and among the spam.",
-                        "Cherchez-le dans la boîte de réception et les indésirables."
-                    )
-                )
-                : new(
-                    Process,
-                    Error,
-                    new("The mail server refused the mail.", "Le serveur de messagerie a refusé le courriel."),
-                    result.Reason switch
-                    {
-                        ['4', ..] => new(
-                            "The refusal is temporary: try again in some minutes.",
-                            "Le refus est temporaire : réessayez dans quelques minutes."
-                        ),
-                        ['5', '3', ..] => s_checkAccount,
-                        _ => new(
-                            "Check the address, and that Mail:From may send there.",
-                            "Vérifiez l’adresse, et que Mail:From a le droit d’y écrire."
-                        ),
-                    },
-                    result.Reason
-                );
+            return DescribeSmtpResult(result);
         }
-        catch (Exception failure) when (failure is IOException or OperationCanceledException)
+        catch (Exception exception) when (exception is IOException or OperationCanceledException)
         {
             var server = $"{mail.Host}:{mail.EffectivePort}";
             return new(
                 Process,
                 Error,
                 new($"The connection to {server} failed.", $"La connexion à {server} a échoué."),
-                failure.InnerException switch
+                exception.InnerException switch
                 {
                     MailKit.Security.AuthenticationException or MailKit.ServiceNotAuthenticatedException =>
                         s_checkAccount,
                     MailKit.Security.SslHandshakeException or NotSupportedException => s_checkEncryption,
                     _ => s_checkConnection,
                 },
-                failure is IOException ? failure.Message : $"no answer within {s_patience.TotalSeconds} s"
+                exception is IOException ? exception.Message : $"no response within {s_timeout.TotalSeconds} s"
             );
         }
     }
@@ -104,7 +77,45 @@ internal sealed class ProbeGrain(MailOptions mail, BbbCheck bbb, TimeProvider ti
             new("No BigBlueButton server is set up.", "Aucun serveur BigBlueButton n’est configuré."),
             new("Add one on the page Meetings.", "Ajoutez-en un sur la page Réunions.")
         );
-        return [.. (await bbb.RunAsync(CancellationToken.None)).Select(Describe).DefaultIfEmpty(none)];
+        var checks = await bbb.RunAsync(CancellationToken.None);
+        return [.. checks.Select(Describe).DefaultIfEmpty(none)];
+    }
+
+    private static Finding DescribeSmtpResult(SmtpResult result)
+    {
+        if (result.Verdict is SmtpVerdict.Taken)
+        {
+            return new(
+                Process,
+                Ok,
+                new("The mail server took the mail.", "Le serveur de messagerie a accepté le courriel."),
+                new(
+                    "Look for it in the inbox, and among the spam.",
+                    "Cherchez-le dans la boîte de réception et les indésirables."
+                )
+            );
+        }
+
+        // The reason starts with the SMTP reply code: 4xx is a transient failure, and 53x concerns authentication.
+        Bilingual remedy = result.Reason switch
+        {
+            ['4', ..] => new(
+                "The refusal is temporary: try again in some minutes.",
+                "Le refus est temporaire : réessayez dans quelques minutes."
+            ),
+            ['5', '3', ..] => s_checkAccount,
+            _ => new(
+                "Check the address, and that Mail:From may send there.",
+                "Vérifiez l’adresse, et que Mail:From a le droit d’y écrire."
+            ),
+        };
+        return new(
+            Process,
+            Error,
+            new("The mail server refused the mail.", "Le serveur de messagerie a refusé le courriel."),
+            remedy,
+            result.Reason
+        );
     }
 
     private static Finding Describe(ServerCheck server) =>
@@ -131,15 +142,15 @@ internal sealed class ProbeGrain(MailOptions mail, BbbCheck bbb, TimeProvider ti
             "Actors: essai / test",
             $"L’envoi de courriels fonctionne.\nSending mail works.\n\n{Process}\n"
         );
-        using var late = new CancellationTokenSource(s_patience, time);
+        using var timeout = new CancellationTokenSource(s_timeout, time);
         using var session = new SmtpSession(mail);
         var result = await session.SendAsync(
             MailMessages.Make(test, from, time.GetUtcNow()),
             from.Address,
             to.Address,
-            late.Token
+            timeout.Token
         );
-        await session.QuitAsync(late.Token);
+        await session.QuitAsync(timeout.Token);
         return result;
     }
 }

@@ -1,6 +1,9 @@
 namespace Actors.Operations;
 
-/// <summary>What the processes of a cluster say of themselves. Orleans' own list has only silos, and not their disks or settings.</summary>
+/// <summary>
+/// Stores the heartbeat of each process in a cluster. The Orleans membership table is not enough, because it lists only
+/// silos and has no disk usage or settings.
+/// </summary>
 internal sealed class ProcessStore(Tables tables)
 {
     public async Task WriteAsync(
@@ -11,7 +14,8 @@ internal sealed class ProcessStore(Tables tables)
         await tables.WriteAsync(
             """
             INSERT INTO cluster_process (name, seen_at, info, settings) VALUES (@Name, @SeenAt, @info, @settings)
-            ON CONFLICT (name) DO UPDATE SET seen_at = excluded.seen_at, info = excluded.info, settings = excluded.settings
+            ON CONFLICT (name) DO UPDATE
+            SET seen_at = excluded.seen_at, info = excluded.info, settings = excluded.settings
             """,
             new
             {
@@ -39,7 +43,7 @@ internal sealed class ProcessStore(Tables tables)
             cancellationToken
         );
 
-    /// <summary>The clock of the shared database's machine.</summary>
+    /// <summary>Returns the current time of the PostgreSQL server.</summary>
     public ValueTask<DateTimeOffset> ReadClockAsync(CancellationToken cancellationToken) =>
         tables.FindAsync(
             "SELECT clock_timestamp()",
@@ -56,10 +60,14 @@ internal sealed class ProcessStore(Tables tables)
         ) > 0;
 }
 
-/// <summary>A process, as it last described itself.</summary>
-/// <param name="Name">Its machine and its process id.</param>
-/// <param name="FreeBytes">On the disk of its data folder; null when it has none.</param>
-/// <param name="ClockAheadSeconds">How far its clock is ahead of the shared database's at least; negative when it is behind.</param>
+/// <summary>The latest heartbeat of a process.</summary>
+/// <param name="Name">The machine name and the process id.</param>
+/// <param name="SeenAt">When the heartbeat was created, by the clock of that process.</param>
+/// <param name="FreeBytes">The free space on the disk of the data folder, or null if there is no data folder.</param>
+/// <param name="ClockAheadSeconds">
+/// A lower bound of the clock skew against the shared database. Positive if the process is ahead, negative if it is
+/// behind.
+/// </param>
 internal sealed record ProcessInfo(
     string Name,
     ProcessRole Role,
@@ -74,27 +82,29 @@ internal sealed record ProcessInfo(
     double ClockAheadSeconds = 0
 )
 {
-    /// <summary>How often a process of a cluster describes itself.</summary>
+    /// <summary>The interval between heartbeats.</summary>
     public static readonly TimeSpan Interval = TimeSpan.FromSeconds(10);
 
+    /// <summary>The name of the current process.</summary>
     public static string OwnName { get; } = $"{Environment.MachineName}-{Environment.ProcessId}";
 
-    /// <summary>The problems of its queues and periodic jobs; null if there are none.</summary>
+    /// <summary>The problems of the process's queues and periodic jobs, or null if there are none.</summary>
     public IReadOnlyList<JobProblem>? JobProblems { get; init; }
 
+    /// <summary>Returns whether the process has missed four heartbeats.</summary>
     public bool IsSilentAt(DateTimeOffset now) => now - SeenAt > 4 * Interval;
 
-    /// <summary>Whether this one was started in the place of another, which has not been heard since.</summary>
+    /// <summary>Returns whether this process is a restart of another one that has sent no heartbeat since.</summary>
     public bool Replaces(ProcessInfo other) =>
         (Role, Machine, DataPath) == (other.Role, other.Machine, other.DataPath)
         && other.SeenAt < StartedAt
         && SeenAt - other.SeenAt > 2 * Interval;
 }
 
-/// <summary>What a process does. Numbers are stored: never renumber.</summary>
+/// <summary>The role of a process. The numbers are stored: never renumber them.</summary>
 internal enum ProcessRole
 {
-    /// <summary>Api and silo in one.</summary>
+    /// <summary>The API and the silo run in one process.</summary>
     Standalone = 0,
     Api = 1,
     Silo = 2,

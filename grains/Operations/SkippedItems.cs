@@ -13,7 +13,9 @@ internal sealed partial class SkippedItems(TimeProvider time, ILogger<SkippedIte
     /// <summary>The jobs that skipped an item within the last day.</summary>
     public IEnumerable<JobProblem> Problems => _jobs.Values.Where(IsRecent).Select(entry => entry.Problem);
 
-    /// <summary>Processes an item and records it if it is bad. An outage is thrown for the caller to retry.</summary>
+    /// <summary>
+    /// Processes an item, and logs and skips it if it is invalid. An outage propagates so that the caller can retry.
+    /// </summary>
     /// <param name="item">Identifies the item in the log. It must not contain personal data or secrets.</param>
     public async Task RunOrSkipAsync(string job, string item, Func<Task> process)
     {
@@ -21,20 +23,20 @@ internal sealed partial class SkippedItems(TimeProvider time, ILogger<SkippedIte
         {
             await process();
         }
-        catch (Exception failure) when (Failures.IsBadItem(failure))
+        catch (Exception exception) when (Failures.IsBadItem(exception))
         {
-            Add(job, item, failure);
+            Add(job, item, exception);
         }
     }
 
-    public void Add(string job, string item, Exception failure)
+    public void Add(string job, string item, Exception exception)
     {
-        LogSkipped(log ?? NullLogger<SkippedItems>.Instance, failure, job, item);
+        LogSkipped(log ?? NullLogger<SkippedItems>.Instance, exception, job, item);
         var now = time.GetUtcNow();
-        var first = new JobProblem(job, JobProblemKind.SkippedItems, now, Count: 1, failure.GetType().Name);
-        _jobs.AddOrUpdate(job, new Entry(first, now), (_, known) =>
-            IsRecent(known)
-                ? new Entry(first with { Since = known.Problem.Since, Count = known.Problem.Count + 1 }, now)
+        var first = new JobProblem(job, JobProblemKind.SkippedItems, now, Count: 1, exception.GetType().Name);
+        _jobs.AddOrUpdate(job, new Entry(first, now), (_, existing) =>
+            IsRecent(existing)
+                ? new Entry(first with { Since = existing.Problem.Since, Count = existing.Problem.Count + 1 }, now)
                 : new Entry(first, now)
         );
     }
@@ -42,7 +44,7 @@ internal sealed partial class SkippedItems(TimeProvider time, ILogger<SkippedIte
     private bool IsRecent(Entry entry) => time.GetUtcNow() - entry.LastAt < s_reportFor;
 
     [LoggerMessage(Level = LogLevel.Error, Message = "{Job} could not process {Item} and skipped it.")]
-    private static partial void LogSkipped(ILogger logger, Exception failure, string job, string item);
+    private static partial void LogSkipped(ILogger logger, Exception exception, string job, string item);
 
     private sealed record Entry(JobProblem Problem, DateTimeOffset LastAt);
 }

@@ -2,7 +2,9 @@ using Actors.Tallying;
 
 namespace Actors.Operations;
 
-/// <summary>The figures of the status page that lie in the database: the queues, and the last backup that was recorded.</summary>
+/// <summary>
+/// Provides the database figures for the status page: queue depths, size and the last recorded backup.
+/// </summary>
 internal sealed class StatusStore(Tables tables, SettingStore settings, TimeProvider time)
 {
     private const string Backup = "last-backup";
@@ -18,7 +20,10 @@ internal sealed class StatusStore(Tables tables, SettingStore settings, TimeProv
             cancellationToken
         );
 
-    /// <summary>A large mailing takes hours, so its emails are overdue only when no mailing makes progress.</summary>
+    /// <summary>
+    /// Counts pending ticket emails. A large mailing takes hours, so they are overdue only if no mailing makes
+    /// progress.
+    /// </summary>
     public Task<QueueInfo> ReadTicketMailAsync(CancellationToken cancellationToken) =>
         ReadQueueAsync(
             $"""
@@ -29,7 +34,7 @@ internal sealed class StatusStore(Tables tables, SettingStore settings, TimeProv
             cancellationToken
         );
 
-    /// <summary>A message whose fan-out has not finished in time counts as one overdue item.</summary>
+    /// <summary>Counts pending push deliveries. A message whose fan-out is late counts as one overdue item.</summary>
     public Task<QueueInfo> ReadPushAsync(CancellationToken cancellationToken) =>
         ReadQueueAsync(
             """
@@ -42,17 +47,23 @@ internal sealed class StatusStore(Tables tables, SettingStore settings, TimeProv
             cancellationToken
         );
 
-    /// <summary>Leaves out the hooks that the staff switched off. A failing hook retries one event, so those hooks are counted.</summary>
+    /// <summary>
+    /// Counts pending webhook deliveries, except those of webhooks that staff disabled. A failing webhook retries one
+    /// event at a time, so the retry count is the number of failing webhooks.
+    /// </summary>
     public Task<QueueInfo> ReadWebhooksAsync(CancellationToken cancellationToken) =>
         ReadQueueAsync(
             """
-            SELECT count(*), (SELECT count(*) FROM webhook WHERE failures > 0), count(*) FILTER (WHERE at < @overdue), NULL
+            SELECT count(*), (SELECT count(*) FROM webhook WHERE failures > 0),
+              count(*) FILTER (WHERE at < @overdue), NULL
             FROM webhook_delivery WHERE state = 0 AND hook IN (SELECT id FROM webhook WHERE enabled OR failures > 0)
             """,
             cancellationToken
         );
 
-    /// <summary>The size of the shared database, or of the embedded one's files in the data folder.</summary>
+    /// <summary>
+    /// Returns the size in bytes of the PostgreSQL database, or of the SQLite files in the data folder.
+    /// </summary>
     public async Task<long> ReadSizeAsync(string dataPath, CancellationToken cancellationToken) =>
         tables.IsShared
             ? await tables.FindAsync(
@@ -79,29 +90,35 @@ internal sealed class StatusStore(Tables tables, SettingStore settings, TimeProv
     {
         var backup = new BackupInfo(madeAt ?? time.GetUtcNow(), by);
         await tables.WriteAsync(
-            "INSERT INTO setting (name, value) VALUES (@Backup, @value) ON CONFLICT (name) DO UPDATE SET value = excluded.value",
+            """
+            INSERT INTO setting (name, value) VALUES (@Backup, @value)
+            ON CONFLICT (name) DO UPDATE SET value = excluded.value
+            """,
             new { Backup, value = JsonSerializer.SerializeToUtf8Bytes(backup) },
             cancellationToken
         );
         return backup;
     }
 
-    private async Task<QueueInfo> ReadQueueAsync(string sql, CancellationToken cancellationToken) =>
-        (
-            await tables.ListAsync(
-                sql,
-                new { overdue = time.GetUtcNow() - s_overdueAfter, yesterday = time.GetUtcNow().AddDays(-1) },
-                row => new QueueInfo(row.GetInt64(0), row.GetInt64(1), row.GetInt64(2), row.NumberOrNull(3)),
-                cancellationToken
-            )
-        )[0];
+    private async Task<QueueInfo> ReadQueueAsync(string sql, CancellationToken cancellationToken)
+    {
+        var rows = await tables.ListAsync(
+            sql,
+            new { overdue = time.GetUtcNow() - s_overdueAfter, yesterday = time.GetUtcNow().AddDays(-1) },
+            row => new QueueInfo(row.GetInt64(0), row.GetInt64(1), row.GetInt64(2), row.NumberOrNull(3)),
+            cancellationToken
+        );
+        return rows[0];
+    }
 }
 
-/// <summary>How a queue stands.</summary>
-/// <param name="Waiting">All that is still to be sent.</param>
-/// <param name="Retrying">Those of them that have failed before.</param>
-/// <param name="Overdue">Those of them that were due more than 15 minutes ago.</param>
-/// <param name="Failed">Given up within the last day; null where that is not counted.</param>
+/// <summary>The item counts of a queue.</summary>
+/// <param name="Waiting">The number of items that have not been sent yet.</param>
+/// <param name="Retrying">The number of waiting items that have failed at least once.</param>
+/// <param name="Overdue">The number of waiting items that were due more than 15 minutes ago.</param>
+/// <param name="Failed">
+/// The number of items that failed permanently in the last day, or null if the queue does not count them.
+/// </param>
 internal sealed record QueueInfo(long Waiting, long Retrying, long Overdue, long? Failed);
 
 /// <summary>When the last backup was made, and by whom.</summary>

@@ -1,12 +1,15 @@
 namespace Actors.Permits;
 
-/// <summary>The rules by which a dossier needs somebody: functions of what it says and of the time (seed 002, protocol "permits").</summary>
+/// <summary>
+/// Determines which alerts apply to a dossier. The rules come from the legacy back office and depend only on the
+/// dossier and the current time.
+/// </summary>
 internal sealed class AlertRules(WorkCalendar calendar, IOptions<PermitOptions> options)
 {
-    private const int LongestMonths = 12;
+    private const int MaxPermitMonths = 12;
     private readonly PermitOptions _options = options.Value;
 
-    /// <summary>What holds now, and when the clock alone will change that.</summary>
+    /// <summary>Returns the alerts that apply now, and the time at which a deadline will raise another one.</summary>
     public Findings Judge(Dossier record, DateTimeOffset now) =>
         record.State switch
         {
@@ -34,30 +37,33 @@ internal sealed class AlertRules(WorkCalendar calendar, IOptions<PermitOptions> 
         };
 
     private static IEnumerable<AlertCode> Dates(Dossier record) =>
-        new (AlertCode Code, bool IsSo)[]
+        new (AlertCode Code, bool Applies)[]
         {
             (AlertCode.StartMissing, record.Starts is null),
             (AlertCode.EndMissing, record.Ends is null),
             (AlertCode.EndBeforeStart, record.Ends < record.Starts),
-            // from 29 February to the next year's 28 February are twelve months
-            (AlertCode.TooLong, record.Ends > record.Starts?.AddMonths(LongestMonths)),
+            // AddMonths treats 29 February to 28 February of the next year as twelve months.
+            (AlertCode.TooLong, record.Ends > record.Starts?.AddMonths(MaxPermitMonths)),
         }
-            .Where(rule => rule.IsSo && !record.IsIntroduction)
+            .Where(rule => rule.Applies && !record.IsIntroduction)
             .Select(rule => rule.Code);
 
-    private static Findings Unanswered(Dossier record, AlertCode code) =>
-        new(
-            record.Messages is [.., { IsOurs: false } last] && last.Last > record.ProcessedAt ? [code] : [],
-            NextLook: null
-        );
+    private static Findings Unanswered(Dossier record, AlertCode code)
+    {
+        var isUnanswered = record.Messages is [.., { IsOurs: false } last] && last.Last > record.ProcessedAt;
+        return new(isUnanswered ? [code] : [], NextLook: null);
+    }
 
     private Findings Delay(Dossier record, DateTimeOffset? since, int days, AlertCode code, DateTimeOffset now)
     {
-        var end = since is { } start ? calendar.After(start, days, PausesAfter(start, record.Messages)) : null;
-        return end <= now ? new([code], NextLook: null) : new([], end);
+        var deadline = since is { } start ? calendar.After(start, days, PausesAfter(start, record.Messages)) : null;
+        return deadline <= now ? new([code], NextLook: null) : new([], deadline);
     }
 
-    /// <summary>While the last message is ours the applicant has to answer, and the delay does not grow.</summary>
+    /// <summary>
+    /// Returns the periods spent waiting for the applicant to reply to an instructor. They do not count towards the
+    /// deadline.
+    /// </summary>
     private static IEnumerable<Pause> PausesAfter(DateTimeOffset start, ImmutableArray<DossierMessages> messages)
     {
         for (var i = 0; i < messages.Length; i++)
@@ -71,22 +77,24 @@ internal sealed class AlertRules(WorkCalendar calendar, IOptions<PermitOptions> 
     }
 }
 
-/// <param name="NextLook">When the clock alone adds one, or null when never.</param>
+/// <summary>The result of evaluating the alert rules.</summary>
+/// <param name="Codes">The alerts that apply now.</param>
+/// <param name="NextLook">When a deadline will raise another alert, or null if none is pending.</param>
 internal sealed record Findings(ImmutableArray<AlertCode> Codes, DateTimeOffset? NextLook);
 
-/// <summary>The alerts of one dossier, brought up to what the rules find.</summary>
+/// <summary>Opens, updates and closes the alerts of a dossier to match the result of the rules.</summary>
 internal static class AlertBook
 {
     private const int MaxInstructors = 1_000;
 
-    /// <summary>How long after a decision its applicant is still written to.</summary>
+    /// <summary>How long after the decision an alert email may still be sent.</summary>
     private static readonly TimeSpan MailedWithin = TimeSpan.FromDays(2);
 
-    /// <summary>Only about a permit that does not hold its applicant has to hear.</summary>
+    /// <summary>The alerts that are emailed to the applicant. All of them concern invalid permit dates.</summary>
     public static ImmutableArray<AlertCode> Mailed { get; } =
     [AlertCode.StartMissing, AlertCode.EndMissing, AlertCode.EndBeforeStart, AlertCode.TooLong];
 
-    /// <summary>Opens, keeps and closes alerts; they are in the order of their codes.</summary>
+    /// <summary>Returns the alerts, ordered by code, after opening those that apply and closing the others.</summary>
     public static ImmutableArray<PermitAlert> Update(
         ImmutableArray<PermitAlert> alerts,
         Dossier record,
@@ -111,15 +119,18 @@ internal static class AlertBook
                 .OrderBy(alert => alert.Code),
         ];
 
+    /// <summary>Returns whether the decision is recent enough for an alert email to be sent.</summary>
     public static bool IsInTime(DateTimeOffset? processedAt, DateTimeOffset now) =>
         processedAt is not { } decided || now - decided <= MailedWithin;
 
     private static PermitAlert Open(Dossier record, AlertCode code, DateTimeOffset now, string? comment)
     {
-        var mail =
-            !Mailed.Contains(code) ? AlertMail.None
-            : IsInTime(record.ProcessedAt, now) ? AlertMail.ToSend
-            : AlertMail.Blocked;
+        var mail = AlertMail.None;
+        if (Mailed.Contains(code))
+        {
+            mail = IsInTime(record.ProcessedAt, now) ? AlertMail.ToSend : AlertMail.Blocked;
+        }
+
         var alert = new PermitAlert
         {
             Key = record.Key,
@@ -177,7 +188,7 @@ internal static class AlertBook
         };
 }
 
-/// <summary>Why a dossier needs somebody, in French.</summary>
+/// <summary>The French descriptions of the alert codes.</summary>
 internal static class AlertTexts
 {
     public static string French(AlertCode code) =>

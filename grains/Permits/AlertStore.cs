@@ -2,12 +2,12 @@ using System.Data.Common;
 
 namespace Actors.Permits;
 
-/// <summary>Lists of alerts; what writes them is <see cref="DossierStore"/>.</summary>
+/// <summary>Queries alerts. <see cref="DossierStore"/> writes them.</summary>
 internal sealed class AlertStore(Tables tables)
 {
     private const int PageSize = 1_000;
 
-    /// <summary>Alerts by when they were opened, the oldest first, then by dossier and code.</summary>
+    /// <summary>Returns a page of alerts ordered by opening time (oldest first), dossier key and code.</summary>
     public ValueTask<ImmutableArray<PermitAlert>> ListAsync(
         AlertFilter filter,
         PermitAlert? after,
@@ -16,11 +16,12 @@ internal sealed class AlertStore(Tables tables)
     )
     {
         var rows =
-            "SELECT opened_at, key, code, record FROM permit_alert WHERE (opened_at, key, code) > (@openedAt, @key, @lastCode)"
+            "SELECT opened_at, key, code, record FROM permit_alert"
+            + " WHERE (opened_at, key, code) > (@openedAt, @key, @lastCode)"
             + (filter.Group is null ? "" : " AND group_id = @Group")
             + (filter.Code is null ? "" : " AND code = @Code")
             + (filter.Mail is null ? "" : " AND mail = @Mail");
-        // each half has an index in this order
+        // Open and closed alerts have separate indexes in this order, so listing both needs a UNION ALL.
         var listed = filter.IsOpen switch
         {
             true => $"{rows} AND NOT closed",
@@ -44,13 +45,13 @@ internal sealed class AlertStore(Tables tables)
         );
     }
 
-    /// <summary>All alerts in that order, page by page.</summary>
+    /// <summary>Returns all matching alerts page by page, oldest first.</summary>
     public IAsyncEnumerable<ImmutableArray<PermitAlert>> PagesAsync(
         AlertFilter filter,
         CancellationToken cancellationToken
     ) => Pages.ReadAsync<PermitAlert>(last => ListAsync(filter, last, PageSize, cancellationToken));
 
-    /// <summary>Alerts in that order, searched by their dossiers' keys.</summary>
+    /// <summary>Searches alerts by dossier key. The default order is oldest first.</summary>
     public Task<ListPage<PermitAlert>> SearchAsync(
         AlertSearch search,
         ListQuery query,
@@ -85,12 +86,18 @@ internal sealed class AlertStore(Tables tables)
             cancellationToken
         );
 
-    /// <summary>Fills the columns handled and snoozed_until of rows that were written without them.</summary>
+    /// <summary>Backfills the columns <c>handled</c> and <c>snoozed_until</c> in rows that predate them.</summary>
     public async Task BackfillAsync(CancellationToken cancellationToken)
     {
         const string Unfilled = "SELECT record FROM permit_alert WHERE handled IS NULL LIMIT @PageSize";
-        while (await tables.ListAsync(Unfilled, new { PageSize }, Read, cancellationToken) is { IsEmpty: false } page)
+        while (true)
         {
+            var page = await tables.ListAsync(Unfilled, new { PageSize }, Read, cancellationToken);
+            if (page.IsEmpty)
+            {
+                return;
+            }
+
             var rows = page.Select(alert => new
             {
                 alert.Key,
@@ -110,19 +117,23 @@ internal sealed class AlertStore(Tables tables)
         }
     }
 
-    /// <summary>How many alerts are open, by the ids of the departments.</summary>
+    /// <summary>Returns the number of open alerts per department id.</summary>
     public async ValueTask<IReadOnlyDictionary<string, long>> CountAsync(CancellationToken cancellationToken)
     {
         const string Sql = "SELECT group_id, count(*) FROM permit_alert WHERE NOT closed GROUP BY group_id";
-        return (
-            await tables.ListAsync(Sql, parameters: null, row => (row.GetString(0), row.GetInt64(1)), cancellationToken)
-        ).ToDictionary();
+        var counts = await tables.ListAsync(
+            Sql,
+            parameters: null,
+            row => (row.GetString(0), row.GetInt64(1)),
+            cancellationToken
+        );
+        return counts.ToDictionary();
     }
 
     private static PermitAlert Read(DbDataReader row) => DossierCodec.Decode<PermitAlert>(row.Bytes(0));
 
-    private static string And(bool? holds, string condition) =>
-        holds switch
+    private static string And(bool? expected, string condition) =>
+        expected switch
         {
             true => $" AND {condition}",
             false => $" AND NOT {condition}",
@@ -130,8 +141,8 @@ internal sealed class AlertStore(Tables tables)
         };
 }
 
-/// <summary>Which alerts; a null asks for all.</summary>
-/// <param name="IsOpen">Those whose cause lasts, or those whose cause is gone.</param>
+/// <summary>The filter for listing alerts. A null member matches all alerts.</summary>
+/// <param name="IsOpen">True for open alerts, false for closed ones.</param>
 internal sealed record AlertFilter(
     string? Group = null,
     AlertCode? Code = null,
@@ -139,8 +150,8 @@ internal sealed record AlertFilter(
     AlertMail? Mail = null
 );
 
-/// <summary>Which alerts are searched; a null asks for all.</summary>
-/// <param name="Snoozed">Those that are open and snoozed now, or the others.</param>
+/// <summary>The filter for searching alerts. A null member matches all alerts.</summary>
+/// <param name="Snoozed">True for open alerts that are currently snoozed, false for all others.</param>
 internal sealed record AlertSearch(
     string? Group = null,
     AlertCode? Code = null,

@@ -1,11 +1,13 @@
 namespace Actors.Permits;
 
-/// <summary>How the departments do.</summary>
+/// <summary>Computes the weekly statistics of each department.</summary>
 internal sealed class Dashboards(DossierStore dossiers, AlertStore alerts, WorkCalendar calendar)
 {
     private const int Days = 7;
 
-    /// <summary>The seven days before a day, and what is open now.</summary>
+    /// <summary>
+    /// Returns the decisions of the seven days before <paramref name="day"/>, and the current backlog.
+    /// </summary>
     public async Task<Dashboard> OfWeekBeforeAsync(DateOnly day, CancellationToken cancellationToken)
     {
         var from = day.AddDays(-Days);
@@ -16,8 +18,8 @@ internal sealed class Dashboards(DossierStore dossiers, AlertStore alerts, WorkC
             cancellationToken
         );
         var durations = decided.ToLookup(
-            found => found.Group.Id,
-            found => (found.ProcessedAt - (found.InitiatedAt ?? found.ReceivedAt))?.TotalDays ?? 0
+            dossier => dossier.Group.Id,
+            dossier => (dossier.ProcessedAt - (dossier.InitiatedAt ?? dossier.ReceivedAt))?.TotalDays ?? 0
         );
         var counts = await dossiers.CountAsync(cancellationToken);
         var open = await alerts.CountAsync(cancellationToken);
@@ -36,8 +38,8 @@ internal sealed class Dashboards(DossierStore dossiers, AlertStore alerts, WorkC
                             Count(group, DossierState.Initiated),
                             Count(group, DossierState.Received),
                             days.Length,
-                            At(days, 0.5),
-                            At(days, 0.9),
+                            Percentile(days, 0.5),
+                            Percentile(days, 0.9),
                             open.GetValueOrDefault(group.Key)
                         );
                     }),
@@ -48,16 +50,20 @@ internal sealed class Dashboards(DossierStore dossiers, AlertStore alerts, WorkC
     private static long Count(IEnumerable<DossierCount> counts, DossierState state) =>
         counts.Where(count => count.State == state).Sum(count => count.Count);
 
-    /// <summary>The value that this part of all is not above (nearest rank).</summary>
-    private static double? At(double[] sorted, double part) =>
-        sorted.Length == 0 ? null : Math.Round(sorted[(int)Math.Ceiling(part * sorted.Length) - 1], 1);
+    /// <summary>Returns the nearest-rank percentile, rounded to one decimal, or null if there are no values.</summary>
+    private static double? Percentile(double[] sorted, double fraction) =>
+        sorted.Length == 0 ? null : Math.Round(sorted[(int)Math.Ceiling(fraction * sorted.Length) - 1], 1);
 }
 
+/// <summary>The statistics of all departments for a period that includes both its first and its last day.</summary>
 internal sealed record Dashboard(DateOnly From, DateOnly To, ImmutableArray<GroupDashboard> Groups);
 
-/// <summary>How a department does.</summary>
-/// <param name="MedianDays">Half of those took at most so many days from being handed in, or null when there are none.</param>
-/// <param name="NinetiethDays">Nine of ten of those took at most so many days, or null.</param>
+/// <summary>The statistics of one department.</summary>
+/// <param name="Initiated">The number of dossiers currently waiting for an instructor.</param>
+/// <param name="Received">The number of dossiers currently under review.</param>
+/// <param name="Decided">The number of dossiers decided in the period.</param>
+/// <param name="MedianDays">The median number of days from submission to decision, or null if none was decided.</param>
+/// <param name="NinetiethDays">The 90th percentile of the days from submission to decision, or null.</param>
 internal sealed record GroupDashboard(
     DossierGroup Group,
     long Initiated,

@@ -4,7 +4,9 @@ using Orleans.Storage;
 
 namespace Actors.Permits;
 
-/// <summary>A dossier. What it holds is a row, written with its alerts and its permit; the grain is the only one who writes it.</summary>
+/// <summary>
+/// The only writer of a dossier, its alerts and its permit, which are stored together in database tables.
+/// </summary>
 internal sealed partial class DossierGrain(
     DossierStore dossiers,
     AlertRules rules,
@@ -32,24 +34,24 @@ internal sealed partial class DossierGrain(
         var status = SaveDossierStatus.Unchanged;
         await StoreAsync(old =>
         {
-            status =
-                old is null ? SaveDossierStatus.Saved
-                : old.Record.UpdatedAt > record.UpdatedAt ? SaveDossierStatus.Outdated
-                : DossierCodec.AreSame(old.Record, record) ? SaveDossierStatus.Unchanged
-                : SaveDossierStatus.Saved;
-            return status is SaveDossierStatus.Saved
-                ? Judge(
-                    new StoredDossier(
-                        record,
-                        Version: 0,
-                        time.GetUtcNow(),
-                        NextLook: null,
-                        old?.Certificate is { } certificate ? certificate with { IsStale = true } : null,
-                        old?.Alerts ?? [],
-                        PermitRules.Of(record)
-                    )
+            status = GetSaveStatus(old, record);
+            if (status is not SaveDossierStatus.Saved)
+            {
+                return old;
+            }
+
+            var staleCertificate = old?.Certificate is { } certificate ? certificate with { IsStale = true } : null;
+            return Judge(
+                new StoredDossier(
+                    record,
+                    Version: 0,
+                    time.GetUtcNow(),
+                    NextLook: null,
+                    staleCertificate,
+                    old?.Alerts ?? [],
+                    PermitRules.Of(record)
                 )
-                : old;
+            );
         });
         instruments.Dossiers.Count(status.ToString());
         if (status is SaveDossierStatus.Saved)
@@ -59,7 +61,7 @@ internal sealed partial class DossierGrain(
 
         if (isBulk)
         {
-            // of a million that come at once none is asked for soon
+            // A bulk import can activate a million grains that are not needed again soon.
             DeactivateOnIdle();
         }
 
@@ -76,8 +78,9 @@ internal sealed partial class DossierGrain(
                 await RevokeAsync(certificate);
             }
 
-            // a certificate that was issued meanwhile has to be revoked first
-            await ChangeAsync(now => now.Certificate == old.Certificate ? null : now);
+            // If another activation has issued a certificate in the meantime, keep the dossier and revoke that one
+            // first.
+            await ChangeAsync(current => current.Certificate == old.Certificate ? null : current);
         }
 
         DeactivateOnIdle();
@@ -98,7 +101,7 @@ internal sealed partial class DossierGrain(
         var isChanged = !ReferenceEquals(before, _dossier);
         await KeepCertificateAsync();
 
-        // many are woken at once, and few asked for afterwards
+        // A sweep activates many grains, and few of them are needed afterwards.
         DeactivateOnIdle();
         return isChanged;
     }
@@ -106,27 +109,7 @@ internal sealed partial class DossierGrain(
     public async Task<PermitAlert?> ChangeAlertAsync(ChangeAlert change)
     {
         var now = time.GetUtcNow();
-        await ChangeAsync(change.Code, alert => alert with { HandledAt = change.IsHandled switch
-                {
-                    true => alert.HandledAt ?? now,
-                    false => null,
-                    _ => alert.HandledAt,
-                }, HandledBy = change.IsHandled switch
-                {
-                    true => alert.HandledBy ?? change.By,
-                    false => null,
-                    _ => alert.HandledBy,
-                }, Comment = change.Comment switch
-                {
-                    null => alert.Comment,
-                    "" => null,
-                    var text => text,
-                }, SnoozedUntil = change.SnoozedUntil switch
-                {
-                    null => alert.SnoozedUntil,
-                    { } until when until <= now => null,
-                    var until => until,
-                } });
+        await ChangeAsync(change.Code, alert => ApplyChange(alert, change, now));
         return Find(change.Code);
     }
 
@@ -141,13 +124,13 @@ internal sealed partial class DossierGrain(
     {
         if (_dossier is { } found && Find(code) is { Mail: AlertMail.ToSend, ClosedAt: null } alert)
         {
-            // the mail has an id of its own: sent again after a crash it goes out once
+            // The mail id is deterministic, so the queue deduplicates a retry after a crash.
             var isSent =
                 AlertBook.IsInTime(alert.ProcessedAt, time.GetUtcNow())
                 && await mails.SendAlertAsync(found.Record, alert, CancellationToken.None);
             var mail = isSent ? AlertMail.Sent : AlertMail.Blocked;
-            await ChangeAsync(code, now =>
-                now.OpenedAt == alert.OpenedAt ? now with { Mail = mail, MailAt = time.GetUtcNow() } : now
+            await ChangeAsync(code, current =>
+                current.OpenedAt == alert.OpenedAt ? current with { Mail = mail, MailAt = time.GetUtcNow() } : current
             );
         }
 
@@ -174,7 +157,7 @@ internal sealed partial class DossierGrain(
                 await RevokeAsync(certificate);
             }
 
-            // written before it is made: whatever happens in between, the certificate can be found and revoked
+            // Store the id before creating the certificate, so that it can still be revoked after a crash in between.
             certificate = new DossierCertificate(Guid.NewGuid(), campaign, IsStale: false);
             await ChangeAsync(old => old with { Certificate = certificate });
         }
@@ -186,13 +169,55 @@ internal sealed partial class DossierGrain(
         }
 
         await ChangeAsync(old => old with { Certificate = null });
-        // the staff withdrew it by itself: who asks again wants a new one
+
+        // If staff revoked the certificate directly, issue a new one.
         return status is SaveCertificateStatus.Revoked
             ? await IssueAsync(campaign)
             : new(IssueStatus.UnknownCampaign, Certificate: null);
     }
 
-    /// <summary>Has the certificate say what the dossier says now; what fails is tried again when the dossier is looked at.</summary>
+    private static SaveDossierStatus GetSaveStatus(StoredDossier? stored, Dossier incoming)
+    {
+        if (stored is null)
+        {
+            return SaveDossierStatus.Saved;
+        }
+
+        if (stored.Record.UpdatedAt > incoming.UpdatedAt)
+        {
+            return SaveDossierStatus.Outdated;
+        }
+
+        return DossierCodec.AreSame(stored.Record, incoming) ? SaveDossierStatus.Unchanged : SaveDossierStatus.Saved;
+    }
+
+    private static PermitAlert ApplyChange(PermitAlert alert, ChangeAlert change, DateTimeOffset now)
+    {
+        if (change.IsHandled is true)
+        {
+            alert = alert with { HandledAt = alert.HandledAt ?? now, HandledBy = alert.HandledBy ?? change.By };
+        }
+        else if (change.IsHandled is false)
+        {
+            alert = alert with { HandledAt = null, HandledBy = null };
+        }
+
+        if (change.Comment is { } comment)
+        {
+            alert = alert with { Comment = comment.Length == 0 ? null : comment };
+        }
+
+        if (change.SnoozedUntil is { } until)
+        {
+            alert = alert with { SnoozedUntil = until <= now ? null : until };
+        }
+
+        return alert;
+    }
+
+    /// <summary>
+    /// Updates a stale certificate, or revokes it if the permit is no longer valid. A failure schedules a retry.
+    /// </summary>
     private async Task KeepCertificateAsync()
     {
         if (_dossier is not { Certificate: { IsStale: true } certificate } found)
@@ -214,9 +239,9 @@ internal sealed partial class DossierGrain(
 
             await ChangeAsync(old => Judge(old with { Certificate = kept, NextLook = null }));
         }
-        catch (Exception failure) when (failure is not OutOfMemoryException)
+        catch (Exception exception) when (exception is not OutOfMemoryException)
         {
-            LogCertificateStale(failure, Key);
+            LogCertificateStale(exception, Key);
             await ChangeAsync(old => old with { NextLook = time.GetUtcNow() + CertificateRetry });
         }
     }
@@ -248,13 +273,14 @@ internal sealed partial class DossierGrain(
     private Task<CertificateInfo?> RevokeAsync(DossierCertificate certificate) =>
         GrainFactory.GetCertificateGrain(certificate.Id).RevokeAsync(certificate.Campaign);
 
-    /// <summary>What follows from the record and the time; the same object when nothing is different.</summary>
+    /// <summary>Applies the alert rules at the current time. Returns the same instance if nothing changed.</summary>
     private StoredDossier Judge(StoredDossier found)
     {
         var now = time.GetUtcNow();
         var findings = rules.Judge(found.Record, now);
         var alerts = AlertBook.Update(found.Alerts, found.Record, findings.Codes, now);
-        // until the certificate says what the dossier says, somebody has to look
+
+        // Keep the dossier due while its certificate is stale, so that the scheduler retries the update.
         var nextLook = found.Certificate is { IsStale: true } ? found.NextLook ?? now : findings.NextLook;
         return nextLook == found.NextLook && alerts.SequenceEqual(found.Alerts)
             ? found
@@ -269,28 +295,40 @@ internal sealed partial class DossierGrain(
 
     private Task ChangeAsync(AlertCode code, Func<PermitAlert, PermitAlert> change) =>
         ChangeAsync(old =>
-            old.Alerts.FirstOrDefault(alert => alert.Code == code) is { } alert
-            && change(alert) is var changed
-            && changed != alert
-                ? old with
-                {
-                    Alerts = old.Alerts.Replace(alert, changed),
-                }
-                : old
-        );
+        {
+            var alert = old.Alerts.FirstOrDefault(candidate => candidate.Code == code);
+            if (alert is null)
+            {
+                return old;
+            }
+
+            var changed = change(alert);
+            return changed == alert ? old : old with { Alerts = old.Alerts.Replace(alert, changed) };
+        });
 
     private Task ChangeAsync(Func<StoredDossier, StoredDossier?> change) =>
         StoreAsync(old => old is null ? null : change(old));
 
-    /// <summary>Writes what a function makes of the dossier, unless that is the same; null deletes it. Again when another activation was faster.</summary>
+    /// <summary>
+    /// Applies a change with optimistic concurrency. After a write conflict, reloads the dossier and retries.
+    /// </summary>
+    /// <param name="change">
+    /// Returns the new state, the same instance to skip the write, or null to delete the dossier.
+    /// </param>
     private async Task StoreAsync(Func<StoredDossier?, StoredDossier?> change)
     {
-        for (var attempt = 0; change(_dossier) is var next && !ReferenceEquals(next, _dossier); attempt++)
+        for (var attempt = 0; ; attempt++)
         {
+            var next = change(_dossier);
+            if (ReferenceEquals(next, _dossier))
+            {
+                return;
+            }
+
             if (attempt > Retries)
             {
                 DeactivateOnIdle();
-                throw new InconsistentStateException($"The dossier {Key} is written by others all the time.");
+                throw new InconsistentStateException($"Write conflict on dossier {Key} after {attempt} attempts.");
             }
 
             var version = _dossier?.Version ?? 0;
@@ -301,17 +339,19 @@ internal sealed partial class DossierGrain(
                     ? await dossiers.DeleteAsync(Key, version, CancellationToken.None)
                     : await dossiers.WriteAsync(next, CancellationToken.None, WebhookEvent.OfAlerts(_dossier, next))
             );
-            _dossier = isWritten ? next : await dossiers.ReadAsync(Key, CancellationToken.None);
             if (isWritten)
             {
+                _dossier = next;
                 return;
             }
+
+            _dossier = await dossiers.ReadAsync(Key, CancellationToken.None);
         }
     }
 
     [LoggerMessage(
         Level = LogLevel.Warning,
-        Message = "The certificate of dossier {Dossier} does not say yet what the dossier says; it will in a moment."
+        Message = "Failed to update the certificate of dossier {Dossier}. The update will be retried."
     )]
-    private partial void LogCertificateStale(Exception failure, string dossier);
+    private partial void LogCertificateStale(Exception exception, string dossier);
 }

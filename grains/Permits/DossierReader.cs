@@ -1,8 +1,8 @@
 namespace Actors.Permits;
 
 /// <summary>
-/// Reads a dossier as ds-aggregator and its Kinto bucket have it. Whatever is missing, of another type or cannot be is a
-/// fault that the dossier keeps; only one without a key is refused.
+/// Parses a dossier in the format of ds-aggregator's Kinto bucket. Missing, mistyped and invalid values are recorded
+/// in <see cref="Dossier.Faults"/>. A JSON object is rejected only if it has no valid key.
 /// </summary>
 internal sealed class DossierReader(IOptions<PermitOptions> options, IOptions<PublicOptions> organisation)
 {
@@ -11,7 +11,9 @@ internal sealed class DossierReader(IOptions<PermitOptions> options, IOptions<Pu
     private const int MaxMessages = 64;
     private const int MaxPart = 32;
 
-    /// <summary>What a check shows besides names and days (seed 002).</summary>
+    /// <summary>
+    /// The form fields that a validity check returns besides names and dates, as in the legacy back office.
+    /// </summary>
     private static readonly string[] s_shown =
     [
         "Lieu de naissance",
@@ -38,29 +40,28 @@ internal sealed class DossierReader(IOptions<PermitOptions> options, IOptions<Pu
         && dash < text.Length - 1
         && text.All(IsOfId);
 
-    /// <summary>The dossier, or why there is none.</summary>
+    /// <summary>Returns the parsed dossier, or the reason why the record was rejected.</summary>
     public (Dossier? Record, string? Problem) Read(JsonElement record)
     {
         if (record.ValueKind is not JsonValueKind.Object)
         {
-            return (null, "It is no JSON object.");
+            return (null, "The record is not a JSON object.");
         }
 
         var faults = new DossierFaults();
         var source = new SourceValue(record, "", faults);
         if (source["ds_key"].Text(MaxKey) is not { } key || !IsKey(key))
         {
-            return (null, "ds_key is missing, or not such as 123-456789.");
+            return (null, "ds_key is missing or invalid. Use a key such as 123-456789.");
         }
 
-        var (metadata, data) = (source["metadata"], source["ds_data"]);
+        var metadata = source["metadata"];
+        var data = source["ds_data"];
         var group = metadata["group"];
         var isIntroduction = NameKey.AreSame(group["type"].Text(MaxPart) ?? "", "introduction");
-        var (form, decision) = (
-            new DossierForm(data["champs"], faults),
-            new DossierForm(data["champs_private"], faults)
-        );
-        var read = new Dossier
+        var form = new DossierForm(data["champs"], faults);
+        var decision = new DossierForm(data["champs_private"], faults);
+        var dossier = new Dossier
         {
             Key = key,
             SourceId = source["id"].Text(MaxKey),
@@ -94,12 +95,12 @@ internal sealed class DossierReader(IOptions<PermitOptions> options, IOptions<Pu
             Instructors = People(data["instructeurs"]),
             InstructorsHistory = People(metadata["instructors_history"]),
         };
-        foreach (var fault in Lacks(read))
+        foreach (var fault in Lacks(dossier))
         {
             faults.Add(fault);
         }
 
-        return (read with { Faults = faults.ToImmutable() }, null);
+        return (dossier with { Faults = faults.ToImmutable() }, null);
     }
 
     private static bool IsOfId(char character) => char.IsAsciiLetterOrDigit(character) || character is '-' or '_';
@@ -134,9 +135,11 @@ internal sealed class DossierReader(IOptions<PermitOptions> options, IOptions<Pu
         return state;
     }
 
-    /// <summary>What each rule needs.</summary>
+    /// <summary>
+    /// Returns a fault for each missing value that an alert rule, a report or a validity check needs.
+    /// </summary>
     private static IEnumerable<string> Lacks(Dossier read) =>
-        new (bool IsSo, string Fault)[]
+        new (bool IsMissing, string Fault)[]
         {
             (
                 read is { State: DossierState.Initiated, InitiatedAt: null },
@@ -160,13 +163,13 @@ internal sealed class DossierReader(IOptions<PermitOptions> options, IOptions<Pu
             ),
             (read.Group.Id.Length == 0, "metadata.group.id manque : le dossier n'est à aucun groupe"),
         }
-            .Where(lack => lack.IsSo)
-            .Select(lack => lack.Fault);
+            .Where(check => check.IsMissing)
+            .Select(check => check.Fault);
 
-    /// <summary>Who wrote when: messages of one side that follow each other are one.</summary>
+    /// <summary>Parses the comments and merges consecutive messages from the same side.</summary>
     private ImmutableArray<DossierMessages> Messages(SourceValue comments)
     {
-        var messages = new List<(DateTimeOffset At, bool IsOurs)>();
+        var messages = new List<(DateTimeOffset At, bool IsFromStaff)>();
         foreach (var comment in comments.Items())
         {
             var sender = comment["email"].Text()?.Trim() ?? "";
@@ -175,35 +178,31 @@ internal sealed class DossierReader(IOptions<PermitOptions> options, IOptions<Pu
                 && comment["created_at"].Time(_zone) is { } at
             )
             {
-                messages.Add(
-                    (
-                        at,
-                        options.Value.StaffDomains.Any(domain =>
-                            sender.EndsWith(domain, StringComparison.OrdinalIgnoreCase)
-                        )
-                    )
+                var isStaffAddress = options.Value.StaffDomains.Any(domain =>
+                    sender.EndsWith(domain, StringComparison.OrdinalIgnoreCase)
                 );
+                messages.Add((at, isStaffAddress));
             }
         }
 
-        var sides = new List<DossierMessages>();
-        foreach (var (at, isOurs) in messages.OrderBy(message => message.At))
+        var sequences = new List<DossierMessages>();
+        foreach (var (at, isFromStaff) in messages.OrderBy(message => message.At))
         {
-            if (sides is [.., var last] && last.IsOurs == isOurs)
+            if (sequences is [.., var last] && last.IsOurs == isFromStaff)
             {
-                sides[^1] = last with { Last = at };
+                sequences[^1] = last with { Last = at };
             }
             else
             {
-                sides.Add(new DossierMessages(isOurs, at, at));
+                sequences.Add(new DossierMessages(isFromStaff, at, at));
             }
         }
 
-        return [.. sides.TakeLast(MaxMessages)];
+        return [.. sequences.TakeLast(MaxMessages)];
     }
 }
 
-/// <summary>What is wrong with a dossier, in the staff's words: each once, 20 at most.</summary>
+/// <summary>Collects up to 20 distinct data errors of a dossier, worded in French for staff.</summary>
 internal sealed class DossierFaults
 {
     private const int Most = 20;
@@ -222,39 +221,48 @@ internal sealed class DossierFaults
     public ImmutableArray<string> ToImmutable() => [.. _faults];
 }
 
-/// <summary>A JSON value of which nothing is sure: what is missing is null, what is of another type a fault as well.</summary>
-/// <param name="Name">What faults call it.</param>
+/// <summary>
+/// Reads an untrusted JSON value leniently. A missing value is read as null. A value of the wrong type is read as null
+/// and recorded as a fault.
+/// </summary>
+/// <param name="Name">The name of the value in fault messages.</param>
 internal readonly record struct SourceValue(JsonElement Json, string Name, DossierFaults Faults)
 {
     private const int MaxText = 250;
+
+    /// <summary>1 January 2200 in Unix milliseconds. Later timestamps are invalid.</summary>
     private const long LastMillisecond = 7_258_118_400_000;
 
-    /// <summary>A member of this object.</summary>
+    /// <summary>Gets a property of this JSON object.</summary>
     public SourceValue this[string name]
     {
         get
         {
-            var isObject = Json.ValueKind is JsonValueKind.Object || Fault<bool>("n'est pas un objet");
-            return new(
-                isObject && Json.TryGetProperty(name, out var member) && member.ValueKind is not JsonValueKind.Null
-                    ? member
-                    : default,
-                name,
-                Faults
-            );
+            if (Json.ValueKind is not JsonValueKind.Object)
+            {
+                AddFault("n'est pas un objet");
+                return new(default, name, Faults);
+            }
+
+            var hasValue = Json.TryGetProperty(name, out var member) && member.ValueKind is not JsonValueKind.Null;
+            return new(hasValue ? member : default, name, Faults);
         }
     }
 
-    /// <summary>The elements of this list.</summary>
+    /// <summary>Returns the elements of this JSON array.</summary>
     public IEnumerable<SourceValue> Items()
     {
+        if (Json.ValueKind is not JsonValueKind.Array)
+        {
+            AddFault("n'est pas une liste");
+            return [];
+        }
+
         var element = this with { Name = $"{Name} a un élément qui" };
-        return Json.ValueKind is JsonValueKind.Array || Fault<bool>("n'est pas une liste")
-            ? Json.EnumerateArray().Select(item => element with { Json = item })
-            : [];
+        return Json.EnumerateArray().Select(item => element with { Json = item });
     }
 
-    /// <summary>A text, cut where it is too long; a number is taken as its digits.</summary>
+    /// <summary>Returns the value as text, truncated to a maximum length. Numbers and Booleans are converted.</summary>
     public string? Text(int max = MaxText)
     {
         try
@@ -271,18 +279,18 @@ internal readonly record struct SourceValue(JsonElement Json, string Name, Dossi
         }
         catch (InvalidOperationException)
         {
-            // half a surrogate pair
+            // GetString throws if the string contains an unpaired surrogate.
             return Fault<string>("n'est pas de l'Unicode");
         }
     }
 
-    /// <summary>A whole number, or the digits of one.</summary>
+    /// <summary>Parses a non-negative integer from a JSON number or a string of digits.</summary>
     public long? Number() =>
         long.TryParse(Text(), NumberStyles.None, CultureInfo.InvariantCulture, out var number)
             ? number
             : Fault<long?>("n'est pas un nombre entier");
 
-    /// <summary>A time: milliseconds since 1970, ISO 8601, or with the day first.</summary>
+    /// <summary>Parses a timestamp given in Unix milliseconds, in ISO 8601 or as day/month/year.</summary>
     public DateTimeOffset? Time(TimeZoneInfo zone)
     {
         var text = Text();
@@ -310,19 +318,27 @@ internal readonly record struct SourceValue(JsonElement Json, string Name, Dossi
             : Fault<DateTimeOffset?>($"est « {text} », qui n'est pas une date");
     }
 
-    /// <summary>Notes what is wrong, unless the value is missing.</summary>
-    private T? Fault<T>(string what)
+    /// <summary>Records a fault and returns the default value.</summary>
+    private T? Fault<T>(string description)
+    {
+        AddFault(description);
+        return default;
+    }
+
+    /// <summary>Records a fault, unless the value is missing.</summary>
+    private void AddFault(string description)
     {
         if (Json.ValueKind is not JsonValueKind.Undefined)
         {
-            Faults.Add($"{Name} {what}");
+            Faults.Add($"{Name} {description}");
         }
-
-        return default;
     }
 }
 
-/// <summary>The fields of a form by their labels (<see cref="NameKey"/>). Of two with the same label the first that is filled counts.</summary>
+/// <summary>
+/// Looks up form fields by normalized label (see <see cref="NameKey"/>). If a label is repeated, the first non-empty
+/// value wins.
+/// </summary>
 internal sealed class DossierForm
 {
     private static readonly string[] s_days = ["yyyy-MM-dd", "d/M/yyyy"];
@@ -346,12 +362,12 @@ internal sealed class DossierForm
         }
     }
 
-    /// <summary>A text that is not empty, or null.</summary>
+    /// <summary>Returns the field's value, or null if it is missing or empty.</summary>
     public string? Text(string label) => _values.GetValueOrDefault(NameKey.Of(label));
 
     public DateOnly? Day(string label, TimeZoneInfo zone)
     {
-        // some have a time behind them
+        // Some date fields contain a full timestamp.
         var text = Text(label);
         if (
             Times.TryParse(text, zone, out var time)
@@ -359,7 +375,7 @@ internal sealed class DossierForm
             && zone.LocalOf(time.Value) is { TimeOfDay.Ticks: 0 } midnight
         )
         {
-            // JavaScript writes the local midnight in UTC, which is on the day before
+            // JavaScript serializes local midnight in UTC, which falls on the previous day.
             return DateOnly.FromDateTime(midnight);
         }
 
@@ -377,17 +393,16 @@ internal sealed class DossierForm
     }
 }
 
-/// <summary>Where the staff finds a dossier.</summary>
+/// <summary>Builds links to dossiers on demarches-simplifiees.fr.</summary>
 internal static class DossierLinks
 {
-    /// <param name="key">The dossier's key, <c>{procedure}-{dossier}</c>; what a source sends as one must not lead elsewhere.</param>
+    /// <summary>Returns the URL of a dossier. The key is escaped because it comes from an untrusted source.</summary>
+    /// <param name="key">The dossier's key, <c>{procedure}-{dossier}</c>.</param>
     public static string Of(string key)
     {
         var dash = key.LastIndexOf('-');
-        var (procedure, dossier) = (
-            Uri.EscapeDataString(key[..Math.Max(dash, 0)]),
-            Uri.EscapeDataString(key[(dash + 1)..])
-        );
+        var procedure = Uri.EscapeDataString(key[..Math.Max(dash, 0)]);
+        var dossier = Uri.EscapeDataString(key[(dash + 1)..]);
         return $"https://www.demarches-simplifiees.fr/procedures/{procedure}/dossiers/{dossier}";
     }
 }

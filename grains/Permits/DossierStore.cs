@@ -5,24 +5,41 @@ using Actors.Webhooks;
 
 namespace Actors.Permits;
 
-/// <summary>Dossiers, each with its alerts and its permit: written together by the dossier's grain, read by lists and reports.</summary>
+/// <summary>
+/// Stores dossiers with their alerts and permits. Only the dossier's grain writes them. Lists and reports read them
+/// directly.
+/// </summary>
 internal sealed class DossierStore(Tables tables)
 {
     private const int KeysPage = 5_000;
     private const string Columns =
-        "version, etag, saved_at, next_look, source_id, group_id, group_label, state, initiated_at, received_at, processed_at, starts, ends, nationality, faults, record";
+        "version, etag, saved_at, next_look, source_id, group_id, group_label, state, initiated_at, received_at, "
+        + "processed_at, starts, ends, nationality, faults, record";
     private const string Values =
-        "@Version, @etag, @SavedAt, @NextLook, @sourceId, @group, @label, @State, @InitiatedAt, @ReceivedAt, @ProcessedAt, @starts, @ends, @nationality, @faults, @record";
+        "@Version, @etag, @SavedAt, @NextLook, @sourceId, @group, @label, @State, @InitiatedAt, @ReceivedAt, "
+        + "@ProcessedAt, @starts, @ends, @nationality, @faults, @record";
+    private const string InsertSql =
+        $"INSERT INTO permit_case (key, {Columns}) VALUES (@key, {Values}) ON CONFLICT DO NOTHING";
+    private const string UpdateSql =
+        $"UPDATE permit_case SET ({Columns}) = ({Values}) WHERE key = @key AND version = @Version - 1";
 
-    /// <summary>The dossier as this write left it; nothing else changes where it was another version.</summary>
-    private const string Mine = "EXISTS (SELECT 1 FROM permit_case WHERE key = @key AND etag = @etag)";
+    /// <summary>
+    /// True only if this write stored the dossier row. It guards the dependent statements, so that they do nothing
+    /// after a version conflict.
+    /// </summary>
+    private const string WasWritten = "EXISTS (SELECT 1 FROM permit_case WHERE key = @key AND etag = @etag)";
+    private const string InsertPermitSql = $"""
+        INSERT INTO permit (key, number, ends, record) SELECT @key, @number, @permitEnds, @permit WHERE {WasWritten};
+        """;
     private const string FaultyColumns = "key, group_id, group_label, saved_at, faults";
     private const string AlertTypes =
-        "code smallint, group_id text, opened_at bigint, closed boolean, mail smallint, handled boolean, snoozed_until bigint, record bytea";
+        "code smallint, group_id text, opened_at bigint, closed boolean, mail smallint, handled boolean, "
+        + "snoozed_until bigint, record bytea";
     private static readonly string s_alertColumns = Tables.NamesOf(AlertTypes);
 
     public async ValueTask<StoredDossier?> ReadAsync(string key, CancellationToken cancellationToken)
     {
+        // One query reads a consistent snapshot. Part 0 is the dossier, part 1 its alerts and part 2 its permit.
         var parts = await tables.ListAsync(
             """
             SELECT 0 AS part, 0 AS code, record, version, saved_at, next_look FROM permit_case WHERE key = @key
@@ -57,16 +74,18 @@ internal sealed class DossierStore(Tables tables)
         );
     }
 
-    /// <summary>Writes a dossier, its alerts and its permit in one transaction: alerts and a permit that it has no more are deleted.</summary>
-    /// <param name="changed">The dossier; its version is one above the stored one's, 1 when there is none.</param>
-    /// <returns>False when another version is stored: then nothing was written.</returns>
+    /// <summary>Writes a dossier and replaces its alerts and its permit, in one transaction.</summary>
+    /// <param name="changed">The dossier. Its version must be the stored version plus one, or 1 if it is new.</param>
+    /// <param name="events">The webhook events to add to the outbox in the same transaction.</param>
+    /// <returns>False on a version conflict. In that case nothing is written.</returns>
     public async ValueTask<bool> WriteAsync(
         StoredDossier changed,
         CancellationToken cancellationToken,
         WebhookEvent[]? events = null
     )
     {
-        var (record, permit) = (changed.Record, changed.Permit);
+        var record = changed.Record;
+        var permit = changed.Permit;
         var alerts = changed.Alerts.Select(alert => new
         {
             code = alert.Code,
@@ -78,69 +97,69 @@ internal sealed class DossierStore(Tables tables)
             snoozed_until = ColumnTypes.Number(alert.SnoozedUntil),
             record = ColumnTypes.Hex(DossierCodec.Encode(alert)),
         });
-        return (
-            await tables.WriteAsync(
-                $"""
-            {(changed.Version == 1
-                ? $"INSERT INTO permit_case (key, {Columns}) VALUES (@key, {Values}) ON CONFLICT DO NOTHING"
-                : $"UPDATE permit_case SET ({Columns}) = ({Values}) WHERE key = @key AND version = @Version - 1")};
-            DELETE FROM permit_alert WHERE key = @key AND {Mine};
-            INSERT INTO permit_alert (key, {s_alertColumns}) SELECT @key, {s_alertColumns} FROM {tables.Rows("@alerts", AlertTypes)} WHERE {Mine};
-            DELETE FROM permit WHERE key = @key AND {Mine};
-            {(permit is null ? "" : $"INSERT INTO permit (key, number, ends, record) SELECT @key, @number, @permitEnds, @permit WHERE {Mine};")}
-            {WebhookQueue.Insert(tables, events, Mine)}
-            SELECT 1 WHERE {Mine}
+        var rows = await tables.WriteAsync(
+            $"""
+            {(changed.Version == 1 ? InsertSql : UpdateSql)};
+            DELETE FROM permit_alert WHERE key = @key AND {WasWritten};
+            INSERT INTO permit_alert (key, {s_alertColumns})
+              SELECT @key, {s_alertColumns} FROM {tables.Rows("@alerts", AlertTypes)} WHERE {WasWritten};
+            DELETE FROM permit WHERE key = @key AND {WasWritten};
+            {(permit is null ? "" : InsertPermitSql)}
+            {WebhookQueue.Insert(tables, events, WasWritten)}
+            SELECT 1 WHERE {WasWritten}
             """,
-                new
-                {
-                    key = record.Key,
-                    etag = Random.Shared.NextInt64(),
-                    changed.Version,
-                    changed.SavedAt,
-                    changed.NextLook,
-                    sourceId = Cut(record.SourceId),
-                    group = record.Group.Id,
-                    label = Cut(record.Group.Label),
-                    record.State,
-                    record.InitiatedAt,
-                    record.ReceivedAt,
-                    record.ProcessedAt,
-                    starts = record.Starts?.DayNumber,
-                    ends = record.Ends?.DayNumber,
-                    nationality = Cut(record.Nationality),
-                    faults = record.Faults.IsEmpty ? null : DossierCodec.Encode(record.Faults),
-                    record = DossierCodec.Encode(new Document(record, changed.Certificate)),
-                    alerts = JsonSerializer.Serialize(alerts),
-                    events = ColumnTypes.Json(events),
-                    number = permit?.Number ?? 0,
-                    permitEnds = permit?.Ends?.DayNumber,
-                    permit = permit is null ? null : DossierCodec.Encode(permit),
-                },
-                static _ => true,
-                cancellationToken
-            )
-        ).Any();
+            new
+            {
+                key = record.Key,
+                etag = Random.Shared.NextInt64(),
+                changed.Version,
+                changed.SavedAt,
+                changed.NextLook,
+                sourceId = Cut(record.SourceId),
+                group = record.Group.Id,
+                label = Cut(record.Group.Label),
+                record.State,
+                record.InitiatedAt,
+                record.ReceivedAt,
+                record.ProcessedAt,
+                starts = record.Starts?.DayNumber,
+                ends = record.Ends?.DayNumber,
+                nationality = Cut(record.Nationality),
+                faults = record.Faults.IsEmpty ? null : DossierCodec.Encode(record.Faults),
+                record = DossierCodec.Encode(new Document(record, changed.Certificate)),
+                alerts = JsonSerializer.Serialize(alerts),
+                events = ColumnTypes.Json(events),
+                number = permit?.Number ?? 0,
+                permitEnds = permit?.Ends?.DayNumber,
+                permit = permit is null ? null : DossierCodec.Encode(permit),
+            },
+            static _ => true,
+            cancellationToken
+        );
+        return rows.Any();
     }
 
-    /// <summary>What belongs to it goes first, while it can be seen whether it is this version.</summary>
+    /// <summary>
+    /// Deletes a dossier, its alerts and its permit. Returns false if the given version is not stored.
+    /// </summary>
     public async ValueTask<bool> DeleteAsync(string key, long version, CancellationToken cancellationToken)
     {
-        const string This = "EXISTS (SELECT 1 FROM permit_case WHERE key = @key AND version = @version)";
-        return (
-            await tables.WriteAsync(
-                $"""
-                DELETE FROM permit_alert WHERE key = @key AND {This};
-                DELETE FROM permit WHERE key = @key AND {This};
-                DELETE FROM permit_case WHERE key = @key AND version = @version RETURNING 1
-                """,
-                new { key, version },
-                static _ => true,
-                cancellationToken
-            )
-        ).Any();
+        // Delete the dependent rows first, while the dossier row still exists for the version check.
+        const string VersionMatches = "EXISTS (SELECT 1 FROM permit_case WHERE key = @key AND version = @version)";
+        var rows = await tables.WriteAsync(
+            $"""
+            DELETE FROM permit_alert WHERE key = @key AND {VersionMatches};
+            DELETE FROM permit WHERE key = @key AND {VersionMatches};
+            DELETE FROM permit_case WHERE key = @key AND version = @version RETURNING 1
+            """,
+            new { key, version },
+            static _ => true,
+            cancellationToken
+        );
+        return rows.Any();
     }
 
-    /// <summary>Keys of dossiers that are to be looked at by now, the earliest first.</summary>
+    /// <summary>Returns the keys of the dossiers that are due for evaluation, earliest first.</summary>
     public ValueTask<ImmutableArray<string>> DueAsync(
         DateTimeOffset now,
         int limit,
@@ -153,7 +172,9 @@ internal sealed class DossierStore(Tables tables)
             cancellationToken
         );
 
-    /// <summary>The key of the dossier whose source has this record, the first when there are several, or null.</summary>
+    /// <summary>
+    /// Returns the key of the dossier with this Kinto record id, or null. If several match, the lowest key wins.
+    /// </summary>
     public ValueTask<string?> FindAsync(string sourceId, CancellationToken cancellationToken) =>
         tables.FindAsync(
             "SELECT key FROM permit_case WHERE source_id = @sourceId ORDER BY key LIMIT 1",
@@ -170,11 +191,14 @@ internal sealed class DossierStore(Tables tables)
             cancellationToken
         );
 
-    /// <summary>Keys of all dossiers in their order, page by page.</summary>
+    /// <summary>Returns all dossier keys in ascending order, page by page.</summary>
     public IAsyncEnumerable<ImmutableArray<string>> KeyPagesAsync(CancellationToken cancellationToken) =>
         Pages.ReadAsync<string>(last => KeysAsync(last, KeysPage, cancellationToken));
 
-    /// <summary>Dossiers that were decided in a time, by that time and their keys.</summary>
+    /// <summary>
+    /// Returns the dossiers decided in a period that excludes its end, ordered by decision time and key.
+    /// </summary>
+    /// <param name="group">A department id, or null for all departments.</param>
     public ValueTask<ImmutableArray<ProcessedDossier>> ProcessedAsync(
         string? group,
         DateTimeOffset from,
@@ -183,10 +207,9 @@ internal sealed class DossierStore(Tables tables)
     ) =>
         tables.ListAsync(
             $"""
-            SELECT key, group_id, group_label, state, initiated_at, received_at, processed_at, starts, ends, nationality FROM permit_case
-            WHERE processed_at >= @from AND processed_at < @until {(
-                group is null ? "" : "AND group_id = @group"
-            )} ORDER BY processed_at, key
+            SELECT key, group_id, group_label, state, initiated_at, received_at, processed_at, starts, ends, nationality
+            FROM permit_case WHERE processed_at >= @from AND processed_at < @until
+            {(group is null ? "" : "AND group_id = @group")} ORDER BY processed_at, key
             """,
             new
             {
@@ -216,20 +239,22 @@ internal sealed class DossierStore(Tables tables)
             cancellationToken
         );
 
-    /// <summary>Dossiers of which the source said something that cannot be, by their keys.</summary>
+    /// <summary>Returns a page of the dossiers that have missing or invalid data, ordered by key.</summary>
     public ValueTask<ImmutableArray<FaultyDossier>> FaultyAsync(
         string? after,
         int limit,
         CancellationToken cancellationToken
     ) =>
         tables.ListAsync(
-            $"SELECT {FaultyColumns} FROM permit_case WHERE faults IS NOT NULL AND key > @after ORDER BY key LIMIT @limit",
+            $"""
+            SELECT {FaultyColumns} FROM permit_case WHERE faults IS NOT NULL AND key > @after ORDER BY key LIMIT @limit
+            """,
             new { after = after ?? "", limit },
             Faulty,
             cancellationToken
         );
 
-    /// <summary>The same, searched by key and department.</summary>
+    /// <summary>Searches the dossiers that have missing or invalid data by key and department.</summary>
     public Task<ListPage<FaultyDossier>> SearchFaultyAsync(ListQuery query, CancellationToken cancellationToken) =>
         tables.PageAsync(
             new(FaultyColumns, "permit_case", "key")
@@ -249,12 +274,14 @@ internal sealed class DossierStore(Tables tables)
             cancellationToken
         );
 
-    /// <summary>How many dossiers there are, in the order of departments and states.</summary>
+    /// <summary>Returns the number of dossiers per department and state, ordered by both.</summary>
     public ValueTask<ImmutableArray<DossierCount>> CountAsync(CancellationToken cancellationToken) =>
         tables.ListAsync(
             """
-            SELECT c.group_id, (SELECT l.group_label FROM permit_case l WHERE l.group_id = c.group_id LIMIT 1), c.state, c.cases
-            FROM (SELECT group_id, state, count(*) AS cases FROM permit_case GROUP BY group_id, state) AS c ORDER BY c.group_id, c.state
+            SELECT c.group_id, (SELECT l.group_label FROM permit_case l WHERE l.group_id = c.group_id LIMIT 1),
+              c.state, c.cases
+            FROM (SELECT group_id, state, count(*) AS cases FROM permit_case GROUP BY group_id, state) AS c
+            ORDER BY c.group_id, c.state
             """,
             parameters: null,
             row => new DossierCount(
@@ -277,13 +304,14 @@ internal sealed class DossierStore(Tables tables)
 
     private static string? Cut(string? text) => text is null ? null : ColumnText.Cut(text);
 
+    /// <summary>The JSON stored in <c>permit_case.record</c>.</summary>
     private sealed record Document(Dossier Case, DossierCertificate? Certificate);
 }
 
 /// <summary>A dossier as it is stored.</summary>
-/// <param name="Version">1 for the first, and one more with each write.</param>
-/// <param name="NextLook">When the clock alone may change something, or null.</param>
-/// <param name="Alerts">Its alerts, at most one for each code, in the order of their codes.</param>
+/// <param name="Version">Starts at 1 and increases with each write.</param>
+/// <param name="NextLook">When the dossier is next due for evaluation, or null if nothing is pending.</param>
+/// <param name="Alerts">The alerts, at most one per code, ordered by code.</param>
 internal sealed record StoredDossier(
     Dossier Record,
     long Version,
@@ -294,7 +322,7 @@ internal sealed record StoredDossier(
     Permit? Permit
 );
 
-/// <summary>What reports need of a dossier that was decided.</summary>
+/// <summary>The fields of a decided dossier that reports and dashboards need.</summary>
 internal sealed record ProcessedDossier(
     string Key,
     DossierGroup Group,
@@ -307,9 +335,9 @@ internal sealed record ProcessedDossier(
     string? Nationality
 );
 
-/// <summary>A dossier of which the source said something that cannot be.</summary>
-/// <param name="SavedAt">When the source said so.</param>
-/// <param name="Faults">What is missing or cannot be.</param>
+/// <summary>A dossier whose source record has missing or invalid data.</summary>
+/// <param name="SavedAt">When the dossier's data last changed.</param>
+/// <param name="Faults">Descriptions of the missing or invalid data, in French.</param>
 internal sealed record FaultyDossier(
     [property: JsonPropertyName("dossier")] string Key,
     DossierGroup Group,
@@ -317,35 +345,38 @@ internal sealed record FaultyDossier(
     ImmutableArray<string> Faults
 )
 {
-    /// <summary>Where the staff finds it.</summary>
+    /// <summary>The dossier's URL on demarches-simplifiees.fr.</summary>
     public string Url => DossierLinks.Of(Key);
 }
 
-/// <summary>How many dossiers of a department are in a state.</summary>
-/// <param name="Group">The department; the label is that of one of its dossiers.</param>
+/// <summary>The number of dossiers that a department has in one state.</summary>
+/// <param name="Group">The department. Its label is taken from an arbitrary one of its dossiers.</param>
 internal sealed record DossierCount(DossierGroup Group, DossierState State, long Count);
 
+/// <summary>Helpers for keyset pagination.</summary>
 internal static class Pages
 {
-    /// <summary>All pages of a list.</summary>
-    /// <param name="next">Reads the page after an item, or the first.</param>
+    /// <summary>Reads pages until one is empty.</summary>
+    /// <param name="next">Reads the page that follows an item, or the first page if the item is null.</param>
     public static async IAsyncEnumerable<ImmutableArray<T>> ReadAsync<T>(Func<T?, ValueTask<ImmutableArray<T>>> next)
         where T : class
     {
-        for (T? last = null; await next(last) is { IsEmpty: false } page; last = page[^1])
+        var page = await next(null);
+        while (!page.IsEmpty)
         {
             yield return page;
+            page = await next(page[^1]);
         }
     }
 }
 
-/// <summary>What is stored of dossiers and reports: JSON, so that members can be added.</summary>
+/// <summary>Serializes dossiers and reports for storage. JSON allows members to be added without a migration.</summary>
 internal static class DossierCodec
 {
     private static readonly JsonSerializerOptions s_options = new(JsonSerializerDefaults.Web)
     {
         DefaultIgnoreCondition = JsonIgnoreCondition.WhenWritingDefault,
-        // no page is made of it, and letters with accents take two bytes, not six
+        // This JSON is never embedded in HTML. Without escaping, an accented letter takes two bytes instead of six.
         Encoder = JavaScriptEncoder.UnsafeRelaxedJsonEscaping,
     };
 
@@ -353,8 +384,8 @@ internal static class DossierCodec
 
     public static T Decode<T>(ReadOnlySpan<byte> bytes) =>
         JsonSerializer.Deserialize<T>(bytes, s_options)
-        ?? throw new InvalidDataException($"No {typeof(T).Name} is stored.");
+        ?? throw new InvalidDataException($"The stored {typeof(T).Name} is null.");
 
-    /// <summary>Whether two dossiers say the same; records compare their arrays by reference.</summary>
+    /// <summary>Compares two dossiers by content. Record equality would compare their arrays by reference.</summary>
     public static bool AreSame(Dossier one, Dossier other) => Encode(one).AsSpan().SequenceEqual(Encode(other));
 }

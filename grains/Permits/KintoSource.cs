@@ -5,19 +5,23 @@ using Actors.Operations;
 
 namespace Actors.Permits;
 
-/// <summary>Where dossiers come from.</summary>
+/// <summary>An external system that dossiers are synchronized from.</summary>
 internal interface IDossierSource
 {
-    /// <summary>Has the dossiers' grains take what changed; what was taken before changes nothing. Deleted ones are forgotten.</summary>
-    /// <param name="since">Since then, or null for everything.</param>
-    /// <returns>How many dossiers said something new.</returns>
-    /// <exception cref="IOException">The source did not answer, or not to the end: all of it is to be asked for again.</exception>
+    /// <summary>
+    /// Saves changed dossiers and deletes those that the source deleted. The operation is idempotent.
+    /// </summary>
+    /// <param name="since">The time from which to fetch changes, or null to fetch all dossiers.</param>
+    /// <returns>The number of dossiers that were created, updated or deleted.</returns>
+    /// <exception cref="IOException">
+    /// A request failed or a response was truncated. Retry the whole synchronization.
+    /// </exception>
     Task<long> SyncAsync(DateTimeOffset? since, CancellationToken cancellationToken);
 }
 
 /// <summary>
-/// Dossiers from a Kinto bucket, where one is set. Every record has the time of its last change there, deleted ones too, and the
-/// list is asked for what changed since, page by page, as fast as the server likes.
+/// Synchronizes dossiers from a Kinto bucket, if one is configured. It pages through the records and tombstones
+/// modified since the last run, and honours Kinto's <c>Backoff</c> and <c>Retry-After</c> headers.
 /// </summary>
 internal sealed partial class KintoSource(
     DossierReader reader,
@@ -34,11 +38,15 @@ internal sealed partial class KintoSource(
     private const int KeysPerRequest = 50;
     private const int Tries = 5;
 
-    /// <summary>A change can become visible after a later one.</summary>
+    /// <summary>
+    /// How far each run overlaps the previous one, because a change can become visible after a later one.
+    /// </summary>
     private static readonly TimeSpan Overlap = TimeSpan.FromMinutes(10);
     private static readonly TimeSpan FirstPause = TimeSpan.FromSeconds(1);
 
-    /// <summary>Who wants to be left alone for longer is asked again by the schedule.</summary>
+    /// <summary>
+    /// The longest delay within a run. A longer <c>Retry-After</c> fails the run, and the schedule retries it.
+    /// </summary>
     private static readonly TimeSpan LongestPause = TimeSpan.FromMinutes(1);
     private static readonly TimeSpan AnswerTime = TimeSpan.FromMinutes(1);
 
@@ -55,7 +63,7 @@ internal sealed partial class KintoSource(
         Timeout = Timeout.InfiniteTimeSpan,
     };
 
-    /// <summary>What the list was called when all of it was taken last; while it is the same nothing has changed.</summary>
+    /// <summary>The collection's ETag at the last complete synchronization, used for a conditional request.</summary>
     private string? _version;
 
     public void Dispose() => _http.Dispose();
@@ -77,15 +85,21 @@ internal sealed partial class KintoSource(
             cancellationToken
         );
 
-        // the source may still have a deleted dossier under another id, which an earlier run passed over as outdated
+        // A deleted record may have a duplicate under another id that an earlier run skipped as outdated. Fetch it
+        // again.
         foreach (var ids in run.Deleted.Chunk(KeysPerRequest).ToList())
         {
             var keys = await Task.WhenAll(ids.Select(async id => await dossiers.FindAsync(id, cancellationToken)));
-            if (string.Join(',', keys.OfType<string>()) is { Length: > 0 } filter)
+            var filter = string.Join(',', keys.OfType<string>());
+            if (filter.Length > 0)
             {
-                changed += (
-                    await TakePagesAsync(new Uri($"{list}&in_ds_key={filter}"), known: null, run, cancellationToken)
-                ).Changed;
+                var duplicates = await TakePagesAsync(
+                    new Uri($"{list}&in_ds_key={filter}"),
+                    known: null,
+                    run,
+                    cancellationToken
+                );
+                changed += duplicates.Changed;
             }
         }
 
@@ -101,7 +115,8 @@ internal sealed partial class KintoSource(
         CancellationToken cancellationToken
     )
     {
-        var (changed, version) = (0L, (string?)null);
+        var changed = 0L;
+        string? version = null;
         while (true)
         {
             using var page = await GetAsync(address, version is null ? known : null, cancellationToken);
@@ -138,22 +153,25 @@ internal sealed partial class KintoSource(
             );
             await foreach (var element in ListElements.ReadAsync(body, MaxRecordBytes, cancellationToken))
             {
-                // nobody can correct a line here: a text that stays unreadable is a fault of its dossier, which the staff sees
+                // Parse a record even if it cannot be decoded. Staff then see the invalid text as a fault of the
+                // dossier.
                 if (Read(charset.TryToUtf8(element, out var text) ? text : element, run) is { } record)
                 {
                     records.Add(record);
                 }
             }
         }
-        catch (HttpRequestException failure)
+        catch (HttpRequestException exception)
         {
-            throw new IOException("La réponse de Kinto s'interrompt ; la tâche réessaiera.", failure);
+            throw new IOException("La réponse de Kinto s'interrompt ; la tâche réessaiera.", exception);
         }
 
-        // of two records of one dossier the later counts
+        // If a page has several records for one dossier, the newest wins.
         Dossier[] latest =
         [
-            .. records.GroupBy(record => record.Key).Select(same => same.OrderBy(record => record.UpdatedAt).Last()),
+            .. records
+                .GroupBy(record => record.Key)
+                .Select(versions => versions.OrderBy(record => record.UpdatedAt).Last()),
         ];
         return await FanOut.CountAsync(
             latest,
@@ -177,7 +195,10 @@ internal sealed partial class KintoSource(
         return status is SaveDossierStatus.Saved;
     }
 
-    /// <summary>After all pages: a dossier that came again under a new id is no longer found by its old one, and keeps its alerts.</summary>
+    /// <summary>
+    /// Applies the tombstones. This runs after all pages are saved, so that a dossier that was recreated under a new id
+    /// no longer matches its old id and keeps its alerts.
+    /// </summary>
     private Task<long> DeleteAsync(Run run, CancellationToken cancellationToken) =>
         FanOut.CountAsync(
             run.Deleted,
@@ -201,13 +222,21 @@ internal sealed partial class KintoSource(
         }
 
         var dossier = grains.GetDossierGrain(key);
-        return run.Outdated.TryGetValue(key, out var older) && !run.Deleted.Contains(older.SourceId ?? "")
-            // dated as the record that it replaces, or it would be outdated again
-            ? await SaveAsync(older with { UpdatedAt = (await dossier.GetAsync())?.Record.UpdatedAt }, run)
-            : await dossier.DeleteAsync();
+        if (run.Outdated.TryGetValue(key, out var older) && !run.Deleted.Contains(older.SourceId ?? ""))
+        {
+            // Fall back to the older duplicate. It needs the deleted record's timestamp, or it would be ignored as
+            // outdated.
+            var current = await dossier.GetAsync();
+            return await SaveAsync(older with { UpdatedAt = current?.Record.UpdatedAt }, run);
+        }
+
+        return await dossier.DeleteAsync();
     }
 
-    /// <summary>The dossier of a record; a deletion is noted for the end. One without a key cannot be kept; it is told in the log, and the others go on.</summary>
+    /// <summary>
+    /// Parses a record. Returns null for a tombstone, which is collected for the end of the run, and for an invalid
+    /// record, which is logged and skipped.
+    /// </summary>
     private Dossier? Read(ReadOnlyMemory<byte> element, Run run)
     {
         try
@@ -233,25 +262,28 @@ internal sealed partial class KintoSource(
 
             LogRefused(problem!);
         }
-        catch (JsonException failure)
+        catch (JsonException exception)
         {
-            LogRefused(element.IsEmpty ? "It is larger than 64 MiB." : failure.Message);
-            skipped.Add(nameof(KintoSource), "an unreadable record", failure);
+            LogRefused(element.IsEmpty ? "The record is larger than 64 MiB." : exception.Message);
+            skipped.Add(nameof(KintoSource), "an unreadable record", exception);
         }
-        catch (Exception failure) when (Failures.IsBadItem(failure))
+        catch (Exception exception) when (Failures.IsBadItem(exception))
         {
-            skipped.Add(nameof(KintoSource), "an unreadable record", failure);
+            skipped.Add(nameof(KintoSource), "an unreadable record", exception);
         }
 
         return null;
     }
 
-    /// <summary>A page, or the answer that nothing changed since the version. What fails for a moment is asked for again.</summary>
+    /// <summary>
+    /// Requests a page and returns a 200 or 304 response. Retries transient failures with exponential backoff.
+    /// </summary>
     private async Task<HttpResponseMessage> GetAsync(Uri address, string? version, CancellationToken cancellationToken)
     {
         for (var attempt = 1; ; attempt++)
         {
-            var (failure, pause) = ("ne répond pas", FirstPause * (1 << attempt));
+            var reason = "ne répond pas";
+            var pause = FirstPause * (1 << attempt);
             try
             {
                 var response = await SendAsync(address, version, cancellationToken);
@@ -280,24 +312,22 @@ internal sealed partial class KintoSource(
                         throw new IOException($"Kinto {problem}.");
                     }
 
-                    (failure, pause) = (
-                        $"répond {(int)response.StatusCode}",
-                        PauseOf(response, "Retry-After") ?? pause
-                    );
+                    reason = $"répond {(int)response.StatusCode}";
+                    pause = PauseOf(response, "Retry-After") ?? pause;
                 }
             }
-            catch (HttpRequestException unreachable)
+            catch (HttpRequestException exception)
             {
-                failure = $"est injoignable ({unreachable.HttpRequestError})";
+                reason = $"est injoignable ({exception.HttpRequestError})";
             }
             catch (OperationCanceledException) when (!cancellationToken.IsCancellationRequested)
             {
-                // it had its time
+                // The request timed out. Retry it below.
             }
 
             if (attempt == Tries || pause > LongestPause)
             {
-                throw new IOException($"Kinto {failure} ; la tâche réessaiera.");
+                throw new IOException($"Kinto {reason} ; la tâche réessaiera.");
             }
 
             await Task.Delay(pause, time, cancellationToken);
@@ -318,17 +348,28 @@ internal sealed partial class KintoSource(
             request.Headers.TryAddWithoutValidation("If-None-Match", version);
         }
 
-        using var late = new CancellationTokenSource(AnswerTime, time);
-        using var limit = CancellationTokenSource.CreateLinkedTokenSource(late.Token, cancellationToken);
-        return await _http.SendAsync(request, HttpCompletionOption.ResponseHeadersRead, limit.Token);
+        using var timeout = new CancellationTokenSource(AnswerTime, time);
+        using var linked = CancellationTokenSource.CreateLinkedTokenSource(timeout.Token, cancellationToken);
+        return await _http.SendAsync(request, HttpCompletionOption.ResponseHeadersRead, linked.Token);
     }
 
-    /// <summary>The next page lies at the same server, whatever it calls itself: nobody else gets the password.</summary>
-    private static Uri? Next(Uri address, HttpResponseMessage response) =>
-        response.Headers.TryGetValues("Next-Page", out var pages) && Uri.TryCreate(address, pages.First(), out var next)
-            // a path that begins with two slashes would be read as another host
-            ? new UriBuilder(address) { Path = next.AbsolutePath, Query = next.Query }.Uri
-            : null;
+    /// <summary>
+    /// Returns the URL of the next page, or null on the last page. The host in the <c>Next-Page</c> header is ignored,
+    /// so that the credentials are never sent to another host.
+    /// </summary>
+    private static Uri? Next(Uri address, HttpResponseMessage response)
+    {
+        if (
+            !response.Headers.TryGetValues("Next-Page", out var pages)
+            || !Uri.TryCreate(address, pages.First(), out var next)
+        )
+        {
+            return null;
+        }
+
+        // Use UriBuilder, because a relative path that starts with two slashes would resolve to another host.
+        return new UriBuilder(address) { Path = next.AbsolutePath, Query = next.Query }.Uri;
+    }
 
     private static TimeSpan? PauseOf(HttpResponseMessage response, string header) =>
         response.Headers.TryGetValues(header, out var values)
@@ -336,12 +377,11 @@ internal sealed partial class KintoSource(
             ? TimeSpan.FromSeconds(seconds)
             : null;
 
-    [LoggerMessage(
-        Level = LogLevel.Warning,
-        Message = "A record of the source is no dossier and was left out: {Reason}"
-    )]
+    [LoggerMessage(Level = LogLevel.Warning, Message = "Skipped a Kinto record that is not a valid dossier: {Reason}")]
     private partial void LogRefused(string reason);
 
-    /// <summary>What is left for the end of a run: the ids that the source deleted, and by key the older records that may take their place.</summary>
+    /// <summary>The state that a synchronization collects in order to apply deletions at the end.</summary>
+    /// <param name="Deleted">The ids of the deleted Kinto records.</param>
+    /// <param name="Outdated">Older duplicates, by dossier key, that can replace a deleted record.</param>
     private sealed record Run(HashSet<string> Deleted, ConcurrentDictionary<string, Dossier> Outdated);
 }

@@ -4,33 +4,46 @@ using System.Runtime.CompilerServices;
 namespace Actors.Permits;
 
 /// <summary>
-/// The objects in the lists of a JSON answer such as <c>{"data":[{…},{…}]}</c>, one after the other, so that no answer is
-/// ever in memory as a whole. Only where each begins and ends is looked for; what is in them the JSON reader judges.
+/// Streams the array elements of a JSON response such as <c>{"data":[{…},{…}]}</c> without buffering the whole
+/// response. It only finds element boundaries. The caller parses and validates each element.
 /// </summary>
 internal static class ListElements
 {
     private const int ChunkBytes = 64 << 10;
 
-    /// <summary>An element lies in a list, and that in the answer's object.</summary>
+    /// <summary>The nesting depth of an element: the root object is 1 and the array is 2.</summary>
     private const int ElementDepth = 3;
 
     private static readonly SearchValues<byte> s_marks = SearchValues.Create("\"{}[]"u8);
     private static readonly SearchValues<byte> s_textMarks = SearchValues.Create("\"\\"u8);
 
-    /// <param name="maxBytes">The largest object; of a larger one only an empty memory is told.</param>
-    /// <returns>The bytes of each, good until the next is asked for.</returns>
-    /// <exception cref="IOException">It is no JSON object, or breaks off.</exception>
+    /// <summary>Reads the elements one at a time.</summary>
+    /// <param name="maxBytes">The maximum size of an element. A larger element is returned as an empty buffer.</param>
+    /// <returns>The bytes of each element, valid only until the enumerator advances.</returns>
+    /// <exception cref="IOException">The response is not a JSON object or is truncated.</exception>
     public static async IAsyncEnumerable<ReadOnlyMemory<byte>> ReadAsync(
         Stream body,
         int maxBytes,
         [EnumeratorCancellation] CancellationToken cancellationToken
     )
     {
-        var (chunk, element, isTooLarge) = (new byte[ChunkBytes], new ArrayBufferWriter<byte>(), false);
-        var (depth, isList, isText, isEscaped, isWhole) = (0, false, false, false, false);
-        while (await body.ReadAsync(chunk, cancellationToken) is > 0 and var count)
+        var chunk = new byte[ChunkBytes];
+        var element = new ArrayBufferWriter<byte>();
+        var depth = 0;
+        var isTooLarge = false;
+        var isInArray = false;
+        var isInString = false;
+        var isEscaped = false;
+        var isComplete = false;
+        while (true)
         {
-            // where the element begins, or goes on from the chunk before
+            var count = await body.ReadAsync(chunk, cancellationToken);
+            if (count == 0)
+            {
+                break;
+            }
+
+            // The offset of the current element in this chunk. It is 0 if the element began in an earlier chunk.
             var start = 0;
             for (var at = 0; at < count; at++)
             {
@@ -40,7 +53,7 @@ internal static class ListElements
                     continue;
                 }
 
-                var skipped = chunk.AsSpan(at, count - at).IndexOfAny(isText ? s_textMarks : s_marks);
+                var skipped = chunk.AsSpan(at, count - at).IndexOfAny(isInString ? s_textMarks : s_marks);
                 if (skipped < 0)
                 {
                     break;
@@ -50,48 +63,56 @@ internal static class ListElements
                 var mark = (char)chunk[at];
                 if (depth == 0 && mark != '{')
                 {
-                    throw new IOException("The answer is no JSON object.");
+                    throw new IOException("The response is not a JSON object.");
                 }
 
                 switch (mark)
                 {
                     case '"':
-                        isText = !isText;
+                        isInString = !isInString;
                         break;
                     case '\\':
                         isEscaped = true;
                         break;
                     case '{' or '[':
                         depth++;
-                        isList = depth == ElementDepth - 1 ? mark == '[' : isList;
-                        start = depth == ElementDepth ? at : start;
+                        if (depth == ElementDepth - 1)
+                        {
+                            isInArray = mark == '[';
+                        }
+                        else if (depth == ElementDepth)
+                        {
+                            start = at;
+                        }
+
                         break;
                     default:
-                        if (isList && depth == ElementDepth)
+                        if (isInArray && depth == ElementDepth)
                         {
-                            Keep(start, at + 1);
+                            Append(start, at + 1);
                             yield return isTooLarge ? default : element.WrittenMemory;
                             element.ResetWrittenCount();
                             isTooLarge = false;
                         }
 
-                        isWhole = --depth == 0;
+                        depth--;
+                        isComplete = depth == 0;
                         break;
                 }
             }
 
-            if (isList && depth >= ElementDepth)
+            if (isInArray && depth >= ElementDepth)
             {
-                Keep(start, count);
+                Append(start, count);
             }
         }
 
-        if (!isWhole)
+        if (!isComplete)
         {
-            throw new IOException("The answer breaks off.");
+            throw new IOException("The response is truncated.");
         }
 
-        void Keep(int from, int to)
+        void Append(int from, int to)
         {
             isTooLarge |= element.WrittenCount + to - from > maxBytes;
             if (!isTooLarge)

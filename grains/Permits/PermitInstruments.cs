@@ -2,7 +2,7 @@ using System.Diagnostics.Metrics;
 
 namespace Actors.Permits;
 
-/// <summary>What permits measure.</summary>
+/// <summary>The metrics for permits.</summary>
 internal sealed class PermitInstruments(IMeterFactory meters)
 {
     public const string MeterName = "Actors.Permits";
@@ -22,7 +22,7 @@ internal sealed class PermitInstruments(IMeterFactory meters)
             .Create(MeterName)
             .CreateCounterAtZero(
                 "actors.permits.dossiers",
-                "Dossiers that were handed in.",
+                "Dossiers received from imports, the API or Kinto.",
                 Enum.GetNames<SaveDossierStatus>()
             );
 }

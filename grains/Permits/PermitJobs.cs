@@ -1,6 +1,9 @@
 namespace Actors.Permits;
 
-/// <summary>What runs on a schedule. A job may be done twice: a process can end between the work and the note that it is done.</summary>
+/// <summary>
+/// The scheduled jobs. Each must be idempotent, because a process can stop after doing the work but before recording
+/// that it is done.
+/// </summary>
 internal sealed class PermitJobs(
     IDossierSource source,
     DossierStore dossiers,
@@ -14,27 +17,33 @@ internal sealed class PermitJobs(
     IOptions<PermitOptions> options
 )
 {
-    /// <summary>Fetches the dossiers that changed, and with them what the public may check.</summary>
+    /// <summary>The job that fetches changed dossiers, which keeps the public validity check up to date.</summary>
     public const string Checks = "validity-checks";
 
-    /// <summary>Deletes permits that are over from what the public may check, and old notes of checks and runs.</summary>
+    /// <summary>The job that deletes expired permits, old lookups and old run history.</summary>
     public const string Cleaning = "validity-cleaning";
 
-    /// <summary>Fetches what changed, and has every dossier looked at.</summary>
+    /// <summary>The job that fetches changed dossiers and then re-evaluates the alerts of all dossiers.</summary>
     public const string Alerts = "alerts";
 
+    /// <summary>The job that sends pending alert emails.</summary>
     public const string AlertMails = "alert-mails";
 
-    /// <summary>Makes and mails the reports of the months that ended since it ran last, or of the last month.</summary>
+    /// <summary>
+    /// The job that computes and emails the reports of every month that ended since its last run, and always of the
+    /// previous month.
+    /// </summary>
     public const string Reports = "monthly-reports";
 
-    /// <summary>Makes the reports of all months anew, from the first in which something was decided; mails none. Asked for by the staff only.</summary>
+    /// <summary>
+    /// The job that recomputes the reports of all past months without emailing them. It only runs on demand.
+    /// </summary>
     public const string AllReports = "all-reports";
 
-    /// <summary>Mails how the departments did in the seven days before.</summary>
+    /// <summary>The job that emails the department statistics of the previous seven days.</summary>
     public const string Dashboard = "dashboard";
 
-    /// <summary>The cron expression of what does not run by itself.</summary>
+    /// <summary>The cron value that disables scheduled runs.</summary>
     public const string Never = "-";
 
     private const int MostMonths = 12;
@@ -45,7 +54,7 @@ internal sealed class PermitJobs(
     public static ImmutableArray<string> All { get; } =
     [Checks, Cleaning, Alerts, AlertMails, Reports, AllReports, Dashboard];
 
-    /// <summary>When a job runs: seconds, minutes, hours, days, months, days of the week; <c>-</c> for never.</summary>
+    /// <summary>Returns a job's six-field cron expression, or <see cref="Never"/> if it is not scheduled.</summary>
     public string CronOf(string job) =>
         job switch
         {
@@ -58,9 +67,10 @@ internal sealed class PermitJobs(
             _ => Never,
         };
 
-    /// <param name="since">Up to when it was done, or null when it never was.</param>
-    /// <param name="now">Up to when it is to be done.</param>
-    /// <returns>How many things it did.</returns>
+    /// <summary>Runs a job once.</summary>
+    /// <param name="since">When the last successful run started, or null if there was none.</param>
+    /// <param name="now">When this run started.</param>
+    /// <returns>The number of items that were changed or sent.</returns>
     public Task<long> RunAsync(
         string job,
         DateTimeOffset? since,
@@ -111,17 +121,21 @@ internal sealed class PermitJobs(
     {
         await source.SyncAsync(since, cancellationToken);
 
-        // the month in which it ran last had not ended then; the last month always counts, since dossiers may have been corrected
-        var (last, oldest) = (current.AddMonths(-1), current.AddMonths(-MostMonths));
-        var missed = since is { } time ? calendar.MonthOf(time) : last;
-        return await MakeReportsAsync(
-            missed < oldest ? oldest
-                : missed > last ? last
-                : missed,
-            current,
-            isMailed: true,
-            cancellationToken
-        );
+        // Catch up from the month of the last run, which had not ended at that time. Always include the previous month,
+        // because its dossiers may have been corrected.
+        var previous = current.AddMonths(-1);
+        var oldest = current.AddMonths(-MostMonths);
+        var from = since is { } lastRun ? calendar.MonthOf(lastRun) : previous;
+        if (from < oldest)
+        {
+            from = oldest;
+        }
+        else if (from > previous)
+        {
+            from = previous;
+        }
+
+        return await MakeReportsAsync(from, current, isMailed: true, cancellationToken);
     }
 
     private async Task<long> ReportAllAsync(DateOnly current, CancellationToken cancellationToken) =>
@@ -129,7 +143,8 @@ internal sealed class PermitJobs(
             ? await MakeReportsAsync(calendar.MonthOf(first), current, isMailed: false, cancellationToken)
             : 0;
 
-    /// <summary>Makes the reports of all departments, month by month; how many were made, or mailed.</summary>
+    /// <summary>Computes the reports of all departments for each month in a range that excludes its end.</summary>
+    /// <returns>The number of reports emailed or, if emailing is off, computed.</returns>
     private async Task<long> MakeReportsAsync(
         DateOnly from,
         DateOnly until,
@@ -146,12 +161,12 @@ internal sealed class PermitJobs(
         var reports = new FanOut(_options.FanOut);
         for (var month = from; month < until; month = month.AddMonths(1))
         {
-            var key = month;
+            var reportMonth = month;
             await reports.RunAsync(
                 groups,
                 async group =>
                 {
-                    var report = grains.GetReportGrain(new ReportKey(group.Id, key));
+                    var report = grains.GetReportGrain(new ReportKey(group.Id, reportMonth));
                     await report.ComputeAsync(group.Label);
                     return !isMailed || await report.MailAsync() is { MailedAt: not null };
                 },

@@ -1,21 +1,25 @@
 namespace Actors.Permits;
 
-/// <summary>Mails of the back office. Each has an id of its own, so that what is told again goes out once.</summary>
+/// <summary>
+/// Queues the emails of the permit back office. Each email has a deterministic id, so the mail queue deduplicates
+/// retries. An email is stored durably when the call returns.
+/// </summary>
 internal interface IPermitMails
 {
-    /// <summary>Tells the applicant, with a copy to those who work on the dossier, what is wrong with the permit; durable when it returns.</summary>
-    /// <returns>False when nobody can be written to.</returns>
+    /// <summary>Notifies the applicant of a problem with the permit, with the instructors in copy.</summary>
+    /// <returns>False if the alert is not one that is emailed, or there is no valid recipient.</returns>
     ValueTask<bool> SendAlertAsync(Dossier record, PermitAlert alert, CancellationToken cancellationToken);
 
-    /// <summary>Sends a report as a workbook; durable when it returns.</summary>
+    /// <summary>Sends a monthly report as an Excel attachment.</summary>
     /// <returns>False when no recipient is set.</returns>
     ValueTask<bool> SendReportAsync(StoredReport report, CancellationToken cancellationToken);
 
-    /// <summary>Sends the dashboard; durable when it returns.</summary>
+    /// <summary>Sends the weekly dashboard.</summary>
     /// <returns>False when no recipient is set.</returns>
     ValueTask<bool> SendDashboardAsync(Dashboard dashboard, CancellationToken cancellationToken);
 }
 
+/// <inheritdoc cref="IPermitMails"/>
 internal sealed class PermitMails(MailQueue mails, MailTemplates templates, IOptions<PermitOptions> options)
     : IPermitMails
 {
@@ -23,7 +27,7 @@ internal sealed class PermitMails(MailQueue mails, MailTemplates templates, IOpt
     private const string ReportTemplate = "monthly-report";
     private const string DashboardTemplate = "dashboard";
 
-    /// <summary>The mails that have templates, with examples.</summary>
+    /// <summary>The mail templates, each with example values for previews.</summary>
     public static IReadOnlyList<TemplateKind> Kinds { get; } =
     [
         .. AlertBook.Mailed.Select(code => new TemplateKind(TemplateOf(code), () =>
@@ -40,8 +44,10 @@ internal sealed class PermitMails(MailQueue mails, MailTemplates templates, IOpt
             return false;
         }
 
-        var (applicant, instructors) = (Reachable([record.Email]), Reachable(record.Instructors));
-        // those who work on the dossier hear of it even when its applicant cannot be written to
+        var applicant = Reachable([record.Email]);
+        var instructors = Reachable(record.Instructors);
+
+        // If the applicant has no valid address, the instructors become the main recipients.
         var (to, copies) = applicant.IsEmpty ? (instructors, applicant) : (applicant, instructors);
         var id = $"permit-alert-{record.Key}-{(int)alert.Code}-{alert.OpenedAt.ToUnixTimeMilliseconds()}";
         return await SendAsync(
@@ -56,7 +62,8 @@ internal sealed class PermitMails(MailQueue mails, MailTemplates templates, IOpt
 
     public async ValueTask<bool> SendReportAsync(StoredReport report, CancellationToken cancellationToken)
     {
-        if (Reachable(MailAddresses.Split(options.Value.ReportRecipient)) is not { IsEmpty: false } recipients)
+        var recipients = Reachable(MailAddresses.Split(options.Value.ReportRecipient));
+        if (recipients.IsEmpty)
         {
             return false;
         }
@@ -96,7 +103,10 @@ internal sealed class PermitMails(MailQueue mails, MailTemplates templates, IOpt
 
     private static string TemplateOf(AlertCode code) => $"alert-{(int)code}";
 
-    /// <summary>Addresses come from what people typed elsewhere: one that no server takes must not keep a mail from the others.</summary>
+    /// <summary>
+    /// Parses and deduplicates addresses. They are unvalidated user input, so invalid ones are dropped rather than
+    /// failing the email for all recipients.
+    /// </summary>
     private static ImmutableArray<MailParty> Reachable(IEnumerable<string?> addresses) =>
         [
             .. addresses
@@ -131,10 +141,12 @@ internal sealed class PermitMails(MailQueue mails, MailTemplates templates, IOpt
     }
 }
 
-/// <summary>What templates of the back office may name.</summary>
+/// <summary>Builds the variables that the permit mail templates can use.</summary>
 internal static class PermitValues
 {
-    /// <summary>So many days after its first one a permit that is too long is best asked for anew.</summary>
+    /// <summary>
+    /// The number of days after its start date from which a permit that is too long should be renewed.
+    /// </summary>
     private const int RenewalDays = 330;
 
     public static Dictionary<string, object> Of(Dossier record) =>
@@ -186,7 +198,7 @@ internal static class PermitValues
         days?.ToString("0.#", CultureInfo.InvariantCulture).Replace('.', ',') ?? "–";
 }
 
-/// <summary>What previews of mails speak of.</summary>
+/// <summary>Example data for mail previews.</summary>
 internal static class PermitExample
 {
     private static readonly DossierGroup s_paris = new("75", "75 - Paris");
@@ -204,7 +216,7 @@ internal static class PermitExample
             ]
         );
 
-    /// <summary>A permit with the fault that an alert is about.</summary>
+    /// <summary>Creates a dossier that triggers the given alert.</summary>
     public static Dossier Case(AlertCode code) =>
         new()
         {

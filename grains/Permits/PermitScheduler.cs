@@ -1,6 +1,9 @@
 namespace Actors.Permits;
 
-/// <summary>Has dossiers looked at whose delay is over, and wakes the schedules. Every silo does; what is done already changes nothing.</summary>
+/// <summary>
+/// Periodically starts due schedules and re-evaluates dossiers whose deadline has passed. It runs on every silo, which
+/// is safe because the calls are idempotent.
+/// </summary>
 internal sealed class PermitScheduler(
     IGrainFactory grains,
     DossierStore dossiers,
@@ -31,7 +34,7 @@ internal sealed class PermitScheduler(
 
     private async Task WakeDossiersAsync(CancellationToken cancellationToken)
     {
-        // what fails is due again in the next round, beside the others: less than a batch that is done with ends this one
+        // Failed dossiers stay due and are retried in the next round. Continue only after a full batch has changed.
         long done;
         do
         {
@@ -46,10 +49,10 @@ internal sealed class PermitScheduler(
     }
 }
 
-/// <summary>Registers what permits need; options, storage and the mail queue come from the host.</summary>
+/// <summary>Registers the permit services. The host provides options, storage and the mail queue.</summary>
 internal static class PermitServiceCollectionExtensions
 {
-    /// <summary>What the grains need, and the scheduler of a silo.</summary>
+    /// <summary>Adds the services that a silo needs, including the scheduler.</summary>
     public static IServiceCollection AddPermits(this IServiceCollection services) =>
         services
             .AddPermitRules()
@@ -59,7 +62,7 @@ internal static class PermitServiceCollectionExtensions
             .AddSingleton<PermitJobs>()
             .AddHostedService<PermitScheduler>();
 
-    /// <summary>What a front needs as well.</summary>
+    /// <summary>Adds the services that both silos and API processes need.</summary>
     public static IServiceCollection AddPermitRules(this IServiceCollection services) =>
         services
             .AddSingleton<WorkCalendar>()

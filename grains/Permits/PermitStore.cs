@@ -1,9 +1,12 @@
 namespace Actors.Permits;
 
-/// <summary>What the public may check, apart from the dossiers, and who checked. Permits are written by <see cref="DossierStore"/>.</summary>
+/// <summary>
+/// Reads and purges the permits used by the public validity check, and logs each lookup. Permits are stored separately
+/// from dossiers and written by <see cref="DossierStore"/>.
+/// </summary>
 internal sealed class PermitStore(Tables tables)
 {
-    /// <summary>The permit with this number, that of the last dossier by key when there are several, or null.</summary>
+    /// <summary>Returns the permit with this number, or null. If several match, the highest dossier key wins.</summary>
     public ValueTask<Permit?> FindAsync(long number, CancellationToken cancellationToken) =>
         tables.FindAsync(
             "SELECT record FROM permit WHERE number = @number ORDER BY key DESC LIMIT 1",
@@ -12,7 +15,10 @@ internal sealed class PermitStore(Tables tables)
             cancellationToken
         );
 
-    /// <summary>Deletes permits whose last day was before a day, at most <paramref name="limit"/>; how many. Introductions have no last day.</summary>
+    /// <summary>
+    /// Deletes up to <paramref name="limit"/> permits that ended before a day, and returns the number deleted.
+    /// Introduction permits have no end date and are kept.
+    /// </summary>
     public ValueTask<int> DeleteAsync(DateOnly before, int limit, CancellationToken cancellationToken) =>
         tables.WriteAsync(
             "DELETE FROM permit WHERE key IN (SELECT key FROM permit WHERE ends < @before ORDER BY ends LIMIT @limit)",
@@ -27,8 +33,8 @@ internal sealed class PermitStore(Tables tables)
             cancellationToken
         );
 
-    /// <summary>Who checked, the latest first.</summary>
-    /// <param name="before">Before this place, or null for the latest.</param>
+    /// <summary>Returns a page of the lookup log, newest first.</summary>
+    /// <param name="before">The exclusive position to continue from, or null for the first page.</param>
     public ValueTask<ImmutableArray<PlacedLookup>> LookupsAsync(
         long? number,
         long? before,
@@ -53,17 +59,24 @@ internal sealed class PermitStore(Tables tables)
             cancellationToken
         );
 
-    /// <summary>They lie nearly in the order of their times.</summary>
+    /// <summary>
+    /// Deletes old lookups and returns the number deleted. Positions are almost in time order, so only the first
+    /// <paramref name="limit"/> rows are examined.
+    /// </summary>
     public ValueTask<int> DeleteLookupsAsync(DateTimeOffset before, int limit, CancellationToken cancellationToken) =>
         tables.WriteAsync(
-            "DELETE FROM permit_lookup WHERE place IN (SELECT place FROM (SELECT place, at FROM permit_lookup ORDER BY place LIMIT @limit) AS oldest WHERE at < @before)",
+            """
+            DELETE FROM permit_lookup WHERE place IN (
+              SELECT place FROM (SELECT place, at FROM permit_lookup ORDER BY place LIMIT @limit) AS oldest
+              WHERE at < @before)
+            """,
             new { before, limit },
             cancellationToken
         );
 }
 
 /// <summary>A permit, with its holder's names masked.</summary>
-/// <param name="IsIntroduction">Whether it is one without dates.</param>
+/// <param name="IsIntroduction">Whether it is an introduction permit, which has no validity dates.</param>
 internal sealed record Permit(
     long Number,
     string Key,
@@ -77,43 +90,57 @@ internal sealed record Permit(
     ImmutableArray<DossierField> Fields
 );
 
-/// <param name="Client">Who asked: an address or a token, at most 128 characters.</param>
+/// <summary>A logged validity check.</summary>
+/// <param name="Number">The permit number that was looked up.</param>
+/// <param name="Client">The IP address or token that identifies the caller, at most 128 characters.</param>
 internal sealed record PermitLookup(DateTimeOffset At, long Number, bool IsValid, string Client);
 
+/// <summary>A lookup and its position in the log, which serves as the paging cursor.</summary>
 internal sealed record PlacedLookup(long Place, PermitLookup Lookup);
 
-/// <summary>What of a dossier the public may check, and whether it holds.</summary>
+/// <summary>Derives the public permit from a dossier and checks its validity.</summary>
 internal static class PermitRules
 {
-    /// <summary>The permit of a dossier, or null where there is none: not accepted, without its number, birth date or days.</summary>
-    public static Permit? Of(Dossier record)
+    /// <summary>
+    /// Returns the dossier's permit, or null if the dossier is not accepted or lacks a number, a birth date or valid
+    /// dates.
+    /// </summary>
+    public static Permit? Of(Dossier dossier)
     {
-        var (starts, ends) = record.IsIntroduction ? (null, null) : (record.Starts, record.Ends);
-        return
-            record is { State: DossierState.Closed, Number: { } number, BirthDate: { } birthDate }
-            && (record.IsIntroduction || starts <= ends)
-            ? new Permit(
-                number,
-                record.Key,
-                birthDate,
-                record.IsIntroduction,
-                starts,
-                ends,
-                record.Siret,
-                Mask(record.FirstName ?? ""),
-                Mask(record.LastName ?? ""),
-                record.Fields
-            )
-            : null;
+        if (dossier is not { State: DossierState.Closed, Number: { } number, BirthDate: { } birthDate })
+        {
+            return null;
+        }
+
+        var starts = dossier.IsIntroduction ? null : dossier.Starts;
+        var ends = dossier.IsIntroduction ? null : dossier.Ends;
+        var hasValidDates = dossier.IsIntroduction || starts <= ends;
+        if (!hasValidDates)
+        {
+            return null;
+        }
+
+        return new Permit(
+            number,
+            dossier.Key,
+            birthDate,
+            dossier.IsIntroduction,
+            starts,
+            ends,
+            dossier.Siret,
+            Mask(dossier.FirstName ?? ""),
+            Mask(dossier.LastName ?? ""),
+            dossier.Fields
+        );
     }
 
-    /// <summary>Whether it holds on a day: begun and not over; an introduction has no days.</summary>
+    /// <summary>Returns whether the permit is valid on a day. An introduction permit is always valid.</summary>
     public static bool HoldsOn(this Permit permit, DateOnly day) =>
         permit.IsIntroduction || (permit.Starts <= day && day <= permit.Ends);
 
-    /// <summary>The second character and blanks stay, the others become stars: <c>Jean Paul</c> is <c>*e** ****</c>.</summary>
+    /// <summary>Masks all but the second character and spaces: <c>Jean Paul</c> becomes <c>*e** ****</c>.</summary>
     public static string Mask(string name) =>
         string.Concat(
-            name.EnumerateRunes().Select((rune, place) => place == 1 || rune.Value == ' ' ? rune.ToString() : "*")
+            name.EnumerateRunes().Select((rune, index) => index == 1 || rune.Value == ' ' ? rune.ToString() : "*")
         );
 }

@@ -2,7 +2,10 @@ using Orleans.Storage;
 
 namespace Actors.Permits;
 
-/// <summary>The report of a department and month. What it says is a row; the grain makes sure that one at a time is made and mailed.</summary>
+/// <summary>
+/// Computes and emails the report of one department for one month. The report is a database row, and the grain ensures
+/// that only one operation on it runs at a time.
+/// </summary>
 internal sealed class ReportGrain(
     DossierStore dossiers,
     ReportStore reports,
@@ -11,17 +14,20 @@ internal sealed class ReportGrain(
     TimeProvider time
 ) : Grain, IReportGrain
 {
-    /// <summary>From so many days on, first and last included, a permit counts as one of more than three months (seed 002).</summary>
+    /// <summary>
+    /// The minimum duration, including the first and last day, of a permit that is reported as longer than three
+    /// months. The value comes from the legacy back office.
+    /// </summary>
     private const int LongDays = 91;
 
     private ReportKey Key => ReportKey.Parse(this.GetId());
 
     public async Task<ReportInfo> ComputeAsync(string groupLabel)
     {
-        var (from, until) = (calendar.StartOf(Key.Month), calendar.StartOf(Key.Month.AddMonths(1)));
-        var decided = (await dossiers.ProcessedAsync(Key.Group, from, until, CancellationToken.None)).ToLookup(found =>
-            (found.State, IsLong(found))
-        );
+        var from = calendar.StartOf(Key.Month);
+        var until = calendar.StartOf(Key.Month.AddMonths(1));
+        var processed = await dossiers.ProcessedAsync(Key.Group, from, until, CancellationToken.None);
+        var decided = processed.ToLookup(dossier => (dossier.State, IsLong(dossier)));
         var report = new MonthlyReport(
             new DossierGroup(Key.Group, groupLabel),
             Key.Month,
@@ -40,11 +46,14 @@ internal sealed class ReportGrain(
         }
 
         var next = new StoredReport(report, (stored?.Revision ?? 0) + 1, time.GetUtcNow(), MailedAt: null);
-        return await reports.WriteAsync(next, CancellationToken.None)
-            ? InfoOf(next)
-            : throw new InconsistentStateException(
-                $"The report of {Key.Group} for {Key.Month:yyyy-MM} was made twice at once; ask again."
+        if (!await reports.WriteAsync(next, CancellationToken.None))
+        {
+            throw new InconsistentStateException(
+                $"Write conflict on the report of {Key.Group} for {Key.Month:yyyy-MM}. Retry the request."
             );
+        }
+
+        return InfoOf(next);
     }
 
     public async Task<ReportInfo?> MailAsync()
@@ -54,7 +63,7 @@ internal sealed class ReportGrain(
             return null;
         }
 
-        // the revision is part of the mail's id: a crash between the two writes sends nothing twice
+        // The mail id includes the revision, so the queue deduplicates a retry after a crash between the two writes.
         if (stored.MailedAt is null && await mails.SendReportAsync(stored, CancellationToken.None))
         {
             stored = stored with { MailedAt = time.GetUtcNow() };
@@ -78,14 +87,14 @@ internal sealed class ReportGrain(
         new(
             [.. dossiers.Select(found => found.Key)],
             [
-                // spellings of one nationality count together, under the most frequent
+                // Group the spellings of a nationality under the most frequent one.
                 .. dossiers
                     .Select(found => found.Nationality ?? "")
                     .Order(StringComparer.Ordinal)
                     .GroupBy(NameKey.Of)
-                    .Select(same => new NationalityCount(
-                        same.CountBy(name => name).MaxBy(pair => pair.Value).Key,
-                        same.Count()
+                    .Select(spellings => new NationalityCount(
+                        spellings.CountBy(name => name).MaxBy(pair => pair.Value).Key,
+                        spellings.Count()
                     ))
                     .OrderByDescending(item => item.Count),
             ]
@@ -94,11 +103,11 @@ internal sealed class ReportGrain(
     private static ReportInfo InfoOf(StoredReport report) => new(report.Revision, report.ComputedAt, report.MailedAt);
 }
 
-/// <summary>What was decided in one month by one department.</summary>
+/// <summary>The decisions of one department in one month.</summary>
 /// <param name="Month">The first day of the month.</param>
-/// <param name="AcceptedLong">Accepted for 91 days or more, first and last included.</param>
-/// <param name="AcceptedShort">Accepted for less, or without dates.</param>
-/// <param name="Filed">Filed without a decision.</param>
+/// <param name="AcceptedLong">Permits accepted for 91 days or more, including the first and last day.</param>
+/// <param name="AcceptedShort">Permits accepted for a shorter period or without dates.</param>
+/// <param name="Filed">Dossiers dismissed without a decision.</param>
 internal sealed record MonthlyReport(
     DossierGroup Group,
     DateOnly Month,
@@ -108,10 +117,11 @@ internal sealed record MonthlyReport(
     ReportCount Filed
 );
 
-/// <summary>Dossiers with the same end.</summary>
-/// <param name="Keys">Their keys, in the order of their decisions.</param>
-/// <param name="Nationalities">How many there are of each nationality, the most first, then by name.</param>
+/// <summary>The dossiers that had the same outcome.</summary>
+/// <param name="Keys">The dossier keys, ordered by decision time.</param>
+/// <param name="Nationalities">The counts per nationality, ordered by descending count and then by name.</param>
 internal sealed record ReportCount(ImmutableArray<string> Keys, ImmutableArray<NationalityCount> Nationalities);
 
-/// <param name="Nationality">The nationality, as it was entered; empty when it is not known.</param>
+/// <summary>The number of dossiers with one nationality.</summary>
+/// <param name="Nationality">The nationality as entered in the form, or an empty string if it is unknown.</param>
 internal sealed record NationalityCount(string Nationality, int Count);

@@ -3,8 +3,8 @@ using Cronos;
 namespace Actors.Permits;
 
 /// <summary>
-/// Runs a job when it is time. That a run is under way is written before it begins: of two activations one can write, and
-/// a run that a process left behind is begun again by the next.
+/// Runs a job on its cron schedule. Each run is recorded in the grain state before it starts, so only one of two
+/// duplicate activations can start it, and the next activation restarts a run that a crash interrupted.
 /// </summary>
 internal sealed partial class ScheduleGrain(
     [PersistentState("schedule")] IPersistentState<ScheduleState> state,
@@ -15,8 +15,8 @@ internal sealed partial class ScheduleGrain(
     ILogger<ScheduleGrain> log
 ) : Grain, IScheduleGrain
 {
-    private const int MaxError = 1_000;
-    private const int MostDoublings = 6;
+    private const int MaxErrorLength = 1_000;
+    private const int MaxBackoffDoublings = 6;
     private static readonly TimeSpan FirstRetry = TimeSpan.FromMinutes(1);
 
     /// <summary>The run in progress. It outlives <see cref="ScheduleState.Run"/> until the outcome is stored.</summary>
@@ -34,22 +34,22 @@ internal sealed partial class ScheduleGrain(
             return;
         }
 
-        if (state.State.Run is { } left)
+        if (state.State.Run is { } interruptedId)
         {
-            var broken = new ScheduleRun(
-                left,
+            var interrupted = new ScheduleRun(
+                interruptedId,
                 Name,
                 state.State.Started ?? now,
                 now,
                 Done: 0,
                 "Le processus s'est arrêté ; la tâche recommence."
             );
-            await runs.WriteAsync(broken, CancellationToken.None);
+            await runs.WriteAsync(interrupted, CancellationToken.None);
             await BeginAsync(now);
         }
         else if (state.State.Cron != Cron)
         {
-            // a time that was missed stays missed when the schedule is another one
+            // When the cron expression changes, occurrences missed under the old one are skipped.
             await StoreAsync(state.State with { Cron = Cron, Next = NextAfter(now) });
         }
 
@@ -59,7 +59,15 @@ internal sealed partial class ScheduleGrain(
         }
     }
 
-    public async Task<Guid> RunAsync() => _currentRun ?? await BeginAsync(time.GetUtcNow());
+    public async Task<Guid> RunAsync()
+    {
+        if (_currentRun is { } runId)
+        {
+            return runId;
+        }
+
+        return await BeginAsync(time.GetUtcNow());
+    }
 
     public Task<ScheduleInfo> GetAsync() =>
         Task.FromResult(
@@ -78,7 +86,7 @@ internal sealed partial class ScheduleGrain(
         await StoreAsync(state.State with { Run = run.Id, Started = now, Cron = Cron, Next = NextAfter(now) });
         _currentRun = run.Id;
 
-        // in turns of their own, so that callers have their answers meanwhile
+        // Run the job on an interleaving timer, so that this call returns immediately and other calls are not blocked.
         this.RegisterGrainTimer(
             token => WorkAsync(run, token),
             new GrainTimerCreationOptions(TimeSpan.Zero, Timeout.InfiniteTimeSpan)
@@ -95,19 +103,19 @@ internal sealed partial class ScheduleGrain(
         try
         {
             await runs.WriteAsync(run, cancellationToken);
-            var ended = await DoAsync(run, cancellationToken);
+            var ended = await ExecuteJobAsync(run, cancellationToken);
             if (cancellationToken.IsCancellationRequested)
             {
-                // the next activation begins it again
+                // The next activation restarts the run.
                 return;
             }
 
             await runs.WriteAsync(ended, cancellationToken);
-            await StoreAsync(After(ended));
+            await StoreAsync(GetStateAfter(ended));
         }
-        catch (Exception failure) when (failure is not OutOfMemoryException)
+        catch (Exception exception) when (exception is not OutOfMemoryException)
         {
-            LogUnwritten(failure, run.Schedule);
+            LogRunNotStored(exception, run.Schedule);
             DeactivateOnIdle();
         }
         finally
@@ -116,25 +124,32 @@ internal sealed partial class ScheduleGrain(
         }
     }
 
-    private async Task<ScheduleRun> DoAsync(ScheduleRun run, CancellationToken cancellationToken)
+    private async Task<ScheduleRun> ExecuteJobAsync(ScheduleRun run, CancellationToken cancellationToken)
     {
         try
         {
             var done = await jobs.RunAsync(Name, state.State.LastSuccess, run.Started, cancellationToken);
             return run with { Ended = time.GetUtcNow(), Done = done };
         }
-        catch (Exception failure) when (failure is not OutOfMemoryException)
+        catch (Exception exception) when (exception is not OutOfMemoryException)
         {
-            LogFailed(failure, run.Schedule);
-            var error = failure is IOException or TimeoutException
-                ? failure.Message
-                : $"{failure.GetType().Name} : voir le journal du serveur.";
-            return run with { Ended = time.GetUtcNow(), Error = error.Length <= MaxError ? error : error[..MaxError] };
+            LogFailed(exception, run.Schedule);
+            var error = exception is IOException or TimeoutException
+                ? exception.Message
+                : $"{exception.GetType().Name} : voir le journal du serveur.";
+            return run with
+            {
+                Ended = time.GetUtcNow(),
+                Error = error.Length <= MaxErrorLength ? error : error[..MaxErrorLength],
+            };
         }
     }
 
-    /// <summary>What failed is tried again long before its next time, which may be a month away.</summary>
-    private ScheduleState After(ScheduleRun run)
+    /// <summary>
+    /// Returns the state after a run. A failed run is retried with exponential backoff, because the next scheduled
+    /// occurrence may be a month away.
+    /// </summary>
+    private ScheduleState GetStateAfter(ScheduleRun run)
     {
         var ended = state.State with { Run = null, Started = null };
         if (run.Error is null)
@@ -142,11 +157,13 @@ internal sealed partial class ScheduleGrain(
             return ended with { LastSuccess = run.Started, Failures = 0 };
         }
 
-        var retry = time.GetUtcNow() + (FirstRetry * (1 << Math.Min(ended.Failures, MostDoublings)));
+        var retry = time.GetUtcNow() + (FirstRetry * (1 << Math.Min(ended.Failures, MaxBackoffDoublings)));
         return ended with { Failures = ended.Failures + 1, Next = ended.Next < retry ? ended.Next : retry };
     }
 
-    /// <summary>The next time after another, by the clocks of the departments; null when there is none.</summary>
+    /// <summary>
+    /// Returns the next occurrence in the work calendar's time zone, converted to UTC, or null if there is none.
+    /// </summary>
     private DateTimeOffset? NextAfter(DateTimeOffset now) =>
         Cron == PermitJobs.Never
             ? null
@@ -157,37 +174,41 @@ internal sealed partial class ScheduleGrain(
 
     private Task StoreAsync(ScheduleState next) => this.StoreAsync(state, next);
 
-    [LoggerMessage(Level = LogLevel.Error, Message = "The schedule {Schedule} failed; it runs again in a while.")]
-    private partial void LogFailed(Exception failure, string schedule);
+    [LoggerMessage(Level = LogLevel.Error, Message = "The schedule {Schedule} failed and will be retried.")]
+    private partial void LogFailed(Exception exception, string schedule);
 
     [LoggerMessage(
         Level = LogLevel.Warning,
-        Message = "How the schedule {Schedule} ended could not be written; it begins again."
+        Message = "Could not store the run of schedule {Schedule}. The run will be restarted."
     )]
-    private partial void LogUnwritten(Exception failure, string schedule);
+    private partial void LogRunNotStored(Exception exception, string schedule);
 }
 
-/// <summary>How far a schedule is.</summary>
+/// <summary>The stored state of a schedule.</summary>
 [GenerateSerializer, Alias("actors.permits.schedule-state")]
 internal sealed record ScheduleState
 {
-    /// <summary>The cron expression by which the next time was found.</summary>
+    /// <summary>The cron expression from which <see cref="Next"/> was computed.</summary>
     [Id(0)]
     public string? Cron { get; init; }
 
+    /// <summary>When the next run or retry is due, or null if none is scheduled.</summary>
     [Id(1)]
     public DateTimeOffset? Next { get; init; }
 
-    /// <summary>The run under way, or null.</summary>
+    /// <summary>The ID of the run in progress, or null.</summary>
     [Id(2)]
     public Guid? Run { get; init; }
 
+    /// <summary>When the run in progress started, or null.</summary>
     [Id(3)]
     public DateTimeOffset? Started { get; init; }
 
+    /// <summary>When the last successful run started, or null if there was none.</summary>
     [Id(4)]
     public DateTimeOffset? LastSuccess { get; init; }
 
+    /// <summary>The number of consecutive failed runs, which determines the backoff.</summary>
     [Id(5)]
     public int Failures { get; init; }
 }

@@ -1,8 +1,14 @@
 namespace Actors.Permits;
 
-/// <summary>Days as the departments live them: in their time zone, and where it is set so without weekends and holidays.</summary>
+/// <summary>
+/// Calculates dates and deadlines in the organisation's time zone, optionally skipping non-working days.
+/// </summary>
 internal sealed class WorkCalendar
 {
+    private const int EasterMondayOffset = 1;
+    private const int AscensionOffset = 39;
+    private const int WhitMondayOffset = 50;
+
     private readonly HashSet<DateOnly> _more;
     private readonly bool _isWorkingDays;
 
@@ -22,31 +28,35 @@ internal sealed class WorkCalendar
     public DateTimeOffset StartOf(DateOnly day) => Zone.InstantOf(day.ToDateTime(TimeOnly.MinValue));
 
     /// <summary>
-    /// When so many days are over: a day is from one time of the clock to the same on the next day, however many hours that
-    /// are. Days on which nobody works do not count where it is set so, nor does the time in which it is stopped.
+    /// Calculates the deadline that is a number of days after a start time. Days are measured in local time, so a day
+    /// can have 23 or 25 hours. Non-working days are skipped if <see cref="PermitOptions.WorkingDays"/> is set.
     /// </summary>
-    /// <param name="pauses">When it is stopped, in order.</param>
-    /// <returns>The time, or null while it is stopped before.</returns>
+    /// <param name="pauses">The periods that do not count, in chronological order.</param>
+    /// <returns>The deadline, or null if an open-ended pause begins before it.</returns>
     public DateTimeOffset? After(DateTimeOffset start, int days, IEnumerable<Pause> pauses)
     {
-        var (at, left) = (Zone.LocalOf(start), TimeSpan.FromDays(days));
+        var current = Zone.LocalOf(start);
+        var remaining = TimeSpan.FromDays(days);
+
+        // The sentinel pause makes the loop also count the time after the last real pause.
         foreach (var pause in pauses.Append(new Pause(DateTimeOffset.MaxValue, Until: null)))
         {
-            for (var stop = Zone.LocalOf(pause.From); at < stop; )
+            var pauseStart = Zone.LocalOf(pause.From);
+            while (current < pauseStart)
             {
-                var midnight = at.Date.AddDays(1);
-                var end = _isWorkingDays && midnight < stop ? midnight : stop;
-                if (!_isWorkingDays || IsWorkingDay(DateOnly.FromDateTime(at)))
+                var midnight = current.Date.AddDays(1);
+                var end = _isWorkingDays && midnight < pauseStart ? midnight : pauseStart;
+                if (!_isWorkingDays || IsWorkingDay(DateOnly.FromDateTime(current)))
                 {
-                    if (left <= end - at)
+                    if (remaining <= end - current)
                     {
-                        return Zone.InstantOf(at + left);
+                        return Zone.InstantOf(current + remaining);
                     }
 
-                    left -= end - at;
+                    remaining -= end - current;
                 }
 
-                at = end;
+                current = end;
             }
 
             if (pause.Until is not { } until)
@@ -54,7 +64,11 @@ internal sealed class WorkCalendar
                 break;
             }
 
-            at = Zone.LocalOf(until) is var resumed && resumed > at ? resumed : at;
+            var pauseEnd = Zone.LocalOf(until);
+            if (pauseEnd > current)
+            {
+                current = pauseEnd;
+            }
         }
 
         return null;
@@ -63,12 +77,12 @@ internal sealed class WorkCalendar
     private bool IsWorkingDay(DateOnly day) =>
         day.DayOfWeek is not (DayOfWeek.Saturday or DayOfWeek.Sunday) && !_more.Contains(day) && !IsHoliday(day);
 
-    /// <summary>The public holidays of France (Code du travail, article L3133-1).</summary>
+    /// <summary>Returns whether a day is a French public holiday (Code du travail, article L3133-1).</summary>
     private static bool IsHoliday(DateOnly day) =>
         (day.Month, day.Day) is (1, 1) or (5, 1) or (5, 8) or (7, 14) or (8, 15) or (11, 1) or (11, 11) or (12, 25)
-        || day.DayNumber - Easter(day.Year).DayNumber is 1 or 39 or 50;
+        || day.DayNumber - Easter(day.Year).DayNumber is EasterMondayOffset or AscensionOffset or WhitMondayOffset;
 
-    /// <summary>Easter Sunday by the Gregorian calendar (Meeus, Astronomical Algorithms, chapter 8).</summary>
+    /// <summary>Returns Easter Sunday in the Gregorian calendar (Meeus, Astronomical Algorithms, chapter 8).</summary>
     private static DateOnly Easter(int year)
     {
         var (a, b, c) = (year % 19, year / 100, year % 100);
@@ -79,6 +93,6 @@ internal sealed class WorkCalendar
     }
 }
 
-/// <summary>A time in which a delay does not grow.</summary>
-/// <param name="Until">Up to then, or null while it lasts.</param>
+/// <summary>A period that does not count towards a deadline.</summary>
+/// <param name="Until">The end of the period, or null if it is ongoing.</param>
 internal sealed record Pause(DateTimeOffset From, DateTimeOffset? Until);

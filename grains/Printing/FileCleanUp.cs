@@ -1,10 +1,12 @@
 namespace Actors.Printing;
 
 /// <summary>
-/// Deletes files whose time is over, and contents that no pin leads to since a process ended amid their upload. Once an hour for
-/// all together: a reminder for each file cost a quarter of what a server can take. Every silo does it; whoever comes second
-/// finds nothing.
+/// Deletes expired files, old printer jobs, and content that was orphaned by a crash during an upload.
 /// </summary>
+/// <remarks>
+/// This is an hourly sweep because a reminder per file cost a quarter of the throughput. Every silo runs the sweep,
+/// which is idempotent.
+/// </remarks>
 internal sealed partial class FileCleanUp(
     StoredFiles stored,
     IFileStore files,
@@ -12,10 +14,10 @@ internal sealed partial class FileCleanUp(
     IGrainFactory grains,
     IOptions<PrintingOptions> options,
     TimeProvider time,
-    ILogger<FileCleanUp> log
-) : PeriodicService(TimeSpan.FromHours(1), time, log, first: TimeSpan.FromMinutes(1))
+    ILogger<FileCleanUp> logger
+) : PeriodicService(TimeSpan.FromHours(1), time, logger, first: TimeSpan.FromMinutes(1))
 {
-    private const int AtOnce = 16;
+    private const int MaxConcurrency = 16;
 
     protected override Task RunOnceAsync(CancellationToken cancellationToken) =>
         FanOut.StepsAsync(
@@ -28,7 +30,7 @@ internal sealed partial class FileCleanUp(
 
     private async Task DeleteFilesAsync(CancellationToken cancellationToken)
     {
-        // a pin may be taken for as long, and its content given at the very end of it
+        // Content is deleted only at twice the retention time, a safety margin that no file in use can reach.
         var age = 2 * TimeSpan.FromHours(options.Value.StorageTime);
         var counts = await Task.WhenAll(ExpireAsync(), DeleteAsync());
         if (counts.Sum() > 0)
@@ -41,7 +43,7 @@ internal sealed partial class FileCleanUp(
         async Task<long> ExpireAsync() =>
             await FanOut.CountAsync(
                 await stored.ListExpiredAsync(cancellationToken),
-                AtOnce,
+                MaxConcurrency,
                 pin => grains.GetPrintFileGrain(pin).ExpireAsync().WaitAsync(cancellationToken),
                 cancellationToken
             );
@@ -49,14 +51,15 @@ internal sealed partial class FileCleanUp(
 
     [LoggerMessage(
         Level = LogLevel.Information,
-        Message = "{Files} files whose time is over were deleted, and {Contents} contents that no pin led to."
+        Message = "Deleted {Files} expired files and {Contents} orphaned uploads."
     )]
     private static partial void LogDeleted(ILogger logger, long files, long contents);
 }
 
+/// <summary>Registers the services for printing.</summary>
 internal static class PrintingServiceCollectionExtensions
 {
-    /// <summary>What printing needs in a silo beside its grains.</summary>
+    /// <summary>Adds the metrics and background jobs for printing to a silo.</summary>
     public static void AddPrinting(this IServiceCollection services) =>
         services.AddSingleton<PrintingInstruments>().AddHostedService<FileCleanUp>().AddHostedService<PrintBackfill>();
 }

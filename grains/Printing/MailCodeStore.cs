@@ -1,6 +1,6 @@
 namespace Actors.Printing;
 
-/// <summary>The codes that confirm a printer's email address, with their rate limits.</summary>
+/// <summary>Stores and rate limits the codes that confirm a printer's email address.</summary>
 internal sealed class MailCodeStore(Tables tables, TimeProvider time)
 {
     public const int MaxAttempts = 5;
@@ -10,17 +10,17 @@ internal sealed class MailCodeStore(Tables tables, TimeProvider time)
 
     public static readonly TimeSpan Lifetime = TimeSpan.FromMinutes(15);
 
-    /// <summary>The period of the three limits on the number of codes.</summary>
+    /// <summary>The sliding window of the rate limits per recipient, member and caller.</summary>
     public static readonly TimeSpan Window = TimeSpan.FromDays(1);
 
     private const int LockId = 36;
 
-    private const string Valid = """
+    private const string ValidCodeSql = """
         id = (SELECT max(id) FROM print_mail_code WHERE printer = @printer)
         AND attempts < @MaxAttempts AND created_at > @since
         """;
 
-    /// <summary>Stores a code, which replaces the printer's earlier ones. False when a rate limit is reached.</summary>
+    /// <summary>Stores a code that replaces the printer's earlier ones. Returns false if rate limited.</summary>
     /// <param name="caller">The network address of the request.</param>
     public async Task<bool> AddAsync(
         PersonalPrinter printer,
@@ -31,15 +31,15 @@ internal sealed class MailCodeStore(Tables tables, TimeProvider time)
     )
     {
         var now = time.GetUtcNow();
-        var recipient = WithoutTag(address);
+        var recipient = RemovePlusTag(address);
         var added = await tables.WriteAsync(
             $"""
             {tables.OneAtATime(LockId)}
             INSERT INTO print_mail_code (printer, member, address, recipient, caller, code, attempts, created_at)
             SELECT @Id, @Member, @address, @recipient, @caller, @code, 0, @now
-            WHERE {Count("recipient = @recipient")} < {MaxPerRecipient}
-              AND {Count("member = @Member")} < {MaxPerMember}
-              AND {Count("caller = @caller")} < {MaxPerCaller}
+            WHERE {CountSql("recipient = @recipient")} < {MaxPerRecipient}
+              AND {CountSql("member = @Member")} < {MaxPerMember}
+              AND {CountSql("caller = @caller")} < {MaxPerCaller}
             RETURNING 1
             """,
             new
@@ -58,14 +58,14 @@ internal sealed class MailCodeStore(Tables tables, TimeProvider time)
         );
         return !added.IsEmpty;
 
-        static string Count(string condition) =>
+        static string CountSql(string condition) =>
             $"(SELECT count(*) FROM print_mail_code WHERE {condition} AND created_at > @since)";
     }
 
-    /// <summary>The address whose code the printer can still confirm, or null.</summary>
+    /// <summary>Returns the email address that is awaiting confirmation for a printer, or null.</summary>
     public ValueTask<string?> FindPendingAsync(string printer, CancellationToken cancellationToken) =>
         tables.FindAsync(
-            $"SELECT address FROM print_mail_code WHERE {Valid}",
+            $"SELECT address FROM print_mail_code WHERE {ValidCodeSql}",
             new
             {
                 printer,
@@ -76,13 +76,13 @@ internal sealed class MailCodeStore(Tables tables, TimeProvider time)
             cancellationToken
         );
 
-    /// <summary>Counts an attempt. The correct code is used up and returns its address; others return null.</summary>
+    /// <summary>Counts an attempt. If the code is correct, consumes it and returns its address, else null.</summary>
     public async Task<string?> RedeemAsync(string printer, string code, CancellationToken cancellationToken)
     {
         var addresses = await tables.WriteAsync(
             $"""
             UPDATE print_mail_code SET attempts = CASE WHEN code = @code THEN @MaxAttempts ELSE attempts + 1 END
-            WHERE {Valid} RETURNING CASE WHEN code = @code THEN address END
+            WHERE {ValidCodeSql} RETURNING CASE WHEN code = @code THEN address END
             """,
             new
             {
@@ -97,8 +97,8 @@ internal sealed class MailCodeStore(Tables tables, TimeProvider time)
         return addresses.FirstOrDefault();
     }
 
-    /// <summary>Most providers deliver ann+anything@example.org to ann@example.org.</summary>
-    private static string WithoutTag(string address)
+    /// <summary>Removes a +tag, because most providers deliver ann+tag@example.org to ann@example.org.</summary>
+    private static string RemovePlusTag(string address)
     {
         var at = address.LastIndexOf('@');
         return address[..at].Split('+')[0] + address[at..];

@@ -1,17 +1,17 @@
 namespace Actors.Printing;
 
 /// <summary>
-/// The pages of a print: numbers and ranges from 1 with commas between them, such as <c>1-5,3,2</c>, in any order and with
-/// repeats. Kept as ranges, so that a large one costs nothing.
+/// A page selection: comma-separated, one-based numbers and ranges such as <c>1-5,3,2</c>, in any order and with
+/// repeats. Ranges are never expanded, so a large one uses no extra memory.
 /// </summary>
-/// <param name="Text">Without white space; empty for all pages.</param>
-/// <param name="Count">How many pages that is, repeats counted each; 0 for all.</param>
-/// <param name="Last">The greatest page asked for; 0 for all, at most <see cref="int.MaxValue"/>.</param>
+/// <param name="Text">The selection without white space. Empty for all pages.</param>
+/// <param name="Count">The number of selected pages including repeats, or 0 for all pages.</param>
+/// <param name="Last">The highest selected page, capped at <see cref="int.MaxValue"/>, or 0 for all pages.</param>
 internal sealed record PageRanges(string Text, long Count, int Last)
 {
     public const int MaxLength = 1_000;
 
-    /// <summary>Reads a text as somebody wrote it; null when it is no pages.</summary>
+    /// <summary>Parses user input. Returns null if it is not a valid page selection.</summary>
     public static PageRanges? Parse(string text)
     {
         if (text.Length > MaxLength)
@@ -22,7 +22,8 @@ internal sealed record PageRanges(string Text, long Count, int Last)
         text = text.Any(char.IsWhiteSpace)
             ? string.Concat(text.Where(character => !char.IsWhiteSpace(character)))
             : text;
-        var (count, last) = (0L, 0);
+        var count = 0L;
+        var last = 0;
         foreach (var range in text.Length == 0 ? [] : text.Split(','))
         {
             var dash = range.IndexOf('-', StringComparison.Ordinal);
@@ -40,39 +41,67 @@ internal sealed record PageRanges(string Text, long Count, int Last)
         return new PageRanges(text, count, last);
     }
 
-    /// <summary>Ranges without the pages after the last; null when none is left.</summary>
-    /// <param name="text">As <see cref="Text"/> has it.</param>
-    public static string? Within(string text, int pages) =>
-        text.Length == 0 ? text
-        : text.Split(',')
-            .Select(range => range.Split('-').Select(number => ParseNumber(number)!.Value).ToList())
-            .Where(range => range[0] <= pages)
-            .Select(range =>
-                Math.Min(range[^1], pages) is var last && last > range[0] ? $"{range[0]}-{last}" : $"{range[0]}"
-            )
-            .ToList()
-            is [_, ..] left
-            ? string.Join(',', left)
-        : null;
-
-    public static long Sheets(int pages, PrintOptions options)
+    /// <summary>Clips a selection to a document's page count. Returns null if no page remains.</summary>
+    /// <param name="text">A valid selection in the format of <see cref="Text"/>.</param>
+    public static string? Within(string text, int pages)
     {
-        var asked = Parse(options.Pages) is { Count: > 0 } ranges ? ranges.Count : pages;
-        return (options.TwoSided ? (asked + 1) / 2 : asked) * options.Copies;
+        if (text.Length == 0)
+        {
+            return text;
+        }
+
+        var clipped = new List<string>();
+        foreach (var range in text.Split(','))
+        {
+            var bounds = range.Split('-').Select(number => ParseNumber(number)!.Value).ToList();
+            var first = bounds[0];
+            var last = Math.Min(bounds[^1], pages);
+            if (first <= pages)
+            {
+                clipped.Add(last > first ? $"{first}-{last}" : $"{first}");
+            }
+        }
+
+        return clipped.Count > 0 ? string.Join(',', clipped) : null;
     }
 
-    /// <summary>Whether a file of so many pages may be printed so.</summary>
-    /// <param name="pages">The pages of the file; 0 while nobody knows.</param>
-    public static PrintFileStatus Judge(int pages, PrintOptions options, int maxSheets) =>
-        pages == 0 ? PrintFileStatus.Done
-        : Parse(options.Pages)?.Last > pages ? PrintFileStatus.NoSuchPage
-        : Sheets(pages, options) > maxSheets ? PrintFileStatus.TooManySheets
-        : PrintFileStatus.Done;
+    /// <summary>Returns the number of sheets needed to print a document, including all copies.</summary>
+    public static long Sheets(int pages, PrintOptions options)
+    {
+        var selected = Parse(options.Pages) is { Count: > 0 } ranges ? ranges.Count : pages;
+        return (options.TwoSided ? (selected + 1) / 2 : selected) * options.Copies;
+    }
 
-    /// <summary>A number too great for any file is as good as the greatest.</summary>
-    private static int? ParseNumber(string text) =>
-        text.Length == 0 || !text.All(char.IsAsciiDigit) ? null
-        : !int.TryParse(text, out var number) ? int.MaxValue
-        : number > 0 ? number
-        : null;
+    /// <summary>Validates print options against a file's page count and the sheet limit.</summary>
+    /// <param name="pages">The file's page count, or 0 before the upload, when any options are accepted.</param>
+    public static PrintFileStatus Judge(int pages, PrintOptions options, int maxSheets)
+    {
+        if (pages == 0)
+        {
+            return PrintFileStatus.Done;
+        }
+
+        if (Parse(options.Pages)?.Last > pages)
+        {
+            return PrintFileStatus.NoSuchPage;
+        }
+
+        return Sheets(pages, options) > maxSheets ? PrintFileStatus.TooManySheets : PrintFileStatus.Done;
+    }
+
+    /// <summary>Parses a positive page number, capped at <see cref="int.MaxValue"/>. Returns null if invalid.</summary>
+    private static int? ParseNumber(string text)
+    {
+        if (text.Length == 0 || !text.All(char.IsAsciiDigit))
+        {
+            return null;
+        }
+
+        if (!int.TryParse(text, out var number))
+        {
+            return int.MaxValue;
+        }
+
+        return number > 0 ? number : null;
+    }
 }

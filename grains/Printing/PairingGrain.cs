@@ -7,22 +7,22 @@ internal sealed class PairingGrain([PersistentState("pairing")] IPersistentState
         IRemindable,
         IMayBeEmpty
 {
-    private const string Expiry = "expiry";
-    private static readonly TimeSpan ExpiryRetry = TimeSpan.FromHours(1);
+    private const string ExpiryReminder = "expiry";
+    private static readonly TimeSpan ExpiryRetryInterval = TimeSpan.FromHours(1);
 
-    private PairedKiosk? Live => state.RecordExists && state.State.Until > time.GetUtcNow() ? state.State : null;
+    private PairedKiosk? Unexpired => state.RecordExists && state.State.Until > time.GetUtcNow() ? state.State : null;
 
     bool IMayBeEmpty.IsEmpty => !state.RecordExists;
 
     public async Task<bool> OpenAsync(string kiosk, DateTimeOffset until)
     {
-        if (Live is { } present && present.Kiosk != kiosk)
+        if (Unexpired is { } existing && existing.Kiosk != kiosk)
         {
             return false;
         }
 
-        // first what ends it: nobody may come for it
-        await this.RegisterOrUpdateReminder(Expiry, until - time.GetUtcNow(), ExpiryRetry);
+        // Register the reminder before writing the state, so that an abandoned pairing is always deleted.
+        await this.RegisterOrUpdateReminder(ExpiryReminder, until - time.GetUtcNow(), ExpiryRetryInterval);
         await this.StoreAsync(state, new PairedKiosk { Kiosk = kiosk, Until = until });
         return true;
     }
@@ -31,7 +31,7 @@ internal sealed class PairingGrain([PersistentState("pairing")] IPersistentState
 
     public async Task<bool> ConfirmByAsync(string name, string? confirmedBy, DateTimeOffset? tokenExpiresAt)
     {
-        if (Live is not { } kiosk)
+        if (Unexpired is not { } kiosk)
         {
             return false;
         }
@@ -52,25 +52,25 @@ internal sealed class PairingGrain([PersistentState("pairing")] IPersistentState
 
     public async Task<PairingState> ClaimAsync(string kiosk)
     {
-        if (Live is not { } present || present.Kiosk != kiosk)
+        if (Unexpired is not { } existing || existing.Kiosk != kiosk)
         {
             return new(IsKnown: false, Name: null);
         }
 
-        if (present.Name is not null)
+        if (existing.Name is not null)
         {
-            // before the token is made: of two that ask at once one gets it
+            // Clear the state before the caller creates the API token, so that only one concurrent caller gets one.
             await this.OrDeactivateAsync(state.ClearStateAsync);
         }
 
-        return new(IsKnown: true, present.Name, present.ConfirmedBy, present.TokenExpiresAt);
+        return new(IsKnown: true, existing.Name, existing.ConfirmedBy, existing.TokenExpiresAt);
     }
 
     public async Task ReceiveReminder(string reminderName, TickStatus status)
     {
-        if (Live is not null)
+        if (Unexpired is not null)
         {
-            // another kiosk has the code meanwhile
+            // The code has since been reserved again and has not expired.
             return;
         }
 
@@ -79,7 +79,7 @@ internal sealed class PairingGrain([PersistentState("pairing")] IPersistentState
             await this.OrDeactivateAsync(state.ClearStateAsync);
         }
 
-        if (await this.GetReminder(Expiry) is { } reminder)
+        if (await this.GetReminder(ExpiryReminder) is { } reminder)
         {
             await this.UnregisterReminder(reminder);
         }
@@ -88,27 +88,27 @@ internal sealed class PairingGrain([PersistentState("pairing")] IPersistentState
     }
 }
 
-/// <summary>A kiosk that waits for its token, as stored.</summary>
+/// <summary>The persistent state of a kiosk that is waiting for its API token.</summary>
 [GenerateSerializer, Alias("actors.printing.paired-kiosk")]
 internal sealed class PairedKiosk
 {
-    /// <summary>What only the kiosk knows, hashed.</summary>
+    /// <summary>The hash of the kiosk's secret.</summary>
     [Id(0)]
     public string Kiosk { get; set; } = "";
 
-    /// <summary>When its code is free again.</summary>
+    /// <summary>When the pairing code expires.</summary>
     [Id(1)]
     public DateTimeOffset Until { get; set; }
 
-    /// <summary>What the staff call it, once they have confirmed it.</summary>
+    /// <summary>The terminal's name, or null until staff confirm the pairing.</summary>
     [Id(2)]
     public string? Name { get; set; }
 
-    /// <summary>Who confirmed it.</summary>
+    /// <summary>The staff member who confirmed the pairing.</summary>
     [Id(3)]
     public string? ConfirmedBy { get; set; }
 
-    /// <summary>When its token must expire, or null for never.</summary>
+    /// <summary>When the kiosk's API token must expire, or null for never.</summary>
     [Id(4)]
     public DateTimeOffset? TokenExpiresAt { get; set; }
 }

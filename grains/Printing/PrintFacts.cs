@@ -3,19 +3,20 @@ using Actors.Webhooks;
 
 namespace Actors.Printing;
 
-/// <summary>What was printed: a log that only grows.</summary>
+/// <summary>The append-only log of counted prints.</summary>
 internal sealed class PrintFacts(Tables tables)
 {
-    private const string During = "at >= @since AND at < @until";
+    private const string PeriodSql = "at >= @since AND at < @until";
 
-    /// <summary>Adds a print; one that is there already is not added again.</summary>
+    /// <summary>Appends a print, idempotently by ID, and queues its webhook event in the same write.</summary>
     public async ValueTask AddAsync(PrintFact fact, CancellationToken cancellationToken)
     {
         WebhookEvent[] events = [WebhookEvent.OfPrint(fact)];
         await tables.WriteAsync(
             $"""
             {WebhookQueue.Insert(tables, events)}
-            INSERT INTO print_fact (id, file, member, terminal, at, sheets) VALUES (@Id, @File, @Member, @Terminal, @At, @Sheets)
+            INSERT INTO print_fact (id, file, member, terminal, at, sheets)
+            VALUES (@Id, @File, @Member, @Terminal, @At, @Sheets)
             ON CONFLICT (id) DO NOTHING
             """,
             new
@@ -32,9 +33,9 @@ internal sealed class PrintFacts(Tables tables)
         );
     }
 
-    /// <summary>What was printed in a time, divided; the parts in the order of their keys, those without a key first.</summary>
-    /// <param name="until">The first moment after it.</param>
-    /// <param name="limit">How many parts at most, 1 to 100,000.</param>
+    /// <summary>Returns the totals for a period, grouped and ordered by key, with the null key first.</summary>
+    /// <param name="until">The exclusive end of the period.</param>
+    /// <param name="limit">The maximum number of groups, 1 to 100,000.</param>
     public async ValueTask<ImmutableArray<PrintSum>> SumAsync(
         PrintSumBy by,
         DateTimeOffset since,
@@ -44,8 +45,10 @@ internal sealed class PrintFacts(Tables tables)
         CancellationToken cancellationToken
     )
     {
-        // SQLite knows no zones; the days of each are whole quarters of an hour
+        // SQLite has no time zones. Every UTC offset is a multiple of 15 minutes, so SQL groups by quarter hour and the
+        // quarters are merged into local days below. The day on which daylight saving time ends has 100 of them.
         const long quarter = 15 * TimeSpan.TicksPerMinute;
+        const int maxQuartersPerDay = 100;
         var key = by switch
         {
             PrintSumBy.Day => $"at / {quarter}",
@@ -55,44 +58,57 @@ internal sealed class PrintFacts(Tables tables)
         var sums = await tables.ListAsync(
             $"""
             SELECT CAST({key} AS text) AS name, count(*), CAST(sum(sheets) AS bigint) FROM print_fact
-            WHERE {During} GROUP BY {key} ORDER BY {key} NULLS FIRST LIMIT @limit
+            WHERE {PeriodSql} GROUP BY {key} ORDER BY {key} NULLS FIRST LIMIT @limit
             """,
             new
             {
                 since,
                 until,
-                limit = by is PrintSumBy.Day ? limit * 100 : limit,
+                limit = by is PrintSumBy.Day ? limit * maxQuartersPerDay : limit,
             },
             row => new PrintSum(row.TextOrNull(0), row.GetInt64(1), row.GetInt64(2)),
             cancellationToken
         );
-        return by is not PrintSumBy.Day
-            ? sums
-            :
-            [
-                .. sums.GroupBy(sum =>
-                        $"{zone.LocalOf(DateTimeOffset.UnixEpoch.AddTicks(long.Parse(sum.Key!) * quarter)):yyyy-MM-dd}"
-                    )
-                    .Select(day => new PrintSum(day.Key, day.Sum(sum => sum.Prints), day.Sum(sum => sum.Sheets)))
-                    .Take(limit),
-            ];
+        if (by is not PrintSumBy.Day)
+        {
+            return sums;
+        }
+
+        var days = sums.GroupBy(GetLocalDay)
+            .Select(day => new PrintSum(day.Key, day.Sum(sum => sum.Prints), day.Sum(sum => sum.Sheets)));
+        return [.. days.Take(limit)];
+
+        string GetLocalDay(PrintSum sum)
+        {
+            var start = DateTimeOffset.UnixEpoch.AddTicks(long.Parse(sum.Key!) * quarter);
+            return $"{zone.LocalOf(start):yyyy-MM-dd}";
+        }
     }
 }
 
-/// <summary>Who may print. Texts are stored trimmed and in upper case; surnames are compared by <see cref="NameKey"/>.</summary>
+/// <summary>Stores the members who are allowed to print.</summary>
+/// <remarks>Values are stored trimmed and in uppercase. Surnames are compared with <see cref="NameKey"/>.</remarks>
 internal sealed class MemberDirectory(Tables tables)
 {
-    private const string Columns = "SELECT id, surname, union_number, student_number FROM print_member";
-    private const int Replacing = 2;
+    private const string SelectSql = "SELECT id, surname, union_number, student_number FROM print_member";
+    private const int ReplaceLockId = 2;
 
-    private string AnyNumber =>
+    private string AnyNumberSql =>
         $"union_number IN {tables.Each("@numbers")} OR student_number IN {tables.Each("@numbers")}";
 
-    /// <summary>The surname and the end of a number, to tell namesakes apart: a surname and a whole number are all that a member prints by.</summary>
-    public static string LabelOf(PrintOwner member) =>
-        $"{member.Surname} …{((member.UnionNumber ?? member.StudentNumber) is { Length: > 4 } number ? number[^2..] : "")}";
+    /// <summary>
+    /// Returns the surname and the last two characters of a number, to distinguish members with the same surname. The
+    /// full number is hidden because a surname and a number are a member's only credentials.
+    /// </summary>
+    public static string LabelOf(PrintOwner member)
+    {
+        var number = member.UnionNumber ?? member.StudentNumber;
+        var suffix = number is { Length: > 4 } ? number[^2..] : "";
+        return $"{member.Surname} …{suffix}";
+    }
 
-    /// <summary>The id of the new member; null when one of the numbers is taken, or a namesake has it in another spelling.</summary>
+    /// <summary>Adds a member and returns the new ID.</summary>
+    /// <returns>Null if a number is taken, or a member with the same surname has it in another format.</returns>
     public async Task<long?> AddAsync(NewMember member, CancellationToken cancellationToken)
     {
         foreach (var number in new[] { member.UnionNumber, member.StudentNumber }.OfType<string>())
@@ -103,26 +119,27 @@ internal sealed class MemberDirectory(Tables tables)
             }
         }
 
-        return (
-            await tables.WriteAsync(
-                """
-                INSERT INTO print_member (surname, union_number, student_number, search_key) VALUES (@Surname, @UnionNumber, @StudentNumber, @key)
-                ON CONFLICT DO NOTHING RETURNING id
-                """,
-                new
-                {
-                    member.Surname,
-                    member.UnionNumber,
-                    member.StudentNumber,
-                    key = SearchKeyOf(member),
-                },
-                row => row.NumberOrNull(0),
-                cancellationToken
-            )
-        ).FirstOrDefault();
+        var ids = await tables.WriteAsync(
+            """
+            INSERT INTO print_member (surname, union_number, student_number, search_key)
+            VALUES (@Surname, @UnionNumber, @StudentNumber, @key)
+            ON CONFLICT DO NOTHING RETURNING id
+            """,
+            new
+            {
+                member.Surname,
+                member.UnionNumber,
+                member.StudentNumber,
+                key = GetSearchKey(member),
+            },
+            row => row.NumberOrNull(0),
+            cancellationToken
+        );
+        return ids.FirstOrDefault();
     }
 
-    /// <summary>Each has the id of the first member whose number it has: prints refer to ids.</summary>
+    /// <summary>Creates or replaces members by number, atomically.</summary>
+    /// <remarks>A new row keeps the lowest ID of the rows that it replaces, because prints refer to IDs.</remarks>
     public async ValueTask ReplaceAsync(ImmutableArray<NewMember> members, CancellationToken cancellationToken)
     {
         string[] numbers =
@@ -130,18 +147,16 @@ internal sealed class MemberDirectory(Tables tables)
             .. members.SelectMany(member => (string?[])[member.UnionNumber, member.StudentNumber]).OfType<string>(),
         ];
         var known = await SimilarAsync(numbers, cancellationToken);
-        var (byUnion, byStudent) = (
-            known.ToLookup(old => KeyOf(old.UnionNumber)),
-            known.ToLookup(old => KeyOf(old.StudentNumber))
-        );
+        var byUnion = known.ToLookup(old => KeyOf(old.UnionNumber));
+        var byStudent = known.ToLookup(old => KeyOf(old.StudentNumber));
         var replaced = new HashSet<long>();
         var rows = members
             .Select(member =>
             {
-                // a spreadsheet drops leading zeros: 7 replaces 007 of the same surname, and stands beside 007 of another
-                var ids = Same(byUnion, member.UnionNumber, old => old.UnionNumber)
-                    .Concat(Same(byStudent, member.StudentNumber, old => old.StudentNumber));
-                var searchKey = SearchKeyOf(member);
+                // Spreadsheets drop leading zeros, so 7 replaces 007 if the surname matches. Otherwise both are kept.
+                var ids = FindReplacedIds(byUnion, member.UnionNumber, old => old.UnionNumber)
+                    .Concat(FindReplacedIds(byStudent, member.StudentNumber, old => old.StudentNumber));
+                var searchKey = GetSearchKey(member);
                 return new
                 {
                     Id = ids.Where(replaced.Add).Min(id => (long?)id),
@@ -151,15 +166,15 @@ internal sealed class MemberDirectory(Tables tables)
                     searchKey,
                 };
 
-                IEnumerable<long> Same(
+                IEnumerable<long> FindReplacedIds(
                     ILookup<string?, PrintOwner> by,
                     string? number,
-                    Func<PrintOwner, string?> numberOf
+                    Func<PrintOwner, string?> getNumber
                 ) =>
                     number is null
                         ? []
                         : by[KeyOf(number)]
-                            .Where(old => numberOf(old) == number || NameKey.AreSame(old.Surname, member.Surname))
+                            .Where(old => getNumber(old) == number || NameKey.AreSame(old.Surname, member.Surname))
                             .Select(old => old.Id);
             })
             .ToList();
@@ -167,13 +182,12 @@ internal sealed class MemberDirectory(Tables tables)
             "@rows",
             "id bigint, surname text, union_number text, student_number text, search_key text"
         );
+        var replacedRows = tables.Rows("@replaced", "id bigint");
         await tables.WriteAsync(
             $"""
-            {tables.OneAtATime(Replacing)} DELETE FROM print_member WHERE id IN (SELECT id FROM {tables.Rows(
-                "@replaced",
-                "id bigint"
-            )})
-              OR union_number IN (SELECT union_number FROM {items}) OR student_number IN (SELECT student_number FROM {items});
+            {tables.OneAtATime(ReplaceLockId)} DELETE FROM print_member WHERE id IN (SELECT id FROM {replacedRows})
+              OR union_number IN (SELECT union_number FROM {items})
+              OR student_number IN (SELECT student_number FROM {items});
             INSERT INTO print_member (id, surname, union_number, student_number, search_key)
             SELECT id, surname, union_number, student_number, search_key FROM {items} WHERE id IS NOT NULL;
             INSERT INTO print_member (surname, union_number, student_number, search_key)
@@ -188,51 +202,60 @@ internal sealed class MemberDirectory(Tables tables)
         );
     }
 
-    /// <summary>The member with this surname and one of whose numbers is this one, or null.</summary>
-    /// <param name="number">A union or student number in upper case; a union number comes first.</param>
-    /// <param name="students">Whether members without a union number exist.</param>
+    /// <summary>Returns the member with this surname and number, or null.</summary>
+    /// <param name="number">A union or student number in uppercase. A union number match takes precedence.</param>
+    /// <param name="students">Whether to include members who have no union number.</param>
     public async ValueTask<PrintOwner?> FindAsync(
         string surname,
         string number,
         bool students,
         CancellationToken cancellationToken
-    ) =>
-        (await SimilarAsync(number, cancellationToken))
+    )
+    {
+        var candidates = await SimilarAsync(number, cancellationToken);
+        return candidates
             .Where(member => NameKey.AreSame(member.Surname, surname) && (students || member.UnionNumber is not null))
-            .MinBy(member =>
-                member.UnionNumber == number ? 0
-                : member.StudentNumber == number ? 1
-                : 2
-            );
+            .MinBy(Rank);
 
-    /// <summary>Members by their ids.</summary>
-    /// <param name="after">An id; that one and those before it are left out.</param>
-    /// <param name="limit">1 to 1,000.</param>
+        int Rank(PrintOwner member)
+        {
+            if (member.UnionNumber == number)
+            {
+                return 0;
+            }
+
+            return member.StudentNumber == number ? 1 : 2;
+        }
+    }
+
+    /// <summary>Returns a page of members, ordered by ID.</summary>
+    /// <param name="after">The cursor. Only members with a greater ID are returned.</param>
+    /// <param name="limit">The page size, 1 to 1,000.</param>
     public ValueTask<ImmutableArray<PrintOwner>> ListAsync(
         long after,
         int limit,
         CancellationToken cancellationToken
     ) =>
         tables.ListAsync(
-            $"{Columns} WHERE id > @after ORDER BY id LIMIT @limit",
+            $"{SelectSql} WHERE id > @after ORDER BY id LIMIT @limit",
             new { after, limit },
             Read,
             cancellationToken
         );
 
-    /// <summary>Those of these members that are there.</summary>
+    /// <summary>Returns the members with these IDs. Unknown IDs are ignored.</summary>
     public ValueTask<ImmutableArray<PrintOwner>> ListAsync(
         IEnumerable<long> ids,
         CancellationToken cancellationToken
     ) =>
         tables.ListAsync(
-            $"{Columns} WHERE id IN (SELECT id FROM {tables.Rows("@rows", "id bigint")})",
+            $"{SelectSql} WHERE id IN (SELECT id FROM {tables.Rows("@rows", "id bigint")})",
             new { rows = JsonSerializer.Serialize(ids.Select(id => new { id })) },
             Read,
             cancellationToken
         );
 
-    /// <summary>Members by parts of their surnames and numbers, whatever their leading zeros, in the order of their surnames.</summary>
+    /// <summary>Searches by parts of surnames and numbers, ignoring leading zeros. Sorts by surname.</summary>
     public Task<ListPage<PrintOwner>> SearchAsync(ListQuery query, CancellationToken cancellationToken) =>
         tables.PageAsync(
             new("id, surname, union_number, student_number", "print_member", "search_key, id")
@@ -252,25 +275,29 @@ internal sealed class MemberDirectory(Tables tables)
             cancellationToken
         );
 
-    /// <summary>Makes the members of an earlier version searchable.</summary>
+    /// <summary>Backfills, in batches, the search keys of members created before that column existed.</summary>
     public async Task FillSearchKeysAsync(CancellationToken cancellationToken)
     {
-        while (
-            await tables.ListAsync(
-                $"{Columns} WHERE search_key = '' LIMIT 1000",
+        while (true)
+        {
+            var members = await tables.ListAsync(
+                $"{SelectSql} WHERE search_key = '' LIMIT 1000",
                 parameters: null,
                 Read,
                 cancellationToken
-            )
-                is [_, ..] members
-        )
-        {
+            );
+            if (members.IsEmpty)
+            {
+                return;
+            }
+
             var rows = members.Select(member => new
             {
                 member.Id,
-                Filled = SearchKeyOf(new(member.Surname, member.UnionNumber, member.StudentNumber)),
+                Filled = GetSearchKey(new(member.Surname, member.UnionNumber, member.StudentNumber)),
             });
-            // by length, or SQLite walks the index of all empty keys
+
+            // Comparing the length keeps SQLite from scanning the index entries of all empty keys.
             await tables.WriteAsync(
                 $"""
                 UPDATE print_member SET search_key = item.filled FROM {tables.Rows("@rows", "id bigint, filled text")}
@@ -285,7 +312,7 @@ internal sealed class MemberDirectory(Tables tables)
     public async ValueTask<bool> DeleteAsync(long id, CancellationToken cancellationToken) =>
         await tables.WriteAsync("DELETE FROM print_member WHERE id = @id", new { id }, cancellationToken) > 0;
 
-    /// <summary>Deletes the members that <see cref="FindIdsAsync"/> finds; false when there are none.</summary>
+    /// <summary>Deletes the members that <see cref="FindIdsAsync"/> finds. Returns false if there are none.</summary>
     public async ValueTask<bool> DeleteAsync(string number, CancellationToken cancellationToken)
     {
         var isDeleted = false;
@@ -297,68 +324,78 @@ internal sealed class MemberDirectory(Tables tables)
         return isDeleted;
     }
 
-    /// <summary>The members that have this number, or else the only one who has it in another spelling.</summary>
+    /// <summary>Returns the IDs of members with exactly this number, or else of a unique normalized match.</summary>
     public async ValueTask<List<long>> FindIdsAsync(string number, CancellationToken cancellationToken)
     {
         var similar = await SimilarAsync(number, cancellationToken);
-        return similar is [var only]
-            ? [only.Id]
-            :
-            [
-                .. similar
-                    .Where(member => member.UnionNumber == number || member.StudentNumber == number)
-                    .Select(member => member.Id),
-            ];
+        if (similar is [var only])
+        {
+            return [only.Id];
+        }
+
+        var exact = similar.Where(member => member.UnionNumber == number || member.StudentNumber == number);
+        return [.. exact.Select(member => member.Id)];
     }
 
     private ValueTask<ImmutableArray<PrintOwner>> SimilarAsync(string number, CancellationToken cancellationToken) =>
         tables.ListAsync(
-            $"{Columns} WHERE {Key("union_number")} = @key OR {Key("student_number")} = @key OR union_number = @number OR student_number = @number",
+            $"""
+            {SelectSql} WHERE {NormalizeSql("union_number")} = @key OR {NormalizeSql("student_number")} = @key
+              OR union_number = @number OR student_number = @number
+            """,
             new { number, key = KeyOf(number) },
             Read,
             cancellationToken
         );
 
-    /// <summary>The members who have one of these numbers, however it is written.</summary>
+    /// <summary>Returns the members who have one of these numbers, ignoring spaces, dashes and leading zeros.</summary>
     public ValueTask<ImmutableArray<PrintOwner>> SimilarAsync(string[] numbers, CancellationToken cancellationToken) =>
         tables.ListAsync(
-            $"{Columns} WHERE {Key("union_number")} IN {tables.Each("@keys")} OR {Key("student_number")} IN {tables.Each("@keys")} OR {AnyNumber}",
+            $"""
+            {SelectSql} WHERE {NormalizeSql("union_number")} IN {tables.Each("@keys")}
+              OR {NormalizeSql("student_number")} IN {tables.Each("@keys")} OR {AnyNumberSql}
+            """,
             new { numbers = JsonSerializer.Serialize(numbers), keys = JsonSerializer.Serialize(numbers.Select(KeyOf)) },
             Read,
             cancellationToken
         );
 
-    private static string SearchKeyOf(NewMember member) =>
-        ColumnText.Cut(
-            $"{NameKey.Of(member.Surname)} {NameKey.Of(member.UnionNumber ?? "")} {NameKey.Of(member.StudentNumber ?? "")}"
+    private static string GetSearchKey(NewMember member)
+    {
+        var surname = NameKey.Of(member.Surname);
+        var unionNumber = NameKey.Of(member.UnionNumber ?? "");
+        var studentNumber = NameKey.Of(member.StudentNumber ?? "");
+        return ColumnText.Cut($"{surname} {unionNumber} {studentNumber}");
+    }
+
+    /// <summary>Removes white space, dashes, invisible format characters and leading zeros from a number.</summary>
+    public static string? KeyOf(string? number)
+    {
+        if (number is null)
+        {
+            return null;
+        }
+
+        var significant = number.Where(character =>
+            !char.IsWhiteSpace(character)
+            && char.GetUnicodeCategory(character) is not (UnicodeCategory.DashPunctuation or UnicodeCategory.Format)
         );
+        return string.Concat(significant).TrimStart('0');
+    }
 
-    /// <summary>A number without blanks, dashes and leading zeros.</summary>
-    public static string? KeyOf(string? number) =>
-        number is null
-            ? null
-            : string.Concat(
-                    number.Where(character =>
-                        !char.IsWhiteSpace(character)
-                        && char.GetUnicodeCategory(character)
-                            is not (UnicodeCategory.DashPunctuation or UnicodeCategory.Format)
-                    )
-                )
-                .TrimStart('0');
-
-    /// <summary>The same in SQL, as the indexes have it.</summary>
-    private static string Key(string column) => $"ltrim(replace(replace({column}, ' ', ''), '-', ''), '0')";
+    /// <summary>Returns the SQL counterpart of <see cref="KeyOf"/>. It must match the expression indexes.</summary>
+    private static string NormalizeSql(string column) => $"ltrim(replace(replace({column}, ' ', ''), '-', ''), '0')";
 
     private static PrintOwner Read(DbDataReader row) =>
         new(row.GetInt64(0), row.GetString(1), row.TextOrNull(2), row.TextOrNull(3));
 }
 
-/// <summary>How much is kept for each member and for each address that files come from.</summary>
+/// <summary>Tracks the number and size of stored files per member and per IP address, for storage quotas.</summary>
 internal sealed class KeptFiles(Tables tables, TimeProvider time)
 {
-    /// <summary>Notes a file or a content of it, and answers what its member and its address have with it.</summary>
-    /// <remarks>An existing note is updated, but an unfinished upload never extends its expiry.</remarks>
-    /// <exception cref="IOException">The database did not answer.</exception>
+    /// <summary>Records an entry and returns the resulting totals for its member and its IP address.</summary>
+    /// <remarks>An existing entry is updated, but an unfinished upload never extends its expiry.</remarks>
+    /// <exception cref="IOException">The database is unavailable.</exception>
     public async ValueTask<KeptSum> KeepAsync(KeptFile file, CancellationToken cancellationToken)
     {
         await tables.WriteAsync(
@@ -371,19 +408,19 @@ internal sealed class KeptFiles(Tables tables, TimeProvider time)
             file,
             cancellationToken
         );
-        // after it is stored, so that of many that come at once the last see them all
-        return (
-            await tables.FindAsync(
-                $"SELECT {Sum("member")}, {Sum("address")} FROM print_kept own WHERE id = @Id",
-                new { file.Id, now = time.GetUtcNow() },
-                row => new KeptSum(row.GetInt64(0), row.GetInt64(1), row.GetInt64(2), row.GetInt64(3)),
-                cancellationToken
-            )
-        )!;
+
+        // Sum after the insert, so that the last of several concurrent uploads sees all of them.
+        var totals = await tables.FindAsync(
+            $"SELECT {UsageSql("member")}, {UsageSql("address")} FROM print_kept own WHERE id = @Id",
+            new { file.Id, now = time.GetUtcNow() },
+            row => new KeptSum(row.GetInt64(0), row.GetInt64(1), row.GetInt64(2), row.GetInt64(3)),
+            cancellationToken
+        );
+        return totals!;
     }
 
-    /// <summary>A file is kept no more, or one note of it.</summary>
-    /// <remarks>Unfinished uploads of a deleted file still occupy the disk, so their notes stay.</remarks>
+    /// <summary>Deletes one entry or the entries of one file, and purges all expired entries.</summary>
+    /// <remarks>Unfinished uploads of a deleted file still occupy the disk, so their entries stay.</remarks>
     public async ValueTask ForgetAsync(Guid id, CancellationToken cancellationToken) =>
         await tables.WriteAsync(
             "DELETE FROM print_kept WHERE id = @id OR (file = @id AND upload_key IS NULL) OR until < @now",
@@ -392,7 +429,7 @@ internal sealed class KeptFiles(Tables tables, TimeProvider time)
         );
 
     /// <summary>Makes the earlier uploads with the same key expire within <paramref name="grace"/>.</summary>
-    /// <returns>Whether any of them still counts.</returns>
+    /// <returns>Whether any of them still counts against the quota.</returns>
     public async ValueTask<bool> SupersedeAsync(KeptFile upload, TimeSpan grace, CancellationToken cancellationToken)
     {
         var now = time.GetUtcNow();
@@ -414,7 +451,7 @@ internal sealed class KeptFiles(Tables tables, TimeProvider time)
         return count > 0;
     }
 
-    /// <summary>Whether an unfinished upload has neither been superseded nor expired.</summary>
+    /// <summary>Returns whether an unfinished upload has neither been superseded nor expired.</summary>
     public ValueTask<bool> IsCurrentAsync(KeptFile upload, CancellationToken cancellationToken) =>
         tables.FindAsync(
             "SELECT 1 FROM print_kept WHERE id = @Id AND until = @Until AND until > @now",
@@ -428,35 +465,40 @@ internal sealed class KeptFiles(Tables tables, TimeProvider time)
             cancellationToken
         );
 
-    private static string Sum(string owner) =>
-        $"(SELECT count(DISTINCT file) FROM print_kept WHERE {owner} = own.{owner} AND until > @now), "
-        + $"(SELECT CAST(coalesce(sum(bytes), 0) AS bigint) FROM print_kept WHERE {owner} = own.{owner} AND until > @now)";
+    private static string UsageSql(string owner) =>
+        $"""
+            (SELECT count(DISTINCT file) FROM print_kept WHERE {owner} = own.{owner} AND until > @now),
+            (SELECT CAST(coalesce(sum(bytes), 0) AS bigint) FROM print_kept
+              WHERE {owner} = own.{owner} AND until > @now)
+            """;
 }
 
-/// <summary>Looks through the state of all files: whoever registers one shall write nothing more for it.</summary>
+/// <summary>Finds files by scanning the grain state table, so that reserving a PIN needs no index write.</summary>
 internal sealed class StoredFiles(OrleansDatabase database, TimeProvider time)
 {
-    private static readonly JsonStateSerializer s_state = new();
+    private static readonly JsonStateSerializer s_serializer = new();
 
     public Task<ImmutableArray<string>> ListExpiredAsync(CancellationToken cancellationToken) =>
         ListAsync(file => file.ExpiresAt <= time.GetUtcNow(), cancellationToken);
 
-    /// <summary>The pins of the files that are wanted.</summary>
-    /// <exception cref="IOException">The database did not answer.</exception>
+    /// <summary>Returns the PINs of the files that match a predicate.</summary>
+    /// <exception cref="IOException">The database is unavailable.</exception>
     public async Task<ImmutableArray<string>> ListAsync(
-        Func<StoredPrintFile, bool> isWanted,
+        Func<StoredPrintFile, bool> predicate,
         CancellationToken cancellationToken
     )
     {
         var pins = ImmutableArray.CreateBuilder<string>();
         await using var connection = await database.Source.OpenConnectionAsync(cancellationToken);
         await using var command = connection.CreateCommand();
-        command.CommandText =
-            $"SELECT key, payload FROM grain_state WHERE service = '{OrleansDatabase.ServiceId}' AND grain_type = '{PrintFileState.Name}'";
+        command.CommandText = $"""
+            SELECT key, payload FROM grain_state
+            WHERE service = '{OrleansDatabase.ServiceId}' AND grain_type = '{PrintFileState.Name}'
+            """;
         await using var rows = await command.ExecuteReaderAsync(cancellationToken);
         while (await rows.ReadAsync(cancellationToken))
         {
-            if (Parse(rows.GetString(1)) is { } file && isWanted(file))
+            if (Parse(rows.GetString(1)) is { } file && predicate(file))
             {
                 pins.Add(rows.GetString(0).Split(':')[1]);
             }
@@ -469,45 +511,48 @@ internal sealed class StoredFiles(OrleansDatabase database, TimeProvider time)
     {
         try
         {
-            return s_state.Deserialize<PrintFileState>(BinaryData.FromString(state)).File;
+            return s_serializer.Deserialize<PrintFileState>(BinaryData.FromString(state)).File;
         }
         catch (JsonException)
         {
-            // its grain cannot read it, either
+            // Skip corrupt state, which the grain cannot load either.
             return null;
         }
     }
 }
 
-/// <summary>How prints are divided.</summary>
+/// <summary>The grouping of print statistics.</summary>
 public enum PrintSumBy
 {
-    /// <summary>By day in the organisation's zone; the key is such as 2026-11-23.</summary>
+    /// <summary>By day in the organisation's time zone. The key is a date such as 2026-11-23.</summary>
     Day = 0,
 
-    /// <summary>By member; the key is the member's id, or null where a file is nobody's.</summary>
+    /// <summary>By member. The key is the member's ID, or null for files without an owner.</summary>
     Member = 1,
 
-    /// <summary>By terminal; the key is the terminal's id.</summary>
+    /// <summary>By terminal. The key is the terminal's ID.</summary>
     Terminal = 2,
 }
 
-/// <summary>A part of what was printed.</summary>
+/// <summary>The number of prints and sheets in one group of the statistics.</summary>
 internal sealed record PrintSum(string? Key, long Prints, long Sheets);
 
-/// <summary>A print.</summary>
-/// <param name="Id">Its id, by which it is counted once.</param>
-/// <param name="Member">The owner's id, or null.</param>
+/// <summary>An entry in the print log.</summary>
+/// <param name="Id">The print's ID, which deduplicates the entry.</param>
+/// <param name="Member">The owner's member ID, or null.</param>
 internal sealed record PrintFact(Guid Id, Guid File, long? Member, string Terminal, DateTimeOffset At, int Sheets);
 
-/// <summary>A member to put in; name and numbers are in upper case.</summary>
+/// <summary>A member to add. The surname and the numbers are in uppercase.</summary>
 internal sealed record NewMember(string Surname, string? UnionNumber, string? StudentNumber);
 
-/// <summary>A file that is kept, or will be. One file may have several notes: its contents count together, and it counts once.</summary>
-/// <param name="Member">The owner's id, or null.</param>
-/// <param name="Address">Where it came from, or null when that does not count.</param>
-/// <param name="Bytes">Its size; 0 before the upload.</param>
-/// <param name="Until">When it is forgotten by itself.</param>
+/// <summary>
+/// An entry that counts against the storage quotas. A file can have several entries: their sizes are added up, but the
+/// file counts only once.
+/// </summary>
+/// <param name="Member">The owner's member ID, or null.</param>
+/// <param name="Address">The uploader's IP address, or null if the per-address quota does not apply.</param>
+/// <param name="Bytes">The size in bytes, or 0 before the upload.</param>
+/// <param name="Until">When the entry expires.</param>
 /// <param name="UploadKey">Set while the upload is unfinished. An upload and its retries have the same key.</param>
 internal sealed record KeptFile(
     Guid Id,
@@ -519,25 +564,26 @@ internal sealed record KeptFile(
     string? UploadKey = null
 );
 
-/// <summary>What somebody has kept.</summary>
+/// <summary>The storage used by one member and by one IP address.</summary>
 internal sealed record KeptSum(long MemberFiles, long MemberBytes, long AddressFiles, long AddressBytes);
 
-/// <summary>Where uploaded contents lie, reached by every process.</summary>
+/// <summary>Stores the content of uploaded files where every process can access it.</summary>
 internal interface IFileStore
 {
-    /// <summary>A folder of this process for contents that are being received; on the same disk as the store, where it has one.</summary>
+    /// <summary>This process's folder for uploads in progress. A disk-based store keeps it on the same disk.</summary>
     string Spool { get; }
 
-    /// <summary>Takes a file of the spool under a name that nobody has; durable when the task completes, and only then to be opened.</summary>
+    /// <summary>Moves a spooled file into the store under a new, unique name.</summary>
+    /// <remarks>The content is durable when the task completes, and must not be opened before then.</remarks>
     ValueTask SaveAsync(string name, string path, CancellationToken cancellationToken);
 
-    /// <summary>A content, or null.</summary>
+    /// <summary>Opens stored content. Returns null if it does not exist.</summary>
     ValueTask<Stream?> OpenAsync(string name, CancellationToken cancellationToken);
 
-    /// <summary>Deletes a content, if it is there.</summary>
+    /// <summary>Deletes stored content if it exists.</summary>
     ValueTask DeleteAsync(string name, CancellationToken cancellationToken);
 
-    /// <summary>Deletes contents saved before a time, and what an earlier life of this process left in the spool.</summary>
-    /// <returns>How many there were.</returns>
+    /// <summary>Deletes content saved before a given time, and spooled files left by an earlier run.</summary>
+    /// <returns>The number of deleted items.</returns>
     ValueTask<int> DeleteOldAsync(DateTimeOffset before, CancellationToken cancellationToken);
 }

@@ -11,17 +11,17 @@ internal sealed class PrintFileGrain(
     TimeProvider time
 ) : Grain, IPrintFileGrain, IMayBeEmpty
 {
-    /// <summary>How long a terminal that asks again is taken to ask for the same print.</summary>
-    private static readonly TimeSpan SamePrint = TimeSpan.FromMinutes(1);
+    /// <summary>Requests from the same terminal within this time count as one print.</summary>
+    private static readonly TimeSpan DeduplicationWindow = TimeSpan.FromMinutes(1);
 
     private readonly PrintingOptions _options = options.Value;
 
-    /// <summary>What is known to be stored: interleaved readers never see a write that is under way.</summary>
+    /// <summary>The last persisted file. Interleaved calls read this copy, so they never see a pending write.</summary>
     private StoredPrintFile? _file;
 
     private string Pin => this.GetId();
 
-    private StoredPrintFile? Live => _file is { } file && file.ExpiresAt > time.GetUtcNow() ? file : null;
+    private StoredPrintFile? Unexpired => _file is { } file && file.ExpiresAt > time.GetUtcNow() ? file : null;
 
     bool IMayBeEmpty.IsEmpty => _file is null;
 
@@ -33,9 +33,9 @@ internal sealed class PrintFileGrain(
 
     public async Task<PrintFileInfo?> ReserveAsync(ReservePrintFile command)
     {
-        if (Live is { } present)
+        if (Unexpired is { } existing)
         {
-            return present.Id == command.Id ? present.Describe(Pin) : null;
+            return existing.Id == command.Id ? existing.Describe(Pin) : null;
         }
 
         await ClearAsync();
@@ -58,23 +58,21 @@ internal sealed class PrintFileGrain(
         return _file!.Describe(Pin);
     }
 
-    public Task<PrintFileInfo?> GetAsync() => Task.FromResult(Live?.Describe(Pin));
+    public Task<PrintFileInfo?> GetAsync() => Task.FromResult(Unexpired?.Describe(Pin));
 
     public async Task<PrintFileOutcome> AcceptAsync(AcceptPrintContent command)
     {
         var wasEmpty = _file?.StoredName is null;
         var outcome = await ChangeAsync(file =>
-            file.StoredName is null
-                ? file with
-                {
-                    StoredName = command.StoredName,
-                    Pages = command.Pages,
-                    Bytes = command.Bytes,
-                }
-            // its own answer may have been lost
-            : file.StoredName == command.StoredName ? file
-            : null
-        );
+        {
+            if (file.StoredName is null)
+            {
+                return file with { StoredName = command.StoredName, Pages = command.Pages, Bytes = command.Bytes };
+            }
+
+            // The same stored name means that this is a retry after a lost response.
+            return file.StoredName == command.StoredName ? file : null;
+        });
         instruments.Uploads.Add(wasEmpty && outcome.Status is PrintFileStatus.Done ? 1 : 0);
         return outcome;
     }
@@ -84,13 +82,13 @@ internal sealed class PrintFileGrain(
 
     public async Task<TakeOutcome> TakeAsync(string terminal)
     {
-        if (Live is not { StoredName: not null } file)
+        if (Unexpired is not { StoredName: not null } file)
         {
-            return new(IsInQuota: true, Live?.Describe(Pin));
+            return new(IsInQuota: true, Unexpired?.Describe(Pin));
         }
 
         var now = time.GetUtcNow();
-        if (file.Terminal != terminal || now - file.TakenAt >= SamePrint)
+        if (file.Terminal != terminal || now - file.TakenAt >= DeduplicationWindow)
         {
             var print = new PrintFact(
                 Guid.NewGuid(),
@@ -101,19 +99,24 @@ internal sealed class PrintFileGrain(
                 file.Describe(Pin).Sheets
             );
             var quota = print.Member is { } member ? GrainFactory.GetPrintQuotaGrain(member) : null;
-            if (
-                quota is not null
-                && await quota.ReserveAsync([new SheetReservation(print.Id, print.Sheets)])
-                    is { IsReserved: false } refused
-            )
+            if (quota is not null)
             {
-                return new(IsInQuota: false, file.Describe(Pin), refused.Limit);
+                var reservation = await quota.ReserveAsync([new SheetReservation(print.Id, print.Sheets)]);
+                if (!reservation.IsReserved)
+                {
+                    return new(IsInQuota: false, file.Describe(Pin), reservation.Limit);
+                }
             }
 
-            // counted before it is handed out; when the second write fails the terminal asks again, and that is one too many, not one too few
+            // Count the print before returning the file. If the state write below fails, the terminal's retry is
+            // counted again, which is preferable to a print that is not counted.
             await facts.AddAsync(print, CancellationToken.None);
             instruments.Sheets.Add(print.Sheets);
-            await (quota?.ReleaseAsync([print.Id]) ?? Task.CompletedTask);
+            if (quota is not null)
+            {
+                await quota.ReleaseAsync([print.Id]);
+            }
+
             await StoreAsync(file with { Terminal = terminal, TakenAt = now });
             await list.SetProgressAsync([FileProgress.Of(print)], CancellationToken.None);
         }
@@ -123,18 +126,18 @@ internal sealed class PrintFileGrain(
 
     public async Task<bool> BindJobAsync(Guid file, PrintJobPlace job)
     {
-        if (Live is not { StoredName: not null } present || present.Id != file)
+        if (Unexpired is not { StoredName: not null } existing || existing.Id != file)
         {
             return false;
         }
 
-        await StoreAsync(present with { Job = job });
+        await StoreAsync(existing with { Job = job });
         return true;
     }
 
     public async Task<bool> AddToListAsync()
     {
-        if (Live is not { StoredName: not null } file)
+        if (Unexpired is not { StoredName: not null } file)
         {
             return false;
         }
@@ -142,13 +145,19 @@ internal sealed class PrintFileGrain(
         var job = file.Job is { } place
             ? await GrainFactory.GetTerminalGrain(place.Terminal).GetJobAsync(place.Job)
             : null;
-        // a terminal remembers only its last jobs
-        var prints =
-            job is null || job.QueuedAt < file.TakenAt
-                ? (await list.ListPrintsAsync([file.Id], CancellationToken.None)).Select(counted =>
-                    FileProgress.Of(counted.Print)
-                )
-                : [FileProgress.Of(file.Id, file.Job!.Terminal, job)];
+
+        // A terminal keeps only its latest jobs. Use the print log if the job is gone or a print by PIN came later.
+        IEnumerable<FileProgress> prints;
+        if (job is null || job.QueuedAt < file.TakenAt)
+        {
+            var counted = await list.ListPrintsAsync([file.Id], CancellationToken.None);
+            prints = counted.Select(row => FileProgress.Of(row.Print));
+        }
+        else
+        {
+            prints = [FileProgress.Of(file.Id, file.Job!.Terminal, job)];
+        }
+
         await list.PutAsync(file.Describe(Pin), file.ExpiresAt.AddHours(-_options.StorageTime), CancellationToken.None);
         await list.SetProgressAsync(prints, CancellationToken.None);
         return true;
@@ -156,28 +165,28 @@ internal sealed class PrintFileGrain(
 
     public async Task<bool> DeleteAsync()
     {
-        var wasThere = Live is not null;
+        var existed = Unexpired is not null;
         await ClearAsync();
-        return wasThere;
+        return existed;
     }
 
     public async Task<bool> ExpireAsync()
     {
-        // the pin may have been freed and taken again
-        var isOver = _file is not null && Live is null;
-        if (isOver)
+        // Since the caller's query, the PIN may have been freed and reserved for another file.
+        var isExpired = _file is not null && Unexpired is null;
+        if (isExpired)
         {
             await ClearAsync();
         }
 
-        return isOver;
+        return isExpired;
     }
 
-    /// <summary>Stores a change that is allowed.</summary>
-    /// <param name="change">The file as it is to be; null when it has another content already.</param>
+    /// <summary>Validates a change and persists it.</summary>
+    /// <param name="change">Returns the updated file, or null if the file already has different content.</param>
     private async Task<PrintFileOutcome> ChangeAsync(Func<StoredPrintFile, StoredPrintFile?> change)
     {
-        if (Live is not { } file)
+        if (Unexpired is not { } file)
         {
             return new(PrintFileStatus.Unknown, File: null);
         }
@@ -193,7 +202,7 @@ internal sealed class PrintFileGrain(
             await StoreAsync(next);
         }
 
-        // also when nothing changed: this write may be the one that failed before
+        // Update the list even if nothing changed, because this may be a retry after that write failed.
         if (status is PrintFileStatus.Done && next.StoredName is not null)
         {
             await list.PutAsync(next.Describe(Pin), time.GetUtcNow(), CancellationToken.None);
@@ -231,7 +240,7 @@ internal sealed class PrintFileGrain(
     }
 }
 
-/// <summary>A pin, as stored.</summary>
+/// <summary>The persistent state of a PIN.</summary>
 [GenerateSerializer, Alias("actors.printing.file-state")]
 internal sealed class PrintFileState
 {
@@ -241,7 +250,8 @@ internal sealed class PrintFileState
     public StoredPrintFile? File { get; set; }
 }
 
-/// <summary>A file, as stored.</summary>
+/// <summary>A persisted file. <see cref="PrintFileInfo"/> describes the properties.</summary>
+/// <param name="Terminal">The terminal that last fetched the file by PIN, or null.</param>
 [GenerateSerializer, Immutable, Alias("actors.printing.stored-file")]
 internal sealed record StoredPrintFile(
     Guid Id,

@@ -2,7 +2,8 @@ using System.Data.Common;
 
 namespace Actors.Printing;
 
-/// <summary>The uploaded files as a table that can be searched. Files' and terminals' grains write it after their own state.</summary>
+/// <summary>The searchable table of uploaded files that the help desk reads.</summary>
+/// <remarks>File and terminal grains update it after writing their own state.</remarks>
 internal sealed class PrintFileList(Tables tables, TimeProvider time)
 {
     public const string Waiting = "waiting";
@@ -20,7 +21,8 @@ internal sealed class PrintFileList(Tables tables, TimeProvider time)
         await tables.WriteAsync(
             $"""
             INSERT INTO print_file (id, pin, name, owner, search_key, sheets, expires_at, at, stage)
-            VALUES (@Id, @Pin, @name, @owner, @key, @Sheets, @ExpiresAt, @at, '{Waiting}') ON CONFLICT (id) DO UPDATE SET sheets = excluded.sheets
+            VALUES (@Id, @Pin, @name, @owner, @key, @Sheets, @ExpiresAt, @at, '{Waiting}')
+            ON CONFLICT (id) DO UPDATE SET sheets = excluded.sheets
             """,
             new
             {
@@ -37,7 +39,7 @@ internal sealed class PrintFileList(Tables tables, TimeProvider time)
         );
     }
 
-    /// <summary>Notes how far prints are; of several prints of a file, the one that was asked for last counts.</summary>
+    /// <summary>Records the progress of prints. For each file, the most recently requested print wins.</summary>
     public async Task SetProgressAsync(IEnumerable<FileProgress> prints, CancellationToken cancellationToken)
     {
         var rows = prints
@@ -49,20 +51,22 @@ internal sealed class PrintFileList(Tables tables, TimeProvider time)
                 print.Terminal,
                 print.Job,
                 At = ColumnTypes.Number(print.At),
-                Stage = StageOf(print.State),
+                Stage = GetStage(print.State),
                 State = (int)print.State,
                 Reason = print.Reason is null ? null : ColumnText.Cut(print.Reason),
             })
             .ToList();
         if (rows.Count > 0)
         {
+            var items = tables.Rows(
+                "@rows",
+                "file uuid, terminal text, job uuid, at bigint, stage text, state integer, reason text"
+            );
             await tables.WriteAsync(
                 $"""
-                UPDATE print_file SET terminal = item.terminal, job = item.job, at = item.at, stage = item.stage, state = item.state, reason = item.reason
-                FROM {tables.Rows(
-                    "@rows",
-                    "file uuid, terminal text, job uuid, at bigint, stage text, state integer, reason text"
-                )}
+                UPDATE print_file SET terminal = item.terminal, job = item.job, at = item.at, stage = item.stage,
+                  state = item.state, reason = item.reason
+                FROM {items}
                 WHERE print_file.id = item.file AND (print_file.state IS NULL OR print_file.at <= item.at)
                 """,
                 new { rows = ColumnTypes.Json(rows) },
@@ -80,8 +84,8 @@ internal sealed class PrintFileList(Tables tables, TimeProvider time)
     public ValueTask<ImmutableArray<Guid>> ListIdsAsync(CancellationToken cancellationToken) =>
         tables.ListAsync("SELECT id FROM print_file", parameters: null, row => row.Uuid(0), cancellationToken);
 
-    /// <summary>The files that have not expired, the newest first.</summary>
-    /// <param name="stage">Null for all.</param>
+    /// <summary>Returns a page of unexpired files, newest first by default.</summary>
+    /// <param name="stage">The stage to filter by, or null for all stages.</param>
     public Task<ListPage<ListedFile>> SearchAsync(
         ListQuery query,
         string? stage,
@@ -105,18 +109,19 @@ internal sealed class PrintFileList(Tables tables, TimeProvider time)
             cancellationToken
         );
 
-    /// <summary>How many of them are at each stage.</summary>
-    public async Task<Dictionary<string, long>> CountAsync(CancellationToken cancellationToken) =>
-        (
-            await tables.ListAsync(
-                "SELECT stage, count(*) FROM print_file WHERE expires_at > @now GROUP BY stage",
-                new { now = time.GetUtcNow() },
-                row => (row.GetString(0), row.GetInt64(1)),
-                cancellationToken
-            )
-        ).ToDictionary();
+    /// <summary>Returns the number of unexpired files at each stage.</summary>
+    public async Task<Dictionary<string, long>> CountAsync(CancellationToken cancellationToken)
+    {
+        var counts = await tables.ListAsync(
+            "SELECT stage, count(*) FROM print_file WHERE expires_at > @now GROUP BY stage",
+            new { now = time.GetUtcNow() },
+            row => (row.GetString(0), row.GetInt64(1)),
+            cancellationToken
+        );
+        return counts.ToDictionary();
+    }
 
-    /// <summary>The prints that were counted for these files, the oldest first.</summary>
+    /// <summary>Returns the prints that were counted for these files, oldest first.</summary>
     public ValueTask<ImmutableArray<(PrintFact Print, bool IsRefunded)>> ListPrintsAsync(
         IEnumerable<Guid> files,
         CancellationToken cancellationToken
@@ -143,8 +148,8 @@ internal sealed class PrintFileList(Tables tables, TimeProvider time)
             cancellationToken
         );
 
-    /// <summary>Taken counts as printed: print-api's terminal reports nothing after it.</summary>
-    private static string StageOf(PrintState state) =>
+    /// <summary>Maps a job state to a stage. Taken means printed, as print-api terminals report no more.</summary>
+    private static string GetStage(PrintState state) =>
         state switch
         {
             PrintState.Taken or PrintState.Done => Printed,
@@ -169,7 +174,9 @@ internal sealed class PrintFileList(Tables tables, TimeProvider time)
         );
 }
 
-/// <summary>A row of print_file.</summary>
+/// <summary>A row of the <c>print_file</c> table.</summary>
+/// <param name="At">When the latest print was requested, or when the file was uploaded if there was none.</param>
+/// <param name="Stage"><c>waiting</c>, <c>printed</c> or <c>failed</c>.</param>
 internal sealed record ListedFile(
     Guid Id,
     string Pin,
@@ -185,9 +192,9 @@ internal sealed record ListedFile(
     Guid? Job
 );
 
-/// <summary>How far a print of a file is.</summary>
-/// <param name="Job">Null where a terminal fetched the file by its pin.</param>
-/// <param name="At">When the print was asked for.</param>
+/// <summary>The progress of one print of a file.</summary>
+/// <param name="Job">The job's ID, or null if a terminal fetched the file by PIN.</param>
+/// <param name="At">When the print was requested.</param>
 internal sealed record FileProgress(
     Guid File,
     string Terminal,
@@ -204,17 +211,20 @@ internal sealed record FileProgress(
         new(print.File, print.Terminal, Job: null, print.At, PrintState.Taken);
 }
 
-/// <summary>Adds to the staff's lists what they lack: members and files of an earlier version, and a file whose process ended amid its upload.</summary>
+/// <summary>
+/// Periodically repairs the help desk's lists. It adds the members and files stored by earlier versions, and files
+/// whose row is missing because of a crash during the upload.
+/// </summary>
 internal sealed class PrintBackfill(
     MemberDirectory members,
     StoredFiles stored,
     PrintFileList list,
     IGrainFactory grains,
     TimeProvider time,
-    ILogger<PrintBackfill> log
-) : PeriodicService(TimeSpan.FromHours(1), time, log, first: TimeSpan.FromSeconds(10))
+    ILogger<PrintBackfill> logger
+) : PeriodicService(TimeSpan.FromHours(1), time, logger, first: TimeSpan.FromSeconds(10))
 {
-    private const int AtOnce = 8;
+    private const int MaxConcurrency = 8;
 
     protected override Task RunOnceAsync(CancellationToken cancellationToken) =>
         FanOut.StepsAsync(
@@ -231,7 +241,7 @@ internal sealed class PrintBackfill(
         );
         await FanOut.CountAsync(
             pins,
-            AtOnce,
+            MaxConcurrency,
             pin => grains.GetPrintFileGrain(pin).AddToListAsync().WaitAsync(cancellationToken),
             cancellationToken
         );

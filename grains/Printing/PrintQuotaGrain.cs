@@ -13,46 +13,52 @@ internal sealed class PrintQuotaGrain(
 
     private readonly PrintingOptions _options = options.Value;
 
-    /// <summary>In memory, so that printing without a limit costs no query.</summary>
+    /// <summary>The monthly limit, cached so that printing without a limit needs no query.</summary>
     private int? _limit;
 
     private long Member => long.Parse(this.GetId(), CultureInfo.InvariantCulture);
 
-    private long Held => Live(time.GetUtcNow()).Sum(known => (long)known.Sheets);
+    private long Held => GetActiveReservations(time.GetUtcNow()).Sum(reservation => (long)reservation.Sheets);
 
     public override async Task OnActivateAsync(CancellationToken cancellationToken) =>
         _limit = (await ReadMonthAsync()).Limit(_options);
 
     public async Task<QuotaOutcome> ReserveAsync(ImmutableArray<SheetReservation> prints)
     {
-        if (_limit is null || (await ReadMonthAsync()).Left(_options, Held) is not { } left)
+        if (_limit is null)
+        {
+            return new(IsReserved: true, long.MaxValue);
+        }
+
+        var month = await ReadMonthAsync();
+        if (month.Left(_options, Held) is not { } left)
         {
             return new(IsReserved: true, long.MaxValue);
         }
 
         var now = time.GetUtcNow();
-        var held = Live(now);
-        var added = prints.RemoveAll(print => held.Any(known => known.Print == print.Print));
-        var asked = added.Sum(print => (long)print.Sheets);
-        if (asked > left || held.Length + added.Length > MaxPrints)
+        var held = GetActiveReservations(now);
+        var added = prints.RemoveAll(print => held.Any(reservation => reservation.Print == print.Print));
+        var requested = added.Sum(print => (long)print.Sheets);
+        if (requested > left || held.Length + added.Length > MaxPrints)
         {
             return new(IsReserved: false, Math.Max(0, left), _limit);
         }
 
         if (!added.IsEmpty)
         {
-            // a job that never ends is given up with its file
+            // If a job never ends, its reservation expires after the files' retention time.
             var until = now.AddHours(_options.StorageTime);
             await StoreAsync([.. held, .. added.Select(print => new HeldSheets(print.Print, print.Sheets, until))]);
         }
 
-        return new(IsReserved: true, left - asked, _limit);
+        return new(IsReserved: true, left - requested, _limit);
     }
 
     public async Task ReleaseAsync(ImmutableArray<Guid> prints)
     {
-        var held = Live(time.GetUtcNow());
-        var left = held.RemoveAll(known => prints.Contains(known.Print));
+        var held = GetActiveReservations(time.GetUtcNow());
+        var left = held.RemoveAll(reservation => prints.Contains(reservation.Print));
         if (left.Length < held.Length)
         {
             await StoreAsync(left);
@@ -81,29 +87,30 @@ internal sealed class PrintQuotaGrain(
     private async Task<MemberMonth> ReadMonthAsync() =>
         (await store.ListAsync([Member], organisation.Value.Zone, CancellationToken.None))[0];
 
-    private ImmutableArray<HeldSheets> Live(DateTimeOffset now) =>
-        state.State.Held.IsDefaultOrEmpty ? [] : state.State.Held.RemoveAll(known => known.Until <= now);
+    private ImmutableArray<HeldSheets> GetActiveReservations(DateTimeOffset now) =>
+        state.State.Held.IsDefaultOrEmpty ? [] : state.State.Held.RemoveAll(reservation => reservation.Until <= now);
 
     private Task StoreAsync(ImmutableArray<HeldSheets> held) =>
         this.StoreAsync(state, new PrintQuotaState { Held = held });
 }
 
-/// <summary>What is held back of a member's sheets, as stored.</summary>
+/// <summary>The persistent reservations against a member's quota.</summary>
 [GenerateSerializer, Alias("actors.printing.quota-state")]
 internal sealed class PrintQuotaState
 {
-    /// <summary>The prints that are queued; nothing before the first one.</summary>
+    /// <summary>The reservations of queued prints. The array is <c>default</c> until the first write.</summary>
     [Id(0)]
     public ImmutableArray<HeldSheets> Held { get; set; }
 }
 
-/// <summary>Sheets that are held back for a print.</summary>
+/// <summary>The sheets reserved for one print, and when the reservation expires.</summary>
 [GenerateSerializer, Immutable, Alias("actors.printing.held-sheets")]
 internal sealed record HeldSheets(Guid Print, int Sheets, DateTimeOffset Until);
 
+/// <summary>Extension methods for calling quota grains.</summary>
 internal static class PrintQuotaExtensions
 {
-    /// <summary>Nothing is held back any more for prints that were counted or given up.</summary>
+    /// <summary>Releases the quota reservations of prints that were counted or cancelled.</summary>
     public static async Task ReleaseSheetsAsync(this IGrainFactory grains, IEnumerable<QueuedFile> files)
     {
         foreach (var member in files.Where(file => file.Owner is not null).GroupBy(file => file.Owner!.Value))

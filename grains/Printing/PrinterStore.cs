@@ -2,14 +2,19 @@ using System.Data.Common;
 
 namespace Actors.Printing;
 
-/// <summary>A member's personal printer address.</summary>
-/// <param name="Id">The hash of the key in its address.</param>
-/// <param name="Surname">The member's when it was made: an import may give his number to somebody else.</param>
-/// <param name="Language">Of its notifications and mails: en, fr or ru.</param>
-/// <param name="Mail">The address from which he may send files, or null.</param>
+/// <summary>A member's personal virtual printer, which accepts documents by IPP or email.</summary>
+/// <param name="Id">The hash of the secret key in the printer's URL.</param>
+/// <param name="Surname">
+/// The member's surname when the printer was created. It detects an import that gave the number to another person.
+/// </param>
+/// <param name="Language">The language of notifications and emails: en, fr or ru.</param>
+/// <param name="Mail">The confirmed email address from which the member can send files, or null.</param>
 internal sealed record PersonalPrinter(string Id, long Member, string Surname, string Language, string? Mail)
 {
-    /// <summary>Of the users that are notified of pins. No portal gets their tokens, and the staff do not read their messages.</summary>
+    /// <summary>
+    /// The prefix of the internal user names to which PIN notifications are sent. Portals cannot obtain tokens for
+    /// these users, and staff cannot read their messages.
+    /// </summary>
     public const string UserPrefix = "actors-printer:";
 
     public string User => UserPrefix + Id[..24];
@@ -17,7 +22,7 @@ internal sealed record PersonalPrinter(string Id, long Member, string Surname, s
     public static bool IsUser(string? user) => user?.StartsWith(UserPrefix, StringComparison.Ordinal) is true;
 }
 
-/// <summary>The numbers are those of job-state (RFC 8011, 5.3.7), and are stored.</summary>
+/// <summary>The state of a printer job. The values are IPP's job-state (RFC 8011, 5.3.7) and are stored.</summary>
 internal enum PrinterJobState
 {
     Pending = 3,
@@ -25,19 +30,19 @@ internal enum PrinterJobState
     Canceled = 7,
     Aborted = 8,
 
-    /// <summary>It waits as a file with a pin.</summary>
+    /// <summary>The document has become a file with a PIN and is ready to be printed at a terminal.</summary>
     Completed = 9,
 }
 
-/// <summary>How a document is to be printed.</summary>
-/// <param name="Gray">Whether it is turned to shades of gray.</param>
-/// <param name="Fill">Whether a photo fills the page and is cropped, instead of fitting in it.</param>
+/// <summary>The conversion and print options for a document.</summary>
+/// <param name="Gray">Whether to convert the document to grayscale.</param>
+/// <param name="Fill">Whether to crop a photo to fill the page, instead of scaling it to fit.</param>
 internal sealed record PrintTicket(PrintOptions Options, bool Gray = false, bool Fill = false);
 
 /// <summary>A document that was sent to a personal printer.</summary>
-/// <param name="File">The id of the file that it becomes.</param>
-/// <param name="Problem">Why it was aborted: a problem's code.</param>
-/// <param name="Pin">The file's, as long as that is kept.</param>
+/// <param name="File">The ID of the file that is created from the document.</param>
+/// <param name="Problem">The error code if the job was aborted.</param>
+/// <param name="Pin">The file's PIN, or null if the file does not exist or has expired.</param>
 internal sealed record PrinterJob(
     int Id,
     Guid File,
@@ -54,59 +59,67 @@ internal sealed record PrinterJob(
     public bool HasEnded => State >= PrinterJobState.Canceled;
 }
 
-/// <summary>Personal printers and their jobs. A job is only ever found through its printer.</summary>
+/// <summary>Stores personal printers and their jobs. Every job query is scoped to one printer.</summary>
 internal sealed class PrinterStore(Tables tables, TimeProvider time)
 {
     public const int MaxPrinters = 10;
     public const int MaxJobs = 200;
 
-    /// <summary>A job that has not ended by then lost its client or its server.</summary>
+    /// <summary>A job still open after this time counts as aborted: its client or API process is gone.</summary>
     public static readonly TimeSpan JobPatience = TimeSpan.FromMinutes(20);
 
-    private const int Adding = 20;
-    private const string Printers = "SELECT id, member, surname, language, mail FROM print_printer";
+    private const int AddLockId = 20;
+    private const string SelectPrintersSql = "SELECT id, member, surname, language, mail FROM print_printer";
 
-    // by the file's id: its pin may have gone to somebody else's file
-    private const string Jobs = """
+    // Join on the file's ID, because its PIN may have been reused for another member's file.
+    private const string SelectJobsSql = """
         SELECT j.id, j.file, j.name, j.user_name, j.ticket, j.state, j.problem, j.created_at, j.ended_at, f.pin
-        FROM print_printer_job j LEFT JOIN print_file f ON f.id = j.file AND f.expires_at > @now WHERE j.printer = @printer
+        FROM print_printer_job j LEFT JOIN print_file f ON f.id = j.file AND f.expires_at > @now
+        WHERE j.printer = @printer
         """;
 
-    /// <summary>False when the member has too many. Printers of an earlier holder of the number do not count.</summary>
-    /// <remarks>Never deletes a printer to make room: the caller has only shown a surname and a number.</remarks>
-    public async Task<bool> AddAsync(PersonalPrinter printer, CancellationToken cancellationToken) =>
-        (
-            await tables.WriteAsync(
-                $"""
-                {tables.OneAtATime(Adding)}
-                INSERT INTO print_printer (id, member, surname, language, mail_code, created_at)
-                SELECT @Id, @Member, @Surname, @Language, 'unused ' || @Id, @now
-                WHERE (SELECT count(*) FROM print_printer WHERE member = @Member AND surname = @Surname) < {MaxPrinters}
-                RETURNING 1
-                """,
-                new
-                {
-                    printer.Id,
-                    printer.Member,
-                    printer.Surname,
-                    printer.Language,
-                    now = time.GetUtcNow(),
-                },
-                static _ => true,
-                cancellationToken
-            )
-        ).Any();
+    /// <summary>Adds a printer. Returns false if the member already has <see cref="MaxPrinters"/>.</summary>
+    /// <remarks>
+    /// Printers of a previous holder of the member's number do not count. Existing printers are never evicted, because
+    /// the caller is authenticated only by a surname and a number.
+    /// </remarks>
+    public async Task<bool> AddAsync(PersonalPrinter printer, CancellationToken cancellationToken)
+    {
+        var added = await tables.WriteAsync(
+            $"""
+            {tables.OneAtATime(AddLockId)}
+            INSERT INTO print_printer (id, member, surname, language, mail_code, created_at)
+            SELECT @Id, @Member, @Surname, @Language, 'unused ' || @Id, @now
+            WHERE (SELECT count(*) FROM print_printer WHERE member = @Member AND surname = @Surname) < {MaxPrinters}
+            RETURNING 1
+            """,
+            new
+            {
+                printer.Id,
+                printer.Member,
+                printer.Surname,
+                printer.Language,
+                now = time.GetUtcNow(),
+            },
+            static _ => true,
+            cancellationToken
+        );
+        return !added.IsEmpty;
+    }
 
     public ValueTask<PersonalPrinter?> FindAsync(string id, CancellationToken cancellationToken) =>
-        tables.FindAsync($"{Printers} WHERE id = @id", new { id }, Read, cancellationToken);
+        tables.FindAsync($"{SelectPrintersSql} WHERE id = @id", new { id }, Read, cancellationToken);
 
     public ValueTask<PersonalPrinter?> FindByMailAsync(string mail, CancellationToken cancellationToken) =>
-        tables.FindAsync($"{Printers} WHERE mail = @mail", new { mail }, Read, cancellationToken);
+        tables.FindAsync($"{SelectPrintersSql} WHERE mail = @mail", new { mail }, Read, cancellationToken);
 
-    /// <summary>A mail address belongs to one printer.</summary>
+    /// <summary>Assigns an email address to a printer and removes it from any other printer.</summary>
     public async Task SetMailAsync(string id, string mail, CancellationToken cancellationToken) =>
         await tables.WriteAsync(
-            "UPDATE print_printer SET mail = NULL WHERE mail = @mail; UPDATE print_printer SET mail = @mail, used_at = @now WHERE id = @id",
+            """
+            UPDATE print_printer SET mail = NULL WHERE mail = @mail;
+            UPDATE print_printer SET mail = @mail, used_at = @now WHERE id = @id
+            """,
             new
             {
                 id,
@@ -126,7 +139,7 @@ internal sealed class PrinterStore(Tables tables, TimeProvider time)
     public async Task DeleteAllAsync(long member, CancellationToken cancellationToken) =>
         await tables.WriteAsync("DELETE FROM print_printer WHERE member = @member", new { member }, cancellationToken);
 
-    /// <summary>Adds a pending job, unless there is one for this file; the oldest beyond <see cref="MaxJobs"/> go.</summary>
+    /// <summary>Adds a pending job, idempotently by file ID. Keeps the newest <see cref="MaxJobs"/> jobs.</summary>
     public async Task<PrinterJob> AddJobAsync(
         string printer,
         Guid file,
@@ -136,13 +149,13 @@ internal sealed class PrinterStore(Tables tables, TimeProvider time)
         CancellationToken cancellationToken
     )
     {
+        const int pending = (int)PrinterJobState.Pending;
         await tables.WriteAsync(
             $"""
             INSERT INTO print_printer_job (printer, file, name, user_name, ticket, state, created_at)
-            VALUES (@printer, @file, @name, @user, @ticket, {(int)
-                PrinterJobState.Pending}, @now) ON CONFLICT (file) DO NOTHING;
-            DELETE FROM print_printer_job WHERE printer = @printer
-              AND id <= (SELECT id FROM print_printer_job WHERE printer = @printer ORDER BY id DESC LIMIT 1 OFFSET {MaxJobs});
+            VALUES (@printer, @file, @name, @user, @ticket, {pending}, @now) ON CONFLICT (file) DO NOTHING;
+            DELETE FROM print_printer_job WHERE printer = @printer AND id <= (
+              SELECT id FROM print_printer_job WHERE printer = @printer ORDER BY id DESC LIMIT 1 OFFSET {MaxJobs});
             UPDATE print_printer SET used_at = @now WHERE id = @printer
             """,
             new
@@ -156,8 +169,8 @@ internal sealed class PrinterStore(Tables tables, TimeProvider time)
             },
             cancellationToken
         );
-        return await tables.FindAsync(
-            $"{Jobs} AND j.file = @file",
+        var job = await tables.FindAsync(
+            $"{SelectJobsSql} AND j.file = @file",
             new
             {
                 printer,
@@ -166,12 +179,13 @@ internal sealed class PrinterStore(Tables tables, TimeProvider time)
             },
             ReadJob,
             cancellationToken
-        ) ?? throw new IOException("The job was displaced by newer ones.");
+        );
+        return job ?? throw new IOException("The job was evicted by newer jobs of the same printer.");
     }
 
     public ValueTask<PrinterJob?> FindJobAsync(string printer, int id, CancellationToken cancellationToken) =>
         tables.FindAsync(
-            $"{Jobs} AND j.id = @id",
+            $"{SelectJobsSql} AND j.id = @id",
             new
             {
                 printer,
@@ -182,22 +196,22 @@ internal sealed class PrinterStore(Tables tables, TimeProvider time)
             cancellationToken
         );
 
-    /// <summary>The newest first.</summary>
+    /// <summary>Returns a printer's jobs, newest first.</summary>
     public ValueTask<ImmutableArray<PrinterJob>> ListJobsAsync(string printer, CancellationToken cancellationToken) =>
         tables.ListAsync(
-            $"{Jobs} ORDER BY j.id DESC LIMIT {MaxJobs}",
+            $"{SelectJobsSql} ORDER BY j.id DESC LIMIT {MaxJobs}",
             new { printer, now = time.GetUtcNow() },
             ReadJob,
             cancellationToken
         );
 
-    /// <summary>A job only moves on, and ends once; false when it is further already.</summary>
-    public async Task<bool> AdvanceAsync(PrinterJob job, PrinterJobState state, string? problem = null) =>
-        await tables.WriteAsync(
+    /// <summary>Moves a job to a later state. Returns false if it has ended or already reached that state.</summary>
+    public async Task<bool> AdvanceAsync(PrinterJob job, PrinterJobState state, string? problem = null)
+    {
+        var setEndedAt = state >= PrinterJobState.Canceled ? ", ended_at = @now" : "";
+        var updated = await tables.WriteAsync(
             $"""
-            UPDATE print_printer_job SET state = @state, problem = @problem{(
-                state >= PrinterJobState.Canceled ? ", ended_at = @now" : ""
-            )}
+            UPDATE print_printer_job SET state = @state, problem = @problem{setEndedAt}
             WHERE id = @Id AND state < @state AND state < {(int)PrinterJobState.Canceled}
             """,
             new
@@ -208,9 +222,11 @@ internal sealed class PrinterStore(Tables tables, TimeProvider time)
                 now = time.GetUtcNow(),
             },
             CancellationToken.None
-        ) == 1;
+        );
+        return updated == 1;
+    }
 
-    /// <summary>Deletes old jobs, and the printers of those who are members no more.</summary>
+    /// <summary>Deletes old jobs and the printers of deleted members, in batches.</summary>
     /// <remarks>Also deletes the confirmation codes that no longer count for a rate limit.</remarks>
     public async Task ForgetAsync(DateTimeOffset before, CancellationToken cancellationToken)
     {
@@ -221,14 +237,21 @@ internal sealed class PrinterStore(Tables tables, TimeProvider time)
         );
         await Tables.DeleteInStepsAsync(limit =>
             tables.WriteAsync(
-                "DELETE FROM print_printer_job WHERE id IN (SELECT id FROM print_printer_job WHERE created_at < @before LIMIT @limit)",
+                """
+                DELETE FROM print_printer_job
+                WHERE id IN (SELECT id FROM print_printer_job WHERE created_at < @before LIMIT @limit)
+                """,
                 new { before, limit },
                 cancellationToken
             )
         );
         await Tables.DeleteInStepsAsync(limit =>
             tables.WriteAsync(
-                "DELETE FROM print_printer WHERE id IN (SELECT id FROM print_printer p WHERE NOT EXISTS (SELECT 1 FROM print_member m WHERE m.id = p.member) LIMIT @limit)",
+                """
+                DELETE FROM print_printer WHERE id IN (
+                  SELECT id FROM print_printer p
+                  WHERE NOT EXISTS (SELECT 1 FROM print_member m WHERE m.id = p.member) LIMIT @limit)
+                """,
                 new { limit },
                 cancellationToken
             )
@@ -252,12 +275,16 @@ internal sealed class PrinterStore(Tables tables, TimeProvider time)
             row.TimeOrNull(8),
             row.TextOrNull(9)
         );
-        return job.HasEnded || job.CreatedAt + JobPatience > time.GetUtcNow()
-            ? job
-            : job with
-            {
-                State = PrinterJobState.Aborted,
-                EndedAt = job.CreatedAt + JobPatience,
-            };
+        var deadline = job.CreatedAt + JobPatience;
+        if (job.HasEnded || deadline > time.GetUtcNow())
+        {
+            return job;
+        }
+
+        return job with
+        {
+            State = PrinterJobState.Aborted,
+            EndedAt = deadline,
+        };
     }
 }

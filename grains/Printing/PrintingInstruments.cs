@@ -2,7 +2,7 @@ using System.Diagnostics.Metrics;
 
 namespace Actors.Printing;
 
-/// <summary>What printing measures.</summary>
+/// <summary>The metrics for printing.</summary>
 internal sealed class PrintingInstruments(IMeterFactory meters)
 {
     public const string MeterName = "Actors.Printing";
@@ -20,7 +20,7 @@ internal sealed class PrintingInstruments(IMeterFactory meters)
             .Create(MeterName)
             .CreateCounterAtZero(
                 "actors.printing.jobs",
-                "Jobs of terminals that reached a state.",
+                "State transitions of print jobs, by new state.",
                 Enum.GetNames<PrintState>()
             );
 }

@@ -1,9 +1,9 @@
 namespace Actors.Printing;
 
-/// <summary>Members' own limits and the sheets that they were given. Only a member's <see cref="PrintQuotaGrain"/> writes them.</summary>
+/// <summary>Stores per-member limits and grants. Only a member's <see cref="PrintQuotaGrain"/> writes them.</summary>
 internal sealed class QuotaStore(Tables tables, TimeProvider time)
 {
-    /// <summary>The present month of each of these members.</summary>
+    /// <summary>Returns each member's limit, grants and usage for the current month.</summary>
     public ValueTask<ImmutableArray<MemberMonth>> ListAsync(
         IEnumerable<long> members,
         TimeZoneInfo zone,
@@ -14,9 +14,8 @@ internal sealed class QuotaStore(Tables tables, TimeProvider time)
         var first = today.AddDays(1 - today.Day);
         return tables.ListAsync(
             $"""
-            SELECT item.id, (SELECT sheets FROM print_limit WHERE member = item.id), {Sum("print_grant")}, {Sum(
-                "print_fact"
-            )}
+            SELECT item.id, (SELECT sheets FROM print_limit WHERE member = item.id),
+              {SumSql("print_grant")}, {SumSql("print_fact")}
             FROM {tables.Rows("@rows", "id bigint")}
             """,
             new
@@ -34,21 +33,30 @@ internal sealed class QuotaStore(Tables tables, TimeProvider time)
             cancellationToken
         );
 
-        static string Sum(string table) =>
-            $"(SELECT CAST(coalesce(sum(sheets), 0) AS bigint) FROM {table} WHERE member = item.id AND at >= @since AND at < @until)";
+        static string SumSql(string table) =>
+            $"""
+                (SELECT CAST(coalesce(sum(sheets), 0) AS bigint) FROM {table}
+                  WHERE member = item.id AND at >= @since AND at < @until)
+                """;
     }
 
     public async Task SetLimitAsync(long member, int? sheets, CancellationToken cancellationToken) =>
         await tables.WriteAsync(
-            "INSERT INTO print_limit (member, sheets) VALUES (@member, @sheets) ON CONFLICT (member) DO UPDATE SET sheets = excluded.sheets",
+            """
+            INSERT INTO print_limit (member, sheets) VALUES (@member, @sheets)
+            ON CONFLICT (member) DO UPDATE SET sheets = excluded.sheets
+            """,
             new { member, sheets },
             cancellationToken
         );
 
-    /// <summary>Adds sheets to the present month, once for each member and id.</summary>
+    /// <summary>Adds sheets to the current month's quota. Idempotent by member and ID.</summary>
     public async Task GrantAsync(Guid id, long member, int sheets, CancellationToken cancellationToken) =>
         await tables.WriteAsync(
-            "INSERT INTO print_grant (id, member, at, sheets) VALUES (@id, @member, @now, @sheets) ON CONFLICT (member, id) DO NOTHING",
+            """
+            INSERT INTO print_grant (id, member, at, sheets) VALUES (@id, @member, @now, @sheets)
+            ON CONFLICT (member, id) DO NOTHING
+            """,
             new
             {
                 id,
@@ -68,13 +76,13 @@ internal sealed class QuotaStore(Tables tables, TimeProvider time)
         );
 }
 
-/// <summary>A member's sheets in a month.</summary>
-/// <param name="OwnLimit">Null where Print:MonthlySheets applies.</param>
-/// <param name="Granted">Given and refunded, less those taken.</param>
+/// <summary>A member's quota and usage in one month, in sheets.</summary>
+/// <param name="OwnLimit">The member's individual limit, or null if <c>Print:MonthlySheets</c> applies.</param>
+/// <param name="Granted">The sum of grants and refunds, minus deductions.</param>
 internal sealed record MemberMonth(long Member, int? OwnLimit, long Granted, long Printed)
 {
     public int? Limit(PrintingOptions options) => OwnLimit ?? options.MonthlySheets;
 
-    /// <summary>Null without a limit; negative where the limit was lowered below what is used.</summary>
+    /// <summary>Returns the remaining sheets, or null without a limit. Negative if usage exceeds the limit.</summary>
     public long? Left(PrintingOptions options, long held) => Limit(options) + Granted - Printed - held;
 }

@@ -1,34 +1,35 @@
 namespace Actors.Printing;
 
-/// <summary>The connection, and the code that it shows.</summary>
+// Manages the terminal's connection and the rotation of its QR tokens.
 internal sealed partial class TerminalGrain
 {
-    private const int MaxDraws = 16;
+    private const int MaxTokenAttempts = 16;
 
-    /// <summary>So many codes at most wait to be freed.</summary>
+    /// <summary>With this many tokens, expired ones are released inline instead of by the cleanup timer.</summary>
     private const int MaxTokens = 50;
 
-    /// <summary>With more open claims than this the oldest ends.</summary>
+    /// <summary>The maximum number of open claims. A new claim beyond this invalidates the oldest.</summary>
     private const int MaxClaims = 30;
 
-    /// <summary>A connection that was not renewed for so long is gone with its process.</summary>
-    private static readonly TimeSpan Lease = TimeSpan.FromSeconds(90);
+    /// <summary>How long a connection stays active without renewal, for example after its API process died.</summary>
+    private static readonly TimeSpan LeaseDuration = TimeSpan.FromSeconds(90);
 
-    /// <summary>What a terminal has not taken is offered to it again after so long.</summary>
-    private static readonly TimeSpan BetweenOffers = TimeSpan.FromSeconds(30);
+    /// <summary>The interval at which items are resent until the terminal takes them.</summary>
+    private static readonly TimeSpan RedeliveryInterval = TimeSpan.FromSeconds(30);
 
-    /// <summary>Many terminals that come at once show their codes first.</summary>
-    private static readonly TimeSpan BeforeTidying = TimeSpan.FromSeconds(1);
+    /// <summary>Defers cleanup so that, when many terminals connect together, each gets its token first.</summary>
+    private static readonly TimeSpan CleanupDelay = TimeSpan.FromSeconds(1);
 
     private TerminalConnection? _connection;
-    private IGrainTimer? _rotation;
-    private IGrainTimer? _tidying;
+    private IGrainTimer? _rotationTimer;
+    private IGrainTimer? _cleanupTimer;
 
-    private bool IsConnected => _connection is { } connection && time.GetUtcNow() - connection.RenewedAt < Lease;
+    private bool IsConnected =>
+        _connection is { } connection && time.GetUtcNow() - connection.RenewedAt < LeaseDuration;
 
-    private TimeSpan Shown => TimeSpan.FromSeconds(_options.QrTokenTtl);
+    private TimeSpan DisplayDuration => TimeSpan.FromSeconds(_options.QrTokenTtl);
 
-    private TimeSpan GoodAfter => TimeSpan.FromSeconds(_options.QrTokenDelay);
+    private TimeSpan GracePeriod => TimeSpan.FromSeconds(_options.QrTokenDelay);
 
     public async Task<ConnectOutcome> ConnectAsync(ConnectTerminal command, IPushObserver observer)
     {
@@ -36,7 +37,8 @@ internal sealed partial class TerminalGrain
         {
             if (!command.IsRepeated || _connection.Challenger != command.Connection)
             {
-                (_connection.Challenger, _connection.IsSeen) = (command.Connection, false);
+                _connection.Challenger = command.Connection;
+                _connection.IsSeen = false;
                 await _connection.Observer.OnPushAsync(new ChallengePush());
                 return new(ConnectStatus.Asked, Token: null);
             }
@@ -50,11 +52,11 @@ internal sealed partial class TerminalGrain
             await _connection.Observer.OnPushAsync(new ReplacedPush());
         }
 
-        var next = await ShowNextAsync(_state.Lose(time.GetUtcNow()));
+        var next = await WithNextTokenAsync(_state.Lose(time.GetUtcNow()));
         await StoreAsync(next with { SeenAt = time.GetUtcNow() });
-        Adopt(command.Connection, observer, command.Abilities);
+        SetConnection(command.Connection, observer, command.Abilities);
         await PushItemsAsync();
-        return new(ConnectStatus.Connected, OnScreen());
+        return new(ConnectStatus.Connected, GetDisplayedToken());
     }
 
     public async Task<bool> RenewAsync(RenewTerminal command, IPushObserver observer)
@@ -70,15 +72,15 @@ internal sealed partial class TerminalGrain
         }
         else
         {
-            // the grain has moved, or its silo is gone
-            Adopt(command.Connection, observer, command.Abilities);
-            if (OnScreen() is not { } token || token.ShownUntil <= time.GetUtcNow())
+            // The connection is held only in memory, so restore it after a reactivation or an expired lease.
+            SetConnection(command.Connection, observer, command.Abilities);
+            if (GetDisplayedToken() is not { } token || token.ShownUntil <= time.GetUtcNow())
             {
                 await RotateAsync();
             }
         }
 
-        if (time.GetUtcNow() - _connection!.OfferedAt >= BetweenOffers)
+        if (time.GetUtcNow() - _connection!.OfferedAt >= RedeliveryInterval)
         {
             await PushItemsAsync();
         }
@@ -119,24 +121,31 @@ internal sealed partial class TerminalGrain
     public async Task<bool> ClaimAsync(string token, string claim, TimeSpan lifetime)
     {
         var now = time.GetUtcNow();
-        var good = _state.Tokens.RemoveAll(known => known.GoodUntil <= now);
-        if (!good.Any(known => known.Text == token && !known.IsClaim))
+        var valid = _state.Tokens.RemoveAll(known => known.GoodUntil <= now);
+        if (!valid.Any(known => known.Text == token && !known.IsClaim))
         {
-            return good.Any(known => known.Text == claim);
+            // The token may have been consumed by an earlier attempt of this call.
+            return valid.Any(known => known.Text == claim);
         }
 
         await GrainFactory.GetQrTokenGrain(claim).BindAsync(Id, now + lifetime);
-        var oldest = good.Where(known => known.IsClaim).ElementAtOrDefault(MaxClaims - 1);
+        var oldest = valid.Where(known => known.IsClaim).ElementAtOrDefault(MaxClaims - 1);
         var others = _state.Tokens.Select(known => known.Text == token || known == oldest ? known.Used() : known);
         var next = _state with { Tokens = [new StoredQrToken(claim, now, now + lifetime, IsClaim: true), .. others] };
-        await StoreAsync(IsConnected ? await ShowNextAsync(next) : next);
+        if (IsConnected)
+        {
+            next = await WithNextTokenAsync(next);
+        }
+
+        await StoreAsync(next);
         await PushTokenAsync();
         return true;
     }
 
-    private QrToken? OnScreen() => _state.Tokens is [.., var last] ? new QrToken(last.Text, last.ShownUntil) : null;
+    private QrToken? GetDisplayedToken() =>
+        _state.Tokens is [.., var last] ? new QrToken(last.Text, last.ShownUntil) : null;
 
-    private void Adopt(Guid connection, IPushObserver observer, TerminalAbilities abilities)
+    private void SetConnection(Guid connection, IPushObserver observer, TerminalAbilities abilities)
     {
         _connection = new TerminalConnection(connection, observer)
         {
@@ -144,25 +153,27 @@ internal sealed partial class TerminalGrain
             RenewedAt = time.GetUtcNow(),
         };
         StopTimers();
-        _rotation = this.RegisterGrainTimer(RotateAsync, Shown, Shown);
-        TidySoon();
+        _rotationTimer = this.RegisterGrainTimer(RotateAsync, DisplayDuration, DisplayDuration);
+        ScheduleCleanup();
     }
 
-    /// <summary>Not later for each job that comes meanwhile: a terminal that prints without a pause would never be tidied.</summary>
-    private void TidySoon() => _tidying ??= this.RegisterGrainTimer(TidyAsync, BeforeTidying, Timeout.InfiniteTimeSpan);
+    /// <summary>Starts the cleanup timer unless it is running. Resetting it could starve a busy terminal.</summary>
+    private void ScheduleCleanup() =>
+        _cleanupTimer ??= this.RegisterGrainTimer(CleanUpTokensAsync, CleanupDelay, Timeout.InfiniteTimeSpan);
 
     private void StopTimers()
     {
-        _rotation?.Dispose();
-        _tidying?.Dispose();
-        (_rotation, _tidying) = (null, null);
+        _rotationTimer?.Dispose();
+        _cleanupTimer?.Dispose();
+        _rotationTimer = null;
+        _cleanupTimer = null;
     }
 
     private async Task RotateAsync()
     {
         if (IsConnected)
         {
-            await StoreAsync(await ShowNextAsync(_state with { SeenAt = _connection!.RenewedAt }));
+            await StoreAsync(await WithNextTokenAsync(_state with { SeenAt = _connection!.RenewedAt }));
             await PushTokenAsync();
         }
         else
@@ -171,71 +182,74 @@ internal sealed partial class TerminalGrain
         }
     }
 
-    /// <summary>The state with a new code on the screen; the one before it is good a little longer.</summary>
-    private async Task<TerminalState> ShowNextAsync(TerminalState before)
+    /// <summary>Returns the state with a new displayed token. The old one stays valid for the grace period.</summary>
+    private async Task<TerminalState> WithNextTokenAsync(TerminalState before)
     {
         if (before.Tokens.Length >= MaxTokens)
         {
-            before = await FreeAsync(before);
+            before = await ReleaseExpiredTokensAsync(before);
         }
 
         var now = time.GetUtcNow();
-        var shownUntil = now + Shown;
+        var shownUntil = now + DisplayDuration;
+        var validUntil = shownUntil + GracePeriod;
         var spare = before.Spare;
-        if (spare is null || spare.GoodUntil < shownUntil + GoodAfter)
+        if (spare is null || spare.GoodUntil < validUntil)
         {
-            spare = new StoredQrToken(await DrawAsync(shownUntil + GoodAfter), shownUntil, shownUntil + GoodAfter);
+            spare = new StoredQrToken(await ReserveTokenAsync(validUntil), shownUntil, validUntil);
         }
 
-        var good = now + GoodAfter;
+        var graceEnd = now + GracePeriod;
         var kept = before.Tokens.Select(token =>
-            !token.IsClaim && token.GoodUntil > good ? token with { ShownUntil = now, GoodUntil = good } : token
+            !token.IsClaim && token.GoodUntil > graceEnd ? token with { ShownUntil = now, GoodUntil = graceEnd } : token
         );
         if (before.Spare is { } old && old != spare)
         {
             kept = kept.Prepend(old.Used());
         }
 
-        if (_rotation is not null)
+        if (_rotationTimer is not null)
         {
-            _rotation.Change(Shown, Shown);
-            TidySoon();
+            _rotationTimer.Change(DisplayDuration, DisplayDuration);
+            ScheduleCleanup();
         }
 
         return before with
         {
-            Tokens = [.. kept, new StoredQrToken(spare.Text, shownUntil, shownUntil + GoodAfter)],
+            Tokens = [.. kept, new StoredQrToken(spare.Text, shownUntil, validUntil)],
             Spare = null,
         };
     }
 
-    /// <summary>What nobody waits for: frees the codes that were used or have left the screen, and draws the one after the next.</summary>
-    private async Task TidyAsync()
+    /// <summary>Releases used and expired tokens and reserves the next one, outside the request path.</summary>
+    private async Task CleanUpTokensAsync()
     {
-        _tidying?.Dispose();
-        _tidying = null;
-        // stored with the next change: what is freed twice or drawn for nothing harms nobody
-        _state = await FreeAsync(_state);
+        _cleanupTimer?.Dispose();
+        _cleanupTimer = null;
+
+        // Persisted with the next change. If this is lost, a token is released twice or expires unused, both harmless.
+        _state = await ReleaseExpiredTokensAsync(_state);
         if (_state.Spare is null && IsConnected)
         {
-            // it is shown when this one leaves the screen, and good as long as any
-            var until = time.GetUtcNow() + Shown + Shown + GoodAfter;
-            _state = _state with { Spare = new StoredQrToken(await DrawAsync(until), until, until) };
+            // The reservation must cover the current token's display time, its own, and the grace period.
+            var until = time.GetUtcNow() + DisplayDuration + DisplayDuration + GracePeriod;
+            _state = _state with { Spare = new StoredQrToken(await ReserveTokenAsync(until), until, until) };
         }
     }
 
-    /// <summary>The state without the codes that are good no more; others may draw them.</summary>
-    private async Task<TerminalState> FreeAsync(TerminalState before)
+    /// <summary>Releases the expired tokens for reuse, and returns the state without them.</summary>
+    private async Task<TerminalState> ReleaseExpiredTokensAsync(TerminalState before)
     {
         var now = time.GetUtcNow();
-        var gone = before.Tokens.RemoveAll(token => token.GoodUntil > now);
-        await Task.WhenAll(gone.Select(token => GrainFactory.GetQrTokenGrain(token.Text).ReleaseAsync(Id)));
-        return before with { Tokens = before.Tokens.RemoveAll(gone.Contains) };
+        var expired = before.Tokens.RemoveAll(token => token.GoodUntil > now);
+        await Task.WhenAll(expired.Select(token => GrainFactory.GetQrTokenGrain(token.Text).ReleaseAsync(Id)));
+        return before with { Tokens = before.Tokens.RemoveAll(expired.Contains) };
     }
 
-    private async Task<string> DrawAsync(DateTimeOffset until)
+    /// <summary>Generates a random token and reserves it for this terminal, retrying on a collision.</summary>
+    private async Task<string> ReserveTokenAsync(DateTimeOffset until)
     {
-        for (var draw = 0; draw < MaxDraws; draw++)
+        for (var attempt = 0; attempt < MaxTokenAttempts; attempt++)
         {
             var text = RandomNumberGenerator.GetString(_options.QrTokenSymbols, _options.QrTokenLength);
             if (
@@ -249,13 +263,13 @@ internal sealed partial class TerminalGrain
         }
 
         throw new InvalidOperationException(
-            $"Of {MaxDraws} QR tokens none was free: make them longer (Print:QR_TOKEN_LENGTH)."
+            $"No free QR token was found in {MaxTokenAttempts} attempts. Increase Print:QR_TOKEN_LENGTH."
         );
     }
 
     private async Task PushTokenAsync()
     {
-        if (IsConnected && OnScreen() is { } token)
+        if (IsConnected && GetDisplayedToken() is { } token)
         {
             await _connection!.Observer.OnPushAsync(new TokenPush(token));
         }
@@ -274,24 +288,25 @@ internal sealed partial class TerminalGrain
 
     [LoggerMessage(
         Level = LogLevel.Information,
-        Message = "Terminal {Terminal} did not answer on its old connection; a new one has its place."
+        Message = "Terminal {Terminal} did not respond on its old connection, which was replaced by a new one."
     )]
     private partial void LogReplaced(string terminal);
 }
 
-/// <summary>The live connection of a terminal; it lives in memory, and its other end renews it.</summary>
+/// <summary>A terminal's active connection. It is kept in memory under a lease that the API process renews.</summary>
 internal sealed record TerminalConnection(Guid Id, IPushObserver Observer)
 {
     public required TerminalAbilities Abilities { get; set; }
 
     public required DateTimeOffset RenewedAt { get; set; }
 
+    /// <summary>When the pending items were last sent.</summary>
     public DateTimeOffset OfferedAt { get; set; }
 
-    /// <summary>The connection that wants its place, and was told to ask again.</summary>
+    /// <summary>The new connection that is waiting for the result of a probe of this one.</summary>
     public Guid? Challenger { get; set; }
 
-    /// <summary>Whether the terminal answered on this one since then.</summary>
+    /// <summary>Whether the terminal has responded on this connection since the probe.</summary>
     public bool IsSeen { get; set; }
 }
 
@@ -301,24 +316,25 @@ internal sealed class QrTokenGrain(
     TimeProvider time
 ) : Grain, IQrTokenGrain, IMayBeEmpty
 {
-    private QrTokenState? Live => state.RecordExists && state.State.Until > time.GetUtcNow() ? state.State : null;
+    private QrTokenState? Unexpired => state.RecordExists && state.State.Until > time.GetUtcNow() ? state.State : null;
 
     bool IMayBeEmpty.IsEmpty => !state.RecordExists;
 
     public async Task<bool> BindAsync(string terminal, DateTimeOffset until)
     {
-        if (Live is { } present && present.Terminal != terminal)
+        if (Unexpired is { } existing && existing.Terminal != terminal)
         {
             return false;
         }
 
         await this.StoreAsync(state, new QrTokenState { Terminal = terminal, Until = until });
-        // most codes are never scanned, and a thousand terminals have two thousand of them
+
+        // Free the activation: most tokens are never scanned, and every terminal holds two at a time.
         DeactivateOnIdle();
         return true;
     }
 
-    public Task<string?> FindAsync() => Task.FromResult(Live?.Terminal);
+    public Task<string?> FindAsync() => Task.FromResult(Unexpired?.Terminal);
 
     public async Task ReleaseAsync(string terminal)
     {
@@ -331,7 +347,7 @@ internal sealed class QrTokenGrain(
     }
 }
 
-/// <summary>Who has the symbols of a QR token, as stored.</summary>
+/// <summary>The persistent reservation of a QR token by a terminal.</summary>
 [GenerateSerializer, Alias("actors.printing.qr-token-state")]
 internal sealed class QrTokenState
 {

@@ -8,15 +8,15 @@ internal sealed partial class TerminalGrain(
     PrintFileList list,
     IOptions<PrintingOptions> options,
     TimeProvider time,
-    ILogger<TerminalGrain> log
+    ILogger<TerminalGrain> logger
 ) : Grain, ITerminalGrain
 {
     private readonly PrintingOptions _options = options.Value;
 
-    /// <summary>What is known to be stored: interleaved readers never see a write that is under way.</summary>
+    /// <summary>The current state. Interleaved calls read this copy and never see a pending write.</summary>
     private TerminalState _state = TerminalState.None;
 
-    /// <summary>The state whose jobs are known to be in the staff's list of files.</summary>
+    /// <summary>The state whose job progress was last written to <see cref="PrintFileList"/>.</summary>
     private TerminalState _listed = TerminalState.None;
 
     private string Id => this.GetId();
@@ -48,7 +48,7 @@ internal sealed partial class TerminalGrain(
             };
         }
 
-        // print-api's terminal prints what it was sent, and asks nobody
+        // A print-api terminal prints without acknowledging first, so a job sent to it cannot be cancelled.
         if (
             found.IsTaken
             || found.IsPlain
@@ -97,22 +97,20 @@ internal sealed partial class TerminalGrain(
     {
         if (_connection?.Id == connection && _state.Items.Any(item => items.Contains(item.Item.Id)))
         {
-            // a terminal that reboots must not be told so again
+            // Persist this so that a reboot command is not sent again after the terminal restarts.
             await StoreAsync(_state.SendPlain(items));
         }
     }
 
     public async Task FetchedAsync(string storedName)
     {
-        if (
-            _state.FindUnfetched(storedName) is not var (item, file)
-            || (_connection?.Abilities.Acknowledges == true && !item.IsPlain)
-        )
+        var isAcknowledging = _connection?.Abilities.Acknowledges == true;
+        if (_state.FindUnfetched(storedName) is not var (item, file) || (isAcknowledging && !item.IsPlain))
         {
             return;
         }
 
-        await CountAsync(file);
+        await RecordPrintAsync(file);
         await StoreAsync(_state.Fetch(item, file));
         await GrainFactory.ReleaseSheetsAsync([file]);
     }
@@ -139,12 +137,16 @@ internal sealed partial class TerminalGrain(
             return;
         }
 
-        // the job may be one from before its connection broke, or one that was abandoned
+        // The report can be for a job from an earlier connection, or for one that was abandoned.
         var reported = _state.WithPrinter(progress, time.GetUtcNow());
         var hasPrinterChanged = reported.Printer?.Problem != _state.Printer?.Problem;
         if (_state.Find(item) is not { IsTaken: true } found)
         {
-            await (hasPrinterChanged && _state.Knows(item) ? StoreAsync(reported) : Task.CompletedTask);
+            if (hasPrinterChanged && _state.Knows(item))
+            {
+                await StoreAsync(reported);
+            }
+
             return;
         }
 
@@ -153,7 +155,7 @@ internal sealed partial class TerminalGrain(
         {
             foreach (var file in found.Item.Files)
             {
-                await CountAsync(file);
+                await RecordPrintAsync(file);
             }
         }
 
@@ -168,7 +170,7 @@ internal sealed partial class TerminalGrain(
         }
         else
         {
-            // how far it is need not outlive this activation
+            // A change of the sheet counter alone is not worth a write, so keep it in memory.
             _state = reported.Put(next);
         }
     }
@@ -186,7 +188,7 @@ internal sealed partial class TerminalGrain(
             )
         );
 
-    /// <summary>Queues something to do, for the code that was scanned where it needs one.</summary>
+    /// <summary>Queues an item idempotently. If a QR token is given, validates and consumes it.</summary>
     private async Task<QueueStatus> QueueAsync(TerminalItem item, string? token)
     {
         if (_state.Knows(item.Id))
@@ -195,10 +197,8 @@ internal sealed partial class TerminalGrain(
         }
 
         var now = time.GetUtcNow();
-        if (
-            _state.IsRemoved
-            || (token is not null && !_state.Tokens.Any(shown => shown.Text == token && shown.GoodUntil > now))
-        )
+        var isAuthorized = token is null || _state.Tokens.Any(shown => shown.Text == token && shown.GoodUntil > now);
+        if (_state.IsRemoved || !isAuthorized)
         {
             return QueueStatus.UnknownToken;
         }
@@ -212,7 +212,12 @@ internal sealed partial class TerminalGrain(
         {
             Tokens = [.. _state.Tokens.Select(shown => shown.Text == token ? shown.Used() : shown)],
         };
-        await StoreStateAsync(IsConnected ? await ShowNextAsync(next) : next);
+        if (IsConnected)
+        {
+            next = await WithNextTokenAsync(next);
+        }
+
+        await StoreStateAsync(next);
         if (item.Command is { } command)
         {
             LogCommand(Id, command);
@@ -222,12 +227,12 @@ internal sealed partial class TerminalGrain(
             LogQueued(Id, item.Files.Length);
         }
 
-        await PushItemsAsync(OnScreen());
+        await PushItemsAsync(GetDisplayedToken());
         await UpdateListAsync();
         return QueueStatus.Queued;
     }
 
-    private async Task CountAsync(QueuedFile file)
+    private async Task RecordPrintAsync(QueuedFile file)
     {
         await facts.AddAsync(
             new PrintFact(file.Print, file.File, file.Owner, Id, time.GetUtcNow(), file.Sheets),
@@ -247,7 +252,7 @@ internal sealed partial class TerminalGrain(
         await this.StoreAsync(state, next);
         if (instruments.Jobs.Enabled)
         {
-            foreach (var (_, reached) in StatesOf(next).Except(StatesOf(_state)))
+            foreach (var (_, reached) in GetJobStates(next).Except(GetJobStates(_state)))
             {
                 instruments.Jobs.Count(reached.ToString());
             }
@@ -255,7 +260,7 @@ internal sealed partial class TerminalGrain(
 
         _state = next;
 
-        static IEnumerable<(Guid, PrintState)> StatesOf(TerminalState terminal) =>
+        static IEnumerable<(Guid, PrintState)> GetJobStates(TerminalState terminal) =>
             terminal.Jobs().Select(job => (job.Id, job.Progress.State));
     }
 
@@ -263,28 +268,28 @@ internal sealed partial class TerminalGrain(
     {
         try
         {
-            await list.SetProgressAsync(PrintsOf(_state).Except(PrintsOf(_listed)), CancellationToken.None);
+            await list.SetProgressAsync(GetProgress(_state).Except(GetProgress(_listed)), CancellationToken.None);
             _listed = _state;
         }
-        catch (IOException failure)
+        catch (IOException exception)
         {
-            // printing goes on; the next change, such as a new code, tries again
-            LogNotListed(failure, Id);
+            // Do not fail the print. The next state change, such as a token rotation, retries the update.
+            LogListUpdateFailed(exception, Id);
         }
 
-        IEnumerable<FileProgress> PrintsOf(TerminalState terminal) =>
+        IEnumerable<FileProgress> GetProgress(TerminalState terminal) =>
             terminal.Jobs().SelectMany(job => (job.FileIds ?? []).Select(file => FileProgress.Of(file, Id, job)));
     }
 
     [LoggerMessage(
         Level = LogLevel.Warning,
-        Message = "The jobs of terminal {Terminal} could not be written to the list of files."
+        Message = "Failed to write the job progress of terminal {Terminal} to the file list."
     )]
-    private partial void LogNotListed(Exception failure, string terminal);
+    private partial void LogListUpdateFailed(Exception exception, string terminal);
 
-    [LoggerMessage(Level = LogLevel.Information, Message = "Terminal {Terminal} has a job of {Files} files.")]
+    [LoggerMessage(Level = LogLevel.Information, Message = "Queued a job of {Files} files for terminal {Terminal}.")]
     private partial void LogQueued(string terminal, int files);
 
-    [LoggerMessage(Level = LogLevel.Information, Message = "Terminal {Terminal} is to {Command}.")]
+    [LoggerMessage(Level = LogLevel.Information, Message = "Queued command {Command} for terminal {Terminal}.")]
     private partial void LogCommand(string terminal, TerminalCommand command);
 }

@@ -1,16 +1,16 @@
 namespace Actors.Printing;
 
-/// <summary>A terminal, as stored; its methods are steps from one state to the next, without effects.</summary>
+/// <summary>The persistent state of a terminal. Its methods are pure state transitions.</summary>
 [GenerateSerializer, Immutable, Alias("actors.printing.terminal-state")]
 internal sealed record TerminalState
 {
-    private const int MaxEnded = 20;
+    private const int MaxEndedJobs = 20;
 
-    /// <summary>After this time nobody will say any more how a job ended.</summary>
-    private static readonly TimeSpan Forgotten = TimeSpan.FromDays(1);
+    /// <summary>How long after a job was taken a final report is still expected.</summary>
+    private static readonly TimeSpan ReportTimeout = TimeSpan.FromDays(1);
     private static readonly PrintProgress Waiting = new(PrintState.Queued, Sheet: null, Of: null, Reason: null);
 
-    /// <summary>Of a terminal that was never there.</summary>
+    /// <summary>The state of a terminal that has never been used.</summary>
     public static TerminalState None { get; } =
         new()
         {
@@ -19,22 +19,22 @@ internal sealed record TerminalState
             Ended = [],
         };
 
-    /// <summary>Codes that are good or were of late; the last one is on the screen.</summary>
+    /// <summary>The tokens and claims that have not been released yet. The last one is being displayed.</summary>
     [Id(0)]
     public ImmutableArray<StoredQrToken> Tokens { get; init; }
 
-    /// <summary>What it has not finished, in order.</summary>
+    /// <summary>The unfinished jobs and commands, in queue order.</summary>
     [Id(1)]
     public ImmutableArray<StoredItem> Items { get; init; }
 
-    /// <summary>Jobs that ended, the newest first; a few.</summary>
+    /// <summary>The most recently ended jobs, newest first.</summary>
     [Id(2)]
     public ImmutableArray<PrintJobInfo> Ended { get; init; }
 
     [Id(3)]
     public DateTimeOffset? SeenAt { get; init; }
 
-    /// <summary>A code that is this terminal's and on no screen yet, so that a job waits for none to be drawn.</summary>
+    /// <summary>The next token to display. It is reserved in advance so that queuing a job need not wait.</summary>
     [Id(4)]
     public StoredQrToken? Spare { get; init; }
 
@@ -44,7 +44,7 @@ internal sealed record TerminalState
     [Id(6)]
     public bool IsRemoved { get; init; }
 
-    /// <summary>As it was stored: what was empty may have been left out.</summary>
+    /// <summary>Replaces the <c>default</c> arrays that deserialization can produce with empty ones.</summary>
     public TerminalState Whole() =>
         this with
         {
@@ -53,11 +53,11 @@ internal sealed record TerminalState
             Ended = Ended.IsDefault ? [] : Ended,
         };
 
-    /// <summary>Those under way, then those that ended; each the newest first.</summary>
+    /// <summary>Returns the open jobs followed by the ended ones, each newest first.</summary>
     public IEnumerable<PrintJobInfo> Jobs() =>
         Items.Where(item => item.Item.Command is null).Reverse().Select(item => item.Describe()).Concat(Ended);
 
-    /// <summary>With what the report of a job says about the printer.</summary>
+    /// <summary>Updates the printer's status from a job report. Failures caused by the file are ignored.</summary>
     public TerminalState WithPrinter(PrintProgress report, DateTimeOffset now) =>
         report switch
         {
@@ -74,12 +74,19 @@ internal sealed record TerminalState
 
     public StoredItem? Find(Guid id) => Items.FirstOrDefault(item => item.Item.Id == id);
 
-    /// <summary>The oldest item one of whose contents this is, that still waits to be fetched.</summary>
-    public (StoredItem Item, QueuedFile File)? FindUnfetched(string storedName) =>
-        Items
-            .Where(item => !item.IsTaken)
-            .SelectMany(item => item.Rest.Files, (item, file) => ((StoredItem, QueuedFile)?)(item, file))
-            .FirstOrDefault(found => found!.Value.Item2.StoredName == storedName);
+    /// <summary>Finds the oldest item that is waiting for this content to be downloaded.</summary>
+    public (StoredItem Item, QueuedFile File)? FindUnfetched(string storedName)
+    {
+        foreach (var item in Items.Where(item => !item.IsTaken))
+        {
+            if (item.Rest.Files.FirstOrDefault(queued => queued.StoredName == storedName) is { } file)
+            {
+                return (item, file);
+            }
+        }
+
+        return null;
+    }
 
     public TerminalState Add(TerminalItem item, DateTimeOffset now) =>
         this with
@@ -90,10 +97,10 @@ internal sealed record TerminalState
     public TerminalState Put(StoredItem item) =>
         this with
         {
-            Items = [.. Items.Select(present => present.Item.Id == item.Item.Id ? item : present)],
+            Items = [.. Items.Select(existing => existing.Item.Id == item.Item.Id ? item : existing)],
         };
 
-    /// <summary>A content was fetched; with the last one the item is done.</summary>
+    /// <summary>Marks a file as downloaded, and ends the job if that was its last file.</summary>
     public TerminalState Fetch(StoredItem item, QueuedFile file)
     {
         var next = item with
@@ -104,20 +111,21 @@ internal sealed record TerminalState
         return next.Rest.Files.IsEmpty ? End(next) : Put(next);
     }
 
+    /// <summary>Marks a job as acknowledged. An acknowledged command is complete.</summary>
     public TerminalState Take(StoredItem item, DateTimeOffset now) =>
         item.Item.Command is null
             ? Put(item with { TakenAt = now, Progress = item.Progress with { State = PrintState.Taken } })
             : End(item);
 
-    /// <summary>Takes an item out; jobs are remembered for a while.</summary>
+    /// <summary>Removes an item from the queue. A job is moved to <see cref="Ended"/>.</summary>
     public TerminalState End(StoredItem item) =>
         this with
         {
-            Items = Items.RemoveAll(present => present.Item.Id == item.Item.Id),
-            Ended = item.Item.Command is null ? [item.Describe(), .. Ended.Take(MaxEnded - 1)] : Ended,
+            Items = Items.RemoveAll(existing => existing.Item.Id == item.Item.Id),
+            Ended = item.Item.Command is null ? [item.Describe(), .. Ended.Take(MaxEndedJobs - 1)] : Ended,
         };
 
-    /// <summary>The terminal was given these without an id, so that it can acknowledge none of them.</summary>
+    /// <summary>Marks items as sent without an ID, so that no acknowledgement is expected. Commands end.</summary>
     public TerminalState SendPlain(ImmutableArray<Guid> items) =>
         Items
             .Where(item => items.Contains(item.Item.Id))
@@ -125,7 +133,10 @@ internal sealed record TerminalState
                 item.Item.Command is null ? next.Put(item with { IsPlain = true }) : next.End(item)
             );
 
-    /// <summary>The terminal is gone: how the jobs that it has will end is not known any more.</summary>
+    /// <summary>
+    /// Applies a disconnection. Acknowledged jobs become <see cref="PrintState.Unknown"/>, and end if they were taken
+    /// more than a day ago. Other items will be sent again.
+    /// </summary>
     public TerminalState Lose(DateTimeOffset now)
     {
         var items = Items.Select(item =>
@@ -141,12 +152,13 @@ internal sealed record TerminalState
         );
         var lost = this with { Items = [.. items] };
         return lost
-            .Items.Where(item => item.TakenAt + Forgotten < now)
+            .Items.Where(item => item.TakenAt + ReportTimeout < now)
             .Aggregate(lost, static (next, item) => next.End(item));
     }
 }
 
-/// <summary>A QR code that a terminal shows or showed, or a claim for which one was exchanged.</summary>
+/// <summary>A QR token that a terminal displays or displayed, or a claim that was exchanged for one.</summary>
+/// <param name="GoodUntil">When the token expires.</param>
 [GenerateSerializer, Immutable, Alias("actors.printing.stored-qr-token")]
 internal sealed record StoredQrToken(
     string Text,
@@ -155,7 +167,7 @@ internal sealed record StoredQrToken(
     bool IsClaim = false
 )
 {
-    /// <summary>The code when it is good for nothing any more: it is only to be freed.</summary>
+    /// <summary>Returns an expired copy, which the next cleanup releases.</summary>
     public StoredQrToken Used() =>
         this with
         {
@@ -164,10 +176,10 @@ internal sealed record StoredQrToken(
         };
 }
 
-/// <summary>Something that a terminal is to do, as stored.</summary>
-/// <param name="TakenAt">When the terminal said that it has it; null before.</param>
-/// <param name="Fetched">The prints among its files whose content was fetched.</param>
-/// <param name="IsPlain">Whether the terminal was given it without an id, before it said that it acknowledges.</param>
+/// <summary>A persisted job or command in a terminal's queue.</summary>
+/// <param name="TakenAt">When the terminal acknowledged the item, or null if it has not.</param>
+/// <param name="Fetched">The print IDs of the files that have been downloaded.</param>
+/// <param name="IsPlain">Whether the item was sent in the print-api format, which cannot be acknowledged.</param>
 [GenerateSerializer, Immutable, Alias("actors.printing.stored-item")]
 internal sealed record StoredItem(
     TerminalItem Item,
@@ -180,7 +192,7 @@ internal sealed record StoredItem(
 {
     public bool IsTaken => TakenAt is not null;
 
-    /// <summary>What the terminal has still to be given of it.</summary>
+    /// <summary>The item without the files that have already been downloaded.</summary>
     public TerminalItem Rest =>
         Fetched.IsEmpty ? Item : Item with { Files = Item.Files.RemoveAll(file => Fetched.Contains(file.Print)) };
 

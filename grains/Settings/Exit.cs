@@ -1,13 +1,15 @@
 namespace Actors.Settings;
 
-/// <summary>How the program ends, and what it says then.</summary>
+/// <summary>The exit codes of the process.</summary>
 internal static class Exit
 {
     public const int Done = 0;
     public const int Failed = 1;
+
+    /// <summary>The command was rejected, for example because of invalid arguments or settings.</summary>
     public const int Refused = 2;
 
-    /// <summary>Says why on the error output, a sentence a line.</summary>
+    /// <summary>Writes each message on its own line to standard error, and returns the exit code.</summary>
     public static int With(int code, params IEnumerable<string> sentences)
     {
         foreach (var sentence in sentences)

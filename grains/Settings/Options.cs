@@ -2,33 +2,40 @@ using System.Net;
 
 namespace Actors.Settings;
 
-/// <summary>Databases outside this process.</summary>
+/// <summary>The connection strings of external databases.</summary>
 internal sealed class ConnectionStringsOptions : ISettings
 {
     public static string Section => "ConnectionStrings";
 
-    /// <summary>PostgreSQL of a cluster (Host=…;Database=…;Username=…;Password=…). Default: none, the silo runs in this process.</summary>
+    /// <summary>
+    /// The cluster's PostgreSQL database (Host=…;Database=…;Username=…;Password=…). Default: none, so the silo runs in
+    /// this process.
+    /// </summary>
     public string? Actors { get; set; }
 
-    /// <summary>Redis in which the processes of a cluster find each other. Default: none, they do so in its database.</summary>
+    /// <summary>
+    /// The Redis server that holds cluster membership. Default: none, so membership is kept in PostgreSQL.
+    /// </summary>
     public string? Redis { get; set; }
 
     public IEnumerable<string> Problems()
     {
         if (Actors is not null && PostgresSetup.Parse(Actors)?.Host is not { Length: > 0 })
         {
-            // the text itself holds the password
-            yield return "ConnectionStrings:Actors is not a connection string of PostgreSQL such as Host=db;Database=actors;Username=actors.";
+            // Do not include the value, which contains the password.
+            yield return "ConnectionStrings:Actors is not a valid PostgreSQL connection string. "
+                + "Use a value such as Host=db;Database=actors;Username=actors.";
         }
 
         if (Redis is not null && Actors is null)
         {
-            yield return "ConnectionStrings:Redis is set, but there is no ConnectionStrings:Actors, the database of the cluster.";
+            yield return "ConnectionStrings:Redis is set, but there is no ConnectionStrings:Actors. "
+                + "Set it to the cluster's database, or remove ConnectionStrings:Redis.";
         }
     }
 }
 
-/// <summary>How the processes of a cluster know each other; a single process may leave all of it out.</summary>
+/// <summary>The identity and network settings of a cluster. A standalone process needs none of them.</summary>
 internal sealed class ClusterOptions : ISettings
 {
     public static string Section => "Cluster";
@@ -44,32 +51,36 @@ internal sealed class ClusterOptions : ISettings
     public string Id { get; set; } = "actors";
 
     /// <summary>
-    /// PEM file with the certificate that the processes of the cluster show each other, its private key, and the certificates
-    /// that are accepted beside it. Default: one that is made once and kept in the shared database.
+    /// A PEM file with the certificate and private key that the cluster's processes use for mutual TLS, and any
+    /// additional certificates to trust. Default: a certificate that is generated once and kept in the shared database.
     /// </summary>
     [NotSecret]
     public string? Certificate { get; set; }
 
     /// <summary>
-    /// Address and port that other processes reach a silo at; <c>:11111</c> takes the address of this machine's name.
-    /// Default: this machine alone, a free port.
+    /// The address and port that a silo advertises to other processes. <c>:11111</c> uses the address that this
+    /// machine's host name resolves to. Default: a free port that only this machine can reach.
     /// </summary>
     [NotSecret]
     public string? Endpoint { get; set; }
 
-    /// <summary>Address and port that a silo listens on, where that differs. Default: those of Cluster:Endpoint.</summary>
+    /// <summary>
+    /// The address and port that a silo listens on, if they differ from the advertised ones. Default: Cluster:Endpoint.
+    /// </summary>
     [NotSecret]
     public string? Listen { get; set; }
 
-    /// <summary>Port at which servers reach a silo, beside that of Cluster:Endpoint. Default: a free one.</summary>
+    /// <summary>The gateway port on which API processes connect to a silo. Default: a free port.</summary>
     [Range(1, IPEndPoint.MaxPort, ErrorMessage = "{0} must be a port from {1} to {2}")]
     public int? Gateway { get; set; }
 
-    /// <summary>Port at which a silo answers /healthz and /readyz, on every address. Default: none.</summary>
+    /// <summary>The port on which a silo serves /healthz and /readyz, on all interfaces. Default: none.</summary>
     [Range(1, IPEndPoint.MaxPort, ErrorMessage = "{0} must be a port from {1} to {2}")]
     public int? HealthPort { get; set; }
 
-    /// <summary>Whether a silo runs in a pod, and declares silos dead whose pods are gone. Default: false.</summary>
+    /// <summary>
+    /// Whether the silo runs in a Kubernetes pod and marks silos as dead when their pods are gone. Default: false.
+    /// </summary>
     public bool Kubernetes { get; set; }
 
     public IEnumerable<string> Problems()
@@ -81,12 +92,13 @@ internal sealed class ClusterOptions : ISettings
 
         if (Listen is not null && !IPEndPoint.TryParse(Listen, out _))
         {
-            yield return $"Cluster:Listen is '{Listen}', but must be an address of this machine and a port such as 0.0.0.0:11111.";
+            yield return $"Cluster:Listen is '{Listen}', "
+                + "but must be an address of this machine and a port such as 0.0.0.0:11111.";
         }
 
         if (Kubernetes && Environment.GetEnvironmentVariable("KUBERNETES_SERVICE_HOST") is null)
         {
-            yield return "Cluster:Kubernetes is set, but this process does not run in a pod: leave it out.";
+            yield return "Cluster:Kubernetes is set, but this process does not run in a pod. Remove the setting.";
         }
     }
 
@@ -100,7 +112,7 @@ internal sealed class ClusterOptions : ISettings
         );
 }
 
-/// <summary>Where this machine keeps what must last.</summary>
+/// <summary>The location of persistent data on this machine.</summary>
 internal sealed class DataOptions : ISettings
 {
     public static string Section => "Data";
@@ -115,60 +127,66 @@ internal sealed class DataOptions : ISettings
         Path.Contains('\0', StringComparison.Ordinal) ? ["Data:Path is not a path."] : [];
 }
 
-/// <summary>Where traces and metrics go; the standard OTEL_EXPORTER_OTLP_ variables work too.</summary>
+/// <summary>The OTLP export of traces and metrics. The standard OTEL_EXPORTER_OTLP_ variables also work.</summary>
 internal sealed class OtlpOptions : ISettings
 {
     public static string Section => "Otlp";
 
-    /// <summary>The collector, such as http://localhost:4317. Default: none, nothing is exported.</summary>
+    /// <summary>The collector's URL, such as http://localhost:4317. Default: none, so nothing is exported.</summary>
     public Uri? Endpoint { get; set; }
 
-    /// <summary>grpc or httpprotobuf. Default: grpc.</summary>
+    /// <summary>The transport protocol, grpc or httpprotobuf. Default: grpc.</summary>
     public OtlpProtocol Protocol { get; set; }
 
-    /// <summary>Headers for the collector, <c>name=value</c> with commas. Default: none.</summary>
+    /// <summary>Headers to send to the collector, as comma-separated <c>name=value</c> pairs. Default: none.</summary>
     public string? Headers { get; set; }
 
-    /// <summary>The share of requests that are traced. Default: 1, all.</summary>
+    /// <summary>The fraction of requests that are traced, from 0 to 1. Default: 1.</summary>
     [Range(0.0, 1.0, ErrorMessage = "{0} must be from {1} to {2}")]
     public double TraceRatio { get; set; } = 1;
 }
 
-/// <summary>Where Prometheus fetches the metrics of this process.</summary>
+/// <summary>The Prometheus scrape endpoint of this process.</summary>
 internal sealed class PrometheusOptions : ISettings
 {
     public static string Section => "Prometheus";
 
-    /// <summary>Address and port of /metrics, which asks for no token. Default: none.</summary>
+    /// <summary>The address and port that serve /metrics, without authentication. Default: none.</summary>
     [NotSecret]
     public string? Listen { get; set; }
 
-    public IEnumerable<string> Problems() =>
-        Listen is null || (IPEndPoint.TryParse(Listen, out var endpoint) && endpoint.Port != 0)
-            ? []
-            :
-            [
-                $"Prometheus:Listen is '{Listen}', but must be an address of this machine and a port such as 127.0.0.1:9464.",
-            ];
+    public IEnumerable<string> Problems()
+    {
+        var isValid = Listen is null || (IPEndPoint.TryParse(Listen, out var endpoint) && endpoint.Port != 0);
+        if (!isValid)
+        {
+            yield return $"Prometheus:Listen is '{Listen}', "
+                + "but must be an address of this machine and a port such as 127.0.0.1:9464.";
+        }
+    }
 }
 
-/// <summary>How telemetry travels.</summary>
+/// <summary>The transport protocol of the OTLP exporter.</summary>
 public enum OtlpProtocol
 {
     Grpc,
     HttpProtobuf,
 }
 
-/// <summary>Where the organisation is, on the web and on the globe.</summary>
+/// <summary>The organisation's public URL and time zone.</summary>
 internal sealed class PublicOptions : ISettings
 {
     public static string Section => "Public";
 
-    /// <summary>The address in every link, mail and QR code. Default: the request's own.</summary>
+    /// <summary>
+    /// The base URL of all links, including those in emails and QR codes. Default: the origin of the current request.
+    /// </summary>
     [NotSecret]
     public Uri? Url { get; set; }
 
-    /// <summary>The zone of times without an offset, of days, months, schedules and mails: an IANA name. Default: Europe/Paris.</summary>
+    /// <summary>
+    /// The IANA time zone for calendar dates, schedules, emails and times without an offset. Default: Europe/Paris.
+    /// </summary>
     [AlsoNamed("Permits:TimeZone", "Bbb:TimeZone"), NotSecret]
     public string TimeZone { get; set; } = "Europe/Paris";
 
@@ -186,7 +204,8 @@ internal sealed class PublicOptions : ISettings
 
         if (!TimeZones.TryFind(TimeZone, out _))
         {
-            yield return $"Public:TimeZone is '{TimeZone}', but this machine knows no such time zone; a name is Europe/Paris.";
+            yield return $"Public:TimeZone is '{TimeZone}', but that time zone was not found on this machine. "
+                + "Use an IANA name such as Europe/Paris.";
         }
     }
 }

@@ -5,10 +5,13 @@ using Microsoft.Extensions.Configuration.Json;
 
 namespace Actors.Settings;
 
-/// <summary>Finds settings that nobody reads, and the name that was probably meant.</summary>
+/// <summary>Detects unknown settings and suggests the closest known name.</summary>
 internal static class SettingNames
 {
-    /// <summary>One sentence per unknown setting of the files, the arguments and (only below our sections) the environment.</summary>
+    /// <summary>
+    /// Returns an error message for each unknown setting in files, arguments and environment variables. Environment
+    /// variables are checked only within known sections.
+    /// </summary>
     internal static IEnumerable<string> FindUnknown(IConfigurationRoot configuration, SettingsCatalog catalog)
     {
         var unknown = new SortedDictionary<string, string>(StringComparer.OrdinalIgnoreCase);
@@ -17,13 +20,14 @@ internal static class SettingNames
             foreach (var path in Leaves(provider, parent: null))
             {
                 var section = path.Split(':')[0];
-                // the environment is everybody's: MAIL=/var/mail/x is none of ours, MAIL__HOST is
-                var ours =
+
+                // Other programs share the environment: check MAIL__HOST, but ignore MAIL=/var/mail/x.
+                var shouldCheck =
                     provider is EnvironmentVariablesConfigurationProvider
                         ? path.Contains(':', StringComparison.Ordinal) && catalog.IsSection(section)
                         : provider is JsonConfigurationProvider or CommandLineConfigurationProvider
                             || catalog.IsSection(section);
-                if (ours && !catalog.IsFramework(section) && !catalog.IsKnown(path))
+                if (shouldCheck && !catalog.IsFramework(section) && !catalog.IsKnown(path))
                 {
                     unknown.TryAdd(path, Source(provider, path));
                 }
@@ -35,7 +39,7 @@ internal static class SettingNames
         );
     }
 
-    /// <summary>" Did you mean X?" when one of the names is near, else nothing.</summary>
+    /// <summary>Returns " Did you mean X?" if one of the names is similar, or an empty string otherwise.</summary>
     public static string Suggest(string name, IEnumerable<string> names)
     {
         var best = names
@@ -62,7 +66,8 @@ internal static class SettingNames
         foreach (var key in provider.GetChildKeys([], parent).Distinct(StringComparer.OrdinalIgnoreCase))
         {
             var path = parent is null ? key : $"{parent}:{key}";
-            // a section's own name without a value says nothing: some sources list it beside its settings
+
+            // Some providers list a section's name as a key with an empty value. That is not a setting.
             if (provider.TryGet(path, out var value) && (parent is not null || !string.IsNullOrEmpty(value)))
             {
                 yield return path;

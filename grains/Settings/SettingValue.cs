@@ -3,12 +3,15 @@ using Microsoft.Extensions.Configuration;
 
 namespace Actors.Settings;
 
-/// <summary>Reads one setting into its property by the framework's binder, and says what is wrong with it in a sentence of ours.</summary>
+/// <summary>Binds and validates a single setting, and reports errors in words that an operator can act on.</summary>
 internal static class SettingValue
 {
     public static bool IsList(Type type) => type == typeof(IReadOnlyList<string>);
 
-    /// <summary>What a table has under each name of the operator's own (<c>Bbb:Servers:one:Url</c>), or null when the type is none.</summary>
+    /// <summary>
+    /// Returns the value type of a dictionary setting, such as <c>Bbb:Servers</c>, or null if the type is not a
+    /// dictionary.
+    /// </summary>
     public static Type? ItemOf(Type type) =>
         type is { IsGenericType: true } && type.GetGenericTypeDefinition() == typeof(IReadOnlyDictionary<,>)
             ? type.GetGenericArguments()[1]
@@ -27,13 +30,8 @@ internal static class SettingValue
         }
 
         var results = new List<ValidationResult>();
-        if (
-            Validator.TryValidateProperty(
-                value,
-                new ValidationContext(target) { MemberName = property.Name, DisplayName = section.Path },
-                results
-            )
-        )
+        var context = new ValidationContext(target) { MemberName = property.Name, DisplayName = section.Path };
+        if (Validator.TryValidateProperty(value, context, results))
         {
             property.SetValue(target, value);
         }
@@ -41,7 +39,11 @@ internal static class SettingValue
         problems.AddRange(results.Select(result => $"{result.ErrorMessage!.TrimEnd('.')}."));
     }
 
-    /// <summary>Whether what follows a table's name, the item's own name first, is a setting.</summary>
+    /// <summary>Returns whether a path inside a dictionary setting is valid.</summary>
+    /// <param name="item">The dictionary's value type.</param>
+    /// <param name="parts">
+    /// The path segments, starting with the dictionary key, such as <c>one</c> and <c>Url</c>.
+    /// </param>
     public static bool IsInTable(Type item, string[] parts) =>
         parts switch
         {
@@ -90,7 +92,7 @@ internal static class SettingValue
         }
         catch (InvalidOperationException)
         {
-            // the binder's words name types of the program
+            // The binder's message names .NET types, so a clearer one is added below.
         }
 
         problems.Add($"{section.Path} is '{section.Value}', but must be {Expected(type)}.");
@@ -108,7 +110,9 @@ internal static class SettingValue
         return item;
     }
 
-    /// <summary>A list comes as items (<c>Cors:Origins:0</c>), as one text with commas, or as one of JSON.</summary>
+    /// <summary>
+    /// Reads a list from indexed keys (<c>Cors:Origins:0</c>), a comma-separated string or a JSON array.
+    /// </summary>
     private static string[]? ReadList(IConfigurationSection section)
     {
         if (section.Value?.TrimStart().StartsWith('[') == true)
@@ -119,7 +123,7 @@ internal static class SettingValue
             }
             catch (JsonException)
             {
-                // a text that begins so
+                // The value starts with a bracket but is not JSON. Treat it as a comma-separated string.
             }
         }
 
@@ -134,7 +138,10 @@ internal static class SettingValue
         return items.Length == 0 ? null : items;
     }
 
-    /// <summary>The binder takes "5" for five days, "7" for a name without a number, and any text for an address.</summary>
+    /// <summary>
+    /// Rejects values that the binder accepts too readily, such as "5" as five days, "7" as an enum value, or any text
+    /// as a relative URI.
+    /// </summary>
     private static bool IsMeant(object value, string text) =>
         value switch
         {
@@ -146,10 +153,13 @@ internal static class SettingValue
         };
 
     private static string Expected(Type type) =>
-        type == typeof(bool) ? "true or false"
-        : type == typeof(int) || type == typeof(long) ? "a whole number"
-        : type == typeof(TimeSpan) ? "a duration such as 00:00:30"
-        : type == typeof(Uri) ? "an address such as https://actors.example.org"
-        : type.IsEnum ? string.Join(" or ", Enum.GetNames(type)).ToLowerInvariant()
-        : "a number";
+        type switch
+        {
+            _ when type == typeof(bool) => "true or false",
+            _ when type == typeof(int) || type == typeof(long) => "a whole number",
+            _ when type == typeof(TimeSpan) => "a duration such as 00:00:30",
+            _ when type == typeof(Uri) => "an address such as https://actors.example.org",
+            { IsEnum: true } => string.Join(" or ", Enum.GetNames(type)).ToLowerInvariant(),
+            _ => "a number",
+        };
 }

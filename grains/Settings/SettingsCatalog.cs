@@ -3,17 +3,24 @@ using Microsoft.Extensions.Configuration;
 
 namespace Actors.Settings;
 
-/// <summary>A section of the settings: a class with defaults, read once at start, injected as <c>IOptions&lt;T&gt;</c> or itself.</summary>
+/// <summary>
+/// An options class for one configuration section. It is bound once at startup and can be injected directly or as
+/// <c>IOptions&lt;T&gt;</c>.
+/// </summary>
 internal interface ISettings
 {
     static abstract string Section { get; }
 
-    /// <summary>What is wrong with the values, one sentence each; every sentence names the setting.</summary>
+    /// <summary>Validates the section and returns one message per error. Each message names the setting.</summary>
     IEnumerable<string> Problems() => [];
 }
 
-/// <summary>Other names of a setting, in full, or of a member in a body: those that other programs use.</summary>
-/// <param name="names">Such as <c>Mail:Username</c> or <c>MAIL_USERNAME</c>.</param>
+/// <summary>
+/// Declares alternative names for a setting or a request body property, for compatibility with other programs.
+/// </summary>
+/// <param name="names">
+/// The names. For a setting, these are full paths such as <c>Mail:Username</c> or <c>MAIL_USERNAME</c>.
+/// </param>
 [AttributeUsage(AttributeTargets.Property)]
 internal sealed class AlsoNamedAttribute(params string[] names) : Attribute
 {
@@ -21,8 +28,8 @@ internal sealed class AlsoNamedAttribute(params string[] names) : Attribute
 }
 
 /// <summary>
-/// Every section this program knows. A setting that is unknown, ill-typed or refused by its section stops the start;
-/// the framework's own binder would pass over the first and throw at the second.
+/// The registry of all configuration sections. It reports every unknown, mistyped or invalid setting so that startup
+/// can fail with a complete list. The framework's binder alone would ignore unknown settings and throw on a wrong type.
 /// </summary>
 internal sealed class SettingsCatalog
 {
@@ -43,24 +50,28 @@ internal sealed class SettingsCatalog
                 property => property.GetCustomAttribute<ConfigurationKeyNameAttribute>()?.Name ?? property.Name,
                 StringComparer.OrdinalIgnoreCase
             );
-        _entries.Add(new Entry(T.Section, properties, static services =>
-            {
-                var value = new T();
-                services.TryAddSingleton(value);
-                services.TryAddSingleton(Options.Create(value));
-                return value;
-            }));
+        _entries.Add(new Entry(T.Section, properties, Register));
         return this;
+
+        static ISettings Register(IServiceCollection services)
+        {
+            var value = new T();
+            services.TryAddSingleton(value);
+            services.TryAddSingleton(Options.Create(value));
+            return value;
+        }
     }
 
-    /// <summary>Adds sections or single settings that the framework reads itself.</summary>
+    /// <summary>
+    /// Declares sections or individual settings that the framework reads, so that they are not reported as unknown.
+    /// </summary>
     public SettingsCatalog AddFramework(params IEnumerable<string> names)
     {
         _frameworkSections.UnionWith(names);
         return this;
     }
 
-    /// <summary>Reads and registers every section; returns what is wrong with them.</summary>
+    /// <summary>Binds, validates and registers every section, and returns the error messages.</summary>
     public IReadOnlyList<string> Read(IConfigurationRoot configuration, IServiceCollection services)
     {
         var problems = new List<string>(SettingNames.FindUnknown(configuration, this));
@@ -70,7 +81,7 @@ internal sealed class SettingsCatalog
         foreach (var entry in _entries)
         {
             var value = entry.Register(services);
-            var before = problems.Count;
+            var previousProblemCount = problems.Count;
             var sections = new Dictionary<string, IConfigurationSection>();
             foreach (var (name, property) in entry.Properties)
             {
@@ -80,13 +91,13 @@ internal sealed class SettingsCatalog
                 SettingValue.Assign(value, property, sections[name], problems);
             }
 
-            // after all are assigned: one's default may depend on another
+            // Record the values only after all are bound, because one default can depend on another setting.
             foreach (var (name, property) in entry.Properties)
             {
                 inForce.Add($"{entry.Section}:{name}", value, property, sections[name]);
             }
 
-            if (problems.Count == before)
+            if (problems.Count == previousProblemCount)
             {
                 problems.AddRange(value.Problems());
             }
@@ -102,38 +113,53 @@ internal sealed class SettingsCatalog
     internal bool IsKnown(string path)
     {
         var parts = path.Split(':');
-        return _entries.Exists(entry =>
-                entry.Properties.Keys.Where(IsBare).Contains(parts[0], StringComparer.OrdinalIgnoreCase)
-                || entry.Properties.Values.SelectMany(OtherNames).Contains(path, StringComparer.OrdinalIgnoreCase)
-            )
-            || (
-                parts.Length >= 2
-                && Find(parts[0]) is { } entry
-                && entry.Properties.TryGetValue(parts[1], out var property)
-                && (
-                    parts.Length == 2
-                    || (
-                        parts.Length == 3 && SettingValue.IsList(property.PropertyType) && int.TryParse(parts[2], out _)
-                    )
-                    || (
-                        SettingValue.ItemOf(property.PropertyType) is { } item
-                        && SettingValue.IsInTable(item, parts[2..])
-                    )
-                )
-            );
+        var isAlternativeName = _entries.Exists(candidate =>
+            candidate.Properties.Keys.Where(IsBare).Contains(parts[0], StringComparer.OrdinalIgnoreCase)
+            || candidate.Properties.Values.SelectMany(OtherNames).Contains(path, StringComparer.OrdinalIgnoreCase)
+        );
+        if (isAlternativeName)
+        {
+            return true;
+        }
+
+        if (
+            parts.Length < 2
+            || Find(parts[0]) is not { } entry
+            || !entry.Properties.TryGetValue(parts[1], out var property)
+        )
+        {
+            return false;
+        }
+
+        if (parts.Length == 2)
+        {
+            return true;
+        }
+
+        if (SettingValue.IsList(property.PropertyType))
+        {
+            return parts.Length == 3 && int.TryParse(parts[2], out _);
+        }
+
+        return SettingValue.ItemOf(property.PropertyType) is { } item && SettingValue.IsInTable(item, parts[2..]);
     }
 
     private Entry? Find(string section) =>
         _entries.Find(entry => string.Equals(entry.Section, section, StringComparison.OrdinalIgnoreCase));
 
-    /// <summary>Names such as STATIC_PATH, which scripts of other programs set, are known without their section as well.</summary>
+    /// <summary>
+    /// Returns whether a setting is also accepted without its section. This applies to upper-case names such as
+    /// STATIC_PATH, which the deployment scripts of other programs set.
+    /// </summary>
     private static bool IsBare(string name) =>
         name.All(character => character is '_' || char.IsAsciiLetterUpper(character));
 
     private static IEnumerable<string> OtherNames(PropertyInfo property) =>
         property.GetCustomAttribute<AlsoNamedAttribute>()?.Names ?? [];
 
-    /// <summary>The one of a setting's names that is given; two that say something else are refused, since nobody could know which counts.</summary>
+    /// <summary>
+    /// Returns the section for whichever of a setting's names is configured. Conflicting values are an error.
+    /// </summary>
     private static IConfigurationSection Choose(
         IConfiguration configuration,
         IConfigurationSection section,
@@ -148,9 +174,10 @@ internal sealed class SettingsCatalog
             .ToArray();
         if (given.FirstOrDefault(item => item.Value!.Trim() != given[0].Value!.Trim()) is { } other)
         {
-            // what they say may be a password
+            // Do not include the values, which may be passwords.
             problems.Add(
-                $"{given[0].Path} and {other.Path} are two names of one setting, but differ: leave one of them out."
+                $"{given[0].Path} and {other.Path} are two names of one setting, but their values differ. "
+                    + "Remove one of them."
             );
         }
 
@@ -159,11 +186,11 @@ internal sealed class SettingsCatalog
 
     private sealed record Entry(string Section, Dictionary<string, PropertyInfo> Properties, Registration Register);
 
-    /// <summary>Registers a section with its defaults, to be filled.</summary>
+    /// <summary>Creates and registers an options instance with its defaults, and returns it for binding.</summary>
     private delegate ISettings Registration(IServiceCollection services);
 }
 
-/// <summary>Settings while the services are still being registered.</summary>
+/// <summary>Provides access to options instances before the service provider is built.</summary>
 internal static class ServiceSettings
 {
     public static T Find<T>(this IServiceCollection services)

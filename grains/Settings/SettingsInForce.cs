@@ -6,11 +6,16 @@ using Microsoft.Extensions.Configuration.EnvironmentVariables;
 
 namespace Actors.Settings;
 
-/// <summary>Administrators may read this text, list or address. Without the attribute they see only that it is set, and of an address its host.</summary>
+/// <summary>
+/// Marks a string, list or URL setting whose value administrators may see. Without this attribute the value is masked,
+/// except for the scheme and host of a URL.
+/// </summary>
 [AttributeUsage(AttributeTargets.Property)]
 internal sealed class NotSecretAttribute : Attribute;
 
-/// <summary>The settings that this process started with, and where each came from. Secrets are masked before they are added.</summary>
+/// <summary>
+/// The effective settings of this process and the source of each. Secrets are masked before they are stored here.
+/// </summary>
 internal sealed class SettingsInForce(IConfigurationRoot configuration)
 {
     public const string Mask = "••••••";
@@ -28,15 +33,20 @@ internal sealed class SettingsInForce(IConfigurationRoot configuration)
 
     public IEnumerable<SettingInfo> All => _settings.OrderBy(setting => setting.Name, StringComparer.OrdinalIgnoreCase);
 
-    /// <summary>Adds a property of an options class. Where that has <c>EffectivePort</c> beside <c>Port</c>, the former is the value in force.</summary>
-    /// <param name="given">Where it was read from, which may be another of its names.</param>
+    /// <summary>
+    /// Adds a property of an options class. If the class has a matching <c>Effective…</c> property, such as
+    /// <c>EffectivePort</c> for <c>Port</c>, that value is shown instead.
+    /// </summary>
+    /// <param name="given">
+    /// The configuration section that supplied the value, possibly under an alternative name.
+    /// </param>
     public void Add(string name, object options, PropertyInfo property, IConfigurationSection given)
     {
         var effective = options.GetType().GetProperty("Effective" + property.Name) ?? property;
         Add(name, effective.GetValue(options), property.IsDefined(typeof(NotSecretAttribute)), given);
     }
 
-    /// <summary>Adds what is given of the framework's settings that concern an operator.</summary>
+    /// <summary>Adds the configured framework settings that are relevant to an operator.</summary>
     public void AddFramework()
     {
         foreach (var section in s_plainFramework.Append("Kestrel"))
@@ -65,7 +75,10 @@ internal sealed class SettingsInForce(IConfigurationRoot configuration)
             _ => Mask,
         };
 
-    /// <summary>Masks user, password, query and fragment of an address. Not by <see cref="Uri"/>, which takes a password with a slash for a path.</summary>
+    /// <summary>
+    /// Masks the user info, query and fragment of a URL. <see cref="Uri"/> is not used because it parses a password
+    /// that contains a slash as a path.
+    /// </summary>
     private static string WithoutCredentials(string text)
     {
         if (text.Split("://", 2) is not [var scheme, var rest])
@@ -73,11 +86,18 @@ internal sealed class SettingsInForce(IConfigurationRoot configuration)
             return text;
         }
 
-        var end = (rest + "?").AsSpan().IndexOfAny('?', '#');
-        var at = rest.LastIndexOf('@');
-        return at > end
-            ? Mask
-            : $"{scheme}://{(at < 0 ? "" : Mask)}{rest[Math.Max(at, 0)..end]}{(end < rest.Length ? rest[end] + Mask : "")}";
+        var pathEnd = (rest + "?").AsSpan().IndexOfAny('?', '#');
+        var atSign = rest.LastIndexOf('@');
+        if (atSign > pathEnd)
+        {
+            // The '?' or '#' may be part of a password, so no part of the text is safe to show.
+            return Mask;
+        }
+
+        var userInfo = atSign < 0 ? "" : Mask;
+        var hostAndPath = rest[Math.Max(atSign, 0)..pathEnd];
+        var query = pathEnd < rest.Length ? rest[pathEnd] + Mask : "";
+        return $"{scheme}://{userInfo}{hostAndPath}{query}";
     }
 
     private void Add(string name, object? value, bool isPlain, IConfigurationSection given)
@@ -121,16 +141,16 @@ internal sealed class SettingsInForce(IConfigurationRoot configuration)
         };
 }
 
-/// <summary>A setting in force.</summary>
-/// <param name="Value">Null when it is not set; what may be secret is masked.</param>
-/// <param name="Sources">Empty for a default; the items of a list may come from several.</param>
+/// <summary>An effective setting.</summary>
+/// <param name="Value">The value with possible secrets masked, or null if it is not set.</param>
+/// <param name="Sources">Where the value came from. Empty for a default. A list can have several sources.</param>
 internal sealed record SettingInfo(string Name, string? Value, IReadOnlyList<SettingSource> Sources);
 
-/// <summary>Where a setting was given.</summary>
-/// <param name="Name">The file, the variable or the argument.</param>
+/// <summary>The configuration source of a setting.</summary>
+/// <param name="Name">The file path, environment variable or command-line argument.</param>
 internal sealed record SettingSource(SettingSourceKind Kind, string Name);
 
-/// <summary>The ways to give a setting. Numbers are stored: never renumber.</summary>
+/// <summary>The kinds of configuration source. The numbers are stored: never renumber them.</summary>
 internal enum SettingSourceKind
 {
     Program = 0,

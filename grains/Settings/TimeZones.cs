@@ -5,7 +5,9 @@ using NodaTime.TimeZones;
 namespace Actors.Settings;
 
 /// <summary>Finds time zones by IANA id, such as <c>Europe/Paris</c>, on every operating system.</summary>
-/// <remarks>On Windows, <see cref="TimeZoneInfo"/> maps these ids with ICU, which invariant globalization turns off.</remarks>
+/// <remarks>
+/// On Windows, <see cref="TimeZoneInfo"/> maps these ids with ICU, which invariant globalization turns off.
+/// </remarks>
 internal static class TimeZones
 {
     private static readonly ConcurrentDictionary<string, TimeZoneInfo> s_windowsZones = new(StringComparer.Ordinal);

@@ -2,7 +2,7 @@ using System.Data.Common;
 
 namespace Actors.Storage;
 
-/// <summary>The security log: who did what, or tried to. It holds no secrets.</summary>
+/// <summary>Stores the audit log of successful and attempted actions. It never contains secrets.</summary>
 internal sealed class AuditLog : IDisposable
 {
     private const string Types = "who text, address text, what text, about text, outcome text";
@@ -14,16 +14,17 @@ internal sealed class AuditLog : IDisposable
 
     public AuditLog(Tables tables, TimeProvider time)
     {
-        (_tables, _time) = (tables, time);
+        _tables = tables;
+        _time = time;
         _events = new Groups<AuditEvent, bool>(WriteAsync);
     }
 
-    /// <summary>Adds an event; durable when the task completes.</summary>
+    /// <summary>Adds an event. The event is durable when the task completes.</summary>
     public Task AddAsync(AuditEvent audited) => _events.AddAsync(audited);
 
-    /// <summary>Events after a place, in the order of their places.</summary>
-    /// <param name="after">A place, or 0 for the beginning.</param>
-    public ValueTask<ImmutableArray<(long Place, AuditEvent Event)>> ReadAsync(
+    /// <summary>Returns events in log order, starting after a cursor.</summary>
+    /// <param name="after">The position of the last event already read, or 0 to start at the beginning.</param>
+    public ValueTask<ImmutableArray<(long Position, AuditEvent Event)>> ReadAsync(
         long after,
         int limit,
         CancellationToken cancellationToken
@@ -35,9 +36,9 @@ internal sealed class AuditLog : IDisposable
             cancellationToken
         );
 
-    /// <summary>Events of a period, the newest first.</summary>
-    /// <param name="refused">Whether only those are wanted that did not succeed.</param>
-    public Task<ListPage<(long Place, AuditEvent Event)>> SearchAsync(
+    /// <summary>Searches the events in a time range, newest first by default.</summary>
+    /// <param name="refused">Whether to return only events that did not succeed.</param>
+    public Task<ListPage<(long Position, AuditEvent Event)>> SearchAsync(
         ListQuery query,
         DateTimeOffset? from,
         DateTimeOffset? before,
@@ -70,36 +71,28 @@ internal sealed class AuditLog : IDisposable
 
     public void Dispose() => _events.Dispose();
 
-    private static (long Place, AuditEvent Event) Read(DbDataReader row) =>
+    private static (long Position, AuditEvent Event) Read(DbDataReader row) =>
         (
             row.GetInt64(0),
             new AuditEvent(row.GetString(1), row.GetString(2), row.GetString(3), row.GetString(4), row.GetString(5))
         );
 
-    private async Task<bool[]> WriteAsync(List<AuditEvent> events) =>
-        (
-            await _tables.InsertAsync(
-                new PlacedRows(
-                    LogHead.Audit,
-                    LogHead.At(_time.GetUtcNow()),
-                    "audit_event",
-                    "id",
-                    Types,
-                    "ON CONFLICT DO NOTHING",
-                    [
-                        .. events.Select(audited =>
-                            new object?[] { audited.Who, audited.Address, audited.What, audited.About, audited.Outcome }
-                        ),
-                    ]
-                )
-            )
-        ).Stored;
+    private async Task<bool[]> WriteAsync(List<AuditEvent> events)
+    {
+        var values = events.ConvertAll(audited =>
+            new object?[] { audited.Who, audited.Address, audited.What, audited.About, audited.Outcome }
+        );
+        var now = LogHead.At(_time.GetUtcNow());
+        var batch = new PlacedRows(LogHead.Audit, now, "audit_event", "id", Types, "ON CONFLICT DO NOTHING", values);
+        var result = await _tables.InsertAsync(batch);
+        return result.Stored;
+    }
 }
 
-/// <summary>Something that concerns security.</summary>
-/// <param name="Who">A token by its name and id, a reader, a terminal, or empty: nobody knows.</param>
-/// <param name="Address">The address he came from, or empty.</param>
-/// <param name="What">What he did: a method and a path, or what was guessed.</param>
-/// <param name="About">What it made or changed, where the path does not say so; or empty.</param>
-/// <param name="Outcome">What came of it: an HTTP status, or <c>wrong</c>.</param>
+/// <summary>A security-relevant event in the audit log.</summary>
+/// <param name="Who">The caller: a token's name and id, a reader or a terminal. Empty if unknown.</param>
+/// <param name="Address">The caller's IP address, or empty.</param>
+/// <param name="What">The action: an HTTP method and path, or the kind of secret that was guessed.</param>
+/// <param name="About">The resource that was created or changed, if the path does not identify it, or empty.</param>
+/// <param name="Outcome">The HTTP status code, or <c>wrong</c> for a failed guess.</param>
 internal sealed record AuditEvent(string Who, string Address, string What, string About, string Outcome);

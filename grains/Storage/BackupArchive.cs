@@ -8,13 +8,13 @@ using Org.BouncyCastle.Utilities.IO;
 
 namespace Actors.Storage;
 
-/// <summary>The first file of a backup, <c>backup.json</c>.</summary>
-/// <param name="Files">The SHA-256 of each other file, in hexadecimal, by its path.</param>
+/// <summary>The contents of <c>backup.json</c>, the first entry of a backup archive.</summary>
+/// <param name="Files">Maps the path of every other entry to its SHA-256 hash in hexadecimal.</param>
 internal sealed record BackupManifest(DateTimeOffset MadeAt, Dictionary<string, string> Files);
 
 /// <summary>
-/// A backup's file: a data folder as tar.gz; with a passphrase, inside an OpenPGP message (RFC 4880, AES-256). <c>tar</c> and
-/// <c>gpg</c> open it without this program.
+/// Reads and writes backup files. A backup is a data folder packed as tar.gz. With a passphrase, it is wrapped in an
+/// OpenPGP message (RFC 4880, AES-256). It can be opened with <c>tar</c> and <c>gpg</c> alone.
 /// </summary>
 internal static partial class BackupArchive
 {
@@ -22,7 +22,9 @@ internal static partial class BackupArchive
     private const int GzipFirstByte = 0x1f;
     private const int BufferBytes = 1 << 16;
 
-    /// <summary>The most that RFC 4880, 3.7.1.3 allows: 62 MiB are hashed for each guess of the passphrase.</summary>
+    /// <summary>
+    /// The maximum coded iteration count of RFC 4880, 3.7.1.3. Each passphrase guess requires hashing 62 MiB.
+    /// </summary>
     private const int PassphraseRounds = 0xff;
 
     private static readonly JsonSerializerOptions s_json = new(JsonSerializerDefaults.Web)
@@ -45,7 +47,7 @@ internal static partial class BackupArchive
         return Convert.ToHexStringLower(SHA256.HashData(content));
     }
 
-    /// <summary>Packs the databases, uploads and keys of a folder that nobody else uses.</summary>
+    /// <summary>Archives the databases, uploads and keys in a folder. The folder must not be in use.</summary>
     public static void Write(
         string folder,
         DateTimeOffset madeAt,
@@ -85,8 +87,8 @@ internal static partial class BackupArchive
         }
     }
 
-    /// <summary>Unpacks into an empty folder, reads each file back and compares it with the manifest.</summary>
-    /// <exception cref="InvalidDataException">It is no backup, is damaged, or needs another passphrase.</exception>
+    /// <summary>Extracts a backup into an empty folder and verifies every file against the manifest.</summary>
+    /// <exception cref="InvalidDataException">The input is not a valid backup, or the passphrase is wrong.</exception>
     public static BackupManifest Read(
         Stream input,
         string? passphrase,
@@ -95,10 +97,15 @@ internal static partial class BackupArchive
         CancellationToken cancellationToken
     )
     {
-        const string Damaged = "The file is no backup of Actors, or it is damaged or incomplete. Nothing was restored.";
+        const string Damaged = "The file is damaged, incomplete or not an Actors backup. Nothing was restored.";
         using var source = new PushbackStream(new BufferedStream(input, BufferBytes));
         var first = source.ReadByte();
-        source.Unread(first < 0 ? throw new InvalidDataException(Damaged) : first);
+        if (first < 0)
+        {
+            throw new InvalidDataException(Damaged);
+        }
+
+        source.Unread(first);
         if (first == GzipFirstByte && passphrase is not null && !allowUnencrypted)
         {
             // Only the passphrase authenticates a backup: the checksums in the manifest can be recomputed.
@@ -114,67 +121,75 @@ internal static partial class BackupArchive
             var content = encrypted is null ? source : Decrypt(encrypted, passphrase);
             var manifest = Unpack(content, folder, cancellationToken);
             content.CopyTo(Stream.Null);
-            return encrypted?.Verify() is not false && IsWhole(folder, manifest)
-                ? manifest
-                : throw new InvalidDataException("A checksum differs.");
+            var failedIntegrityCheck = encrypted is not null && !encrypted.Verify();
+            if (failedIntegrityCheck || !IsWhole(folder, manifest))
+            {
+                throw new InvalidDataException("A checksum does not match.");
+            }
+
+            return manifest;
         }
-        catch (PgpDataValidationException wrong)
+        catch (PgpDataValidationException exception)
         {
             throw new InvalidDataException(
                 passphrase is null
                     ? "The backup is encrypted: set Backup:Passphrase."
-                    : "Backup:Passphrase is not the one with which this backup was made.",
-                wrong
+                    : "Backup:Passphrase does not match the passphrase of this backup.",
+                exception
             );
         }
-        catch (Exception failure)
-            when (failure
-                    is InvalidDataException
-                        or EndOfStreamException
-                        or PgpException
-                        or JsonException
-                        or FormatException
-                        or OverflowException
-                        or NotSupportedException
-                        or ArgumentException
-                || (
-                    failure is IOException
-                    && failure.Source?.StartsWith("BouncyCastle", StringComparison.Ordinal) is true
-                )
-            )
+        catch (Exception exception) when (IsFormatError(exception))
         {
-            throw new InvalidDataException(Damaged, failure);
+            throw new InvalidDataException(Damaged, exception);
         }
     }
+
+    private static bool IsFormatError(Exception exception) =>
+        exception
+            is InvalidDataException
+                or EndOfStreamException
+                or PgpException
+                or JsonException
+                or FormatException
+                or OverflowException
+                or NotSupportedException
+                or ArgumentException
+        || (exception is IOException && exception.Source?.StartsWith("BouncyCastle", StringComparison.Ordinal) is true);
 
     private static bool IsWhole(string folder, BackupManifest manifest) =>
         manifest.Files.ContainsKey(SqliteDatabase.TablesName)
         && manifest.Files.ContainsKey(SqliteDatabase.StateName)
         && manifest.Files.All(file =>
-            KnownPath.IsMatch(file.Key)
-            && Path.Combine(folder, file.Key) is var path
-            && File.Exists(path)
-            && Hash(path) == file.Value
-        );
+        {
+            if (!KnownPath.IsMatch(file.Key))
+            {
+                return false;
+            }
+
+            var path = Path.Combine(folder, file.Key);
+            return File.Exists(path) && Hash(path) == file.Value;
+        });
 
     private static BackupManifest Unpack(Stream content, string folder, CancellationToken cancellationToken)
     {
         using var gzip = new GZipStream(content, CompressionMode.Decompress, leaveOpen: true);
         using var tar = new TarReader(gzip, leaveOpen: true);
-        var manifest = (
-            tar.GetNextEntry() is { Name: ManifestName, DataStream: { } json }
-                ? JsonSerializer.Deserialize<BackupManifest>(json, s_json)
-                : null
-        ) ?? throw new InvalidDataException("There is no manifest.");
+        if (tar.GetNextEntry() is not { Name: ManifestName, DataStream: { } json })
+        {
+            throw new InvalidDataException("The archive has no manifest.");
+        }
+
+        var manifest = JsonSerializer.Deserialize<BackupManifest>(json, s_json)
+            ?? throw new InvalidDataException("The manifest is empty.");
         while (tar.GetNextEntry() is { } entry)
         {
             cancellationToken.ThrowIfCancellationRequested();
             if (!KnownPath.IsMatch(entry.Name) || !manifest.Files.ContainsKey(entry.Name))
             {
-                throw new InvalidDataException("A file does not belong to it.");
+                throw new InvalidDataException("The archive contains an unexpected file.");
             }
 
-            // never a link or a device, whatever the entry says
+            // Always create a regular file, even if the entry describes a link or a device.
             var path = Path.Combine(folder, entry.Name);
             OwnerFile.MakeFolder(Path.GetDirectoryName(path)!);
             using (var file = OwnerFile.Open(path, FileShare.None))
@@ -182,7 +197,7 @@ internal static partial class BackupArchive
                 entry.DataStream?.CopyTo(file);
             }
 
-            // an upload is deleted by its age
+            // Preserve the timestamp, because uploads are deleted by age.
             File.SetLastWriteTimeUtc(path, entry.ModificationTime.UtcDateTime);
         }
 
@@ -200,16 +215,29 @@ internal static partial class BackupArchive
         return generator.Open(output, new byte[BufferBytes]);
     }
 
-    private static PgpPbeEncryptedData FindEncrypted(Stream source) =>
-        new PgpObjectFactory(source).NextPgpObject() is PgpEncryptedDataList { Count: > 0 } list
-        && list[0] is PgpPbeEncryptedData data
-        && data.IsIntegrityProtected()
-            ? data
-            : throw new InvalidDataException("It is neither gzip nor encrypted by a passphrase.");
+    private static PgpPbeEncryptedData FindEncrypted(Stream source)
+    {
+        var packet = new PgpObjectFactory(source).NextPgpObject();
+        if (
+            packet is PgpEncryptedDataList { Count: > 0 } list
+            && list[0] is PgpPbeEncryptedData data
+            && data.IsIntegrityProtected()
+        )
+        {
+            return data;
+        }
 
-    private static Stream Decrypt(PgpPbeEncryptedData data, string? passphrase) =>
-        new PgpObjectFactory(data.GetDataStreamUtf8((passphrase ?? "").ToCharArray())).NextPgpObject()
-            is PgpLiteralData literal
-            ? literal.GetInputStream()
-            : throw new InvalidDataException("The message holds no file.");
+        throw new InvalidDataException("The file is neither gzip data nor a passphrase-encrypted OpenPGP message.");
+    }
+
+    private static Stream Decrypt(PgpPbeEncryptedData data, string? passphrase)
+    {
+        var decrypted = data.GetDataStreamUtf8((passphrase ?? "").ToCharArray());
+        if (new PgpObjectFactory(decrypted).NextPgpObject() is not PgpLiteralData literal)
+        {
+            throw new InvalidDataException("The OpenPGP message contains no file.");
+        }
+
+        return literal.GetInputStream();
+    }
 }

@@ -6,30 +6,31 @@ using Npgsql;
 
 namespace Actors.Storage;
 
-/// <summary>How backups are made.</summary>
+/// <summary>Settings for backups.</summary>
 internal sealed class BackupOptions : ISettings
 {
     private const int MinLength = 12;
 
     public static string Section => "Backup";
 
-    /// <summary>Encrypts new backups, and opens those that are restored. Default: none.</summary>
+    /// <summary>The passphrase that encrypts new backups and decrypts backups on restore. Default: none.</summary>
     public string? Passphrase { get; set; }
 
     public IEnumerable<string> Problems() =>
         Passphrase is { Length: < MinLength } ? [$"Backup:Passphrase must have {MinLength} characters or more."] : [];
 }
 
-/// <summary>What a backup holds.</summary>
-/// <param name="MissingUploads">How many more files wait to be printed than there are uploads.</param>
+/// <summary>A summary of the contents of a backup.</summary>
+/// <param name="MissingUploads">The number of unexpired print files minus the number of uploads, at least 0.</param>
 internal sealed record BackupContents(DateTimeOffset MadeAt, long Rows, long Uploads, long MissingUploads);
 
 /// <summary>
-/// Backs an installation up while it serves, and restores it. A backup is a data folder, whichever database it was made of, so
-/// that it restores into either, and a newer program brings it to its schema like any other folder.
+/// Creates online backups and restores them. A backup always has the layout of a SQLite data folder, whichever database
+/// it came from. It can therefore be restored into either database, and a newer version migrates it like any other
+/// data folder.
 /// </summary>
-/// <param name="connectionString">Of PostgreSQL; null for the embedded database.</param>
-/// <param name="uploadFolder">The folder that the settings name for uploads, or null.</param>
+/// <param name="connectionString">The PostgreSQL connection string, or null for the embedded database.</param>
+/// <param name="uploadFolder">The configured upload folder, or null for the default.</param>
 internal sealed class Backups(
     string dataPath,
     string? connectionString,
@@ -39,23 +40,25 @@ internal sealed class Backups(
 )
 {
     private const string Https = "https";
-    private const string NotEmpty = "holds data already. Restore into an empty one, or add --replace.";
+    private const string NotEmpty = "already contains data. Restore into an empty one, or add --replace.";
     private const int StatementSeconds = 3_600;
     private const int SnapshotAttempts = 100_000;
 
     private readonly string _work = Path.Combine(dataPath, "backup.work");
 
-    /// <summary>Null where uploads are rows.</summary>
+    /// <summary>The upload folder, or null if uploads are stored in the database.</summary>
     private readonly string? _uploads = uploadFolder
         ?? (connectionString is null ? Path.Combine(dataPath, FolderFileStore.DefaultName) : null);
 
-    /// <summary>Whether an unencrypted backup is restored although there is a passphrase.</summary>
+    /// <summary>Whether to accept an unencrypted backup even though a passphrase is configured.</summary>
     public bool AllowUnencrypted { get; init; }
 
     private string WorkUploads => Path.Combine(_work, FolderFileStore.DefaultName);
 
-    /// <summary>Writes all that was stored at one moment. No writer waits for it.</summary>
-    /// <exception cref="InvalidDataException">There is nothing to back up, or it is damaged, or of another version.</exception>
+    /// <summary>Writes a consistent snapshot of all data without blocking writers.</summary>
+    /// <exception cref="InvalidDataException">
+    /// The database is missing, is corrupt or has a different schema version.
+    /// </exception>
     public Task<BackupContents> WriteAsync(Stream output, CancellationToken cancellationToken) =>
         WorkAsync(async () =>
         {
@@ -69,36 +72,41 @@ internal sealed class Backups(
                 CopyShared(cancellationToken);
             }
 
-            // after the rows, since an upload is stored before the row that names it
+            // Copy the files after the rows, because an upload is stored before the row that refers to it.
             CopyFiles(_uploads, WorkUploads);
             CopyFiles(Path.Combine(dataPath, Https), Path.Combine(_work, Https));
             BackupContents contents;
             using (var copy = OpenWork())
             {
-                // restored, these processes would be reported as silent, and sessions that were ended would open again
+                // After a restore, these rows would report dead processes as missing and revive signed-out sessions.
                 await copy.ExecuteAsync("DELETE FROM cluster_process; DELETE FROM console_session");
-                contents = await copy.ExecuteScalarAsync<string>("PRAGMA quick_check(1)") is "ok"
-                    ? Count(copy, madeAt)
-                    : throw new InvalidDataException(
-                        "The database file is damaged: no backup was made. Restore the last one."
+                if (await copy.ExecuteScalarAsync<string>("PRAGMA quick_check(1)") is not "ok")
+                {
+                    throw new InvalidDataException(
+                        "The database file is damaged, so no backup was made. Restore the most recent backup."
                     );
+                }
+
+                contents = Count(copy, madeAt);
             }
 
             BackupArchive.Write(_work, madeAt, output, passphrase, cancellationToken);
             return contents;
         });
 
-    /// <summary>Restores all or nothing, and compares what it wrote. No server may run.</summary>
-    /// <param name="replace">Whether data that are there may go. Those of a folder are moved into <c>replaced-…</c> inside it.</param>
-    /// <exception cref="InvalidDataException">The backup cannot be used, or the place is not empty.</exception>
-    /// <exception cref="IOException">A server runs, or the place cannot be written to.</exception>
+    /// <summary>Restores a backup atomically and verifies the result. All other processes must be stopped.</summary>
+    /// <param name="replace">
+    /// Whether to replace existing data. SQLite files are moved to a <c>replaced-…</c> subfolder of the data folder.
+    /// </param>
+    /// <exception cref="InvalidDataException">The backup is invalid, or the target is not empty.</exception>
+    /// <exception cref="IOException">Another process is using the target, or the target is not writable.</exception>
     public Task<BackupContents> RestoreAsync(Stream input, bool replace, CancellationToken cancellationToken) =>
         WorkAsync(async () =>
         {
-            using var serving = connectionString is null ? SqliteDatabase.Lock(dataPath) : null;
+            using var folderLock = connectionString is null ? SqliteDatabase.Lock(dataPath) : null;
             var marker = Path.Combine(dataPath, SqliteDatabase.RestoringName);
             if (
-                serving is not null
+                folderLock is not null
                 && !replace
                 && !File.Exists(marker)
                 && SqliteDatabase.FileNames.Any(name => File.Exists(Path.Combine(dataPath, name)))
@@ -120,7 +128,7 @@ internal sealed class Backups(
                 contents = Count(copy, manifest.MadeAt);
                 if (_uploads is not null)
                 {
-                    // first, since their disk may be another and full; without their rows they disturb nothing
+                    // Move the uploads first, because their disk may be full. They are harmless without their rows.
                     await MoveAsync(WorkUploads, _uploads, NamesIn(WorkUploads));
                 }
 
@@ -130,18 +138,18 @@ internal sealed class Backups(
                 }
             }
 
-            var aside = Path.Combine(dataPath, $"replaced-{time.GetUtcNow():yyyyMMdd-HHmmss-fff}");
+            var replacedFolder = Path.Combine(dataPath, $"replaced-{time.GetUtcNow():yyyyMMdd-HHmmss-fff}");
             if (connectionString is null)
             {
-                // two files cannot be renamed at once: until the marker is gone, no server starts
+                // Two files cannot be renamed atomically, so the marker blocks startup until both are in place.
                 OwnerFile.Write(marker, "");
                 FileFlush.Folder(dataPath);
-                await MoveAsync(dataPath, aside, SqliteDatabase.FileNames);
+                await MoveAsync(dataPath, replacedFolder, SqliteDatabase.FileNames);
                 await MoveAsync(_work, dataPath, SqliteDatabase.FileNames);
             }
 
             var keys = NamesIn(Path.Combine(_work, Https));
-            await MoveAsync(Path.Combine(dataPath, Https), Path.Combine(aside, Https), keys);
+            await MoveAsync(Path.Combine(dataPath, Https), Path.Combine(replacedFolder, Https), keys);
             await MoveAsync(Path.Combine(_work, Https), Path.Combine(dataPath, Https), keys);
             File.Delete(marker);
             FileFlush.Folder(dataPath);
@@ -163,17 +171,21 @@ internal sealed class Backups(
             }
             catch (FileNotFoundException)
             {
-                // its time was over
+                // The file expired and was deleted after it was listed.
             }
         }
     }
 
-    /// <summary>Moves those files that exist, durably, and reads them back: to another disk a move is a copy.</summary>
+    /// <summary>
+    /// Moves the named files, skipping missing ones. Each file is flushed and verified, because a move to another disk
+    /// is a copy.
+    /// </summary>
     private static async Task MoveAsync(string from, string to, IEnumerable<string> names)
     {
         foreach (var name in names.Where(name => File.Exists(Path.Combine(from, name))))
         {
-            var (source, target) = (Path.Combine(from, name), Path.Combine(OwnerFile.MakeFolder(to), name));
+            var source = Path.Combine(from, name);
+            var target = Path.Combine(OwnerFile.MakeFolder(to), name);
             var hash = BackupArchive.Hash(source);
             if (File.Exists(target) && BackupArchive.Hash(target) == hash)
             {
@@ -184,7 +196,7 @@ internal sealed class Backups(
             await FileFlush.FileAsync(target);
             if (BackupArchive.Hash(target) != hash)
             {
-                throw new IOException($"{target} is not what was written: the disk is faulty.");
+                throw new IOException($"{target} differs from the data that was written. Check the disk for faults.");
             }
         }
 
@@ -208,7 +220,9 @@ internal sealed class Backups(
         return connection;
     }
 
-    /// <summary>Another version's tables are not known here, and opening them as usual would upgrade them under the running server.</summary>
+    /// <summary>
+    /// Throws if the schema belongs to another version. Migrating it would change it under the running processes.
+    /// </summary>
     private static void CheckVersion(DbConnection connection)
     {
         if (!Schema.IsCurrent(connection))
@@ -219,27 +233,31 @@ internal sealed class Backups(
         }
     }
 
-    /// <summary>The work folder holds the signing keys in the clear, so it lies in the data folder; what a killed run left is removed.</summary>
+    /// <summary>
+    /// Runs an operation with the backup lock and an empty work folder, removing anything left by an interrupted run.
+    /// The work folder is inside the data folder because it contains unencrypted signing keys.
+    /// </summary>
     private async Task<BackupContents> WorkAsync(Func<Task<BackupContents>> work)
     {
-        using var turn = OwnerFile.TryLock(Path.Combine(OwnerFile.MakeFolder(dataPath), "backup.lock"))
-            ?? throw new IOException($"Another backup or restore is under way in {dataPath}.");
+        using var backupLock = OwnerFile.TryLock(Path.Combine(OwnerFile.MakeFolder(dataPath), "backup.lock"))
+            ?? throw new IOException($"Another backup or restore is running in {dataPath}.");
         Directory.Delete(OwnerFile.MakeFolder(_work), recursive: true);
         OwnerFile.MakeFolder(_work);
         try
         {
             return await work();
         }
-        catch (SqliteException failure)
+        catch (SqliteException exception)
         {
             throw new IOException(
-                $"A database in {dataPath} is damaged, or there is no room for its copy ({failure.Message.TrimEnd('.')}).",
-                failure
+                $"A database in {dataPath} is damaged, or there is not enough disk space to copy it "
+                    + $"({exception.Message.TrimEnd('.')}).",
+                exception
             );
         }
-        catch (NpgsqlException failure)
+        catch (NpgsqlException exception)
         {
-            throw PostgresFailure.ToIOException(failure);
+            throw PostgresFailure.ToIOException(exception);
         }
         finally
         {
@@ -247,7 +265,7 @@ internal sealed class Backups(
         }
     }
 
-    /// <summary>Both files as one database.</summary>
+    /// <summary>Opens both database files in the work folder on one connection.</summary>
     private SqliteConnection OpenWork()
     {
         var connection = Open(_work, SqliteDatabase.TablesName);
@@ -278,7 +296,8 @@ internal sealed class Backups(
         if (!File.Exists(Path.Combine(dataPath, SqliteDatabase.TablesName)))
         {
             throw new InvalidDataException(
-                $"There is no database in {dataPath}. Give this command the server's Data:Path or ConnectionStrings:Actors."
+                $"There is no database in {dataPath}. "
+                    + "Run this command with the same Data:Path or ConnectionStrings:Actors as the API process."
             );
         }
 
@@ -286,10 +305,11 @@ internal sealed class Backups(
         using var state = Open(dataPath, SqliteDatabase.StateName);
         using var watcher = Open(dataPath, SqliteDatabase.StateName);
         CheckVersion(tables);
-        // an emptied file passes every check of SQLite's own
+        // A file truncated to zero bytes passes SQLite's integrity checks, so check that a known table exists.
         state.ExecuteScalar("SELECT 1 FROM grain_state LIMIT 1");
 
-        // Each file keeps the moment of its first read. They are one moment when nothing was committed to the first in between.
+        // Each read transaction sees a snapshot as of its first read. The two snapshots are consistent if nothing was
+        // committed to the state database between those reads, so retry until that is the case.
         const string BeginReading = "BEGIN; SELECT count(*) FROM sqlite_schema";
         for (var attempt = 1; ; attempt++)
         {
@@ -305,18 +325,20 @@ internal sealed class Backups(
             tables.Execute("ROLLBACK");
             if (attempt == SnapshotAttempts)
             {
-                throw new IOException("The server writes without any pause: no backup was made. Try again.");
+                throw new IOException(
+                    "No backup was made, because continuous writes prevented a consistent snapshot. Try again."
+                );
             }
         }
 
-        foreach (
-            var (source, name) in (ReadOnlySpan<(SqliteConnection, string)>)
-                [(state, SqliteDatabase.StateName), (tables, SqliteDatabase.TablesName)]
-        )
-        {
-            using var copy = Open(_work, name, SqliteOpenMode.ReadWriteCreate);
-            source.BackupDatabase(copy);
-        }
+        CopyToWorkFolder(state, SqliteDatabase.StateName);
+        CopyToWorkFolder(tables, SqliteDatabase.TablesName);
+    }
+
+    private void CopyToWorkFolder(SqliteConnection source, string name)
+    {
+        using var copy = Open(_work, name, SqliteOpenMode.ReadWriteCreate);
+        source.BackupDatabase(copy);
     }
 
     private void CopyShared(CancellationToken cancellationToken)
@@ -331,7 +353,7 @@ internal sealed class Backups(
         using var snapshot = shared.BeginTransaction(IsolationLevel.RepeatableRead);
         if (shared.ExecuteScalar<bool>("SELECT to_regclass('schemaversions') IS NULL"))
         {
-            throw new InvalidDataException("The database of ConnectionStrings:Actors holds no data of Actors.");
+            throw new InvalidDataException("The database in ConnectionStrings:Actors contains no Actors data.");
         }
 
         CheckVersion(shared);
@@ -342,10 +364,10 @@ internal sealed class Backups(
 
     private void FillShared(SqliteConnection copy, bool replace, CancellationToken cancellationToken)
     {
-        // under a name of its own, so that the connections of silos and servers can be told from it
+        // Use a different application name, so that connections from silos and API processes can be counted below.
         var settings = PostgresSetup.Parse(connectionString!)!;
-        var served = settings.ApplicationName ?? PostgresSetup.ApplicationName;
-        settings.ApplicationName = $"restore by {served}";
+        var applicationName = settings.ApplicationName ?? PostgresSetup.ApplicationName;
+        settings.ApplicationName = $"restore by {applicationName}";
         using var source = PostgresSetup.Open(
             new PostgresOptions
             {
@@ -358,13 +380,14 @@ internal sealed class Backups(
         using var transaction = shared.BeginTransaction();
         shared.Execute("LOCK storage_generation");
         var others = shared.ExecuteScalar<long>(
-            "SELECT count(*) FROM pg_stat_activity WHERE datname = current_database() AND application_name = @served",
-            new { served }
+            "SELECT count(*) FROM pg_stat_activity "
+                + "WHERE datname = current_database() AND application_name = @applicationName",
+            new { applicationName }
         );
         if (others > 0)
         {
             throw new IOException(
-                $"Silos or servers still use the database ({others} connections). Stop all of them first."
+                $"Silos or API processes are still using the database ({others} connections). Stop all of them first."
             );
         }
 
@@ -375,51 +398,41 @@ internal sealed class Backups(
         }
 
         tables.ToShared(cancellationToken);
-        // a process that was cut off meanwhile ends when it finds another id
+        // A process that was disconnected during the restore sees the new id on reconnecting and shuts down.
         shared.Execute("UPDATE storage_generation SET id = gen_random_uuid()");
         transaction.Commit();
     }
 
-    /// <summary>Uploads are files or rows, as the installation had them; here they become what this one has.</summary>
+    /// <summary>
+    /// Converts the backup's uploads between files and database rows, to match how this installation stores them.
+    /// </summary>
     private async Task ConvertUploadsAsync(Tables tables, CancellationToken cancellationToken)
     {
-        var rows = new TableFileStore(tables, _work, time);
-        var uploads = _uploads is null
-            ?
-            [
-                .. NamesIn(WorkUploads)
-                    .Select(name =>
-                        (
-                            Name: name,
-                            SavedAt: new DateTimeOffset(File.GetLastWriteTimeUtc(Path.Combine(WorkUploads, name)))
-                        )
-                    ),
-            ]
-            : await tables.ListAsync(
-                "SELECT name, saved_at FROM print_content",
-                parameters: null,
-                row => (Name: row.GetString(0), SavedAt: row.Time(1)),
-                cancellationToken
-            );
+        var tableStore = new TableFileStore(tables, _work, time);
+        var uploads = await ListUploadsToConvertAsync(tables, cancellationToken);
         foreach (var (name, savedAt) in uploads.Where(upload => FolderFileStore.IsSafe(upload.Name)))
         {
             var path = Path.Combine(OwnerFile.MakeFolder(WorkUploads), name);
             await using (var file = OwnerFile.Open(path, FileShare.None))
             {
-                await using var content = _uploads is null ? null : await rows.OpenAsync(name, cancellationToken);
-                await (
-                    content?.CopyToAsync(file, cancellationToken)
-                    ?? rows.SaveAsync(name, file, savedAt, cancellationToken)
-                );
+                await using var content = _uploads is null ? null : await tableStore.OpenAsync(name, cancellationToken);
+                if (content is null)
+                {
+                    await tableStore.SaveAsync(name, file, savedAt, cancellationToken);
+                }
+                else
+                {
+                    await content.CopyToAsync(file, cancellationToken);
+                }
             }
 
-            await using var stored = (await rows.OpenAsync(name, cancellationToken))!;
-            if (
-                Convert.ToHexStringLower(await SHA256.HashDataAsync(stored, cancellationToken))
-                != BackupArchive.Hash(path)
-            )
+            await using var stored = (await tableStore.OpenAsync(name, cancellationToken))!;
+            var storedHash = Convert.ToHexStringLower(await SHA256.HashDataAsync(stored, cancellationToken));
+            if (storedHash != BackupArchive.Hash(path))
             {
-                throw new InvalidDataException($"The copy of the upload {name} differs. Nothing was restored.");
+                throw new InvalidDataException(
+                    $"The copy of the upload {name} differs from the original. Nothing was restored."
+                );
             }
 
             if (_uploads is null)
@@ -440,5 +453,25 @@ internal sealed class Backups(
                 cancellationToken
             );
         }
+    }
+
+    private async Task<ImmutableArray<(string Name, DateTimeOffset SavedAt)>> ListUploadsToConvertAsync(
+        Tables tables,
+        CancellationToken cancellationToken
+    )
+    {
+        if (_uploads is null)
+        {
+            return [.. NamesIn(WorkUploads).Select(name => (name, GetLastWriteTime(name)))];
+        }
+
+        return await tables.ListAsync(
+            "SELECT name, saved_at FROM print_content",
+            parameters: null,
+            row => (Name: row.GetString(0), SavedAt: row.Time(1)),
+            cancellationToken
+        );
+
+        DateTimeOffset GetLastWriteTime(string name) => new(File.GetLastWriteTimeUtc(Path.Combine(WorkUploads, name)));
     }
 }

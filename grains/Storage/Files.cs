@@ -5,12 +5,12 @@ using Microsoft.Win32.SafeHandles;
 
 namespace Actors.Storage;
 
-/// <summary>Files and folders for their owner alone.</summary>
+/// <summary>Creates files and folders that only the current user can access.</summary>
 internal static class OwnerFile
 {
     private const UnixFileMode Own = UnixFileMode.UserRead | UnixFileMode.UserWrite;
 
-    /// <summary>Makes a folder, if it is missing; one that exists keeps the mode that its owner gave it.</summary>
+    /// <summary>Creates a folder if it is missing and returns its path. An existing folder keeps its mode.</summary>
     public static string MakeFolder(string path)
     {
         if (OperatingSystem.IsWindows())
@@ -42,14 +42,17 @@ internal static class OwnerFile
         return new FileStream(path, options);
     }
 
-    /// <summary>Null while another process holds it. The system lets go of it when the process ends, however it ends.</summary>
+    /// <summary>
+    /// Locks a file exclusively, or returns null if another process holds the lock. The operating system releases the
+    /// lock when the process exits, even after a crash.
+    /// </summary>
     public static FileStream? TryLock(string path)
     {
         try
         {
             return Open(path, FileShare.None);
         }
-        catch (IOException taken) when (taken.GetType() == typeof(IOException) && File.Exists(path))
+        catch (IOException exception) when (exception.GetType() == typeof(IOException) && File.Exists(path))
         {
             return null;
         }
@@ -59,7 +62,7 @@ internal static class OwnerFile
 
     public static void Write(string path, byte[] content)
     {
-        // an older file keeps its mode when it is overwritten
+        // Delete first, because an overwritten file would keep its old permissions.
         File.Delete(path);
         using var file = Open(path, FileShare.Read);
         file.Write(content);
@@ -67,7 +70,7 @@ internal static class OwnerFile
     }
 }
 
-/// <summary>Has on the disk what must last.</summary>
+/// <summary>Flushes files and directories to disk (fsync).</summary>
 internal static class FileFlush
 {
     public static async ValueTask FileAsync(string path)
@@ -83,7 +86,9 @@ internal static class FileFlush
         file.Flush(flushToDisk: true);
     }
 
-    /// <summary>The names in a folder, where the system does not by itself.</summary>
+    /// <summary>
+    /// Flushes a directory so that created and renamed files survive a crash. Does nothing on Windows.
+    /// </summary>
     public static void Folder(string folder)
     {
         if (OperatingSystem.IsWindows())
@@ -96,12 +101,12 @@ internal static class FileFlush
         if (handle.IsInvalid || Sync(handle) != 0)
         {
             throw new IOException(
-                $"The folder {folder} could not be written to the disk (error {Marshal.GetLastPInvokeError()})."
+                $"The folder {folder} could not be flushed to disk (error {Marshal.GetLastPInvokeError()})."
             );
         }
     }
 
-#pragma warning disable SYSLIB1054, CA2101 // generated marshalling would need unsafe code; the path is UTF-8
+#pragma warning disable SYSLIB1054, CA2101 // LibraryImport would require unsafe code. The path is marshalled as UTF-8.
     [DllImport("libc", EntryPoint = "open", SetLastError = true)]
     [DefaultDllImportSearchPaths(DllImportSearchPath.SafeDirectories)]
     private static extern SafeFileHandle OpenFolder([MarshalAs(UnmanagedType.LPUTF8Str)] string path, int flags);
@@ -112,14 +117,14 @@ internal static class FileFlush
 #pragma warning restore SYSLIB1054, CA2101
 }
 
-/// <summary>Contents as files of one folder: of this process, or one that all processes reach.</summary>
+/// <summary>Stores uploads as files in a folder, which is either local or shared by all processes.</summary>
 internal sealed class FolderFileStore(string folder) : IFileStore
 {
-    /// <summary>In the data folder, unless a setting names another folder.</summary>
+    /// <summary>The subfolder of the data folder that is used unless an upload folder is configured.</summary>
     public const string DefaultName = "files";
     private const int MaxName = 200;
 
-    /// <summary>What is in the spool for so long is of an upload that ended otherwise.</summary>
+    /// <summary>The extra time for which spool files are kept. Older ones were left by interrupted uploads.</summary>
     private static readonly TimeSpan s_spoolAge = TimeSpan.FromDays(1);
 
     private static readonly SearchValues<char> s_allowed = SearchValues.Create(
@@ -129,11 +134,11 @@ internal sealed class FolderFileStore(string folder) : IFileStore
     public string Spool { get; } =
         OwnerFile.MakeFolder(Path.Combine(OwnerFile.MakeFolder(Path.GetFullPath(folder)), ".spool"));
 
-    /// <summary>Whether a name leads nowhere else.</summary>
+    /// <summary>Returns whether a name is a plain file name that cannot escape the folder.</summary>
     public static bool IsSafe(string name) =>
         name.Length is > 0 and <= MaxName && name[0] != '.' && !name.AsSpan().ContainsAnyExcept(s_allowed);
 
-    /// <summary>Deletes files written before a time. Returns how many.</summary>
+    /// <summary>Deletes the files last written before a given time and returns how many were deleted.</summary>
     public static int DeleteOld(string folder, DateTimeOffset before, CancellationToken cancellationToken)
     {
         var count = 0;
@@ -149,20 +154,25 @@ internal sealed class FolderFileStore(string folder) : IFileStore
                     count++;
                 }
             }
-            catch (Exception failure) when (failure is IOException or UnauthorizedAccessException)
+            catch (Exception exception) when (exception is IOException or UnauthorizedAccessException)
             {
-                firstFailure ??= failure;
+                firstFailure ??= exception;
             }
         }
 
-        return firstFailure is null ? count : throw new IOException("An old file could not be deleted.", firstFailure);
+        if (firstFailure is not null)
+        {
+            throw new IOException("An old file could not be deleted.", firstFailure);
+        }
+
+        return count;
     }
 
     public async ValueTask SaveAsync(string name, string path, CancellationToken cancellationToken)
     {
         cancellationToken.ThrowIfCancellationRequested();
-        // moved first: one commit of the file system then has content and name, and the second flush finds little to do.
-        // From here on nobody can give it up, since the caller would not know that it is here
+        // Move before flushing: one file system commit then covers content and name, which makes the second flush
+        // cheap. Cancellation is ignored after the move, because the caller would not know that the file was stored.
         File.Move(path, PathOf(name), overwrite: false);
         await FileFlush.FileAsync(PathOf(name));
         FileFlush.Folder(folder);
@@ -170,22 +180,25 @@ internal sealed class FolderFileStore(string folder) : IFileStore
 
     public ValueTask<Stream?> OpenAsync(string name, CancellationToken cancellationToken)
     {
+        if (!IsSafe(name))
+        {
+            return ValueTask.FromResult<Stream?>(null);
+        }
+
         try
         {
             return ValueTask.FromResult<Stream?>(
-                IsSafe(name)
-                    ? new FileStream(
-                        PathOf(name),
-                        FileMode.Open,
-                        FileAccess.Read,
-                        FileShare.Read | FileShare.Delete,
-                        bufferSize: 0,
-                        FileOptions.Asynchronous | FileOptions.SequentialScan
-                    )
-                    : null
+                new FileStream(
+                    PathOf(name),
+                    FileMode.Open,
+                    FileAccess.Read,
+                    FileShare.Read | FileShare.Delete,
+                    bufferSize: 0,
+                    FileOptions.Asynchronous | FileOptions.SequentialScan
+                )
             );
         }
-        catch (Exception missing) when (missing is FileNotFoundException or DirectoryNotFoundException)
+        catch (Exception exception) when (exception is FileNotFoundException or DirectoryNotFoundException)
         {
             return ValueTask.FromResult<Stream?>(null);
         }
@@ -208,10 +221,13 @@ internal sealed class FolderFileStore(string folder) : IFileStore
     private string PathOf(string name) =>
         IsSafe(name)
             ? Path.Combine(folder, name)
-            : throw new ArgumentException("This is no name of a content.", nameof(name));
+            : throw new ArgumentException("The name is not a valid file name.", nameof(name));
 }
 
-/// <summary>Contents in the database, in chunks: every process of a cluster reaches them, and they are in its backups.</summary>
+/// <summary>
+/// Stores uploads in the database, in chunks, so that every process of a cluster can read them and database backups
+/// include them.
+/// </summary>
 internal sealed class TableFileStore(Tables tables, string dataPath, TimeProvider time) : IFileStore
 {
     private const int ChunkBytes = 256 << 10;
@@ -232,7 +248,7 @@ internal sealed class TableFileStore(Tables tables, string dataPath, TimeProvide
         await SaveAsync(name, file, time.GetUtcNow(), cancellationToken);
     }
 
-    /// <summary>Takes a content of a certain age, which decides when it is deleted.</summary>
+    /// <summary>Stores a stream with the given timestamp, which determines when it is deleted.</summary>
     public async Task SaveAsync(
         string name,
         Stream content,
@@ -241,17 +257,19 @@ internal sealed class TableFileStore(Tables tables, string dataPath, TimeProvide
     )
     {
         var chunk = new byte[ChunkBytes];
-        var (length, chunks) = (0L, 0);
-        for (
-            ;
-            await content.ReadAtLeastAsync(chunk, ChunkBytes, throwOnEndOfStream: false, cancellationToken)
-                is > 0
-                    and var read;
-            chunks++
-        )
+        var length = 0L;
+        var chunks = 0;
+        while (true)
         {
+            var read = await content.ReadAtLeastAsync(chunk, ChunkBytes, throwOnEndOfStream: false, cancellationToken);
+            if (read == 0)
+            {
+                break;
+            }
+
             await tables.WriteAsync(
-                "INSERT INTO print_chunk (name, ordinal, content, saved_at) VALUES (@name, @chunks, @content, @savedAt) ON CONFLICT DO NOTHING",
+                "INSERT INTO print_chunk (name, ordinal, content, saved_at) "
+                    + "VALUES (@name, @chunks, @content, @savedAt) ON CONFLICT DO NOTHING",
                 new
                 {
                     name,
@@ -262,10 +280,12 @@ internal sealed class TableFileStore(Tables tables, string dataPath, TimeProvide
                 cancellationToken
             );
             length += read;
+            chunks++;
         }
 
         await tables.WriteAsync(
-            "INSERT INTO print_content (name, length, chunks, saved_at) VALUES (@name, @length, @chunks, @savedAt) ON CONFLICT DO NOTHING",
+            "INSERT INTO print_content (name, length, chunks, saved_at) "
+                + "VALUES (@name, @length, @chunks, @savedAt) ON CONFLICT DO NOTHING",
             new
             {
                 name,
@@ -299,10 +319,12 @@ internal sealed class TableFileStore(Tables tables, string dataPath, TimeProvide
     public async ValueTask<int> DeleteOldAsync(DateTimeOffset before, CancellationToken cancellationToken)
     {
         var contents = await DeleteAllAsync(
-            "DELETE FROM print_content WHERE name IN (SELECT name FROM print_content WHERE saved_at < @before LIMIT @limit)"
+            "DELETE FROM print_content WHERE name IN "
+                + "(SELECT name FROM print_content WHERE saved_at < @before LIMIT @limit)"
         );
         await DeleteAllAsync(
-            "DELETE FROM print_chunk WHERE (name, ordinal) IN (SELECT name, ordinal FROM print_chunk WHERE saved_at < @before LIMIT @limit)"
+            "DELETE FROM print_chunk WHERE (name, ordinal) IN "
+                + "(SELECT name, ordinal FROM print_chunk WHERE saved_at < @before LIMIT @limit)"
         );
         FolderFileStore.DeleteOld(Spool, before, cancellationToken);
         return contents;
@@ -320,9 +342,9 @@ internal sealed class TableFileStore(Tables tables, string dataPath, TimeProvide
             new { name, ordinal },
             row => row.Bytes(0),
             cancellationToken
-        ) ?? throw new IOException("The content was deleted while it was read.");
+        ) ?? throw new IOException("The file was deleted while it was being read.");
 
-    /// <summary>Has one chunk in memory at a time.</summary>
+    /// <summary>Streams a stored file, keeping one chunk in memory at a time.</summary>
     private sealed class ChunkStream(long length, int chunks, Func<int, CancellationToken, ValueTask<byte[]>> read)
         : ReadStream
     {
@@ -350,7 +372,7 @@ internal sealed class TableFileStore(Tables tables, string dataPath, TimeProvide
     }
 }
 
-/// <summary>A stream that can be read from its beginning to its end, asynchronously, and nothing else.</summary>
+/// <summary>The base class for read-only, forward-only streams that support only asynchronous reads.</summary>
 internal abstract class ReadStream : Stream
 {
     public override bool CanRead => true;
@@ -376,7 +398,7 @@ internal abstract class ReadStream : Stream
         ReadAsync(buffer.AsMemory(offset, count), cancellationToken).AsTask();
 
     public override int Read(byte[] buffer, int offset, int count) =>
-        throw new NotSupportedException("This is read asynchronously.");
+        throw new NotSupportedException("Synchronous reads are not supported. Use ReadAsync.");
 
     public override void Flush() { }
 

@@ -4,23 +4,29 @@ using Npgsql;
 namespace Actors.Storage;
 
 /// <summary>
-/// Remembers whose database this is and how far it had come, and refuses every new connection to one that is another or
-/// further back: its writes would be built on what is no longer stored.
+/// Detects that the PostgreSQL database was replaced or restored from a backup while this process was running. It
+/// remembers the database's id, generation and WAL position, and checks them on every new connection. After a
+/// mismatch it rejects all access, because further writes would be based on data that no longer exists.
 /// </summary>
-/// <param name="replaced">Called when it has found that out, each time.</param>
+/// <param name="replaced">Called each time a replacement is detected.</param>
 internal sealed class GenerationGuard(Action<DatabaseRestoredException>? replaced = null) : IDisposable
 {
-    // Flushed, because a crash may take back what was only inserted into the log.
-    private const string Query =
-        "SELECT g.id, g.counter, (SELECT system_identifier FROM pg_control_system()) AS system, "
-        + "left(pg_walfile_name(pg_current_wal_flush_lsn()), 8) AS timeline, (pg_current_wal_flush_lsn() - '0/0')::bigint AS flushed FROM storage_generation g";
+    // Compare the WAL flush position, because a crash can lose records that were inserted but not yet flushed.
+    private const string Query = """
+        SELECT g.id, g.counter, (SELECT system_identifier FROM pg_control_system()) AS system,
+            left(pg_walfile_name(pg_current_wal_flush_lsn()), 8) AS timeline,
+            (pg_current_wal_flush_lsn() - '0/0')::bigint AS flushed
+        FROM storage_generation g
+        """;
 
-    // One look at a time: two answers that cross would look like a step back.
+    // Checks run one at a time, because responses that arrive out of order would look like a rollback.
     private readonly SemaphoreSlim _turn = new(1);
     private Seen? _seen;
     private volatile DatabaseRestoredException? _replaced;
 
-    /// <summary>Looks at the database for the first time, and leaves a mark that a backup taken before does not have.</summary>
+    /// <summary>
+    /// Increments the generation, so that any earlier backup has a lower one, and records the baseline.
+    /// </summary>
     public void Arm(NpgsqlConnection connection)
     {
         connection.Execute("UPDATE storage_generation SET counter = counter + 1");
@@ -33,16 +39,21 @@ internal sealed class GenerationGuard(Action<DatabaseRestoredException>? replace
         await _turn.WaitAsync();
         try
         {
-            if (_seen is { } before)
+            if (_seen is { } previous)
             {
-                var now = await LookAsync(connection);
-                _seen = Difference(before, now) is { } what ? throw new DatabaseRestoredException(what) : now;
+                var current = await LookAsync(connection);
+                if (Difference(previous, current) is { } reason)
+                {
+                    throw new DatabaseRestoredException(reason);
+                }
+
+                _seen = current;
             }
         }
-        catch (DatabaseRestoredException why)
+        catch (DatabaseRestoredException exception)
         {
-            // For good: a moment later its log may have grown past the place.
-            Refuse(why);
+            // Make the failure permanent: the WAL may soon grow past the recorded position and pass the check again.
+            Refuse(exception);
             throw;
         }
         finally
@@ -51,18 +62,18 @@ internal sealed class GenerationGuard(Action<DatabaseRestoredException>? replace
         }
     }
 
-    /// <summary>Nothing is read or written any more.</summary>
-    public void Refuse(DatabaseRestoredException why)
+    /// <summary>Marks the database as replaced, which blocks all further reads and writes.</summary>
+    public void Refuse(DatabaseRestoredException exception)
     {
-        _replaced = why;
-        replaced?.Invoke(why);
+        _replaced = exception;
+        replaced?.Invoke(exception);
     }
 
     public void ThrowIfReplaced()
     {
-        if (_replaced is { } why)
+        if (_replaced is { } cause)
         {
-            throw new DatabaseRestoredException("see the first failure", why);
+            throw new DatabaseRestoredException("see the earlier error", cause);
         }
     }
 
@@ -75,25 +86,43 @@ internal sealed class GenerationGuard(Action<DatabaseRestoredException>? replace
             return await connection.QueryFirstOrDefaultAsync<Seen>(Query)
                 ?? throw new DatabaseRestoredException("its tables are empty");
         }
-        catch (PostgresException missing) when (missing.SqlState == PostgresErrorCodes.UndefinedTable)
+        catch (PostgresException exception) when (exception.SqlState == PostgresErrorCodes.UndefinedTable)
         {
-            throw new DatabaseRestoredException("its tables are gone", missing);
+            throw new DatabaseRestoredException("its tables are missing", exception);
         }
     }
 
-    private static string? Difference(Seen before, Seen now) =>
-        now.Id != before.Id ? "it is another database"
-        : now.Counter < before.Counter ? $"its generation is {now.Counter}, and {before.Counter} was seen before"
-        : now.System == before.System && now.Timeline == before.Timeline && now.Flushed < before.Flushed
-            ? "its log ends before a place that was seen before"
-        : null;
+    private static string? Difference(Seen previous, Seen current)
+    {
+        if (current.Id != previous.Id)
+        {
+            return "it has the id of another database";
+        }
+
+        if (current.Counter < previous.Counter)
+        {
+            return $"its generation is {current.Counter}, but was {previous.Counter} earlier";
+        }
+
+        var isSameTimeline = current.System == previous.System && current.Timeline == previous.Timeline;
+        if (isSameTimeline && current.Flushed < previous.Flushed)
+        {
+            return "its write-ahead log position has moved backwards";
+        }
+
+        return null;
+    }
 
     private sealed record Seen(Guid Id, long Counter, long System, string Timeline, long Flushed);
 }
 
-/// <summary>The database is not the one that this process wrote to, or an older copy of it. The process must end: what it remembers is not stored there.</summary>
+/// <summary>
+/// Thrown when the database was replaced by a different one or an older copy. The process must exit, because its
+/// in-memory state no longer matches what is stored.
+/// </summary>
 internal sealed class DatabaseRestoredException(string what, Exception? inner = null)
     : IOException(
-        $"The database was replaced behind this process: {what}. Stop every silo and api process of this cluster before a backup is restored, then start them again.",
+        $"The database was replaced while this process was running: {what}. "
+            + "Stop every silo and API process of the cluster before restoring a backup, then start them again.",
         inner
     );

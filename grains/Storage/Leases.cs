@@ -1,17 +1,26 @@
 namespace Actors.Storage;
 
-/// <summary>Lets one process of a cluster do a work. It may overlap with one that stood still, so the work must bear a repetition.</summary>
+/// <summary>
+/// Time-limited leases that select one process of a cluster to run a job. A process that pauses can outlive its lease
+/// and overlap with the next holder, so the job must be idempotent.
+/// </summary>
 internal sealed class Leases(Tables tables, TimeProvider time)
 {
     private readonly string _holder = Guid.NewGuid().ToString();
 
-    /// <summary>Takes or renews a lease; false while another process has it.</summary>
-    public async Task<bool> TakeAsync(string name, TimeSpan duration, CancellationToken cancellationToken) =>
-        !tables.IsShared
-        || await tables.WriteAsync(
+    /// <summary>Acquires or renews a lease. Returns false if another process holds it.</summary>
+    public async Task<bool> TakeAsync(string name, TimeSpan duration, CancellationToken cancellationToken)
+    {
+        if (!tables.IsShared)
+        {
+            return true;
+        }
+
+        var affectedRows = await tables.WriteAsync(
             """
             INSERT INTO lease (name, holder, until) VALUES (@name, @holder, @until)
-            ON CONFLICT (name) DO UPDATE SET holder = excluded.holder, until = excluded.until WHERE lease.holder = excluded.holder OR lease.until < @now
+            ON CONFLICT (name) DO UPDATE SET holder = excluded.holder, until = excluded.until
+            WHERE lease.holder = excluded.holder OR lease.until < @now
             """,
             new
             {
@@ -21,5 +30,7 @@ internal sealed class Leases(Tables tables, TimeProvider time)
                 now = time.GetUtcNow(),
             },
             cancellationToken
-        ) == 1;
+        );
+        return affectedRows == 1;
+    }
 }

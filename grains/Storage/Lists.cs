@@ -4,10 +4,12 @@ using Dapper;
 
 namespace Actors.Storage;
 
-/// <summary>Which part of a list is wanted. Routes bind it from the query string; the console's tables make it.</summary>
-/// <param name="Search">Words that a row must all contain, at most 200 characters; null for every row.</param>
-/// <param name="Sort">The name of a column; null for the list's own order.</param>
-/// <param name="Descending">Whether that column is sorted from the highest value.</param>
+/// <summary>The search, sort order and paging of a list request. Endpoints bind it from the query string.</summary>
+/// <param name="Search">
+/// Search words, at most 200 characters in total. A row must contain all of them. Omit to match every row.
+/// </param>
+/// <param name="Sort">The column to sort by. Omit for the default order.</param>
+/// <param name="Descending">Whether to sort that column in descending order.</param>
 /// <param name="Offset">How many rows to skip.</param>
 /// <param name="Limit">How many rows to return, 1 to 1,000.</param>
 public sealed record ListQuery(
@@ -18,46 +20,51 @@ public sealed record ListQuery(
     int Limit = 50
 )
 {
-    // the request delegate generator writes code that does not compile for a constructor with a nullable string
+    // The request delegate generator emits invalid code for a nullable string constructor parameter, so the
+    // parameters are declared non-nullable and the properties are redeclared here.
     public string? Search { get; init; } = Search;
 
     public string? Sort { get; init; } = Sort;
 }
 
-/// <summary>A part of a list.</summary>
-/// <param name="Items">The rows that were asked for.</param>
-/// <param name="Total">How many rows match, in all parts together.</param>
+/// <summary>One page of a list.</summary>
+/// <param name="Items">The rows on this page.</param>
+/// <param name="Total">The number of matching rows across all pages.</param>
 public sealed record ListPage<T>(IReadOnlyList<T> Items, int Total)
 {
     public ListPage<TResult> Select<TResult>(Func<T, TResult> map) => new([.. Items.Select(map)], Total);
 }
 
-/// <summary>The SQL of a list that is searched, sorted and paged.</summary>
-/// <param name="Columns">What is selected.</param>
+/// <summary>The SQL fragments of a list that supports searching, sorting and paging.</summary>
+/// <param name="Columns">The select list.</param>
 /// <param name="From">The tables, with their joins.</param>
-/// <param name="Order">The list's own order. It must be total: it also breaks the ties of other orders.</param>
+/// <param name="Order">
+/// The default order. It must be unique per row, because it also breaks ties in other sorts.
+/// </param>
 internal sealed record ListSql(string Columns, string From, string Order)
 {
     public string Where { get; init; } = "1 = 1";
 
-    /// <summary>An expression made of <see cref="NameKey"/> values, in which names are searched.</summary>
+    /// <summary>The SQL expression for name searches. It must consist of <see cref="NameKey"/> values.</summary>
     public string? SearchKey { get; init; }
 
-    /// <summary>An expression of plain text, such as ids and addresses, that is searched whatever its case.</summary>
+    /// <summary>The SQL expression for case-insensitive searches in plain text, such as ids and addresses.</summary>
     public string? SearchText { get; init; }
 
-    /// <summary>The expression of each value of <see cref="ListQuery.Sort"/>.</summary>
+    /// <summary>Maps each allowed value of <see cref="ListQuery.Sort"/> to its SQL expression.</summary>
     public Dictionary<string, string> Sorts { get; } = [];
 }
 
-/// <summary>A <see cref="ListQuery"/> has a value that the list does not take; the message names it.</summary>
+/// <summary>Thrown when a <see cref="ListQuery"/> is invalid. The message names the parameter.</summary>
 internal sealed class ListQueryException(string message) : Exception(message);
 
-/// <summary>Answers a <see cref="ListQuery"/>, or throws <see cref="ListQueryException"/>.</summary>
+/// <summary>Executes a <see cref="ListQuery"/>. Throws <see cref="ListQueryException"/> if it is invalid.</summary>
 internal static class Lists
 {
     private const int MaxWords = 8;
+    private const int MaxLimit = 1_000;
 
+    /// <summary>Searches, sorts and pages a list in SQL.</summary>
     public static async Task<ListPage<T>> PageAsync<T>(
         this Tables tables,
         ListSql list,
@@ -78,31 +85,34 @@ internal static class Lists
             where.Append($" OR lower({list.SearchText ?? "''"}) LIKE lower(@word{index}) ESCAPE '!')");
         }
 
-        var order = query.Sort is null
-            ? list.Order
-            : $"{list.Sorts[query.Sort]} {(query.Descending ? "DESC" : "ASC")} NULLS LAST, {list.Order}";
+        var direction = query.Descending ? "DESC" : "ASC";
+        var order = query.Sort is null ? list.Order : $"{list.Sorts[query.Sort]} {direction} NULLS LAST, {list.Order}";
         var rows = await tables.ListAsync(
-            $"SELECT {list.Columns} FROM {list.From} WHERE {where} ORDER BY {order} LIMIT {query.Limit} OFFSET {query.Offset}",
+            $"SELECT {list.Columns} FROM {list.From} WHERE {where} "
+                + $"ORDER BY {order} LIMIT {query.Limit} OFFSET {query.Offset}",
             values,
             read,
             cancellationToken
         );
-        var isLast = rows.Length < query.Limit && (rows.Length > 0 || query.Offset == 0);
-        return new(
-            rows,
-            isLast
-                ? query.Offset + rows.Length
-                : await tables.FindAsync(
-                    $"SELECT count(*) FROM {list.From} WHERE {where}",
-                    values,
-                    row => (int)row.GetInt64(0),
-                    cancellationToken
-                )
+
+        // On the last page, the total is known without a second query.
+        var isLastPage = rows.Length < query.Limit && (rows.Length > 0 || query.Offset == 0);
+        if (isLastPage)
+        {
+            return new(rows, query.Offset + rows.Length);
+        }
+
+        var total = await tables.FindAsync(
+            $"SELECT count(*) FROM {list.From} WHERE {where}",
+            values,
+            row => (int)row.GetInt64(0),
+            cancellationToken
         );
+        return new(rows, total);
     }
 
-    /// <summary>The same for a short list that is in memory.</summary>
-    /// <param name="text">What is searched in a row.</param>
+    /// <summary>Searches, sorts and pages a short list in memory.</summary>
+    /// <param name="text">Returns the searchable text of a row.</param>
     public static ListPage<T> Page<T>(
         this IEnumerable<T> rows,
         ListQuery query,
@@ -132,18 +142,21 @@ internal static class Lists
             .Split((char[]?)null, StringSplitOptions.RemoveEmptyEntries)
             .Take(MaxWords);
 
-    private static string Pattern(string word) =>
-        $"%{string.Concat(word.Select(sign => sign is '%' or '_' or '!' ? $"!{sign}" : $"{sign}"))}%";
+    private static string Pattern(string word)
+    {
+        var escaped = word.Select(character => character is '%' or '_' or '!' ? $"!{character}" : $"{character}");
+        return $"%{string.Concat(escaped)}%";
+    }
 
     private static void Check(ListQuery query, IEnumerable<string> sorts)
     {
         var problem = query switch
         {
-            { Limit: < 1 or > 1_000 } => "'limit' is not 1 to 1000.",
-            { Offset: < 0 } => "'offset' is negative.",
-            { Search.Length: > ColumnText.MaxLength } => $"'search' has more than {ColumnText.MaxLength} characters.",
-            { Sort: { } sort } when !sorts.Contains(sort) =>
-                $"'sort' is none of this list's columns: {string.Join(", ", sorts.DefaultIfEmpty("it has one order only"))}.",
+            { Limit: < 1 or > MaxLimit } => $"'limit' must be between 1 and {MaxLimit}.",
+            { Offset: < 0 } => "'offset' must not be negative.",
+            { Search.Length: > ColumnText.MaxLength } => $"'search' must be at most {ColumnText.MaxLength} characters.",
+            { Sort: not null } when !sorts.Any() => "'sort' is not supported for this list.",
+            { Sort: { } sort } when !sorts.Contains(sort) => $"'sort' must be one of: {string.Join(", ", sorts)}.",
             _ => null,
         };
         if (problem is not null)

@@ -4,17 +4,20 @@ using Npgsql;
 
 namespace Actors.Storage;
 
-/// <summary>The connections of a process to the shared database.</summary>
+/// <summary>The connection pools that a process keeps to the cluster's PostgreSQL database.</summary>
 internal sealed partial class PostgresDatabase : IDisposable
 {
     public const string Invariant = "Npgsql";
 
-    /// <summary>Those of <see cref="Tables"/>.</summary>
+    /// <summary>The size of the <see cref="Tables"/> pool.</summary>
     public const int TableConnections = 6;
     private const int GrainConnections = 8;
     private const int MembershipConnections = 2;
 
-    /// <summary>All scans of a process wait for this connection; a group takes some 20 ms.</summary>
+    /// <summary>
+    /// The command timeout for batches. It is short because all scans of a process wait for one connection. A batch
+    /// normally takes about 20 ms.
+    /// </summary>
     private const int GroupSeconds = 5;
     private const int GroupBytes = 1 << 20;
 
@@ -23,9 +26,9 @@ internal sealed partial class PostgresDatabase : IDisposable
     public PostgresDatabase(PostgresOptions options, ILogger? logger = null)
     {
         logger ??= NullLogger.Instance;
-        _guard = new GenerationGuard(why =>
+        _guard = new GenerationGuard(exception =>
         {
-            LogReplaced(logger, why);
+            LogReplaced(logger, exception);
             options.Replaced?.Invoke();
         });
         Health = new StorageHealth(logger);
@@ -53,23 +56,28 @@ internal sealed partial class PostgresDatabase : IDisposable
 
     public StorageHealth Health { get; }
 
+    /// <summary>The pool for the application tables.</summary>
     public NpgsqlDataSource Tables { get; }
 
-    /// <summary>One connection for what is written many rows at a time.</summary>
+    /// <summary>A dedicated connection for batch writes.</summary>
     public NpgsqlDataSource Groups { get; }
 
+    /// <summary>The pool for grain state and reminders.</summary>
     public NpgsqlDataSource Grains { get; }
 
-    /// <summary>For Orleans' list of silos, which must not wait for the others.</summary>
+    /// <summary>The pool for the Orleans membership table, which must not queue behind other queries.</summary>
     public NpgsqlDataSource Membership { get; }
 
     public void ThrowIfReplaced() => _guard.ThrowIfReplaced();
 
-    /// <summary>It is found out to be another or an older one: nothing is read or written any more, and the process ends.</summary>
-    public void GiveUp(DatabaseRestoredException why)
+    /// <summary>
+    /// Handles the discovery that the database was replaced or rolled back: blocks all further reads and writes, starts
+    /// shutting down the process, and throws <paramref name="exception"/>.
+    /// </summary>
+    public void GiveUp(DatabaseRestoredException exception)
     {
-        _guard.Refuse(why);
-        throw why;
+        _guard.Refuse(exception);
+        throw exception;
     }
 
     public void Dispose()
@@ -81,14 +89,14 @@ internal sealed partial class PostgresDatabase : IDisposable
         _guard.Dispose();
     }
 
-    [LoggerMessage(Level = LogLevel.Critical, Message = "This process must end")]
+    [LoggerMessage(Level = LogLevel.Critical, Message = "This process is shutting down")]
     private static partial void LogReplaced(ILogger logger, Exception exception);
 }
 
-/// <summary>How a PostgreSQL database is opened.</summary>
+/// <summary>Options for a PostgreSQL connection pool.</summary>
 internal sealed record PostgresOptions
 {
-    /// <summary>Npgsql's form: <c>Host=…;Database=…;Username=…</c>.</summary>
+    /// <summary>An Npgsql connection string, such as <c>Host=…;Database=…;Username=…</c>.</summary>
     public required string ConnectionString { get; init; }
 
     public int MaxConnections { get; init; } = 8;
@@ -99,33 +107,40 @@ internal sealed record PostgresOptions
 
     public int ConnectTimeoutSeconds { get; init; } = 5;
 
-    /// <summary>How long the start of a process waits for a database that does not answer yet; programs and database are often started together.</summary>
+    /// <summary>
+    /// How long to retry at startup while the database is unreachable. The application and the database are often
+    /// started together.
+    /// </summary>
     public TimeSpan StartPatience { get; init; }
 
-    /// <summary>Ends that wait: the process was told to stop.</summary>
+    /// <summary>Cancels the startup retries when the process is stopping.</summary>
     public CancellationToken Stopping { get; init; }
 
-    /// <summary>Called when the database turns out to be another or an older one than this process wrote to: it must end.</summary>
+    /// <summary>Called when the database was replaced or rolled back. The callback must stop the process.</summary>
     public Action? Replaced { get; init; }
 }
 
-/// <summary>Opens pools of connections: the server is checked and the schema brought up to date before anything else is asked of it.</summary>
+/// <summary>Creates and configures PostgreSQL connection pools.</summary>
 internal static partial class PostgresSetup
 {
     public const string ApplicationName = "actors";
     private const int OldestMajor = 15;
     private static readonly TimeSpan s_pause = TimeSpan.FromSeconds(1);
 
-    /// <summary>Waits for a server that is just starting, <see cref="PostgresOptions.StartPatience"/> at most; what it refuses is final at once.</summary>
-    /// <exception cref="InvalidDataException">The server or the database cannot be used as it is.</exception>
-    /// <exception cref="IOException">It cannot be reached.</exception>
+    /// <summary>
+    /// Creates a pool, validates the database settings and applies pending schema migrations. Retries for up to
+    /// <see cref="PostgresOptions.StartPatience"/> while the database is starting. Other errors are not retried.
+    /// </summary>
+    /// <exception cref="InvalidDataException">The database's version, settings or schema are not supported.</exception>
+    /// <exception cref="IOException">The database is unreachable or rejects the connection.</exception>
     public static NpgsqlDataSource Open(PostgresOptions options, GenerationGuard? guard = null, ILogger? logger = null)
     {
         guard ??= new GenerationGuard();
         var source = Build(options, guard);
         try
         {
-            for (var began = TimeProvider.System.GetTimestamp(); ; )
+            var startedAt = TimeProvider.System.GetTimestamp();
+            while (true)
             {
                 try
                 {
@@ -135,30 +150,31 @@ internal static partial class PostgresSetup
                     guard.Arm(connection);
                     return source;
                 }
-                catch (NpgsqlException failure)
-                    when (PostgresFailure.IsStarting(failure)
-                        && TimeProvider.System.GetElapsedTime(began) < options.StartPatience
+                catch (NpgsqlException exception)
+                    when (PostgresFailure.IsStarting(exception)
+                        && TimeProvider.System.GetElapsedTime(startedAt) < options.StartPatience
                         && !options.Stopping.IsCancellationRequested
                     )
                 {
-                    LogWaiting(logger ?? NullLogger.Instance, PostgresFailure.ToIOException(failure).Message);
+                    LogWaiting(logger ?? NullLogger.Instance, PostgresFailure.ToIOException(exception).Message);
                     options.Stopping.WaitHandle.WaitOne(s_pause);
                 }
             }
         }
-        catch (Exception failure)
+        catch (Exception exception)
         {
             source.Dispose();
-            throw failure is NpgsqlException ? PostgresFailure.ToIOException(failure) : failure;
+            throw exception is NpgsqlException ? PostgresFailure.ToIOException(exception) : exception;
         }
     }
 
-    /// <summary>A pool whose connections are all set up alike; none is opened yet.</summary>
+    /// <summary>Creates a pool that applies the same session settings to every connection. Does not connect.</summary>
     public static NpgsqlDataSource Build(PostgresOptions options, GenerationGuard guard)
     {
         var settings = Parse(options.ConnectionString)
             ?? throw new InvalidDataException(
-                "The connection string is not one of PostgreSQL: expected Host=…;Database=…;Username=…;Password=… (setting ConnectionStrings:Actors)."
+                "ConnectionStrings:Actors is not a valid PostgreSQL connection string. "
+                    + "Expected Host=…;Database=…;Username=…;Password=…"
             );
         settings.Pooling = true;
         settings.MaxPoolSize = options.MaxConnections;
@@ -170,7 +186,7 @@ internal static partial class PostgresSetup
         settings.TcpKeepAlive = true;
         settings.MaxAutoPrepare = 60;
         settings.AutoPrepareMinUsages = 2;
-        // the statements of a batch are one implicit transaction; nothing is left on a connection to be reset
+        // Each command runs as one implicit transaction and leaves no session state that would need a reset.
         settings.NoResetOnClose = true;
         settings.Multiplexing = false;
         settings.Enlist = false;
@@ -178,17 +194,18 @@ internal static partial class PostgresSetup
         settings.PersistSecurityInfo = false;
         settings.ApplicationName ??= ApplicationName;
 
-        // By SET and not by startup options, which poolers refuse. The transaction of a frozen process must not hold its rows.
-        // The rows of a batch are found by their keys, never by scanning: a plan made while a table was empty must not stay when
-        // it has grown.
+        // Use SET because connection poolers reject startup options. The timeouts keep a frozen process from holding
+        // row locks. Sequential scans are disabled so that batches always use indexes: otherwise a plan cached while a
+        // table was empty would stay in use after the table has grown.
+        var statementTimeoutMs = options.CommandTimeoutSeconds * 1_000;
         var setup = $"""
-            SET lock_timeout = 3000; SET idle_in_transaction_session_timeout = 2000; SET statement_timeout = {options.CommandTimeoutSeconds
-                * 1_000};
+            SET lock_timeout = 3000; SET idle_in_transaction_session_timeout = 2000;
+            SET statement_timeout = {statementTimeoutMs};
             SET tcp_keepalives_idle = 10; SET tcp_keepalives_interval = 5; SET tcp_keepalives_count = 3;
             SET enable_seqscan = off; SET enable_hashjoin = off; SET enable_mergejoin = off; SET jit = off
             """;
         var builder = new NpgsqlDataSourceBuilder(settings.ConnectionString);
-        // opened synchronously only at the start, before there is anything to compare with
+        // Synchronous opens skip the guard. They happen only at startup, before it has a baseline to compare with.
         builder.UsePhysicalConnectionInitializer(
             connection => connection.Execute(setup),
             async connection =>
@@ -206,36 +223,61 @@ internal static partial class PostgresSetup
         {
             return new NpgsqlConnectionStringBuilder(connectionString);
         }
-        catch (Exception failure) when (failure is ArgumentException or FormatException or InvalidOperationException)
+        catch (Exception exception)
+            when (exception is ArgumentException or FormatException or InvalidOperationException)
         {
-            // its message may quote a part of the text, which holds the password
+            // Discard the exception: its message may quote the connection string, including the password.
             return null;
         }
     }
 
-    /// <summary>Refuses a server whose settings would break what the storage promises.</summary>
+    /// <summary>Throws if the database's version or settings would break the storage guarantees.</summary>
     private static void Check(NpgsqlConnection connection)
     {
-        var (commit, encoding, sync, pages, isStandby) = connection.QuerySingle<(string, string, string, string, bool)>(
-            "SELECT current_setting('synchronous_commit'), current_setting('server_encoding'), current_setting('fsync'), "
-                + "current_setting('full_page_writes'), pg_is_in_recovery()"
-        );
-        var problem =
-            connection.PostgreSqlVersion.Major < OldestMajor
-                ? $"it is version {connection.PostgreSqlVersion}, and {OldestMajor} is the oldest that is tested"
-            // local: a replica may miss what was acknowledged, the server itself does not
-            : commit is "off"
-                ? "synchronous_commit is off, so that acknowledged writes would be lost in a crash; set it to on (or remote_write, remote_apply, local)"
-            : encoding is not "UTF8" ? $"its encoding is {encoding}; create the database with ENCODING 'UTF8'"
-            : sync is "off" || pages is "off" ? "fsync or full_page_writes is off, so that a crash would damage it"
-            : isStandby ? "it is a standby that only reads; connect to the primary (Target Session Attributes=primary)"
-            : null;
-        if (problem is not null)
+        if (FindConfigurationProblem(connection) is { } problem)
         {
             throw new InvalidDataException($"The PostgreSQL server cannot be used: {problem}.");
         }
     }
 
-    [LoggerMessage(Level = LogLevel.Warning, Message = "{Problem} The start waits for it.")]
+    private static string? FindConfigurationProblem(NpgsqlConnection connection)
+    {
+        const string Query = """
+            SELECT current_setting('synchronous_commit'), current_setting('server_encoding'), current_setting('fsync'),
+                current_setting('full_page_writes'), pg_is_in_recovery()
+            """;
+        var settings = connection.QuerySingle<(string, string, string, string, bool)>(Query);
+        var (synchronousCommit, encoding, fsync, fullPageWrites, isStandby) = settings;
+        if (connection.PostgreSqlVersion.Major < OldestMajor)
+        {
+            return $"it is version {connection.PostgreSqlVersion}, but version {OldestMajor} or later is required";
+        }
+
+        // "local" is accepted: a replica may lose acknowledged writes, but the primary does not.
+        if (synchronousCommit is "off")
+        {
+            return "synchronous_commit is off, so a crash would lose acknowledged writes. "
+                + "Set it to on, remote_write, remote_apply or local";
+        }
+
+        if (encoding is not "UTF8")
+        {
+            return $"its encoding is {encoding}. Create the database with ENCODING 'UTF8'";
+        }
+
+        if (fsync is "off" || fullPageWrites is "off")
+        {
+            return "fsync or full_page_writes is off, so a crash could corrupt the database. Turn both on";
+        }
+
+        if (isStandby)
+        {
+            return "it is a read-only standby. Connect to the primary (Target Session Attributes=primary)";
+        }
+
+        return null;
+    }
+
+    [LoggerMessage(Level = LogLevel.Warning, Message = "{Problem} Startup is waiting for the database.")]
     private static partial void LogWaiting(ILogger logger, string problem);
 }

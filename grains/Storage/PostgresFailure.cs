@@ -2,92 +2,102 @@ using Npgsql;
 
 namespace Actors.Storage;
 
-/// <summary>What a failure of the server or of the way to it means, and how callers see it.</summary>
+/// <summary>Classifies PostgreSQL and network errors, and translates them to <see cref="IOException"/>.</summary>
+/// <remarks>
+/// The SQLSTATE prefixes used here are 08 (connection), 21 to 23 (invalid data or constraint violation),
+/// 28 (authorization) and 57P (shutdown or startup).
+/// </remarks>
 internal static class PostgresFailure
 {
-    /// <summary>The connection is gone or of no use; when it was lost during a write, only the database knows what became of it.</summary>
-    public static bool IsLost(Exception failure) =>
-        failure is PostgresException server
+    /// <summary>
+    /// Returns whether the connection is broken or unusable. If it broke during a write, the outcome of that write is
+    /// unknown.
+    /// </summary>
+    public static bool IsLost(Exception exception) =>
+        exception is PostgresException server
             ? server.InvariantSeverity is "FATAL" or "PANIC"
                 || server.SqlState
                     is ['0', '8', ..]
                         or ['5', '7', 'P', ..]
                         or PostgresErrorCodes.InvalidSqlStatementName
-            : failure
+            : exception
                 is NpgsqlException
                     or IOException
                     or TimeoutException
                     or System.Net.Sockets.SocketException
                     or ObjectDisposedException;
 
-    /// <summary>All connections of the pool are in use; nothing is wrong with them.</summary>
-    public static bool IsExhausted(Exception failure) =>
-        failure is NpgsqlException { InnerException: TimeoutException }
-        && failure.Message.StartsWith("The connection pool has been exhausted", StringComparison.Ordinal);
+    /// <summary>Returns whether the pool had no free connection. The pooled connections are still healthy.</summary>
+    public static bool IsExhausted(Exception exception) =>
+        exception is NpgsqlException { InnerException: TimeoutException }
+        && exception.Message.StartsWith("The connection pool has been exhausted", StringComparison.Ordinal);
 
-    /// <summary>Nobody answers, or a server that is not ready yet: to ask again may help. A user, a password or a database that it does not know stays unknown.</summary>
-    public static bool IsStarting(Exception failure) =>
-        failure
+    /// <summary>
+    /// Returns whether a retry may succeed because the database is unreachable or not ready yet. A wrong user name,
+    /// password or database name is permanent.
+    /// </summary>
+    public static bool IsStarting(Exception exception) =>
+        exception
             is PostgresException
             {
                 SqlState: ['0', '8', ..] or ['5', '7', 'P', ..] or PostgresErrorCodes.TooManyConnections
             }
-        || (failure is not PostgresException && IsLost(failure));
+        || (exception is not PostgresException && IsLost(exception));
 
-    /// <summary>As callers see it: an outage is an <see cref="IOException"/>, whose text holds no address and no secret.</summary>
-    public static IOException ToIOException(Exception failure) =>
-        failure switch
+    /// <summary>Wraps an error in an <see cref="IOException"/> whose message contains no address or secret.</summary>
+    public static IOException ToIOException(Exception exception) =>
+        exception switch
         {
             IOException known
             and not EndOfStreamException when known.InnerException is not System.Net.Sockets.SocketException => known,
             PostgresException { SqlState: PostgresErrorCodes.DiskFull } => new IOException(
                 "Nothing was written: the database server's disk is full.",
-                failure
+                exception
             ),
             PostgresException { SqlState: PostgresErrorCodes.TooManyConnections } => new IOException(
-                "The database server has no connection left for this process.",
-                failure
+                "The database server has reached its connection limit.",
+                exception
             ),
             PostgresException { SqlState: PostgresErrorCodes.ReadOnlySqlTransaction } => new IOException(
                 "Nothing was written: the database server is read-only.",
-                failure
+                exception
             ),
             PostgresException { SqlState: PostgresErrorCodes.LockNotAvailable } => new IOException(
-                "Nothing was written: another transaction holds the row.",
-                failure
+                "Nothing was written: another transaction has locked the row.",
+                exception
             ),
             PostgresException { SqlState: PostgresErrorCodes.QueryCanceled } => new IOException(
-                "Nothing was written: the database server took too long.",
-                failure
+                "Nothing was written: the statement timed out.",
+                exception
             ),
             PostgresException { SqlState: ['2', '8', ..] } => new IOException(
-                "The database server refuses this user or password.",
-                failure
+                "The database server rejected the user name or password.",
+                exception
             ),
             PostgresException { SqlState: PostgresErrorCodes.InvalidCatalogName } => new IOException(
                 "The database does not exist on this server.",
-                failure
+                exception
             ),
             PostgresException { SqlState: ['5', '7', 'P', ..] } => new IOException(
                 "The database server is stopping or starting.",
-                failure
+                exception
             ),
             PostgresException { SqlState: ['2', '1' or '2' or '3', ..] } row => new RowRefusedException(
-                $"The database refused: {row.MessageText} ({row.SqlState}).",
-                failure
+                $"Database error: {row.MessageText} ({row.SqlState}).",
+                exception
             ),
             PostgresException server => new IOException(
-                $"The database refused: {server.MessageText} ({server.SqlState}).",
-                failure
+                $"Database error: {server.MessageText} ({server.SqlState}).",
+                exception
             ),
             TimeoutException or NpgsqlException { InnerException: TimeoutException } => new IOException(
-                "The database server did not answer in time.",
-                failure
+                "The database server did not respond in time.",
+                exception
             ),
-            _ when IsLost(failure) => new IOException("The database server cannot be reached.", failure),
-            _ => new IOException($"The database refused: {failure.Message}", failure),
+            _ when IsLost(exception) => new IOException("The database server cannot be reached.", exception),
+            _ => new IOException($"Database error: {exception.Message}", exception),
         };
 }
 
-/// <summary>The database works, and refuses what a row says.</summary>
+/// <summary>Thrown when the database is healthy but rejects a row's data, so a retry would fail again.</summary>
 internal sealed class RowRefusedException(string message, Exception? inner) : IOException(message, inner);

@@ -5,10 +5,13 @@ using Npgsql;
 
 namespace Actors.Storage;
 
-/// <summary>The tables in PostgreSQL.</summary>
+/// <summary>The PostgreSQL implementation of <see cref="Tables"/>.</summary>
 internal sealed class PostgresTables : Tables, IDisposable
 {
     private const int ReadAttempts = 9;
+
+    /// <summary>The first key of each two-key advisory lock. The second key is the lock id.</summary>
+    private const int AdvisoryLockNamespace = 1097823347;
 
     private readonly PostgresDatabase _database;
     private readonly NpgsqlDataSource _source;
@@ -20,14 +23,19 @@ internal sealed class PostgresTables : Tables, IDisposable
         _forGroups = new PostgresTables(database, database.Groups, connections: 1);
 
     private PostgresTables(PostgresDatabase database, NpgsqlDataSource source, int connections)
-        : base(database.Health) =>
-        (_database, _source, _connections) = (database, source, new SemaphoreSlim(connections));
+        : base(database.Health)
+    {
+        _database = database;
+        _source = source;
+        _connections = new SemaphoreSlim(connections);
+    }
 
     public override bool IsShared => true;
 
     /// <summary>
-    /// One connection of its own: from a pool each statement would meet another of PostgreSQL's processes, with cold caches. Its
-    /// buffer takes a whole text of statements, so that a process that freezes has sent all of it or nothing that runs.
+    /// An instance with one dedicated connection. With a pool, each batch would run on a different PostgreSQL backend
+    /// with cold caches. The connection's write buffer holds a whole command, so a process that freezes has sent either
+    /// all of a batch or nothing executable.
     /// </summary>
     public override Tables ForGroups => _forGroups ?? this;
 
@@ -40,42 +48,44 @@ internal sealed class PostgresTables : Tables, IDisposable
         $"json_to_recordset(CAST({parameter} AS json)) AS item ({columns})";
 
     public override string OneAtATime(int what) =>
-        $"DO 'BEGIN PERFORM pg_advisory_xact_lock(1097823347, {what}); END';";
+        $"DO 'BEGIN PERFORM pg_advisory_xact_lock({AdvisoryLockNamespace}, {what}); END';";
 
-    /// <summary>One text with an array for each column, which is sent whole.</summary>
+    /// <summary>Inserts the batch in one round trip, with one array parameter per column.</summary>
     public override async ValueTask<RowsPlaced> InsertAsync(PlacedRows rows)
     {
         var names = NamesOf(rows.Columns);
         var parameters = new DynamicParameters(new { now = rows.Now, count = (long)rows.Values.Count });
-        var arrays = rows
-            .Columns.Split(", ")
-            .Select(
-                (column, index) =>
-                {
-                    var (name, type) = (column.Split(' ')[0], column.Split(' ')[1]);
-                    parameters.Add(name, Column(type, rows.Values.Select(row => row[index])));
-                    return $"CAST(@{name} AS {type}[])";
-                }
-            );
-        var answer = await WriteAsync(
+        var arrays = new List<string>();
+        foreach (var (index, column) in rows.Columns.Split(", ").Index())
+        {
+            var nameAndType = column.Split(' ');
+            var name = nameAndType[0];
+            var type = nameAndType[1];
+            parameters.Add(name, Column(type, rows.Values.Select(row => row[index])));
+            arrays.Add($"CAST(@{name} AS {type}[])");
+        }
+
+        var arrayList = string.Join(", ", arrays);
+        var results = await WriteAsync(
             $"""
             {rows.Head.Advance};
             INSERT INTO {rows.Table} ({rows.Names}) SELECT {names}, ({rows.Head.Find}) - @count + ordinal
-            FROM unnest({string.Join(
-                ", ",
-                arrays
-            )}) WITH ORDINALITY AS item ({names}, ordinal) {rows.OnConflict} RETURNING {rows.Place}, NULL::bigint;
+            FROM unnest({arrayList}) WITH ORDINALITY AS item ({names}, ordinal)
+            {rows.OnConflict} RETURNING {rows.Place}, NULL::bigint;
             {rows.Head.Step}
             """,
             parameters,
-            row => (Place: row.GetInt64(0), Previous: row.NumberOrNull(1)),
+            row => (Position: row.GetInt64(0), Previous: row.NumberOrNull(1)),
             CancellationToken.None
         );
-        var (end, previous) = answer[^1];
+
+        // The last result is the log head. The others are the positions of the rows that were stored.
+        var (end, previous) = results[^1];
         var stored = new bool[rows.Values.Count];
-        foreach (var (place, _) in answer[..^1])
+        var firstPosition = end - stored.Length + 1;
+        foreach (var (position, _) in results[..^1])
         {
-            stored[place - end + stored.Length - 1] = true;
+            stored[position - firstPosition] = true;
         }
 
         return new RowsPlaced(previous!.Value, end, stored);
@@ -89,7 +99,10 @@ internal sealed class PostgresTables : Tables, IDisposable
         _connections.Dispose();
     }
 
-    /// <summary>A read that met a connection that had died in the pool gets another, at most as many as the pool can hold.</summary>
+    /// <summary>
+    /// Runs a query, and retries it if the pooled connection was broken. There are enough attempts to get past every
+    /// connection in the pool.
+    /// </summary>
     protected override async ValueTask<T> ReadAsync<T>(
         Func<DbConnection, Task<T>> read,
         CancellationToken cancellationToken
@@ -99,15 +112,15 @@ internal sealed class PostgresTables : Tables, IDisposable
             {
                 for (var attempt = 1; ; attempt++)
                 {
-                    // opening a new one tells whether the server is there
+                    // A failure to open is not retried, because it means that the database is unreachable.
                     await using var connection = await _source.OpenConnectionAsync(cancellationToken);
                     try
                     {
                         return await read(connection);
                     }
-                    catch (Exception failure) when (attempt < ReadAttempts && PostgresFailure.IsLost(failure))
+                    catch (Exception exception) when (attempt < ReadAttempts && PostgresFailure.IsLost(exception))
                     {
-                        // the next one
+                        // Retry on another connection.
                     }
                 }
             },
@@ -132,9 +145,9 @@ internal sealed class PostgresTables : Tables, IDisposable
             Health.Report(problem: null);
             return result;
         }
-        catch (IOException failure) when (failure is not RowRefusedException)
+        catch (IOException exception) when (exception is not RowRefusedException)
         {
-            Health.Report(failure.Message);
+            Health.Report(exception.Message);
             throw;
         }
     }
@@ -158,16 +171,16 @@ internal sealed class PostgresTables : Tables, IDisposable
         {
             return await use();
         }
-        catch (Exception failure)
-            when (failure is NpgsqlException or IOException or TimeoutException or SocketException)
+        catch (Exception exception)
+            when (exception is NpgsqlException or IOException or TimeoutException or SocketException)
         {
-            if (PostgresFailure.IsLost(failure))
+            if (PostgresFailure.IsLost(exception))
             {
-                // the others in the pool have probably died with it
+                // The other pooled connections are probably broken too.
                 _source.Clear();
             }
 
-            throw PostgresFailure.ToIOException(failure);
+            throw PostgresFailure.ToIOException(exception);
         }
         finally
         {

@@ -9,31 +9,44 @@ using Npgsql;
 
 namespace Actors.Storage;
 
-/// <summary>Brings a database to this program's schema: DbUp runs the numbered scripts that its journal does not name yet, each in one transaction.</summary>
+/// <summary>
+/// Migrates a database to the current schema. DbUp runs each numbered script that is not yet in its journal, in a
+/// transaction of its own.
+/// </summary>
 internal static class Schema
 {
-    /// <summary>The folder of the scripts for the tables that both databases have.</summary>
+    /// <summary>The script folder for the tables that SQLite and PostgreSQL have in common.</summary>
     public const string Tables = "tables";
 
-    /// <summary>The script variable that lifts PostgreSQL's limits for a script that reads a large table.</summary>
+    /// <summary>
+    /// A script variable that disables the statement timeout and allows sequential scans on PostgreSQL. Scripts that
+    /// read a large table use it.
+    /// </summary>
     private const string AllowFullScan = "allow_full_scan";
 
-    /// <summary>"Acts": tells our SQLite files from others, and is the number of the lock by which one process migrates a PostgreSQL.</summary>
+    /// <summary>
+    /// "Acts" in ASCII. It is the SQLite <c>application_id</c> and the key of the PostgreSQL advisory lock that is held
+    /// during migrations.
+    /// </summary>
     private const long Acts = 0x41637473;
     private static readonly TimeSpan s_patience = TimeSpan.FromMinutes(10);
     private static readonly TimeSpan s_turnPatience = TimeSpan.FromMinutes(1);
     private static readonly TimeSpan s_pause = TimeSpan.FromMilliseconds(10);
 
-    /// <param name="file">An embedded database; made when it is missing.</param>
-    /// <exception cref="InvalidDataException">The file is of another version, or of another program.</exception>
+    /// <summary>Migrates a SQLite database.</summary>
+    /// <param name="file">The database file. It is created if it is missing.</param>
+    /// <param name="scripts">The script folder to apply.</param>
+    /// <exception cref="InvalidDataException">
+    /// The file belongs to an incompatible version or another program.
+    /// </exception>
     public static void Upgrade(string file, string scripts)
     {
-        using var turn = WaitForTurn(Path.Combine(Path.GetDirectoryName(file)!, "schema.lock"));
+        using var schemaLock = WaitForTurn(Path.Combine(Path.GetDirectoryName(file)!, "schema.lock"));
         // An existing file is left to SQLite: closing another handle releases this process's POSIX locks on it,
         // and on macOS the flock that FileStream takes conflicts with those locks.
         if (!File.Exists(file))
         {
-            // SQLite gives its -wal and -shm files the rights of the database file
+            // Create the file with owner-only permissions. SQLite copies them to the -wal and -shm files.
             OwnerFile.Open(file, FileShare.ReadWrite).Dispose();
         }
 
@@ -44,24 +57,24 @@ internal static class Schema
             var target = DeployChanges.To.SqliteDatabase(connection).WithVariable(AllowFullScan, "");
             Run(target, "integer PRIMARY KEY AUTOINCREMENT", "text", "blob", "blob", scripts);
         }
-        catch (SqliteException failure)
+        catch (SqliteException exception)
         {
-            throw new IOException($"The database {file} cannot be opened: {failure.Message}", failure);
+            throw new IOException($"The database {file} cannot be opened: {exception.Message}", exception);
         }
     }
 
-    /// <summary>The same for the database that a cluster shares.</summary>
+    /// <summary>Migrates the cluster's PostgreSQL database.</summary>
     public static void Upgrade(NpgsqlDataSource source)
     {
-        using var turn = source.OpenConnection();
-        // as long as another process migrates, and a machine that starts ten processes at once may be slow
-        turn.Execute(
+        using var lockConnection = source.OpenConnection();
+        // Wait without a timeout: another process may be migrating, and starting many processes together is slow.
+        lockConnection.Execute(
             $"SET lock_timeout = 0; SET statement_timeout = 0; SELECT pg_advisory_lock({Acts})",
             commandTimeout: 0
         );
         try
         {
-            if (turn.ExecuteScalar<bool>("SELECT to_regclass('storage_version') IS NOT NULL"))
+            if (lockConnection.ExecuteScalar<bool>("SELECT to_regclass('storage_version') IS NOT NULL"))
             {
                 throw new InvalidDataException(OldKind("database"));
             }
@@ -81,11 +94,11 @@ internal static class Schema
         }
         finally
         {
-            turn.Execute($"SELECT pg_advisory_unlock({Acts}); RESET lock_timeout; RESET statement_timeout");
+            lockConnection.Execute($"SELECT pg_advisory_unlock({Acts}); RESET lock_timeout; RESET statement_timeout");
         }
     }
 
-    /// <summary>Whether the tables are those of this program, neither older nor newer. Changes nothing.</summary>
+    /// <summary>Returns whether exactly this version's table scripts have been applied. Does not migrate.</summary>
     public static bool IsCurrent(DbConnection connection) =>
         connection
             .Query<string>($"SELECT scriptname FROM schemaversions WHERE scriptname LIKE '{Tables}/%'")
@@ -102,7 +115,7 @@ internal static class Schema
         }
         else if (connection.ExecuteScalar<long>("PRAGMA application_id") != Acts)
         {
-            throw new InvalidDataException($"The file {file} is a database of another program.");
+            throw new InvalidDataException($"The database file {file} belongs to another program.");
         }
         else if (connection.ExecuteScalar<long>("PRAGMA user_version") != 0)
         {
@@ -110,34 +123,42 @@ internal static class Schema
         }
     }
 
-    /// <summary>Commands and a server may start on a new folder at once; SQLite has no lock that spans several transactions.</summary>
+    /// <summary>
+    /// Waits for the migration lock file. A CLI command and the API process may open a new folder concurrently, and
+    /// SQLite has no lock that spans several transactions.
+    /// </summary>
     private static FileStream WaitForTurn(string file)
     {
-        for (var began = TimeProvider.System.GetTimestamp(); ; )
+        var startedAt = TimeProvider.System.GetTimestamp();
+        while (true)
         {
             try
             {
                 return OwnerFile.Open(file, FileShare.None);
             }
-            catch (IOException taken)
-                when (taken.GetType() == typeof(IOException)
-                    && TimeProvider.System.GetElapsedTime(began) < s_turnPatience
+            catch (IOException exception)
+                when (exception.GetType() == typeof(IOException)
+                    && TimeProvider.System.GetElapsedTime(startedAt) < s_turnPatience
                 )
             {
-#pragma warning disable RS0030 // the file is opened synchronously, once, before anything could be awaited
+#pragma warning disable RS0030 // The database is opened once, in synchronous startup code.
                 Thread.Sleep(s_pause);
 #pragma warning restore RS0030
             }
         }
     }
 
-    /// <summary>What is said of a store that was written before this program stood on Microsoft Orleans.</summary>
+    /// <summary>Returns the error message for data written before this program was based on Orleans.</summary>
     private static string OldKind(string store) =>
-        $"This {store} was written by an old version of this program, whose data cannot be taken over. Nothing in it was changed: start with an empty one.";
+        $"This {store} was written by an old version of this program and cannot be migrated. "
+        + "It was not modified. Start with an empty one.";
 
-    /// <param name="target">The database; nobody else upgrades it meanwhile.</param>
-    /// <param name="id">What the database calls the type that the scripts name <c>$id$</c>; so are the next three.</param>
-    /// <param name="folders">The scripts' folders below <c>schema/</c>; they run in the order of their names.</param>
+    /// <summary>Applies the pending scripts. The caller must hold the migration lock.</summary>
+    /// <param name="id">The SQL type that replaces <c>$id$</c> in the scripts.</param>
+    /// <param name="key">The SQL type that replaces <c>$key$</c>.</param>
+    /// <param name="uuid">The SQL type that replaces <c>$uuid$</c>.</param>
+    /// <param name="bytes">The SQL type that replaces <c>$bytes$</c>.</param>
+    /// <param name="folders">The script folders under <c>schema/</c>. Scripts run in name order.</param>
     private static void Run(
         UpgradeEngineBuilder target,
         string id,

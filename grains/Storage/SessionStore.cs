@@ -2,7 +2,10 @@ using System.Data.Common;
 
 namespace Actors.Storage;
 
-/// <summary>Sessions of the console. One is valid until it expires, is idle, is deleted, or the token it was opened with ends.</summary>
+/// <summary>
+/// Stores console sessions. A session is valid until it expires, reaches its idle timeout or is deleted, or until the
+/// token that opened it is revoked or expires.
+/// </summary>
 internal sealed class SessionStore(Tables tables, TimeProvider time)
 {
     private const string Columns = "id, subject, name, scopes, expires_at, idle_expires_at";
@@ -43,7 +46,10 @@ internal sealed class SessionStore(Tables tables, TimeProvider time)
             cancellationToken
         );
 
-    /// <summary>Records for one day that a login at the provider was used; false if it was used before.</summary>
+    /// <summary>
+    /// Marks a login at the identity provider as used for one day, to prevent replay. Returns false if it was already
+    /// used.
+    /// </summary>
     public async Task<bool> TryUseLoginAsync(string subject, long authTime, CancellationToken cancellationToken)
     {
         var now = time.GetUtcNow();
@@ -167,13 +173,17 @@ internal sealed class SessionStore(Tables tables, TimeProvider time)
         );
 }
 
-/// <summary>A browser that is signed in at the console.</summary>
+/// <summary>A signed-in browser session in the console.</summary>
 /// <param name="Id">The session's public id.</param>
-/// <param name="Subject">The id of the token it was opened with, or <c>oidc:</c> and the person's id at the provider.</param>
-/// <param name="Name">The token's or the person's name.</param>
-/// <param name="Scopes">What it may do.</param>
-/// <param name="ExpiresAt">When it ends by itself.</param>
-/// <param name="IdleExpiresAt">When it ends unless its user is active before then.</param>
+/// <param name="Subject">
+/// The id of the token that opened the session, or <c>oidc:</c> followed by the user's id at the identity provider.
+/// </param>
+/// <param name="Name">The name of the token or user.</param>
+/// <param name="Scopes">The granted scopes.</param>
+/// <param name="ExpiresAt">When the session expires, regardless of activity.</param>
+/// <param name="IdleExpiresAt">
+/// When the session expires if the user stays inactive. Null if it has no idle timeout.
+/// </param>
 public sealed record StaffSession(
     string Id,
     string Subject,

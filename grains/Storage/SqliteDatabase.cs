@@ -6,15 +6,15 @@ using Microsoft.Data.Sqlite;
 namespace Actors.Storage;
 
 /// <summary>
-/// The embedded database: a file with the tables, and one with what Orleans keeps, so that neither waits for the other's
-/// commits; and the lock by which one process at a time serves from their folder.
+/// The embedded database in a data folder, and the lock that lets only one process serve from that folder. Application
+/// tables and Orleans state are in separate files so that their commits do not block each other.
 /// </summary>
 internal sealed class SqliteDatabase : IDisposable
 {
     public const string TablesName = "actors.db";
     public const string StateName = "state.db";
 
-    /// <summary>A file that is there while a restore exchanges the others.</summary>
+    /// <summary>The marker file that exists while a restore is replacing the database files.</summary>
     public const string RestoringName = "restore.incomplete";
     private const string PidName = "actors.pid";
 
@@ -30,18 +30,21 @@ internal sealed class SqliteDatabase : IDisposable
         _lock = exclusive ? Lock(folder) : null;
     }
 
-    /// <summary>Both databases with their write-ahead logs.</summary>
+    /// <summary>The names of both database files, their write-ahead logs and their shared-memory files.</summary>
     public static ImmutableArray<string> FileNames { get; } =
     [.. new[] { TablesName, StateName }.SelectMany(name => (string[])[name, $"{name}-wal", $"{name}-shm"])];
 
-    /// <summary>Of the tables, for Microsoft.Data.Sqlite.</summary>
+    /// <summary>The connection string for the application tables.</summary>
     public string TablesConnection => Connection(_tablesFile);
 
     public string StateFile { get; }
 
-    /// <param name="dataPath">The folder; made when it is missing, for its owner alone.</param>
-    /// <param name="exclusive">Whether this process serves from the folder and nobody else may; a command that only looks or adds a row takes no lock.</param>
-    /// <exception cref="DataFolderInUseException">Another process serves from the folder.</exception>
+    /// <summary>Opens the database and applies pending schema migrations.</summary>
+    /// <param name="dataPath">The data folder. If it is missing, it is created with owner-only permissions.</param>
+    /// <param name="exclusive">
+    /// Whether to lock the folder. A serving process locks it. CLI commands that only read or add a row do not.
+    /// </param>
+    /// <exception cref="DataFolderInUseException">Another process has locked the folder.</exception>
     public static SqliteDatabase Open(string dataPath, bool exclusive = true)
     {
         var database = new SqliteDatabase(OwnerFile.MakeFolder(Path.GetFullPath(dataPath)), exclusive);
@@ -50,7 +53,7 @@ internal sealed class SqliteDatabase : IDisposable
             ThrowIfHalfRestored(dataPath);
             if (exclusive)
             {
-                // beside the lock, because a locked file cannot be read by the process that is refused
+                // The process id needs its own file, because other processes cannot read the locked one.
                 OwnerFile.Write(database._pidFile, $"{Environment.ProcessId}");
             }
 
@@ -69,7 +72,7 @@ internal sealed class SqliteDatabase : IDisposable
 
     public void Dispose()
     {
-        // the last connection to close copies the log into the file
+        // Closing the last connection checkpoints the write-ahead log into the database file.
         foreach (var connection in (string[])[TablesConnection, Connection(StateFile)])
         {
             using var pooled = new SqliteConnection(connection);
@@ -83,46 +86,46 @@ internal sealed class SqliteDatabase : IDisposable
         }
     }
 
-    /// <summary>The lock of the one process that serves from a folder.</summary>
-    /// <exception cref="DataFolderInUseException">Another one has it.</exception>
+    /// <summary>Locks a data folder until the returned stream is disposed.</summary>
+    /// <exception cref="DataFolderInUseException">Another process holds the lock.</exception>
     public static FileStream Lock(string folder) =>
         OwnerFile.TryLock(Path.Combine(folder, "actors.lock"))
-        ?? throw new DataFolderInUseException(
-            folder,
-            Path.Combine(folder, PidName) is var file
-            && File.Exists(file)
-            && int.TryParse(File.ReadAllText(file), out var pid)
-                ? pid
-                : null
-        );
+        ?? throw new DataFolderInUseException(folder, ReadProcessId(folder));
 
     public static void ThrowIfHalfRestored(string folder)
     {
         if (File.Exists(Path.Combine(folder, RestoringName)))
         {
-            throw new InvalidDataException($"A restore into {folder} has not ended. Run it again.");
+            throw new InvalidDataException($"A restore into {folder} did not finish. Run it again.");
         }
+    }
+
+    private static int? ReadProcessId(string folder)
+    {
+        var file = Path.Combine(folder, PidName);
+        return File.Exists(file) && int.TryParse(File.ReadAllText(file), out var processId) ? processId : null;
     }
 }
 
-/// <summary>Another process serves from this data folder.</summary>
-/// <param name="processId">The process that holds it, when it told.</param>
+/// <summary>Thrown when another process has locked the data folder.</summary>
+/// <param name="processId">The id of the process that holds the lock, or null if it is unknown.</param>
 internal sealed class DataFolderInUseException(string path, int? processId)
     : IOException(
-        $"The data folder {path} is in use by {(processId is { } pid ? $"process {pid}" : "another process")}. One process at a time can serve from it."
+        $"The data folder {path} is in use by {(processId is { } pid ? $"process {pid}" : "another process")}. "
+            + "Stop that process, or set a different Data:Path."
     )
 {
     public int? ProcessId => processId;
 }
 
 /// <summary>
-/// Orleans' state and reminders in the embedded database. It takes one write at a time, and a commit leaves the write-ahead
-/// log in the system's cache (https://sqlite.org/pragma.html#pragma_synchronous, NORMAL); one flush of that log then serves
-/// all writes that wait for it.
+/// Stores Orleans grain state and reminders in SQLite, with group commit. Writes run one at a time and commit without
+/// flushing the write-ahead log (<c>synchronous = NORMAL</c>, https://sqlite.org/pragma.html#pragma_synchronous).
+/// A single fsync of the log then makes all waiting writes durable.
 /// </summary>
 internal sealed class SqliteState : OrleansDatabase, IDisposable
 {
-    // the driver would look again after 150 ms only, so that writes of two connections must not meet
+    // Writes are serialized here because the driver sleeps for 150 ms whenever it finds the database locked.
     private readonly ConcurrentExclusiveSchedulerPair _turns = new();
     private readonly string _log;
     private readonly Groups<bool, bool> _flushes;
@@ -160,7 +163,10 @@ internal sealed class SqliteState : OrleansDatabase, IDisposable
         Source.Dispose();
     }
 
-    /// <summary>What the system could not write once it takes for written (fsync(2)): then only a copy into the database file will do.</summary>
+    /// <summary>
+    /// Flushes the write-ahead log. After a failed fsync(2), the kernel treats the unwritten pages as clean, so a retry
+    /// would falsely succeed. Only a checkpoint into the database file makes them durable.
+    /// </summary>
     private async Task FlushAsync()
     {
         try
@@ -180,7 +186,7 @@ internal sealed class SqliteState : OrleansDatabase, IDisposable
         _isDoubtful = await connection.ExecuteScalarAsync<long>("PRAGMA wal_checkpoint(TRUNCATE)") != 0;
         if (_isDoubtful)
         {
-            throw new IOException("The state of grains could not be written to the disk.");
+            throw new IOException("Grain state could not be flushed to disk.");
         }
     }
 

@@ -5,13 +5,16 @@ using SQLitePCL;
 
 namespace Actors.Storage;
 
-/// <summary>The tables in the embedded database, which takes one write at a time.</summary>
+/// <summary>The SQLite implementation of <see cref="Tables"/>. Writes run one at a time.</summary>
 internal sealed class SqliteTables : Tables, IDisposable
 {
-    /// <summary>Commits walk the whole cache (<c>pcache1TruncateUnsafe</c>): at 64 MiB that was over a third of SQLite's time.</summary>
+    /// <summary>
+    /// The page cache size. It is small because every commit scans the whole cache (<c>pcache1TruncateUnsafe</c>),
+    /// which took over a third of SQLite's time at 64 MiB.
+    /// </summary>
     private const int CacheKiB = 16 * 1024;
 
-    /// <summary>How many pages the write-ahead log holds before they are copied into the file.</summary>
+    /// <summary>The size of the write-ahead log, in pages, that triggers a checkpoint.</summary>
     private const int CheckpointPages = 16_000;
 
     private readonly string _connectionString;
@@ -24,7 +27,7 @@ internal sealed class SqliteTables : Tables, IDisposable
         : base(health)
     {
         _connectionString = connectionString;
-        // its settings must not go to others by the pool
+        // The writer is not pooled, so that its PRAGMA settings do not leak to other connections.
         _writer = new SqliteConnection(
             new SqliteConnectionStringBuilder(connectionString) { Pooling = false }.ToString()
         );
@@ -57,24 +60,28 @@ internal sealed class SqliteTables : Tables, IDisposable
         return $"(SELECT {string.Join(", ", selected)} FROM json_each({parameter})) AS item";
     }
 
+    /// <summary>Returns an empty statement, because SQLite writes are already serialized.</summary>
     public override string OneAtATime(int what) => "";
 
-    /// <summary>One row after the other, by a statement that stays prepared: that is much quicker than one that takes JSON apart.</summary>
-    public override ValueTask<RowsPlaced> InsertAsync(PlacedRows rows) =>
-        this.TraceAsync("SQL write", InsertText(rows), () => WriteAsync(
-                async connection =>
-                {
-                    await connection.ExecuteAsync(
-                        rows.Head.Advance,
-                        new { now = rows.Now, count = (long)rows.Values.Count }
-                    );
-                    var (end, previous) = await connection.QuerySingleAsync<(long, long)>(rows.Head.Step);
-                    var insert = Prepared(rows);
-                    var place = end - rows.Values.Count;
-                    return new RowsPlaced(previous, end, [.. rows.Values.Select(row => insert.Run(row, ++place))]);
-                },
-                CancellationToken.None
-            ));
+    /// <summary>
+    /// Inserts the rows one by one with a prepared statement, which is much faster than parsing JSON.
+    /// </summary>
+    public override ValueTask<RowsPlaced> InsertAsync(PlacedRows rows)
+    {
+        return this.TraceAsync("SQL write", InsertText(rows), () =>
+            WriteAsync(InsertRowsAsync, CancellationToken.None)
+        );
+
+        async Task<RowsPlaced> InsertRowsAsync(DbConnection connection)
+        {
+            await connection.ExecuteAsync(rows.Head.Advance, new { now = rows.Now, count = (long)rows.Values.Count });
+            var (end, previous) = await connection.QuerySingleAsync<(long, long)>(rows.Head.Step);
+            var insert = Prepared(rows);
+            var firstPosition = end - rows.Values.Count + 1;
+            bool[] stored = [.. rows.Values.Select((row, index) => insert.Run(row, firstPosition + index))];
+            return new RowsPlaced(previous, end, stored);
+        }
+    }
 
     public void Dispose()
     {
@@ -99,9 +106,9 @@ internal sealed class SqliteTables : Tables, IDisposable
             await connection.OpenAsync(cancellationToken);
             return await read(connection);
         }
-        catch (SqliteException failure)
+        catch (SqliteException exception)
         {
-            throw ToIOException(failure);
+            throw ToIOException(exception);
         }
     }
 
@@ -113,23 +120,23 @@ internal sealed class SqliteTables : Tables, IDisposable
         await _turn.WaitAsync(cancellationToken);
         try
         {
-            // the driver waits for the disk on the thread that calls it, which may be a grain's
+            // The driver blocks the calling thread on disk I/O, so move the write off the grain's scheduler.
             var result = await Task.Run(
                 async () =>
                 {
                     await using var transaction = await _writer.BeginTransactionAsync(CancellationToken.None);
-                    var answer = await write(_writer);
+                    var writeResult = await write(_writer);
                     await transaction.CommitAsync(CancellationToken.None);
-                    return answer;
+                    return writeResult;
                 },
                 CancellationToken.None
             );
             Health.Report(problem: null);
             return result;
         }
-        catch (SqliteException failure)
+        catch (SqliteException exception)
         {
-            var translated = ToIOException(failure);
+            var translated = ToIOException(exception);
             if (translated is not RowRefusedException)
             {
                 Health.Report(translated.Message);
@@ -143,49 +150,63 @@ internal sealed class SqliteTables : Tables, IDisposable
         }
     }
 
-    private static string InsertText(PlacedRows rows) =>
-        $"INSERT INTO {rows.Table} ({rows.Names}) VALUES ({string.Join(", ", Enumerable.Repeat("?", rows.Names.AsSpan().Count(',') + 1))}) {rows.OnConflict}";
+    private static string InsertText(PlacedRows rows)
+    {
+        var columnCount = rows.Names.AsSpan().Count(',') + 1;
+        var placeholders = string.Join(", ", Enumerable.Repeat("?", columnCount));
+        return $"INSERT INTO {rows.Table} ({rows.Names}) VALUES ({placeholders}) {rows.OnConflict}";
+    }
 
     private SqliteInsert Prepared(PlacedRows rows)
     {
         if (!_prepared.TryGetValue(rows.Table, out var insert))
         {
-            _prepared[rows.Table] = insert = new SqliteInsert(_writer.Handle!, InsertText(rows));
+            insert = new SqliteInsert(_writer.Handle!, InsertText(rows));
+            _prepared[rows.Table] = insert;
         }
 
         return insert;
     }
 
-    private static IOException ToIOException(SqliteException failure) =>
-        failure.SqliteErrorCode switch
+    private static IOException ToIOException(SqliteException exception) =>
+        exception.SqliteErrorCode switch
         {
-            raw.SQLITE_FULL => new IOException("Nothing was written: the disk or the database file is full.", failure),
-            raw.SQLITE_BUSY => new IOException("Nothing was written: another process holds the database.", failure),
-            raw.SQLITE_READONLY => new IOException("Nothing was written: the database file is read-only.", failure),
-            raw.SQLITE_CORRUPT or raw.SQLITE_NOTADB => new IOException("The database file is damaged.", failure),
-            raw.SQLITE_TOOBIG => new RowRefusedException("Nothing was written: the row is too large.", failure),
-            raw.SQLITE_CONSTRAINT or raw.SQLITE_MISMATCH or raw.SQLITE_ERROR => new RowRefusedException(
-                $"The database refused: {failure.Message}",
-                failure
+            raw.SQLITE_FULL => new IOException(
+                "Nothing was written: the disk or the database file is full.",
+                exception
             ),
-            _ => new IOException($"The database refused: {failure.Message}", failure),
+            raw.SQLITE_BUSY => new IOException(
+                "Nothing was written: another process has locked the database.",
+                exception
+            ),
+            raw.SQLITE_READONLY => new IOException("Nothing was written: the database file is read-only.", exception),
+            raw.SQLITE_CORRUPT or raw.SQLITE_NOTADB => new IOException("The database file is damaged.", exception),
+            raw.SQLITE_TOOBIG => new RowRefusedException("Nothing was written: the row is too large.", exception),
+            raw.SQLITE_CONSTRAINT or raw.SQLITE_MISMATCH or raw.SQLITE_ERROR => new RowRefusedException(
+                $"Database error: {exception.Message}",
+                exception
+            ),
+            _ => new IOException($"Database error: {exception.Message}", exception),
         };
 }
 
-/// <summary>A statement that inserts a row, and stays prepared. The driver's own commands look for each parameter by its name, each time.</summary>
+/// <summary>
+/// A prepared INSERT statement that binds parameters by index. <see cref="SqliteCommand"/> is slower because it looks
+/// up every parameter by name on each execution.
+/// </summary>
 internal sealed class SqliteInsert : IDisposable
 {
     private readonly sqlite3 _database;
     private readonly sqlite3_stmt _statement;
 
-    /// <param name="sql">With a <c>?</c> for each value.</param>
+    /// <param name="sql">The statement, with a <c>?</c> for each value and a final one for the position.</param>
     public SqliteInsert(sqlite3 database, string sql)
     {
         _database = database;
         Check(raw.sqlite3_prepare_v2(database, sql, out _statement));
     }
 
-    /// <summary>Inserts a row; false when it was there already.</summary>
+    /// <summary>Inserts a row. Returns false if the row was skipped because of a conflict.</summary>
     public bool Run(object?[] values, long place)
     {
         for (var i = 0; i < values.Length; i++)

@@ -2,14 +2,20 @@ using System.Diagnostics;
 
 namespace Actors.Storage;
 
-/// <summary>Spans of SQL statements, the wait for a connection and the commit included. They have the text, never the parameters.</summary>
+/// <summary>
+/// Creates tracing spans for SQL statements. A span includes the wait for a connection and the commit. It records the
+/// statement text but never the parameters.
+/// </summary>
 internal static class StatementSpans
 {
     private const int MaxText = 2_000;
     private static readonly ActivitySource s_source = new("Actors.Storage");
     private static readonly AsyncLocal<ActivityContext[]?> s_callers = new();
 
-    /// <summary>The further statements of the calling async method serve these callers: each gets the span in its own trace.</summary>
+    /// <summary>
+    /// Sets the parents for statements that the calling async method runs from now on, so that a batched statement
+    /// appears in the trace of every caller in the batch.
+    /// </summary>
     public static void RunFor(IEnumerable<Activity?> callers)
     {
         if (s_source.HasListeners())
@@ -21,8 +27,15 @@ internal static class StatementSpans
         }
     }
 
-    public static ValueTask<T> TraceAsync<T>(this Tables tables, string name, string sql, Func<ValueTask<T>> run) =>
-        s_source.HasListeners() ? RecordAsync(tables.IsShared ? "postgresql" : "sqlite", name, sql, run) : run();
+    public static ValueTask<T> TraceAsync<T>(this Tables tables, string name, string sql, Func<ValueTask<T>> run)
+    {
+        if (!s_source.HasListeners())
+        {
+            return run();
+        }
+
+        return RecordAsync(tables.IsShared ? "postgresql" : "sqlite", name, sql, run);
+    }
 
     private static async ValueTask<T> RecordAsync<T>(string system, string name, string sql, Func<ValueTask<T>> run)
     {
@@ -35,16 +48,16 @@ internal static class StatementSpans
         {
             return await run();
         }
-        catch (Exception failure)
+        catch (Exception exception)
         {
             spans.ForEach(span =>
-                span.SetStatus(ActivityStatusCode.Error).SetTag("error.type", failure.GetType().FullName)
+                span.SetStatus(ActivityStatusCode.Error).SetTag("error.type", exception.GetType().FullName)
             );
             throw;
         }
         finally
         {
-            // each one that ends makes the one before it current again
+            // Stop the spans in reverse order, because stopping one restores the previous Activity.Current.
             spans.Reverse();
             spans.ForEach(span =>
                 span.SetTag("db.system.name", system).SetTag("db.query.text", ColumnText.Cut(sql, MaxText)).Dispose()

@@ -13,11 +13,13 @@ using Orleans.Storage;
 
 namespace Actors.Storage;
 
-/// <summary>Registers one kind of storage: state, logs, tokens, mail, settings and their health.</summary>
+/// <summary>Registers a database, either SQLite or PostgreSQL, and all stores that use it.</summary>
 internal static class StorageServiceCollectionExtensions
 {
-    /// <summary>The embedded database in a folder, opened when the first of its stores is asked for.</summary>
-    /// <param name="exclusive">Whether this process serves from the folder, which one at a time can; false for commands that run beside it.</param>
+    /// <summary>Registers the embedded SQLite database. It is opened when the first store is resolved.</summary>
+    /// <param name="exclusive">
+    /// Whether to lock the data folder. Pass false for CLI commands that run alongside the serving process.
+    /// </param>
     public static IServiceCollection AddSqliteStorage(
         this IServiceCollection services,
         string dataPath,
@@ -37,9 +39,9 @@ internal static class StorageServiceCollectionExtensions
             .AddStores(_ => new FolderFileStore(Path.Combine(dataPath, FolderFileStore.DefaultName)));
     }
 
-    /// <summary>A PostgreSQL database that all processes of a cluster share, opened when the first of its stores is asked for.</summary>
-    /// <param name="connectionString">Npgsql's form: <c>Host=…;Database=…;Username=…;Password=…</c>.</param>
-    /// <param name="dataPath">A folder of this process alone, where uploads are received.</param>
+    /// <summary>Registers the cluster's PostgreSQL database. It is opened when the first store is resolved.</summary>
+    /// <param name="connectionString">An Npgsql connection string, such as <c>Host=…;Database=…;Username=…</c>.</param>
+    /// <param name="dataPath">This process's own data folder, in which incoming uploads are spooled.</param>
     public static IServiceCollection AddPostgresStorage(
         this IServiceCollection services,
         string connectionString,
@@ -70,18 +72,18 @@ internal static class StorageServiceCollectionExtensions
             ));
     }
 
-    /// <param name="files">Where uploads are kept, unless the settings name a folder.</param>
+    /// <param name="files">Creates the file store for uploads, unless an upload folder is configured.</param>
     private static IServiceCollection AddStores(
         this IServiceCollection services,
         Func<IServiceProvider, IFileStore> files
     ) =>
         services
             .AddSingleton(provider =>
-                provider.GetService<IOptions<PrintingOptions>>()?.Value is { } options
-                && (options.StaticFolder ?? options.StaticPath) is { } folder
-                    ? new FolderFileStore(folder)
-                    : files(provider)
-            )
+            {
+                var options = provider.GetService<IOptions<PrintingOptions>>()?.Value;
+                var folder = options?.StaticFolder ?? options?.StaticPath;
+                return folder is null ? files(provider) : new FolderFileStore(folder);
+            })
             .AddSingleton<ITallyLog, TallyLog>()
             .AddSingleton<CertificateStore>()
             .AddSingleton<CampaignStore>()
@@ -124,21 +126,27 @@ internal static class StorageServiceCollectionExtensions
             .AddSingleton<RunStore>();
 }
 
-/// <summary>Where Orleans' own providers store, in their terms.</summary>
+/// <summary>The ADO.NET invariant name and data source for the Orleans storage and reminder providers.</summary>
 internal class OrleansDatabase(string invariant, DbDataSource source)
 {
-    /// <summary>Part of the key of each stored state and reminder: with another value nothing would be found again.</summary>
+    /// <summary>
+    /// The Orleans service id. It is part of the key of every stored state and reminder, so changing it would orphan
+    /// all existing data.
+    /// </summary>
     public const string ServiceId = "actors";
 
     public string Invariant => invariant;
 
     public DbDataSource Source => source;
 
-    /// <summary>Runs a write of a provider; what it wrote is durable when this returns.</summary>
+    /// <summary>Runs a provider's write. The write is durable when the returned task completes.</summary>
     public virtual Task<T> WriteAsync<T>(Func<Task<T>> write) => write();
 }
 
-/// <summary>Grain state as JSON that a person can read. A renamed property needs its old name by <see cref="JsonPropertyNameAttribute"/>.</summary>
+/// <summary>
+/// Serializes grain state as human-readable JSON. A renamed property must keep its stored name with
+/// <see cref="JsonPropertyNameAttribute"/>.
+/// </summary>
 internal sealed class JsonStateSerializer : IGrainStorageSerializer
 {
     private static readonly JsonSerializerOptions s_readable = new()
@@ -153,7 +161,7 @@ internal sealed class JsonStateSerializer : IGrainStorageSerializer
     public T Deserialize<T>(BinaryData input) => input.ToObjectFromJson<T>(s_readable)!;
 }
 
-/// <summary>What the last batch says about the storage.</summary>
+/// <summary>Tracks whether the most recent write succeeded, and logs each change.</summary>
 internal sealed partial class StorageHealth(ILogger? logger = null)
 {
     private readonly ILogger _logger = logger ?? NullLogger.Instance;
@@ -176,22 +184,24 @@ internal sealed partial class StorageHealth(ILogger? logger = null)
         _problem = problem;
     }
 
-    [LoggerMessage(Level = LogLevel.Error, Message = "The storage takes no writes: {Problem}")]
+    [LoggerMessage(Level = LogLevel.Error, Message = "Storage writes are failing: {Problem}")]
     private partial void LogUnhealthy(string problem);
 
-    [LoggerMessage(Level = LogLevel.Information, Message = "The storage takes writes again")]
+    [LoggerMessage(Level = LogLevel.Information, Message = "Storage writes have recovered")]
     private partial void LogHealthy();
 }
 
 /// <summary>
-/// Ends a process that cannot go on; whatever started it may start it again. In order as far as that is quick: without the
-/// database a silo would take long to give up its grains, which nobody else holds meanwhile.
+/// Terminates a process that cannot continue, so that its supervisor can restart it. Graceful shutdown gets only two
+/// seconds: without the database, a silo would take a long time to release its grains, and they would be unavailable
+/// until then.
 /// </summary>
 internal static class ProcessEnd
 {
     private static int s_begun;
 
-    /// <param name="lifetime">Of the host; without one, as in a test, nothing ends.</param>
+    /// <summary>Starts the shutdown and returns immediately. Only the first call has an effect.</summary>
+    /// <param name="lifetime">The host's lifetime. If it is null, as in tests, this method does nothing.</param>
     public static void Begin(IHostApplicationLifetime? lifetime)
     {
         if (lifetime is not null && Interlocked.Exchange(ref s_begun, 1) == 0)

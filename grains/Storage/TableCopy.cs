@@ -6,15 +6,15 @@ using Npgsql;
 
 namespace Actors.Storage;
 
-/// <summary>Copies all tables between the embedded database and PostgreSQL, then reads each back and compares its rows.</summary>
-/// <param name="embedded">The tables' file, with that of the grains attached as <c>orleans</c>.</param>
-/// <param name="shared">Of the same schema, in a transaction.</param>
+/// <summary>Copies all tables between SQLite and PostgreSQL, and verifies each table by reading it back.</summary>
+/// <param name="embedded">The SQLite tables database, with the state database attached as <c>orleans</c>.</param>
+/// <param name="shared">A PostgreSQL connection with the same schema version and an open transaction.</param>
 internal sealed class TableCopy(SqliteConnection embedded, NpgsqlConnection shared)
 {
-    /// <summary>Has rows from the start.</summary>
+    /// <summary>This table is seeded by the schema, so it has rows even in an empty database.</summary>
     private const string Heads = "log_head";
 
-    /// <summary>Tables that each database has for itself.</summary>
+    /// <summary>Internal tables that are specific to each database and are not copied.</summary>
     private static readonly string[] s_own =
     [
         "schemaversions",
@@ -30,7 +30,8 @@ internal sealed class TableCopy(SqliteConnection embedded, NpgsqlConnection shar
         .. shared
             .Query<(string Table, string Name, string Type, bool IsIdentity)>(
                 "SELECT table_name, column_name, data_type, is_identity = 'YES' FROM information_schema.columns "
-                    + "WHERE table_schema = current_schema() AND table_name = ANY(@names) ORDER BY table_name, ordinal_position",
+                    + "WHERE table_schema = current_schema() AND table_name = ANY(@names) "
+                    + "ORDER BY table_name, ordinal_position",
                 new { names = NamesIn(embedded) }
             )
             .GroupBy(column => column.Table)
@@ -41,12 +42,13 @@ internal sealed class TableCopy(SqliteConnection embedded, NpgsqlConnection shar
             )),
     ];
 
-    /// <summary>The tables that hold data.</summary>
+    /// <summary>Returns the names of the tables to copy.</summary>
     public static string[] NamesIn(SqliteConnection embedded) =>
         [
             .. embedded
                 .Query<string>(
-                    "SELECT lower(name) FROM main.sqlite_schema WHERE type = 'table' UNION SELECT lower(name) FROM orleans.sqlite_schema WHERE type = 'table'"
+                    "SELECT lower(name) FROM main.sqlite_schema WHERE type = 'table' "
+                        + "UNION SELECT lower(name) FROM orleans.sqlite_schema WHERE type = 'table'"
                 )
                 .Except(s_own, StringComparer.Ordinal),
         ];
@@ -56,8 +58,8 @@ internal sealed class TableCopy(SqliteConnection embedded, NpgsqlConnection shar
             table.Name == Heads || !shared.ExecuteScalar<bool>($"SELECT EXISTS (SELECT 1 FROM {table.Name})")
         );
 
-    /// <summary>Replaces the rows of PostgreSQL.</summary>
-    /// <exception cref="InvalidDataException">What arrived is not what was sent.</exception>
+    /// <summary>Replaces the rows in PostgreSQL with the rows from SQLite.</summary>
+    /// <exception cref="InvalidDataException">The rows read back differ from the rows written.</exception>
     public void ToShared(CancellationToken cancellationToken)
     {
         foreach (var table in _tables)
@@ -86,8 +88,8 @@ internal sealed class TableCopy(SqliteConnection embedded, NpgsqlConnection shar
             Compare(table, sent, shared, cancellationToken);
             if (table.Identity is not null)
             {
-                // New rows get numbers after all that were given out: a new member must not inherit the quota and prints of a deleted
-                // one. It is never lowered, since a rollback does not undo setval.
+                // Never reuse an id: a new member must not inherit the quota and prints of a deleted one. The sequence
+                // is never lowered, because a rollback does not undo setval.
                 var last = embedded.ExecuteScalar<long>(
                     "SELECT coalesce(max(seq), 0) FROM sqlite_sequence WHERE name = @Name",
                     new { table.Name }
@@ -101,8 +103,8 @@ internal sealed class TableCopy(SqliteConnection embedded, NpgsqlConnection shar
         }
     }
 
-    /// <summary>Replaces the rows of the embedded database.</summary>
-    /// <exception cref="InvalidDataException">What arrived is not what was sent.</exception>
+    /// <summary>Replaces the rows in SQLite with the rows from PostgreSQL.</summary>
+    /// <exception cref="InvalidDataException">The rows read back differ from the rows written.</exception>
     public void ToEmbedded(CancellationToken cancellationToken)
     {
         using var transaction = embedded.BeginTransaction();
@@ -114,8 +116,8 @@ internal sealed class TableCopy(SqliteConnection embedded, NpgsqlConnection shar
             var parameters = table
                 .Columns.Select((_, i) => insert.Parameters.AddWithValue($"@p{i}", DBNull.Value))
                 .ToList();
-            insert.CommandText =
-                $"INSERT INTO {table.Name} ({table.ColumnList}) VALUES ({string.Join(", ", parameters.Select(parameter => parameter.ParameterName))})";
+            var placeholders = string.Join(", ", parameters.Select(parameter => parameter.ParameterName));
+            insert.CommandText = $"INSERT INTO {table.Name} ({table.ColumnList}) VALUES ({placeholders})";
             foreach (var values in table.Read(shared, cancellationToken))
             {
                 sent.Add(values);
@@ -144,16 +146,17 @@ internal sealed class TableCopy(SqliteConnection embedded, NpgsqlConnection shar
 
     private static void Compare(Table table, RowHash sent, DbConnection target, CancellationToken cancellationToken)
     {
-        using var there = new RowHash();
+        using var readBack = new RowHash();
         foreach (var row in table.Read(target, cancellationToken))
         {
-            there.Add(row);
+            readBack.Add(row);
         }
 
-        if (sent.Rows != there.Rows || sent.Sum != there.Sum)
+        if (sent.Rows != readBack.Rows || sent.Sum != readBack.Sum)
         {
             throw new InvalidDataException(
-                $"The copy of the table {table.Name} differs: {sent.Rows} rows were written, {there.Rows} are read back. Nothing was kept."
+                $"The copy of the table {table.Name} differs from the source: {sent.Rows} rows were written and "
+                    + $"{readBack.Rows} were read back. The copy was rolled back."
             );
         }
     }
@@ -169,7 +172,7 @@ internal sealed class TableCopy(SqliteConnection embedded, NpgsqlConnection shar
             $"SELECT last_value - CASE WHEN is_called THEN 0 ELSE 1 END FROM {SequenceOf(table)}"
         );
 
-    /// <summary>A value of the embedded database as it is to be in the shared one, which keeps microseconds.</summary>
+    /// <summary>Converts a SQLite value to the given PostgreSQL type. Times are truncated to microseconds.</summary>
     private static object Convert(object value, string type)
     {
         switch (type)
@@ -194,13 +197,14 @@ internal sealed class TableCopy(SqliteConnection embedded, NpgsqlConnection shar
         }
     }
 
-    /// <param name="Columns">Its columns and their types, as PostgreSQL calls them.</param>
-    /// <param name="Identity">The column that the database numbers, or null.</param>
+    /// <summary>The structure of a table to copy.</summary>
+    /// <param name="Columns">The column names and their PostgreSQL types.</param>
+    /// <param name="Identity">The name of the identity column, or null if there is none.</param>
     private sealed record Table(string Name, IReadOnlyList<(string Name, string Type)> Columns, string? Identity)
     {
         public string ColumnList => string.Join(", ", Columns.Select(column => column.Name));
 
-        /// <summary>The values of each row in PostgreSQL's types, good until the next is asked for.</summary>
+        /// <summary>Reads all rows, converted to PostgreSQL types. The same array is reused for every row.</summary>
         public IEnumerable<object?[]> Read(DbConnection connection, CancellationToken cancellationToken)
         {
             using var rows = connection.ExecuteReader($"SELECT {ColumnList} FROM {Name}");
@@ -210,10 +214,14 @@ internal sealed class TableCopy(SqliteConnection embedded, NpgsqlConnection shar
                 cancellationToken.ThrowIfCancellationRequested();
                 for (var i = 0; i < values.Length; i++)
                 {
-                    values[i] =
-                        rows.IsDBNull(i) ? null
-                        : connection is SqliteConnection ? Convert(rows.GetValue(i), Columns[i].Type)
-                        : rows.GetValue(i);
+                    if (rows.IsDBNull(i))
+                    {
+                        values[i] = null;
+                        continue;
+                    }
+
+                    var value = rows.GetValue(i);
+                    values[i] = connection is SqliteConnection ? Convert(value, Columns[i].Type) : value;
                 }
 
                 yield return values;
@@ -221,7 +229,7 @@ internal sealed class TableCopy(SqliteConnection embedded, NpgsqlConnection shar
         }
     }
 
-    /// <summary>How many rows, and a sum of their hashes that does not depend on their order.</summary>
+    /// <summary>A row count and an order-independent checksum of the rows.</summary>
     private sealed class RowHash : IDisposable
     {
         private readonly IncrementalHash _hash = IncrementalHash.CreateHash(HashAlgorithmName.SHA256);
@@ -249,7 +257,7 @@ internal sealed class TableCopy(SqliteConnection embedded, NpgsqlConnection shar
                         Encoding.ASCII.GetBytes($"{System.Convert.ToInt64(value, CultureInfo.InvariantCulture)}")
                     ),
                 };
-                // with its length, so that two values cannot be read as other two
+                // Prefix each value with its type and length, so that the boundaries between values are unambiguous.
                 header[0] = (byte)kind;
                 BinaryPrimitives.WriteInt32BigEndian(header[1..], bytes.Length);
                 _hash.AppendData(header);

@@ -10,17 +10,21 @@ using Microsoft.Data.Sqlite;
 namespace Actors.Storage;
 
 /// <summary>
-/// The tables beside the grains. One set of statements serves SQLite and PostgreSQL; the few things in which the two differ
-/// are the abstract members of this class, and the types in schema/tables. What fails throws <see cref="IOException"/>: nothing was
-/// written then, or, where the answer was lost, nobody knows.
+/// Runs SQL against the application's tables. The same statements work on SQLite and PostgreSQL. The differences
+/// between the two are the abstract members of this class and the type variables in the scripts in Schema/tables.
 /// </summary>
+/// <remarks>
+/// Database errors are thrown as <see cref="IOException"/>. A failed write was rolled back, unless the connection was
+/// lost before the response arrived, in which case its outcome is unknown.
+/// </remarks>
 internal abstract class Tables(StorageHealth health)
 {
     static Tables() => ColumnTypes.Register();
 
+    /// <summary>Whether the database is shared by a cluster (PostgreSQL) rather than embedded (SQLite).</summary>
     public abstract bool IsShared { get; }
 
-    /// <summary>The same tables for a store that writes many rows at a time, one write after the other.</summary>
+    /// <summary>The instance to use for stores that write large batches sequentially.</summary>
     public virtual Tables ForGroups => this;
 
     /// <summary>Why the last write failed, or null while writes succeed.</summary>
@@ -28,40 +32,58 @@ internal abstract class Tables(StorageHealth health)
 
     protected StorageHealth Health => health;
 
-    /// <summary>A write that needs some room and changes nothing.</summary>
+    /// <summary>A write statement that needs disk space but leaves the data unchanged.</summary>
     protected abstract string Probe { get; }
 
-    /// <summary>The names in a list of columns with their types.</summary>
+    /// <summary>Removes the types from a column list: <c>name text, id bigint</c> becomes <c>name, id</c>.</summary>
     public static string NamesOf(string columns) =>
         string.Join(
             ", ",
             columns.Split(", ").Select(column => column[..column.IndexOf(' ', StringComparison.Ordinal)])
         );
 
-    /// <summary>Repeats a deletion of at most <paramref name="limit"/> rows until none is left, so that no other write waits long; how many went.</summary>
+    /// <summary>
+    /// Deletes rows in batches of at most <paramref name="limit"/> until none are left, so that other writes are never
+    /// blocked for long.
+    /// </summary>
+    /// <returns>The total number of deleted rows.</returns>
     public static async Task<int> DeleteInStepsAsync(Func<int, ValueTask<int>> delete, int limit = 1_000)
     {
-        var (count, deleted) = (0, limit);
-        while (deleted == limit)
+        var count = 0;
+        int deleted;
+        do
         {
-            count += deleted = await delete(limit);
-        }
+            deleted = await delete(limit);
+            count += deleted;
+        } while (deleted == limit);
 
         return count;
     }
 
-    /// <summary>The texts of a parameter that is a JSON array, as a table with the column <c>value</c>.</summary>
-    /// <param name="parameter">Its name with the sign, such as <c>@ids</c>.</param>
+    /// <summary>Returns SQL that expands a JSON array of strings into a table with the column <c>value</c>.</summary>
+    /// <param name="parameter">The SQL parameter that holds the array, with its prefix, such as <c>@ids</c>.</param>
     public abstract string Each(string parameter);
 
-    /// <summary>The objects of a parameter that is a JSON array (<see cref="ColumnTypes.Json{T}(T)"/>), as the table <c>item</c>.</summary>
-    /// <param name="columns">The objects' properties, each with its type in PostgreSQL: <c>surname text, id bigint</c>. An object in a text is its JSON.</param>
+    /// <summary>Returns SQL that expands a JSON array of objects into a table named <c>item</c>.</summary>
+    /// <param name="parameter">
+    /// The SQL parameter that holds the array, serialized with <see cref="ColumnTypes.Json{T}(T)"/>.
+    /// </param>
+    /// <param name="columns">
+    /// The properties to read, with their PostgreSQL types, such as <c>surname text, id bigint</c>. A nested object in
+    /// a text column is read as JSON.
+    /// </param>
     public abstract string Rows(string parameter, string columns);
 
-    /// <summary>A statement to begin a write with, of which one at a time may run.</summary>
+    /// <summary>
+    /// Returns a statement that takes an advisory lock until the end of the transaction. Start a write with it to
+    /// serialize all writes that use the same lock id.
+    /// </summary>
     public abstract string OneAtATime(int what);
 
-    /// <summary>What this process has stored is there no more: the database was restored from a backup. Nothing is read or written any longer.</summary>
+    /// <summary>
+    /// Reports that rows written by this process are missing because the database was restored from a backup. Always
+    /// throws. On PostgreSQL it also blocks all further reads and writes, and shuts down the process.
+    /// </summary>
     public virtual void GiveUp(string why) => throw new IOException($"The database was replaced: {why}.");
 
     public ValueTask<ImmutableArray<T>> ListAsync<T>(
@@ -74,7 +96,7 @@ internal abstract class Tables(StorageHealth health)
             ReadAsync(connection => RunAsync(connection, sql, parameters, read), cancellationToken)
         );
 
-    /// <summary>The first row of a query, or the default value where there is none.</summary>
+    /// <summary>Returns the first row of a query, or the default value if there are no rows.</summary>
     public async ValueTask<T?> FindAsync<T>(
         string sql,
         object? parameters,
@@ -82,14 +104,14 @@ internal abstract class Tables(StorageHealth health)
         CancellationToken cancellationToken
     ) => (await ListAsync(sql, parameters, read, cancellationToken)).FirstOrDefault();
 
-    /// <summary>Changes rows, durably. Several statements in one text are all or none.</summary>
-    /// <returns>How many rows changed.</returns>
+    /// <summary>Executes one or more statements in a single transaction, which is durable on return.</summary>
+    /// <returns>The number of affected rows.</returns>
     public ValueTask<int> WriteAsync(string sql, object? parameters, CancellationToken cancellationToken) =>
         this.TraceAsync("SQL write", sql, () =>
             WriteAsync(connection => connection.ExecuteAsync(sql, parameters), cancellationToken)
         );
 
-    /// <summary>The same for statements that return rows (<c>RETURNING</c>).</summary>
+    /// <summary>Executes statements in a single transaction and returns the rows that they produce.</summary>
     public ValueTask<ImmutableArray<T>> WriteAsync<T>(
         string sql,
         object? parameters,
@@ -100,10 +122,10 @@ internal abstract class Tables(StorageHealth health)
             WriteAsync(connection => RunAsync(connection, sql, parameters, read), cancellationToken)
         );
 
-    /// <summary>Inserts many rows, durably, all that are not there already.</summary>
+    /// <summary>Appends a batch of rows in a single transaction and assigns each row a log position.</summary>
     public abstract ValueTask<RowsPlaced> InsertAsync(PlacedRows rows);
 
-    /// <summary>Makes a real write and tells whether it succeeded; <see cref="Problem"/> follows.</summary>
+    /// <summary>Performs a test write, updates <see cref="Problem"/> and returns whether the write succeeded.</summary>
     public async ValueTask<bool> ProbeAsync(CancellationToken cancellationToken)
     {
         try
@@ -113,15 +135,15 @@ internal abstract class Tables(StorageHealth health)
         }
         catch (IOException)
         {
-            // the health has the reason
+            // The failed write has already reported the reason to StorageHealth.
             return false;
         }
     }
 
-    /// <summary>Asks something of a connection, which may be repeated.</summary>
+    /// <summary>Runs a query on a connection. The callback may be retried.</summary>
     protected abstract ValueTask<T> ReadAsync<T>(Func<DbConnection, Task<T>> read, CancellationToken cancellationToken);
 
-    /// <summary>Runs a text of statements in a transaction of its own.</summary>
+    /// <summary>Runs a write in its own transaction.</summary>
     protected abstract ValueTask<T> WriteAsync<T>(
         Func<DbConnection, Task<T>> write,
         CancellationToken cancellationToken
@@ -148,7 +170,10 @@ internal abstract class Tables(StorageHealth health)
     }
 }
 
-/// <summary>Values as they lie in columns: times are ticks of 100 ns since the Unix epoch; SQLite has uuids as 16 bytes in the order of their text.</summary>
+/// <summary>
+/// Converts between .NET values and column values. Times are stored as 100 ns ticks since the Unix epoch. SQLite
+/// stores UUIDs as 16 big-endian bytes.
+/// </summary>
 internal static class ColumnTypes
 {
     private static readonly JsonSerializerOptions s_json = new()
@@ -160,22 +185,23 @@ internal static class ColumnTypes
 
     public static void Register()
     {
-        // what Dapper knows of a type by itself comes before its handler
+        // Dapper's built-in type maps take precedence over type handlers, so remove them first.
         SqlMapper.RemoveTypeMap(typeof(Guid));
         SqlMapper.RemoveTypeMap(typeof(DateTimeOffset));
         SqlMapper.AddTypeHandler(new UuidHandler());
         SqlMapper.AddTypeHandler(new TimeHandler());
     }
 
+    /// <summary>Converts a time to its column value, in ticks since the Unix epoch.</summary>
     public static long Number(DateTimeOffset time) => time.UtcTicks - DateTimeOffset.UnixEpoch.Ticks;
 
-    /// <summary>The same for one that may be missing.</summary>
+    /// <summary>Converts an optional time to its column value, in ticks since the Unix epoch.</summary>
     public static long? Number(DateTimeOffset? time) => time is { } known ? Number(known) : null;
 
-    /// <summary>Bytes as a text that <see cref="Tables.Rows"/> reads as the type <c>bytea</c>.</summary>
+    /// <summary>Encodes bytes in the format that <see cref="Tables.Rows"/> expects for a <c>bytea</c> column.</summary>
     public static string Hex(ReadOnlySpan<byte> bytes) => @"\x" + Convert.ToHexString(bytes);
 
-    /// <summary>JSON with the names that columns have, which <see cref="Json{T}(DbDataReader, int)"/> reads.</summary>
+    /// <summary>Serializes a value to JSON with snake_case property names, which match column names.</summary>
     public static string Json<T>(T value) => JsonSerializer.Serialize(value, s_json);
 
     public static T Json<T>(this DbDataReader row, int column) =>
@@ -196,7 +222,7 @@ internal static class ColumnTypes
     public static long? NumberOrNull(this DbDataReader row, int column) =>
         row.IsDBNull(column) ? null : row.GetInt64(column);
 
-    /// <summary>A day, counted from 0001-01-01.</summary>
+    /// <summary>Reads a date that is stored as the number of days since 0001-01-01.</summary>
     public static DateOnly? DayOrNull(this DbDataReader row, int column) =>
         row.IsDBNull(column) ? null : DateOnly.FromDayNumber(row.GetInt32(column));
 
@@ -225,7 +251,9 @@ internal static class ColumnTypes
     }
 }
 
-/// <summary>Runs calls in groups: what arrives while one group is under way goes into the next one.</summary>
+/// <summary>
+/// Processes items in batches, one batch at a time. Items that arrive while a batch is running go into the next batch.
+/// </summary>
 internal sealed class Groups<TItem, TResult> : IDisposable
 {
     private const int MaxWaiting = 10_000;
@@ -236,14 +264,17 @@ internal sealed class Groups<TItem, TResult> : IDisposable
     private readonly Func<List<TItem>, Task<TResult[]>> _run;
     private readonly Task _running;
 
-    /// <param name="run">Answers a group, one result per item. It may get an item again after it threw.</param>
+    /// <param name="run">
+    /// Processes a batch and returns one result per item, in order. If it throws <see cref="RowRefusedException"/>, the
+    /// items are retried in smaller batches.
+    /// </param>
     public Groups(Func<List<TItem>, Task<TResult[]>> run, int maxSize = 500)
     {
         _run = run;
         _running = Task.Run(() => RunAllAsync(maxSize));
     }
 
-    /// <summary>Waits for room in the queue, then for the result.</summary>
+    /// <summary>Queues an item and returns its result. Waits for space if the queue is full.</summary>
     public async Task<TResult> AddAsync(TItem item)
     {
         var waiting = new Waiting(
@@ -258,7 +289,7 @@ internal sealed class Groups<TItem, TResult> : IDisposable
     public void Dispose()
     {
         _queue.Writer.TryComplete();
-#pragma warning disable VSTHRD002 // nothing here needs the caller's thread
+#pragma warning disable VSTHRD002 // The loop runs on the thread pool, so blocking here cannot deadlock.
         _running.GetAwaiter().GetResult();
 #pragma warning restore VSTHRD002
     }
@@ -290,25 +321,26 @@ internal sealed class Groups<TItem, TResult> : IDisposable
         }
         catch (RowRefusedException) when (group.Count > 1)
         {
-            // one bad item fails its group: halves, until it stands alone
+            // One invalid item fails the whole batch. Split the batch in half until that item is isolated.
             await RunAsync(group[..(group.Count / 2)]);
             await RunAsync(group[(group.Count / 2)..]);
         }
-        catch (Exception failure)
+        catch (Exception exception)
         {
-            group.ForEach(waiting => waiting.Result.SetException(failure));
+            group.ForEach(waiting => waiting.Result.SetException(exception));
         }
     }
 
     private sealed record Waiting(TItem Item, TaskCompletionSource<TResult> Result, Activity? Caller);
 }
 
-/// <summary>Rows to insert, each of which gets a place in the order of the commits.</summary>
-/// <param name="Now">The time, as a place: none is given that is earlier.</param>
-/// <param name="Place">Its column for the place.</param>
-/// <param name="Columns">Its other columns, each with its type in PostgreSQL: <c>surname text, id bigint</c>.</param>
-/// <param name="OnConflict">What becomes of a row that is there already: <c>ON CONFLICT …</c>.</param>
-/// <param name="Values">The values of each row. An object in a text is its JSON.</param>
+/// <summary>A batch of rows to append. Each row is assigned a position, and positions follow commit order.</summary>
+/// <param name="Head">The counter that assigns the positions.</param>
+/// <param name="Now">The current time as a position. All assigned positions are greater.</param>
+/// <param name="Place">The name of the column that receives the position.</param>
+/// <param name="Columns">The other columns with their PostgreSQL types, such as <c>surname text, id bigint</c>.</param>
+/// <param name="OnConflict">The <c>ON CONFLICT</c> clause for rows that already exist.</param>
+/// <param name="Values">The column values of each row. An object in a text column is stored as JSON.</param>
 internal sealed record PlacedRows(
     LogHead Head,
     long Now,
@@ -319,43 +351,52 @@ internal sealed record PlacedRows(
     IReadOnlyList<object?[]> Values
 )
 {
-    /// <summary>The columns' names, the place last.</summary>
+    /// <summary>The comma-separated column names, with the position column last.</summary>
     public string Names { get; } = $"{Tables.NamesOf(Columns)}, {Place}";
 }
 
-/// <summary>What came of rows that were inserted.</summary>
+/// <summary>The result of appending a batch of rows.</summary>
+/// <param name="Previous">The head position before the batch.</param>
+/// <param name="End">The head position after the batch, which is the position reserved for its last row.</param>
+/// <param name="Stored">For each row, whether it was stored rather than skipped because of a conflict.</param>
 internal sealed record RowsPlaced(long Previous, long End, bool[] Stored)
 {
-    /// <summary>The place of each row, null where it was not stored.</summary>
+    /// <summary>The position of each row, or null for a row that was not stored.</summary>
     public IEnumerable<long?> Places =>
         Stored.Select((isStored, index) => isStored ? End - Stored.Length + 1 + index : (long?)null);
 }
 
 /// <summary>
-/// The last place that was given to a row of a log, or to a change of a certificate: microseconds since 1970, always rising.
-/// It is locked until the commit, so that places rise in the order of the commits, and a cursor misses nothing.
+/// A counter in the table <c>log_head</c> that holds the last position assigned to a log row or a certificate change.
+/// Positions are microseconds since the Unix epoch and strictly increase. The counter stays locked until the commit,
+/// so positions follow commit order and a cursor never skips a row.
 /// </summary>
 internal sealed class LogHead(string name)
 {
-    // of tally_event, tally_certificate and audit_event
+    // The counters for tally_event, tally_certificate and audit_event, in that order.
     public static readonly LogHead Log = new("log");
     public static readonly LogHead Certificates = new("certificates");
     public static readonly LogHead Audit = new("audit");
 
+    /// <summary>SQL that selects the current position.</summary>
     public string Find { get; } = $"SELECT place FROM log_head WHERE name = '{name}'";
 
-    /// <summary>Begins a write of so many rows (<c>@count</c>) at a time (<c>@now</c>).</summary>
+    /// <summary>SQL that locks the counter and reserves <c>@count</c> positions, all later than <c>@now</c>.</summary>
     public string Advance { get; } =
-        $"UPDATE log_head SET previous = place, place = CASE WHEN place < @now THEN @now ELSE place END + @count WHERE name = '{name}'";
+        "UPDATE log_head SET previous = place, place = CASE WHEN place < @now THEN @now ELSE place END + @count "
+        + $"WHERE name = '{name}'";
 
-    /// <summary>In that write, where it is now and was before.</summary>
+    /// <summary>SQL that selects the new and the previous position after <see cref="Advance"/>.</summary>
     public string Step { get; } = $"SELECT place, previous FROM log_head WHERE name = '{name}'";
 
+    /// <summary>Converts a time to a position.</summary>
     public static long At(DateTimeOffset time) =>
         (time - DateTimeOffset.UnixEpoch).Ticks / TimeSpan.TicksPerMicrosecond;
 }
 
-/// <summary>Texts of others in columns that are indexed: without the character that PostgreSQL has not, and no longer than an index can hold.</summary>
+/// <summary>
+/// Strips NUL characters, which PostgreSQL rejects, and truncates user input so that it fits in an indexed column.
+/// </summary>
 internal static class ColumnText
 {
     public const int MaxLength = 200;
@@ -366,8 +407,12 @@ internal static class ColumnText
     {
         text = text.Replace("\0", "", StringComparison.Ordinal);
         var length = Math.Min(text.Length, maxLength);
-        return text[
-            ..(length > 0 && length < text.Length && char.IsHighSurrogate(text[length - 1]) ? length - 1 : length)
-        ];
+        var splitsSurrogatePair = length > 0 && length < text.Length && char.IsHighSurrogate(text[length - 1]);
+        if (splitsSurrogatePair)
+        {
+            length--;
+        }
+
+        return text[..length];
     }
 }

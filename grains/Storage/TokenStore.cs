@@ -3,7 +3,7 @@ using System.Runtime.InteropServices;
 
 namespace Actors.Storage;
 
-/// <summary>API tokens. Their secrets are not here, only their hashes.</summary>
+/// <summary>Stores API tokens. Only the hash of each secret is stored.</summary>
 internal sealed class TokenStore(Tables tables, TimeProvider time)
 {
     private const string Columns = "id, name, scopes, hash, created_at, revoked_at, expires_at, created_by";
@@ -13,7 +13,7 @@ internal sealed class TokenStore(Tables tables, TimeProvider time)
         + "AND replace(' ' || scopes || ' ', ' ' || @scope || ' ', '') <> ' ' || scopes || ' '";
     private const int First = 1;
 
-    /// <summary>Adds a token; false when the id or the hash is known already.</summary>
+    /// <summary>Adds a token. Returns false if its id or hash already exists.</summary>
     public async ValueTask<bool> InsertAsync(ApiToken token, CancellationToken cancellationToken) =>
         await tables.WriteAsync(
             $"INSERT INTO api_token ({Columns}) VALUES ({Values}) ON CONFLICT DO NOTHING",
@@ -21,17 +21,21 @@ internal sealed class TokenStore(Tables tables, TimeProvider time)
             cancellationToken
         ) == 1;
 
-    /// <summary>Adds a token only while no token in force has this scope; of many that try at once, one succeeds.</summary>
-    public async ValueTask<bool> InsertFirstAsync(ApiToken token, string scope, CancellationToken cancellationToken) =>
-        (
-            await tables.WriteAsync(
-                $"{tables.OneAtATime(First)} INSERT INTO api_token ({Columns}) SELECT {Values} "
-                    + $"WHERE NOT EXISTS (SELECT 1 FROM api_token WHERE {InForce}) ON CONFLICT DO NOTHING RETURNING 1",
-                Row(token, scope),
-                static _ => true,
-                cancellationToken
-            )
-        ).Any();
+    /// <summary>
+    /// Adds a token only if no active token has the given scope, and returns whether it was added. At most one of
+    /// several concurrent calls succeeds.
+    /// </summary>
+    public async ValueTask<bool> InsertFirstAsync(ApiToken token, string scope, CancellationToken cancellationToken)
+    {
+        var inserted = await tables.WriteAsync(
+            $"{tables.OneAtATime(First)} INSERT INTO api_token ({Columns}) SELECT {Values} "
+                + $"WHERE NOT EXISTS (SELECT 1 FROM api_token WHERE {InForce}) ON CONFLICT DO NOTHING RETURNING 1",
+            Row(token, scope),
+            static _ => true,
+            cancellationToken
+        );
+        return !inserted.IsEmpty;
+    }
 
     public ValueTask<ApiToken?> FindByHashAsync(ReadOnlyMemory<byte> hash, CancellationToken cancellationToken) =>
         tables.FindAsync(
@@ -49,7 +53,7 @@ internal sealed class TokenStore(Tables tables, TimeProvider time)
             cancellationToken
         );
 
-    /// <summary>Revokes a token; false when it is unknown or was revoked before.</summary>
+    /// <summary>Revokes a token. Returns false if it does not exist or is already revoked.</summary>
     public async ValueTask<bool> RevokeAsync(string id, DateTimeOffset at, CancellationToken cancellationToken) =>
         await tables.WriteAsync(
             "UPDATE api_token SET revoked_at = @at WHERE id = @id AND revoked_at IS NULL",
@@ -61,7 +65,7 @@ internal sealed class TokenStore(Tables tables, TimeProvider time)
         await tables.WriteAsync("UPDATE api_token SET name = @name WHERE id = @id", new { id, name }, cancellationToken)
         == 1;
 
-    /// <summary>When a token expires; null if it never does or the id is unknown.</summary>
+    /// <summary>Returns when a token expires, or null if it never expires or does not exist.</summary>
     public ValueTask<DateTimeOffset?> FindExpiryAsync(string id, CancellationToken cancellationToken) =>
         tables.FindAsync(
             "SELECT expires_at FROM api_token WHERE id = @id",
@@ -70,7 +74,7 @@ internal sealed class TokenStore(Tables tables, TimeProvider time)
             cancellationToken
         );
 
-    /// <summary>Those of the given tokens that are revoked or expired.</summary>
+    /// <summary>Returns the ids in <paramref name="ids"/> whose tokens are revoked or expired.</summary>
     public ValueTask<ImmutableArray<string>> FindEndedAsync(
         IReadOnlyCollection<string> ids,
         CancellationToken cancellationToken
@@ -83,15 +87,16 @@ internal sealed class TokenStore(Tables tables, TimeProvider time)
             cancellationToken
         );
 
-    /// <summary>Notes what a token was used for, unless a later use is known.</summary>
+    /// <summary>Records when and for what a token was last used, unless a later use is already recorded.</summary>
     public async Task RecordUseAsync(string id, DateTimeOffset at, string what, CancellationToken cancellationToken) =>
         await tables.WriteAsync(
-            "UPDATE api_token SET used_at = @at, used_for = @what WHERE id = @id AND (used_at IS NULL OR used_at <= @at)",
+            "UPDATE api_token SET used_at = @at, used_for = @usedFor "
+                + "WHERE id = @id AND (used_at IS NULL OR used_at <= @at)",
             new
             {
                 id,
                 at,
-                what = ColumnText.Cut(what),
+                usedFor = ColumnText.Cut(what),
             },
             cancellationToken
         );
@@ -135,7 +140,7 @@ internal sealed class TokenStore(Tables tables, TimeProvider time)
 }
 
 /// <summary>An API token.</summary>
-/// <param name="Scopes">What it may do; names without blanks.</param>
+/// <param name="Scopes">The granted scopes. Scope names contain no spaces.</param>
 internal sealed record ApiToken(
     string Id,
     string Name,

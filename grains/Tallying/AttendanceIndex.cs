@@ -5,30 +5,32 @@ using Actors.Operations;
 namespace Actors.Tallying;
 
 /// <summary>
-/// Derives tally_person and tally_conflict from the certificates and the log. It runs before a list is read, so a scan stays one row,
-/// and campaigns that are older than these tables fill them at their first reading.
+/// Maintains the read models <c>tally_person</c> and <c>tally_conflict</c> from the certificates and the log. They are
+/// updated before each query, so that a scan writes only one row. Older campaigns are backfilled on their first query.
 /// </summary>
 internal sealed class AttendanceIndex(Tables tables, AttendanceStore store, SkippedItems skipped)
 {
-    /// <summary>Rows of the log in a step: on SQLite, scans wait while a step is written.</summary>
+    /// <summary>Log rows per batch. The batch is small because on SQLite scans wait while it is written.</summary>
     private const int SmallStep = 25;
     private const int SmallSteps = 40;
     private const int LargeStep = 200;
     private const int LockNumber = 10;
 
     private const string PersonTypes =
-        "certificate uuid, name text, email text, reference text, name_key text, search_key text, status text, first_entry bigint, gate text";
+        "certificate uuid, name text, email text, reference text, name_key text, search_key text, status text, "
+        + "first_entry bigint, gate text";
 
     private readonly ConcurrentDictionary<string, SemaphoreSlim> _turns = new(StringComparer.Ordinal);
 
-    /// <summary>Returns when the tables reflect all that was stored before the call.</summary>
-    /// <param name="campaign">The slug of a campaign that exists.</param>
-    /// <param name="lateAfter">A duplicate received this long after it was made counts as made offline.</param>
+    /// <summary>Updates the read models with everything that was stored before the call.</summary>
+    /// <param name="campaign">The slug of an existing campaign.</param>
+    /// <param name="lateAfter">The upload delay above which a duplicate counts as made offline.</param>
     public async Task UpdateAsync(string campaign, TimeSpan lateAfter, CancellationToken cancellationToken)
     {
         var end = await tables.FindAsync(
             """
-            SELECT (SELECT max(change) FROM tally_certificate WHERE campaign = @campaign), (SELECT max(id) FROM tally_event WHERE campaign = @campaign)
+            SELECT (SELECT max(change) FROM tally_certificate WHERE campaign = @campaign),
+              (SELECT max(id) FROM tally_event WHERE campaign = @campaign)
             """,
             new { campaign },
             row => new Cursor(row.NumberOrNull(0) ?? 0, row.NumberOrNull(1) ?? 0),
@@ -38,14 +40,15 @@ internal sealed class AttendanceIndex(Tables tables, AttendanceStore store, Skip
         await turn.WaitAsync(cancellationToken);
         try
         {
-            for (
-                var step = 0;
-                await FindCursorAsync(campaign, end, cancellationToken) is var from
-                    && (from.Change < end.Change || from.Place < end.Place);
-                step++
-            )
+            for (var step = 0; ; step++)
             {
-                // a backlog goes in large steps
+                var from = await FindCursorAsync(campaign, end, cancellationToken);
+                if (from.Change >= end.Change && from.Place >= end.Place)
+                {
+                    break;
+                }
+
+                // Switch to large batches when there is a long backlog.
                 var scans = step < SmallSteps ? SmallStep : LargeStep;
                 var changed = await ReadStepAsync(
                     "tally_certificate",
@@ -86,7 +89,7 @@ internal sealed class AttendanceIndex(Tables tables, AttendanceStore store, Skip
         }
     }
 
-    /// <summary>If a step contains an unreadable ticket, reads its tickets one by one and skips that one.</summary>
+    /// <summary>Loads a batch of attendees. If one is unreadable, loads them one by one and skips that one.</summary>
     private async Task<List<Attendee>> FindReadableAsync(
         string campaign,
         Guid[] certificates,
@@ -111,7 +114,10 @@ internal sealed class AttendanceIndex(Tables tables, AttendanceStore store, Skip
         }
     }
 
-    /// <summary>A new cursor skips the log: each certificate is still to be read, with all its rows.</summary>
+    /// <summary>
+    /// Returns the stored cursor, or a new one. A new cursor starts at the end of the log, because indexing each
+    /// certificate reads all of its rows anyway.
+    /// </summary>
     private async Task<Cursor> FindCursorAsync(string campaign, Cursor end, CancellationToken cancellationToken) =>
         await tables.FindAsync<Cursor?>(
             "SELECT change, place FROM tally_person_cursor WHERE campaign = @campaign",
@@ -131,7 +137,10 @@ internal sealed class AttendanceIndex(Tables tables, AttendanceStore store, Skip
     )
     {
         var rows = await tables.ListAsync(
-            $"SELECT certificate, {place} FROM {table} WHERE campaign = @campaign AND {place} > @after ORDER BY {place} LIMIT {size}",
+            $"""
+            SELECT certificate, {place} FROM {table}
+            WHERE campaign = @campaign AND {place} > @after ORDER BY {place} LIMIT {size}
+            """,
             new { campaign, after },
             row => (Certificate: row.Uuid(0), Place: row.GetInt64(1)),
             cancellationToken
@@ -139,7 +148,10 @@ internal sealed class AttendanceIndex(Tables tables, AttendanceStore store, Skip
         return (rows.Select(row => row.Certificate), rows is [.., var last] ? last.Place : Math.Max(after, end));
     }
 
-    /// <summary>Writes nothing if another process has moved the cursor meanwhile: its rows may be newer.</summary>
+    /// <summary>
+    /// Writes a batch and advances the cursor. Does nothing if another process has moved the cursor, because that
+    /// process may have written newer rows.
+    /// </summary>
     private async Task WriteAsync(
         string campaign,
         List<Attendee> people,
@@ -154,25 +166,22 @@ internal sealed class AttendanceIndex(Tables tables, AttendanceStore store, Skip
         var columns = Tables.NamesOf(PersonTypes);
         var ids = $"SELECT certificate FROM {tables.Rows("@ids", "certificate uuid")}";
         var replaced = $"SELECT certificate FROM tally_replacement WHERE replacement IN ({ids})";
+        var personRows = tables.Rows("@people", PersonTypes);
+        var conflictRows = tables.Rows("@conflicts", "certificate uuid, event_id uuid, first_event uuid");
+        var assignments = string.Join(", ", columns.Split(", ").Skip(1).Select(name => $"{name} = excluded.{name}"));
         await tables.WriteAsync(
             $"""
             {tables.OneAtATime(LockNumber)}
-            INSERT INTO tally_person_cursor (campaign, change, place) VALUES (@campaign, @change, @place) ON CONFLICT DO NOTHING;
+            INSERT INTO tally_person_cursor (campaign, change, place) VALUES (@campaign, @change, @place)
+            ON CONFLICT DO NOTHING;
             DELETE FROM tally_person WHERE certificate IN ({replaced}) AND {IsCurrent};
-            INSERT INTO tally_person (campaign, {columns}) SELECT @campaign, {columns} FROM {tables.Rows(
-                "@people",
-                PersonTypes
-            )} WHERE {IsCurrent}
-            ON CONFLICT (certificate) DO UPDATE SET {string.Join(
-                ", ",
-                columns.Split(", ").Skip(1).Select(name => $"{name} = excluded.{name}")
-            )};
-            DELETE FROM tally_conflict WHERE campaign = @campaign AND certificate IN ({ids} UNION {replaced}) AND {IsCurrent};
+            INSERT INTO tally_person (campaign, {columns})
+            SELECT @campaign, {columns} FROM {personRows} WHERE {IsCurrent}
+            ON CONFLICT (certificate) DO UPDATE SET {assignments};
+            DELETE FROM tally_conflict
+            WHERE campaign = @campaign AND certificate IN ({ids} UNION {replaced}) AND {IsCurrent};
             INSERT INTO tally_conflict (campaign, certificate, event_id, first_event)
-            SELECT @campaign, item.* FROM {tables.Rows(
-                "@conflicts",
-                "certificate uuid, event_id uuid, first_event uuid"
-            )} WHERE {IsCurrent};
+            SELECT @campaign, item.* FROM {conflictRows} WHERE {IsCurrent};
             UPDATE tally_person_cursor SET change = @nextChange, place = @nextPlace WHERE {Unmoved}
             """,
             new

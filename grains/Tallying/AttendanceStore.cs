@@ -3,11 +3,11 @@ using System.Runtime.CompilerServices;
 
 namespace Actors.Tallying;
 
-/// <summary>The holder of a certificate, in a list.</summary>
-/// <param name="Uuid">Of the certificate.</param>
-/// <param name="Status">expected, inside, left or revoked.</param>
-/// <param name="FirstEntry">Null for somebody who has not come.</param>
-/// <param name="Gate">Of the first entry.</param>
+/// <summary>An item in the list of a campaign's attendees.</summary>
+/// <param name="Uuid">The UUID of the attendee's certificate.</param>
+/// <param name="Status">One of expected, inside, left and revoked.</param>
+/// <param name="FirstEntry">The time of the first check-in, or null if the attendee has not checked in.</param>
+/// <param name="Gate">The gate of the first check-in, or null.</param>
 public sealed record AttendeeLine(
     Guid Uuid,
     string Name,
@@ -18,16 +18,17 @@ public sealed record AttendeeLine(
     string? Gate
 );
 
-/// <summary>How many of a campaign's people came, and when.</summary>
-/// <param name="People">Without those whose certificate was revoked before they came.</param>
-/// <param name="FirstEntries">By quarter of an hour, for the 24 hours up to the last one.</param>
+/// <summary>How many of a campaign's attendees have checked in, and when.</summary>
+/// <param name="People">The number of attendees, excluding revoked certificates that never checked in.</param>
+/// <param name="Came">The number of attendees who have checked in at least once.</param>
+/// <param name="FirstEntries">First check-ins per 15 minutes, for the 24 hours up to the most recent one.</param>
 public sealed record Attendance(long People, long Came, IReadOnlyList<FirstEntryCount> FirstEntries);
 
-/// <summary>People who came for the first time in a quarter of an hour.</summary>
+/// <summary>The number of attendees who checked in for the first time during a 15-minute interval.</summary>
 public sealed record FirstEntryCount(DateTimeOffset Start, long Count);
 
-/// <summary>A conflict that nobody has dealt with.</summary>
-/// <param name="EventId">The later scan, by which the conflict is resolved.</param>
+/// <summary>An unresolved conflict between two scans that admitted the same certificate.</summary>
+/// <param name="EventId">The ID of the later scan. Use it to resolve the conflict.</param>
 public sealed record OpenConflict(
     Guid EventId,
     Guid CertificateId,
@@ -38,17 +39,22 @@ public sealed record OpenConflict(
     DateTimeOffset FirstTime
 );
 
-/// <summary>A campaign's people. Lists and counts are as new as the last <see cref="AttendanceIndex.UpdateAsync"/>.</summary>
+/// <summary>
+/// Queries a campaign's attendees. Lists and counts reflect the last <see cref="AttendanceIndex.UpdateAsync"/>.
+/// </summary>
 internal sealed class AttendanceStore(Tables tables)
 {
-    /// <summary>Beside the statuses, the filter for all who have a first entry.</summary>
+    /// <summary>An additional status filter that matches all attendees who have checked in at least once.</summary>
     public const string Came = "came";
 
     private const string LineColumns = "p.certificate, p.name, p.email, p.reference, p.status, p.first_entry, p.gate";
     private const long QuarterTicks = 15 * TimeSpan.TicksPerMinute;
     private const int PageSize = 1_000;
 
-    /// <summary>The holders of these certificates as they are now; a replaced certificate leads to its replacement.</summary>
+    /// <summary>
+    /// Returns the current state of the holders of these certificates, without using the index. A replaced certificate
+    /// resolves to its replacement.
+    /// </summary>
     public async Task<List<Attendee>> FindAsync(
         string campaign,
         IEnumerable<Guid> certificates,
@@ -58,10 +64,12 @@ internal sealed class AttendanceStore(Tables tables)
         var items = tables.Rows("@ids", "wanted uuid");
         var found = await tables.ListAsync(
             $"""
-            SELECT certificate, campaign, version, revoked, validity_start, validity_end, data, metadata, qr_text FROM tally_certificate
+            SELECT certificate, campaign, version, revoked, validity_start, validity_end, data, metadata, qr_text
+            FROM tally_certificate
             WHERE certificate IN (
               SELECT coalesce(c.certificate, wanted) FROM {items}
-              LEFT JOIN tally_replacement r ON r.certificate = wanted LEFT JOIN tally_certificate c ON c.certificate = r.replacement)
+              LEFT JOIN tally_replacement r ON r.certificate = wanted
+              LEFT JOIN tally_certificate c ON c.certificate = r.replacement)
             """,
             Ids(certificates),
             CertificateStore.Read,
@@ -72,7 +80,8 @@ internal sealed class AttendanceStore(Tables tables)
             $"""
             SELECT {TallyLog.Columns}, id, holder FROM (
               SELECT wanted AS holder, wanted AS held FROM {items}
-              UNION ALL SELECT replacement, certificate FROM tally_replacement WHERE replacement IN (SELECT wanted FROM {items})) AS codes
+              UNION ALL SELECT replacement, certificate FROM tally_replacement
+              WHERE replacement IN (SELECT wanted FROM {items})) AS codes
             CROSS JOIN tally_event WHERE certificate = held
             """,
             Ids(found.Select(certificate => certificate.Id)),
@@ -86,19 +95,24 @@ internal sealed class AttendanceStore(Tables tables)
             new { ids = ColumnTypes.Json(ids.Select(wanted => new { wanted })) };
     }
 
-    /// <summary>Call it before the replacement is saved: that change makes the index read both.</summary>
+    /// <summary>
+    /// Links a certificate to its replacement. Call this before saving the replacement, because that save triggers the
+    /// reindexing of both.
+    /// </summary>
     public async Task NoteReplacementAsync(Guid certificate, Guid replacement, CancellationToken cancellationToken) =>
         await tables.WriteAsync(
             """
             UPDATE tally_replacement SET replacement = @replacement WHERE replacement = @certificate;
-            INSERT INTO tally_replacement (certificate, replacement) VALUES (@certificate, @replacement) ON CONFLICT DO NOTHING
+            INSERT INTO tally_replacement (certificate, replacement) VALUES (@certificate, @replacement)
+            ON CONFLICT DO NOTHING
             """,
             new { certificate, replacement },
             cancellationToken
         );
 
-    /// <param name="status">A status, <see cref="Came"/>, or null for everybody.</param>
-    /// <param name="certificate">Only the holder of this one, or null.</param>
+    /// <summary>Returns a page of a campaign's attendees.</summary>
+    /// <param name="status">The status to filter by, <see cref="Came"/>, or null for all.</param>
+    /// <param name="certificate">The certificate to filter by, or null for all.</param>
     public Task<ListPage<AttendeeLine>> ListAsync(
         string campaign,
         ListQuery query,
@@ -107,7 +121,7 @@ internal sealed class AttendanceStore(Tables tables)
         CancellationToken cancellationToken
     )
     {
-        // coalesce keeps the planner on tally_person_name, which has all that is filtered
+        // The coalesce keeps the query planner on the index tally_person_name, which covers all filtered columns.
         var ofStatus = status switch
         {
             null => "",
@@ -116,7 +130,8 @@ internal sealed class AttendanceStore(Tables tables)
         };
         var ofHolder = certificate is null
             ? ""
-            : "AND certificate = coalesce((SELECT replacement FROM tally_replacement r WHERE r.certificate = @id), @id)";
+            : "AND certificate = "
+                + "coalesce((SELECT replacement FROM tally_replacement r WHERE r.certificate = @id), @id)";
         var list = new ListSql(LineColumns, "tally_person p", "name_key, certificate")
         {
             Where = $"campaign = @campaign {ofStatus} {ofHolder}",
@@ -142,19 +157,24 @@ internal sealed class AttendanceStore(Tables tables)
         );
     }
 
-    /// <summary>All who came, by name, with what their certificates say.</summary>
+    /// <summary>Streams the attendees who have checked in, ordered by name, with their data and metadata.</summary>
     public async IAsyncEnumerable<(
         AttendeeLine Line,
         ImmutableArray<TextPair> Data,
         ImmutableArray<TextPair> Metadata
     )> ReadWhoCameAsync(string campaign, [EnumeratorCancellation] CancellationToken cancellationToken)
     {
-        for (var (key, id, more) = ("", Guid.Empty, true); more; )
+        var key = "";
+        var id = Guid.Empty;
+        var more = true;
+        while (more)
         {
             var rows = await tables.ListAsync(
                 $"""
-                SELECT {LineColumns}, c.data, c.metadata, name_key FROM tally_person p JOIN tally_certificate c ON c.certificate = p.certificate
-                WHERE p.campaign = @campaign AND coalesce(first_entry, 0) <> 0 AND (name_key, p.certificate) > (@key, @id)
+                SELECT {LineColumns}, c.data, c.metadata, name_key
+                FROM tally_person p JOIN tally_certificate c ON c.certificate = p.certificate
+                WHERE p.campaign = @campaign AND coalesce(first_entry, 0) <> 0
+                  AND (name_key, p.certificate) > (@key, @id)
                 ORDER BY name_key, p.certificate LIMIT {PageSize}
                 """,
                 new
@@ -175,7 +195,8 @@ internal sealed class AttendanceStore(Tables tables)
             more = rows.Length == PageSize;
             foreach (var (line, data, metadata, nameKey) in rows)
             {
-                (key, id) = (nameKey, line.Uuid);
+                key = nameKey;
+                id = line.Uuid;
                 yield return (line, data, metadata);
             }
         }
@@ -207,7 +228,7 @@ internal sealed class AttendanceStore(Tables tables)
         );
     }
 
-    /// <summary>The newest first.</summary>
+    /// <summary>Returns a page of a campaign's unresolved conflicts, newest first.</summary>
     public Task<ListPage<OpenConflict>> ListConflictsAsync(
         string campaign,
         ListQuery query,
@@ -218,7 +239,8 @@ internal sealed class AttendanceStore(Tables tables)
             "c.event_id, c.certificate, p.name, later.reader_name, later.time, earlier.reader_name, earlier.time",
             """
             tally_conflict c JOIN tally_person p ON p.certificate = c.certificate
-            JOIN tally_event later ON later.event_id = c.event_id JOIN tally_event earlier ON earlier.event_id = c.first_event
+            JOIN tally_event later ON later.event_id = c.event_id
+            JOIN tally_event earlier ON earlier.event_id = c.first_event
             """,
             "later.time DESC, c.event_id"
         )
@@ -243,21 +265,17 @@ internal sealed class AttendanceStore(Tables tables)
         );
     }
 
-    /// <summary>The names in the metadata of the 1,000 certificates that changed last.</summary>
-    public async Task<IEnumerable<string>> ListMetadataNamesAsync(
-        string campaign,
-        CancellationToken cancellationToken
-    ) =>
-        (
-            await tables.ListAsync(
-                $"SELECT metadata FROM tally_certificate WHERE campaign = @campaign ORDER BY change DESC LIMIT {PageSize}",
-                new { campaign },
-                row => row.Json<List<TextPair>>(0).ConvertAll(pair => pair.Key),
-                cancellationToken
-            )
-        )
-            .SelectMany(names => names)
-            .Distinct();
+    /// <summary>Returns the distinct metadata keys of the 1,000 most recently changed certificates.</summary>
+    public async Task<IEnumerable<string>> ListMetadataNamesAsync(string campaign, CancellationToken cancellationToken)
+    {
+        var keysPerCertificate = await tables.ListAsync(
+            $"SELECT metadata FROM tally_certificate WHERE campaign = @campaign ORDER BY change DESC LIMIT {PageSize}",
+            new { campaign },
+            row => row.Json<List<TextPair>>(0).ConvertAll(pair => pair.Key),
+            cancellationToken
+        );
+        return keysPerCertificate.SelectMany(keys => keys).Distinct();
+    }
 
     private static AttendeeLine ReadLine(DbDataReader row) =>
         new(

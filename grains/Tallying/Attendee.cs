@@ -1,17 +1,17 @@
 namespace Actors.Tallying;
 
-/// <summary>The holder of a certificate.</summary>
-/// <param name="Rows">The log's rows of this certificate and of those that it replaces, the oldest first.</param>
+/// <summary>The holder of a certificate, with the scan history from which their attendance is derived.</summary>
+/// <param name="Rows">The log rows of this certificate and of the certificates that it replaced, oldest first.</param>
 internal sealed record Attendee(CertificateInfo Certificate, IReadOnlyList<TallyRow> Rows)
 {
     public const string NameField = "name";
     public const string EmailField = "email";
     public const string ReferenceField = "reference";
 
-    /// <summary>With the name's key it fits into an entry of a PostgreSQL index.</summary>
+    /// <summary>The search key and the name key together must fit in a PostgreSQL index entry.</summary>
     private const int MaxSearchLength = 600;
 
-    // as splitData on the reader's page
+    // Keep these lists in sync with splitData in the reader page.
     private static readonly string[] s_names =
     [
         NameField,
@@ -40,7 +40,7 @@ internal sealed record Attendee(CertificateInfo Certificate, IReadOnlyList<Tally
 
     public string? Reference => Find(Certificate.Metadata, ReferenceField);
 
-    /// <summary>The keys of all values, as far as there is room.</summary>
+    /// <summary>The normalized data and metadata values, concatenated up to the length limit.</summary>
     public string SearchKey =>
         new[] { Name, Email, Reference }
             .Concat(Certificate.Data.Concat(Certificate.Metadata).Select(pair => pair.Value))
@@ -49,14 +49,29 @@ internal sealed record Attendee(CertificateInfo Certificate, IReadOnlyList<Tally
             .Distinct()
             .Aggregate((keys, key) => keys.Length + key.Length < MaxSearchLength ? $"{keys} {key}" : keys);
 
-    /// <summary>expected, inside, left or revoked.</summary>
-    public string Status =>
-        Certificate.Revoked ? "revoked"
-        : Visit.First is not null ? "inside"
-        : FirstEntry is null ? "expected"
-        : "left";
+    /// <summary>One of <c>expected</c>, <c>inside</c>, <c>left</c> and <c>revoked</c>.</summary>
+    public string Status
+    {
+        get
+        {
+            if (Certificate.Revoked)
+            {
+                return "revoked";
+            }
 
-    /// <summary>The entry of the first stay. A visit remembers only the last few stays, so it is read before it drops one.</summary>
+            if (Visit.First is not null)
+            {
+                return "inside";
+            }
+
+            return FirstEntry is null ? "expected" : "left";
+        }
+    }
+
+    /// <summary>
+    /// The check-in of the first visit. <see cref="VisitState"/> keeps only the last few visits, so this uses a state
+    /// from before the oldest visit was dropped.
+    /// </summary>
     public FirstScan? FirstEntry =>
         Rows.Where(row => row.Visit is not null)
             .GroupBy(row => row.Certificate, row => row.Visit!)
@@ -66,31 +81,35 @@ internal sealed record Attendee(CertificateInfo Certificate, IReadOnlyList<Tally
 
     public string? FirstGate => RowOf(FirstEntry?.EventId)?.Scan.Gate;
 
-    /// <summary>The one scan that an undo has an effect on: the entry of somebody inside, else the last exit.</summary>
+    /// <summary>The only scan that can be undone: the current check-in, or otherwise the last check-out.</summary>
     public Scan? Undoable => RowOf(Visit.First?.EventId ?? Visit.Closed.LastOrDefault()?.ClosedBy)?.Scan;
 
-    /// <summary>The entry of a stay that is still open on a replaced certificate.</summary>
+    /// <summary>The check-in of a visit that is still open on a replaced certificate, or null.</summary>
     public TallyRow? EntryByEarlierCode =>
         Visits
             .Select(visit => RowOf(visit.First?.EventId))
             .OfType<TallyRow>()
             .FirstOrDefault(row => row.Certificate != Certificate.Id);
 
-    /// <summary>The state of each of the person's codes, the newest last.</summary>
+    /// <summary>The latest check-in state of each of the attendee's certificates, oldest certificate first.</summary>
     private IEnumerable<VisitState> Visits =>
         Rows.Where(row => row.Visit is not null).GroupBy(row => row.Certificate, (_, rows) => rows.Last().Visit!);
 
     private VisitState Visit =>
         Visits.LastOrDefault(visit => visit is not { First: null, Closed: [] }) ?? new VisitState();
 
-    /// <summary>The entries that were moved to a new code.</summary>
+    /// <summary>Returns the IDs of the entries that were moved to a replacement certificate.</summary>
     public HashSet<Guid> MovedEvents() => [.. RelatedTo(TallyEventType.Seen)];
 
-    /// <summary>Without one that counts all the same: a reader's undo of an entry has no effect after an exit.</summary>
+    /// <summary>
+    /// Returns the IDs of the undone scans. Moved entries are excluded, as is a scan that still counts because its undo
+    /// had no effect. For example, undoing an entry has no effect after an exit.
+    /// </summary>
     public HashSet<Guid> UndoneEvents() =>
         [.. RelatedTo(TallyEventType.Undo).Except([.. MovedEvents(), Undoable?.EventId ?? Guid.Empty])];
 
-    /// <param name="lateAfter">A duplicate received this long after it was made counts as made offline.</param>
+    /// <summary>Returns the attendee's unresolved conflicts.</summary>
+    /// <param name="lateAfter">The upload delay above which a duplicate counts as made offline.</param>
     public IEnumerable<ConflictInfo> OpenConflicts(TimeSpan lateAfter)
     {
         var byRelated = Rows.ToLookup(row => row.Scan.RelatedEventId);
@@ -104,14 +123,20 @@ internal sealed record Attendee(CertificateInfo Certificate, IReadOnlyList<Tally
             .DistinctBy(conflict => conflict.Later.EventId);
     }
 
-    /// <summary>From the usual fields, else the first one, else the beginning of the uuid.</summary>
+    /// <summary>
+    /// Builds a display name from the well-known name fields. Falls back to the first value, then to the masked UUID.
+    /// </summary>
     public static string NameOf(Guid certificate, ImmutableArray<TextPair> data)
     {
         data = data.RemoveAll(pair => string.IsNullOrWhiteSpace(pair.Value));
-        var (given, family) = (Find(data, s_givenNames), Find(data, s_names));
-        return (given ?? family) is null
-            ? data.FirstOrDefault()?.Value ?? new Masked(certificate).ToString()
-            : $"{given} {family}".Trim();
+        var given = Find(data, s_givenNames);
+        var family = Find(data, s_names);
+        if (given is null && family is null)
+        {
+            return data.FirstOrDefault()?.Value ?? new Masked(certificate).ToString();
+        }
+
+        return $"{given} {family}".Trim();
     }
 
     private static string? Find(ImmutableArray<TextPair> pairs, params string[] keys) =>

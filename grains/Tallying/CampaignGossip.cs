@@ -4,8 +4,9 @@ using System.Threading.Channels;
 namespace Actors.Tallying;
 
 /// <summary>
-/// What the readers of this process know of a campaign's newest events. What is new to them they push to their pages and tell
-/// readers of other processes: three random ones, and the next in order, without which some are never reached.
+/// Caches a campaign's recent events on this silo and spreads new ones. Each new event is pushed to the local readers'
+/// pages and forwarded to four other silos: the next in ID order and three random ones. Random peers alone would leave
+/// some silos unreached.
 /// </summary>
 internal sealed partial class CampaignGossip
 {
@@ -13,13 +14,13 @@ internal sealed partial class CampaignGossip
     private const int PageSize = 1_000;
     private const int MaxContacts = 1_000;
 
-    /// <summary>How much longer than a page of the log takes nothing is read after it.</summary>
+    /// <summary>The delay after a page of the catch-up, as a multiple of the time that the page took.</summary>
     private const int Pause = 3;
 
-    /// <summary>Readers of a process that others know of: one of them may have moved.</summary>
+    /// <summary>A silo advertises several reader grains as its addresses, because a grain can move.</summary>
     private const int MaxAddresses = 4;
 
-    /// <summary>What the log says of older events is no news to a page.</summary>
+    /// <summary>Events older than this are cached but not pushed to pages.</summary>
     private static readonly TimeSpan NewsFor = TimeSpan.FromMinutes(1);
 
     private readonly Lock _lock = new();
@@ -31,12 +32,12 @@ internal sealed partial class CampaignGossip
     private readonly Dictionary<Guid, ReaderContact> _contacts = [];
     private readonly ConcurrentDictionary<IPushObserver, DateTimeOffset> _observers = [];
 
-    /// <summary>By their uuids, by their certificates, and those uuids in the order in which they came.</summary>
+    // The event cache: by event ID, by certificate, and the event IDs in arrival order for eviction.
     private readonly Dictionary<Guid, TallyEvent> _events = [];
     private readonly Dictionary<Guid, ImmutableArray<TallyEvent>> _ofCertificates = [];
     private readonly Queue<Guid> _arrivals = new();
 
-    /// <summary>What is new for the pages, and what the other processes may not know.</summary>
+    /// <summary>New events that are waiting to be pushed to pages and forwarded to other silos.</summary>
     private readonly Channel<(ImmutableArray<TallyEvent> ToPush, ImmutableArray<TallyEvent> ToPassOn)> _news =
         Channel.CreateUnbounded<(ImmutableArray<TallyEvent> ToPush, ImmutableArray<TallyEvent> ToPassOn)>();
 
@@ -45,25 +46,28 @@ internal sealed partial class CampaignGossip
     private bool _hasCaughtUp;
     private int _isCatchingUp;
 
-    /// <summary>Between these two places of the log nothing is missing here.</summary>
+    // The cache has no gaps between these two log positions.
     private long _start;
     private long _cursor;
 
     public CampaignGossip(string campaign, GossipServices services)
     {
-        (_campaign, _services, _log) = (campaign, services, services.Log);
-        _start = _cursor = LogHead.At(services.Time.GetUtcNow() - services.Options.RecentWindow);
+        _campaign = campaign;
+        _services = services;
+        _log = services.Log;
+        _start = LogHead.At(services.Time.GetUtcNow() - services.Options.RecentWindow);
+        _cursor = _start;
         _counters = new CounterCache(campaign, services, Push);
         Task.Run(NotifyAsync).Ignore();
     }
 
-    /// <summary>Who is inside, as this process last heard; null when it did not yet.</summary>
+    /// <summary>The cached occupancy counters, or null if they have not been loaded yet.</summary>
     public CampaignCounters? Counters => _counters.Counters;
 
-    /// <summary>Whether nobody here has to do with the campaign any more.</summary>
+    /// <summary>Whether none of the campaign's readers is active on this silo.</summary>
     public bool IsIdle => _readers.Count == 0;
 
-    /// <summary>A reader is in memory here; with the first one the process becomes one of those that are told.</summary>
+    /// <summary>Registers an active reader. The first reader makes this silo join the campaign's gossip.</summary>
     public void Join(Guid reader)
     {
         lock (_lock)
@@ -74,11 +78,11 @@ internal sealed partial class CampaignGossip
             }
         }
 
-        // the caller is in a turn
+        // The caller is a grain, so run the refresh outside its scheduler.
         Task.Run(RefreshAsync).Ignore();
     }
 
-    /// <summary>A reader is in memory no more.</summary>
+    /// <summary>Unregisters a reader whose grain is being deactivated.</summary>
     public void Leave(Guid reader)
     {
         lock (_lock)
@@ -87,7 +91,7 @@ internal sealed partial class CampaignGossip
         }
     }
 
-    /// <summary>Nobody is here whom it would serve: what is known goes, and is read again when somebody comes.</summary>
+    /// <summary>Clears the cache if no reader is active. Caching resumes when a reader joins.</summary>
     public void Rest()
     {
         lock (_lock)
@@ -97,7 +101,8 @@ internal sealed partial class CampaignGossip
                 _events.Clear();
                 _ofCertificates.Clear();
                 _arrivals.Clear();
-                (_start, _isBegun) = (_cursor, false);
+                _start = _cursor;
+                _isBegun = false;
                 _hasCaughtUp = false;
             }
         }
@@ -116,12 +121,12 @@ internal sealed partial class CampaignGossip
         }
     }
 
-    /// <summary>Has pages told what is new, until a time.</summary>
+    /// <summary>Subscribes an observer to pushes until the given time.</summary>
     public void Watch(IPushObserver observer, DateTimeOffset until) => _observers[observer] = until;
 
     public void Unwatch(IPushObserver observer) => _observers.TryRemove(observer, out _);
 
-    /// <summary>Tells pages and other processes what is new of these events.</summary>
+    /// <summary>Caches the events, and pushes and forwards those that were not cached yet.</summary>
     public void Notify(ImmutableArray<TallyEvent> events) => Take(events, isFromLog: false);
 
     public void Push(Push push)
@@ -140,8 +145,8 @@ internal sealed partial class CampaignGossip
     }
 
     /// <summary>
-    /// Events after a place, for as long as the log can't be read: in pages as far as nothing is missing, which is as far as the
-    /// cursor moves; then the newest.
+    /// Returns cached events after a position, as a fallback while the log is unavailable. The cursor advances only
+    /// through the range that has no gaps. Beyond that range, the newest events are returned.
     /// </summary>
     public EventPage Read(long after, int limit)
     {
@@ -151,14 +156,13 @@ internal sealed partial class CampaignGossip
                 .Values.Where(known => known.Position > after)
                 .OrderBy(known => known.Position)
                 .ToList();
-            if (
-                after >= _start
-                && events.Count > limit
-                && Math.Min(events[limit - 1].Position, _cursor) is var last
-                && last >= events[0].Position
-            )
+            if (after >= _start && events.Count > limit)
             {
-                return new EventPage(last, More: true, [.. events.TakeWhile(known => known.Position <= last)]);
+                var last = Math.Min(events[limit - 1].Position, _cursor);
+                if (last >= events[0].Position)
+                {
+                    return new EventPage(last, More: true, [.. events.TakeWhile(known => known.Position <= last)]);
+                }
             }
 
             var cursor = after < _start ? after : Math.Max(after, _cursor);
@@ -167,7 +171,10 @@ internal sealed partial class CampaignGossip
         }
     }
 
-    /// <summary>Who is known to have seen a certificate first: good enough to say that it was seen already, never that it was not.</summary>
+    /// <summary>
+    /// Returns a certificate's first scan according to the cache. The cache may be incomplete, so null does not prove
+    /// that the certificate is unused.
+    /// </summary>
     public FirstScan? FindFirst(Guid certificate)
     {
         lock (_lock)
@@ -198,7 +205,10 @@ internal sealed partial class CampaignGossip
         }
     }
 
-    /// <summary>Says who is here, hears who is elsewhere, and looks in the log for what nobody told; every few seconds.</summary>
+    /// <summary>
+    /// Reports this silo to the directory, updates the list of peers, and polls the log for events that gossip missed.
+    /// Runs every few seconds.
+    /// </summary>
     public async Task RefreshAsync()
     {
         try
@@ -251,36 +261,36 @@ internal sealed partial class CampaignGossip
                 return;
             }
 
-            // after a start there are many, and whoever stands at a door comes first
+            // The backlog after a start can be large. Throttle the catch-up so that live scans have priority.
             await Task.Delay(Pause * _services.Time.GetElapsedTime(began), _services.Time);
         }
     }
 
-    /// <summary>What would be forgotten at once is not read.</summary>
+    /// <summary>Moves the cursor past old events that would not fit in the cache.</summary>
     private async Task BeginAsync()
     {
         try
         {
-            _start = _cursor = await _services.TallyLog.FindStartAsync(
-                _campaign,
-                _cursor,
-                _services.Options.RecentEvents
-            );
+            _cursor = await _services.TallyLog.FindStartAsync(_campaign, _cursor, _services.Options.RecentEvents);
+            _start = _cursor;
         }
         catch (IOException)
         {
-            // then all that others remember
+            // The log is unavailable. Keep the cursor, and load everything that other silos have cached.
         }
     }
 
-    /// <summary>Without the log another process has it: it moves a cursor no further than the log was read, either.</summary>
+    /// <summary>
+    /// Reads the next page from the log or, if the log is unavailable, from a peer's cache. The peer's cursor is safe
+    /// to use because it never advances beyond what has been read from the log.
+    /// </summary>
     private async Task<EventPage> ReadNextAsync()
     {
         try
         {
             return await _services.TallyLog.ReadAsync(_campaign, _cursor, PageSize, CancellationToken.None);
         }
-        catch (IOException) when (_others is [_, ..] others)
+        catch (IOException) when (_others is { IsEmpty: false } others)
         {
             return await Reader(others[Random.Shared.Next(others.Length)]).RecallAsync(_cursor, PageSize);
         }
@@ -302,19 +312,7 @@ internal sealed partial class CampaignGossip
                 }
             }
 
-            while (
-                _arrivals.Count > _services.Options.RecentEvents && _events.Remove(_arrivals.Dequeue(), out var oldest)
-            )
-            {
-                _start = Math.Max(_start, oldest.Position);
-                if (
-                    _ofCertificates.TryGetValue(oldest.CertificateId, out var others)
-                    && (_ofCertificates[oldest.CertificateId] = others.Remove(oldest)).IsEmpty
-                )
-                {
-                    _ofCertificates.Remove(oldest.CertificateId);
-                }
-            }
+            EvictOldest();
         }
 
         var youngest = _services.Time.GetUtcNow() - NewsFor;
@@ -326,12 +324,41 @@ internal sealed partial class CampaignGossip
         }
     }
 
-    /// <summary>The first event leaves at once; what comes within a moment after it leaves together.</summary>
+    /// <summary>Shrinks the cache to its configured size. The caller must hold the lock.</summary>
+    private void EvictOldest()
+    {
+        while (_arrivals.Count > _services.Options.RecentEvents)
+        {
+            if (!_events.Remove(_arrivals.Dequeue(), out var oldest))
+            {
+                return;
+            }
+
+            _start = Math.Max(_start, oldest.Position);
+            if (!_ofCertificates.TryGetValue(oldest.CertificateId, out var certificateEvents))
+            {
+                continue;
+            }
+
+            var remaining = certificateEvents.Remove(oldest);
+            if (remaining.IsEmpty)
+            {
+                _ofCertificates.Remove(oldest.CertificateId);
+            }
+            else
+            {
+                _ofCertificates[oldest.CertificateId] = remaining;
+            }
+        }
+    }
+
+    /// <summary>Sends the first event immediately, and batches those that arrive during the push interval.</summary>
     private async Task NotifyAsync()
     {
         while (await _news.Reader.WaitToReadAsync())
         {
-            var (toPush, toPassOn) = (new List<TallyEvent>(), new List<TallyEvent>());
+            var toPush = new List<TallyEvent>();
+            var toPassOn = new List<TallyEvent>();
             while (_news.Reader.TryRead(out var news))
             {
                 toPush.AddRange(news.ToPush);
@@ -374,7 +401,7 @@ internal sealed partial class CampaignGossip
 
     [LoggerMessage(
         Level = LogLevel.Warning,
-        Message = "The readers of campaign {Campaign} could not look for what they missed; they will in a moment."
+        Message = "Could not refresh the event cache of campaign {Campaign}. Retrying in a few seconds."
     )]
     private partial void LogNotRefreshed(Exception failure, string campaign);
 }

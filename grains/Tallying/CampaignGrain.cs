@@ -14,7 +14,7 @@ internal sealed partial class CampaignGrain(
 {
     private const int MaxConflictsOfCertificate = 1_000;
 
-    /// <summary>What is known to be stored: interleaved calls never see a write that is under way.</summary>
+    /// <summary>The last committed state. Interleaved calls read it so that they never see a pending write.</summary>
     private CampaignState? _current;
     private ECDsa? _signer;
 
@@ -64,17 +64,23 @@ internal sealed partial class CampaignGrain(
 
     public async Task<CampaignInfo?> ConfigureAsync(DoorSettings change)
     {
-        if (_current is { Doors: var known } && change is not (null, null, null))
+        if (_current is null)
         {
+            return null;
+        }
+
+        if (change is not (null, null, null))
+        {
+            var previous = _current.Doors;
             var doors = new DoorSettings(
-                change.Gates ?? known?.Gates,
-                change.ReadableMetadata ?? known?.ReadableMetadata,
-                change.OfflineRoster ?? known?.OfflineRoster
+                change.Gates ?? previous?.Gates,
+                change.ReadableMetadata ?? previous?.ReadableMetadata,
+                change.OfflineRoster ?? previous?.OfflineRoster
             );
             await StoreAsync(_current with { Doors = doors });
         }
 
-        return _current?.Describe(Slug);
+        return _current.Describe(Slug);
     }
 
     public async Task<RotateKeyOutcome> RotateKeyAsync()
@@ -128,7 +134,7 @@ internal sealed partial class CampaignGrain(
             return conflict;
         }
 
-        // readers get it from the log, which their processes read every few seconds
+        // No gossip is needed: the readers' silos poll the log every few seconds.
         var now = TimeCorrection.ToMicroseconds(time.GetUtcNow());
         await GrainFactory
             .GetCertificateGrain(row.Certificate)
@@ -184,12 +190,12 @@ internal sealed partial class CampaignGrain(
         return counters;
     }
 
-    /// <summary>One count at a time serves all who ask meanwhile; who asks later gets a later one.</summary>
+    /// <summary>Brings the counts up to date with the log. Concurrent callers share one catch-up.</summary>
     private async Task CountAsync()
     {
         if (_counting is { IsCompleted: false } running)
         {
-            // it may have passed the place of the newest event already
+            // The running catch-up may have missed the newest events, so wait for it and then start another.
             await running;
         }
 
@@ -247,19 +253,19 @@ internal sealed partial class CampaignGrain(
         return new StoredKey(key.ExportPkcs8PrivateKey(), info.KeyId, info.X, info.Y, info.CreatedAt);
     }
 
-    [LoggerMessage(Level = LogLevel.Information, Message = "Campaign {Campaign} signs with key {KeyId} from now on.")]
+    [LoggerMessage(Level = LogLevel.Information, Message = "Campaign {Campaign} rotated its signing key to {KeyId}.")]
     private partial void LogRotated(string campaign, string keyId);
 
     [LoggerMessage(
         Level = LogLevel.Warning,
-        Message = "Campaign {Campaign} is full: {Inside} are inside, {Capacity} may be."
+        Message = "Campaign {Campaign} is full: {Inside} attendees are inside and the capacity is {Capacity}."
     )]
     private partial void LogFull(string campaign, long inside, int capacity);
 }
 
-/// <summary>A campaign, as stored.</summary>
-/// <param name="Keys">The newest last; it signs.</param>
-/// <param name="Capacity">How many may be inside at most, or null.</param>
+/// <summary>The stored state of a campaign.</summary>
+/// <param name="Keys">The signing keys, oldest first. The last key signs new certificates.</param>
+/// <param name="Capacity">The maximum number of attendees inside, or null for no limit.</param>
 [GenerateSerializer, Alias("actors.tallying.campaign-state")]
 internal sealed record CampaignState(
     string Name,
@@ -268,10 +274,10 @@ internal sealed record CampaignState(
     DoorSettings? Doors = null
 )
 {
-    /// <summary>Keys of a campaign at most: readers carry them all.</summary>
+    /// <summary>The number of keys is limited because every reader downloads all of them.</summary>
     public const int MaxKeys = 16;
 
-    /// <summary>A secret of the campaign's own (HKDF, RFC 5869): from its first signing key, which is never given up.</summary>
+    /// <summary>Derives the campaign's secret (HKDF, RFC 5869) from its first key, which is never removed.</summary>
     public byte[] DeriveSecret() =>
         HKDF.DeriveKey(
             HashAlgorithmName.SHA256,
@@ -290,7 +296,7 @@ internal sealed record CampaignState(
         );
 }
 
-/// <summary>A signing key, as stored.</summary>
-/// <param name="PrivateKey">PKCS#8.</param>
+/// <summary>A stored signing key, including its private part.</summary>
+/// <param name="PrivateKey">The private key in PKCS#8 format.</param>
 [GenerateSerializer, Alias("actors.tallying.stored-key")]
 internal sealed record StoredKey(byte[] PrivateKey, string KeyId, string X, string Y, DateTimeOffset CreatedAt);

@@ -3,16 +3,21 @@ using Dapper;
 
 namespace Actors.Tallying;
 
-/// <summary>A campaign in a list.</summary>
-/// <param name="Capacity">How many may be inside at most, or null.</param>
+/// <summary>An item in the list of campaigns.</summary>
+/// <param name="Capacity">The maximum number of attendees inside, or null for no limit.</param>
 public sealed record CampaignLine(string Slug, string Name, int? Capacity, DateTimeOffset CreatedAt);
 
-/// <summary>Lists campaigns and readers from the stored state of their grains, which are few, and keeps the readers' last contacts.</summary>
+/// <summary>
+/// Lists campaigns and readers directly from stored grain state, which is affordable because there are few of them.
+/// Also stores each reader's last contact.
+/// </summary>
 internal sealed class CampaignStore(OrleansDatabase database, Tables tables)
 {
+    private const string ContactColumns = "reader uuid, seen_at bigint, unsent int";
+
     private static readonly JsonStateSerializer s_state = new();
 
-    /// <summary>The newest first.</summary>
+    /// <summary>Returns all campaigns, newest first.</summary>
     public async Task<IEnumerable<CampaignLine>> ListAsync(CancellationToken cancellationToken) =>
         (await ReadStatesAsync<CampaignState>("campaign", "%", cancellationToken))
             .Select(row => new CampaignLine(row.Id, row.State.Name, row.State.Capacity, row.State.Keys[0].CreatedAt))
@@ -26,8 +31,11 @@ internal sealed class CampaignStore(OrleansDatabase database, Tables tables)
         return await UpgradeReadersAsync(campaign, [.. readers], cancellationToken);
     }
 
-    /// <summary>Makes entry readers "both" if they posted exits before directions were enforced.</summary>
-    /// <param name="readers">Readers of the campaign as they are stored, with their ids.</param>
+    /// <summary>
+    /// Changes entry readers to <see cref="ReaderDirection.Both"/> if they posted exits before directions were
+    /// enforced.
+    /// </summary>
+    /// <param name="readers">The campaign's stored readers, with their IDs set.</param>
     public async Task<List<ReaderInfo>> UpgradeReadersAsync(
         string campaign,
         List<ReaderInfo> readers,
@@ -55,16 +63,14 @@ internal sealed class CampaignStore(OrleansDatabase database, Tables tables)
         );
     }
 
-    /// <summary>Keeps those that are not older than the stored ones.</summary>
+    /// <summary>Upserts the readers' last contacts. A stored contact is never replaced by an older one.</summary>
     public async Task SaveContactsAsync(string campaign, IEnumerable<ReaderContact> contacts) =>
         await tables.WriteAsync(
             $"""
             INSERT INTO tally_contact (campaign, reader, seen_at, unsent)
-            SELECT @campaign, item.* FROM {tables.Rows(
-                "@contacts",
-                "reader uuid, seen_at bigint, unsent int"
-            )} WHERE true
-            ON CONFLICT (campaign, reader) DO UPDATE SET seen_at = excluded.seen_at, unsent = excluded.unsent WHERE tally_contact.seen_at <= excluded.seen_at
+            SELECT @campaign, item.* FROM {tables.Rows("@contacts", ContactColumns)} WHERE true
+            ON CONFLICT (campaign, reader) DO UPDATE SET seen_at = excluded.seen_at, unsent = excluded.unsent
+            WHERE tally_contact.seen_at <= excluded.seen_at
             """,
             new
             {
@@ -81,7 +87,7 @@ internal sealed class CampaignStore(OrleansDatabase database, Tables tables)
             CancellationToken.None
         );
 
-    /// <summary>Without the readers' names.</summary>
+    /// <summary>Returns the stored contacts. Reader names are not stored with them and are left empty.</summary>
     public ValueTask<ImmutableArray<ReaderContact>> ListContactsAsync(
         string campaign,
         CancellationToken cancellationToken
@@ -104,7 +110,10 @@ internal sealed class CampaignStore(OrleansDatabase database, Tables tables)
             await using var connection = await database.Source.OpenConnectionAsync(cancellationToken);
             var rows = await connection.QueryAsync<(string Key, string Payload)>(
                 new CommandDefinition(
-                    $"SELECT key, payload FROM grain_state WHERE service = '{OrleansDatabase.ServiceId}' AND grain_type = @type AND payload LIKE @pattern",
+                    $"""
+                    SELECT key, payload FROM grain_state
+                    WHERE service = '{OrleansDatabase.ServiceId}' AND grain_type = @type AND payload LIKE @pattern
+                    """,
                     new { type, pattern },
                     cancellationToken: cancellationToken
                 )

@@ -2,7 +2,7 @@ using System.Runtime.InteropServices;
 
 namespace Actors.Tallying;
 
-/// <summary>Counts a campaign's log as it grows: a pure fold over the log's order.</summary>
+/// <summary>Aggregates a campaign's counters and statistics incrementally, by folding over its log in order.</summary>
 internal sealed class CampaignTally
 {
     private const int PageSize = 1_000;
@@ -25,13 +25,11 @@ internal sealed class CampaignTally
     {
         if (stored is not null)
         {
-            (Cursor, _seen, _reordered, _entries, _exits) = (
-                stored.Cursor,
-                stored.Seen,
-                stored.Reordered,
-                stored.Entries,
-                stored.Exits
-            );
+            Cursor = stored.Cursor;
+            _seen = stored.Seen;
+            _reordered = stored.Reordered;
+            _entries = stored.Entries;
+            _exits = stored.Exits;
             stored.Outcomes.ForEach(count => _outcomes[count.Outcome] = count.Count);
             stored.Readers.ForEach(count => _readers[count.ReaderId] = count);
             stored.Hours.ForEach(count => _hours[count.Start] = count);
@@ -42,18 +40,19 @@ internal sealed class CampaignTally
 
     public long Cursor { get; private set; }
 
-    public async Task CatchUpAsync(ITallyLog log, string campaign)
+    public async Task CatchUpAsync(ITallyLog tallyLog, string campaign)
     {
-        for (var more = true; more; )
+        EventPage page;
+        do
         {
-            var page = await log.ReadAsync(campaign, Cursor, PageSize, CancellationToken.None);
+            page = await tallyLog.ReadAsync(campaign, Cursor, PageSize, CancellationToken.None);
             foreach (var tallied in page.Events.Where(tallied => tallied.Type != TallyEventType.Resolve))
             {
                 Count(tallied);
             }
 
-            (Cursor, more) = (page.Cursor, page.More);
-        }
+            Cursor = page.Cursor;
+        } while (page.More);
     }
 
     private void Count(TallyEvent tallied)
@@ -78,7 +77,7 @@ internal sealed class CampaignTally
         CountQuarter(tallied, entries, exits);
         if (tallied is { Type: TallyEventType.Seen, RelatedEventId: not null })
         {
-            // moved from a replaced certificate: it makes up for the undo there, but nobody scanned anything
+            // An entry moved from a replaced certificate offsets the undo on that certificate, but is not a real scan.
             return;
         }
 
@@ -191,8 +190,8 @@ internal sealed class CampaignTally
 }
 
 /// <summary>
-/// What a campaign's log has in it up to a position, as stored: written now and then, so that the doors never wait for it,
-/// and brought up to date from the log, which it outlives.
+/// A stored snapshot of a campaign's counts up to a log position. It is written periodically, so that scans never wait
+/// for it, and it preserves the counts after retention has deleted the log's rows.
 /// </summary>
 [GenerateSerializer, Alias("actors.tallying.campaign-counts")]
 internal sealed record CampaignCounts(

@@ -3,8 +3,9 @@ using Orleans.Storage;
 namespace Actors.Tallying;
 
 /// <summary>
-/// Numbers its own rows in the log. What it remembers is a guess that the log's unique keys confirm or refuse: refused (an event
-/// sent twice, a second activation, an answer lost at the commit), it goes on from its newest row and decides again.
+/// Decides scans from cached state and appends them to the log with optimistic concurrency. Each row takes the
+/// certificate's next sequence number. If a unique key rejects the row (a repeated event, a second activation, or a
+/// lost commit response), the grain returns the stored decision, or reloads its state and retries.
 /// </summary>
 internal sealed partial class CertificateGrain(
     CertificateStore store,
@@ -36,7 +37,7 @@ internal sealed partial class CertificateGrain(
 
     public async Task<SaveCertificateOutcome> SaveAsync(SaveCertificate command)
     {
-        // whole seconds, as the QR code says them, so that server and offline readers agree to the second
+        // The QR code stores whole seconds. Truncate, so that this grain and offline readers agree on validity.
         command = command with
         {
             ValidityStart = ToSeconds(command.ValidityStart),
@@ -86,17 +87,9 @@ internal sealed partial class CertificateGrain(
                 ReaderTime: now,
                 ReceivedAt: now
             );
-            if (
-                await AppendAsync(
-                    scan,
-                    new ScanDecision(ScanOutcome.Revoked, First: null, Displaced: null),
-                    _known.Visit with
-                    {
-                        Revoked = true,
-                    }
-                )
-                is null
-            )
+            var decision = new ScanDecision(ScanOutcome.Revoked, First: null, Displaced: null);
+            var position = await AppendAsync(scan, decision, _known.Visit with { Revoked = true });
+            if (position is null)
             {
                 _known = await store.FindAsync(Id);
             }
@@ -120,7 +113,7 @@ internal sealed partial class CertificateGrain(
         {
             if (VisitRules.ExceedsUndoLimit(_known.Visit, scan))
             {
-                // Without its target, no reader of the log takes the undo for an effective one.
+                // Remove the target, so that consumers of the log do not treat this undo as effective.
                 scan = scan with { RelatedEventId = null };
             }
 
@@ -133,7 +126,7 @@ internal sealed partial class CertificateGrain(
 
             if (await tallyLog.FindAsync(scan.EventId) is { } known)
             {
-                // an event of another certificate says nothing of this one: whoever uses a uuid twice is let in once
+                // If the event ID was used for another certificate, its decision must not admit this one as well.
                 var answer =
                     known.Certificate == Id
                         ? known.Answer
@@ -144,10 +137,10 @@ internal sealed partial class CertificateGrain(
             _known = await store.FindAsync(Id);
         }
 
-        throw new InconsistentStateException("Another activation of this certificate is quicker each time.");
+        throw new InconsistentStateException($"Write conflict after {MaxAttempts} attempts.");
     }
 
-    /// <summary>No number guards what the certificate says, so that a refusal for it is decided by what is stored.</summary>
+    /// <summary>Decides a scan. Certificate data is not versioned by the log, so reloads it before rejecting.</summary>
     private async Task<VisitDecision> DecideAsync(Scan scan)
     {
         var decision = VisitRules.Decide(_known.State, _known.Visit, scan);
@@ -178,15 +171,25 @@ internal sealed partial class CertificateGrain(
         return place;
     }
 
-    /// <summary>Of this certificate's scans and exits, a reader takes back its own and resolves any of its campaign; the staff (no reader) may do both.</summary>
-    private async Task<bool> MayReferToAsync(Scan scan, Guid related) =>
-        await tallyLog.FindAsync(related) is { Scan.Type: TallyEventType.Seen or TallyEventType.Exit } target
-        && target.Certificate == Id
-        && (
-            scan.Type == TallyEventType.Resolve || scan.ReaderId == Guid.Empty
-                ? target.Scan.Campaign == scan.Campaign
-                : target.Scan.ReaderId == scan.ReaderId
-        );
+    /// <summary>
+    /// Checks the target of an undo or resolve, which must be an entry or exit of this certificate. A reader may undo
+    /// its own scans and resolve any scan in its campaign. Staff (an empty reader ID) may undo or resolve any of them.
+    /// </summary>
+    private async Task<bool> MayReferToAsync(Scan scan, Guid related)
+    {
+        var target = await tallyLog.FindAsync(related);
+        if (target is not { Scan.Type: TallyEventType.Seen or TallyEventType.Exit } || target.Certificate != Id)
+        {
+            return false;
+        }
+
+        if (scan.Type == TallyEventType.Resolve || scan.ReaderId == Guid.Empty)
+        {
+            return target.Scan.Campaign == scan.Campaign;
+        }
+
+        return target.Scan.ReaderId == scan.ReaderId;
+    }
 
     private SaveCertificateStatus? ProblemOf(SaveCertificate command) =>
         _known.State switch
@@ -214,32 +217,37 @@ internal sealed partial class CertificateGrain(
             command.ValidityEnd?.ToUnixTimeSeconds(),
             command.Data
         );
-        return
-            await GrainFactory.GetCampaignGrain(command.Campaign).SignAsync([.. ClaimsCodec.Encode(claims)]) is { } text
-            ? new(
-                Id,
-                command.Campaign,
-                command.Data,
-                command.Metadata,
-                command.ValidityStart,
-                command.ValidityEnd,
-                version,
-                Revoked: false,
-                text
-            )
-            : null;
+        var qrText = await GrainFactory.GetCampaignGrain(command.Campaign).SignAsync([.. ClaimsCodec.Encode(claims)]);
+        if (qrText is null)
+        {
+            return null;
+        }
+
+        return new CertificateInfo(
+            Id,
+            command.Campaign,
+            command.Data,
+            command.Metadata,
+            command.ValidityStart,
+            command.ValidityEnd,
+            version,
+            Revoked: false,
+            qrText
+        );
     }
 
-    /// <summary>A failure, whose effect is unknown, and a newer version by another activation end this one.</summary>
+    /// <summary>
+    /// Stores the certificate. A failed or conflicting write deactivates the grain, because its cache may be stale.
+    /// </summary>
     private async Task StoreAsync(CertificateInfo next)
     {
         var secret = await secrets.FindAsync(next.Campaign)
-            ?? throw new InvalidOperationException($"There is no campaign {next.Campaign}.");
+            ?? throw new InvalidOperationException($"Campaign {next.Campaign} does not exist.");
         await this.OrDeactivateAsync(async () =>
         {
             if (!await store.SaveAsync(next, secret.CodeOf(Id)))
             {
-                throw new InconsistentStateException("Another activation of this certificate wrote.");
+                throw new InconsistentStateException("Write conflict: another activation changed this certificate.");
             }
         });
         _known = _known with { State = next };
@@ -248,7 +256,7 @@ internal sealed partial class CertificateGrain(
     private static DateTimeOffset? ToSeconds(DateTimeOffset? time) =>
         time is { } value ? DateTimeOffset.FromUnixTimeSeconds(Math.Max(0, value.ToUnixTimeSeconds())) : null;
 
-    [LoggerMessage(Level = LogLevel.Information, Message = "Certificate {Certificate} is revoked.")]
+    [LoggerMessage(Level = LogLevel.Information, Message = "Certificate {Certificate} was revoked.")]
     private partial void LogRevoked(Masked certificate);
 
     [LoggerMessage(Level = LogLevel.Debug, Message = "Certificate {Certificate}: event {EventId} is {Outcome}.")]

@@ -5,28 +5,37 @@ using System.Diagnostics.CodeAnalysis;
 
 namespace Actors.Tallying;
 
-/// <summary>The secrets of campaigns; one never changes, so each process asks for it once.</summary>
+/// <summary>Caches campaign secrets for the lifetime of the process, because a secret never changes.</summary>
 internal sealed class CertificateSecrets(IGrainFactory grains)
 {
     private readonly ConcurrentDictionary<string, CertificateSecret> _known = new(StringComparer.Ordinal);
 
-    /// <summary>A campaign's secret, or null when there is no such campaign.</summary>
-    public async ValueTask<CertificateSecret?> FindAsync(string campaign) =>
-        _known.TryGetValue(campaign, out var known) ? known
-        : await grains.GetCampaignGrain(campaign).GetSecretAsync() is { } secret
-            ? _known.GetOrAdd(campaign, new CertificateSecret(secret))
-        : null;
+    /// <summary>Returns a campaign's secret, or null if the campaign does not exist.</summary>
+    public async ValueTask<CertificateSecret?> FindAsync(string campaign)
+    {
+        if (_known.TryGetValue(campaign, out var cached))
+        {
+            return cached;
+        }
+
+        if (await grains.GetCampaignGrain(campaign).GetSecretAsync() is not { } secret)
+        {
+            return null;
+        }
+
+        return _known.GetOrAdd(campaign, new CertificateSecret(secret));
+    }
 }
 
 /// <summary>
-/// Makes what opens a certificate out of its uuid, which every reader knows and which therefore opens nothing:
-/// HMAC-SHA-256 (RFC 2104) under a secret that stays on the servers.
+/// Derives credentials and IDs from a campaign's secret with HMAC-SHA-256 (RFC 2104). Every reader knows the UUIDs of
+/// certificates, so a UUID alone must not grant access.
 /// </summary>
 internal sealed class CertificateSecret(ImmutableArray<byte> secret)
 {
     private const int KeyBytes = 16;
 
-    /// <summary>The key in the address of a certificate's QR code: 22 characters of base64url.</summary>
+    /// <summary>Returns the access key for the URL of a certificate's QR code: 22 base64url characters.</summary>
     public string KeyOf(Guid certificate) => Base64Url.EncodeToString(Hash("key", certificate).AsSpan(0, KeyBytes));
 
     public bool IsKeyOf(Guid certificate, string key) =>
@@ -35,21 +44,26 @@ internal sealed class CertificateSecret(ImmutableArray<byte> secret)
             Encoding.UTF8.GetBytes(KeyOf(certificate))
         );
 
-    /// <summary>The code under a QR code that a person can type, 8 characters.</summary>
+    /// <summary>Returns the 8-character short code that is printed under the QR code for manual entry.</summary>
     public string CodeOf(Guid certificate) => ShortCode.Of(Hash("code", certificate));
 
-    /// <summary>The uuid that replaces a lost certificate or reader: always the same, and unknown to whoever has found the lost one.</summary>
+    /// <summary>
+    /// Returns the UUID that replaces a lost certificate or reader. It is deterministic, but cannot be computed from
+    /// the lost UUID without the secret.
+    /// </summary>
     public Guid ReplacementOf(Guid lost) => HashedUuid.Of(Hash("replacement", lost));
 
-    /// <summary>The uuid of an imported person: the same each time, and telling nothing of who it is.</summary>
+    /// <summary>Returns a deterministic UUID for an imported attendee that does not reveal their identity.</summary>
     public Guid IdOf(string person) =>
         HashedUuid.Of(HMACSHA256.HashData(secret.AsSpan(), Encoding.UTF8.GetBytes($"person:{person}")));
 
-    /// <summary>The key that signs the passes of phones. It signs no certificate, and stays when those keys are rotated.</summary>
+    /// <summary>
+    /// Creates the key that signs phones' passes. It is independent of certificate signing and of key rotation.
+    /// </summary>
     public ECDsa CreatePassKey()
     {
         var scalar = Hash("pass", Guid.Empty);
-        // below the order of the curve
+        // Clear the top bit to keep the scalar below the order of the curve.
         scalar[0] &= 0x7F;
         return ECDsa.Create(new ECParameters { Curve = ECCurve.NamedCurves.nistP256, D = scalar });
     }
@@ -59,26 +73,34 @@ internal sealed class CertificateSecret(ImmutableArray<byte> secret)
 }
 
 /// <summary>
-/// The code under a QR code that a person can type: 8 characters of Crockford's base32, the first 40 bits of a hash under
-/// the campaign's secret (<see cref="CertificateSecret.CodeOf"/>). Only the server can tell whose it is.
+/// The code printed under a QR code for manual entry: the first 40 bits of an HMAC, as 8 characters of Crockford's
+/// Base32 (see <see cref="CertificateSecret.CodeOf"/>). Readers cannot resolve it offline, as they lack the secret.
 /// </summary>
 internal static class ShortCode
 {
     private const int Length = 8;
     private const string Alphabet = "0123456789ABCDEFGHJKMNPQRSTVWXYZ";
+    private const int BitsPerCharacter = 5;
     private const int MaxTyped = 64;
 
-    /// <summary>The code that the first 40 bits of a hash make.</summary>
+    /// <summary>Encodes the first 40 bits of a hash.</summary>
     public static string Of(ReadOnlySpan<byte> hash)
     {
         var bits = BinaryPrimitives.ReadUInt64BigEndian(hash);
-        return string.Concat(Enumerable.Range(1, Length).Select(place => Alphabet[(int)(bits >> 64 - 5 * place & 31)]));
+        var code = new char[Length];
+        for (var i = 0; i < Length; i++)
+        {
+            code[i] = Alphabet[(int)(bits >> (64 - BitsPerCharacter))];
+            bits <<= BitsPerCharacter;
+        }
+
+        return new string(code);
     }
 
-    /// <summary>As printed: XXXX-XXXX.</summary>
+    /// <summary>Formats a code for printing, as XXXX-XXXX.</summary>
     public static string Format(string code) => $"{code[..4]}-{code[4..]}";
 
-    /// <summary>Reads a typed code: case, dashes and blanks do not matter, I and L are 1, O is 0.</summary>
+    /// <summary>Parses a typed code, ignoring case, dashes and white space. I and L are read as 1, O as 0.</summary>
     public static bool TryParse(string? typed, [NotNullWhen(true)] out string? code)
     {
         var characters = typed is { Length: <= MaxTyped }

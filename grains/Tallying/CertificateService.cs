@@ -1,8 +1,8 @@
 namespace Actors.Tallying;
 
 /// <summary>
-/// Has certificates decide scans: many certificates at a time, each one's scans one after the other and the earliest first, so
-/// that scans of one synchronisation do not displace each other, and an undo comes after what it takes back.
+/// Dispatches a batch of scans to their certificate grains. Different certificates are called concurrently. The scans
+/// of one certificate are sent in time order, so that they do not displace each other and an undo follows its target.
 /// </summary>
 internal sealed partial class CertificateService(
     IGrainFactory grains,
@@ -14,7 +14,7 @@ internal sealed partial class CertificateService(
 {
     private static readonly TimeSpan s_pause = TimeSpan.FromMilliseconds(50);
 
-    /// <summary>The answers by event and certificate; what was not decided in time is missing.</summary>
+    /// <summary>Returns the responses by event and certificate. Scans that failed or timed out are omitted.</summary>
     public async Task<Dictionary<(Guid Event, Guid Certificate), ScanAnswer>> DecideAsync(
         IReadOnlyList<ReceivedScan> scans
     )
@@ -59,7 +59,7 @@ internal sealed partial class CertificateService(
             {
                 if (await DecideAsync(received) is not { } answer)
                 {
-                    // the rest of this certificate's scans would only wait as long again
+                    // Skip this certificate's remaining scans, which would probably time out too.
                     break;
                 }
 
@@ -70,7 +70,8 @@ internal sealed partial class CertificateService(
 
     private async Task<ScanAnswer?> DecideAsync(ReceivedScan received)
     {
-        for (var began = time.GetTimestamp(); ; )
+        var began = time.GetTimestamp();
+        while (true)
         {
             try
             {
@@ -85,19 +86,22 @@ internal sealed partial class CertificateService(
                     && time.GetElapsedTime(began) + s_pause < options.CallTimeout
                 )
             {
-                // its silo is leaving, or gone: it is somewhere else in a moment, and an event that is asked twice is one
+                // The grain's silo is probably stopping or has failed, and the grain will be reactivated elsewhere.
+                // Retrying is safe because scans are deduplicated by event ID.
                 await Task.Delay(s_pause, TimeProvider.System);
             }
             catch (Exception e) when (e is not OutOfMemoryException)
             {
-                // whatever it was, nobody knows the decision now: the scan stays in the page, which hands it in again
+                // The outcome is unknown. The reader page keeps the scan and uploads it again.
                 LogUnconfirmed(e, new Masked(received.Certificate), received.Scan.EventId);
                 return null;
             }
         }
     }
 
-    /// <summary>A code that the page refused by itself may name no certificate, so that its row has no number.</summary>
+    /// <summary>
+    /// Appends a refused scan directly to the log, without a sequence number, because its certificate may not exist.
+    /// </summary>
     private async Task<ScanAnswer> KeepAsync(ReceivedScan received)
     {
         var decision = new ScanDecision(received.Problem, First: null, Displaced: null);
@@ -106,7 +110,7 @@ internal sealed partial class CertificateService(
         var wrongDirection = DirectionRules.IsRefusal(received.Scan.Type, received.Problem);
         if (wrongDirection && place is null)
         {
-            // A retry can be corrected to a later time than the original, which keeps its answer.
+            // A retry can get a later corrected time, at which the direction differs. The original decision stands.
             var original = await tallyLog.FindAsync(received.Scan.EventId);
             if (original is { Number: not null } && original.Certificate == received.Certificate)
             {
@@ -120,16 +124,16 @@ internal sealed partial class CertificateService(
 
     [LoggerMessage(
         Level = LogLevel.Warning,
-        Message = "Certificate {Certificate} did not decide event {EventId}; its page hands it in again."
+        Message = "Certificate {Certificate} did not decide event {EventId}. The reader will retry the scan."
     )]
     private partial void LogUnconfirmed(Exception error, Masked certificate, Guid eventId);
 }
 
-/// <summary>A scan that a page handed in.</summary>
-/// <param name="Problem">Of a code that the page refused by itself, why.</param>
+/// <summary>An uploaded scan after time correction and the direction check.</summary>
+/// <param name="Problem">For a refused scan, the reason why it was rejected.</param>
 internal sealed record ReceivedScan(Guid Certificate, Scan Scan, ScanOutcome Problem)
 {
-    /// <summary>What tells it from others: a faulty page may use an event's uuid twice.</summary>
+    /// <summary>The key within a batch. It includes the certificate because a faulty page may reuse an ID.</summary>
     public (Guid Event, Guid Certificate) Key => (Scan.EventId, Certificate);
 
     public static ReceivedScan Of(
@@ -162,25 +166,30 @@ internal sealed record ReceivedScan(Guid Certificate, Scan Scan, ScanOutcome Pro
     }
 }
 
-/// <summary>
-/// When a reader last handed in all its scans. The parts of one synchronisation share the time before it, for a bounded span,
-/// or the second part of a long offline log would count as scanned after the first part's arrival. What was not stored is sent
-/// again and must keep its time then, so that only a synchronisation that was stored whole moves it.
-/// </summary>
+/// <summary>Tracks a reader's last complete sync, which is the lower bound for its corrected scan times.</summary>
+/// <remarks>
+/// All batches of one sync use the same bound, for at most <c>maxSpan</c>. Otherwise the second batch of a long offline
+/// backlog would be dated after the arrival of the first. The bound advances only if every scan was stored, because
+/// unconfirmed scans are uploaded again and must keep their times.
+/// </remarks>
 internal sealed class SyncFloor(TimeSpan maxSpan)
 {
     private DateTimeOffset? _firstPart;
     private bool _isWhole = true;
 
-    /// <summary>Whether it is known; if not, the storage says it.</summary>
+    /// <summary>Whether <see cref="Last"/> is initialized. If not, the caller must load it from storage.</summary>
     public bool IsKnown { get; private set; }
 
-    /// <summary>When that was; null when it never was.</summary>
+    /// <summary>The time of the last complete sync, or null if there has been none.</summary>
     public DateTimeOffset? Last { get; private set; }
 
-    public void Recall(DateTimeOffset? last) => (Last, IsKnown) = (last, true);
+    public void Recall(DateTimeOffset? last)
+    {
+        Last = last;
+        IsKnown = true;
+    }
 
-    /// <summary>The time before which no scan of this part counts.</summary>
+    /// <summary>Starts a batch and returns the lower bound for the times of its scans.</summary>
     public DateTimeOffset? Begin(DateTimeOffset received)
     {
         if (_firstPart is { } begun && received - begun > maxSpan)
@@ -205,17 +214,19 @@ internal sealed class SyncFloor(TimeSpan maxSpan)
             Recall(received);
         }
 
-        (_firstPart, _isWhole) = (null, true);
+        _firstPart = null;
+        _isWhole = true;
     }
 }
 
 /// <summary>
-/// Readers' clocks lie. A scan counts at the page's time plus the offset that the page's clock showed at sending, never
-/// later than its reception and never earlier than that reader's last synchronisation, so that a lying clock cannot win.
+/// Corrects scan times for the reader's clock skew. The corrected time is the reader's time plus the clock offset at
+/// upload, clamped between the reader's last sync and the time of receipt, so that a wrong clock cannot backdate a
+/// scan.
 /// </summary>
 internal static class TimeCorrection
 {
-    /// <summary>Server clock minus reader clock at sending; none when the page did not tell.</summary>
+    /// <summary>Returns the silo's clock minus the reader's clock, or zero if the reader sent no time.</summary>
     public static TimeSpan Offset(DateTimeOffset received, DateTimeOffset? readerNow) =>
         readerNow is { } now ? received - now : TimeSpan.Zero;
 
@@ -226,43 +237,43 @@ internal static class TimeCorrection
         DateTimeOffset? lastSync
     )
     {
-        // both are at most 10,000 years, so their sum fits
+        // Both values are at most 10,000 years, so the sum cannot overflow.
         var ticks = readerTime.UtcTicks + offset.Ticks;
         var floor = lastSync?.UtcTicks ?? 0;
         return new DateTimeOffset(Math.Min(Math.Max(ticks, floor), received.UtcTicks), TimeSpan.Zero);
     }
 
-    /// <summary>Cut to microseconds, which every store keeps: a row read back compares as it did before.</summary>
+    /// <summary>Truncates to microseconds, which all stores preserve, so that times survive a round trip.</summary>
     public static DateTimeOffset ToMicroseconds(DateTimeOffset time) =>
         new(time.UtcTicks - time.UtcTicks % TimeSpan.TicksPerMicrosecond, TimeSpan.Zero);
 }
 
-/// <summary>Scans of one certificate that both let somebody in.</summary>
+/// <summary>Derives conflicts from log rows. A conflict is two scans that both admitted one certificate.</summary>
 internal static class Conflicts
 {
-    /// <summary>The conflict of a duplicate that let somebody in; null when one of its two scans was taken back.</summary>
-    /// <param name="byRelated">Undos and resolves, by the event that they name.</param>
+    /// <summary>Returns the conflict that a duplicate scan caused, or null if either scan was undone.</summary>
+    /// <param name="byRelated">The undo and resolve rows, by the ID of their target scan.</param>
     public static ConflictInfo? Describe(TallyRow duplicate, ILookup<Guid?, TallyRow> byRelated)
     {
-        var (scan, first) = (duplicate.Scan, duplicate.Answer.First!);
+        var scan = duplicate.Scan;
+        var first = duplicate.Answer.First!;
         var later = duplicate.Answer.Displaced
             ?? new FirstScan(scan.EventId, scan.ReaderId, scan.ReaderName, scan.Time);
-        return byRelated[first.EventId]
+        var isUndone = byRelated[first.EventId]
             .Concat(byRelated[later.EventId])
-            .Any(row => row.Scan.Type == TallyEventType.Undo)
-            ? null
-            : new ConflictInfo(
-                duplicate.Certificate,
-                first,
-                later,
-                byRelated[later.EventId].FirstOrDefault()?.Scan.Time
-            );
+            .Any(row => row.Scan.Type == TallyEventType.Undo);
+        if (isUndone)
+        {
+            return null;
+        }
+
+        var resolvedAt = byRelated[later.EventId].FirstOrDefault()?.Scan.Time;
+        return new ConflictInfo(duplicate.Certificate, first, later, resolvedAt);
     }
 
     /// <summary>
-    /// A scan made offline that is not the first, or that took the place of the first, is told to both readers, each by
-    /// its own event. What happens online is answered at once and needs no telling. A page says which of its scans it
-    /// answered by itself; of old clients, which do not, the delay tells.
+    /// Returns a notification for each of the two readers if a duplicate was scanned offline or displaced the first
+    /// scan. Each notification names that reader's own scan. Other duplicates were already rejected at the door.
     /// </summary>
     public static IEnumerable<(Guid Reader, ScanConflict Conflict)> Of(TallyRow row, TimeSpan lateAfter)
     {
@@ -272,14 +283,20 @@ internal static class Conflicts
             return [];
         }
 
-        // the other scan: the one that lost its place, or the first that keeps it
-        var other = row.Answer.Displaced ?? (scan.Offline || scan.ReceivedAt - scan.Time > lateAfter ? first : null);
-        return other is null || other.ReaderId == scan.ReaderId
-            ? []
-            :
-            [
-                (other.ReaderId, new ScanConflict(other.EventId, row.Certificate, first)),
-                (scan.ReaderId, new ScanConflict(scan.EventId, row.Certificate, first)),
-            ];
+        // Older clients do not flag offline scans, so a long upload delay also counts as offline.
+        var wasOffline = scan.Offline || scan.ReceivedAt - scan.Time > lateAfter;
+
+        // The conflicting scan is the displaced one, or otherwise the first scan.
+        var other = row.Answer.Displaced ?? (wasOffline ? first : null);
+        if (other is null || other.ReaderId == scan.ReaderId)
+        {
+            return [];
+        }
+
+        return
+        [
+            (other.ReaderId, new ScanConflict(other.EventId, row.Certificate, first)),
+            (scan.ReaderId, new ScanConflict(scan.EventId, row.Certificate, first)),
+        ];
     }
 }

@@ -2,20 +2,21 @@ using System.Data.Common;
 
 namespace Actors.Tallying;
 
-/// <summary>A certificate as it stands.</summary>
-/// <param name="State">What it says; null when it was never created.</param>
-/// <param name="Number">The number of its newest row in the log; 0 for none.</param>
+/// <summary>A certificate's stored content and check-in state.</summary>
+/// <param name="State">The content, or null if the certificate does not exist.</param>
+/// <param name="Number">The sequence number of the certificate's newest log row, or 0 if it has none.</param>
 internal sealed record StoredCertificate(CertificateInfo? State, int Number, VisitState Visit);
 
-/// <summary>What certificates say, written by their grains alone.</summary>
+/// <summary>Stores certificates, batching concurrent reads and writes. Only certificate grains write to it.</summary>
 internal class CertificateStore : IDisposable
 {
     private const string Types =
-        "certificate uuid, campaign text, code text, version bigint, revoked boolean, validity_start bigint, validity_end bigint, data text, metadata text, qr_text text";
+        "certificate uuid, campaign text, code text, version bigint, revoked boolean, validity_start bigint, "
+        + "validity_end bigint, data text, metadata text, qr_text text";
 
     private static readonly string s_columns = Tables.NamesOf(Types);
 
-    /// <summary>A connection that died without a word must not keep those waiting who ask next.</summary>
+    /// <summary>Prevents a silently dropped connection from blocking the reads that are queued behind it.</summary>
     private static readonly TimeSpan s_patience = TimeSpan.FromSeconds(2);
 
     private readonly Tables _tables;
@@ -25,19 +26,20 @@ internal class CertificateStore : IDisposable
 
     public CertificateStore(Tables tables, TimeProvider time)
     {
-        (_tables, _time) = (tables, time);
+        _tables = tables;
+        _time = time;
         _finds = new Groups<Guid, StoredCertificate>(ReadAsync);
         _saves = new Groups<(CertificateInfo Certificate, string Code), bool>(WriteAsync);
     }
 
     public virtual Task<StoredCertificate> FindAsync(Guid certificate) => _finds.AddAsync(certificate);
 
-    /// <summary>Stores what a certificate says from now on.</summary>
-    /// <returns>False when it is revoked, or says something newer: another activation wrote.</returns>
-    /// <exception cref="IOException">Nobody knows whether it is stored.</exception>
+    /// <summary>Inserts or updates a certificate.</summary>
+    /// <returns>False if another activation has revoked the certificate or stored a newer version.</returns>
+    /// <exception cref="IOException">The certificate may or may not be stored.</exception>
     public Task<bool> SaveAsync(CertificateInfo certificate, string code) => _saves.AddAsync((certificate, code));
 
-    /// <summary>Certificates of a campaign that changed after a cursor, by change; 0 starts from the beginning.</summary>
+    /// <summary>Returns the certificates that changed after a cursor, in order of change. Pass 0 to get all.</summary>
     public async Task<CertificateChanges> ReadChangesAsync(
         string campaign,
         long after,
@@ -79,20 +81,23 @@ internal class CertificateStore : IDisposable
         );
     }
 
-    /// <summary>Certificates of a campaign with this short code; more than one only by an accident of 40 bits.</summary>
+    /// <summary>Returns the certificates with a short code: more than one only if 40-bit hashes collide.</summary>
     public async Task<ImmutableArray<Guid>> FindByCodeAsync(
         string campaign,
         string code,
         CancellationToken cancellationToken
     ) =>
         await _tables.ListAsync(
-            "SELECT certificate FROM tally_certificate WHERE campaign = @campaign AND code = @code ORDER BY certificate LIMIT 10",
+            """
+            SELECT certificate FROM tally_certificate
+            WHERE campaign = @campaign AND code = @code ORDER BY certificate LIMIT 10
+            """,
             new { campaign, code },
             row => row.Uuid(0),
             cancellationToken
         );
 
-    /// <summary>Stores what still waits.</summary>
+    /// <summary>Flushes the pending batches.</summary>
     public void Dispose()
     {
         _saves.Dispose();
@@ -104,7 +109,8 @@ internal class CertificateStore : IDisposable
         var found = await _tables
             .ListAsync(
                 $"""
-                SELECT item.certificate, c.campaign, c.version, c.revoked, c.validity_start, c.validity_end, c.data, c.metadata, c.qr_text, newest.number, newest.visit
+                SELECT item.certificate, c.campaign, c.version, c.revoked, c.validity_start, c.validity_end, c.data,
+                  c.metadata, c.qr_text, newest.number, newest.visit
                 FROM {_tables.Rows("@certificates", "certificate uuid")}
                 LEFT JOIN tally_certificate c ON c.certificate = item.certificate
                 LEFT JOIN tally_event newest ON newest.certificate = item.certificate
@@ -130,6 +136,7 @@ internal class CertificateStore : IDisposable
 
     private async Task<bool[]> WriteAsync(List<(CertificateInfo Certificate, string Code)> rows)
     {
+        var newValues = string.Join(", ", s_columns.Split(", ").Select(name => "excluded." + name));
         var written = await _tables.ForGroups.InsertAsync(
             new PlacedRows(
                 LogHead.Certificates,
@@ -138,11 +145,9 @@ internal class CertificateStore : IDisposable
                 "change",
                 Types,
                 $"""
-                ON CONFLICT (certificate) DO UPDATE SET ({s_columns}, change) = ({string.Join(
-                    ", ",
-                    s_columns.Split(", ").Select(name => "excluded." + name)
-                )}, excluded.change)
-                  WHERE NOT tally_certificate.revoked AND (tally_certificate.version < excluded.version OR excluded.revoked)
+                ON CONFLICT (certificate) DO UPDATE SET ({s_columns}, change) = ({newValues}, excluded.change)
+                  WHERE NOT tally_certificate.revoked
+                    AND (tally_certificate.version < excluded.version OR excluded.revoked)
                 """,
                 [.. rows.Select(row => Values(row.Certificate, row.Code))]
             )

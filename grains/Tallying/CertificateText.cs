@@ -4,7 +4,10 @@ using System.Security.Cryptography.Cose;
 
 namespace Actors.Tallying;
 
-/// <summary>The text of a certificate's QR code: <c>AC1:</c> and base45 of a COSE_Sign1 message (RFC 9052, ES256). Readers check it, offline too; the server never has to.</summary>
+/// <summary>
+/// Creates the text of a certificate's QR code: <c>AC1:</c> followed by a COSE_Sign1 message (RFC 9052, ES256) in
+/// Base45. Only reader pages verify the signature, which they can do offline.
+/// </summary>
 internal static class CertificateText
 {
     public const string Prefix = "AC1:";
@@ -13,19 +16,17 @@ internal static class CertificateText
     {
         var header = new CoseHeaderMap();
         header.Add(CoseHeaderLabel.KeyIdentifier, SigningKeys.KeyId(key));
-        return Prefix
-            + Base45.Encode(
-                CoseSign1Message.SignEmbedded(claims, new CoseSigner(key, HashAlgorithmName.SHA256, header))
-            );
+        var message = CoseSign1Message.SignEmbedded(claims, new CoseSigner(key, HashAlgorithmName.SHA256, header));
+        return Prefix + Base45.Encode(message);
     }
 }
 
-/// <summary>P-256 keys: their ids, their public halves as JWK members.</summary>
+/// <summary>Creates P-256 keys, computes their IDs and exports their public parts as JWK members.</summary>
 internal static class SigningKeys
 {
     public static ECDsa Create() => ECDsa.Create(ECCurve.NamedCurves.nistP256);
 
-    /// <summary>First 8 bytes of SHA-256 of the SubjectPublicKeyInfo.</summary>
+    /// <summary>Returns the first 8 bytes of the SHA-256 hash of the SubjectPublicKeyInfo.</summary>
     public static byte[] KeyId(ECDsa key) => SHA256.HashData(key.ExportSubjectPublicKeyInfo())[..8];
 
     public static SigningKeyInfo Describe(ECDsa key, DateTimeOffset createdAt)
@@ -40,11 +41,11 @@ internal static class SigningKeys
     }
 }
 
-/// <summary>What a certificate's QR code says.</summary>
-/// <param name="Id">The certificate's uuid (claim <c>cti</c>).</param>
-/// <param name="IssuedAt">Its version (<c>iat</c>), seconds since the Unix epoch.</param>
-/// <param name="NotBefore">Not valid before (<c>nbf</c>), or null.</param>
-/// <param name="Expires">Not valid from then on (<c>exp</c>), or null.</param>
+/// <summary>The signed claims in a certificate's QR code. Times are in seconds since the Unix epoch.</summary>
+/// <param name="Id">The certificate's UUID (<c>cti</c>).</param>
+/// <param name="IssuedAt">The time of signing, which is also the certificate's version (<c>iat</c>).</param>
+/// <param name="NotBefore">The inclusive start of the validity period (<c>nbf</c>), or null.</param>
+/// <param name="Expires">The exclusive end of the validity period (<c>exp</c>), or null.</param>
 public sealed record CertificateClaims(
     Guid Id,
     long IssuedAt,
@@ -53,7 +54,7 @@ public sealed record CertificateClaims(
     ImmutableArray<TextPair> Data
 );
 
-/// <summary>The CWT claims map (RFC 8392) of a certificate, in deterministic CBOR.</summary>
+/// <summary>Encodes a certificate's claims as a CWT claims map (RFC 8392) in deterministic CBOR.</summary>
 internal static class ClaimsCodec
 {
     private const int Expires = 4;
@@ -95,35 +96,37 @@ internal static class ClaimsCodec
         }
     }
 
-    /// <summary>How many bytes these entries take in a certificate.</summary>
+    /// <summary>Returns the size of the data entries in CBOR, in bytes.</summary>
     public static int DataLength(ImmutableArray<TextPair> data)
     {
-        return 2 + data.Sum(entry => TextLength(entry.Key) + TextLength(entry.Value));
+        const int MaxMapHeaderLength = 2;
+        return MaxMapHeaderLength + data.Sum(entry => TextLength(entry.Key) + TextLength(entry.Value));
 
         static int TextLength(string text)
         {
             var bytes = Encoding.UTF8.GetByteCount(text);
-            return bytes
-                + (
-                    bytes < 24 ? 1
-                    : bytes < 256 ? 2
-                    : 3
-                );
+            var headerLength = bytes switch
+            {
+                < 24 => 1,
+                < 256 => 2,
+                _ => 3,
+            };
+            return headerLength + bytes;
         }
     }
 }
 
-/// <summary>How much a certificate may say.</summary>
+/// <summary>The size limits for a certificate's data and metadata.</summary>
 internal static class CertificateLimits
 {
-    /// <summary>Bytes that the data may take in the QR code; with everything else it then fits the largest one at level Q.</summary>
+    /// <summary>With this much data, a certificate still fits the largest QR code at error correction Q.</summary>
     public const int MaxDataBytes = 1_400;
 
     private const int MaxEntries = 64;
     private const int MaxKeyLength = 100;
     private const int MaxMetadataBytes = 32_768;
 
-    /// <summary>Whether the entries are few and short enough, and no key comes twice.</summary>
+    /// <summary>Returns whether the entries are within the count and size limits and have unique keys.</summary>
     public static bool Allow(ImmutableArray<TextPair> data, ImmutableArray<TextPair> metadata) =>
         HaveGoodKeys(data)
         && HaveGoodKeys(metadata)
@@ -137,12 +140,12 @@ internal static class CertificateLimits
         && pairs.DistinctBy(pair => pair.Key).Count() == pairs.Length;
 }
 
-/// <summary>Base45 (RFC 9285): bytes in the alphabet of a QR code's alphanumeric mode.</summary>
+/// <summary>The Base45 encoding (RFC 9285), which uses the alphabet of a QR code's alphanumeric mode.</summary>
 internal static class Base45
 {
     private const string Alphabet = "0123456789ABCDEFGHIJKLMNOPQRSTUVWXYZ $%*+-./:";
 
-    /// <summary>Encodes bytes: two as three characters, a last single one as two.</summary>
+    /// <summary>Encodes each pair of bytes as three characters, and a trailing single byte as two.</summary>
     public static string Encode(ReadOnlySpan<byte> bytes)
     {
         var text = new StringBuilder(bytes.Length * 3 / 2 + 1);

@@ -2,36 +2,43 @@ using System.Collections.Concurrent;
 
 namespace Actors.Tallying;
 
-/// <summary>The latest mail with a person's code.</summary>
-/// <param name="Uuid">The certificate.</param>
-/// <param name="Error">Why it failed or, while it is queued, why the last try did.</param>
+/// <summary>The most recent email that delivers a QR code to an attendee.</summary>
+/// <param name="Uuid">The UUID of the attendee's certificate.</param>
+/// <param name="Error">Why the email failed or, while it is queued, why the last attempt failed.</param>
 public sealed record CodeMail(Guid Uuid, string Name, string Email, MailState State, string? Error);
 
-/// <summary>The people of a campaign whose codes are not revoked, by what became of their mails.</summary>
-/// <param name="Unsent">Those whose present address was not written to yet.</param>
+/// <summary>The number of attendees with unrevoked certificates, by the status of their QR code email.</summary>
+/// <param name="Unsent">The number of attendees whose current address has not been emailed yet.</param>
 public sealed record CodeMailCounts(int WithoutAddress, int Unsent, int Queued, int Sent, int Failed)
 {
     public int People => WithoutAddress + Unsent + Queued + Sent + Failed;
 }
 
-/// <summary>The words that a campaign's codes are mailed with.</summary>
-/// <param name="Site">Where the link in the mail leads.</param>
+/// <summary>The subject and text of a campaign's QR code emails.</summary>
+/// <param name="Site">The base URL of the link in the email.</param>
 internal sealed record CodeLetter(string Campaign, string Subject, string Text, string Site);
 
-/// <summary>A mail that was ordered and is not in the mail queue yet.</summary>
-/// <param name="QueueId">The id that its row in the queue will have.</param>
+/// <summary>An email that was requested but is not in the mail queue yet.</summary>
+/// <param name="QueueId">The ID that the email will have in the mail queue.</param>
 internal sealed record OrderedMail(Holder Holder, string QueueId, string Address, CodeLetter Letter);
 
-/// <summary>Who is to get a code by mail, and who has. A row for each certificate keeps anybody from being written to twice.</summary>
+/// <summary>
+/// The outbox for QR code emails. It has one row per certificate, which prevents emailing an attendee twice.
+/// </summary>
+/// <remarks>
+/// The <c>state</c> column is -1 (stopped), 0 (requested) or a <see cref="MailState"/>. The <c>entry</c> column holds
+/// the email metadata entry as JSON, to detect that the certificate's address has changed.
+/// </remarks>
 internal sealed class CodeMailStore(Tables tables, TimeProvider time)
 {
     private const int Writing = 11;
     private const int Stopped = -1;
+    private const int Requested = 0;
     private const int RowsPerWrite = 1_000;
     public const string Joined = "tally_code_mail m JOIN tally_certificate c ON c.certificate = m.certificate";
     private const string Revise = "UPDATE tally_letter SET revision = revision + 1, revised_at = @now WHERE campaign";
 
-    /// <summary>The ordered emails that still have to enter the mail queue.</summary>
+    /// <summary>The SQL condition for requested emails that still have to enter the mail queue.</summary>
     public const string Ordered = "m.state = 0 AND NOT c.revoked AND replace(c.metadata, m.entry, '') <> c.metadata";
 
     private readonly ConcurrentDictionary<string, (string? Version, CodeMailCounts Counts)> _counted = new();
@@ -54,8 +61,12 @@ internal sealed class CodeMailStore(Tables tables, TimeProvider time)
             cancellationToken
         );
 
-    /// <summary>Orders a mail for each of these people whose address has had none; how many that were. One that waits for an earlier address is dropped.</summary>
-    /// <param name="again">Mails in these states are ordered once more.</param>
+    /// <summary>
+    /// Requests an email for each attendee whose current address has not been emailed yet. A queued email to a previous
+    /// address is cancelled.
+    /// </summary>
+    /// <param name="again">The states in which an existing email is requested again.</param>
+    /// <returns>The number of emails requested.</returns>
     public async Task<int> OrderAsync(
         string campaign,
         IEnumerable<Holder> people,
@@ -65,25 +76,21 @@ internal sealed class CodeMailStore(Tables tables, TimeProvider time)
     {
         const string Types =
             "certificate uuid, mail text, name_key text, address text, entry text, state smallint, error text";
+        var rowSource = tables.Rows("@rows", Types);
+        var resendStates = string.Join(", ", again.Select(state => (int)state).Append(Stopped));
         var count = 0;
         foreach (var some in people.Where(holder => !holder.Revoked && holder.Email.Length > 0).Chunk(RowsPerWrite))
         {
             var ordered = await tables.WriteAsync(
                 $"""
                 {tables.OneAtATime(Writing)} {Revise} = @campaign;
-                DELETE FROM mail WHERE id IN (SELECT m.mail FROM (SELECT certificate, entry FROM {tables.Rows(
-                    "@rows",
-                    Types
-                )}) r
+                DELETE FROM mail WHERE id IN (SELECT m.mail FROM (SELECT certificate, entry FROM {rowSource}) r
                   CROSS JOIN tally_code_mail m WHERE m.certificate = r.certificate AND m.entry <> r.entry);
                 INSERT INTO tally_code_mail (campaign, {Tables.NamesOf(Types)})
-                SELECT @campaign, {Tables.NamesOf(Types)} FROM {tables.Rows("@rows", Types)} WHERE true
+                SELECT @campaign, {Tables.NamesOf(Types)} FROM {rowSource} WHERE true
                 ON CONFLICT (certificate) DO UPDATE SET (mail, name_key, address, entry, state, error)
                   = (excluded.mail, excluded.name_key, excluded.address, excluded.entry, excluded.state, excluded.error)
-                WHERE tally_code_mail.entry <> excluded.entry OR tally_code_mail.state IN ({string.Join(
-                    ", ",
-                    again.Select(state => (int)state).Append(Stopped)
-                )})
+                WHERE tally_code_mail.entry <> excluded.entry OR tally_code_mail.state IN ({resendStates})
                 RETURNING 1
                 """,
                 new
@@ -101,11 +108,15 @@ internal sealed class CodeMailStore(Tables tables, TimeProvider time)
         return count;
     }
 
-    /// <summary>Takes back the mails that wait; how many. Those that are just being queued or offered to the server still leave.</summary>
+    /// <summary>Cancels the pending emails. Emails that are being enqueued or sent right now are still sent.</summary>
+    /// <returns>The number of emails cancelled.</returns>
     public async Task<int> StopAsync(string campaign, CancellationToken cancellationToken)
     {
         var waiting = await tables.ListAsync(
-            "SELECT certificate FROM tally_code_mail WHERE campaign = @campaign AND state IN (0, 1) ORDER BY state DESC",
+            """
+            SELECT certificate FROM tally_code_mail
+            WHERE campaign = @campaign AND state IN (0, 1) ORDER BY state DESC
+            """,
             new { campaign },
             row => new { Certificate = row.Uuid(0) },
             cancellationToken
@@ -117,8 +128,10 @@ internal sealed class CodeMailStore(Tables tables, TimeProvider time)
             var stopped = await tables.WriteAsync(
                 $"""
                 {tables.OneAtATime(Writing)} {Revise} = @campaign;
-                DELETE FROM mail WHERE id IN (SELECT m.mail FROM tally_code_mail m WHERE {named}) AND (tries = 0 OR (state = 1 AND last_error IS NOT NULL));
-                UPDATE tally_code_mail AS m SET state = {Stopped}, error = NULL WHERE {named} AND NOT EXISTS (SELECT 1 FROM mail q WHERE q.id = m.mail) RETURNING 1
+                DELETE FROM mail WHERE id IN (SELECT m.mail FROM tally_code_mail m WHERE {named})
+                  AND (tries = 0 OR (state = 1 AND last_error IS NOT NULL));
+                UPDATE tally_code_mail AS m SET state = {Stopped}, error = NULL
+                WHERE {named} AND NOT EXISTS (SELECT 1 FROM mail q WHERE q.id = m.mail) RETURNING 1
                 """,
                 new
                 {
@@ -135,7 +148,8 @@ internal sealed class CodeMailStore(Tables tables, TimeProvider time)
         return count;
     }
 
-    /// <summary>Ordered mails to addresses that are still current, as many as leave at most <paramref name="window"/> of them untried in the mail queue.</summary>
+    /// <summary>Returns the next requested emails to enqueue, skipping those whose address has changed.</summary>
+    /// <param name="window">The maximum number of QR code emails that may await a first attempt in the queue.</param>
     public async Task<ImmutableArray<OrderedMail>> ListOrderedAsync(int window, CancellationToken cancellationToken)
     {
         var untried = await tables.FindAsync(
@@ -161,7 +175,7 @@ internal sealed class CodeMailStore(Tables tables, TimeProvider time)
         );
     }
 
-    /// <summary>Gives up an ordered email that cannot enter the mail queue.</summary>
+    /// <summary>Marks a requested email as failed because it cannot be enqueued.</summary>
     public async Task FailAsync(OrderedMail mail, string error, CancellationToken cancellationToken) =>
         await tables.WriteAsync(
             $"""
@@ -180,12 +194,18 @@ internal sealed class CodeMailStore(Tables tables, TimeProvider time)
             cancellationToken
         );
 
-    /// <summary>Copies from the mail queue what became of the mails in it. Only rows that changed are written: scans share SQLite's one writer.</summary>
-    /// <param name="added">The certificates whose mails were just put into the queue.</param>
+    /// <summary>
+    /// Copies delivery states from the mail queue. Only changed rows are written, because SQLite's single writer is
+    /// shared with scans.
+    /// </summary>
+    /// <param name="added">The certificates whose emails were just enqueued.</param>
     public async Task FollowQueueAsync(IEnumerable<Guid> added, CancellationToken cancellationToken)
     {
         var changed = await tables.ListAsync(
-            "SELECT m.certificate FROM tally_code_mail m JOIN mail q ON q.id = m.mail WHERE m.state = 1 AND (q.state <> 1 OR q.last_error <> coalesce(m.error, ''))",
+            """
+            SELECT m.certificate FROM tally_code_mail m JOIN mail q ON q.id = m.mail
+            WHERE m.state = 1 AND (q.state <> 1 OR q.last_error <> coalesce(m.error, ''))
+            """,
             parameters: null,
             row => row.Uuid(0),
             cancellationToken
@@ -196,7 +216,8 @@ internal sealed class CodeMailStore(Tables tables, TimeProvider time)
             await tables.WriteAsync(
                 $"""
                 {tables.OneAtATime(Writing)} {Revise} IN (SELECT m.campaign FROM tally_code_mail m WHERE {named});
-                UPDATE tally_code_mail AS m SET state = q.state, error = q.last_error FROM mail q WHERE q.id = m.mail AND {named}
+                UPDATE tally_code_mail AS m SET state = q.state, error = q.last_error
+                FROM mail q WHERE q.id = m.mail AND {named}
                 """,
                 new { now = time.GetUtcNow(), rows = ColumnTypes.Json(some.Select(id => new { certificate = id })) },
                 cancellationToken
@@ -204,11 +225,17 @@ internal sealed class CodeMailStore(Tables tables, TimeProvider time)
         }
     }
 
-    /// <summary>Counting 100,000 people takes a second, so it is repeated only when a certificate or a mail has changed.</summary>
+    /// <summary>
+    /// Counts attendees by email status. Counting 100,000 attendees takes a second, so the result is cached until a
+    /// certificate or an email changes.
+    /// </summary>
     public async Task<CodeMailCounts> CountAsync(string campaign, CancellationToken cancellationToken)
     {
         var version = await tables.FindAsync(
-            "SELECT (SELECT max(change) FROM tally_certificate WHERE campaign = @campaign), (SELECT revision FROM tally_letter WHERE campaign = @campaign)",
+            """
+            SELECT (SELECT max(change) FROM tally_certificate WHERE campaign = @campaign),
+              (SELECT revision FROM tally_letter WHERE campaign = @campaign)
+            """,
             new { campaign },
             row => $"{row.NumberOrNull(0)} {row.NumberOrNull(1)}",
             cancellationToken
@@ -218,12 +245,16 @@ internal sealed class CodeMailStore(Tables tables, TimeProvider time)
             return known.Counts;
         }
 
-        // replace() is the only exact search in a text that both databases have
+        const int NoAddress = -2;
+
+        // replace() is the only exact substring search that both databases support.
         var counts = await tables.ListAsync(
-            """
+            $"""
             SELECT CASE WHEN replace(c.metadata, m.entry, '') <> c.metadata THEN m.state
-              WHEN replace(c.metadata, @any, '') <> c.metadata AND replace(c.metadata, @empty, '') = c.metadata THEN -1 ELSE -2 END, count(*)
-            FROM tally_certificate c LEFT JOIN tally_code_mail m ON m.certificate = c.certificate WHERE c.campaign = @campaign AND NOT c.revoked GROUP BY 1
+              WHEN replace(c.metadata, @any, '') <> c.metadata AND replace(c.metadata, @empty, '') = c.metadata
+              THEN {Stopped} ELSE {NoAddress} END, count(*)
+            FROM tally_certificate c LEFT JOIN tally_code_mail m ON m.certificate = c.certificate
+            WHERE c.campaign = @campaign AND NOT c.revoked GROUP BY 1
             """,
             new
             {
@@ -235,19 +266,20 @@ internal sealed class CodeMailStore(Tables tables, TimeProvider time)
             cancellationToken
         );
         var result = new CodeMailCounts(
-            WithoutAddress: Of(-2),
-            Unsent: Of(-1),
-            Queued: Of(0) + Of(1),
-            Sent: Of(2),
-            Failed: Of(3)
+            WithoutAddress: CountIn(NoAddress),
+            Unsent: CountIn(Stopped),
+            Queued: CountIn(Requested) + CountIn((int)MailState.Queued),
+            Sent: CountIn((int)MailState.Sent),
+            Failed: CountIn((int)MailState.Failed)
         );
         _counted[campaign] = (version, result);
         return result;
 
-        int Of(int state) => counts.FirstOrDefault(count => count.State == state).Count;
+        int CountIn(int state) => counts.FirstOrDefault(count => count.State == state).Count;
     }
 
-    /// <param name="failed">Whether only those are wanted that failed, for good or at their last try.</param>
+    /// <summary>Returns a page of a campaign's QR code emails.</summary>
+    /// <param name="failed">Whether to return only emails that failed permanently or on their last attempt.</param>
     public Task<ListPage<CodeMail>> ListAsync(
         string campaign,
         ListQuery query,
@@ -258,7 +290,8 @@ internal sealed class CodeMailStore(Tables tables, TimeProvider time)
             new ListSql($"{HolderStore.Columns}, m.address, m.state, m.error", Joined, "m.name_key, m.certificate")
             {
                 Where =
-                    $"m.campaign = @campaign AND m.state <> {Stopped} AND NOT c.revoked {(failed ? "AND m.error IS NOT NULL" : "")}",
+                    $"m.campaign = @campaign AND m.state <> {Stopped} AND NOT c.revoked "
+                    + (failed ? "AND m.error IS NOT NULL" : ""),
                 SearchKey = "m.name_key",
                 SearchText = "m.address",
                 Sorts = { ["name"] = "m.name_key", ["state"] = "m.state" },
@@ -269,7 +302,7 @@ internal sealed class CodeMailStore(Tables tables, TimeProvider time)
                 row.Uuid(0),
                 HolderStore.Read(row).Name,
                 row.GetString(9),
-                (MailState)Math.Max(1, row.GetInt32(10)),
+                (MailState)Math.Max((int)MailState.Queued, row.GetInt32(10)),
                 row.TextOrNull(11)
             ),
             cancellationToken
@@ -287,7 +320,7 @@ internal sealed class CodeMailStore(Tables tables, TimeProvider time)
             NameKey = ColumnText.Cut(NameKey.Of(holder.Name)),
             Address = address is null ? ColumnText.Cut(holder.Email) : holder.Email,
             Entry = EntryOf(holder.Email),
-            State = address is null ? (int)MailState.Failed : 0,
+            State = address is null ? (int)MailState.Failed : Requested,
             Error = address is null ? "No valid mail address." : null,
         };
     }

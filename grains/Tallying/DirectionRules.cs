@@ -4,18 +4,19 @@ namespace Actors.Tallying;
 internal static class DirectionRules
 {
     /// <summary>
-    /// The outcome of a scan against the direction, in a row of type <see cref="TallyEventType.Refused"/>. Pages cannot
-    /// post this combination. A new outcome would be unreadable for older processes and pages during an upgrade.
+    /// The outcome stored in a <see cref="TallyEventType.Refused"/> row for a scan in the wrong direction. Reader pages
+    /// cannot post this combination. An existing outcome is reused because older processes and pages could not read a
+    /// new one during an upgrade.
     /// </summary>
     public const ScanOutcome Refusal = ScanOutcome.Absent;
 
     private const int MaxPastDirections = 32;
 
-    /// <summary>Whether a row of the log is a scan that was refused for its direction.</summary>
+    /// <summary>Returns whether a log row is a scan that was rejected because of the reader's direction.</summary>
     public static bool IsRefusal(TallyEventType type, ScanOutcome outcome) =>
         type == TallyEventType.Refused && outcome == Refusal;
 
-    /// <summary>Whether the reader could make a scan of this type at the scan's corrected time.</summary>
+    /// <summary>Returns whether the reader's direction at the given corrected time allows this scan type.</summary>
     public static bool Allows(ReaderInfo reader, TallyEventType type, DateTimeOffset time)
     {
         var past = reader.PastDirections?.FirstOrDefault(period => time < period.Until);
@@ -28,7 +29,7 @@ internal static class DirectionRules
         };
     }
 
-    /// <summary>The history to store when a reader is saved with a direction.</summary>
+    /// <summary>Returns the direction history to store when a reader is saved.</summary>
     /// <param name="stored">The reader before the save, or null for a new one.</param>
     public static PastDirection[] HistoryAfterSave(ReaderInfo? stored, ReaderDirection direction, DateTimeOffset now)
     {
@@ -41,7 +42,7 @@ internal static class DirectionRules
         return [.. history.TakeLast(MaxPastDirections - 1), new PastDirection(stored.Direction, now)];
     }
 
-    /// <summary>Whether this is an entry reader that has not been saved since directions are enforced.</summary>
+    /// <summary>Returns whether this is an entry reader that was last saved before directions were enforced.</summary>
     public static bool IsLegacyEntryReader(ReaderInfo reader) =>
         reader is { Direction: ReaderDirection.Entry, PastDirections: null };
 }

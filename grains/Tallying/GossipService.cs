@@ -3,7 +3,7 @@ using System.Threading.Channels;
 
 namespace Actors.Tallying;
 
-/// <summary>What the readers of this process know, by campaign.</summary>
+/// <summary>Owns this silo's <see cref="CampaignGossip"/> instances and refreshes them periodically.</summary>
 internal sealed class GossipService(
     IGrainFactory grains,
     ITallyLog tallyLog,
@@ -33,7 +33,7 @@ internal sealed class GossipService(
             return known;
         }
 
-        // it goes on after the request that came first, and belongs to no trace
+        // The background loops outlive the current request, so they must not inherit its trace context.
         using var flow = ExecutionContext.SuppressFlow();
         return _campaigns.GetOrAdd(campaign, static (name, services) => new CampaignGossip(name, services), _services);
     }
@@ -51,7 +51,8 @@ internal sealed class GossipService(
     }
 }
 
-/// <summary>What the campaigns of a process share.</summary>
+/// <summary>The dependencies that all <see cref="CampaignGossip"/> instances on a silo share.</summary>
+/// <param name="Node">A random ID that identifies the silo until it restarts.</param>
 internal sealed record GossipServices(
     Guid Node,
     IGrainFactory Grains,
@@ -63,8 +64,8 @@ internal sealed record GossipServices(
 );
 
 /// <summary>
-/// Who is inside, as this process last heard. Events make it ask the campaign again, in intervals however many they are;
-/// pages are told when the numbers have changed.
+/// Caches a campaign's occupancy counters on this silo. New events trigger a rate-limited refresh from the campaign
+/// grain, and changed counters are pushed to the reader pages.
 /// </summary>
 internal sealed partial class CounterCache
 {
@@ -79,11 +80,14 @@ internal sealed partial class CounterCache
 
     public CounterCache(string campaign, GossipServices services, Action<Push> push)
     {
-        (_campaign, _services, _push, _log) = (campaign, services, push, services.Log);
+        _campaign = campaign;
+        _services = services;
+        _push = push;
+        _log = services.Log;
         Task.Run(AskAsync).Ignore();
     }
 
-    /// <summary>The numbers, or null when they were not asked for yet; then they are now.</summary>
+    /// <summary>The cached counters. If they are not loaded yet, returns null and requests a refresh.</summary>
     public CampaignCounters? Counters
     {
         get
@@ -97,7 +101,7 @@ internal sealed partial class CounterCache
         }
     }
 
-    /// <summary>Something was counted: ask soon, once for many events.</summary>
+    /// <summary>Requests a refresh. Pending requests are coalesced.</summary>
     public void Refresh() => _wanted.Writer.TryWrite(true);
 
     private async Task AskAsync()
@@ -108,7 +112,8 @@ internal sealed partial class CounterCache
             await Task.Delay(_services.Options.CounterInterval, _services.Time);
             if (!_wanted.Reader.TryPeek(out var _))
             {
-                // who counts trusts for a moment what it knows of the log, and the last event of an evening has no next one
+                // The campaign grain may have read a slightly stale log tail, and no later event may come to correct
+                // the counters, so refresh once more.
                 await AskOnceAsync();
             }
         }
@@ -119,7 +124,13 @@ internal sealed partial class CounterCache
         try
         {
             var counters = await _services.Grains.GetCampaignGrain(_campaign).GetCountersAsync();
-            if (counters is not null && !counters.ShowsSame(Interlocked.Exchange(ref _counters, counters)))
+            if (counters is null)
+            {
+                return;
+            }
+
+            var previous = Interlocked.Exchange(ref _counters, counters);
+            if (!counters.ShowsSame(previous))
             {
                 _push(new CountersPush(counters));
             }
@@ -131,7 +142,7 @@ internal sealed partial class CounterCache
         }
     }
 
-    [LoggerMessage(Level = LogLevel.Debug, Message = "Campaign {Campaign} did not say who is inside.")]
+    [LoggerMessage(Level = LogLevel.Debug, Message = "Could not refresh the counters of campaign {Campaign}.")]
     private partial void LogNotCounted(Exception error, string campaign);
 }
 
@@ -140,7 +151,7 @@ internal sealed class ReaderDirectoryGrain(CampaignStore store, TimeProvider tim
 {
     private const int MaxContacts = 10_000;
 
-    /// <summary>Several reports of a process may be late or lost.</summary>
+    /// <summary>Long enough to tolerate several late or lost reports from a silo.</summary>
     private static readonly TimeSpan Lease = TimeSpan.FromSeconds(15);
     private static readonly TimeSpan BetweenSaves = TimeSpan.FromSeconds(30);
 
@@ -155,11 +166,10 @@ internal sealed class ReaderDirectoryGrain(CampaignStore store, TimeProvider tim
         _nodes[report.Node] = (new ReaderNode(report.Node, report.Readers), now + Lease);
         foreach (var contact in report.Contacts)
         {
-            if (
-                _contacts.TryGetValue(contact.Reader, out var known)
-                    ? known.At <= contact.At && known != contact
-                    : _contacts.Count < MaxContacts
-            )
+            var shouldUpdate = _contacts.TryGetValue(contact.Reader, out var known)
+                ? known.At <= contact.At && known != contact
+                : _contacts.Count < MaxContacts;
+            if (shouldUpdate)
             {
                 _contacts[contact.Reader] = contact;
                 _unsaved.Add(contact.Reader);
@@ -168,7 +178,7 @@ internal sealed class ReaderDirectoryGrain(CampaignStore store, TimeProvider tim
 
         if (_unsaved.Count > 0 && now - _savedAt >= BetweenSaves)
         {
-            // not awaited: gossip must go on without the database, and a lost write only leaves an earlier "last seen"
+            // Not awaited, because gossip must work without the database. A lost write only leaves "last seen" stale.
             store.SaveContactsAsync(this.GetId(), [.. _unsaved.Select(reader => _contacts[reader])]).Ignore();
             _unsaved.Clear();
             _savedAt = now;

@@ -2,9 +2,11 @@ using System.Data.Common;
 
 namespace Actors.Tallying;
 
-/// <summary>A certificate as that of a person: what an import compares, and a badge or a mail shows. A text that it lacks is empty.</summary>
-/// <param name="Code">The short code, as printed.</param>
-/// <param name="Change">The place of its last change.</param>
+/// <summary>
+/// A certificate with its holder's details, as imports, badges and emails use them. Missing details are empty strings.
+/// </summary>
+/// <param name="Code">The short code, formatted for printing.</param>
+/// <param name="Change">The position of the certificate's last change.</param>
 internal sealed record Holder(
     Guid Id,
     ImmutableArray<TextPair> Data,
@@ -27,11 +29,18 @@ internal sealed record Holder(
 
     public string Reference => Get(Metadata, Attendee.ReferenceField);
 
-    /// <summary>The entries with this value at its key's place; an empty value removes the key.</summary>
-    public static ImmutableArray<TextPair> Set(ImmutableArray<TextPair> entries, string key, string value) =>
-        value.Length == 0 ? entries.RemoveAll(entry => entry.Key == key)
-        : entries.FirstOrDefault(entry => entry.Key == key) is { } old ? entries.Replace(old, new(key, value))
-        : entries.Add(new(key, value));
+    /// <summary>Adds an entry, or replaces it in place. An empty value removes the entry.</summary>
+    public static ImmutableArray<TextPair> Set(ImmutableArray<TextPair> entries, string key, string value)
+    {
+        if (value.Length == 0)
+        {
+            return entries.RemoveAll(entry => entry.Key == key);
+        }
+
+        var existing = entries.FirstOrDefault(entry => entry.Key == key);
+        var updated = new TextPair(key, value);
+        return existing is null ? entries.Add(updated) : entries.Replace(existing, updated);
+    }
 
     private static string Get(ImmutableArray<TextPair> entries, string key) =>
         entries.FirstOrDefault(entry => entry.Key == key)?.Value ?? "";
@@ -40,7 +49,7 @@ internal sealed record Holder(
 /// <summary>Reads whole certificates of a campaign without activating their grains.</summary>
 internal sealed class HolderStore(Tables tables)
 {
-    /// <summary>Of <c>tally_certificate c</c>.</summary>
+    /// <summary>The columns that <see cref="Read"/> expects, with <c>tally_certificate</c> as <c>c</c>.</summary>
     public const string Columns =
         "c.certificate, c.data, c.metadata, c.validity_start, c.validity_end, c.revoked, c.code, c.qr_text, c.change";
 
@@ -67,26 +76,34 @@ internal sealed class HolderStore(Tables tables)
             cancellationToken
         );
 
-    /// <summary>All of them, the revoked ones too, or those that were made or changed since a time.</summary>
+    /// <summary>Returns a campaign's certificates, including revoked ones.</summary>
+    /// <param name="since">
+    /// Restricts the result to certificates created or changed since this time, if not null.
+    /// </param>
     public async Task<IReadOnlyList<Holder>> ListAsync(
         string campaign,
         DateTimeOffset? since,
         CancellationToken cancellationToken
     )
     {
-        // one that changes meanwhile is read twice
+        // A certificate that changes between two pages is read twice, so deduplicate by ID.
         var all = new Dictionary<Guid, Holder>();
-        for (var after = PlaceOf(since); ; )
+        var after = PlaceOf(since);
+        while (true)
         {
             var page = await tables.ListAsync(
-                $"SELECT {Columns} FROM tally_certificate c WHERE campaign = @campaign AND change > @after ORDER BY change LIMIT {RowsPerRead}",
+                $"""
+                SELECT {Columns} FROM tally_certificate c
+                WHERE campaign = @campaign AND change > @after ORDER BY change LIMIT {RowsPerRead}
+                """,
                 new { campaign, after },
                 Read,
                 cancellationToken
             );
             foreach (var holder in page)
             {
-                (all[holder.Id], after) = (holder, holder.Change);
+                all[holder.Id] = holder;
+                after = holder.Change;
             }
 
             if (page.Length < RowsPerRead)
@@ -96,7 +113,7 @@ internal sealed class HolderStore(Tables tables)
         }
     }
 
-    /// <summary>How many that are not revoked were made or changed since a time.</summary>
+    /// <summary>Counts the unrevoked certificates, optionally only those created or changed since a time.</summary>
     public ValueTask<int> CountAsync(string campaign, DateTimeOffset? since, CancellationToken cancellationToken) =>
         tables.FindAsync(
             "SELECT count(*) FROM tally_certificate WHERE campaign = @campaign AND change > @after AND NOT revoked",

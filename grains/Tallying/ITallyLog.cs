@@ -1,34 +1,37 @@
 namespace Actors.Tallying;
 
 /// <summary>
-/// The log of scans, one row each, in one order for all campaigns: who asks for what comes after the last row that he saw
-/// misses nothing. Two keys are unique, a certificate's number and an event's uuid; they decide what was first.
+/// The append-only scan log, with one row per scan and a total order across all campaigns, so that reading from a
+/// cursor never misses a row. Two unique keys settle races: the certificate with its sequence number, and the event ID.
 /// </summary>
 internal interface ITallyLog
 {
-    /// <summary>Appends a row; durable when it returns.</summary>
-    /// <returns>Its place, microseconds since 1970; null when its number or its event is there already.</returns>
-    /// <exception cref="IOException">Nobody knows whether it is stored: append the same event again, never a new one.</exception>
+    /// <summary>Appends a row and returns once it is durable.</summary>
+    /// <returns>
+    /// The row's position, in microseconds since the Unix epoch, or null if its sequence number or event ID already
+    /// exists.
+    /// </returns>
+    /// <exception cref="IOException">The row may or may not be stored. Retry with the same event ID.</exception>
     Task<long?> AppendAsync(TallyRow row);
 
-    /// <summary>The row of an event, or null.</summary>
+    /// <summary>Returns the row of an event, or null if there is none.</summary>
     Task<TallyRow?> FindAsync(Guid eventId);
 
-    /// <summary>Notes that a reader has handed in all its scans; an earlier time changes nothing.</summary>
+    /// <summary>Stores the time of a reader's last complete sync, unless a later time is already stored.</summary>
     Task NoteSyncAsync(Guid reader, DateTimeOffset at);
 
-    /// <summary>When that was last noted, or null.</summary>
+    /// <summary>Returns the stored time of a reader's last complete sync, or null if there is none.</summary>
     Task<DateTimeOffset?> FindSyncAsync(Guid reader);
 
-    /// <summary>A campaign's events after a place, in order.</summary>
-    /// <param name="campaign">The slug.</param>
-    /// <param name="after">A place; what lies at or before it is left out.</param>
-    /// <param name="limit">Rows, 1 to 1,000. A scan that took another one's place is two events of one row.</param>
+    /// <summary>Returns a page of a campaign's events, in log order.</summary>
+    /// <param name="campaign">The campaign's slug.</param>
+    /// <param name="after">The position after which to start.</param>
+    /// <param name="limit">The maximum number of rows, 1 to 1,000. A row can produce two events.</param>
     Task<EventPage> ReadAsync(string campaign, long after, int limit, CancellationToken cancellationToken);
 
     /// <summary>
-    /// Events after a cursor; without one, those since a time. So, too, with a cursor behind the log's end: it is of a log that
-    /// was restored from a backup since, and would miss what comes until then.
+    /// Returns the events after a cursor, or those since a given time if the cursor is 0. A cursor beyond the end of
+    /// the log is treated as 0: it was issued before the database was restored from a backup and would skip new events.
     /// </summary>
     async Task<EventPage> ReadSinceAsync(string campaign, long after, int limit, DateTimeOffset since)
     {
@@ -44,9 +47,9 @@ internal interface ITallyLog
         return await ReadAsync(campaign, LogHead.At(since), limit, CancellationToken.None);
     }
 
-    /// <summary>A campaign's conflicts after a place, in order, without those of which a scan was taken back.</summary>
-    /// <param name="lateAfter">A duplicate received this long after it was made counts as made offline.</param>
-    /// <param name="certificate">Only those of this certificate, or null for all.</param>
+    /// <summary>Returns a page of a campaign's conflicts in log order, omitting those with an undone scan.</summary>
+    /// <param name="lateAfter">The upload delay above which a duplicate counts as made offline.</param>
+    /// <param name="certificate">The certificate to filter by, or null for all.</param>
     Task<ConflictPage> ReadConflictsAsync(
         string campaign,
         long after,
@@ -55,23 +58,30 @@ internal interface ITallyLog
         Guid? certificate = null
     );
 
-    /// <summary>A place after which a campaign has so many rows at most.</summary>
-    /// <param name="campaign">The slug.</param>
-    /// <param name="after">The answer when there are not more than that after it.</param>
+    /// <summary>Returns the cursor from which to read only a campaign's newest rows.</summary>
+    /// <param name="campaign">The campaign's slug.</param>
+    /// <param name="after">The lowest cursor to return.</param>
+    /// <param name="newest">The maximum number of rows after the returned cursor.</param>
     Task<long> FindStartAsync(string campaign, long after, int newest);
 
-    /// <summary>The place of the newest row of all.</summary>
+    /// <summary>Returns the position of the newest row across all campaigns.</summary>
     Task<long> FindEndAsync(CancellationToken cancellationToken);
 
-    /// <summary>Deletes rows that were stored before a time, in small steps. A certificate keeps its newest, from which it goes on.</summary>
-    /// <returns>How many were deleted.</returns>
+    /// <summary>
+    /// Deletes the rows stored before a given time, in small batches. Each certificate's newest row is kept, because it
+    /// holds the current check-in state.
+    /// </summary>
+    /// <returns>The number of deleted rows.</returns>
     Task<long> ForgetAsync(DateTimeOffset before, CancellationToken cancellationToken);
 }
 
-/// <summary>A row of the log: what was scanned, what was decided, and the certificate's state after it.</summary>
-/// <param name="Number">Its place among the certificate's rows, from 1; null of a code that a page refused by itself.</param>
-/// <param name="Visit">Who is seen with the certificate from now on; null without a number.</param>
-/// <param name="Place">Its place in the log, given when it is stored.</param>
+/// <summary>A row of the log: a scan, the decision on it, and the certificate's resulting check-in state.</summary>
+/// <param name="Number">
+/// The row's sequence number within its certificate, starting at 1. Null for a refused scan, which bypasses the
+/// certificate grain.
+/// </param>
+/// <param name="Visit">The check-in state after this scan. Null if the row has no sequence number.</param>
+/// <param name="Place">The row's position in the log, assigned when it is stored.</param>
 internal sealed record TallyRow(
     Guid Certificate,
     int? Number,
@@ -81,7 +91,7 @@ internal sealed record TallyRow(
     long Place = 0
 )
 {
-    /// <summary>The row as others see it: the scan, and when it took the place of another one, that too.</summary>
+    /// <summary>Returns the scan's event, followed by a reorder event if it displaced the first scan.</summary>
     public IEnumerable<TallyEvent> Events()
     {
         var scanned = new TallyEvent(
@@ -114,7 +124,7 @@ internal sealed record TallyRow(
         }
     }
 
-    /// <summary>The same two scans always make the same uuid.</summary>
+    /// <summary>Derives a deterministic event ID from the two scans.</summary>
     private static Guid ReorderId(Guid displaced, Guid winner)
     {
         Span<byte> bytes = stackalloc byte[48];
@@ -125,7 +135,7 @@ internal sealed record TallyRow(
     }
 }
 
-/// <summary>A hash (SHA-256) as a UUID of version 8 (RFC 9562).</summary>
+/// <summary>Creates version 8 UUIDs (RFC 9562) from SHA-256 hashes.</summary>
 internal static class HashedUuid
 {
     public static Guid Of(ReadOnlySpan<byte> bytes)

@@ -8,14 +8,14 @@ internal sealed class PeerDirectoryGrain(CampaignStore store, TimeProvider time)
     private const int MaxProposed = 16;
     private const int MaxWaitingCalls = 32;
 
-    /// <summary>A reader's link can invent any number of phones, so each list gives a reader only a share.</summary>
+    /// <summary>One reader's URL can register any number of fake phones, so each list has a quota per reader.</summary>
     private const int MaxProposedOfReader = 3;
     private const int MaxWaitingCallsOfReader = 4;
 
-    /// <summary>The list has to fit one message between two phones.</summary>
+    /// <summary>The revocation list must fit in one message between two phones.</summary>
     private const int MaxRevoked = 2_000;
 
-    /// <summary>A phone reports every 10 seconds; several reports may be late or lost.</summary>
+    /// <summary>Phones report every 10 seconds, so the lease tolerates several late or lost reports.</summary>
     private static readonly TimeSpan s_lease = TimeSpan.FromSeconds(45);
     private static readonly TimeSpan s_betweenReadings = TimeSpan.FromSeconds(5);
 
@@ -60,7 +60,10 @@ internal sealed class PeerDirectoryGrain(CampaignStore store, TimeProvider time)
         return called.Calls.Count < MaxWaitingCalls && ofReader < MaxWaitingCallsOfReader;
     }
 
-    /// <summary>A reader's first phone is listed even when the directory is full: only staff create readers.</summary>
+    /// <summary>
+    /// Checks the directory's limits. A reader's first phone is always accepted, which is safe because only staff can
+    /// create readers.
+    /// </summary>
     private bool HasRoomForPhone(Guid reader)
     {
         var ofReader = _phones.Values.Count(phone => phone.Reader == reader);
@@ -102,6 +105,7 @@ internal sealed class PeerDirectoryGrain(CampaignStore store, TimeProvider time)
         }
     }
 
-    /// <param name="Calls">The newest of each caller.</param>
+    /// <summary>A phone that is online, with the end of its lease.</summary>
+    /// <param name="Calls">The latest undelivered call from each calling phone.</param>
     private sealed record Present(Guid Reader, string Network, DateTimeOffset Until, Dictionary<Guid, PeerCall> Calls);
 }

@@ -1,6 +1,9 @@
 namespace Actors.Tallying;
 
-/// <summary>Corrects the times of scans, has their certificates decide them, and tells the campaign's other readers.</summary>
+/// <summary>
+/// Corrects the times of uploaded scans, passes the scans to their certificate grains, and notifies the campaign's
+/// other readers.
+/// </summary>
 internal sealed partial class ReaderGrain(
     [PersistentState("reader")] IPersistentState<ReaderInfo> state,
     ITallyLog tallyLog,
@@ -12,13 +15,12 @@ internal sealed partial class ReaderGrain(
     ILogger<ReaderGrain> log
 ) : Grain, IReaderGrain, IMayBeEmpty
 {
-    /// <summary>Scans in one call at most.</summary>
     private const int MaxScans = 1_000;
 
-    /// <summary>Conflicts that a reader is told at most per synchronisation; all of them are in the log.</summary>
+    /// <summary>Limits the conflicts pushed to one reader per batch. The log still contains all of them.</summary>
     private const int MaxConflicts = 100;
 
-    /// <summary>Shorter than the front waits for a list, so that there is time to answer without the log.</summary>
+    /// <summary>Shorter than the API process's timeout, which leaves time to fall back to the event cache.</summary>
     private static readonly TimeSpan LogPatience = TimeSpan.FromSeconds(1.5);
 
     private static readonly TimeSpan BetweenNotes = TimeSpan.FromSeconds(10);
@@ -26,7 +28,7 @@ internal sealed partial class ReaderGrain(
     private readonly Watchers _watchers = new(time, log);
     private readonly SyncFloor _floor = new(options.Value.SyncSpan);
 
-    /// <summary>What is known to be stored: interleaved calls never see a write that is under way.</summary>
+    /// <summary>The last committed state. Interleaved calls read it so that they never see a pending write.</summary>
     private ReaderInfo? _reader;
     private CampaignGossip? _gossip;
     private DateTimeOffset _noted;
@@ -82,7 +84,7 @@ internal sealed partial class ReaderGrain(
     {
         if (command.Events.Length > MaxScans)
         {
-            throw new ArgumentException($"More than {MaxScans} scans in one call.", nameof(command));
+            throw new ArgumentException($"A batch must not contain more than {MaxScans} scans.", nameof(command));
         }
 
         var now = TimeCorrection.ToMicroseconds(time.GetUtcNow());
@@ -99,24 +101,22 @@ internal sealed partial class ReaderGrain(
         }
 
         var answers = await DecideAsync(_reader!, command, now);
-        if (command.Unsent is { } others)
+        if (command.Unsent is { } notInBatch)
         {
-            // the page also keeps what was not decided
-            _unsent =
-                others + command.Events.Count(report => !answers.ContainsKey((report.EventId, report.CertificateId)));
+            // The page also keeps the unconfirmed scans of this batch.
+            var unconfirmed = command.Events.Count(report =>
+                !answers.ContainsKey((report.EventId, report.CertificateId))
+            );
+            _unsent = notInBatch + unconfirmed;
             _gossip!.Saw(new ReaderContact(Id, _reader!.Name, time.GetUtcNow(), _unsent));
         }
 
-        return new(
-            status,
-            [
-                .. command.Events.Select(report =>
-                    Answer(report, answers.GetValueOrDefault((report.EventId, report.CertificateId)))
-                ),
-            ],
-            _gossip!.Counters,
-            command.List is { } list ? await ReadAsync(_reader!, list) : null
-        );
+        var results = command
+            .Events.Select(report => Answer(report, answers.GetValueOrDefault((report.EventId, report.CertificateId))))
+            .ToImmutableArray();
+        var counters = _gossip!.Counters;
+        var events = command.List is { } list ? await ReadAsync(_reader!, list) : null;
+        return new(status, results, counters, events);
     }
 
     public async Task<Guid> WatchAsync(IPushObserver observer, Guid known)
@@ -126,7 +126,7 @@ internal sealed partial class ReaderGrain(
             _watchers.Add(observer);
             if (ReaderRules.MayOpen(reader, time.GetUtcNow()) == ReaderStatus.Expired)
             {
-                // a lost phone may keep its connection open
+                // A lost phone may keep its connection open, so stop pushing events to an expired reader.
                 _gossip!.Unwatch(observer);
                 return _watchers.Activation;
             }
@@ -209,10 +209,8 @@ internal sealed partial class ReaderGrain(
             _floor.Recall(await tallyLog.FindSyncAsync(Id));
         }
 
-        var (offset, notBefore) = (
-            TimeCorrection.Offset(now, command.ReaderNow),
-            command.Relayed ? _floor.Last : _floor.Begin(now)
-        );
+        var offset = TimeCorrection.Offset(now, command.ReaderNow);
+        var notBefore = command.Relayed ? _floor.Last : _floor.Begin(now);
         if (notBefore is null || notBefore < reader.CreatedAt)
         {
             notBefore = reader.CreatedAt;
@@ -230,7 +228,7 @@ internal sealed partial class ReaderGrain(
 
         if (scans.Count > 0 && _floor.Last - _noted >= BetweenNotes)
         {
-            // for the next activation, which may find it that much too early
+            // Only the next activation reads this value. Writes are throttled, so it can be up to one interval old.
             _noted = _floor.Last!.Value;
             tallyLog.NoteSyncAsync(Id, _noted).Ignore();
         }
@@ -252,7 +250,10 @@ internal sealed partial class ReaderGrain(
         return answers;
     }
 
-    /// <summary>What nobody decided is not confirmed: the page keeps it, and says by whom the certificate was seen, as far as readers know.</summary>
+    /// <summary>
+    /// Builds the result of a scan. Without a decision, the result is unconfirmed and carries the first scan from the
+    /// gossip cache as a hint.
+    /// </summary>
     private ScanResult Answer(ScanReport report, ScanAnswer? answer)
     {
         var outcome = answer?.Decision.Outcome ?? ScanOutcome.Unconfirmed;
@@ -262,39 +263,45 @@ internal sealed partial class ReaderGrain(
         return new ScanResult(report.EventId, outcome, first, returning, answer?.WrongDirection ?? false);
     }
 
-    /// <summary>The other readers' grains are told by one call each and not waited for; the log says it, too.</summary>
+    /// <summary>
+    /// Sends one fire-and-forget notification to each affected reader. If one is lost, the conflict is still in the
+    /// log.
+    /// </summary>
     private void NotifyConflicts(IEnumerable<TallyRow> decided)
     {
-        foreach (
-            var notice in decided
-                .SelectMany(row => Conflicts.Of(row, options.Value.LateAfter))
-                .GroupBy(notice => notice.Reader, notice => notice.Conflict)
-        )
+        var conflictsByReader = decided
+            .SelectMany(row => Conflicts.Of(row, options.Value.LateAfter))
+            .GroupBy(notice => notice.Reader, notice => notice.Conflict);
+        foreach (var group in conflictsByReader)
         {
-            ImmutableArray<ScanConflict> conflicts = [.. notice.Take(MaxConflicts)];
+            ImmutableArray<ScanConflict> conflicts = [.. group.Take(MaxConflicts)];
             instruments.Conflicts.Add(conflicts.Length);
-            (
-                notice.Key == Id
-                    ? OnConflictsAsync(conflicts)
-                    : GrainFactory.GetReaderGrain(notice.Key).OnConflictsAsync(conflicts)
-            ).Ignore();
+            if (group.Key == Id)
+            {
+                OnConflictsAsync(conflicts).Ignore();
+            }
+            else
+            {
+                GrainFactory.GetReaderGrain(group.Key).OnConflictsAsync(conflicts).Ignore();
+            }
         }
     }
 
     [LoggerMessage(
         Level = LogLevel.Warning,
-        Message = "The log could not be read; reader {Reader} answers by what it has heard."
+        Message = "The scan log could not be read. Reader {Reader} is serving events from the cache."
     )]
     private partial void LogServedWithoutLog(Exception failure, Masked reader);
 }
 
-/// <summary>When a reader may be used.</summary>
+/// <summary>Rules for a reader's public ID, permissions and validity.</summary>
 internal static class ReaderRules
 {
     /// <summary>
-    /// What others call a reader. Its uuid is its key, so that nobody may learn it from the log: this is a hash of it, and opens nothing.
+    /// Returns the ID by which other readers know a reader. A reader's UUID is its credential and must not leak through
+    /// the log, so the public ID is a hash of it.
     /// </summary>
-    /// <param name="self">The reader that is told, which knows its own uuid.</param>
+    /// <param name="self">The reader that receives the response. Its own UUID is returned unchanged.</param>
     public static Guid PublicId(Guid reader, Guid self = default)
     {
         if (reader == self)
@@ -302,13 +309,15 @@ internal static class ReaderRules
             return self;
         }
 
-        Span<byte> text = stackalloc byte[7 + 36];
+        const int PrefixLength = 7;
+        const int UuidLength = 36;
+        Span<byte> text = stackalloc byte[PrefixLength + UuidLength];
         "reader:"u8.CopyTo(text);
-        reader.TryFormat(text[7..], out _);
+        reader.TryFormat(text[PrefixLength..], out _);
         return HashedUuid.Of(text);
     }
 
-    /// <summary>The reader with the rights that it has under its campaign's settings.</summary>
+    /// <summary>Returns the reader with its effective permissions under the campaign's settings.</summary>
     public static ReaderInfo Restrict(ReaderInfo reader, DoorSettings? doors) =>
         reader with
         {
@@ -320,7 +329,7 @@ internal static class ReaderRules
                 : reader.OfflineRoster,
         };
 
-    /// <summary>Whether the reader may be opened and verify certificates.</summary>
+    /// <summary>Checks whether the reader may be opened to verify certificates.</summary>
     public static ReaderStatus MayOpen(ReaderInfo? reader, DateTimeOffset now) =>
         reader switch
         {
@@ -330,6 +339,7 @@ internal static class ReaderRules
             _ => ReaderStatus.Usable,
         };
 
+    /// <summary>Checks whether the reader may record scans.</summary>
     public static ReaderStatus MayTally(ReaderInfo? reader, DateTimeOffset now) =>
         MayOpen(reader, now) switch
         {

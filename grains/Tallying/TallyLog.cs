@@ -10,12 +10,15 @@ internal sealed class TallyLog : ITallyLog, IDisposable
     private const int RowsPerCommit = 1_000;
     private const int ForgottenAtOnce = 1_000;
 
-    /// <summary>Not for lists: a revocation is a row, so that no activation of the certificate can miss it.</summary>
+    /// <summary>
+    /// A revocation is logged as a row so that no activation of the certificate can miss it. Event lists omit it.
+    /// </summary>
     private const int Revoked = (int)TallyEventType.Revoked;
 
     private const string Types =
-        "certificate uuid, number int, event_id uuid, campaign text, type int, related_event uuid, reader uuid, reader_name text, gate text, offline boolean, "
-        + "reader_time bigint, clock_offset bigint, not_before bigint, received_at bigint, time bigint, outcome int, first text, displaced text, visit text";
+        "certificate uuid, number int, event_id uuid, campaign text, type int, related_event uuid, reader uuid, "
+        + "reader_name text, gate text, offline boolean, reader_time bigint, clock_offset bigint, not_before bigint, "
+        + "received_at bigint, time bigint, outcome int, first text, displaced text, visit text";
 
     private static readonly TimeSpan s_staleness = TimeSpan.FromMilliseconds(10);
     public static readonly string Columns = Tables.NamesOf(Types);
@@ -29,11 +32,13 @@ internal sealed class TallyLog : ITallyLog, IDisposable
 
     public TallyLog(Tables tables, TimeProvider time)
     {
-        (_tables, _time) = (tables, time);
+        _tables = tables;
+        _time = time;
         _appends = new(WriteAsync, RowsPerCommit);
     }
 
-    /// <summary>The caller serializes its row: under load all scans wait for the one writer.</summary>
+    /// <inheritdoc/>
+    /// <remarks>The row is serialized before it is queued, because the single writer is the bottleneck.</remarks>
     public Task<long?> AppendAsync(TallyRow row) => _appends.AddAsync((row, Values(row)));
 
     public async Task<TallyRow?> FindAsync(Guid eventId) =>
@@ -48,7 +53,8 @@ internal sealed class TallyLog : ITallyLog, IDisposable
         await _tables.WriteAsync(
             """
             INSERT INTO tally_reader (reader, synced_at) VALUES (@reader, @at)
-            ON CONFLICT (reader) DO UPDATE SET synced_at = excluded.synced_at WHERE tally_reader.synced_at < excluded.synced_at
+            ON CONFLICT (reader) DO UPDATE SET synced_at = excluded.synced_at
+            WHERE tally_reader.synced_at < excluded.synced_at
             """,
             new { reader, at },
             CancellationToken.None
@@ -72,7 +78,10 @@ internal sealed class TallyLog : ITallyLog, IDisposable
         }
 
         var rows = await _tables.ListAsync(
-            $"SELECT {Columns}, id FROM tally_event WHERE campaign = @campaign AND id > @after AND type <> {Revoked} ORDER BY id LIMIT @limit",
+            $"""
+            SELECT {Columns}, id FROM tally_event
+            WHERE campaign = @campaign AND id > @after AND type <> {Revoked} ORDER BY id LIMIT @limit
+            """,
             new
             {
                 campaign,
@@ -99,17 +108,20 @@ internal sealed class TallyLog : ITallyLog, IDisposable
         Guid? certificate = null
     )
     {
-        // the duplicates that let somebody in, and the undos and resolves of their certificates
+        const int Duplicate = (int)ScanOutcome.Duplicate;
+        var certificateFilter = certificate is null ? "" : "AND certificate = @certificate";
+
+        // Selects the duplicates that admitted an attendee, and the undo and resolve rows of their certificates.
         var rows = await _tables.ListAsync(
             $"""
             WITH found AS (
               SELECT {Columns}, id FROM tally_event
-              WHERE campaign = @campaign AND id > @after {(certificate is null ? "" : "AND certificate = @certificate")}
-                AND outcome = {(int)
-                ScanOutcome.Duplicate} AND (displaced IS NOT NULL OR offline OR received_at - time > @late)
+              WHERE campaign = @campaign AND id > @after {certificateFilter}
+                AND outcome = {Duplicate} AND (displaced IS NOT NULL OR offline OR received_at - time > @late)
               ORDER BY id LIMIT @limit)
             SELECT * FROM found
-            UNION ALL SELECT {Columns}, id FROM tally_event WHERE certificate IN (SELECT certificate FROM found) AND related_event IS NOT NULL
+            UNION ALL SELECT {Columns}, id FROM tally_event
+            WHERE certificate IN (SELECT certificate FROM found) AND related_event IS NOT NULL
             ORDER BY id
             """,
             new
@@ -134,7 +146,10 @@ internal sealed class TallyLog : ITallyLog, IDisposable
 
     public async Task<long> FindStartAsync(string campaign, long after, int newest) =>
         await _tables.FindAsync(
-            "SELECT id FROM tally_event WHERE campaign = @campaign AND id > @after ORDER BY id DESC LIMIT 1 OFFSET @newest",
+            """
+            SELECT id FROM tally_event
+            WHERE campaign = @campaign AND id > @after ORDER BY id DESC LIMIT 1 OFFSET @newest
+            """,
             new
             {
                 campaign,
@@ -155,16 +170,14 @@ internal sealed class TallyLog : ITallyLog, IDisposable
         var forgotten = 0L;
         foreach (var campaign in await ListCampaignsAsync(cancellationToken))
         {
-            for (
-                var from = 0L;
-                await FindStepAsync(campaign, from, LogHead.At(before), cancellationToken) is { } to;
-                from = to
-            )
+            var from = 0L;
+            while (await FindStepAsync(campaign, from, LogHead.At(before), cancellationToken) is { } to)
             {
                 forgotten += await _tables.WriteAsync(
                     """
                     DELETE FROM tally_event WHERE campaign = @campaign AND id > @from AND id <= @to
-                    AND (number IS NULL OR number < (SELECT max(number) FROM tally_event newer WHERE newer.certificate = tally_event.certificate))
+                    AND (number IS NULL OR number < (
+                      SELECT max(number) FROM tally_event newer WHERE newer.certificate = tally_event.certificate))
                     """,
                     new
                     {
@@ -174,13 +187,17 @@ internal sealed class TallyLog : ITallyLog, IDisposable
                     },
                     cancellationToken
                 );
+                from = to;
             }
         }
 
         return forgotten;
     }
 
-    /// <summary>Others may write to a shared database: its end is looked up, once in a moment for all who ask.</summary>
+    /// <summary>
+    /// Checks whether the cached tail reaches the end of the log. Other silos can write to a shared database, so its
+    /// end is queried again once the last check is stale.
+    /// </summary>
     private async ValueTask<bool> IsTailCurrentAsync(CancellationToken cancellationToken)
     {
         if (_tail.IsBegun && (!_tables.IsShared || _time.GetElapsedTime(Volatile.Read(ref _lookedUpAt)) < s_staleness))
@@ -206,7 +223,7 @@ internal sealed class TallyLog : ITallyLog, IDisposable
         Volatile.Write(ref _lookedUpAt, at);
     }
 
-    /// <summary>Stores what still waits.</summary>
+    /// <summary>Flushes the pending appends.</summary>
     public void Dispose() => _appends.Dispose();
 
     private async Task<long?[]> WriteAsync(List<(TallyRow Row, object?[] Values)> rows)
@@ -225,7 +242,7 @@ internal sealed class TallyLog : ITallyLog, IDisposable
         );
         if (written.Previous < known)
         {
-            _tables.GiveUp("its log ends before a place that was written");
+            _tables.GiveUp("its log ends before a position that this process has already written");
         }
 
         long?[] places = [.. written.Places];
@@ -296,13 +313,14 @@ internal sealed class TallyLog : ITallyLog, IDisposable
             row.GetInt64(19)
         );
 
-    /// <summary>From one to the next by the index: there are few of them in many rows.</summary>
+    /// <summary>Lists the campaigns with an index skip scan, because there are few campaigns but many rows.</summary>
     private ValueTask<ImmutableArray<string>> ListCampaignsAsync(CancellationToken cancellationToken) =>
         _tables.ListAsync(
             """
             WITH RECURSIVE found (campaign) AS (
               SELECT min(campaign) FROM tally_event
-              UNION ALL SELECT (SELECT min(campaign) FROM tally_event WHERE tally_event.campaign > found.campaign) FROM found WHERE found.campaign IS NOT NULL)
+              UNION ALL SELECT (SELECT min(campaign) FROM tally_event WHERE tally_event.campaign > found.campaign)
+              FROM found WHERE found.campaign IS NOT NULL)
             SELECT campaign FROM found WHERE campaign IS NOT NULL
             """,
             parameters: null,
@@ -317,7 +335,11 @@ internal sealed class TallyLog : ITallyLog, IDisposable
         CancellationToken cancellationToken
     ) =>
         _tables.FindAsync(
-            $"SELECT max(id) FROM (SELECT id FROM tally_event WHERE campaign = @campaign AND id > @from AND id < @before ORDER BY id LIMIT {ForgottenAtOnce}) AS step",
+            $"""
+            SELECT max(id) FROM (
+              SELECT id FROM tally_event WHERE campaign = @campaign AND id > @from AND id < @before
+              ORDER BY id LIMIT {ForgottenAtOnce}) AS step
+            """,
             new
             {
                 campaign,
@@ -330,11 +352,12 @@ internal sealed class TallyLog : ITallyLog, IDisposable
 }
 
 /// <summary>
-/// The log's end as this process wrote it, whole from <c>_start</c> on: for readers that ask with each scan what is new.
+/// Caches the newest rows that this process wrote to the log, without gaps after <c>_start</c>. It saves a database
+/// query for readers that request new events with every scan.
 /// </summary>
 internal sealed class LogTail
 {
-    /// <summary>Half of it is what a busy server takes between two reads of counters and gossip, 3 s apart.</summary>
+    /// <summary>Half of this covers the rows that a busy silo writes between two polls of the log (3 s).</summary>
     private const int MaxRows = 131_072;
 
     private readonly Lock _lock = new();
@@ -356,21 +379,24 @@ internal sealed class LogTail
 
     public bool IsBegun => Volatile.Read(ref _start) != long.MaxValue;
 
-    /// <summary>Says where the log ends before this process has written to it.</summary>
+    /// <summary>Initializes the empty tail at the current end of the log. Later calls have no effect.</summary>
     public void Begin(long end)
     {
         lock (_lock)
         {
             if (!IsBegun)
             {
-                (_start, _end) = (end, end);
+                _start = end;
+                _end = end;
             }
         }
     }
 
-    /// <summary>Takes what was written.</summary>
-    /// <param name="previous">The log's end before it: when another process wrote in between, the tail begins anew.</param>
-    /// <param name="rows">The rows, in order.</param>
+    /// <summary>Adds a batch of rows that was just written.</summary>
+    /// <param name="previous">
+    /// The end of the log before the batch. If another process has written since the last batch, the tail is reset.
+    /// </param>
+    /// <param name="rows">The rows, in log order.</param>
     public void Add(long previous, long end, IEnumerable<TallyRow> rows)
     {
         lock (_lock)
@@ -378,13 +404,15 @@ internal sealed class LogTail
             if (previous != _end)
             {
                 _campaigns.Clear();
-                (_start, _count) = (previous, 0);
+                _start = previous;
+                _count = 0;
             }
 
             _end = end;
             foreach (var row in rows)
             {
-                var campaign = CollectionsMarshal.GetValueRefOrAddDefault(_campaigns, row.Scan.Campaign, out _) ??= [];
+                ref var campaign = ref CollectionsMarshal.GetValueRefOrAddDefault(_campaigns, row.Scan.Campaign, out _);
+                campaign ??= [];
                 campaign.Add(new Entry(row.Place, [.. row.Events()]));
                 _count++;
             }
@@ -396,7 +424,7 @@ internal sealed class LogTail
         }
     }
 
-    /// <summary>A campaign's events after a place; null when they go back further than the tail.</summary>
+    /// <summary>Returns a campaign's events after a position, or null if the position is before the tail.</summary>
     public EventPage? Read(string campaign, long after, int limit)
     {
         lock (_lock)

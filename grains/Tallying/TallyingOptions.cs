@@ -1,51 +1,62 @@
 namespace Actors.Tallying;
 
-/// <summary>How tallying behaves.</summary>
+/// <summary>Options for check-in (tallying).</summary>
 internal sealed class TallyingOptions : ISettings
 {
     public static string Section => "Tally";
 
-    /// <summary>What a reader without a cursor is told of. Default: 24 hours.</summary>
+    /// <summary>How far back the event list goes for a reader that has no cursor. Default: 24 hours.</summary>
     [Range(typeof(TimeSpan), "00:01:00", "365.00:00:00")]
     public TimeSpan RecentWindow { get; set; } = TimeSpan.FromHours(24);
 
-    /// <summary>How long a phone may link with others after it last reached the server. Default: 12 hours.</summary>
+    /// <summary>How long a phone may link with other phones after its last API request. Default: 12 hours.</summary>
     [Range(typeof(TimeSpan), "00:01:00", "7.00:00:00")]
     public TimeSpan PassLifetime { get; set; } = TimeSpan.FromHours(12);
 
-    /// <summary>Distinct certificates whose metadata one reader may read in a minute. Default: 120.</summary>
+    /// <summary>
+    /// The number of distinct certificates whose metadata a reader may read per minute. Default: 120.
+    /// </summary>
     [Range(1, 100_000)]
     public int MetadataReadsPerMinute { get; set; } = 120;
 
-    /// <summary>Certificates that one synchronisation asks at the same time. Default: 64.</summary>
+    /// <summary>The maximum number of certificate grains that one sync calls concurrently. Default: 64.</summary>
     [Range(1, 1_000)]
     public int FanOut { get; set; } = 64;
 
-    /// <summary>How long a certificate may take to decide before its scan is answered as not confirmed. Default: 1.5 seconds.</summary>
+    /// <summary>
+    /// The timeout for deciding one scan, including retries. After it, the scan is reported as unconfirmed.
+    /// Default: 1.5 seconds.
+    /// </summary>
     [Range(typeof(TimeSpan), "00:00:00.1000000", "00:01:00")]
     public TimeSpan CallTimeout { get; set; } = TimeSpan.FromSeconds(1.5);
 
-    /// <summary>The longest that the parts of one synchronisation may be apart. Default: 10 minutes.</summary>
+    /// <summary>The maximum duration of a sync that consists of several batches. Default: 10 minutes.</summary>
     [Range(typeof(TimeSpan), "00:00:00", "1.00:00:00")]
     public TimeSpan SyncSpan { get; set; } = TimeSpan.FromMinutes(10);
 
-    /// <summary>A scan received this long after it was made was made offline: a conflict is told to both readers. Default: 5 seconds.</summary>
+    /// <summary>
+    /// The upload delay above which a scan counts as made offline. If such a scan is a duplicate, both readers are
+    /// notified of a conflict. Default: 5 seconds.
+    /// </summary>
     [Range(typeof(TimeSpan), "00:00:00", "01:00:00")]
     public TimeSpan LateAfter { get; set; } = TimeSpan.FromSeconds(5);
 
-    /// <summary>The shortest time between two pushes to a reader under load. Default: 10 milliseconds.</summary>
+    /// <summary>The minimum interval between two event pushes to a reader. Default: 10 milliseconds.</summary>
     [Range(typeof(TimeSpan), "00:00:00.0010000", "00:00:10")]
     public TimeSpan PushInterval { get; set; } = TimeSpan.FromMilliseconds(10);
 
-    /// <summary>Events in one push at most; who is further behind asks. Default: 500.</summary>
+    /// <summary>The maximum number of events in a push. Above it, readers query for them. Default: 500.</summary>
     [Range(1, 1_000)]
     public int PushPageSize { get; set; } = 500;
 
-    /// <summary>Events of a campaign that a process keeps in memory, for lists while the log can't be read. Default: 50,000.</summary>
+    /// <summary>
+    /// The number of events per campaign that a silo caches, to serve lists while the log is unavailable.
+    /// Default: 50,000.
+    /// </summary>
     [Range(1, 10_000_000)]
     public int RecentEvents { get; set; } = 50_000;
 
-    /// <summary>The shortest time between two counts of who is inside that a silo asks for. Default: 200 milliseconds.</summary>
+    /// <summary>The minimum interval at which a silo refreshes occupancy counters. Default: 200 milliseconds.</summary>
     [Range(typeof(TimeSpan), "00:00:00.0100000", "00:01:00")]
     public TimeSpan CounterInterval { get; set; } = TimeSpan.FromMilliseconds(200);
 

@@ -2,10 +2,10 @@ using System.Diagnostics.Metrics;
 
 namespace Actors.Tallying;
 
-/// <summary>Registers what the grains of tallying need in a silo.</summary>
+/// <summary>Registers the services that the tallying grains need in a silo.</summary>
 internal static class TallyingServices
 {
-    /// <summary>Gossip, retention and instruments; options (section "Tally") and storage come from the host.</summary>
+    /// <summary>Adds gossip, log retention and metrics. The host must register the options and storage.</summary>
     public static IServiceCollection AddTallying(this IServiceCollection services)
     {
         services.AddMetrics();
@@ -18,7 +18,7 @@ internal static class TallyingServices
     }
 }
 
-/// <summary>What tallying measures.</summary>
+/// <summary>The metrics for tallying.</summary>
 internal sealed class TallyingInstruments
 {
     public TallyingInstruments(IMeterFactory meters)
@@ -26,13 +26,13 @@ internal sealed class TallyingInstruments
         var meter = meters.Create("Actors.Tallying");
         Scans = meter.CreateCounterAtZero(
             "actors.tallying.scans",
-            "Scans answered, by outcome.",
+            "Scans processed, by outcome.",
             Enum.GetNames<ScanOutcome>()
         );
-        Conflicts = meter.CreateCounterAtZero("actors.tallying.conflicts", "Scans that met another one made offline.");
-        Pushes = meter.CreateCounterAtZero("actors.tallying.pushes", "Pages of events pushed to readers.");
+        Conflicts = meter.CreateCounterAtZero("actors.tallying.conflicts", "Offline scan conflicts sent to readers.");
+        Pushes = meter.CreateCounterAtZero("actors.tallying.pushes", "Batches of events pushed to readers.");
         Full = meter.CreateCounterAtZero("actors.tallying.full", "How often a campaign reached its capacity.");
-        SyncSize = meter.CreateHistogram<int>("actors.tallying.sync.size", "{scan}", "Scans in one synchronisation.");
+        SyncSize = meter.CreateHistogram<int>("actors.tallying.sync.size", "{scan}", "Scans per uploaded batch.");
     }
 
     public Counter<long> Scans { get; }
@@ -46,7 +46,7 @@ internal sealed class TallyingInstruments
     public Histogram<int> SyncSize { get; }
 }
 
-/// <summary>Forgets the log's old rows, hour by hour; certificates keep their first scans and campaigns their counts.</summary>
+/// <summary>Deletes expired log rows every hour. Check-in states and campaign counts are preserved.</summary>
 internal sealed partial class LogRetention(
     ITallyLog tallyLog,
     TimeProvider time,
@@ -56,24 +56,22 @@ internal sealed partial class LogRetention(
 {
     protected override async Task RunOnceAsync(CancellationToken cancellationToken)
     {
-        if (
-            await tallyLog.ForgetAsync(Time.GetUtcNow() - options.Value.LogRetention, cancellationToken)
-            is > 0
-                and var forgotten
-        )
+        var cutoff = Time.GetUtcNow() - options.Value.LogRetention;
+        var deleted = await tallyLog.ForgetAsync(cutoff, cancellationToken);
+        if (deleted > 0)
         {
-            LogForgotten(Log, forgotten, options.Value.LogRetention);
+            LogForgotten(Log, deleted, options.Value.LogRetention);
         }
     }
 
     [LoggerMessage(
         Level = LogLevel.Information,
-        Message = "Forgot {Count} events that were received more than {Retention} ago (Tally:LogRetention)."
+        Message = "Deleted {Count} events that were received more than {Retention} ago (Tally:LogRetention)."
     )]
     private static partial void LogForgotten(ILogger logger, long count, TimeSpan retention);
 }
 
-/// <summary>A uuid as logs show it: its first 8 digits, enough to find it; whoever has all of it may use it.</summary>
+/// <summary>Formats a UUID for logs as its first 8 digits, because the full UUID can be a credential.</summary>
 internal readonly record struct Masked(Guid Uuid)
 {
     public override string ToString() => $"{Uuid.ToString("N")[..8]}…";

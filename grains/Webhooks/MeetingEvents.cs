@@ -3,7 +3,10 @@ using Actors.Meetings;
 
 namespace Actors.Webhooks;
 
-/// <summary>Queues the ends of conferences. It stores which ones run, since grains know that in memory only.</summary>
+/// <summary>
+/// Queues a webhook event when a conference ends. Running conferences are tracked in a table, because grains keep that
+/// information only in memory.
+/// </summary>
 internal sealed class MeetingEvents(Tables tables)
 {
     private const string Select = "SELECT meeting, server, data FROM webhook_conference";
@@ -11,7 +14,10 @@ internal sealed class MeetingEvents(Tables tables)
     public ValueTask<ImmutableArray<StartedConference>> ListAsync(CancellationToken cancellationToken) =>
         tables.ListAsync(Select, parameters: null, Read, cancellationToken);
 
-    /// <summary>Takes what a server says of a meeting; writes only when its conference begins, moves or ends.</summary>
+    /// <summary>
+    /// Records the status that a BigBlueButton server reports for a meeting. Writes only when the conference starts,
+    /// moves to another BigBlueButton server, or ends.
+    /// </summary>
     public async Task NoteAsync(Guid meeting, string server, MeetingContent content, MeetingPresence presence)
     {
         var known = await tables.FindAsync(
@@ -26,7 +32,10 @@ internal sealed class MeetingEvents(Tables tables)
                 new ConferenceData(content.Slug, content.IdempotentId, content.Name, presence.At)
             );
             await tables.WriteAsync(
-                "INSERT INTO webhook_conference VALUES (@meeting, @server, @data) ON CONFLICT (meeting) DO UPDATE SET server = excluded.server",
+                """
+                INSERT INTO webhook_conference VALUES (@meeting, @server, @data)
+                ON CONFLICT (meeting) DO UPDATE SET server = excluded.server
+                """,
                 new
                 {
                     meeting,
@@ -42,7 +51,8 @@ internal sealed class MeetingEvents(Tables tables)
         }
     }
 
-    /// <param name="presence">Null while its server has not answered.</param>
+    /// <summary>Queues the event and stops tracking the conference if it has ended.</summary>
+    /// <param name="presence">The conference's status, or null if the BigBlueButton server has not responded.</param>
     public async Task EndIfOverAsync(StartedConference conference, MeetingPresence? presence)
     {
         var (meeting, _, data) = conference;
@@ -64,13 +74,15 @@ internal sealed class MeetingEvents(Tables tables)
         new(row.Uuid(0), row.GetString(1), row.Json<ConferenceData>(2));
 }
 
-/// <summary>A conference whose end has no event yet.</summary>
+/// <summary>A conference that has started and has no <c>meeting.ended</c> event yet.</summary>
 internal sealed record StartedConference(Guid Meeting, string Server, ConferenceData Data);
 
-/// <summary>What that event says. The meeting's guid is left out: it yields a join link.</summary>
+/// <summary>
+/// The payload of a <c>meeting.ended</c> event. It omits the meeting's GUID, which would give access to a join link.
+/// </summary>
 internal sealed record ConferenceData(string Slug, string IdempotentId, string Name, DateTimeOffset StartedAt);
 
-/// <summary>Finds the conferences that ended while no process watched them.</summary>
+/// <summary>Polls the tracked conferences to detect those that ended while no grain was watching them.</summary>
 internal sealed class ConferenceWatch(
     IGrainFactory grains,
     MeetingEvents events,

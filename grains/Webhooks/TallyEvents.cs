@@ -4,20 +4,28 @@ using Actors.Tallying;
 
 namespace Actors.Webhooks;
 
-/// <summary>First entries and conflicts of all campaigns, read from the log of scans by a cursor.</summary>
+/// <summary>Reads the scan log from a cursor and creates webhook events for first check-ins and conflicts.</summary>
 internal sealed class TallyEvents(Tables tables, SkippedItems skipped)
 {
-    /// <summary>The entry was moved from a replaced code, or its holder had left with one.</summary>
+    private const int FirstOutcome = (int)ScanOutcome.First;
+    private const int DuplicateOutcome = (int)ScanOutcome.Duplicate;
+    private const int LeftOutcome = (int)ScanOutcome.Left;
+
+    /// <summary>
+    /// The SQL condition for an entry that is not the attendee's first: it was moved from a replaced certificate, or
+    /// the attendee had already checked out with one.
+    /// </summary>
     private static readonly string s_cameBefore = $"""
         EXISTS (SELECT 1 FROM tally_replacement r CROSS JOIN tally_event earlier
-          WHERE r.replacement = coalesce((SELECT replacement FROM tally_replacement own WHERE own.certificate = e.certificate), e.certificate)
-            AND earlier.certificate = r.certificate AND earlier.id < e.id AND (e.related_event IS NOT NULL OR earlier.outcome = {(int)
-            ScanOutcome.Left}))
+          WHERE r.replacement = coalesce(
+              (SELECT replacement FROM tally_replacement own WHERE own.certificate = e.certificate), e.certificate)
+            AND earlier.certificate = r.certificate AND earlier.id < e.id
+            AND (e.related_event IS NOT NULL OR earlier.outcome = {LeftOutcome}))
         """;
 
-    /// <summary>The events of the rows after a cursor, in the log's order, and the cursor to go on from.</summary>
-    /// <param name="end">A place that the log has reached; later rows are left out.</param>
-    /// <param name="lateAfter">A duplicate received this long after it was made is a conflict, as in the campaign's list.</param>
+    /// <summary>Returns the events of all campaigns after a cursor, in log order, and the next cursor.</summary>
+    /// <param name="end">The last position to read. The log must already have reached it.</param>
+    /// <param name="lateAfter">The upload delay above which a duplicate counts as a conflict.</param>
     public async Task<(WebhookEvent[] Events, long Cursor)> ReadAsync(
         long after,
         long end,
@@ -33,10 +41,10 @@ internal sealed class TallyEvents(Tables tables, SkippedItems skipped)
                 $"""
                 SELECT id, event_id, campaign, certificate, reader_name, gate, time, outcome, first, displaced, visit,
                   (SELECT data FROM tally_certificate c WHERE c.certificate = e.certificate)
-                FROM tally_event e WHERE campaign = @campaign AND id > @after AND id <= @end AND ((outcome = {(int)
-                    ScanOutcome.First} AND NOT {s_cameBefore})
-                  OR (outcome = {(int)
-                    ScanOutcome.Duplicate} AND (displaced IS NOT NULL OR offline OR received_at - time > @late)))
+                FROM tally_event e WHERE campaign = @campaign AND id > @after AND id <= @end
+                  AND ((outcome = {FirstOutcome} AND NOT {s_cameBefore})
+                    OR (outcome = {DuplicateOutcome}
+                      AND (displaced IS NOT NULL OR offline OR received_at - time > @late)))
                 ORDER BY id LIMIT @limit
                 """,
                 new
@@ -71,15 +79,13 @@ internal sealed class TallyEvents(Tables tables, SkippedItems skipped)
         }
     }
 
-    /// <summary>Null for somebody who comes back after an exit.</summary>
+    /// <summary>Creates the event for a row. Returns null for a re-entry after a check-out.</summary>
     private static WebhookEvent? Read(DbDataReader row)
     {
         var recorded = DateTimeOffset.UnixEpoch.AddTicks(row.GetInt64(0) * TimeSpan.TicksPerMicrosecond);
-        var (campaign, certificate, scan) = (
-            row.GetString(2),
-            row.Uuid(3),
-            new PublicScan(row.Uuid(1), row.GetString(4), row.Time(6))
-        );
+        var campaign = row.GetString(2);
+        var certificate = row.Uuid(3);
+        var scan = new PublicScan(row.Uuid(1), row.GetString(4), row.Time(6));
         var decision = new ScanDecision(
             (ScanOutcome)row.GetInt32(7),
             row.JsonOrNull<FirstScan>(8),
@@ -90,7 +96,8 @@ internal sealed class TallyEvents(Tables tables, SkippedItems skipped)
             .ToDictionary(pair => pair.Key, pair => pair.Value);
         if (decision.Outcome is ScanOutcome.Duplicate)
         {
-            var (first, later) = (PublicScan.Of(decision.First), PublicScan.Of(decision.Displaced) ?? scan);
+            var first = PublicScan.Of(decision.First);
+            var later = PublicScan.Of(decision.Displaced) ?? scan;
             return WebhookEvent.Of(
                 WebhookEvent.Conflict,
                 $"{scan.Id}",
@@ -123,21 +130,26 @@ internal sealed class TallyEvents(Tables tables, SkippedItems skipped)
             );
     }
 
-    /// <summary>Those with rows after a place. The log is indexed by campaign and place, not by place alone.</summary>
+    /// <summary>
+    /// Lists the campaigns that have rows after a position. The log is read per campaign because it has no index on the
+    /// position alone.
+    /// </summary>
     private ValueTask<ImmutableArray<string>> ListCampaignsAsync(long after, CancellationToken cancellationToken) =>
         tables.ListAsync(
             """
             WITH RECURSIVE found (campaign) AS (
               SELECT min(campaign) FROM tally_event
-              UNION ALL SELECT (SELECT min(campaign) FROM tally_event e WHERE e.campaign > found.campaign) FROM found WHERE found.campaign IS NOT NULL)
-            SELECT campaign FROM found WHERE (SELECT max(id) FROM tally_event e WHERE e.campaign = found.campaign) > @after
+              UNION ALL SELECT (SELECT min(campaign) FROM tally_event e WHERE e.campaign > found.campaign)
+              FROM found WHERE found.campaign IS NOT NULL)
+            SELECT campaign FROM found
+            WHERE (SELECT max(id) FROM tally_event e WHERE e.campaign = found.campaign) > @after
             """,
             new { after },
             row => row.GetString(0),
             cancellationToken
         );
 
-    /// <summary>A scan with its reader's name in place of the uuid, which is a key.</summary>
+    /// <summary>A scan in a webhook payload. It has the reader's name, because the UUID is a credential.</summary>
     private sealed record PublicScan(Guid Id, string Reader, DateTimeOffset Time)
     {
         public static PublicScan? Of(FirstScan? scan) =>

@@ -5,9 +5,12 @@ using Actors.Printing;
 
 namespace Actors.Webhooks;
 
-/// <summary>An event as it is posted. Its body is a public contract (docs/how-to/webhooks.md) and holds nothing that opens something.</summary>
-/// <param name="Id">The header <c>webhook-id</c>; the same fact always has the same.</param>
-/// <param name="At">When it was recorded, as a column has it: the order of deliveries.</param>
+/// <summary>
+/// An event to deliver to webhooks. The body is a public contract (docs/how-to/webhooks.md) and must not contain
+/// credentials.
+/// </summary>
+/// <param name="Id">The <c>webhook-id</c> header. It is deterministic, so that duplicates can be detected.</param>
+/// <param name="At">The time of the event in its database representation. Deliveries are ordered by it.</param>
 internal sealed record WebhookEvent(string Id, string Type, long At, string Body)
 {
     public const string FirstEntry = "tally.first_entry";
@@ -17,7 +20,7 @@ internal sealed record WebhookEvent(string Id, string Type, long At, string Body
     public const string MessageFailed = "message.failed";
     public const string AlertOpened = "alert.opened";
 
-    /// <summary>Sent when the staff asks for it; it needs no subscription.</summary>
+    /// <summary>The test event, which staff send on demand. It needs no subscription.</summary>
     public const string Test = "webhook.test";
 
     private static readonly JsonSerializerOptions s_json = new(JsonSerializerDefaults.Web)
@@ -25,26 +28,24 @@ internal sealed record WebhookEvent(string Id, string Type, long At, string Body
         Encoder = JavaScriptEncoder.UnsafeRelaxedJsonEscaping,
     };
 
-    /// <summary>What a hook can subscribe to.</summary>
+    /// <summary>The event types that a webhook can subscribe to.</summary>
     public static ImmutableArray<string> Types { get; } =
     [FirstEntry, Conflict, Printed, MeetingEnded, MessageFailed, AlertOpened];
 
-    /// <param name="fact">What tells it from all other events of its type. It is hashed, so it may contain a key.</param>
-    public static WebhookEvent Of(string type, string fact, DateTimeOffset time, object data) =>
-        new(
-            "msg_" + Convert.ToHexStringLower(SHA256.HashData(Encoding.UTF8.GetBytes($"{type} {fact}")).AsSpan(0, 16)),
+    /// <summary>Creates an event with a deterministic ID.</summary>
+    /// <param name="uniqueKey">Identifies the event within its type. It is hashed, so it may contain a secret.</param>
+    public static WebhookEvent Of(string type, string uniqueKey, DateTimeOffset time, object data)
+    {
+        var hash = SHA256.HashData(Encoding.UTF8.GetBytes($"{type} {uniqueKey}"));
+        var id = "msg_" + Convert.ToHexStringLower(hash.AsSpan(0, 16));
+        var payload = new
+        {
             type,
-            ColumnTypes.Number(time),
-            JsonSerializer.Serialize(
-                new
-                {
-                    type,
-                    timestamp = time.ToUniversalTime(),
-                    data,
-                },
-                s_json
-            )
-        );
+            timestamp = time.ToUniversalTime(),
+            data,
+        };
+        return new(id, type, ColumnTypes.Number(time), JsonSerializer.Serialize(payload, s_json));
+    }
 
     public static WebhookEvent OfPrint(PrintFact print) =>
         Of(
@@ -59,7 +60,7 @@ internal sealed record WebhookEvent(string Id, string Type, long At, string Body
             }
         );
 
-    /// <summary>The events of those deliveries that were given up.</summary>
+    /// <summary>Creates an event for each notification delivery that failed permanently.</summary>
     public static WebhookEvent[] OfDeliveries(IEnumerable<(string User, DeliveryResult Result)> deliveries) =>
         [
             .. from delivery in deliveries
@@ -81,7 +82,7 @@ internal sealed record WebhookEvent(string Id, string Type, long At, string Body
         DateTimeOffset now
     )
     {
-        // the id of a meeting's reminder opens the personal link in it
+        // Omit the ID of a meeting reminder, because it gives access to the personal join link in the reminder.
         var isReminder = notification.Length == 40 && notification.StartsWith("meeting-", StringComparison.Ordinal);
         var message = isReminder ? null : NotificationIds.MessageOf(notification);
         return Of(
@@ -98,7 +99,7 @@ internal sealed record WebhookEvent(string Id, string Type, long At, string Body
         );
     }
 
-    /// <summary>The events of the alerts that a change of a dossier opens.</summary>
+    /// <summary>Creates an event for each alert that a change to a dossier opened.</summary>
     public static WebhookEvent[] OfAlerts(StoredDossier? before, StoredDossier after) =>
         [
             .. from alert in after.Alerts

@@ -4,7 +4,10 @@ using Actors.Tallying;
 namespace Actors.Webhooks;
 
 /// <inheritdoc cref="IWebhookGrain"/>
-/// <remarks>It holds nothing that is not in the tables: what was posted but not recorded when its process died is posted again.</remarks>
+/// <remarks>
+/// All state is in the database. Delivery is at least once: an event that was posted but not recorded before a crash is
+/// posted again.
+/// </remarks>
 internal sealed partial class WebhookGrain(
     WebhookStore hooks,
     WebhookQueue queue,
@@ -24,7 +27,7 @@ internal sealed partial class WebhookGrain(
     private const int Batch = 200;
     private static readonly TimeSpan s_interval = TimeSpan.FromSeconds(1);
 
-    /// <summary>The waits after the first, second, … failure in a row: 24 hours and 43 minutes in all.</summary>
+    /// <summary>The backoff after each consecutive failure. The delays add up to 24 hours and 43 minutes.</summary>
     private static readonly int[] s_retrySeconds =
     [
         5,
@@ -54,7 +57,7 @@ internal sealed partial class WebhookGrain(
 
     public Task WakeAsync() => Task.CompletedTask;
 
-    /// <summary>One batch per tick, so that a backlog does not hold up a deactivation.</summary>
+    /// <summary>Sends at most one batch per tick, so that a backlog does not delay deactivation.</summary>
     private async Task TickAsync()
     {
         try
@@ -68,7 +71,14 @@ internal sealed partial class WebhookGrain(
             await skipped.RunOrSkipAsync(nameof(WebhookGrain), $"the scans for webhook {hook.Id}", () =>
                 QueueScansAsync(hook)
             );
-            if (hook.Enabled && (hook.RetryAt is null || hook.RetryAt <= time.GetUtcNow()) && await SendAsync(hook))
+            var isDue = hook.Enabled && (hook.RetryAt is null || hook.RetryAt <= time.GetUtcNow());
+            if (!isDue)
+            {
+                return;
+            }
+
+            var hasMore = await SendAsync(hook);
+            if (hasMore)
             {
                 _timer!.Change(TimeSpan.Zero, s_interval);
             }
@@ -80,21 +90,26 @@ internal sealed partial class WebhookGrain(
         }
         catch (OperationCanceledException) when (_stopping.IsCancellationRequested)
         {
-            // the next activation goes on
+            // The silo is stopping. The next activation resumes delivery.
         }
     }
 
     private async Task QueueScansAsync(Webhook hook)
     {
         var end = hook.FollowsScans ? await tallyLog.FindEndAsync(_stopping) : 0;
-        for (var cursor = hook.TallyCursor; cursor < end; )
+        var cursor = hook.TallyCursor;
+        while (cursor < end)
         {
-            (var events, cursor) = await scans.ReadAsync(cursor, end, Batch, tallying.Value.LateAfter, _stopping);
-            await queue.AddAsync(hook.Id, events, cursor, _stopping);
+            var batch = await scans.ReadAsync(cursor, end, Batch, tallying.Value.LateAfter, _stopping);
+            cursor = batch.Cursor;
+            await queue.AddAsync(hook.Id, batch.Events, cursor, _stopping);
         }
     }
 
-    /// <summary>Posts for a second at most, up to the first failure, and records it in one write; true when more can be sent at once.</summary>
+    /// <summary>
+    /// Posts queued events until one fails or a second has passed, and records all attempts in one write.
+    /// </summary>
+    /// <returns>True if more events can be sent immediately.</returns>
     private async Task<bool> SendAsync(Webhook hook)
     {
         var waiting = await queue.ReadWaitingAsync(hook.Id, Batch, _stopping);
@@ -103,14 +118,18 @@ internal sealed partial class WebhookGrain(
             return false;
         }
 
-        var (attempts, began) = (new List<WebhookAttempt>(), time.GetTimestamp());
-        do
+        var attempts = new List<WebhookAttempt>();
+        var startedAt = time.GetTimestamp();
+        foreach (var delivery in waiting)
         {
-            attempts.Add(await sender.SendAsync(hook, waiting[attempts.Count], _stopping));
-            instruments.Posts.Count(attempts[^1].IsDelivered ? "Done" : "Failed");
-        } while (
-            attempts[^1].IsDelivered && attempts.Count < waiting.Length && time.GetElapsedTime(began) < s_interval
-        );
+            var attempt = await sender.SendAsync(hook, delivery, _stopping);
+            attempts.Add(attempt);
+            instruments.Posts.Count(attempt.IsDelivered ? "Done" : "Failed");
+            if (!attempt.IsDelivered || time.GetElapsedTime(startedAt) >= s_interval)
+            {
+                break;
+            }
+        }
 
         if (attempts[0].IsDelivered && hook.Failures > 0)
         {
@@ -128,6 +147,7 @@ internal sealed partial class WebhookGrain(
         return attempts.Count < waiting.Length || waiting.Length == Batch;
     }
 
+    /// <summary>Schedules a retry, or disables the webhook and sends an email if no retries are left.</summary>
     private async Task FailAsync(Webhook hook, string answer)
     {
         DateTimeOffset? retryAt =
@@ -138,7 +158,7 @@ internal sealed partial class WebhookGrain(
         }
         else if ((await hooks.FindAsync(hook.Id, _stopping))?.Version == hook.Version)
         {
-            // the mail first: queued again after a crash, it has the same id
+            // Enqueue the email before disabling. If a crash repeats this step, the email's ID deduplicates it.
             await skipped.RunOrSkipAsync(nameof(WebhookGrain), $"the email about webhook {hook.Id}", async () =>
                 await mails.EnqueueAsync(SwitchedOffMail(hook, answer), _stopping)
             );
@@ -156,38 +176,36 @@ internal sealed partial class WebhookGrain(
         );
     }
 
-    private OutgoingMail SwitchedOffMail(Webhook hook, string answer) =>
-        new(
+    private OutgoingMail SwitchedOffMail(Webhook hook, string answer)
+    {
+        var host = new Uri(hook.Url).Host;
+        var days = options.Value.Retention.Days;
+        return new(
             $"webhook-{hook.Id}-{hook.Version}",
             [MailAddresses.Parse(hook.Email)],
             $"Webhook désactivé / switched off: {hook.Name}",
             $"""
-            Le webhook « {hook.Name} » a été désactivé : {new Uri(
-                hook.Url
-            ).Host} n’accepte plus d’événements depuis un jour (dernier résultat : {answer}).
-            Ils sont conservés {options.Value.Retention.Days} jours. Réparez le destinataire, puis réactivez le webhook : il rattrapera son retard.
+            Le webhook « {hook.Name} » a été désactivé : {host} n’accepte plus d’événements depuis un jour (dernier résultat : {answer}).
+            Ils sont conservés {days} jours. Réparez le destinataire, puis réactivez le webhook : il rattrapera son retard.
 
-            The webhook "{hook.Name}" was switched off: {new Uri(
-                hook.Url
-            ).Host} has accepted no event for a day (last result: {answer}).
-            Events are kept for {options.Value.Retention.Days} days. Repair the receiver, then switch the webhook on again: it will catch up.
+            The webhook "{hook.Name}" was switched off: {host} has accepted no event for a day (last result: {answer}).
+            Events are kept for {days} days. Repair the receiver, then switch the webhook on again: it will catch up.
 
             {hook.Site}/console/webhooks/{hook.Id}
             """
         );
+    }
 
-    [LoggerMessage(
-        Level = LogLevel.Warning,
-        Message = "Webhook {Hook} failed ({Answer}); the next attempt is at {RetryAt:u}."
-    )]
-    private partial void LogFailed(string hook, string answer, DateTimeOffset? retryAt);
+    [LoggerMessage(Level = LogLevel.Warning, Message = "Webhook {Hook} failed ({Result}). Retrying at {RetryAt:u}.")]
+    private partial void LogFailed(string hook, string result, DateTimeOffset? retryAt);
 
     [LoggerMessage(
         Level = LogLevel.Error,
-        Message = "Webhook {Hook} failed for a day ({Answer}) and is switched off: see /console/webhooks."
+        Message = "Webhook {Hook} was disabled after failing for a day ({Result}). "
+            + "Fix the receiver, then enable the webhook at /console/webhooks."
     )]
-    private partial void LogSwitchedOff(string hook, string answer);
+    private partial void LogSwitchedOff(string hook, string result);
 
-    [LoggerMessage(Level = LogLevel.Warning, Message = "Webhook {Hook} waits for the storage: {Problem}")]
+    [LoggerMessage(Level = LogLevel.Warning, Message = "Webhook {Hook} will retry after a storage error: {Problem}")]
     private partial void LogInterrupted(string hook, string problem);
 }

@@ -2,7 +2,7 @@ using System.Diagnostics.Metrics;
 
 namespace Actors.Webhooks;
 
-/// <summary>What webhooks measure.</summary>
+/// <summary>The metrics for webhooks.</summary>
 internal sealed class WebhookInstruments(IMeterFactory meters)
 {
     public const string MeterName = "Actors.Webhooks";

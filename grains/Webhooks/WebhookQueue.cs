@@ -2,30 +2,36 @@ using System.Data.Common;
 
 namespace Actors.Webhooks;
 
-/// <summary>What is to be posted to each hook, and what came of it.</summary>
+/// <summary>The transactional outbox for webhook events, which also records the result of each delivery.</summary>
 internal sealed class WebhookQueue(Tables tables)
 {
     private const string Columns = "id, type, at, body, state, attempts, attempted_at, answer";
     private const string Waiting = "FROM webhook_delivery WHERE hook = @hook AND state = 0";
 
     /// <summary>
-    /// The statement that queues events, once each, for the hooks that subscribed to them; empty without events. A store puts it into the
-    /// write of the fact, with the events' <see cref="ColumnTypes.Json{T}(T)"/> as <c>@events</c>, so that both are stored or neither.
+    /// Returns the SQL that queues events for the subscribed webhooks, ignoring duplicates, or an empty string if there
+    /// are no events. Include it in the transaction that stores the underlying change, and pass the events serialized
+    /// by <see cref="ColumnTypes.Json{T}(T)"/> as <c>@events</c>.
     /// </summary>
-    /// <param name="condition">What must hold at that moment.</param>
+    /// <param name="condition">An additional SQL condition for the insert.</param>
     public static string Insert(Tables tables, WebhookEvent[]? events, string condition = "1 = 1") =>
         events is null or []
             ? ""
             : $"""
-                INSERT INTO webhook_delivery (hook, id, type, at, body) SELECT webhook.id, item.id, item.type, item.at, item.body
+                INSERT INTO webhook_delivery (hook, id, type, at, body)
+                  SELECT webhook.id, item.id, item.type, item.at, item.body
                   FROM webhook CROSS JOIN {tables.Rows("@events", "id text, type text, at bigint, body text")}
-                  WHERE webhook.events || ' {WebhookEvent.Test}' LIKE '%' || item.type || '%' AND {condition} ON CONFLICT DO NOTHING;
+                  WHERE webhook.events || ' {WebhookEvent.Test}' LIKE '%' || item.type || '%' AND {condition}
+                  ON CONFLICT DO NOTHING;
                 """;
 
-    /// <summary>Queues events for one hook and moves its cursor in the log of scans, never backwards.</summary>
+    /// <summary>Queues events for one webhook and advances its scan log cursor, which never moves backwards.</summary>
     public async Task AddAsync(string hook, WebhookEvent[] events, long cursor, CancellationToken cancellationToken) =>
         await tables.WriteAsync(
-            $"{Insert(tables, events, "webhook.id = @hook")} UPDATE webhook SET tally_cursor = @cursor WHERE id = @hook AND tally_cursor < @cursor",
+            $"""
+            {Insert(tables, events, "webhook.id = @hook")}
+            UPDATE webhook SET tally_cursor = @cursor WHERE id = @hook AND tally_cursor < @cursor
+            """,
             new
             {
                 hook,
@@ -35,7 +41,7 @@ internal sealed class WebhookQueue(Tables tables)
             cancellationToken
         );
 
-    /// <summary>What waits for a hook, the oldest first.</summary>
+    /// <summary>Returns a webhook's pending deliveries, oldest first.</summary>
     public ValueTask<ImmutableArray<WebhookDelivery>> ReadWaitingAsync(
         string hook,
         int limit,
@@ -51,7 +57,7 @@ internal sealed class WebhookQueue(Tables tables)
     public ValueTask<long> CountWaitingAsync(string hook, CancellationToken cancellationToken) =>
         tables.FindAsync($"SELECT count(*) {Waiting}", new { hook }, row => row.GetInt64(0), cancellationToken);
 
-    /// <summary>A hook's deliveries, the newest first.</summary>
+    /// <summary>Returns a page of a webhook's deliveries, newest first.</summary>
     public Task<ListPage<WebhookDelivery>> ListAsync(
         string hook,
         ListQuery query,
@@ -77,7 +83,8 @@ internal sealed class WebhookQueue(Tables tables)
     ) =>
         await tables.WriteAsync(
             $"""
-            UPDATE webhook_delivery SET state = CASE WHEN item.is_delivered THEN 1 ELSE state END, attempts = attempts + 1, attempted_at = item.at, answer = item.answer
+            UPDATE webhook_delivery SET state = CASE WHEN item.is_delivered THEN 1 ELSE state END,
+              attempts = attempts + 1, attempted_at = item.at, answer = item.answer
             FROM {tables.Rows("@attempts", "id text, at bigint, answer text, is_delivered boolean")}
             WHERE place = (SELECT place FROM webhook_delivery d WHERE d.hook = @hook AND d.id = item.id)
             """,
@@ -85,25 +92,36 @@ internal sealed class WebhookQueue(Tables tables)
             cancellationToken
         );
 
-    /// <summary>Has a delivery wait again, or no longer; false when there is none.</summary>
-    public async Task<bool> SetWaitingAsync(string hook, string id, bool waits, CancellationToken cancellationToken) =>
-        await tables.WriteAsync(
+    /// <summary>Requeues a delivery or skips a pending one, and resets the webhook's backoff.</summary>
+    /// <param name="waits">True to requeue the delivery, or false to skip it.</param>
+    /// <returns>False if the delivery does not exist.</returns>
+    public async Task<bool> SetWaitingAsync(string hook, string id, bool waits, CancellationToken cancellationToken)
+    {
+        var newState = waits ? "0" : "CASE state WHEN 0 THEN 2 ELSE state END";
+        var changed = await tables.WriteAsync(
             $"""
-            UPDATE webhook_delivery SET state = {(
-                waits ? "0" : "CASE state WHEN 0 THEN 2 ELSE state END"
-            )} WHERE hook = @hook AND id = @id;
-            UPDATE webhook SET {WebhookStore.Restart} WHERE id = @hook AND EXISTS (SELECT 1 FROM webhook_delivery d WHERE d.hook = @hook AND d.id = @id)
+            UPDATE webhook_delivery SET state = {newState} WHERE hook = @hook AND id = @id;
+            UPDATE webhook SET {WebhookStore.Restart}
+            WHERE id = @hook AND EXISTS (SELECT 1 FROM webhook_delivery d WHERE d.hook = @hook AND d.id = @id)
             """,
             new { hook, id = ColumnText.Cut(id) },
             cancellationToken
-        ) > 0;
+        );
+        return changed > 0;
+    }
 
-    /// <summary>Deletes old deliveries, which lie nearly in the order of their times; how many.</summary>
+    /// <summary>
+    /// Deletes a batch of expired deliveries. Only the first rows are examined, because rows are inserted roughly in
+    /// time order.
+    /// </summary>
+    /// <returns>The number of deleted deliveries.</returns>
     public ValueTask<int> DeleteAsync(DateTimeOffset before, int limit, CancellationToken cancellationToken) =>
         tables.WriteAsync(
             """
             DELETE FROM webhook_delivery
-            WHERE place IN (SELECT place FROM (SELECT place, at FROM webhook_delivery ORDER BY place LIMIT @limit) AS oldest WHERE at < @before)
+            WHERE place IN (
+              SELECT place FROM (SELECT place, at FROM webhook_delivery ORDER BY place LIMIT @limit) AS oldest
+              WHERE at < @before)
             """,
             new { before, limit },
             cancellationToken
@@ -122,15 +140,18 @@ internal sealed class WebhookQueue(Tables tables)
         );
 }
 
-/// <summary>An event for one hook.</summary>
-/// <param name="Id">Its header webhook-id.</param>
-/// <param name="Type">Such as tally.first_entry.</param>
-/// <param name="Time">When it was recorded.</param>
-/// <param name="Body">The JSON text that is posted.</param>
-/// <param name="State">How it stands.</param>
-/// <param name="Attempts">How often it was posted.</param>
-/// <param name="AttemptedAt">When last, or null.</param>
-/// <param name="Answer">The HTTP status then, or why there was none: address, connection, tls or timeout.</param>
+/// <summary>The delivery of one event to one webhook.</summary>
+/// <param name="Id">The event's ID, which is sent in the webhook-id header.</param>
+/// <param name="Type">The event type, such as tally.first_entry.</param>
+/// <param name="Time">When the event was recorded.</param>
+/// <param name="Body">The JSON request body.</param>
+/// <param name="State">Whether the event is waiting, delivered or skipped.</param>
+/// <param name="Attempts">The number of delivery attempts so far.</param>
+/// <param name="AttemptedAt">The time of the last attempt, or null if there was none.</param>
+/// <param name="Answer">
+/// The HTTP status code of the last attempt or, if there was no response, the error: address, connection, tls or
+/// timeout.
+/// </param>
 public sealed record WebhookDelivery(
     string Id,
     string Type,
@@ -142,7 +163,7 @@ public sealed record WebhookDelivery(
     string? Answer
 );
 
-/// <summary>How a delivery stands. Numbers are stored: never renumber.</summary>
+/// <summary>The state of a webhook delivery. The values are stored, so do not renumber them.</summary>
 public enum WebhookDeliveryState
 {
     Waiting = 0,
@@ -150,8 +171,9 @@ public enum WebhookDeliveryState
     Skipped = 2,
 }
 
-/// <summary>One post of a delivery.</summary>
-/// <param name="At">When, as a column has it.</param>
+/// <summary>The result of one delivery attempt.</summary>
+/// <param name="At">The time of the attempt in its database representation.</param>
+/// <param name="Answer">The HTTP status code or the error, as in <see cref="WebhookDelivery.Answer"/>.</param>
 internal sealed record WebhookAttempt(string Id, long At, string Answer)
 {
     public bool IsDelivered => Answer.StartsWith('2');

@@ -3,7 +3,10 @@ using Actors.Notifications;
 
 namespace Actors.Webhooks;
 
-/// <summary>Posts events as Standard Webhooks (https://www.standardwebhooks.com), to public addresses and to the hosts that the settings allow.</summary>
+/// <summary>
+/// Signs and posts events as specified by Standard Webhooks (https://www.standardwebhooks.com). It connects only to
+/// public addresses and to <see cref="WebhookOptions.InternalHosts"/>.
+/// </summary>
 internal sealed class WebhookSender(IPushNetwork network, IOptions<WebhookOptions> options, TimeProvider time)
     : IDisposable
 {
@@ -14,7 +17,9 @@ internal sealed class WebhookSender(IPushNetwork network, IOptions<WebhookOption
 
     public static string CreateSecret() => SecretPrefix + Convert.ToBase64String(RandomNumberGenerator.GetBytes(32));
 
-    /// <summary>Whatever the receiver or the network does is a value. The answer's body is not read.</summary>
+    /// <summary>
+    /// Makes one delivery attempt. HTTP and network errors are returned, not thrown. The response body is not read.
+    /// </summary>
     public async Task<WebhookAttempt> SendAsync(
         Webhook hook,
         WebhookDelivery delivery,
@@ -22,7 +27,7 @@ internal sealed class WebhookSender(IPushNetwork network, IOptions<WebhookOption
     )
     {
         var now = time.GetUtcNow();
-        // the settings may have changed since the hook was registered
+        // Validate the URL again, because the settings may have changed since the webhook was registered.
         var answer = options.Value.Allows(hook.Url)
             ? await PostAsync(hook, delivery, now.ToUnixTimeSeconds(), cancellationToken)
             : "address";
@@ -77,7 +82,7 @@ internal sealed class WebhookSender(IPushNetwork network, IOptions<WebhookOption
             AllowAutoRedirect = false,
             UseProxy = false,
             UseCookies = false,
-            // no traces: a receiver's path may be its key
+            // Disable tracing, because the receiver's URL path may contain a secret.
             ActivityHeadersPropagator = null,
             ConnectTimeout = s_timeout,
             MaxResponseDrainSize = 4_096,

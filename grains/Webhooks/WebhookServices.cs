@@ -2,7 +2,7 @@ using Actors.Notifications;
 
 namespace Actors.Webhooks;
 
-/// <summary>Registers what webhooks need in a silo; options, storage and the mail queue come from the host.</summary>
+/// <summary>Registers the webhook services in a silo. The host provides options, storage and the mail queue.</summary>
 internal static class WebhookServices
 {
     public static IServiceCollection AddWebhooks(this IServiceCollection services)
@@ -17,12 +17,15 @@ internal static class WebhookServices
     }
 }
 
-/// <summary>Where webhooks may lead, and how long their events are kept.</summary>
+/// <summary>Options for webhook destinations and event retention.</summary>
 internal sealed class WebhookOptions : ISettings
 {
     public static string Section => "Webhooks";
 
-    /// <summary>Names or IP addresses, as hooks write them, that may be inside the network and may be reached by plain http. Default: none.</summary>
+    /// <summary>
+    /// Host names or IP addresses, as written in webhook URLs, that may be on a private network and may use plain HTTP.
+    /// Default: none.
+    /// </summary>
     [NotSecret]
     public IReadOnlyList<string> InternalHosts { get; set; } = [];
 
@@ -35,7 +38,9 @@ internal sealed class WebhookOptions : ISettings
             allowed.Trim('[', ']').Equals(host.Trim('[', ']'), StringComparison.OrdinalIgnoreCase)
         );
 
-    /// <summary>Judges an address by its text, as that of a push endpoint; where its name leads is judged at each connection.</summary>
+    /// <summary>
+    /// Validates a URL with the rules for push endpoints. The resolved IP address is checked later, on each connection.
+    /// </summary>
     public bool Allows(string url)
     {
         try
@@ -47,7 +52,7 @@ internal sealed class WebhookOptions : ISettings
         }
         catch (UriFormatException)
         {
-            // Uri.TryCreate is not enough: it takes hosts of which IdnHost throws
+            // Uri.TryCreate would not be enough, because it accepts hosts for which IdnHost throws.
             return false;
         }
     }
@@ -56,11 +61,12 @@ internal sealed class WebhookOptions : ISettings
         InternalHosts
             .Where(host => Uri.CheckHostName(host) is UriHostNameType.Unknown)
             .Select(host =>
-                $"Webhooks:InternalHosts has '{host}', but takes names and IP addresses only, without scheme, port or path."
+                $"Webhooks:InternalHosts contains '{host}'. "
+                + "Use only host names and IP addresses, without a scheme, port or path."
             );
 }
 
-/// <summary>Activates the hooks' grains after a start, and after the loss of a silo.</summary>
+/// <summary>Calls every webhook grain periodically, to activate it after startup or the loss of a silo.</summary>
 internal sealed class WebhookWatch(
     IGrainFactory grains,
     WebhookStore hooks,
@@ -68,14 +74,15 @@ internal sealed class WebhookWatch(
     ILogger<WebhookWatch> log
 ) : PeriodicService(TimeSpan.FromSeconds(5), time, log)
 {
-    protected override async Task RunOnceAsync(CancellationToken cancellationToken) =>
-        await Task.WhenAll(
-                (await hooks.ListAsync(cancellationToken)).Select(hook => grains.GetWebhookGrain(hook.Id).WakeAsync())
-            )
-            .WaitAsync(cancellationToken);
+    protected override async Task RunOnceAsync(CancellationToken cancellationToken)
+    {
+        var webhooks = await hooks.ListAsync(cancellationToken);
+        var calls = webhooks.Select(hook => grains.GetWebhookGrain(hook.Id).WakeAsync());
+        await Task.WhenAll(calls).WaitAsync(cancellationToken);
+    }
 }
 
-/// <summary>Forgets old deliveries, hour by hour.</summary>
+/// <summary>Deletes expired deliveries every hour.</summary>
 internal sealed class WebhookRetention(
     WebhookQueue queue,
     IOptions<WebhookOptions> options,

@@ -2,19 +2,27 @@ using System.Data.Common;
 
 namespace Actors.Webhooks;
 
-/// <summary>The registered hooks. Changes return false for a hook that is not there.</summary>
+/// <summary>Stores the registered webhooks. Update methods return false if the webhook does not exist.</summary>
 internal sealed class WebhookStore(Tables tables)
 {
     public const int MaxHooks = 20;
 
-    /// <summary>After a change by the staff the hook is tried at once, and an attempt that was under way no longer counts against it.</summary>
-    /// <remarks>One that failures switched off keeps them, and so its warning, until the staff switches it.</remarks>
+    /// <summary>
+    /// The SQL assignments that reset the backoff after a change by staff. The webhook is retried immediately, and the
+    /// new version discards the failure of an attempt that is still in flight.
+    /// </summary>
+    /// <remarks>
+    /// A webhook that was disabled by failures keeps its failure count, and therefore its warning, until staff enable
+    /// or disable it.
+    /// </remarks>
     public const string Restart =
         "version = version + 1, failures = CASE WHEN enabled THEN 0 ELSE failures END, retry_at = NULL";
 
     private const int Adding = 16;
-    private const string Select =
-        "SELECT id, name, url, events, email, secret, site, tally_cursor, enabled, version, failures, retry_at FROM webhook";
+    private const string Select = """
+        SELECT id, name, url, events, email, secret, site, tally_cursor, enabled, version, failures, retry_at
+        FROM webhook
+        """;
 
     public ValueTask<ImmutableArray<Webhook>> ListAsync(CancellationToken cancellationToken) =>
         tables.ListAsync($"{Select} ORDER BY name, id", parameters: null, Read, cancellationToken);
@@ -22,19 +30,21 @@ internal sealed class WebhookStore(Tables tables)
     public ValueTask<Webhook?> FindAsync(string id, CancellationToken cancellationToken) =>
         tables.FindAsync($"{Select} WHERE id = @id", new { id = ColumnText.Cut(id) }, Read, cancellationToken);
 
-    /// <summary>Adds a hook, which gets the events from now on; false when one has its name, or there are too many.</summary>
+    /// <summary>Adds a webhook, which receives only future events.</summary>
+    /// <returns>False if the name is taken or the maximum number of webhooks is reached.</returns>
     public async Task<bool> AddAsync(Webhook hook, CancellationToken cancellationToken) =>
         await tables.WriteAsync(
             $"""
             {tables.OneAtATime(Adding)} INSERT INTO webhook (id, name, url, events, email, secret, site, tally_cursor)
             SELECT @Id, @Name, @Url, @Events, @Email, @Secret, @Site, ({LogHead.Log.Find})
-            WHERE (SELECT count(*) FROM webhook) < {MaxHooks} AND NOT EXISTS (SELECT 1 FROM webhook WHERE name = @Name)
+            WHERE (SELECT count(*) FROM webhook) < {MaxHooks}
+              AND NOT EXISTS (SELECT 1 FROM webhook WHERE name = @Name)
             """,
             hook,
             cancellationToken
         ) > 0;
 
-    /// <summary>A hook that did not follow the log of scans begins at its end.</summary>
+    /// <summary>Updates a webhook. A new subscription to scan events starts at the end of the scan log.</summary>
     public Task<bool> UpdateAsync(Webhook hook, CancellationToken cancellationToken) =>
         ChangeAsync(
             $"""
@@ -47,7 +57,10 @@ internal sealed class WebhookStore(Tables tables)
 
     public async Task<bool> SetEnabledAsync(string id, bool enabled, CancellationToken cancellationToken) =>
         await tables.WriteAsync(
-            "UPDATE webhook SET enabled = @enabled, version = version + 1, failures = 0, retry_at = NULL WHERE id = @id",
+            """
+            UPDATE webhook SET enabled = @enabled, version = version + 1, failures = 0, retry_at = NULL
+            WHERE id = @id
+            """,
             new { id, enabled },
             cancellationToken
         ) > 0;
@@ -58,10 +71,13 @@ internal sealed class WebhookStore(Tables tables)
     public async Task<bool> RestartAsync(string id, CancellationToken cancellationToken) =>
         await tables.WriteAsync($"UPDATE webhook SET {Restart} WHERE id = @id", new { id }, cancellationToken) > 0;
 
-    /// <summary>Stores the failures of a hook and whether it is on, unless the staff changed it meanwhile.</summary>
+    /// <summary>Stores a webhook's retry state and enabled flag, unless staff changed it since it was read.</summary>
     public async Task SetFailuresAsync(Webhook hook, CancellationToken cancellationToken) =>
         await tables.WriteAsync(
-            "UPDATE webhook SET failures = @Failures, retry_at = CAST(@retryAt AS bigint), enabled = @Enabled WHERE id = @Id AND version = @Version",
+            """
+            UPDATE webhook SET failures = @Failures, retry_at = CAST(@retryAt AS bigint), enabled = @Enabled
+            WHERE id = @Id AND version = @Version
+            """,
             new
             {
                 hook.Id,
@@ -73,13 +89,16 @@ internal sealed class WebhookStore(Tables tables)
             cancellationToken
         );
 
-    /// <summary>Deletes a hook, then its deliveries; retention takes those that a crash leaves behind.</summary>
+    /// <summary>Deletes a webhook and then its deliveries. Retention removes any that a crash leaves behind.</summary>
     public async Task<bool> DeleteAsync(string id, CancellationToken cancellationToken)
     {
         var deleted = await tables.WriteAsync("DELETE FROM webhook WHERE id = @id", new { id }, cancellationToken);
         await Tables.DeleteInStepsAsync(limit =>
             tables.WriteAsync(
-                "DELETE FROM webhook_delivery WHERE place IN (SELECT place FROM webhook_delivery WHERE hook = @id LIMIT @limit)",
+                """
+                DELETE FROM webhook_delivery
+                WHERE place IN (SELECT place FROM webhook_delivery WHERE hook = @id LIMIT @limit)
+                """,
                 new { id, limit },
                 CancellationToken.None
             )
@@ -111,7 +130,13 @@ internal sealed class WebhookStore(Tables tables)
         );
 }
 
-/// <summary>A row of the table <c>webhook</c>, whose script explains the columns.</summary>
+/// <summary>A registered webhook: a row of the <c>webhook</c> table.</summary>
+/// <param name="Events">The subscribed event types, separated by spaces.</param>
+/// <param name="Email">The address to notify when failures disable the webhook.</param>
+/// <param name="Site">The base URL for the console link in that email.</param>
+/// <param name="TallyCursor">The position in the scan log up to which events have been queued.</param>
+/// <param name="Version">The concurrency token, incremented on every change by staff.</param>
+/// <param name="Failures">The number of consecutive failed attempts.</param>
 internal sealed record Webhook(
     string Id,
     string Name,

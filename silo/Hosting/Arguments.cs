@@ -4,21 +4,25 @@ using Actors.Silo.Telemetry;
 
 namespace Actors.Silo.Hosting;
 
-/// <summary>The arguments of a program: a command with its options, and settings, <c>--Section:Name value</c>.</summary>
-/// <param name="Settings">For the configuration, each as <c>--Section:Name=value</c>.</param>
+/// <summary>A command line, split into the parsed command and configuration overrides.</summary>
+/// <param name="Settings">The configuration overrides, each normalized to <c>--Section:Name=value</c>.</param>
 internal sealed record Arguments(ParseResult Parsed, string[] Settings)
 {
     public Command Command => Parsed.CommandResult.Command;
 
-    /// <summary>Reads them; null when all is done with that: help was asked for, or something is wrong and was said.</summary>
+    /// <summary>
+    /// Parses the command line. Returns null after printing help, the version or an error, in which case the program
+    /// should exit with <paramref name="code"/>.
+    /// </summary>
     public static Arguments? Read(RootCommand root, string[] args, out int code)
     {
-        var (own, settings) = (new List<string>(), new List<string>());
+        var commandArgs = new List<string>();
+        var settings = new List<string>();
         for (var i = 0; i < args.Length; i++)
         {
             if (!args[i].StartsWith("--", StringComparison.Ordinal) || args[i].Length == 2 || IsOption(root, args[i]))
             {
-                own.Add(args[i]);
+                commandArgs.Add(args[i]);
             }
             else if (args[i].Contains('=', StringComparison.Ordinal))
             {
@@ -26,7 +30,8 @@ internal sealed record Arguments(ParseResult Parsed, string[] Settings)
             }
             else if (i + 1 < args.Length && !args[i + 1].StartsWith("--", StringComparison.Ordinal))
             {
-                settings.Add($"{args[i]}={args[++i]}");
+                settings.Add($"{args[i]}={args[i + 1]}");
+                i++;
             }
             else
             {
@@ -35,7 +40,7 @@ internal sealed record Arguments(ParseResult Parsed, string[] Settings)
             }
         }
 
-        var parsed = root.Parse(own is ["help"] ? ["--help"] : own);
+        var parsed = root.Parse(commandArgs is ["help"] ? ["--help"] : commandArgs);
         if (parsed.Action is HelpAction help)
         {
             code = help.Invoke(parsed);
@@ -49,19 +54,29 @@ internal sealed record Arguments(ParseResult Parsed, string[] Settings)
             return null;
         }
 
-        code = parsed.Errors.Count == 0 ? Exit.Done : Exit.With(Exit.Refused, Problem(parsed), "See --help.");
-        return parsed.Errors.Count == 0 ? new Arguments(parsed, [.. settings]) : null;
+        if (parsed.Errors.Count > 0)
+        {
+            code = Exit.With(Exit.Refused, Problem(parsed), "See --help.");
+            return null;
+        }
+
+        code = Exit.Done;
+        return new Arguments(parsed, [.. settings]);
     }
 
     private static bool IsOption(Command command, string argument) =>
         command.Options.Any(option => option.Name == argument.Split('=')[0])
-        || command.Subcommands.Any(below => IsOption(below, argument));
+        || command.Subcommands.Any(subcommand => IsOption(subcommand, argument));
 
     private static string Problem(ParseResult parsed)
     {
         var commands = parsed.CommandResult.Command.Subcommands.Select(command => command.Name).ToList();
-        return commands.Count > 0 && parsed.UnmatchedTokens is [var word, ..] && !word.StartsWith('-')
-            ? $"There is no command '{word}'.{SettingNames.Suggest(word, commands)} The commands are: {string.Join(", ", commands)}."
-            : parsed.Errors[0].Message;
+        if (commands.Count > 0 && parsed.UnmatchedTokens is [var word, ..] && !word.StartsWith('-'))
+        {
+            var suggestion = SettingNames.Suggest(word, commands);
+            return $"There is no command '{word}'.{suggestion} The commands are: {string.Join(", ", commands)}.";
+        }
+
+        return parsed.Errors[0].Message;
     }
 }

@@ -5,29 +5,37 @@ using Orleans.Storage;
 namespace Actors.Silo.Hosting;
 
 /// <summary>
-/// Repeats a server's calls that failed because silos came or went, except those marked <see cref="AtMostOnceAttribute"/>. Also when a
-/// silo stops in order, Orleans rejects some calls to grains that move, and loses the answers that would have passed its gateway.
+/// Retries grain calls from an API process that failed because a silo joined or left, unless the method is marked
+/// <see cref="AtMostOnceAttribute"/>. Even during a graceful shutdown, Orleans rejects some calls to migrating grains
+/// and drops responses that were routed through the stopping silo's gateway.
 /// </summary>
 internal sealed class CallRetry(SiloLosses losses, IServiceProvider services) : IOutgoingGrainCallFilter
 {
-    /// <summary>How long a server waits for an answer, all attempts together: shorter than pages wait, so that they hear of it.</summary>
+    /// <summary>
+    /// The total timeout for a call, including retries. It is shorter than the pages' request timeout, so that they
+    /// receive the error.
+    /// </summary>
     public static readonly TimeSpan Patience = TimeSpan.FromSeconds(10);
 
     private static readonly AsyncLocal<bool> s_isRepeating = new();
 
     public async Task Invoke(IOutgoingGrainCallContext context)
     {
-        var began = TimeProvider.System.GetTimestamp();
+        var startedAt = TimeProvider.System.GetTimestamp();
         try
         {
             await context.Invoke();
         }
-        catch (OrleansException failure)
-            when (failure is OrleansMessageRejectionException or ConnectionFailedException or InconsistentStateException
+        catch (OrleansException exception)
+            when (exception
+                    is OrleansMessageRejectionException
+                        or ConnectionFailedException
+                        or InconsistentStateException
                 && MayRepeat(context)
             )
         {
-            // as a new call, which passes this filter again: the context still waits for the answer to the first one
+            // Retry as a new call, because this context is still bound to the first response. The new call passes
+            // through this filter again, so the flag prevents nested retries.
             s_isRepeating.Value = true;
             var runtime = services.GetRequiredService<IGrainReferenceRuntime>();
             context.Result = await Retry.UntilAnsweredAsync(
@@ -39,7 +47,7 @@ internal sealed class CallRetry(SiloLosses losses, IServiceProvider services) : 
                             ((IRequest)context.Request).Options
                         )
                         .AsTask(),
-                Patience - TimeProvider.System.GetElapsedTime(began),
+                Patience - TimeProvider.System.GetElapsedTime(startedAt),
                 TimeProvider.System,
                 CancellationToken.None
             );

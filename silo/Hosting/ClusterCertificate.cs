@@ -6,8 +6,8 @@ using Orleans.Connections.Security;
 namespace Actors.Silo.Hosting;
 
 /// <summary>
-/// What a process shows to the others of its cluster, and requires of them. The processes have it from
-/// the shared database, where the first one put it, or from a file (<c>Cluster:Certificate</c>).
+/// The certificate for mutual TLS within the cluster. It is loaded from the file in <c>Cluster:Certificate</c> if that
+/// is set. Otherwise the first process generates it and shares it through the database.
 /// </summary>
 internal sealed class ClusterCertificate : IDisposable
 {
@@ -23,26 +23,28 @@ internal sealed class ClusterCertificate : IDisposable
         Tls = Options(_ => OrleansDatabase.ServiceId);
     }
 
-    /// <summary>For both ends of connections from servers to silos.</summary>
+    /// <summary>The TLS options for both ends of connections from API processes to silos.</summary>
     public TlsOptions Tls { get; }
 
     /// <summary>
-    /// For both ends of connections between silos. Each is opened to one silo by name, and another that has started at the same
-    /// address since refuses it: Orleans would use it for both, and close it ten seconds after the first one's death. What was
-    /// under way then got no answer for half a minute.
+    /// Creates the TLS options for both ends of silo-to-silo connections. The client sends the target's generation as
+    /// the TLS server name, and a newer silo at the same address rejects the handshake.
     /// </summary>
+    /// <remarks>
+    /// Without this check, Orleans would use one connection for both generations and close it ten seconds after the old
+    /// silo is declared dead. Calls in flight would then hang for 30 seconds.
+    /// </remarks>
     public TlsOptions BetweenSilos(SiloAddress self, Func<ClusterMembershipSnapshot> members)
     {
         var tls = Options(endpoint =>
-            members()
+        {
+            var target = members()
                 .Members.Values.Where(member =>
                     member.Status is not SiloStatus.Dead && member.SiloAddress.Endpoint.Equals(endpoint)
                 )
-                .MaxBy(member => member.SiloAddress.Generation)
-                is { } wanted
-                ? NameOf(wanted.SiloAddress)
-                : OrleansDatabase.ServiceId
-        );
+                .MaxBy(member => member.SiloAddress.Generation);
+            return target is null ? OrleansDatabase.ServiceId : NameOf(target.SiloAddress);
+        });
         tls.LocalServerCertificateSelector = (_, name) =>
             name == NameOf(self) || name == OrleansDatabase.ServiceId ? _known[0] : null!;
         return tls;
@@ -64,12 +66,15 @@ internal sealed class ClusterCertificate : IDisposable
         {
             LocalCertificate = _known[0],
             ClientCertificateMode = RemoteCertificateMode.RequireCertificate,
-            RemoteCertificateValidation = (shown, _, _) =>
-                _known.Any(known => known.RawDataMemory.Span.SequenceEqual(shown.RawDataMemory.Span)),
+            RemoteCertificateValidation = (presented, _, _) =>
+                _known.Any(trusted => trusted.RawDataMemory.Span.SequenceEqual(presented.RawDataMemory.Span)),
             OnAuthenticateAsClient = (connection, client) => client.TargetHost = nameOf(connection.RemoteEndPoint),
         };
 
-    /// <summary>The first certificate is shown, with the file's key; the others are accepted too, so that one can follow another.</summary>
+    /// <summary>
+    /// Loads a PEM file. The process presents the first certificate, using the file's private key, and trusts all of
+    /// them, which allows certificate rotation.
+    /// </summary>
     private static X509Certificate2Collection FromFile(string file)
     {
         try
@@ -80,17 +85,19 @@ internal sealed class ClusterCertificate : IDisposable
             all[0] = X509Certificate2.CreateFromPemFile(file);
             return all;
         }
-        catch (Exception failure)
-            when (failure is IOException or UnauthorizedAccessException or CryptographicException or ArgumentException)
+        catch (Exception exception)
+            when (exception is IOException or UnauthorizedAccessException or CryptographicException or ArgumentException
+            )
         {
             throw new InvalidDataException(
-                $"The file {file} (setting Cluster:Certificate) holds no certificate with its private key as PEM: {failure.Message}",
-                failure
+                $"The file {file} (setting Cluster:Certificate) must contain a PEM certificate and its private key: "
+                    + exception.Message,
+                exception
             );
         }
     }
 
-#pragma warning disable VSTHRD002 // asked for once, while the host is built, which is synchronous
+#pragma warning disable VSTHRD002 // Called once, while the host is being built, which is synchronous.
     private static X509Certificate2Collection FromSettings(SettingStore settings) =>
         [
             X509CertificateLoader.LoadPkcs12(

@@ -8,10 +8,10 @@ using ClusterOptions = Orleans.Configuration.ClusterOptions;
 
 namespace Actors.Silo.Hosting;
 
-/// <summary>Where an Orleans process finds the others, and they find it.</summary>
+/// <summary>Configures Orleans membership, endpoints and TLS for silos and clients.</summary>
 internal static partial class ClusterHosting
 {
-    /// <summary>One silo that takes no calls from outside: no gateway, and who connects to its port is thrown out.</summary>
+    /// <summary>Configures a single silo that has no gateway and aborts every inbound connection.</summary>
     public static ISiloBuilder BeAlone(this ISiloBuilder silo) =>
         silo.UseLocalhostClustering(
                 FreePort(),
@@ -35,7 +35,8 @@ internal static partial class ClusterHosting
     {
         if (options.Kubernetes)
         {
-            // first, so that our ids win over its ORLEANS_SERVICE_ID and ORLEANS_CLUSTER_ID: stored state is found by the service id
+            // Call this first, so that the ids set below override ORLEANS_SERVICE_ID and ORLEANS_CLUSTER_ID. Stored
+            // state is keyed by the service id.
             silo.UseKubernetesHosting();
         }
 
@@ -56,9 +57,9 @@ internal static partial class ClusterHosting
             );
         silo.Configure<EndpointOptions>(endpoints =>
         {
-            var own = Reachable(options.Endpoint);
-            endpoints.AdvertisedIPAddress = own.Address;
-            endpoints.SiloPort = own.Port;
+            var advertised = Reachable(options.Endpoint);
+            endpoints.AdvertisedIPAddress = advertised.Address;
+            endpoints.SiloPort = advertised.Port;
             endpoints.GatewayPort = options.Gateway ?? FreePort();
             if (options.Listen is not null)
             {
@@ -87,10 +88,10 @@ internal static partial class ClusterHosting
             : silo.UseAdoNetClustering(clustering =>
                 clustering.Configure<PostgresDatabase>(
                     (membership, database) =>
-                        (membership.Invariant, membership.DataSource) = (
-                            PostgresDatabase.Invariant,
-                            database.Membership
-                        )
+                    {
+                        membership.Invariant = PostgresDatabase.Invariant;
+                        membership.DataSource = database.Membership;
+                    }
                 )
             );
     }
@@ -112,7 +113,7 @@ internal static partial class ClusterHosting
             services.GetRequiredService<SiloLosses>()
         );
         client.Configure<ClientMessagingOptions>(messaging => messaging.ResponseTimeout = CallRetry.Patience);
-        // The server listens, and says that it is not ready, while there is no silo yet.
+        // Let the API process listen, and report that it is not ready, while the client waits for a silo.
         client.Services.Configure<HostOptions>(host => host.ServicesStartConcurrently = true);
         if (redis is not null)
         {
@@ -123,10 +124,10 @@ internal static partial class ClusterHosting
             client.UseAdoNetClustering(clustering =>
                 clustering.Configure<PostgresDatabase>(
                     (membership, database) =>
-                        (membership.Invariant, membership.DataSource) = (
-                            PostgresDatabase.Invariant,
-                            database.Membership
-                        )
+                    {
+                        membership.Invariant = PostgresDatabase.Invariant;
+                        membership.DataSource = database.Membership;
+                    }
                 )
             );
         }
@@ -138,16 +139,13 @@ internal static partial class ClusterHosting
     }
 
     /// <summary>
-    /// By Kestrel's sockets: with Orleans' own a second process that is started for the same port gets it too, and each of the
-    /// two some of the other's messages.
+    /// Replaces the Orleans socket listeners with Kestrel's, which bind their port exclusively. With the Orleans
+    /// listeners, a second process can bind the same port, and each process then receives some of the other's messages.
     /// </summary>
     private static void ListenAlone(this IServiceCollection services)
     {
-        foreach (
-            var listener in services
-                .Where(service => service.ServiceType == typeof(IConnectionListenerFactory))
-                .ToList()
-        )
+        var listeners = services.Where(service => service.ServiceType == typeof(IConnectionListenerFactory)).ToList();
+        foreach (var listener in listeners)
         {
             services.Remove(listener);
             services.AddKeyedSingleton<IConnectionListenerFactory>(listener.ServiceKey, (provider, _) =>
@@ -156,30 +154,34 @@ internal static partial class ClusterHosting
         }
     }
 
-    /// <summary>A silo's generation is the second of its start. Orleans aborts one whose address has had a later generation, without saying why.</summary>
+    /// <summary>
+    /// Fails with a clear message if the clock has moved backwards. A silo's generation is its start time in seconds,
+    /// and Orleans aborts a silo without explanation if its endpoint has already had a later generation.
+    /// </summary>
     private static async Task CheckClockAsync(IServiceProvider services, CancellationToken cancellationToken)
     {
-        var (table, self) = (
-            services.GetRequiredService<IMembershipTable>(),
-            services.GetRequiredService<ILocalSiloDetails>().SiloAddress
-        );
+        var table = services.GetRequiredService<IMembershipTable>();
+        var self = services.GetRequiredService<ILocalSiloDetails>().SiloAddress;
         await table.InitializeMembershipTableAsync(tryInitTableVersion: true, cancellationToken);
         var silos = (await table.ReadAllAsync(cancellationToken)).Members.Select(member => member.Item1.SiloAddress);
         if (silos.Where(silo => silo.IsSuccessorOf(self)).MaxBy(silo => silo.Generation) is { } later)
         {
             throw new InvalidOperationException(
-                $"The clock is {later.Generation - self.Generation} s behind the last start of a silo at {self.Endpoint}. "
-                    + "Set it right; if it is right now, wait that long or choose another port in Cluster:Endpoint."
+                $"The clock is {later.Generation - self.Generation} s behind the last start of a silo "
+                    + $"at {self.Endpoint}. Correct the clock. If it is already correct, wait that long "
+                    + "or choose another port in Cluster:Endpoint."
             );
         }
     }
 
-    /// <summary>What silos and servers have in common.</summary>
+    /// <summary>Registers the cluster options that silos and clients share.</summary>
     private static void AddCaller(this IServiceCollection services, Settings.ClusterOptions options)
     {
-        services.Configure<ClusterOptions>(names =>
-            (names.ClusterId, names.ServiceId) = (options.Id, OrleansDatabase.ServiceId)
-        );
+        services.Configure<ClusterOptions>(cluster =>
+        {
+            cluster.ClusterId = options.Id;
+            cluster.ServiceId = OrleansDatabase.ServiceId;
+        });
         services.AddSingleton<ClusterCertificate>();
         services.Configure<GatewayOptions>(gateways => gateways.GatewayListRefreshPeriod = TimeSpan.FromSeconds(1));
         services.Configure<ConnectionOptions>(connection =>
@@ -190,8 +192,8 @@ internal static partial class ClusterHosting
     }
 
     /// <summary>
-    /// How soon silos notice what has happened to one of them. Orleans' defaults suit large clusters: a minute until a list is
-    /// read again, probes of five seconds of which three must be missed.
+    /// Shortens failure detection. The Orleans defaults suit large clusters: the membership table is refreshed once a
+    /// minute, and a silo must miss three five-second probes.
     /// </summary>
     private static void AddLivenessTimes(this IServiceCollection services)
     {
@@ -207,15 +209,18 @@ internal static partial class ClusterHosting
         });
         services.Configure<SiloMessagingOptions>(messaging =>
         {
-            // where a grain is, a silo asks another: when the answer is lost with a connection, all callers of the grain wait
+            // If the response to a grain directory lookup is lost, all callers of that grain wait for this timeout.
             messaging.SystemResponseTimeout = TimeSpan.FromSeconds(5);
-            // Until a silo forgets a server whose connection broke (by default one to two minutes), it keeps all answers for it,
-            // also those to calls that came through other silos; and the server dials again only where it has something to send.
+            // Until a silo drops a disconnected client (after one to two minutes by default), it holds back every
+            // response for that client, even for calls that arrived through other silos. The client reconnects only
+            // when it has something to send to that silo.
             messaging.ClientDropTimeout = TimeSpan.FromSeconds(1);
         });
     }
 
-    /// <summary>Orleans knows silos by address only.</summary>
+    /// <summary>
+    /// Resolves <c>Cluster:Endpoint</c> to an IP endpoint, because Orleans does not accept host names.
+    /// </summary>
     private static IPEndPoint Reachable(string? given)
     {
         if (given is null)
@@ -248,7 +253,7 @@ internal static partial class ClusterHosting
     private static partial void LogActive(this ILogger logger, SiloAddress silo);
 }
 
-/// <summary>Waits for the first silo, however long it takes; Orleans would give up.</summary>
+/// <summary>Retries the client's initial connection until a silo is available. By default, Orleans gives up.</summary>
 internal sealed partial class ConnectionPatience(ILogger<ConnectionPatience> logger) : IClientConnectionRetryFilter
 {
     private bool _isLogged;
@@ -265,10 +270,6 @@ internal sealed partial class ConnectionPatience(ILogger<ConnectionPatience> log
         return true;
     }
 
-    [LoggerMessage(
-        EventId = 2,
-        Level = LogLevel.Warning,
-        Message = "No silo takes calls yet, so this process waits: {Reason}"
-    )]
+    [LoggerMessage(EventId = 2, Level = LogLevel.Warning, Message = "Waiting for a silo to become available: {Reason}")]
     private static partial void Waiting(ILogger logger, string reason);
 }

@@ -5,8 +5,9 @@ using Orleans.Services;
 namespace Actors.Silo.Hosting;
 
 /// <summary>
-/// Stops a silo that alone has lost the database. Silos watch only each other: it would keep its grains, and fail every
-/// write of theirs. Where nobody reaches the database all stay.
+/// Stops this silo if it cannot reach the database but another silo can. Orleans only checks connectivity between
+/// silos, so this silo would otherwise keep its grains and fail all their writes. If no silo can reach the database,
+/// they all keep running.
 /// </summary>
 internal sealed partial class DatabaseWatch(
     PostgresDatabase database,
@@ -22,12 +23,12 @@ internal sealed partial class DatabaseWatch(
 
     private long _seenAt;
 
-    /// <summary>Whether the last check succeeded, which was a moment ago.</summary>
+    /// <summary>Whether a database check has succeeded within the last 2.5 seconds.</summary>
     public bool SeesDatabase => TimeProvider.System.GetElapsedTime(Volatile.Read(ref _seenAt)) < s_interval * 2.5;
 
     protected override async Task ExecuteAsync(CancellationToken stoppingToken)
     {
-        // the silo has just entered itself there; its start before that may have taken longer than the patience
+        // The silo has just joined the cluster. Start counting now, because startup may have exceeded the timeout.
         Volatile.Write(ref _seenAt, TimeProvider.System.GetTimestamp());
         using var timer = new PeriodicTimer(s_interval, TimeProvider.System);
         while (await timer.WaitForNextTickAsync(stoppingToken))
@@ -45,11 +46,13 @@ internal sealed partial class DatabaseWatch(
         }
     }
 
-    /// <summary>By the connections of the list of silos: those for writes wait for whoever holds a lock, at all silos in turn.</summary>
+    /// <summary>
+    /// Pings the database through the membership pool. The other pools can be blocked by a lock on every silo in turn.
+    /// </summary>
     private async Task<bool> ReachesAsync(CancellationToken cancellationToken)
     {
-        await using var ask = database.Membership.CreateCommand("SELECT 1");
-        await ask.ExecuteScalarAsync(cancellationToken);
+        await using var command = database.Membership.CreateCommand("SELECT 1");
+        await command.ExecuteScalarAsync(cancellationToken);
         return true;
     }
 
@@ -61,16 +64,17 @@ internal sealed partial class DatabaseWatch(
             )
             .Select(member => member.SiloAddress)
             .ToImmutableArray();
-        return (await Task.WhenAll(others.Select(silo => IsDoneAsync(witnesses.AskAsync(silo))))).Contains(true);
+        var results = await Task.WhenAll(others.Select(silo => IsDoneAsync(witnesses.AskAsync(silo))));
+        return results.Contains(true);
     }
 
-    private static async Task<bool> IsDoneAsync(Task<bool> answer)
+    private static async Task<bool> IsDoneAsync(Task<bool> check)
     {
         try
         {
-            return await answer.WaitAsync(s_interval, TimeProvider.System);
+            return await check.WaitAsync(s_interval, TimeProvider.System);
         }
-#pragma warning disable CA1031 // whatever it was, there is no good answer
+#pragma warning disable CA1031 // Any exception counts as a failed check.
         catch (Exception)
 #pragma warning restore CA1031
         {
@@ -80,16 +84,17 @@ internal sealed partial class DatabaseWatch(
 
     [LoggerMessage(
         Level = LogLevel.Critical,
-        Message = "This silo has lost the database, which others reach: it stops, and whatever starts it may start it again. {Problem}"
+        Message = "This silo has lost the database connection while other silos still have theirs. "
+            + "It is stopping so that it can be restarted. {Problem}"
     )]
     private static partial void LogAlone(ILogger logger, string? problem);
 }
 
-/// <summary>Tells the other silos whether this one reaches the database; one on each silo.</summary>
+/// <summary>A grain service on every silo that reports whether that silo can reach the database.</summary>
 [Alias("actors.database-witness")]
 internal interface IDatabaseWitness : IGrainService
 {
-    [Alias("sees-database")]
+    [Alias("sees-database"), Idempotent]
     Task<bool> SeesDatabaseAsync();
 }
 
@@ -101,7 +106,7 @@ internal sealed class DatabaseWitness(GrainId id, Orleans.Runtime.Silo silo, Dat
     public Task<bool> SeesDatabaseAsync() => Task.FromResult(watch.SeesDatabase);
 }
 
-/// <summary>Asks another silo.</summary>
+/// <summary>Calls the <see cref="IDatabaseWitness"/> of a specific silo.</summary>
 internal sealed class DatabaseWitnessClient(IServiceProvider services) : GrainServiceClient<IDatabaseWitness>(services)
 {
     public Task<bool> AskAsync(SiloAddress silo) => GetGrainService(silo).SeesDatabaseAsync();

@@ -8,12 +8,15 @@ using Microsoft.Extensions.Logging.Abstractions;
 
 namespace Actors.Silo.Hosting;
 
-/// <summary>HTTP for probes and Prometheus on a port of its own. It has no host, so its requests are not logged, counted or traced.</summary>
+/// <summary>
+/// A minimal HTTP server for health probes and Prometheus, on a separate port. It bypasses the ASP.NET Core host, so
+/// its requests are not logged, counted or traced.
+/// </summary>
 internal sealed class InternalListener(RequestDelegate answer) : IHttpApplication<HttpContext>
 {
-    /// <summary>Answers until the result is disposed.</summary>
-    /// <param name="setting">The one that names the port.</param>
-    /// <exception cref="IOException">The port cannot be had.</exception>
+    /// <summary>Starts listening. Dispose the result to stop.</summary>
+    /// <param name="setting">The name of the setting that configures the port, for the error message.</param>
+    /// <exception cref="IOException">The port cannot be bound.</exception>
     public static async Task<IDisposable> StartAsync(
         IServiceProvider services,
         string setting,
@@ -44,11 +47,11 @@ internal sealed class InternalListener(RequestDelegate answer) : IHttpApplicatio
             await server.StartAsync(new InternalListener(answer), CancellationToken.None);
             return server;
         }
-        catch (Exception failure) when (failure is IOException or SocketException)
+        catch (Exception exception) when (exception is IOException or SocketException)
         {
-            // without its cause, from which the api would conclude that --urls is wrong
+            // Omit the inner exception, or the API's startup error handling would blame --urls.
 #pragma warning disable MA0054
-            throw new IOException($"{failure.Message.TrimEnd('.')}: choose another {setting}.");
+            throw new IOException($"{exception.Message.TrimEnd('.')}: choose another {setting}.");
 #pragma warning restore MA0054
         }
     }

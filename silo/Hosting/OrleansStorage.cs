@@ -5,8 +5,8 @@ using Orleans.Storage;
 namespace Actors.Silo.Hosting;
 
 /// <summary>
-/// Orleans' storage when the database is away: callers hear of an outage, as from all other stores. After it the pool
-/// holds connections that have died, which reads do not suffer from.
+/// Decorates grain storage so that database errors surface as <see cref="IOException"/>, as in all other stores. Reads
+/// are retried, because the pool may still hold broken connections after an outage.
 /// </summary>
 internal sealed class OutageStorage(IGrainStorage storage, OrleansDatabase database) : IGrainStorage
 {
@@ -21,10 +21,10 @@ internal sealed class OutageStorage(IGrainStorage storage, OrleansDatabase datab
                 await storage.ReadStateAsync(stateName, grainId, grainState);
                 return;
             }
-            catch (DbException failure)
+            catch (DbException exception)
             {
-                var outage = Take(failure);
-                if (attempt == Attempts || !PostgresFailure.IsLost(failure))
+                var outage = Take(exception);
+                if (attempt == Attempts || !PostgresFailure.IsLost(exception))
                 {
                     throw outage;
                 }
@@ -38,7 +38,9 @@ internal sealed class OutageStorage(IGrainStorage storage, OrleansDatabase datab
     public Task ClearStateAsync<T>(string stateName, GrainId grainId, IGrainState<T> grainState) =>
         WriteAsync(() => storage.ClearStateAsync(stateName, grainId, grainState));
 
-    /// <summary>Not repeated: whether a write whose answer was lost is stored, nobody knows.</summary>
+    /// <summary>
+    /// Runs a write without retries, because a write whose response was lost may have been committed.
+    /// </summary>
     private async Task WriteAsync(Func<Task> write)
     {
         try
@@ -49,24 +51,28 @@ internal sealed class OutageStorage(IGrainStorage storage, OrleansDatabase datab
                 return true;
             });
         }
-        catch (DbException failure)
+        catch (DbException exception)
         {
-            throw Take(failure);
+            throw Take(exception);
         }
     }
 
-    private IOException Take(DbException failure)
+    /// <summary>Clears the pool if the connection was lost, and returns the exception to throw.</summary>
+    private IOException Take(DbException exception)
     {
-        if (PostgresFailure.IsLost(failure) && !PostgresFailure.IsExhausted(failure))
+        if (PostgresFailure.IsLost(exception) && !PostgresFailure.IsExhausted(exception))
         {
             (database.Source as NpgsqlDataSource)?.Clear();
         }
 
-        return PostgresFailure.ToIOException(failure);
+        return PostgresFailure.ToIOException(exception);
     }
 }
 
-/// <summary>Orleans' reminders, whose writes take turns with those of grain state.</summary>
+/// <summary>
+/// Decorates the reminder table so that its writes go through <see cref="OrleansDatabase"/>. On SQLite, that serializes
+/// them with grain state writes and makes them durable.
+/// </summary>
 internal sealed class OrderlyReminders(IReminderTable table, OrleansDatabase database) : IReminderTable
 {
     public Task StartAsync(CancellationToken cancellationToken = default) => table.StartAsync(cancellationToken);

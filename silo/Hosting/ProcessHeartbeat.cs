@@ -4,7 +4,10 @@ using Actors.Silo.Telemetry;
 
 namespace Actors.Silo.Hosting;
 
-/// <summary>Describes this process. In a cluster it keeps its row in the database up to date, and deletes it when it is stopped.</summary>
+/// <summary>
+/// Reports the status of this process. In a cluster, it periodically updates the process's row in the database and
+/// deletes the row on a clean shutdown.
+/// </summary>
 internal sealed partial class ProcessHeartbeat(
     ProcessRole role,
     ProcessStore store,
@@ -56,32 +59,29 @@ internal sealed partial class ProcessHeartbeat(
         {
             await LeaveAsync(cancellationToken).WaitAsync(TimeSpan.FromSeconds(2), Time, CancellationToken.None);
         }
-        catch (Exception failure)
-            when (failure is IOException or TimeoutException or OperationCanceledException or ObjectDisposedException)
+        catch (Exception exception)
+            when (exception is IOException or TimeoutException or OperationCanceledException or ObjectDisposedException)
         {
-            LogNotDeleted(Log, failure.Message);
+            LogNotDeleted(Log, exception.Message);
         }
     }
 
     protected override async Task RunOnceAsync(CancellationToken cancellationToken)
     {
-        // the database read its clock between ours, so a slow answer is not taken for a wrong clock
-        var (before, database, after) = (
-            Time.GetUtcNow(),
-            await store.ReadClockAsync(cancellationToken),
-            Time.GetUtcNow()
-        );
+        // Count only the skew outside the request's time span, so that a slow response is not mistaken for clock skew.
+        var before = Time.GetUtcNow();
+        var database = await store.ReadClockAsync(cancellationToken);
+        var after = Time.GetUtcNow();
         _clockAheadSeconds =
             database < before ? (before - database).TotalSeconds : Math.Min(0, (after - database).TotalSeconds);
         var self = Describe();
         await store.WriteAsync(self, settings.All, cancellationToken);
-        foreach (
-            var gone in (await store.ListAsync(cancellationToken)).Where(other =>
-                self.Replaces(other) || self.SeenAt - other.SeenAt > s_keepSilent
-            )
-        )
+
+        var processes = await store.ListAsync(cancellationToken);
+        var stale = processes.Where(other => self.Replaces(other) || self.SeenAt - other.SeenAt > s_keepSilent);
+        foreach (var process in stale)
         {
-            await store.DeleteAsync(gone.Name, cancellationToken);
+            await store.DeleteAsync(process.Name, cancellationToken);
         }
     }
 
@@ -96,7 +96,7 @@ internal sealed partial class ProcessHeartbeat(
     private async Task LeaveAsync(CancellationToken cancellationToken)
     {
         await base.StopAsync(cancellationToken);
-        // a process that ends by a failure stays in the list
+        // Keep the row after a failure, so that the status page reports the process as missing.
         if (ExecuteTask is not null && Environment.ExitCode == Exit.Done)
         {
             await store.DeleteAsync(ProcessInfo.OwnName, cancellationToken);
@@ -105,7 +105,7 @@ internal sealed partial class ProcessHeartbeat(
 
     [LoggerMessage(
         Level = LogLevel.Information,
-        Message = "The status page will show this process as silent: {Reason}"
+        Message = "This process could not deregister, so the status page will show it as silent: {Reason}"
     )]
     private static partial void LogNotDeleted(ILogger logger, string reason);
 }

@@ -3,15 +3,15 @@ using Microsoft.AspNetCore.Http;
 namespace Actors.Silo.Hosting;
 
 /// <summary>
-/// /healthz and /readyz of a silo. It listens outside the host, whose services wait for the database when they are made: the
-/// process is alive during that wait, and while it hands its grains over.
+/// Serves /healthz and /readyz for a silo. It runs outside the host, so that the liveness probe also succeeds while
+/// startup waits for the database and while the silo hands off its grains during shutdown.
 /// </summary>
 internal sealed class SiloHealth(IServiceProvider services)
 {
     private readonly IHostApplicationLifetime _lifetime = services.GetRequiredService<IHostApplicationLifetime>();
 
-    /// <summary>Answers until the result is disposed.</summary>
-    /// <exception cref="IOException">The port is taken.</exception>
+    /// <summary>Starts listening. Dispose the result to stop.</summary>
+    /// <exception cref="IOException">The port is already in use.</exception>
     public Task<IDisposable> ListenAsync(int port) =>
         InternalListener.StartAsync(services, "Cluster:HealthPort", kestrel => kestrel.ListenAnyIP(port), AnswerAsync);
 
@@ -23,16 +23,25 @@ internal sealed class SiloHealth(IServiceProvider services)
             "/readyz" => Problem() is { } problem
                 ? (StatusCodes.Status503ServiceUnavailable, problem)
                 : (StatusCodes.Status200OK, "ready"),
-            _ => (StatusCodes.Status404NotFound, "A silo answers /healthz and /readyz."),
+            _ => (StatusCodes.Status404NotFound, "A silo serves only /healthz and /readyz."),
         };
         context.Response.StatusCode = status;
         context.Response.ContentType = "text/plain";
         return context.Response.WriteAsync(text, context.RequestAborted);
     }
 
-    private string? Problem() =>
-        _lifetime.ApplicationStopping.IsCancellationRequested ? "The silo is stopping."
-        : !_lifetime.ApplicationStarted.IsCancellationRequested ? "The silo has not joined the cluster yet."
-        : !services.GetRequiredService<DatabaseWatch>().SeesDatabase ? "The database does not answer."
-        : null;
+    private string? Problem()
+    {
+        if (_lifetime.ApplicationStopping.IsCancellationRequested)
+        {
+            return "The silo is stopping.";
+        }
+
+        if (!_lifetime.ApplicationStarted.IsCancellationRequested)
+        {
+            return "The silo has not joined the cluster yet.";
+        }
+
+        return services.GetRequiredService<DatabaseWatch>().SeesDatabase ? null : "The database is unreachable.";
+    }
 }

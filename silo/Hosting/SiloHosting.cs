@@ -15,15 +15,15 @@ using Orleans.Storage;
 
 namespace Actors.Silo.Hosting;
 
-/// <summary>Runs grains in a host, or reaches those of a cluster; they are called by IGrainFactory or IClusterClient.</summary>
+/// <summary>Configures a host as an Orleans silo or as a client of a cluster.</summary>
 internal static class SiloHosting
 {
     private const string AdoNet = "AdoNet";
     private const int MinThreads = 16;
 
-    /// <summary>The stores of a process: in the shared database where there is a connection string (<c>ConnectionStrings:Actors</c>), otherwise in the embedded one.</summary>
-    /// <param name="connectionString">Of PostgreSQL, or null.</param>
-    /// <param name="exclusive">Whether this process serves, which one at a time can from a folder.</param>
+    /// <summary>Registers the stores on PostgreSQL if there is a connection string, and otherwise on SQLite.</summary>
+    /// <param name="connectionString">The value of <c>ConnectionStrings:Actors</c>, or null.</param>
+    /// <param name="exclusive">Whether to lock the SQLite data folder.</param>
     public static IServiceCollection AddActorsStorage(
         this IServiceCollection services,
         string dataPath,
@@ -31,8 +31,8 @@ internal static class SiloHosting
         bool exclusive
     )
     {
-        // SQLite and the flushing of files hold their thread while the disk writes: others use the processors meanwhile
-        // (on two of them a fifth more prints a second than with two threads, a tenth more scans)
+        // SQLite and fsync block their thread during disk writes, so extra threads keep the CPUs busy. On two cores,
+        // this gives 20% more prints and 10% more scans per second than two threads.
         ThreadPool.GetMinThreads(out var workers, out var completions);
         ThreadPool.SetMinThreads(Math.Max(workers, Math.Max(MinThreads, 2 * Environment.ProcessorCount)), completions);
         return string.IsNullOrWhiteSpace(connectionString)
@@ -40,8 +40,13 @@ internal static class SiloHosting
             : services.AddPostgresStorage(connectionString, dataPath);
     }
 
-    /// <summary>For a server: the grains in this process, on the embedded database and reached by nobody else, or those of a cluster.</summary>
-    /// <param name="serves">Whether this process serves; commands run beside it.</param>
+    /// <summary>
+    /// Gives an API process access to grains: through a private in-process silo on SQLite, or as a cluster client if
+    /// <c>ConnectionStrings:Actors</c> is set.
+    /// </summary>
+    /// <param name="serves">
+    /// True if the process serves requests, false for a CLI command that runs alongside it.
+    /// </param>
     public static void AddGrains(this IHostApplicationBuilder builder, bool serves)
     {
         var connections = builder.Services.Find<ConnectionStringsOptions>();
@@ -58,7 +63,7 @@ internal static class SiloHosting
         builder.Services.AddMail(sends: connections.Actors is null);
     }
 
-    /// <summary>A silo of the cluster that shares a database and, where there is one, a Redis.</summary>
+    /// <summary>Adds a silo that joins the cluster. Membership is in Redis if configured, else in PostgreSQL.</summary>
     public static IHostApplicationBuilder AddClusterSilo(
         this IHostApplicationBuilder builder,
         Settings.ClusterOptions cluster,
@@ -68,7 +73,7 @@ internal static class SiloHosting
             silo.JoinCluster(cluster, redis).AddTracing().AddActorsGrains().AddDashboard(WithoutLogs)
         );
 
-    /// <summary>A process that calls the grains of a cluster and holds none.</summary>
+    /// <summary>Adds an Orleans client, which calls the cluster's grains but hosts none.</summary>
     public static IHostApplicationBuilder AddClusterClient(
         this IHostApplicationBuilder builder,
         Settings.ClusterOptions cluster,
@@ -78,7 +83,7 @@ internal static class SiloHosting
             client.AddTracing().JoinCluster(cluster, redis).AddDashboard(WithoutLogs).Services.AddExceptionTypes()
         );
 
-    /// <summary>The product's grains, what they need, and where Orleans stores their state and reminders.</summary>
+    /// <summary>Registers the services that grains depend on, and the storage for grain state and reminders.</summary>
     public static ISiloBuilder AddActorsGrains(this ISiloBuilder silo)
     {
         silo.Services.TryAddSingleton(TimeProvider.System);
@@ -100,7 +105,8 @@ internal static class SiloHosting
         silo.AddAdoNetGrainStorage(AdoNet, options => options.Configure<OrleansDatabase>(
                 (storage, database) =>
                 {
-                    (storage.Invariant, storage.DataSource) = (database.Invariant, database.Source);
+                    storage.Invariant = database.Invariant;
+                    storage.DataSource = database.Source;
                     storage.GrainStorageSerializer = new JsonStateSerializer();
                     storage.DeleteStateOnClear = true;
                 }
@@ -108,7 +114,10 @@ internal static class SiloHosting
         silo.UseAdoNetReminderService(options =>
             options.Configure<OrleansDatabase>(
                 (reminders, database) =>
-                    (reminders.Invariant, reminders.DataSource) = (database.Invariant, database.Source)
+                {
+                    reminders.Invariant = database.Invariant;
+                    reminders.DataSource = database.Source;
+                }
             )
         );
         silo.Services.Decorate<IReminderTable>(
@@ -117,34 +126,31 @@ internal static class SiloHosting
         return silo;
     }
 
-    /// <summary>Puts a service around the one that is registered.</summary>
+    /// <summary>Wraps the most recent registration of <typeparamref name="T"/> in a decorator.</summary>
     public static void Decorate<T>(this IServiceCollection services, Func<T, IServiceProvider, T> around)
         where T : class
     {
         var registered = services.Last(service => service.ServiceType == typeof(T));
         services.Remove(registered);
         services.AddSingleton(provider =>
-            around(
-                (T)(
-                    registered.ImplementationFactory?.Invoke(provider)
-                    ?? ActivatorUtilities.CreateInstance(provider, registered.ImplementationType!)
-                ),
-                provider
-            )
-        );
+        {
+            var inner = registered.ImplementationFactory?.Invoke(provider)
+                ?? ActivatorUtilities.CreateInstance(provider, registered.ImplementationType!);
+            return around((T)inner, provider);
+        });
     }
 
-    /// <summary>The dashboard's stream of logs would show what the console masks.</summary>
+    /// <summary>Disables the dashboard's log stream, which would bypass secret masking.</summary>
     private static void WithoutLogs(DashboardOptions dashboard) => dashboard.HideTrace = true;
 
-    /// <summary>What grains throw reaches callers in other processes as what it is.</summary>
+    /// <summary>Lets Actors and Npgsql exceptions keep their type when they cross process boundaries.</summary>
     public static void AddExceptionTypes(this IServiceCollection services) =>
         services.Configure<ExceptionSerializationOptions>(exceptions =>
             exceptions.SupportedNamespacePrefixes.UnionWith(["Actors", "Npgsql"])
         );
 }
 
-/// <summary>All settings of a silo that runs by itself.</summary>
+/// <summary>The settings that a dedicated silo process accepts.</summary>
 internal static class SiloSettings
 {
     public static SettingsCatalog Create() =>

@@ -3,16 +3,19 @@ using Orleans.Messaging;
 namespace Actors.Silo.Hosting;
 
 /// <summary>
-/// Ends calls that a lost silo will never answer. Orleans does so for calls between silos, but lets those of a process that
-/// only calls wait for the whole response timeout. Which silo a call is at, such a process does not know: all that were under way when a silo
-/// was lost have a moment to be answered, then <see cref="CallRetry"/> sends them again.
+/// Fails a client's in-flight grain calls when a silo is lost. Orleans does this for calls between silos, but lets a
+/// client's calls wait for the full response timeout.
 /// </summary>
+/// <remarks>
+/// A client does not know which silo is handling a call. All in-flight calls therefore get a short grace period, after
+/// which they fail and <see cref="CallRetry"/> retries them.
+/// </remarks>
 internal sealed class SiloLosses : IOutgoingGrainCallFilter, IClusterConnectionStatusObserver, IDisposable
 {
-    /// <summary>Others hear of the loss a little later, and until then hand calls to the silo that is gone.</summary>
+    /// <summary>How long other silos may keep forwarding calls to the lost silo before they notice the loss.</summary>
     private static readonly TimeSpan s_spread = TimeSpan.FromMilliseconds(50);
 
-    /// <summary>What the silos that live need to answer what they have.</summary>
+    /// <summary>How long the surviving silos get to complete the calls that they are handling.</summary>
     private static readonly TimeSpan s_patience = TimeSpan.FromMilliseconds(200);
     private static readonly TimeSpan s_settled = TimeSpan.FromSeconds(1);
 
@@ -21,10 +24,13 @@ internal sealed class SiloLosses : IOutgoingGrainCallFilter, IClusterConnectionS
     private HashSet<Uri> _silos = [];
     private CancellationTokenSource _underWay = new();
 
-    /// <summary>Whether the cluster's list names any silo that takes calls.</summary>
+    /// <summary>Whether the membership table lists at least one gateway.</summary>
     public bool HasSilos => Volatile.Read(ref _silos).Count > 0;
 
-    /// <summary>Calls back when grains may have moved to other silos, so that what they held weakly is given to them again; handlers return at once.</summary>
+    /// <summary>
+    /// Registers a callback for when grains may have moved to other silos, so that in-memory subscriptions can be
+    /// renewed. The callback must not block.
+    /// </summary>
     public void OnChanged(Action handler)
     {
         lock (_lock)
@@ -41,17 +47,18 @@ internal sealed class SiloLosses : IOutgoingGrainCallFilter, IClusterConnectionS
         {
             await call.WaitAsync(lost);
         }
-        catch (OperationCanceledException end) when (lost.IsCancellationRequested && !call.IsCompleted)
+        catch (OperationCanceledException exception) when (lost.IsCancellationRequested && !call.IsCompleted)
         {
+            // Observe a later failure of the abandoned call, so that it is not reported as an unobserved exception.
             _ = call.ContinueWith(
-                static late => late.Exception,
+                static abandoned => abandoned.Exception,
                 CancellationToken.None,
                 TaskContinuationOptions.OnlyOnFaulted,
                 TaskScheduler.Default
             );
             throw new SiloUnavailableException(
-                $"A silo was lost while {context.InterfaceName}.{context.MethodName} was under way.",
-                end
+                $"A silo was lost during a call to {context.InterfaceName}.{context.MethodName}.",
+                exception
             );
         }
     }
@@ -68,10 +75,10 @@ internal sealed class SiloLosses : IOutgoingGrainCallFilter, IClusterConnectionS
         }
     }
 
-    /// <summary>The count tells it, too.</summary>
+    /// <summary>Does nothing, because <see cref="NotifyGatewayCountChanged"/> also reports this event.</summary>
     public void NotifyClusterConnectionLost() { }
 
-    /// <summary>The silos that take calls, as the cluster has them now.</summary>
+    /// <summary>Records the current gateways, and notifies the handlers if the set has changed.</summary>
     public void Saw(IEnumerable<Uri> silos)
     {
         var now = silos.ToHashSet();
@@ -86,7 +93,10 @@ internal sealed class SiloLosses : IOutgoingGrainCallFilter, IClusterConnectionS
 
     public void Dispose() => _underWay.Dispose();
 
-    /// <summary>Twice: what fails while grains still move would otherwise wait for its own round.</summary>
+    /// <summary>
+    /// Invokes the handlers twice. The second time covers renewals that failed while grains were still moving, which
+    /// would otherwise wait for their next scheduled attempt.
+    /// </summary>
     private async Task NotifyAsync(bool isLoss)
     {
         if (isLoss)
@@ -107,20 +117,20 @@ internal sealed class SiloLosses : IOutgoingGrainCallFilter, IClusterConnectionS
 
     private async Task EndCallsAsync()
     {
-        var underWay = Volatile.Read(ref _underWay);
+        var inFlight = Volatile.Read(ref _underWay);
         await Task.Delay(s_spread, TimeProvider.System);
-        Interlocked.CompareExchange(ref _underWay, new CancellationTokenSource(), underWay);
+        Interlocked.CompareExchange(ref _underWay, new CancellationTokenSource(), inFlight);
         await Task.Delay(s_patience, TimeProvider.System);
-        await underWay.CancelAsync();
+        await inFlight.CancelAsync();
     }
 }
 
-/// <summary>The silos that take calls, as the cluster's own list has them; each reading is shown to <see cref="SiloLosses"/>.</summary>
+/// <summary>Decorates the gateway list provider to report every refresh to <see cref="SiloLosses"/>.</summary>
 internal sealed class WatchedGateways(IGatewayListProvider list, SiloLosses losses) : IGatewayListProvider
 {
     public TimeSpan MaxStaleness => list.MaxStaleness;
 
-    [Obsolete("Orleans asks for it no more.")]
+    [Obsolete("Orleans no longer uses this property.")]
     public bool IsUpdatable => true;
 
     public Task InitializeGatewayListProvider() => list.InitializeGatewayListProvider();

@@ -1,53 +1,53 @@
 using System.Data.Common;
 using System.Diagnostics;
 using System.Text.RegularExpressions;
+using Actors.Silo.Hosting;
 using Microsoft.Extensions.Configuration.Memory;
 using Microsoft.Extensions.Logging.Abstractions;
 using Microsoft.Extensions.Logging.Console;
 
 namespace Actors.Silo.Telemetry;
 
-/// <summary>Structured logs on the console.</summary>
+/// <summary>Configures console logging.</summary>
 internal static class Logs
 {
-    // below everything else, so that any file, variable or argument may say otherwise
+    // These have the lowest priority, so any configuration file, environment variable or argument overrides them.
     private static readonly Dictionary<string, string?> Defaults = new(StringComparer.Ordinal)
     {
         ["Logging:LogLevel:Microsoft"] = "Warning",
         ["Logging:LogLevel:Orleans"] = "Warning",
         ["Logging:LogLevel:Polly"] = "Warning",
-        // Orleans writes under this name about its ring
+        // Orleans logs the ring range changes of this grain service under the service's category.
         ["Logging:LogLevel:Actors.Silo.Hosting.DatabaseWitness"] = "Warning",
-        // who called hears of these; in an outage of the database each call would be told several times over
+        // The caller receives these errors. During a database outage, each failed call would be logged several times.
         ["Logging:LogLevel:Orleans.Grain"] = "Critical",
         ["Logging:LogLevel:Orleans.Storage"] = "Critical",
-        ["Logging:LogLevel:Actors.Silo.Hosting.OutageStorage"] = "Critical",
-        // a note at each start that the garbage collector is not the server's, which is on purpose
+        [$"Logging:LogLevel:{typeof(OutageStorage).FullName}"] = "Critical",
+        // Warns at every startup that server GC is disabled, which is intentional.
         ["Logging:LogLevel:Orleans.Runtime.Silo"] = "Error",
-        // its first check takes the machine's start for the last one
+        // Its first check reports a false stall, because it measures from the machine's boot time.
         ["Logging:LogLevel:Orleans.Runtime.Watchdog"] = "Error",
         ["Logging:LogLevel:Actors.Api.Auth.TokenAuthenticationHandler"] = "Warning",
-        // says each refusal twice: the answer has it, and our own request log
+        // Would duplicate rejected requests, which are already in the response and in the request log.
         ["Logging:LogLevel:Microsoft.AspNetCore.Diagnostics"] = "Error",
         ["Logging:Console:FormatterName"] = LineFormatter.FormatterName,
     };
 
-    /// <summary>Adds the console with our formats; any file, variable or argument may say otherwise.</summary>
+    /// <summary>Adds console logging with the single-line formatter, secret masking and default log levels.</summary>
     public static void AddLogs(this IHostApplicationBuilder builder, LogLevel level = LogLevel.Information)
     {
         builder.Configuration.Sources.Insert(
             0,
             new MemoryConfigurationSource { InitialData = Defaults.Append(new("Logging:LogLevel:Default", $"{level}")) }
         );
-        // the framework's slim host fixes the formatter before it reads the settings
+        // Set the formatter explicitly, because the slim host selects one before it reads the configuration.
         builder
             .Logging.AddConsole(console =>
                 console.FormatterName = builder.Configuration["Logging:Console:FormatterName"]
             )
             .AddConsoleFormatter<LineFormatter, ConsoleFormatterOptions>();
-        foreach (
-            var format in builder.Services.Where(service => service.ServiceType == typeof(ConsoleFormatter)).ToList()
-        )
+        var formatters = builder.Services.Where(service => service.ServiceType == typeof(ConsoleFormatter)).ToList();
+        foreach (var format in formatters)
         {
             builder.Services.Remove(format);
             builder.Services.AddSingleton<ConsoleFormatter>(services => new MaskedFormatter(
@@ -55,12 +55,16 @@ internal static class Logs
             ));
         }
 
-        // the framework's request log shows whole addresses, and ours hold uuids that are keys; at any other level it costs each request an activity
+        // The framework's request log prints full URLs, which contain secret UUIDs. At any level other than None, it
+        // also allocates an Activity for every request.
         builder.Logging.AddFilter("Microsoft.AspNetCore.Hosting.Diagnostics", LogLevel.None);
     }
 }
 
-/// <summary>Logs for people: one line each, with the stack where it is an error. <c>--Logging:Console:FormatterName json</c> is for machines.</summary>
+/// <summary>
+/// Formats each log entry as one human-readable line, with a stack trace for errors. For machine-readable logs, use
+/// <c>--Logging:Console:FormatterName json</c>.
+/// </summary>
 internal sealed class LineFormatter(TimeProvider time) : ConsoleFormatter(FormatterName)
 {
     public const string FormatterName = "line";
@@ -78,10 +82,13 @@ internal sealed class LineFormatter(TimeProvider time) : ConsoleFormatter(Format
             return;
         }
 
-        var reason = logEntry.Exception is not { } exception
-            ? ""
-            : $" | {(NeedsStack(logEntry) ? exception.ToString() : Reasons(exception))}";
-        // Orleans and Polly quote stacks in their messages
+        var reason = "";
+        if (logEntry.Exception is { } exception)
+        {
+            reason = " | " + (NeedsStack(logEntry) ? exception.ToString() : Reasons(exception));
+        }
+
+        // Remove the stack traces that Orleans and Polly embed in their messages.
         var message = string.Join(
             ' ',
             logEntry
@@ -90,12 +97,12 @@ internal sealed class LineFormatter(TimeProvider time) : ConsoleFormatter(Format
                 .Where(part => !part.StartsWith("   at ", StringComparison.Ordinal))
         );
         var trace = Activity.Current is { Recorded: true, IsStopped: false } span ? $" trace={span.TraceId}" : "";
-        var line =
-            $"{time.GetUtcNow():yyyy-MM-dd'T'HH:mm:ss.fff'Z'} {Level(logEntry.LogLevel)} {logEntry.Category}: {message}{reason}{note}{trace}";
+        var timestamp = $"{time.GetUtcNow():yyyy-MM-dd'T'HH:mm:ss.fff'Z'}";
+        var line = $"{timestamp} {Level(logEntry.LogLevel)} {logEntry.Category}: {message}{reason}{note}{trace}";
         textWriter.WriteLine(line.ReplaceLineEndings(" "));
     }
 
-    /// <summary>An error has its stack, unless a library tells of an outage.</summary>
+    /// <summary>Returns true for errors, except outages reported by Orleans or Polly.</summary>
     private static bool NeedsStack<TState>(in LogEntry<TState> entry) =>
         entry.LogLevel >= LogLevel.Error
         && !(
@@ -109,7 +116,10 @@ internal sealed class LineFormatter(TimeProvider time) : ConsoleFormatter(Format
                     or StackExchange.Redis.RedisException
         );
 
-    /// <summary>Host and server log why they cannot start, with a stack; the program says it in one sentence.</summary>
+    /// <summary>
+    /// Returns whether the host or Kestrel is reporting a startup failure. These entries are dropped because the
+    /// program prints its own one-line message.
+    /// </summary>
     private static bool IsStartFailure<TState>(in LogEntry<TState> entry) =>
         entry.Category switch
         {
@@ -129,13 +139,15 @@ internal sealed class LineFormatter(TimeProvider time) : ConsoleFormatter(Format
             _ => "fatal",
         };
 
-    /// <summary>What happened and why, the cause last: in an outage each call that fails has a line.</summary>
+    /// <summary>
+    /// Summarizes an exception chain, root cause last. It is kept short because an outage logs a line per failed call.
+    /// </summary>
     private static string Reasons(Exception exception)
     {
         var reasons = new List<string>();
         for (Exception? cause = exception; cause is not null; cause = cause.InnerException)
         {
-            // Orleans puts the stacks of causes into its messages
+            // Keep only the first line, because Orleans appends inner stack traces to its messages.
             reasons.Add($"{cause.GetType().Name}: {cause.Message.Trim().Split('\r', '\n')[0]}");
         }
 
@@ -143,7 +155,10 @@ internal sealed class LineFormatter(TimeProvider time) : ConsoleFormatter(Format
     }
 }
 
-/// <summary>Lets a warning or error through three times a minute: in an outage every call fails alike.</summary>
+/// <summary>
+/// Limits each kind of warning or error to three log entries per minute. During an outage, every call fails with the
+/// same error.
+/// </summary>
 internal sealed class RepeatLimiter(TimeProvider time)
 {
     private const int PerWindow = 3;
@@ -155,11 +170,12 @@ internal sealed class RepeatLimiter(TimeProvider time)
         (long Since, int Count)
     > _seen = [];
 
-    /// <param name="note">What the line should say of those that are left out.</param>
+    /// <summary>Returns whether the entry should be written.</summary>
+    /// <param name="note">Text to append to the entry about suppressed entries, or empty.</param>
     public bool Admit<TState>(in LogEntry<TState> entry, out string note)
     {
         note = "";
-        // an event that the security log could not store is recorded nowhere else
+        // Never suppress audit events that could not be stored, because this log is their only record.
         if (
             entry.LogLevel is not (LogLevel.Warning or LogLevel.Error)
             || entry.Category is "Actors.Api.Auth.AuditTrail"
@@ -173,19 +189,23 @@ internal sealed class RepeatLimiter(TimeProvider time)
         {
             if (!_seen.TryGetValue(kind, out var seen) || time.GetElapsedTime(seen.Since) >= s_window)
             {
-                note = seen.Count > PerWindow ? $" ({seen.Count - PerWindow} like this were left out before)" : "";
+                note = seen.Count > PerWindow ? $" ({seen.Count - PerWindow} similar entries were suppressed)" : "";
                 seen = (time.GetTimestamp(), 0);
             }
 
             seen.Count++;
             _seen[kind] = seen;
-            note = seen.Count == PerWindow ? " (more like this are left out for a minute)" : note;
+            if (seen.Count == PerWindow)
+            {
+                note = " (similar entries are suppressed for a minute)";
+            }
+
             return seen.Count <= PerWindow;
         }
     }
 }
 
-/// <summary>Any of the console's formats, with keys cut short wherever they stand: in messages, values, scopes or exceptions.</summary>
+/// <summary>Wraps a console formatter and masks secrets in its messages, values, scopes and exceptions.</summary>
 internal sealed class MaskedFormatter(ConsoleFormatter inner) : ConsoleFormatter(inner.Name)
 {
     public override void Write<TState>(
@@ -194,30 +214,31 @@ internal sealed class MaskedFormatter(ConsoleFormatter inner) : ConsoleFormatter
         TextWriter textWriter
     )
     {
-        using var whole = new StringWriter();
-        inner.Write(logEntry, scopeProvider, whole);
-        textWriter.Write(Masking.Keys(whole.ToString()));
+        using var buffer = new StringWriter();
+        inner.Write(logEntry, scopeProvider, buffer);
+        textWriter.Write(Masking.Keys(buffer.ToString()));
     }
 }
 
-/// <summary>Takes out of addresses and names of grains what opens something: uuids are keys here, and so are pins and codes.</summary>
+/// <summary>Masks the secrets that appear in URLs and grain ids: UUIDs that grant access, pins and codes.</summary>
 internal static partial class Masking
 {
     /// <summary>
-    /// A path or a line in which each uuid keeps its first 8 digits, enough to find it and too few to use it. Pins and codes are
-    /// too short to keep any; they are known by what stands before them.
+    /// Truncates each UUID to its first 8 digits, which is enough to identify it but not to use it. Pins and codes are
+    /// recognized by their prefix and removed entirely, because they are too short to truncate.
     /// </summary>
-    public static string Keys(string text) =>
-        ShortKey()
-            .Replace(
-                Uuid()
-                    .Replace(text, match =>
-                        match.Groups["trace"].Success ? match.Value : string.Concat(match.ValueSpan[..8], "…")
-                    ),
-                "${place}…"
+    public static string Keys(string text)
+    {
+        var withoutUuids = Uuid()
+            .Replace(text, match =>
+                match.Groups["trace"].Success ? match.Value : string.Concat(match.ValueSpan[..8], "…")
             );
+        return ShortKey().Replace(withoutUuids, "${prefix}…");
+    }
 
-    /// <summary>A trace id looks like a uuid, but opens nothing.</summary>
+    /// <summary>
+    /// Matches a UUID. The <c>trace</c> group marks trace ids, which look the same but are not secret.
+    /// </summary>
     [GeneratedRegex(
         """(?<trace> trace=|TraceId:|"TraceId":")?[0-9A-Fa-f]{8}-?(?:[0-9A-Fa-f]{4}-?){3}[0-9A-Fa-f]{12}""",
         RegexOptions.NonBacktracking
@@ -225,7 +246,9 @@ internal static partial class Masking
     private static partial Regex Uuid();
 
     [GeneratedRegex(
-        """(?<place>/file/|/print/files/|/static/|/pointage/code/|/pairings/|/print/members/|/print/printers/|/ipp/print/|/join/(?:agent|user|link)/|/ended/|/bbb/room/|/demo/device/|print-file:|qr-token:|pairing:)[0-9A-Za-z_-][^/\s"'?]*|(?<place>/apt_validity_check/)[^\s"'?]*""",
+        "(?<prefix>/file/|/print/files/|/static/|/pointage/code/|/pairings/|/print/members/|/print/printers/"
+            + "|/ipp/print/|/join/(?:agent|user|link)/|/ended/|/bbb/room/|/demo/device/|print-file:|qr-token:|pairing:)"
+            + """[0-9A-Za-z_-][^/\s"'?]*|(?<prefix>/apt_validity_check/)[^\s"'?]*""",
         RegexOptions.NonBacktracking | RegexOptions.IgnoreCase | RegexOptions.CultureInvariant
     )]
     private static partial Regex ShortKey();

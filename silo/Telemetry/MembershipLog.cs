@@ -1,6 +1,9 @@
 namespace Actors.Silo.Telemetry;
 
-/// <summary>Says when silos come and go. Orleans' warnings tell of failed connections, but not of what came of them.</summary>
+/// <summary>
+/// Logs when silos join or leave the cluster. Orleans warns about failed connections but not about the resulting
+/// membership changes.
+/// </summary>
 internal sealed partial class MembershipLog(
     IClusterMembershipService membership,
     IHostApplicationLifetime lifetime,

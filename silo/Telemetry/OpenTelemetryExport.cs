@@ -12,7 +12,7 @@ using OpenTelemetry.Trace;
 
 namespace Actors.Silo.Telemetry;
 
-/// <summary>Metrics for Prometheus, and traces and metrics for an OTLP collector, as far as the settings ask for them.</summary>
+/// <summary>Configures the Prometheus endpoint and the OTLP export of traces and metrics.</summary>
 internal static class OpenTelemetryExport
 {
     private static readonly string[] StandardVariables =
@@ -31,10 +31,12 @@ internal static class OpenTelemetryExport
         typeof(WebhookInstruments),
     ];
 
-    /// <summary>Call it before any hosted service is added. False when nobody collects anything: nothing is added then.</summary>
+    /// <summary>Adds OpenTelemetry. Must be called before any hosted service is registered.</summary>
+    /// <returns>False if no exporter is configured, in which case nothing is registered.</returns>
     public static bool AddTelemetry(this IHostApplicationBuilder builder, ProcessRole role)
     {
-        var (otlp, listen) = (builder.Services.Find<OtlpOptions>(), builder.Services.Find<PrometheusOptions>().Listen);
+        var otlp = builder.Services.Find<OtlpOptions>();
+        var listen = builder.Services.Find<PrometheusOptions>().Listen;
         var hasCollector =
             otlp.Endpoint is not null
             || StandardVariables.Any(name => !string.IsNullOrEmpty(builder.Configuration[name]));
@@ -53,7 +55,8 @@ internal static class OpenTelemetryExport
             )
             .WithMetrics(metrics =>
                 metrics
-                    // not System.Net.Http, whose labels are hosts that strangers name; Orleans has a label for each life of a silo
+                    // Limit label cardinality. System.Net.Http is omitted because its labels are user-supplied host
+                    // names. Most Orleans metrics are dropped because each silo restart adds a label value.
                     .AddMeter("Microsoft.AspNetCore.*", "System.Runtime", "Microsoft.Orleans", "Actors.*")
                     .AddView(instrument =>
                         instrument is { Meter.Name: "Microsoft.Orleans", Name: not "orleans-catalog-activations" }
@@ -63,7 +66,7 @@ internal static class OpenTelemetryExport
             );
         builder.Services.AddHostedService(services =>
         {
-            // in this order: a counter's first 0 is lost while no provider listens
+            // Create the provider first, or the initial zero of each counter is lost.
             services.GetRequiredService<MeterProvider>();
             Array.ForEach(s_instruments, type => services.GetService(type));
             return ActivatorUtilities.CreateInstance<ProcessMetrics>(services);
@@ -102,7 +105,7 @@ internal static class OpenTelemetryExport
         return true;
     }
 
-    /// <summary>What the settings leave out comes from the standard variables.</summary>
+    /// <summary>Applies the Otlp settings. Unset values fall back to the standard OTEL_* variables.</summary>
     private static void Apply(OtlpOptions otlp, OtlpExporterOptions exporter, string path)
     {
         if (otlp.Endpoint is { } endpoint)
@@ -116,7 +119,7 @@ internal static class OpenTelemetryExport
     }
 }
 
-/// <summary>This program's version, as it was built.</summary>
+/// <summary>The program's version, without build metadata.</summary>
 internal static class ProgramVersion
 {
     public static string Text { get; } =

@@ -5,7 +5,9 @@ using Microsoft.AspNetCore.Builder;
 
 namespace Actors.Silo.Telemetry;
 
-/// <summary>The gauges that every process has, and /metrics at <c>Prometheus:Listen</c>, which is never the public address.</summary>
+/// <summary>
+/// Publishes the process gauges and serves /metrics on <c>Prometheus:Listen</c>, separately from the public address.
+/// </summary>
 internal sealed class ProcessMetrics(
     IServiceProvider services,
     IMeterFactory meters,
@@ -16,27 +18,28 @@ internal sealed class ProcessMetrics(
 {
     private IDisposable? _listener;
 
-    /// <summary>Before the other services start, which may wait long for silos.</summary>
+    /// <summary>Starts before the other hosted services, which may wait a long time for a silo.</summary>
     public async Task StartingAsync(CancellationToken cancellationToken)
     {
-        var (meter, started) = (meters.Create("Actors.Process"), time.GetUtcNow().ToUnixTimeSeconds());
+        var meter = meters.Create("Actors.Process");
+        var started = time.GetUtcNow().ToUnixTimeSeconds();
         meter.CreateObservableGauge(
             "actors.process.start_time",
             () => started,
             "s",
-            "When this process started, since 1970."
+            "The start time of the process, in Unix seconds."
         );
         meter.CreateObservableGauge(
             "actors.process.time",
             () => time.GetUtcNow().ToUnixTimeMilliseconds() / 1e3,
             "s",
-            "Its clock, since 1970."
+            "The current time on the process's clock, in Unix seconds."
         );
         meter.CreateObservableGauge(
             "actors.disk.free",
             ReadFreeBytes,
             "By",
-            "Room on the disk of its data folder, if it has one."
+            "The free space on the disk that holds the data folder, if the process has one."
         );
         if (options.Listen is { } listen)
         {

@@ -6,7 +6,7 @@ using OpenTelemetry.Trace;
 
 namespace Actors.Silo.Telemetry;
 
-/// <summary>Carries traces through grain calls. Without a collector the calls pass no filter.</summary>
+/// <summary>Propagates trace context through grain calls. Adds no call filters unless tracing is enabled.</summary>
 internal static class Tracing
 {
     public static ISiloBuilder AddTracing(this ISiloBuilder silo) =>
@@ -18,7 +18,10 @@ internal static class Tracing
     private static bool IsOn(IServiceCollection services) =>
         services.Any(service => service.ServiceType == typeof(TracerProvider));
 
-    /// <summary>A call that gets no span would pass on the parent that its own caller sent, and so return into the trace.</summary>
+    /// <summary>
+    /// Removes the inherited trace parent. Otherwise an unsampled call would forward its caller's parent, and later
+    /// calls would reappear in that trace.
+    /// </summary>
     private static Task ForgetParentAsync(IOutgoingGrainCallContext context)
     {
         RequestContext.Remove("traceparent");
@@ -26,10 +29,13 @@ internal static class Tracing
     }
 }
 
-/// <summary>Only requests and calls of our hubs begin a trace; timers, reminders and the console's polling do not.</summary>
+/// <summary>
+/// Starts traces only for HTTP requests and calls to the application's SignalR hubs. Timers, reminders and console
+/// polling are not traced.
+/// </summary>
 internal sealed class RequestSampler(double ratio) : Sampler
 {
-    /// <summary>An import calls 100,000 grains.</summary>
+    /// <summary>The maximum number of child spans per span. A single import can call 100,000 grains.</summary>
     public const int MaxChildren = 50;
 
     private readonly ParentBasedSampler _requests = new(new TraceIdRatioBasedSampler(ratio));
@@ -49,17 +55,33 @@ internal sealed class RequestSampler(double ratio) : Sampler
             )
         );
 
-    /// <summary>A loop that a request has started, such as gossip, inherits its span and may outlive it by hours.</summary>
-    private bool TakesChild(ActivityContext parent) =>
-        parent.TraceFlags.HasFlag(ActivityTraceFlags.Recorded)
-        && (
-            Activity.Current is not { } local
-            || local.SpanId != parent.SpanId
-            || (!local.IsStopped && Interlocked.Increment(ref _children.GetOrCreateValue(local).Value) <= MaxChildren)
-        );
+    private bool TakesChild(ActivityContext parent)
+    {
+        if (!parent.TraceFlags.HasFlag(ActivityTraceFlags.Recorded))
+        {
+            return false;
+        }
+
+        // Children can be counted only if the parent is the current activity in this process.
+        if (Activity.Current is not { } local || local.SpanId != parent.SpanId)
+        {
+            return true;
+        }
+
+        // A background loop started by a request, such as gossip, inherits its span and may outlive it by hours.
+        if (local.IsStopped)
+        {
+            return false;
+        }
+
+        return Interlocked.Increment(ref _children.GetOrCreateValue(local).Value) <= MaxChildren;
+    }
 }
 
-/// <summary>Keeps only the tags that are known to be harmless: paths, grain ids and the texts of exceptions hold keys, pins and names.</summary>
+/// <summary>
+/// Removes all span tags that are not on an allowlist, because paths, grain ids and exception messages can contain
+/// keys, pins and personal names.
+/// </summary>
 internal sealed class SpanScrubber : BaseProcessor<Activity>
 {
     private static readonly FrozenSet<string> s_kept = FrozenSet.Create(
@@ -91,9 +113,9 @@ internal sealed class SpanScrubber : BaseProcessor<Activity>
             data.SetTag(tag.Key, null);
         }
 
-        foreach (ref var happened in data.EnumerateEvents())
+        foreach (ref var spanEvent in data.EnumerateEvents())
         {
-            happened = new ActivityEvent(happened.Name, happened.Timestamp);
+            spanEvent = new ActivityEvent(spanEvent.Name, spanEvent.Timestamp);
         }
 
         data.SetStatus(data.Status, description: null);

@@ -6,7 +6,7 @@ using Xunit.v3;
 
 namespace Actors.Api.Tests;
 
-/// <summary>Starts <see cref="Auth.AccessTests"/> first, so that the run does not end with it alone.</summary>
+/// <summary>Starts the slow <see cref="Auth.AccessTests"/> first, so that other tests run alongside it.</summary>
 public sealed class LongestTestFirst : ITestCollectionOrderer
 {
     public IReadOnlyCollection<TTestCollection> OrderTestCollections<TTestCollection>(

@@ -2,10 +2,10 @@ using Deque.AxeCore.Commons;
 
 namespace Actors.Browser.Tests;
 
-/// <summary>What every page owes its visitors, whatever it shows.</summary>
+/// <summary>Accessibility and layout checks that apply to every page.</summary>
 internal static class Appearance
 {
-    /// <summary>Only colours differ in the dark.</summary>
+    /// <summary>Runs axe. In dark mode it checks only the colour rules, because nothing else differs.</summary>
     private const string RunAxe = """
         async isDark => (await axe.run({ resultTypes: ['violations'], iframes: false, ...isDark && { runOnly: ['cat.color'], rules: { 'color-contrast-enhanced': { enabled: false } } } }))
             .violations.flatMap(rule => rule.nodes.map(node => `${rule.id}: ${node.html}`))
@@ -14,8 +14,8 @@ internal static class Appearance
     private static readonly (int Width, int Height)[] Screens = [(1280, 800), (740, 360), (360, 740)];
 
     /// <summary>
-    /// Light and dark, the page passes axe and is no wider than a desk's screen, a turned phone and an upright one.
-    /// Screenshots of the six go to the folder ACTORS_PICTURES, when there is one.
+    /// Asserts that the page passes axe in light and dark mode, and does not overflow horizontally on a desktop or on a
+    /// phone in either orientation. If ACTORS_PICTURES names a folder, saves the six screenshots there.
     /// </summary>
     public static async Task CheckAppearanceAsync(this IPage page, string name)
     {
@@ -25,11 +25,12 @@ internal static class Appearance
             await page.EvaluateAsync(new BundledAxeScriptProvider().GetScript());
         }
 
-        var (before, folder) = (page.ViewportSize!, Environment.GetEnvironmentVariable("ACTORS_PICTURES"));
+        var before = page.ViewportSize!;
+        var folder = Environment.GetEnvironmentVariable("ACTORS_PICTURES");
         foreach (var scheme in (ColorScheme[])[ColorScheme.Dark, ColorScheme.Light])
         {
             await page.EmulateMediaAsync(new() { ColorScheme = scheme, ReducedMotion = ReducedMotion.Reduce });
-            // the layout is the same in the dark
+            // Dark mode has the same layout, so it is resized only for screenshots.
             foreach (var (width, height) in folder is null && scheme is ColorScheme.Dark ? [] : Screens)
             {
                 await page.SetViewportSizeAsync(width, height);

@@ -33,9 +33,9 @@ public sealed class LongTestsFirst : ITestCollectionOrderer
         IReadOnlyCollection<TTestCollection> testCollections
     )
         where TTestCollection : ITestCollection =>
-        [.. testCollections.OrderBy(collection => RankOf(collection.TestCollectionDisplayName))];
+        [.. testCollections.OrderBy(collection => GetRank(collection.TestCollectionDisplayName))];
 
-    private static int RankOf(string collection)
+    private static int GetRank(string collection)
     {
         var index = Array.FindIndex(s_longest, name => collection.Contains($".{name}", StringComparison.Ordinal));
         return index < 0 ? s_longest.Length : index;

@@ -3,8 +3,8 @@ using System.Reflection;
 namespace Actors.Grains.Tests;
 
 /// <summary>
-/// What crosses a grain boundary is never copied, so it must be unable to change: immutable records of scalars,
-/// texts and ImmutableArray. Grain state must survive JSON.
+/// Values that cross a grain boundary are not copied, so they must be immutable: records of scalars, strings and
+/// ImmutableArray. Grain state must round-trip through JSON.
 /// </summary>
 public sealed class BoundaryTests
 {
@@ -165,7 +165,7 @@ public sealed class BoundaryTests
         return null;
     }
 
-    // Orleans' JSON leaves out what equals its type's default and adds to collections that are there already.
+    // The Orleans JSON serializer omits default values and appends to existing collections.
     private static string? WhyUnstorable(Type type, string path, HashSet<Type> seen)
     {
         if (Nullable.GetUnderlyingType(type) is { } inner)
@@ -186,7 +186,7 @@ public sealed class BoundaryTests
             )
         )
         {
-            return $"{path} is a {type.Name}, which is not read back.";
+            return $"{path} is a {type.Name}, which cannot be deserialized.";
         }
 
         if (type.IsGenericType || type.IsArray)
@@ -206,7 +206,7 @@ public sealed class BoundaryTests
                 && !IsDefault(property.GetValue(made), property.PropertyType)
             )
             {
-                return $"{path}.{property.Name} starts as something else than its type's default.";
+                return $"{path}.{property.Name} is initialized to a non-default value.";
             }
 
             if (WhyUnstorable(property.PropertyType, $"{path}.{property.Name}", seen) is { } reason)

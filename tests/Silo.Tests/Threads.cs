@@ -2,12 +2,15 @@ using System.Runtime.CompilerServices;
 
 namespace Actors.Silo.Tests;
 
-/// <summary>Some tests block threads on purpose; the pool adds new ones only slowly, and the others would wait for them.</summary>
+/// <summary>
+/// Raises the thread pool minimum. Some tests block threads on purpose, and the pool grows too slowly for the tests
+/// that run alongside them.
+/// </summary>
 internal static class Threads
 {
     private const int AtOnce = 128;
 
-#pragma warning disable CA2255 // a test run has no other place that comes before everything
+#pragma warning disable CA2255 // A module initializer is the only hook that runs before all tests.
     [ModuleInitializer]
 #pragma warning restore CA2255
     internal static void Provide() => ThreadPool.SetMinThreads(AtOnce, AtOnce);

@@ -1,6 +1,8 @@
 namespace Actors.SystemKit;
 
-/// <summary>Something a system test needs. All but <see cref="Root"/> are defined in <c>tests/prerequisites.txt</c>.</summary>
+/// <summary>
+/// A requirement of a system test. All but <see cref="Root"/> are defined in <c>tests/prerequisites.txt</c>.
+/// </summary>
 public enum Prerequisite
 {
     /// <summary>The test process runs as root, which network namespaces and containers need.</summary>
@@ -24,6 +26,8 @@ public enum Prerequisite
     Podman,
     Debootstrap,
 
-    /// <summary>Compose, etcd and the Kubernetes programs, or micromamba to fetch them into <c>artifacts/</c>.</summary>
+    /// <summary>
+    /// Compose, etcd and the Kubernetes programs, or micromamba to fetch them into <c>artifacts/</c>.
+    /// </summary>
     Kubernetes,
 }

@@ -3,7 +3,9 @@ namespace Actors.SystemKit;
 /// <summary>Skips a test whose prerequisites are missing, or fails it if <c>CI=true</c>.</summary>
 public static class Prerequisites
 {
-    /// <summary>xUnit reports a test as skipped if its exception's message starts with this (Xunit.v3.DynamicSkipToken).</summary>
+    /// <summary>
+    /// xUnit reports a test as skipped if its exception's message starts with this (Xunit.v3.DynamicSkipToken).
+    /// </summary>
     private const string SkipToken = "$XunitDynamicSkip$";
 
     private static readonly Row[] s_rows =
@@ -36,7 +38,9 @@ public static class Prerequisites
         }
     }
 
-    /// <summary>For helpers that use bash, signals or <c>/proc</c>. Every other prerequisite implies Linux.</summary>
+    /// <summary>
+    /// Requires Linux, for helpers that use bash, signals or <c>/proc</c>. Every other prerequisite implies Linux.
+    /// </summary>
     public static void RequireLinux() => Require();
 
     public static bool AreMet(params Prerequisite[] prerequisites) => FindMissing(prerequisites) is null;
@@ -48,10 +52,10 @@ public static class Prerequisites
             return "This test needs Linux.";
         }
 
-        if (
-            s_rows.FirstOrDefault(row => prerequisites.Contains(row.Name) && !row.Probe.Split('|').Any(IsInstalled)) is
-            { } missing
-        )
+        var missing = s_rows.FirstOrDefault(row =>
+            prerequisites.Contains(row.Name) && !row.Probe.Split('|').Any(IsInstalled)
+        );
+        if (missing is not null)
         {
             return missing.Package is "-"
                 ? $"This test needs {missing.Probe.Replace("|", " or ", StringComparison.Ordinal)} on the PATH."

@@ -2,10 +2,12 @@ using System.Net.Sockets;
 
 namespace Actors.TestKit;
 
-/// <summary>Ports for servers that restart, or whose address is needed before they start. Other servers listen on port 0.</summary>
+/// <summary>
+/// Allocates ports for servers that restart, or whose address is needed before they start. Other servers use port 0.
+/// </summary>
 /// <remarks>
-/// A process reserves a block of ports by listening on the first one until it exits, and returns each of the others once.
-/// So no two tests get the same port, even in different test processes or while a server is stopped.
+/// A process reserves a block of ports by listening on the first one until it exits, and returns each of the others
+/// once. So no two tests get the same port, even in different test processes or while a server is stopped.
 /// </remarks>
 public static class LoopbackPorts
 {

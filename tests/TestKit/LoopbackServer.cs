@@ -5,10 +5,10 @@ using Microsoft.Extensions.DependencyInjection;
 
 namespace Actors.TestKit;
 
-/// <summary>Kestrel for test doubles. Unlike the default host, it reads no configuration and watches no files.</summary>
+/// <summary>Kestrel for test doubles. Unlike the default host, it reads no settings and watches no files.</summary>
 public static class LoopbackServer
 {
-    /// <param name="port">0 for any free port. <see cref="WebApplication.Urls"/> has the address after the start.</param>
+    /// <param name="port">0 for any free port. <see cref="WebApplication.Urls"/> has the address after startup.</param>
     public static WebApplication Create(int port = 0, Action<ListenOptions>? configure = null)
     {
         var builder = WebApplication.CreateEmptyBuilder(new WebApplicationOptions());

@@ -1,34 +1,34 @@
 namespace Actors.TestSilo;
 
-/// <summary>Rings once it is due, and keeps in its state how often it did.</summary>
+/// <summary>An alarm for testing reminders. It rings once when due and stores how many times it has rung.</summary>
 [Alias("tests.alarm")]
 public interface IAlarmGrain : IGrainWithStringKey
 {
-    /// <summary>Sets it.</summary>
-    [Alias("set")]
+    /// <summary>Sets the alarm to ring after the given delay.</summary>
+    [Alias("set"), Idempotent]
     Task SetAsync(TimeSpan dueTime);
 
-    /// <summary>How often it rang.</summary>
-    [Alias("rings")]
+    /// <summary>Returns how many times the alarm has rung.</summary>
+    [Alias("rings"), Idempotent]
     Task<int> RingsAsync();
 }
 
-/// <summary>What is stored of an alarm.</summary>
+/// <summary>The persistent state of an alarm.</summary>
 [GenerateSerializer, Alias("tests.alarm-state")]
 public sealed class AlarmState
 {
     [Id(0)]
     public int Rings { get; set; }
 
-    /// <summary>When it has to ring; null once it has.</summary>
+    /// <summary>When the alarm is due, or null after it has rung.</summary>
     [Id(1)]
     public DateTimeOffset? DueAt { get; set; }
 }
 
 /// <inheritdoc cref="IAlarmGrain"/>
 /// <remarks>
-/// What is due stands in the state, and the reminder is only what looks there. It has a short period, because
-/// Orleans leaves out a tick that failed or that came while nothing ran: then the next one finds what is due.
+/// The due time is in the state, and the reminder only triggers a check of it. The period is short because Orleans
+/// does not retry a tick that failed or that fell due while no silo was running. The next tick catches up.
 /// </remarks>
 public sealed class AlarmGrain([PersistentState("alarm")] IPersistentState<AlarmState> state, TimeProvider time)
     : Grain,
@@ -37,7 +37,7 @@ public sealed class AlarmGrain([PersistentState("alarm")] IPersistentState<Alarm
 {
     private const string Reminder = "alarm";
 
-    /// <summary>How soon a tick that was missed is made up for.</summary>
+    /// <summary>The reminder period, which determines how soon a missed tick is caught up.</summary>
     public static readonly TimeSpan Period = TimeSpan.FromSeconds(5);
 
     public async Task SetAsync(TimeSpan dueTime)
@@ -66,7 +66,7 @@ public sealed class AlarmGrain([PersistentState("alarm")] IPersistentState<Alarm
         }
     }
 
-    // After a write that failed nobody knows what is stored: the next activation reads it.
+    // After a failed write the stored state is unknown, so deactivate and let the next activation reload it.
     private async Task StoreAsync(AlarmState next)
     {
         try

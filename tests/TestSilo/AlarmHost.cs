@@ -5,12 +5,12 @@ using Microsoft.Extensions.Hosting;
 
 namespace Actors.TestSilo;
 
-/// <summary>A process of a cluster that has alarms.</summary>
+/// <summary>Builds a silo or a client for a cluster that hosts alarm grains.</summary>
 public static class AlarmHost
 {
-    /// <summary>Makes it, from the settings of a silo.</summary>
-    /// <param name="arguments">Settings, as a silo takes them.</param>
-    /// <param name="holdsGrains">Whether it is a silo; otherwise it only calls.</param>
+    /// <summary>Builds the host.</summary>
+    /// <param name="arguments">Command-line settings, the same as for a silo.</param>
+    /// <param name="holdsGrains">True for a silo, false for a cluster client.</param>
     public static IHost Build(string[] arguments, bool holdsGrains)
     {
         var builder = Host.CreateApplicationBuilder(arguments);

@@ -7,6 +7,6 @@ if (args is [SqliteWriter.Command, var folder])
     return;
 }
 
-// A silo of grains that only tests need, as a process of its own.
+// Runs a silo that hosts the test-only grains.
 using var host = AlarmHost.Build(args, holdsGrains: true);
 await host.RunAsync();

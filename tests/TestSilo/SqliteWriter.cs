@@ -4,7 +4,7 @@ using Microsoft.Extensions.DependencyInjection;
 
 namespace Actors.TestSilo;
 
-/// <summary>Writes scans and settings to a data folder until it is killed, and prints a line for each acknowledged write.</summary>
+/// <summary>Writes scans and settings until the process is killed, printing a line per acknowledged write.</summary>
 public static class SqliteWriter
 {
     /// <summary>The program's first argument for this mode. The second is the data folder.</summary>

@@ -61,5 +61,7 @@ internal sealed record VitestRun(int ExitCode, string Output, IReadOnlyList<Vite
 }
 
 /// <summary>The outcome of one web test.</summary>
-/// <param name="Status"><c>passed</c>, <c>failed</c>, <c>skipped</c>, <c>todo</c>, or <c>pending</c> if it never finished.</param>
+/// <param name="Status">
+/// <c>passed</c>, <c>failed</c>, <c>skipped</c>, <c>todo</c>, or <c>pending</c> if the test never finished.
+/// </param>
 internal sealed record VitestResult(string Name, string Status, string Failure);

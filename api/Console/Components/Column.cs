@@ -13,7 +13,7 @@ public sealed class Column<TRow> : TemplateColumn<TRow>
 
     protected override bool IsSortableByDefault() => Sort is not null;
 
-    /// <summary>A narrow screen shows each row as a card, with the title before each value.</summary>
+    /// <summary>Renders a cell with its column title, which narrow screens show when rows become cards.</summary>
     protected override void CellContent(RenderTreeBuilder builder, TRow item)
     {
         builder.OpenElement(0, "div");

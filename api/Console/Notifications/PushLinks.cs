@@ -1,6 +1,6 @@
 namespace Actors.Api.StaffConsole.Notifications;
 
-/// <summary>Addresses of the pages. A portal's ids stand in the query string, since they may contain slashes and dots.</summary>
+/// <summary>Builds the URLs of notification pages. Ids go in the query, as they may contain slashes and dots.</summary>
 internal static class PushLinks
 {
     public static string Message(string reference) => $"/console/notifications/messages/{reference}";

@@ -1,12 +1,17 @@
 namespace Actors.Api.StaffConsole.Permits;
 
-/// <summary>What the pages of permits call departments, causes of alerts and schedules.</summary>
+/// <summary>The display names of departments, alert causes and schedules on the permit pages.</summary>
 internal static class PermitTexts
 {
-    public static string Department(this ConsoleState state, DossierGroup group) =>
-        group.Label.Length > 0 ? group.Label
-        : group.Id.Length > 0 ? group.Id
-        : state.L("no department", "sans département");
+    public static string Department(this ConsoleState state, DossierGroup group)
+    {
+        if (group.Label.Length > 0)
+        {
+            return group.Label;
+        }
+
+        return group.Id.Length > 0 ? group.Id : state.L("no department", "sans département");
+    }
 
     public static string Cause(this ConsoleState state, AlertCode code) =>
         $"{(int)code} · " + state.L(English(code), AlertTexts.French(code));

@@ -1,6 +1,6 @@
 namespace Actors.Api.StaffConsole.Printing;
 
-/// <summary>Texts that the pages of printing share.</summary>
+/// <summary>The texts that the printing pages share.</summary>
 internal static class PrintWords
 {
     public static string Sheets(this ConsoleState state, long count) =>
@@ -17,7 +17,7 @@ internal static class PrintWords
                 }
         );
 
-    /// <summary>Why a terminal stands or failed; a reason that is not known stays as the terminal gave it.</summary>
+    /// <summary>Translates the reason why a terminal stopped or failed. Unknown reasons are returned as is.</summary>
     public static string ReasonWords(this ConsoleState state, string reason) =>
         reason switch
         {

@@ -3,7 +3,7 @@ using Actors.Webhooks;
 
 namespace Actors.Api.StaffConsole.Webhooks;
 
-/// <summary>The words that the pages of webhooks share.</summary>
+/// <summary>The texts that the webhook pages share.</summary>
 internal static class WebhookTexts
 {
     public static string EventName(this ConsoleState state, string type) =>

@@ -4,7 +4,7 @@ using SpreadCheetah.Worksheets;
 
 namespace Actors.Permits;
 
-/// <summary>The workbook of dossiers that need somebody.</summary>
+/// <summary>Exports alerts as an Excel workbook.</summary>
 internal static class AlertSheet
 {
     public const string FileName = "WIF_dossiers-en-souffrance.xlsx";
@@ -19,7 +19,7 @@ internal static class AlertSheet
         ("Lien", 75),
     ];
 
-    /// <summary>Writes alerts; those that are more than a sheet takes begin another.</summary>
+    /// <summary>Writes one row per alert, and continues on a new sheet when a sheet is full.</summary>
     public static Task WriteAsync(
         IAsyncEnumerable<PermitAlert> alerts,
         Stream output,
@@ -38,15 +38,16 @@ internal static class AlertSheet
         CancellationToken cancellationToken
     )
     {
-        var (text, link) = (book.AddStyle(Workbook.Text), book.AddStyle(Workbook.Link));
+        var text = book.AddStyle(Workbook.Text);
+        var link = book.AddStyle(Workbook.Link);
         var header = book.AddStyle(new Style { Font = { Bold = true } });
-        var sheets = 0;
-        await BeginAsync();
+        var sheetCount = 0;
+        await StartSheetAsync();
         await foreach (var alert in alerts.WithCancellation(cancellationToken))
         {
             if (book.NextRowNumber > Workbook.MaxRows)
             {
-                await BeginAsync();
+                await StartSheetAsync();
             }
 
             await book.AddRowAsync(
@@ -61,7 +62,7 @@ internal static class AlertSheet
             );
         }
 
-        async Task BeginAsync()
+        async Task StartSheetAsync()
         {
             var sheet = new WorksheetOptions
             {
@@ -73,7 +74,9 @@ internal static class AlertSheet
                 sheet.Column(column + 1).Width = s_columns[column].Width;
             }
 
-            await book.StartWorksheetAsync(++sheets == 1 ? Name : $"{Name} ({sheets})", sheet, cancellationToken);
+            sheetCount++;
+            var sheetName = sheetCount == 1 ? Name : $"{Name} ({sheetCount})";
+            await book.StartWorksheetAsync(sheetName, sheet, cancellationToken);
             await book.AddHeaderRowAsync(
                 Array.ConvertAll(s_columns, column => column.Title),
                 header,

@@ -7,10 +7,11 @@ using Xdr = DocumentFormat.OpenXml.Drawing.Spreadsheet;
 
 namespace Actors.Permits;
 
-/// <summary>Puts charts on the first sheet of a workbook.</summary>
+/// <summary>Adds bar charts to the first sheet of a finished workbook.</summary>
 internal static class ReportCharts
 {
     private const string Green = "0B3F46";
+    private const uint PaperSizeA4 = 9;
 
     public static void Add(Stream file, IEnumerable<BarChart> charts)
     {
@@ -27,7 +28,7 @@ internal static class ReportCharts
             drawings.WorksheetDrawing.Append(Place(chart, (uint)index + 1, drawings.GetIdOfPart(drawn)));
         }
 
-        // printed on sheets of A4, as wide as the page
+        // Print on A4 paper, scaled to the page width.
         part.Worksheet!.SheetProperties = new S.SheetProperties
         {
             PageSetupProperties = new S.PageSetupProperties { FitToPage = true },
@@ -42,7 +43,7 @@ internal static class ReportCharts
                 Header = 0.3,
                 Footer = 0.3,
             },
-            new S.PageSetup { PaperSize = 9, FitToHeight = 0 },
+            new S.PageSetup { PaperSize = PaperSizeA4, FitToHeight = 0 },
             new S.Drawing { Id = part.GetIdOfPart(drawings) }
         );
     }
@@ -115,7 +116,7 @@ internal static class ReportCharts
                 )
             )
         );
-        // the first bar is the topmost, as in the cells
+        // The category axis is reversed (MaxMin) so that the bars appear in the same order as the cells.
         return new Chart(
             new Title(
                 new ChartText(
@@ -191,11 +192,12 @@ internal static class ReportCharts
         ];
 }
 
-/// <summary>A chart whose bars follow cells of its sheet.</summary>
-/// <param name="Left">Its first column, from 0.</param>
-/// <param name="Top">Its first row, from 0.</param>
-/// <param name="Labels">The cells with the names of the bars, such as <c>$B$17:$B$26</c>.</param>
-/// <param name="Bars">What is in these cells, for programs that do not look there.</param>
+/// <summary>A bar chart whose data comes from cells on the same sheet.</summary>
+/// <param name="Left">The zero-based column of the left edge.</param>
+/// <param name="Top">The zero-based row of the top edge.</param>
+/// <param name="Labels">The cell range of the bar labels, such as <c>$B$17:$B$26</c>.</param>
+/// <param name="Values">The cell range of the bar values.</param>
+/// <param name="Bars">A cached copy of those cells, for viewers that do not resolve cell references.</param>
 internal sealed record BarChart(
     string Title,
     int Left,

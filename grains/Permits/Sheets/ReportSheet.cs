@@ -4,7 +4,7 @@ using SpreadCheetah.Worksheets;
 
 namespace Actors.Permits;
 
-/// <summary>The workbook of a monthly report: a summary, and the dossiers that were refused.</summary>
+/// <summary>Exports a monthly report as an Excel workbook with a summary and a list of the refused dossiers.</summary>
 internal static class ReportSheet
 {
     private const int FirstLinkRow = 4;
@@ -33,13 +33,8 @@ internal static class ReportSheet
         await summary.WriteAsync(book, styles, $"{Month(report)} - Synthèse", cancellationToken);
         foreach (var (index, keys) in report.Refused.Keys.Chunk(Workbook.MaxRows - FirstLinkRow).Index())
         {
-            await WriteLinksAsync(
-                book,
-                styles,
-                $"{Month(report)} - dossier refusés{(index == 0 ? "" : $" ({index + 1})")}",
-                keys,
-                cancellationToken
-            );
+            var suffix = index == 0 ? "" : $" ({index + 1})";
+            await WriteLinksAsync(book, styles, $"{Month(report)} - dossier refusés{suffix}", keys, cancellationToken);
         }
     }
 
@@ -54,7 +49,8 @@ internal static class ReportSheet
     )
     {
         var sheet = new WorksheetOptions();
-        (sheet.Column(1).Width, sheet.Column(2).Width) = (4, 75);
+        sheet.Column(1).Width = 4;
+        sheet.Column(2).Width = 75;
         await book.StartWorksheetAsync(name, sheet, cancellationToken);
         await book.AddRowAsync(Array.Empty<Cell>(), cancellationToken);
         await book.AddRowAsync(
@@ -70,7 +66,9 @@ internal static class ReportSheet
     }
 }
 
-/// <summary>The first sheet of a report. Its readers know each cell's place from before; only the charts below are new.</summary>
+/// <summary>
+/// The first sheet of a report. The cell layout matches the legacy report, and the charts are added below it.
+/// </summary>
 internal sealed class ReportSummary(MonthlyReport report)
 {
     public const int TitleHeight = 24;
@@ -124,21 +122,19 @@ internal sealed class ReportSummary(MonthlyReport report)
         await book.StartWorksheetAsync(name, sheet, cancellationToken);
         var lastRow = FirstNationalityRow - 1 + _blocks.Max(block => block.Top.Length);
         var rows = Enumerable.Range(1, lastRow).ToDictionary(row => row, _ => new Cell[s_widths.Length]);
-        Wide(2, 'B', 'J', "Rapport Mensuel - synthèse", styles.Title);
-        Pair(4, 'B', "Année", Workbook.TextOf($"{report.Month.Year}", styles.Text));
-        Pair(5, 'B', "Mois", Workbook.TextOf(FrenchDates.Month(report.Month.Month), styles.Text));
-        Pair(6, 'B', "Département", Workbook.TextOf(report.Group.Label, styles.Text));
-        Pairs(4, 'G', _decisions);
+        SetMerged(2, 'B', 'J', "Rapport Mensuel - synthèse", styles.Title);
+        SetPair(4, 'B', "Année", Workbook.TextOf($"{report.Month.Year}", styles.Text));
+        SetPair(5, 'B', "Mois", Workbook.TextOf(FrenchDates.Month(report.Month.Month), styles.Text));
+        SetPair(6, 'B', "Département", Workbook.TextOf(report.Group.Label, styles.Text));
+        SetPairs(4, 'G', _decisions);
         foreach (var block in _blocks)
         {
-            Wide(10, block.Labels, block.End, block.Title, styles.Section);
-            Pairs(12, block.Labels, [("Acceptées", block.Accepted.Keys.Length)]);
-            Wide(14, block.Labels, block.End, "Top 10 des nationalités les plus concernées", styles.Caption);
-            (rows[16][block.Labels - 'A'], rows[16][block.Values - 'A']) = (
-                new Cell("Nationalité", styles.Header),
-                new Cell("Nombre", styles.Header)
-            );
-            Pairs(FirstNationalityRow, block.Labels, block.Top);
+            SetMerged(10, block.Labels, block.End, block.Title, styles.Section);
+            SetPairs(12, block.Labels, [("Acceptées", block.Accepted.Keys.Length)]);
+            SetMerged(14, block.Labels, block.End, "Top 10 des nationalités les plus concernées", styles.Caption);
+            rows[16][block.Labels - 'A'] = new Cell("Nationalité", styles.Header);
+            rows[16][block.Values - 'A'] = new Cell("Nombre", styles.Header);
+            SetPairs(FirstNationalityRow, block.Labels, block.Top);
         }
 
         foreach (var (row, cells) in rows)
@@ -152,19 +148,22 @@ internal sealed class ReportSummary(MonthlyReport report)
             await book.AddRowAsync(cells, new RowOptions { Height = height }, cancellationToken);
         }
 
-        void Pair(int row, char column, string label, Cell value) =>
-            (rows[row][column - 'A'], rows[row][column - 'A' + 1]) = (Workbook.TextOf(label, styles.Text), value);
+        void SetPair(int row, char column, string label, Cell value)
+        {
+            rows[row][column - 'A'] = Workbook.TextOf(label, styles.Text);
+            rows[row][column - 'A' + 1] = value;
+        }
 
-        void Pairs(int row, char column, ImmutableArray<(string Label, long Value)> pairs)
+        void SetPairs(int row, char column, ImmutableArray<(string Label, long Value)> pairs)
         {
             foreach (var (label, value) in pairs)
             {
-                Pair(row++, column, label, new Cell(value, styles.Number));
+                SetPair(row++, column, label, new Cell(value, styles.Number));
             }
         }
 
-        // each cell has a part of the border
-        void Wide(int row, char from, char to, string text, StyleId style)
+        // Every cell in a merged range needs the style, because each one draws its own part of the border.
+        void SetMerged(int row, char from, char to, string text, StyleId style)
         {
             book.MergeCells($"{from}{row}:{to}{row}");
             for (var column = from; column <= to; column++)
@@ -174,7 +173,7 @@ internal sealed class ReportSummary(MonthlyReport report)
         }
     }
 
-    /// <summary>Accepted permits of one length: four columns.</summary>
+    /// <summary>A four-column section for the accepted permits of one duration category.</summary>
     private sealed record Block(char Labels, string Title, ReportCount Accepted)
     {
         public char Values => (char)(Labels + 1);
@@ -210,7 +209,7 @@ internal sealed class ReportSummary(MonthlyReport report)
     }
 }
 
-/// <summary>How the cells of a report look.</summary>
+/// <summary>The cell styles of a report.</summary>
 internal sealed class ReportStyles(Spreadsheet book)
 {
     public StyleId Title { get; } =

@@ -4,7 +4,7 @@ using SpreadCheetah.Styling;
 
 namespace Actors.Permits;
 
-/// <summary>What the workbooks have in common.</summary>
+/// <summary>Shared helpers for writing Excel workbooks.</summary>
 internal static class Workbook
 {
     public const string ContentType = "application/vnd.openxmlformats-officedocument.spreadsheetml.sheet";
@@ -13,7 +13,7 @@ internal static class Workbook
 
     private const int MaxText = 32_767;
 
-    /// <summary>As long as the format allows a link to be (<c>HYPERLINK</c>).</summary>
+    /// <summary>The maximum length of the address in a <c>HYPERLINK</c> formula.</summary>
     private const int MaxLink = 255;
 
     private static readonly SpreadCheetahOptions s_options = new()
@@ -22,13 +22,19 @@ internal static class Workbook
         WriteCellReferenceAttributes = true,
     };
 
-    /// <summary>A text stays one when somebody edits the cell: "=1+1" would become a formula otherwise.</summary>
+    /// <summary>
+    /// The text format. Without it, Excel turns a value such as "=1+1" into a formula when the cell is edited.
+    /// </summary>
     public static Style Text => new() { Format = NumberFormat.Standard(StandardNumberFormat.Text) };
 
     public static Style Link =>
         new() { Font = { Underline = Underline.Single, Color = System.Drawing.Color.FromArgb(0x05, 0x63, 0xC1) } };
 
-    /// <summary>Writes a workbook. It is held until it is whole: 100,000 dossiers are some 4 MB, and what fails is no half of a file.</summary>
+    /// <summary>
+    /// Builds a workbook in memory and then copies it to the output, so that a failure never produces a partial file.
+    /// 100,000 dossiers take about 4 MB.
+    /// </summary>
+    /// <param name="complete">Post-processes the finished file, for example to add charts.</param>
     public static async Task WriteAsync(
         Stream output,
         Func<Spreadsheet, Task> write,
@@ -48,7 +54,10 @@ internal static class Workbook
         await file.CopyToAsync(output, cancellationToken);
     }
 
-    /// <summary>A text, whatever is in it. XML does not have these two characters, and the library leaves out only the others that it lacks.</summary>
+    /// <summary>
+    /// Creates a text cell from arbitrary text, truncated to the cell limit. Removes U+FFFE and U+FFFF, the only
+    /// characters invalid in XML that SpreadCheetah does not remove.
+    /// </summary>
     public static Cell TextOf(string text, StyleId style) =>
         new(
             text[..Math.Min(text.Length, MaxText)]
@@ -57,11 +66,12 @@ internal static class Workbook
             style
         );
 
-    /// <summary>Without what XML does not have.</summary>
+    /// <summary>Removes the characters that are invalid in XML.</summary>
     public static string Clean(string text) =>
         new([.. text.Where(character => XmlConvert.IsXmlChar(character) || char.IsSurrogate(character))]);
 
-    /// <param name="address">Without quotation marks, as they are in every address (RFC 3986).</param>
+    /// <summary>Creates a hyperlink cell, or a text cell if the URL is too long for a link.</summary>
+    /// <param name="address">The URL. It must not contain quotation marks, which RFC 3986 does not allow.</param>
     public static Cell LinkTo(string address, StyleId style) =>
         address.Length <= MaxLink
             ? new(new Formula($"HYPERLINK(\"{address}\")"), address, style)

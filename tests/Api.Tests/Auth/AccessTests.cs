@@ -7,16 +7,21 @@ using Route = Actors.Api.Tests.Support.Route;
 namespace Actors.Api.Tests.Auth;
 
 /// <summary>
-/// Who gets in where: every route and every method of every hub, for every kind of caller. The routes come from the framework
-/// and the methods from the hubs' classes, so that one that is added without a row here fails.
+/// Checks the authorization of every route and hub method for every kind of caller. Routes and hub methods are
+/// discovered at run time, so adding one without a row in <see cref="Table"/> fails the tests.
 /// </summary>
 public sealed class AccessTests(AccessTests.PermissiveApi api) : IClassFixture<AccessTests.PermissiveApi>
 {
     /// <summary>
-    /// <c>anyone</c>: no credential, or one in the path that is given here, such as a pin. <c>token</c>: any token. <c>user</c>: a
-    /// token of a user. <c>reader</c>: a reader's link, which opens its own campaign alone. <c>own reader</c>: a link of the campaign
-    /// in the path. Else scopes, one of which is needed, or all of them when there is a plus; <c>admin</c> opens all of them.
-    /// At the console a caller is signed in with his token.
+    /// The access rule of each route and hub method. On console pages, the caller is signed in with their token.
+    /// <list type="bullet">
+    /// <item><c>anyone</c>: no credential, or only a credential in the path, such as a PIN.</item>
+    /// <item><c>token</c>: any API token.</item>
+    /// <item><c>user</c>: a user token.</item>
+    /// <item><c>reader</c>: any reader link. It gives access only to its own campaign.</item>
+    /// <item><c>own reader</c>: a reader link of the campaign in the path.</item>
+    /// <item>Otherwise, scopes. Any one is enough unless they are joined by +. <c>admin</c> grants them all.</item>
+    /// </list>
     /// </summary>
     private const string Table = """
         anyone                    GET    /
@@ -330,13 +335,13 @@ public sealed class AccessTests(AccessTests.PermissiveApi api) : IClassFixture<A
             foreach (var caller in callers)
             {
                 var status = await AskAsync(client, route, caller, (campaign.Slug, certificate, code));
-                // who knows no reader's uuid is not told whether there is such a reader
+                // An unknown reader UUID gets 404, so that the response does not reveal which readers exist.
                 var isRefused =
                     s_refusals.Contains(status)
                     || (rule.EndsWith("reader", StringComparison.Ordinal) && status == HttpStatusCode.NotFound);
                 if (isRefused == caller.MayPass(rule) || status >= HttpStatusCode.InternalServerError)
                 {
-                    wrong.Add($"{route} ({rule}) answered {(int)status} to {caller.Name}");
+                    wrong.Add($"{route} ({rule}) returned {(int)status} to {caller.Name}");
                 }
             }
         }
@@ -371,7 +376,7 @@ public sealed class AccessTests(AccessTests.PermissiveApi api) : IClassFixture<A
         var wrong = new List<string>();
         foreach (var caller in callers)
         {
-            // the console's hub opens to any session; what a page may do, its scope and the services decide
+            // The console's hub accepts any session. Each page and service enforces its own scopes.
             Assert.Equal(caller.MayPass("token"), await SessionTests.ConnectsAsync(api, caller.Cookie));
         }
 
@@ -454,7 +459,7 @@ public sealed class AccessTests(AccessTests.PermissiveApi api) : IClassFixture<A
         return answer.StatusCode;
     }
 
-    /// <summary>Whether a hub answers calls: one that it does not know is answered as well.</summary>
+    /// <summary>Returns whether the hub accepts calls from the caller. An "unknown method" error counts.</summary>
     private async Task<bool> EnterAsync(string path, Caller caller)
     {
         try
@@ -469,7 +474,7 @@ public sealed class AccessTests(AccessTests.PermissiveApi api) : IClassFixture<A
         catch (InvalidOperationException refused)
             when (refused.Message.Contains("status code: 4", StringComparison.Ordinal))
         {
-            // the test server's word for an answer without a websocket
+            // TestServer throws this when the WebSocket upgrade is rejected.
             return false;
         }
     }

@@ -1,6 +1,6 @@
 namespace Actors.Api.Tests.Auth;
 
-/// <summary>The security log.</summary>
+/// <summary>Tests the contents and paging of the audit log.</summary>
 public sealed class AuditTests(AuditApi api) : IClassFixture<AuditApi>
 {
     private static readonly string[] AuditRead = ["audit.read"];
@@ -13,7 +13,8 @@ public sealed class AuditTests(AuditApi api) : IClassFixture<AuditApi>
         using var admin = api.CreateClientWith();
         using var made = await admin.PostAsJsonAsync("/api/tokens", new { name = "auditor", scopes = AuditRead }, Stop);
         var token = await made.ReadJsonAsync();
-        var (id, secret) = ((string)token["id"]!, (string)token["token"]!);
+        var id = (string)token["id"]!;
+        var secret = (string)token["token"]!;
         using var wrong = api.CreateClientWith("act_wrong_one");
         using var refused = await wrong.GetAsync("/api/tokens".ToUri(), Stop);
         using var auditor = api.CreateClientWith(secret);
@@ -52,12 +53,15 @@ public sealed class AuditTests(AuditApi api) : IClassFixture<AuditApi>
 
     private static async Task<List<JsonNode>> ReadAllAsync(HttpClient client)
     {
-        var (log, cursor, more) = (new List<JsonNode>(), "", true);
+        var log = new List<JsonNode>();
+        var cursor = "";
+        var more = true;
         while (more)
         {
             var page = await client.GetFromJsonAsync<JsonNode>($"/api/audit?limit=2&cursor={cursor}", Stop);
             log.AddRange(page!["events"]!.AsArray()!);
-            (cursor, more) = ((string)page["cursor"]!, (bool)page["more"]!);
+            cursor = (string)page["cursor"]!;
+            more = (bool)page["more"]!;
         }
 
         return log;

@@ -1,6 +1,6 @@
 namespace Actors.Api.Tests.Auth;
 
-/// <summary>A browser that was once given a password sends it along with whatever another site has it ask.</summary>
+/// <summary>Browsers attach cached Basic credentials to cross-site requests, so the API must reject those.</summary>
 public sealed class CrossSiteTests(SharedApiFactory api)
 {
     private const string Act = "/api/20190501/alerts/sync-all";
@@ -24,7 +24,10 @@ public sealed class CrossSiteTests(SharedApiFactory api)
 
         var socket = api.Server.CreateWebSocketClient();
         socket.ConfigureRequest = request =>
-            (request.Headers.Authorization, request.Headers[header]) = (s_password, value);
+        {
+            request.Headers.Authorization = s_password;
+            request.Headers[header] = value;
+        };
         var refused = await Assert.ThrowsAsync<InvalidOperationException>(() =>
             socket.ConnectAsync(new Uri("ws://localhost/hubs/terminals"), Stop)
         );
@@ -44,7 +47,7 @@ public sealed class CrossSiteTests(SharedApiFactory api)
         );
         Assert.Equal(HttpStatusCode.OK, page.StatusCode);
 
-        // a link in a mail
+        // Following a link from an email is a cross-site navigation, which is allowed.
         using var link = await SendAsync(
             HttpMethod.Get,
             "/api/20190501/alerts/download",

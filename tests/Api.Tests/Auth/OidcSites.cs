@@ -1,6 +1,6 @@
 namespace Actors.Api.Tests.Auth;
 
-/// <summary>Starts one <see cref="OidcSite"/> for each provider configuration that the tests of a class ask for.</summary>
+/// <summary>Starts one <see cref="OidcSite"/> for each provider configuration that a test class uses.</summary>
 public sealed class OidcSites : IAsyncDisposable
 {
     private readonly Dictionary<OidcFeatures, OidcSite> _sites = [];

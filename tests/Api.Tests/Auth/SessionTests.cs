@@ -1,6 +1,6 @@
 namespace Actors.Api.Tests.Auth;
 
-/// <summary>What the cookie of the console opens, and what it must not.</summary>
+/// <summary>Tests which requests the console's session cookie authorizes.</summary>
 public sealed class SessionTests(SharedApiFactory api)
 {
     private static CancellationToken Stop => TestContext.Current.CancellationToken;
@@ -91,10 +91,8 @@ public sealed class SessionTests(SharedApiFactory api)
     [Fact]
     public async Task Log_OfATextWithNul_HasItWithout()
     {
-        var (audit, caller) = (
-            api.Services.GetRequiredService<Api.Auth.AuditTrail>(),
-            new Api.Auth.Caller("1", "Ada", ["admin"])
-        );
+        var audit = api.Services.GetRequiredService<Api.Auth.AuditTrail>();
+        var caller = new Api.Auth.Caller("1", "Ada", ["admin"]);
         await audit.AddAsync(caller, 200, "hid\0den");
 
         using var admin = api.CreateClientWith();
@@ -116,7 +114,11 @@ public sealed class SessionTests(SharedApiFactory api)
     internal static async Task<bool> ConnectsAsync(ApiFactory api, string? cookie, string origin = "http://localhost")
     {
         var client = api.Server.CreateWebSocketClient();
-        client.ConfigureRequest = request => (request.Headers.Cookie, request.Headers.Origin) = (cookie, origin);
+        client.ConfigureRequest = request =>
+        {
+            request.Headers.Cookie = cookie;
+            request.Headers.Origin = origin;
+        };
         try
         {
             using var socket = await client.ConnectAsync(new Uri("ws://localhost/_blazor"), Stop);

@@ -1,6 +1,6 @@
 namespace Actors.Api.Tests.Auth;
 
-/// <summary>Wrong tokens are counted by address, and many people share one.</summary>
+/// <summary>Invalid tokens are rate limited by IP address, which many legitimate callers may share.</summary>
 public sealed class TokenGuessTests
 {
     private static CancellationToken Stop => TestContext.Current.CancellationToken;

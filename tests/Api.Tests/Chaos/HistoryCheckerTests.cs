@@ -1,6 +1,6 @@
 namespace Actors.Api.Tests.Chaos;
 
-/// <summary>The checker of histories must fail on what it is there for, and on nothing else.</summary>
+/// <summary>The history checker must detect each kind of violation and report no false positives.</summary>
 public sealed class HistoryCheckerTests
 {
     private static readonly Guid Certificate = Guid.NewGuid();

@@ -11,7 +11,7 @@ using TestContext = Xunit.TestContext;
 namespace Actors.Api.Tests.StaffConsole;
 
 /// <summary>
-/// The API that all console tests share. Its tests run one at a time and in any order, so each uses names of its own.
+/// The API that all console tests share. The tests run one at a time and in any order, so each uses unique names.
 /// </summary>
 [CollectionDefinition(nameof(ConsoleHost))]
 public sealed class ConsoleHost : IAsyncLifetime, ICollectionFixture<ConsoleHost>

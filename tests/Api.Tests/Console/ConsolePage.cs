@@ -18,7 +18,7 @@ namespace Actors.Api.Tests.StaffConsole;
 /// </summary>
 /// <remarks>
 /// There is no browser: scripts, drafts, focus and attributes such as <c>required</c> are left to Browser.Tests.
-/// The page does not poll by itself; <see cref="RefreshUntilAsync"/> shows the results of background work.
+/// The page does not poll automatically. Use <see cref="RefreshUntilAsync"/> to see the results of background work.
 /// </remarks>
 internal sealed class ConsolePage : IErrorBoundaryLogger, IAsyncDisposable
 {
@@ -76,7 +76,7 @@ internal sealed class ConsolePage : IErrorBoundaryLogger, IAsyncDisposable
         Assert.DoesNotContain(_root.FindAll("tbody tr"), row => Contains(row, text));
 
     /// <summary>Clicks a button or follows a link.</summary>
-    /// <param name="within">A text of the table row or of the card that holds it.</param>
+    /// <param name="within">Text that identifies the table row or card that contains the control.</param>
     public Task ClickAsync(string label, string? within = null) =>
         ActAsync(async () =>
         {
@@ -121,7 +121,7 @@ internal sealed class ConsolePage : IErrorBoundaryLogger, IAsyncDisposable
     }
 
     /// <summary>Submits a form and asserts that it is accepted.</summary>
-    /// <param name="button">Its button, if there are several forms.</param>
+    /// <param name="button">The label of the submit button, if the page has several forms.</param>
     public async Task SubmitAsync(string? button = null)
     {
         await SendFormAsync(button);
@@ -181,7 +181,7 @@ internal sealed class ConsolePage : IErrorBoundaryLogger, IAsyncDisposable
         });
     }
 
-    /// <summary>Waits for the page to change by itself.</summary>
+    /// <summary>Waits until the condition is met, without refreshing the page.</summary>
     public async Task WaitUntilAsync(Func<bool> condition)
     {
         await _root.WaitForStateAsync(condition, Poll.Timeout);

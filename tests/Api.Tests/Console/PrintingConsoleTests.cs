@@ -19,7 +19,7 @@ public sealed class PrintingConsoleTests(ConsoleHost host)
         await page.ClickAsync("Give or take", within: "9000017");
         await page.SelectAsync("Action", "Take");
         await page.FillAsync("Sheets", "6");
-        await page.SubmitInvalidAsync("Take fewer.");
+        await page.SubmitInvalidAsync("Deduct fewer.");
         await page.FillAsync("Sheets", "3");
         await page.SubmitAsync();
         page.ShouldHaveRow("9000017", "2 sheets left");
@@ -52,18 +52,16 @@ public sealed class PrintingConsoleTests(ConsoleHost host)
     public async Task File_AtTheHelpDesk_ShowsItsPinAndIsRemoved()
     {
         await host.PostAsync("/api/print/members", new { surname = "Lefèvre", unionNumber = "8000042" });
-        var pin = (string)
-            (
-                await host.PostAsync(
-                    "/print/file",
-                    new
-                    {
-                        surname = "Lefèvre",
-                        number = "8000042",
-                        filename = "thesis.pdf",
-                    }
-                )
-            )["pin"]!;
+        var file = await host.PostAsync(
+            "/print/file",
+            new
+            {
+                surname = "Lefèvre",
+                number = "8000042",
+                filename = "thesis.pdf",
+            }
+        );
+        var pin = (string)file["pin"]!;
         using var pdf = new ByteArrayContent(PdfBuilder.Pages(3))
         {
             Headers = { ContentType = new("application/pdf") },

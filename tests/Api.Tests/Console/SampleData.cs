@@ -21,9 +21,8 @@ internal sealed class SampleData
         values["{terminalId}"] = (await host.PostAsync("/api/print/terminals", new { name = Name }))["id"]!.ToString();
 
         await host.PostAsync("/bbb/visio/meeting", new { name = Name, idempotent_id = Name });
-        values["{reference:int}"] = Assert.Single(await host.ListAsync($"/api/meetings?search={Name}"))[
-            "number"
-        ]!.ToString();
+        var meeting = Assert.Single(await host.ListAsync($"/api/meetings?search={Name}"));
+        values["{reference:int}"] = meeting["number"]!.ToString();
 
         await host.PutAsync($"/api/groups/{Name}/members", new { users = new[] { Name } });
         await host.PostAsync(
@@ -35,9 +34,8 @@ internal sealed class SampleData
                 summary = Name,
             }
         );
-        values["{reference}"] = Assert.Single(await host.ListAsync($"/api/push/messages?search={Name}"))[
-            "reference"
-        ]!.ToString();
+        var message = Assert.Single(await host.ListAsync($"/api/push/messages?search={Name}"));
+        values["{reference}"] = message["reference"]!.ToString();
 
         var dossier = new SampleDossier().Lasting(new DateOnly(2026, 1, 1), ends: null);
         await host.PutAsync($"/api/dossiers/{dossier.Key}", dossier.Json);
@@ -54,7 +52,7 @@ internal sealed class SampleData
         return samples;
     }
 
-    /// <summary>Fills in a route template. The pages of a person and of a group take their id from the query.</summary>
+    /// <summary>Fills in a route template. The person and group pages take their ID from the query.</summary>
     public string PathOf(string template)
     {
         var segments = template.Split('/').Select(segment => segment.StartsWith('{') ? _routeValues[segment] : segment);

@@ -99,7 +99,7 @@ public sealed class FrontTests(SharedApiFactory api)
             foreach (var (method, operation) in operations!.AsObject())
             {
                 var answers = operation!["responses"]!.AsObject();
-                Assert.True(answers.Any(one => one.Key[0] is '2' or '3'), $"{method} {path} tells no success");
+                Assert.True(answers.Any(one => one.Key[0] is '2' or '3'), $"{method} {path} has no success response");
                 Assert.NotNull(answers["503"]);
                 Assert.All(answers.Where(one => one.Key[0] is '4' or '5'), one =>
                     Assert.Equal([shape], one.Value!["content"]!.AsObject().Select(content => content.Key))

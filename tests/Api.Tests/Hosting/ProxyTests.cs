@@ -1,6 +1,6 @@
 namespace Actors.Api.Tests.Hosting;
 
-/// <summary>Forwarded headers count only if they come from a configured proxy.</summary>
+/// <summary>Forwarded headers are trusted only if they come from a configured proxy.</summary>
 public sealed class ProxyTests(SharedApiFactory withoutProxies)
 {
     [Fact]

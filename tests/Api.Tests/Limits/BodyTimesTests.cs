@@ -85,7 +85,7 @@ public sealed class BodyTimesTests
         app.Use(
             (context, next) =>
             {
-                // the deadline runs from before this
+                // UseBodyTimes has started the timeout by now, so the test can advance the clock.
                 bound?.TrySetResult();
                 return next(context);
             }

@@ -37,7 +37,7 @@ public sealed class BudgetApi : IAsyncLifetime
         return (string)(await TallyCampaign.DataAsync(answer))["uuid"]!;
     }
 
-    /// <summary>Waits until closed connections have returned all their bytes, which is when the whole budget fits.</summary>
+    /// <summary>Waits until closed connections have released their bytes and the whole budget is free.</summary>
     public async Task WaitForUnusedBudgetAsync()
     {
         var budget = Api.Services.GetRequiredService<BodyBudget>();

@@ -2,12 +2,12 @@ using Actors.Api.Limits;
 
 namespace Actors.Api.Tests.Limits;
 
-/// <summary>Stops the time of an API's guess limiter, so that wrong guesses cannot fade during a test.</summary>
+/// <summary>Freezes the clock of an API's guess limiter, so that failed attempts cannot expire during a test.</summary>
 internal sealed class GuessClock
 {
     private readonly FakeTimeProvider _clock = new();
 
-    /// <summary>Replaces the limiter's clocks. Its delays end at once; <see cref="GuessLimiterTests"/> covers them.</summary>
+    /// <summary>Replaces the limiter's clocks and skips its delays (see <see cref="GuessLimiterTests"/>).</summary>
     public void Install(IServiceCollection services)
     {
         services.AddSingleton(new AttemptCounter(_clock));
@@ -16,7 +16,7 @@ internal sealed class GuessClock
         );
     }
 
-    /// <summary>Lets all wrong guesses so far expire.</summary>
+    /// <summary>Expires all failed attempts so far.</summary>
     public void ForgetGuesses() => _clock.Advance(2 * AttemptTable.Window);
 
     private sealed class NoDelayClock : TimeProvider

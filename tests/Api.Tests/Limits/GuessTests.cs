@@ -1,6 +1,6 @@
 namespace Actors.Api.Tests.Limits;
 
-/// <summary>What is short enough to be tried one after the other, by strangers with many addresses.</summary>
+/// <summary>Tests brute-force protection for short secrets: PINs, union numbers and birth dates.</summary>
 public sealed class GuessTests : IClassFixture<GuessTests.GuessApi>, IDisposable
 {
     private const int Many = 60;
@@ -32,7 +32,7 @@ public sealed class GuessTests : IClassFixture<GuessTests.GuessApi>, IDisposable
             HttpStatusCode.NotFound
         );
 
-        // the right one is refused as well, or trying on would tell it
+        // The correct number is rejected too. Otherwise, an attacker could keep guessing until one succeeded.
         using var right = await stranger.GetAsync(
             $"/print/is_union_member?surname={Surname}&number={Number}".ToUri(),
             Stop
@@ -40,7 +40,7 @@ public sealed class GuessTests : IClassFixture<GuessTests.GuessApi>, IDisposable
         await ShouldWaitAsync(right);
         using var file = await RegisterAsync(stranger);
         await ShouldWaitAsync(file);
-        // bots take any object for a yes
+        // Bots treat any JSON object as "yes", so the body must be false instead of an error object.
         using var bot = await stranger.GetAsync(
             $"/print/is_union_member?surname={Surname}&number={Number}&v=1".ToUri(),
             Stop
@@ -51,7 +51,7 @@ public sealed class GuessTests : IClassFixture<GuessTests.GuessApi>, IDisposable
         );
         Assert.NotNull(bot.Headers.RetryAfter);
 
-        // nobody has locked the member out
+        // The member is not locked out.
         using var member = _api.CreateClientFrom("192.0.2.3");
         using var registered = await RegisterAsync(member);
         Assert.Equal(HttpStatusCode.OK, registered.StatusCode);
@@ -173,7 +173,7 @@ public sealed class GuessTests : IClassFixture<GuessTests.GuessApi>, IDisposable
             HttpStatusCode.OK
         );
 
-        // another permit is refused as well: he is locked out of the kind
+        // The limit applies to all permit checks from this address, so another permit is rejected too.
         using var another = await stranger.GetAsync("/api/v1/apt_validity_check/456790/1990-12-10".ToUri(), Stop);
         await ShouldWaitAsync(another);
         using var employer = _api.CreateClientFrom("192.0.2.11");
@@ -201,7 +201,7 @@ public sealed class GuessTests : IClassFixture<GuessTests.GuessApi>, IDisposable
         }
     }
 
-    /// <summary>Guesses until a guess is refused, and returns how many were answered.</summary>
+    /// <summary>Guesses until the API returns 429, and returns the number of guesses allowed before that.</summary>
     private static async Task<int> UntilRefusedAsync(Func<int, Task<HttpResponseMessage>> guess, HttpStatusCode wrong)
     {
         for (var i = 0; i < Many; i++)
@@ -215,7 +215,7 @@ public sealed class GuessTests : IClassFixture<GuessTests.GuessApi>, IDisposable
             Assert.Equal(wrong, answer.StatusCode);
         }
 
-        throw new InvalidOperationException($"{Many} wrong guesses were answered.");
+        throw new InvalidOperationException($"{Many} wrong guesses were not rate limited.");
     }
 
     private static async Task ShouldWaitAsync(HttpResponseMessage answer)

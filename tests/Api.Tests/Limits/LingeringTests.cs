@@ -2,7 +2,7 @@ using System.Net.Sockets;
 
 namespace Actors.Api.Tests.Limits;
 
-/// <summary>Clients that read no answer before they have sent everything.</summary>
+/// <summary>A client that sends its whole body before reading must still receive an early error response.</summary>
 [Collection(BudgetCollection.Name)]
 public sealed class LingeringTests(BudgetApi server)
 {
@@ -31,10 +31,11 @@ public sealed class LingeringTests(BudgetApi server)
             ? "Transfer-Encoding: chunked"
             : string.Create(CultureInfo.InvariantCulture, $"Content-Length: {Part * Parts}");
         await WriteAsync(
-            $"POST {path} HTTP/1.1\r\nHost: a\r\nAuthorization: Bearer {ApiFactory.AdminToken}\r\nContent-Type: {type}\r\n{length}\r\n\r\n"
+            $"POST {path} HTTP/1.1\r\nHost: a\r\nAuthorization: Bearer {ApiFactory.AdminToken}\r\n"
+                + $"Content-Type: {type}\r\n{length}\r\n\r\n"
         );
 
-        // the refusal is there before the body, and nobody looks at it yet
+        // Wait for the error response to arrive before sending the body, but leave it unread.
         var peeking = client.Client.ReceiveAsync(new byte[1], SocketFlags.Peek, Stop).AsTask();
         Assert.Equal(1, await peeking.WaitAsync(Poll.Timeout, Stop));
         var part = new byte[Part];

@@ -2,7 +2,7 @@ using Actors.Api.Tests.Tallying;
 
 namespace Actors.Api.Tests.Limits;
 
-/// <summary>All phones at a door share one address: what one of them gets wrong must not stop the others.</summary>
+/// <summary>All phones at a door share an IP address, so one phone's failures must not block the others.</summary>
 public sealed class SharedAddressTests : IClassFixture<SharedAddressTests.Fixture>
 {
     private readonly TallyApi _api;
@@ -41,7 +41,8 @@ public sealed class SharedAddressTests : IClassFixture<SharedAddressTests.Fixtur
     public async Task Code_ManyWrongOnesAtOneReader_LimitThatReaderAlone()
     {
         using var campaign = await _api.NewCampaignAsync();
-        var (clumsy, other) = (await campaign.NewReaderAsync(), await campaign.NewReaderAsync());
+        var clumsy = await campaign.NewReaderAsync();
+        var other = await campaign.NewReaderAsync();
         var (code, _) = await campaign.LinksAsync(await campaign.NewCertificateAsync());
         HttpStatusCode[] expected = [HttpStatusCode.NotFound, HttpStatusCode.NotFound, HttpStatusCode.TooManyRequests];
         foreach (var status in expected)
@@ -49,7 +50,7 @@ public sealed class SharedAddressTests : IClassFixture<SharedAddressTests.Fixtur
             Assert.Equal(status, await StatusAsync(campaign, $"/pointage/code/00000000?uuid={clumsy}"));
         }
 
-        // a right code is refused as well: else trying on would tell which one is right
+        // A correct code is rejected too. Otherwise, an attacker could keep guessing until one succeeded.
         Assert.Equal(
             HttpStatusCode.TooManyRequests,
             await StatusAsync(campaign, $"/pointage/code/{code}?uuid={clumsy}")

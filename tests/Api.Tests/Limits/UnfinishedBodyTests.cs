@@ -3,7 +3,7 @@ using Actors.Api.Tests.Tallying;
 
 namespace Actors.Api.Tests.Limits;
 
-/// <summary>Bodies and hub messages that never end must not exhaust the server's memory.</summary>
+/// <summary>Bodies and hub messages that never end must not exhaust the API process's memory.</summary>
 [Collection(BudgetCollection.Name)]
 public sealed class UnfinishedBodyTests(BudgetApi server) : IAsyncLifetime
 {

@@ -36,7 +36,7 @@ public sealed class UnknownKeyTests(UnknownKeyTests.UnlimitedApi api) : IClassFi
         Assert.InRange(await management.GetTotalActivationCount(Stop) - before, int.MinValue, Requests / 2);
     }
 
-    /// <summary>Stands for an attacker with many addresses, whom the failed-attempt limiter does not stop.</summary>
+    /// <summary>Disables the failed-attempt limit, to simulate an attacker with many IP addresses.</summary>
     public sealed class UnlimitedApi : ApiFactory
     {
         public UnlimitedApi() => Settings["Limits:Misses"] = "1000000";

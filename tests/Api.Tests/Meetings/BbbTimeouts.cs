@@ -1,6 +1,8 @@
 namespace Actors.Api.Tests.Meetings;
 
-/// <summary>Makes calls to BigBlueButton time out when the test says so, and never because the machine is busy.</summary>
+/// <summary>
+/// Makes calls to BigBlueButton time out only when the test triggers it, never because the machine is busy.
+/// </summary>
 public sealed class BbbTimeouts
 {
     private readonly FakeTimeProvider _clock = new();

@@ -1,6 +1,8 @@
 namespace Actors.Api.Tests.Meetings;
 
-/// <summary>Trying the servers of the settings: what is wrong, and what to do.</summary>
+/// <summary>
+/// Tests the check of the configured BigBlueButton servers, which reports each problem with a remedy.
+/// </summary>
 public sealed class CheckStatusTests(SharedApiFactory shared)
 {
     private static CancellationToken Cancel => TestContext.Current.CancellationToken;
@@ -63,9 +65,9 @@ public sealed class CheckStatusTests(SharedApiFactory shared)
         );
         Assert.Equal("previous", (string)servers["c-rolling"]["secret"]!);
         Says("b-wrong", "secret is wrong", "bbb-conf --secret");
-        Says("d-old", "does not take sha256", "Algorithm to sha1");
+        Says("d-old", "does not support sha256", "Algorithm to sha1");
         Says("f-late", "clock differs", "NTP");
-        Says("g-page", "none of BigBlueButton's", "before /api");
+        Says("g-page", "not a valid BigBlueButton response", "before /api");
         Says("h-gone", "cannot be reached", "Bbb:Servers:h-gone:Url");
         Assert.DoesNotContain(good.Secret, await answer.Content.ReadAsStringAsync(Cancel), StringComparison.Ordinal);
 
@@ -75,7 +77,7 @@ public sealed class CheckStatusTests(SharedApiFactory shared)
         using var timedOut = await checking;
         servers = await ReadServersAsync(timedOut);
         Assert.False((bool)servers["e-slow"]["good"]!);
-        Says("e-slow", "in time", "Bbb:Servers:e-slow:Url");
+        Says("e-slow", "timed out", "Bbb:Servers:e-slow:Url");
 
         slow.Fault = BbbFault.RedirectToHttps;
         page.Fault = BbbFault.Maintenance;

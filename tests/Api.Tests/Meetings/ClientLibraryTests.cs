@@ -1,6 +1,6 @@
 namespace Actors.Api.Tests.Meetings;
 
-/// <summary>A client library of BigBlueButton that is not ours (npm bigbluebutton-js) agrees on our join addresses.</summary>
+/// <summary>Compares join URLs with those of a third-party BigBlueButton client (npm bigbluebutton-js).</summary>
 [Collection(MeetingCollection.Name)]
 public sealed class ClientLibraryTests(MeetingApi api)
 {

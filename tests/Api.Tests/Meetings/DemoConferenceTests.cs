@@ -1,6 +1,6 @@
 namespace Actors.Api.Tests.Meetings;
 
-/// <summary>The simulated server of those who try: from the demo's links to two people in a room.</summary>
+/// <summary>Tests the simulated BigBlueButton server of the demo, from join links to the conference room.</summary>
 public sealed class DemoConferenceTests(DemoConferenceTests.Server server) : IClassFixture<DemoConferenceTests.Server>
 {
     private static CancellationToken Cancel => TestContext.Current.CancellationToken;
@@ -27,7 +27,7 @@ public sealed class DemoConferenceTests(DemoConferenceTests.Server server) : ICl
         Assert.DoesNotContain("End for all", user.Page, StringComparison.Ordinal);
         await UntilRunningAsync(visitor, meeting, running: true);
 
-        // a user ends nothing
+        // A user cannot end the conference.
         using var refused = await visitor.PostAsync(user.Address.AbsolutePath + "/end", content: null, Cancel);
         Assert.Contains("not in the room", await refused.Content.ReadAsStringAsync(Cancel), StringComparison.Ordinal);
         Assert.Contains("Ada", await visitor.GetStringAsync(user.Address, Cancel), StringComparison.Ordinal);
@@ -79,7 +79,7 @@ public sealed class DemoConferenceTests(DemoConferenceTests.Server server) : ICl
     private static Task<JsonNode> UntilRunningAsync(HttpClient visitor, JsonNode meeting, bool running) =>
         visitor.GetUntilAsync((string)meeting["is_running_url"]!, answer => (bool)answer["data"]! == running);
 
-    /// <summary>One server for all rows.</summary>
+    /// <summary>One API process that the tests of this class share.</summary>
     public sealed class Server : IAsyncLifetime
     {
         public ApiServer Api { get; private set; } = null!;

@@ -1,6 +1,6 @@
 namespace Actors.Api.Tests.Meetings;
 
-/// <summary>Coming in, being seen, and what happens when BigBlueButton fails.</summary>
+/// <summary>Tests joining a meeting, its running status, and BigBlueButton failures.</summary>
 [Collection(MeetingCollection.Name)]
 public sealed class JoinTests(MeetingApi api)
 {
@@ -146,7 +146,8 @@ public sealed class JoinTests(MeetingApi api)
     [InlineData(BbbFault.Endless)]
     public async Task Server_ThatAnswersNonsense_IsAskedAgainLater(BbbFault fault)
     {
-        var (meeting, id) = (await api.CreateAsync(), MeetingApi.NewId());
+        var meeting = await api.CreateAsync();
+        var id = MeetingApi.NewId();
         await api.Alone.EndAsync((string)meeting["guid"]!);
         api.Alone.Fault = fault;
         try
@@ -226,7 +227,9 @@ public sealed class JoinTests(MeetingApi api)
     private (string Name, string Role)[] People(JsonNode meeting) =>
         [.. api.Alone.Conferences[(string)meeting["guid"]!].People];
 
-    /// <summary>The API keeps answering 503 for a second after a server has failed.</summary>
+    /// <summary>
+    /// Retries until the meeting is created. The API returns 503 for a second after a BigBlueButton server fails.
+    /// </summary>
     private Task UntilTakenAsync(object body) =>
         Eventually.TrueAsync(async () =>
         {
@@ -241,7 +244,9 @@ public sealed class JoinTests(MeetingApi api)
         });
 
     /// <summary>Opens a link until it leads to a live server, and enters the conference there.</summary>
-    /// <param name="deadPort">The API may still redirect to this server for a second after its last answer.</param>
+    /// <param name="deadPort">
+    /// The port of a stopped server. The API may still redirect to it for a second after its last response.
+    /// </param>
     private async Task<Uri> UntilLedInAsync(JsonNode link, int? deadPort = null)
     {
         Uri? conference = null;

@@ -1,6 +1,6 @@
 namespace Actors.Api.Tests.Meetings;
 
-/// <summary>Links of one person each.</summary>
+/// <summary>Tests personal join links.</summary>
 [Collection(MeetingCollection.Name)]
 public sealed class LinkTests(MeetingApi api) : IDisposable
 {
@@ -480,7 +480,7 @@ public sealed class LinkTests(MeetingApi api) : IDisposable
         return (await answer.ReadJsonAsync())["data"]!.AsArray();
     }
 
-    /// <summary>What the page of those who wait is told that has a link.</summary>
+    /// <summary>Returns the lobby data that the holder of a personal link sees.</summary>
     private async Task<JsonNode> LobbyAsync(JsonNode meeting, JsonNode link)
     {
         using var request = new HttpRequestMessage(HttpMethod.Get, $"/api/meetings/{meeting["guid"]}");
@@ -490,7 +490,7 @@ public sealed class LinkTests(MeetingApi api) : IDisposable
         return await answer.ReadJsonAsync();
     }
 
-    /// <summary>The button of a link of one use.</summary>
+    /// <summary>Submits the confirmation button of a single-use link.</summary>
     private Task<HttpResponseMessage> PressAsync(JsonNode link, string? cookie, string accept = "*/*")
     {
         var request = new HttpRequestMessage(HttpMethod.Post, (string)link["url"]!);

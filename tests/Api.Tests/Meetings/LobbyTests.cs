@@ -1,6 +1,6 @@
 namespace Actors.Api.Tests.Meetings;
 
-/// <summary>What the page of a meeting asks and is told.</summary>
+/// <summary>Tests the data and hub notifications for a meeting's lobby page.</summary>
 [Collection(MeetingCollection.Name)]
 public sealed class LobbyTests(MeetingApi api) : IDisposable
 {

@@ -1,9 +1,12 @@
 namespace Actors.Api.Tests.Meetings;
 
-/// <summary>A server with BigBlueButton servers of our own behind it: one by four algorithms, and two of a pool.</summary>
+/// <summary>
+/// An API process with three fake BigBlueButton servers. One is standalone and is configured once for each of the four
+/// checksum algorithms. The other two form a pool.
+/// </summary>
 public sealed class MeetingApi : IAsyncLifetime
 {
-    /// <summary>Personal links that a meeting may have here.</summary>
+    /// <summary>The configured maximum number of personal links per meeting.</summary>
     public const int MaxLinks = 8;
 
     private static int s_ids;
@@ -18,7 +21,7 @@ public sealed class MeetingApi : IAsyncLifetime
 
     public IReadOnlyList<BbbDouble> Pool { get; private set; } = [];
 
-    /// <summary>Somebody without a token, who follows no redirects.</summary>
+    /// <summary>A client that has no token and does not follow redirects.</summary>
     public HttpClient Anyone { get; private set; } = null!;
 
     public HttpClient Admin { get; private set; } = null!;
@@ -52,7 +55,7 @@ public sealed class MeetingApi : IAsyncLifetime
     public Task<HttpResponseMessage> PostAsync(object body, string slug = "sha256") =>
         Admin.PostAsJsonAsync($"/bbb/{slug}/meeting/".ToUri(), body, Cancel);
 
-    /// <summary>A meeting that is made; its data.</summary>
+    /// <summary>Creates a meeting and returns the <c>data</c> property of the response.</summary>
     public async Task<JsonNode> CreateAsync(object body, string slug = "sha256")
     {
         using var answer = await PostAsync(body, slug);
@@ -64,7 +67,7 @@ public sealed class MeetingApi : IAsyncLifetime
     public Task<JsonNode> CreateAsync(string slug = "sha256") =>
         CreateAsync(new { name = "Rendez-vous", idempotent_id = NewId() }, slug);
 
-    /// <summary>What a link answers to a browser.</summary>
+    /// <summary>Requests a link, by default as a browser would.</summary>
     public Task<HttpResponseMessage> OpenAsync(JsonNode link, string accept = "text/html", string query = "")
     {
         var request = new HttpRequestMessage(HttpMethod.Get, (string)link! + query);
@@ -72,7 +75,7 @@ public sealed class MeetingApi : IAsyncLifetime
         return Anyone.SendAsync(request, Cancel);
     }
 
-    /// <summary>Follows a link into the conference; where that was.</summary>
+    /// <summary>Follows a link into the conference and returns the BigBlueButton join URL.</summary>
     public async Task<Uri> EnterAsync(JsonNode link, string query = "")
     {
         using var redirect = await OpenAsync(link, query: query);
@@ -132,7 +135,7 @@ public sealed class MeetingApi : IAsyncLifetime
     }
 }
 
-/// <summary>Tests that share one.</summary>
+/// <summary>The tests that share one <see cref="MeetingApi"/>.</summary>
 [CollectionDefinition(Name)]
 public sealed class MeetingCollection : ICollectionFixture<MeetingApi>
 {

@@ -1,6 +1,6 @@
 namespace Actors.Api.Tests.Meetings;
 
-/// <summary>The list of meetings, their end, and servers that are added at run time.</summary>
+/// <summary>Tests listing and ending meetings, and adding BigBlueButton servers at run time.</summary>
 [Collection(MeetingCollection.Name)]
 public sealed class MeetingStaffTests(MeetingApi api)
 {

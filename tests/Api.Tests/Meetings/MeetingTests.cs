@@ -2,7 +2,7 @@ using System.Text.RegularExpressions;
 
 namespace Actors.Api.Tests.Meetings;
 
-/// <summary>Making meetings and reading them, as the seed's callers do.</summary>
+/// <summary>Tests creating and reading meetings through the routes that the seed specifies.</summary>
 [Collection(MeetingCollection.Name)]
 public sealed partial class MeetingTests(MeetingApi api) : IDisposable
 {
@@ -136,7 +136,8 @@ public sealed partial class MeetingTests(MeetingApi api) : IDisposable
     [Fact]
     public async Task Create_ByFiftyAtOnce_IsOneMeeting()
     {
-        var (id, calls) = (MeetingApi.NewId(), api.Alone.CallsOf("create"));
+        var id = MeetingApi.NewId();
+        var calls = api.Alone.CallsOf("create");
 
         var meetings = await Task.WhenAll(
             Enumerable.Range(0, 50).Select(_ => api.CreateAsync(new { name = "RDV", idempotent_id = id }))
@@ -268,9 +269,9 @@ public sealed partial class MeetingTests(MeetingApi api) : IDisposable
     [InlineData("create_parameters/welcome", 'é', 1_166, "create_parameters.welcome is too long")]
     [InlineData("join_agent_parameters/style", ' ', 3_000, "join_agent_parameters.style is too long")]
     [InlineData("create_parameters/welcome", '\a', 1, "create_parameters.welcome has a control character")]
-    [InlineData("create_parameters/meta/a", 'a', 1, "create_parameters.meta must be a text")]
+    [InlineData("create_parameters/meta/a", 'a', 1, "create_parameters.meta must be a string")]
     [InlineData("create_parameters/", 'a', 1, "a name that is empty")]
-    [InlineData("idempotent_id", '\n', 1, "in one line")]
+    [InlineData("idempotent_id", '\n', 1, "on a single line")]
     public async Task Create_WithAWrongMember_NamesItAndTheReason(
         string member,
         char character,

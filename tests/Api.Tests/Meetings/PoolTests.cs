@@ -1,6 +1,6 @@
 namespace Actors.Api.Tests.Meetings;
 
-/// <summary>Several servers behind one slug.</summary>
+/// <summary>Tests pools, in which several BigBlueButton servers share one slug.</summary>
 public sealed class PoolTests
 {
     private static CancellationToken Cancel => TestContext.Current.CancellationToken;
@@ -64,7 +64,7 @@ public sealed class PoolTests
 
         Assert.Equal((3, 9), (one.Conferences.Count, other.Conferences.Count));
 
-        // the next one tips the balance, so it re-opens on the other server
+        // The next meeting overloads the first server, so its conference is recreated on the other one.
         using var visitor = new HttpClient();
         var meeting = await CreateAsync(api, "again");
         Assert.Contains((string)meeting["guid"]!, one.Conferences.Keys);

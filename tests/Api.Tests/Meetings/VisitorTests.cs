@@ -20,7 +20,7 @@ public sealed class VisitorTests
         Assert.DoesNotContain("domain", cookie, StringComparison.OrdinalIgnoreCase);
         Assert.Equal(scheme == "https", cookie.Contains("secure", StringComparison.Ordinal));
 
-        // known again at the same link, and somebody else at another one
+        // The cookie yields the same visitor ID for the same link, and a different ID for another link.
         Assert.Equal(visitor, Visitor.Of(Again("/bbb/x/meeting/1/join/link/a")));
         Assert.NotEqual(visitor, Visitor.Of(Again("/bbb/x/meeting/1/join/link/b")));
 

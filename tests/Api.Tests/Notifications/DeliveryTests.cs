@@ -2,7 +2,7 @@ using Microsoft.AspNetCore.Http;
 
 namespace Actors.Api.Tests.Notifications;
 
-/// <summary>What happens between a notification and a browser, over a push service of our own.</summary>
+/// <summary>Tests the delivery of notifications to browsers through a fake push service.</summary>
 [Collection(PushCollection.Name)]
 public sealed class DeliveryTests(PushApi api)
 {
@@ -260,7 +260,7 @@ public sealed class DeliveryTests(PushApi api)
         var id = await api.SendAsync(one);
         await api.DeliveredAsync(id, "retrying");
 
-        // nothing else is sent there either, whosever it is
+        // Retry-After also holds back later messages to the same push service.
         var before = service.Requests;
         var second = await api.SendAsync(one);
         await api.UntilAsync(second, body => (bool)body["done"]!);

@@ -1,6 +1,6 @@
 namespace Actors.Api.Tests.Notifications;
 
-/// <summary>The browsers of a user.</summary>
+/// <summary>Tests a user's devices (subscribed browsers).</summary>
 [Collection(PushCollection.Name)]
 public sealed class DeviceTests(PushApi api)
 {

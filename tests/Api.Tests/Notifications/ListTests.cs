@@ -1,6 +1,6 @@
 namespace Actors.Api.Tests.Notifications;
 
-/// <summary>A user's list, on all his pages and devices.</summary>
+/// <summary>Tests a user's notification list and its synchronisation across pages and devices.</summary>
 [Collection(PushCollection.Name)]
 public sealed class ListTests(PushApi api)
 {

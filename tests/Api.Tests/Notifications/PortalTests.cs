@@ -1,6 +1,6 @@
 namespace Actors.Api.Tests.Notifications;
 
-/// <summary>What a portal's server sends.</summary>
+/// <summary>Tests the routes through which a portal's back end sends notifications.</summary>
 [Collection(PushCollection.Name)]
 public sealed class PortalTests(PushApi api)
 {
@@ -101,7 +101,7 @@ public sealed class PortalTests(PushApi api)
         string[] users = [PushApi.NewUser(), PushApi.NewUser(), PushApi.NewUser()];
         var group = $"/api/groups/staff-{users[0]}/members".ToUri();
         await api.Portal.PutAsJsonAsync(group, new { users = users.Take(2) }, Cancel);
-        // no body empties a group, one that says nothing does not
+        // A DELETE without a body empties the group, but a JSON null body is rejected.
         using (
             var nothing = await api.Portal.SendAsync(
                 new HttpRequestMessage(HttpMethod.Delete, group)
@@ -210,7 +210,10 @@ public sealed class PortalTests(PushApi api)
         );
 
         var message = await api.NextAsync(service);
-        Assert.True(Encoding.UTF8.GetByteCount(message.Text) <= 2_700, "for bridges to old Androids");
+        Assert.True(
+            Encoding.UTF8.GetByteCount(message.Text) <= 2_700,
+            "The payload must fit the push bridges of old Android devices."
+        );
         var text = (string)message.Json["body"]!;
         Assert.EndsWith("…", text, StringComparison.Ordinal);
         Assert.StartsWith(text[..^1], body, StringComparison.Ordinal);

@@ -1,6 +1,6 @@
 namespace Actors.Api.Tests.Notifications;
 
-/// <summary>Tests that share one server.</summary>
+/// <summary>The tests that share one <see cref="PushApi"/>.</summary>
 [CollectionDefinition(Name)]
 public sealed class PushCollection : ICollectionFixture<PushApi>
 {

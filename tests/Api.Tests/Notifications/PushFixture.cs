@@ -7,7 +7,7 @@ public abstract class PushFixture : IAsyncLifetime
 
     public PushServiceDouble Service { get; private set; } = null!;
 
-    /// <summary>The portal's server.</summary>
+    /// <summary>A client with the admin token, which acts as the portal's back end.</summary>
     public HttpClient Portal { get; private set; } = null!;
 
     public Uri BaseAddress { get; private set; } = null!;
@@ -34,7 +34,7 @@ public abstract class PushFixture : IAsyncLifetime
 
     public static string NewUser() => $"ada-{Interlocked.Increment(ref s_users)}";
 
-    /// <summary>A page of a user.</summary>
+    /// <summary>Creates a client with a user token, as the user's page would have.</summary>
     public async Task<HttpClient> PageOfAsync(string user)
     {
         using var answer = await Portal.PostAsync(
@@ -53,7 +53,7 @@ public abstract class PushFixture : IAsyncLifetime
         return client;
     }
 
-    /// <summary>A browser of a user subscribes.</summary>
+    /// <summary>Subscribes a new browser for the user.</summary>
     public async Task<SubscribedDevice> SubscribeAsync(HttpClient page, PushServiceDouble? service = null)
     {
         var device = (service ?? Service).Subscribe();
@@ -63,7 +63,7 @@ public abstract class PushFixture : IAsyncLifetime
         return new SubscribedDevice((string)body["device"]!["id"]!, (string)body["token"]!, device);
     }
 
-    /// <summary>Notifies; the id.</summary>
+    /// <summary>Sends a notification and returns its ID.</summary>
     public async Task<string> SendAsync(object message)
     {
         using var answer = await Portal.PostAsJsonAsync("/api/notifications".ToUri(), message, Cancel);
@@ -88,20 +88,21 @@ public abstract class PushFixture : IAsyncLifetime
         return await answer.ReadJsonAsync();
     }
 
-    /// <summary>What the portal is told of a notification, once that holds.</summary>
+    /// <summary>Polls the status of a notification until it meets the condition, and returns it.</summary>
     public Task<JsonNode> UntilAsync(string notification, Func<JsonNode, bool> holds) =>
         UntilAsync(Portal, $"/api/notifications/{notification}", holds);
 
     public Task<JsonNode> UntilAsync(HttpClient client, string path, Func<JsonNode, bool> holds) =>
         client.GetUntilAsync(path, holds);
 
-    /// <summary>Until the only delivery of a notification stands so.</summary>
-    public async Task<JsonNode> DeliveredAsync(string notification, string state) =>
-        (
-            await UntilAsync(notification, body =>
-                body["deliveries"]!.AsArray() is [var delivery] && (string?)delivery!["state"] == state
-            )
-        )["deliveries"]![0]!;
+    /// <summary>Waits until the only delivery of a notification has the given state, and returns it.</summary>
+    public async Task<JsonNode> DeliveredAsync(string notification, string state)
+    {
+        var status = await UntilAsync(notification, body =>
+            body["deliveries"]!.AsArray() is [var delivery] && (string?)delivery!["state"] == state
+        );
+        return status["deliveries"]![0]!;
+    }
 
     public async Task<PushedMessage> NextAsync(PushServiceDouble? service = null)
     {

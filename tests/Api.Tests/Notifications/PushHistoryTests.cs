@@ -1,6 +1,6 @@
 namespace Actors.Api.Tests.Notifications;
 
-/// <summary>What staff read of all senders' messages.</summary>
+/// <summary>Tests the message history that staff see, which covers all senders.</summary>
 [Collection(PushCollection.Name)]
 public sealed class PushHistoryTests(PushApi api)
 {

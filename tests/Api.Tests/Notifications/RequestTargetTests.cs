@@ -4,7 +4,10 @@ using System.Text.RegularExpressions;
 
 namespace Actors.Api.Tests.Notifications;
 
-/// <summary>A proxy lets a portal's part ask for tokens of one user; however the request is written, it gets no other user's.</summary>
+/// <summary>
+/// A proxy may allow a caller to request tokens for one user only. No spelling of the request target may then yield
+/// another user's token.
+/// </summary>
 [Collection(PushCollection.Name)]
 public sealed partial class RequestTargetTests(PushApi api)
 {
@@ -31,7 +34,7 @@ public sealed partial class RequestTargetTests(PushApi api)
     public async Task Token_OfAPathThatIsReadAsAnother_IsRefused(string target) =>
         Assert.StartsWith("HTTP/1.1 400 ", await SendAsync(target), StringComparison.Ordinal);
 
-    /// <summary>No client of the framework writes such requests.</summary>
+    /// <summary>Sends the request over a raw socket, because <see cref="HttpClient"/> normalises the target.</summary>
     private async Task<string> SendAsync(string target)
     {
         using var connection = new TcpClient();
@@ -42,7 +45,8 @@ public sealed partial class RequestTargetTests(PushApi api)
             : api.BaseAddress.Authority;
         await stream.WriteAsync(
             Encoding.ASCII.GetBytes(
-                $"POST {target} HTTP/1.1\r\nHost: {host}\r\nAuthorization: Bearer {ApiFactory.AdminToken}\r\nContent-Length: 0\r\nConnection: close\r\n\r\n"
+                $"POST {target} HTTP/1.1\r\nHost: {host}\r\nAuthorization: Bearer {ApiFactory.AdminToken}\r\n"
+                    + "Content-Length: 0\r\nConnection: close\r\n\r\n"
             ),
             Stop
         );

@@ -2,7 +2,7 @@ using Actors.Api.Tests.Tallying;
 
 namespace Actors.Api.Tests.Operations;
 
-/// <summary>An item that a queue cannot process fails alone and appears on the status page.</summary>
+/// <summary>An item that a queue cannot process does not block the others, and appears on the status page.</summary>
 public sealed class BadItemTests
 {
     private static CancellationToken Stop => TestContext.Current.CancellationToken;

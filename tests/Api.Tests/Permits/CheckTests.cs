@@ -1,6 +1,6 @@
 namespace Actors.Api.Tests.Permits;
 
-/// <summary>The public route of seed 002.</summary>
+/// <summary>Tests the public permit validity check of seed 002.</summary>
 [Collection(PermitCollection.Name)]
 public sealed class CheckTests(PermitApi api)
 {

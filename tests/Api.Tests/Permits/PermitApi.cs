@@ -1,21 +1,23 @@
 namespace Actors.Api.Tests.Permits;
 
-/// <summary>The back office over HTTP.</summary>
+/// <summary>The API fixture for tests of the permit back office.</summary>
 public sealed class PermitApi : ClockedApi
 {
     public const string Prefix = "/api/20190501";
     private HttpClient? _staff;
 
-    /// <summary>Starts at 00:00 UTC, an hour or two into the same day in Paris, so that no test crosses midnight.</summary>
+    /// <summary>
+    /// Starts the clock at 00:00 UTC, an hour or two into the same day in Paris, so that no test crosses midnight.
+    /// </summary>
     public PermitApi() => AdvanceToNext(TimeSpan.FromDays(1));
 
     /// <summary>A client with every scope.</summary>
     public HttpClient Staff => _staff ??= CreateClientWith();
 
-    /// <summary>Today by the clocks of Paris.</summary>
+    /// <summary>The current date in Paris.</summary>
     public DateOnly Today => DateOnly.FromDateTime(Now.UtcDateTime);
 
-    /// <summary>Puts a dossier in.</summary>
+    /// <summary>Creates or replaces a dossier.</summary>
     public async Task<JsonNode> PutAsync(SampleDossier dossier)
     {
         using var answer = await SendAsync(HttpMethod.Put, $"/api/dossiers/{dossier.Key}", dossier.ToString());

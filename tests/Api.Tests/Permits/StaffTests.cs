@@ -1,6 +1,6 @@
 namespace Actors.Api.Tests.Permits;
 
-/// <summary>What the staff asks for.</summary>
+/// <summary>Tests the staff routes for dossiers, alerts, reports and schedules.</summary>
 [Collection(PermitCollection.Name)]
 public sealed class StaffTests(PermitApi api)
 {

@@ -2,7 +2,7 @@ using System.Text.RegularExpressions;
 
 namespace Actors.Api.Tests.Printing;
 
-/// <summary>Files by their pins.</summary>
+/// <summary>Tests the routes that register, read, change and delete files by PIN.</summary>
 [Collection(PrintCollection.Name)]
 public sealed partial class FileRouteTests(PrintApi api)
 {

@@ -160,7 +160,7 @@ public sealed class HelpDeskTests(PrintApi api)
         );
     }
 
-    /// <summary>The paths of a member and of a file of two sheets, and its pin.</summary>
+    /// <summary>Creates a member with a two-sheet file. Returns the paths of both and the file's PIN.</summary>
     private async Task<(string Member, string File, string Pin)> NewMemberWithFileAsync(string surname)
     {
         var member = await SendAsync(Created, "POST", "members", new { surname, unionNumber = $"{surname}-1" });

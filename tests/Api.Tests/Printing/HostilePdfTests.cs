@@ -2,7 +2,7 @@ using Actors.Api.Printing;
 
 namespace Actors.Api.Tests.Printing;
 
-/// <summary>A file of a few hundred bytes that somebody made to stop the printing.</summary>
+/// <summary>Tests PDFs of a few hundred bytes that are crafted for denial of service.</summary>
 [Collection(PrintCollection.Name)]
 public sealed class HostilePdfTests(PrintApi api)
 {

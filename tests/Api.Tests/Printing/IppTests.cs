@@ -7,6 +7,14 @@ namespace Actors.Api.Tests.Printing;
 [Collection(PrintCollection.Name)]
 public sealed class IppTests(PrintApi api)
 {
+    // Status codes and job states from RFC 8011.
+    private const int ClientErrorNotPossible = 0x404;
+    private const int ClientErrorNotFound = 0x406;
+    private const int ClientErrorAttributesNotSupported = 0x40b;
+    private const int ServerErrorBusy = 0x507;
+    private const int JobStatePending = 3;
+    private const int JobStateAborted = 8;
+
     private readonly IppClient _ipp = new(api);
 
     private static CancellationToken Cancel => TestContext.Current.CancellationToken;
@@ -56,7 +64,7 @@ public sealed class IppTests(PrintApi api)
         );
         await _ipp.PrintAsync(ann, PdfBuilder.Pages(1));
 
-        // another member, and somebody who knows Ann's surname and number
+        // Try as another member, and as an attacker who knows Ann's surname and number.
         foreach (
             var other in (TestPrinter[])[await _ipp.NewPrinterAsync(), await _ipp.NewPrinterAsync(member: ann.Member)]
         )
@@ -71,51 +79,40 @@ public sealed class IppTests(PrintApi api)
                     ]
             )
             {
-                Assert.Equal(
-                    0x406,
-                    (
-                        await _ipp.AskAsync(
-                            other,
-                            operation,
-                            PdfBuilder.Pages(1),
-                            waiting,
-                            new(IppTag.Boolean, "last-document", true)
-                        )
-                    ).Code
+                var result = await _ipp.AskAsync(
+                    other,
+                    operation,
+                    PdfBuilder.Pages(1),
+                    waiting,
+                    new(IppTag.Boolean, "last-document", true)
                 );
+                Assert.Equal(ClientErrorNotFound, result.Code);
             }
 
             await _ipp.AskAsync(other, IppPrinter.Operation.CancelMyJobs, [], waiting with { Name = "job-ids" });
-            Assert.Null(
-                (
-                    await _ipp.AskAsync(
-                        other,
-                        IppPrinter.Operation.GetJobs,
-                        [],
-                        new IppValues(IppTag.Keyword, "which-jobs", "all")
-                    )
-                ).Number("job-id")
+            var jobs = await _ipp.AskAsync(
+                other,
+                IppPrinter.Operation.GetJobs,
+                [],
+                new IppValues(IppTag.Keyword, "which-jobs", "all")
             );
+            Assert.Null(jobs.Number("job-id"));
             Assert.Empty(await _ipp.JobsAsync(other));
         }
 
         Assert.Equal(
-            3,
+            JobStatePending,
             (await _ipp.AskAsync(ann, IppPrinter.Operation.GetJobAttributes, [], waiting)).Number("job-state")
         );
         Assert.Equal(0, (await _ipp.AskAsync(ann, IppPrinter.Operation.CancelJob, [], waiting)).Code);
-        Assert.Equal(
-            0x404,
-            (
-                await _ipp.AskAsync(
-                    ann,
-                    IppPrinter.Operation.SendDocument,
-                    PdfBuilder.Pages(1),
-                    waiting,
-                    new(IppTag.Boolean, "last-document", true)
-                )
-            ).Code
+        var sentAfterCancel = await _ipp.AskAsync(
+            ann,
+            IppPrinter.Operation.SendDocument,
+            PdfBuilder.Pages(1),
+            waiting,
+            new(IppTag.Boolean, "last-document", true)
         );
+        Assert.Equal(ClientErrorNotPossible, sentAfterCancel.Code);
         using var byKey = await api.Anyone.GetAsync(
             $"/api/print/printers/{ann.Address.Split('/')[^1]}".ToUri(),
             Cancel
@@ -146,21 +143,17 @@ public sealed class IppTests(PrintApi api)
                 ]
         )
         {
-            Assert.Equal(8, (await _ipp.PrintAsync(printer, document, attribute)).Number("job-state"));
+            Assert.Equal(JobStateAborted, (await _ipp.PrintAsync(printer, document, attribute)).Number("job-state"));
             Assert.Equal(problem, (string?)(await _ipp.JobsAsync(printer))[0]!["problem"]);
         }
 
-        Assert.Equal(
-            0x40b,
-            (
-                await _ipp.AskAsync(
-                    printer,
-                    IppPrinter.Operation.PrintJob,
-                    [],
-                    new IppValues(IppTag.Range, "page-ranges", (-1, 0))
-                )
-            ).Code
+        var invalidRange = await _ipp.AskAsync(
+            printer,
+            IppPrinter.Operation.PrintJob,
+            [],
+            new IppValues(IppTag.Range, "page-ranges", (-1, 0))
         );
+        Assert.Equal(ClientErrorAttributesNotSupported, invalidRange.Code);
         foreach (
             var garbage in (byte[][])
                 [
@@ -275,7 +268,8 @@ public sealed class IppTests(PrintApi api)
             })
         );
 
-        Assert.Equal(0x507, (await _ipp.AskAsync(printer, IppPrinter.Operation.PrintJob, PdfBuilder.Pages(1))).Code);
+        var third = await _ipp.AskAsync(printer, IppPrinter.Operation.PrintJob, PdfBuilder.Pages(1));
+        Assert.Equal(ServerErrorBusy, third.Code);
         await _ipp.PrintAsync(await _ipp.NewPrinterAsync(), PdfBuilder.Pages(1));
     }
 }

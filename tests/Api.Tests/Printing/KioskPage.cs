@@ -1,6 +1,6 @@
 namespace Actors.Api.Tests.Printing;
 
-/// <summary>A kiosk's page, as the hub knows it.</summary>
+/// <summary>A hub client that simulates a kiosk page.</summary>
 internal sealed class KioskPage : IAsyncDisposable
 {
     private readonly HubClient _hub;
@@ -12,7 +12,7 @@ internal sealed class KioskPage : IAsyncDisposable
     public static async Task<KioskPage> OpenAsync(Uri server, string token) =>
         new(await HubClient.ConnectAsync(new Uri(server, $"/hubs/terminals?access_token={token}"), Cancel));
 
-    /// <summary>The next message of a kind; others are passed over.</summary>
+    /// <summary>Returns the next message of the given kind and discards other messages.</summary>
     public async Task<JsonNode> NextAsync(string kind)
     {
         using var late = CancellationTokenSource.CreateLinkedTokenSource(Cancel);
@@ -27,7 +27,7 @@ internal sealed class KioskPage : IAsyncDisposable
         }
     }
 
-    /// <summary>Waits until the server ends the connection; why it does.</summary>
+    /// <summary>Waits until the API closes the connection, and returns the reason.</summary>
     public async Task<string?> ClosedAsync()
     {
         while (await _hub.Events.WaitToReadAsync(Cancel).AsTask().WaitAsync(Poll.Timeout, Cancel))

@@ -2,7 +2,9 @@ using Microsoft.AspNetCore.SignalR;
 
 namespace Actors.Api.Tests.Printing;
 
-/// <summary>Terminals that come by the hub: they say that they have a job before they print it, and how it goes on.</summary>
+/// <summary>
+/// Tests terminals that connect through the hub. They acknowledge a job before printing it and report its progress.
+/// </summary>
 [Collection(PrintCollection.Name)]
 public sealed class KioskTests(PrintApi api)
 {
@@ -97,7 +99,7 @@ public sealed class KioskTests(PrintApi api)
         await api.WaitForDisconnectAsync(id);
         await using var again = await KioskPage.OpenAsync(api.BaseAddress, token);
         Assert.Equal(left, (string)(await again.NextAsync("Job"))["id"]!);
-        // how the first one ended is told by the terminal, or by nobody
+        // The acknowledged job is not redelivered. Only the terminal can report its outcome.
         await again.ProgressAsync(taken, "failed", reason: "reloaded");
         Assert.False(await again.AcknowledgeAsync(taken));
         Assert.True(await again.AcknowledgeAsync(left));
@@ -112,7 +114,7 @@ public sealed class KioskTests(PrintApi api)
         using var nothing = await api.Anyone.DeleteAsync($"/api/print/files/{pin}/job".ToUri(), Cancel);
         Assert.Equal("job_unknown", (string)(await nothing.ReadJsonAsync())["code"]!);
         var job = (string)(await kiosk.PrintAsync(pin))["id"]!;
-        // A job that is taken back before it was sent is dropped without telling the kiosk.
+        // Wait for the delivery: a job that is cancelled earlier is dropped without notifying the kiosk.
         await kiosk.NextAsync("Job");
 
         using var cancelled = await api.Anyone.DeleteAsync($"/api/print/files/{pin}/job".ToUri(), Cancel);
@@ -137,7 +139,7 @@ public sealed class KioskTests(PrintApi api)
         await using var kiosk = await KioskPage.OpenAsync(api.BaseAddress, token);
         var pin = await api.NewFileAsync();
         var job = (string)(await kiosk.PrintAsync(pin))["id"]!;
-        // A job that is taken back before it was sent is dropped without telling the kiosk.
+        // Wait for the delivery: a job that is cancelled earlier is dropped without notifying the kiosk.
         await kiosk.NextAsync("Job");
 
         using var deleted = await api.Anyone.DeleteAsync(

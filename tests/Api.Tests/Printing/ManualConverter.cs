@@ -3,7 +3,9 @@ using System.Threading.Channels;
 
 namespace Actors.Api.Tests.Printing;
 
-/// <summary>Stands in for the converter. It lists its formats by itself, and leaves each conversion to the test.</summary>
+/// <summary>
+/// A fake document converter. It lists its formats automatically and hands each conversion to the test.
+/// </summary>
 internal sealed class ManualConverter : IAsyncDisposable
 {
     private readonly TcpListener _listener = new(IPAddress.Loopback, 0);

@@ -1,6 +1,6 @@
 namespace Actors.Api.Tests.Printing;
 
-/// <summary>Who may print.</summary>
+/// <summary>Tests the routes that manage the members who are allowed to print.</summary>
 [Collection(PrintCollection.Name)]
 public sealed class MemberRouteTests(PrintApi api)
 {

@@ -2,7 +2,7 @@ using Actors.Api.Printing;
 
 namespace Actors.Api.Tests.Printing;
 
-/// <summary>A file is judged by what it costs, not by how busy the machine is.</summary>
+/// <summary>Checks that a busy machine does not make the PDF checker reject a cheap file.</summary>
 public sealed class PdfCheckerTests : IDisposable
 {
     private static readonly TimeSpan Allowed = TimeSpan.FromSeconds(5);

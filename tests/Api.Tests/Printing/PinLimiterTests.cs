@@ -4,7 +4,7 @@ using Actors.Api.Settings;
 
 namespace Actors.Api.Tests.Printing;
 
-/// <summary>How often pins can be guessed, by whoever, from wherever.</summary>
+/// <summary>Tests the rate limits on PIN guesses.</summary>
 public sealed class PinLimiterTests
 {
     private const int LivePins = 1_000;
@@ -39,7 +39,7 @@ public sealed class PinLimiterTests
         var answered = 0L;
         for (var passed = TimeSpan.Zero; passed < time; passed += TimeSpan.FromSeconds(30))
         {
-            // more than is answered, from ever new addresses, and from all terminals
+            // Guess more often than the limits allow, from a new address each time and from every terminal.
             for (var i = 0; i < 20; i++)
             {
                 answered += await GuessAsync(limiter, Stranger(Guid.NewGuid().ToString(), _options.PinMisses));
@@ -58,9 +58,9 @@ public sealed class PinLimiterTests
         var expected = time * (guessesUntilOneIsRight / answered);
         Assert.True(
             expected > TimeSpan.FromDays(days),
-            $"{answered} guesses a day are answered: one is right after {expected.TotalDays:F0} days"
+            $"{answered} guesses a day are allowed, so one succeeds after {expected.TotalDays:F0} days."
         );
-        Assert.True(answered > 1_000, "who mistypes now and then is answered");
+        Assert.True(answered > 1_000, "The limits must leave room for occasional typing mistakes.");
     }
 
     [Fact]
@@ -83,17 +83,14 @@ public sealed class PinLimiterTests
         );
         Assert.InRange(right.Wait!.Value, TimeSpan.FromSeconds(1), TimeSpan.FromMinutes(20));
         _clock.Advance(right.Wait.Value);
-        Assert.True(
-            (
-                await limiter.JudgeAsync(
-                    client,
-                    surname: null,
-                    _ => Task.FromResult(true),
-                    static found => !found,
-                    Cancel
-                )
-            ).Value
+        var afterWaiting = await limiter.JudgeAsync(
+            client,
+            surname: null,
+            _ => Task.FromResult(true),
+            static found => !found,
+            Cancel
         );
+        Assert.True(afterWaiting.Value);
     }
 
     [Fact]
@@ -121,41 +118,40 @@ public sealed class PinLimiterTests
 
         var owner = Stranger("owner", _options.PinMisses);
         Assert.Equal(0, await GuessAsync(limiter, owner));
-        Assert.True(
-            (
-                await limiter.JudgeAsync(
-                    owner,
-                    " lovelace ",
-                    surname => Task.FromResult(surname == "LOVELACE"),
-                    static found => !found,
-                    Cancel
-                )
-            ).Value
+        var rightSurname = await limiter.JudgeAsync(
+            owner,
+            " lovelace ",
+            surname => Task.FromResult(surname == "LOVELACE"),
+            static found => !found,
+            Cancel
         );
-        Assert.NotNull(
-            (
-                await limiter.JudgeAsync(
-                    owner,
-                    "byron",
-                    surname => Task.FromResult(surname == "LOVELACE"),
-                    static found => !found,
-                    Cancel
-                )
-            ).Wait
+        Assert.True(rightSurname.Value);
+        var wrongSurname = await limiter.JudgeAsync(
+            owner,
+            "byron",
+            surname => Task.FromResult(surname == "LOVELACE"),
+            static found => !found,
+            Cancel
         );
+        Assert.NotNull(wrongSurname.Wait);
         Assert.Equal(1, await GuessAsync(limiter, limiter.TerminalOf("hall")));
     }
 
     private static (GuessKind, Asker) Stranger(string address, int limit) =>
         (GuessKind.Pins, new Asker(address, limit));
 
-    private static async Task<long> GuessAsync(PinLimiter limiter, (GuessKind, Asker) asker) =>
-        (
-            await limiter.JudgeAsync(asker, surname: null, _ => Task.FromResult(false), static found => !found, Cancel)
-        ).Wait
-            is null
-            ? 1
-            : 0;
+    /// <summary>Makes a wrong guess. Returns 1 if it was allowed and 0 if it was throttled.</summary>
+    private static async Task<long> GuessAsync(PinLimiter limiter, (GuessKind, Asker) client)
+    {
+        var result = await limiter.JudgeAsync(
+            client,
+            surname: null,
+            _ => Task.FromResult(false),
+            static found => !found,
+            Cancel
+        );
+        return result.Wait is null ? 1 : 0;
+    }
 
     private GuessLimiter NewLimiter() => new(_counter, new LimitsOptions(), _clock);
 

@@ -2,7 +2,9 @@ using Actors.Api.Printing;
 
 namespace Actors.Api.Tests.Printing;
 
-/// <summary>The API in this process, for printing tests. QR codes change and probes end only when a test says so.</summary>
+/// <summary>
+/// The in-process API for printing tests. QR codes rotate and probes end only when a test triggers it.
+/// </summary>
 public class PrintApi : PrintClient, IAsyncLifetime
 {
     // No other timer has these due times, so the clock can fire exactly these timers.
@@ -36,7 +38,7 @@ public class PrintApi : PrintClient, IAsyncLifetime
         return api;
     }
 
-    /// <summary>The answer is an error as print-api tells them.</summary>
+    /// <summary>Asserts that the response is an error in print-api's format.</summary>
     public static async Task IsErrorAsync(HttpResponseMessage answer, HttpStatusCode status, string? message = null)
     {
         Assert.Equal(status, answer.StatusCode);
@@ -49,7 +51,9 @@ public class PrintApi : PrintClient, IAsyncLifetime
         }
     }
 
-    /// <summary>The answer names where the body is wrong, as print-api's framework does.</summary>
+    /// <summary>
+    /// Asserts that the response is a validation error for the given location, in print-api's format.
+    /// </summary>
     public static async Task IsInvalidAsync(HttpResponseMessage answer, string at)
     {
         Assert.Equal(HttpStatusCode.UnprocessableEntity, answer.StatusCode);
@@ -101,10 +105,12 @@ public class PrintApi : PrintClient, IAsyncLifetime
     /// <summary>Ends the lifetime of the QR code of every connected terminal.</summary>
     public Task RotateCodesAsync() => _clock.FireAsync(s_codeLifetime);
 
-    /// <summary>Ends the time in which a terminal's old connection can answer before a new one replaces it.</summary>
+    /// <summary>
+    /// Expires the timeout within which a terminal's old connection must respond to avoid being replaced.
+    /// </summary>
     public Task EndProbeAsync() => _clock.FireAsync(s_probeTime);
 
-    /// <summary>Waits until the terminal's old connection has answered the probe.</summary>
+    /// <summary>Waits until the terminal's old connection has responded to the probe.</summary>
     public Task WaitForProbeAnswerAsync(string terminal) =>
         WaitForCallAsync(terminal, nameof(ITerminalGrain.MarkSeenAsync));
 

@@ -16,7 +16,9 @@ public abstract class PrintClient
 
     private static CancellationToken Cancel => TestContext.Current.CancellationToken;
 
-    /// <summary>Adds a member named <see cref="Surname"/> whose quotas are unused, and returns the member's number.</summary>
+    /// <summary>
+    /// Adds a member named <see cref="Surname"/> whose quotas are unused, and returns the member's number.
+    /// </summary>
     public async Task<string> NewMemberAsync()
     {
         var number = $"{Random.Shared.NextInt64()}";
@@ -29,7 +31,7 @@ public abstract class PrintClient
         return number;
     }
 
-    /// <summary>A pin for a file.</summary>
+    /// <summary>Registers a file and returns its PIN.</summary>
     public async Task<string> RegisterAsync(
         object? options = null,
         string filename = "file.pdf",
@@ -52,7 +54,7 @@ public abstract class PrintClient
         return (string)(await answer.ReadJsonAsync())["pin"]!;
     }
 
-    /// <summary>Sends a content.</summary>
+    /// <summary>Uploads the content of a registered file.</summary>
     public async Task<HttpResponseMessage> UploadAsync(string pin, byte[] content, string type = "application/pdf")
     {
         using var part = new ByteArrayContent(content) { Headers = { ContentType = MediaTypeHeaderValue.Parse(type) } };
@@ -60,7 +62,7 @@ public abstract class PrintClient
         return await Anyone.PostAsync($"/print/file/{pin}".ToUri(), body, Cancel);
     }
 
-    /// <summary>The pin of a file that is uploaded.</summary>
+    /// <summary>Registers and uploads a PDF, and returns its PIN.</summary>
     public async Task<string> NewFileAsync(object? options = null, int pages = 2, string number = Number)
     {
         var pin = await RegisterAsync(options, number: number);
@@ -69,7 +71,7 @@ public abstract class PrintClient
         return pin;
     }
 
-    /// <summary>A file as its page sees it, and its content as terminals get it.</summary>
+    /// <summary>Returns a file's details and the content that terminals download.</summary>
     public async Task<(JsonNode File, byte[] Content)> FetchAsync(string pin)
     {
         var file = (await Anyone.GetFromJsonAsync<JsonNode>($"/api/print/files/{pin}", Cancel))!;
@@ -77,7 +79,7 @@ public abstract class PrintClient
         return (file, await Anyone.GetByteArrayAsync($"/print/static/{file["storedName"]}", Cancel));
     }
 
-    /// <summary>A terminal's id and token.</summary>
+    /// <summary>Creates a terminal and returns its ID and token.</summary>
     public async Task<(string Id, string Token)> NewTerminalAsync()
     {
         using var made = await Admin.PostAsJsonAsync("/api/print/terminals".ToUri(), new { name = "Corridor" }, Cancel);
@@ -86,7 +88,7 @@ public abstract class PrintClient
         return ((string)terminal["id"]!, (string)terminal["token"]!);
     }
 
-    /// <summary>A terminal as the staff see it.</summary>
+    /// <summary>Returns a terminal's entry in the staff list.</summary>
     public async Task<JsonNode> SeeAsync(string id)
     {
         var list = await Admin.GetFromJsonAsync<JsonNode>("/api/print/terminals".ToUri(), Cancel);

@@ -2,7 +2,10 @@ using Microsoft.AspNetCore.SignalR;
 
 namespace Actors.Api.Tests.Printing;
 
-/// <summary>Sheets of a month: held back while a job waits, charged when it is printed, given back when it is not. And how much is kept for one.</summary>
+/// <summary>
+/// Tests storage limits and the monthly sheet quota. Sheets are reserved while a job is queued, charged when it is
+/// printed, and released otherwise.
+/// </summary>
 public sealed class QuotaTests(QuotaTests.QuotaApi api) : IClassFixture<QuotaTests.QuotaApi>
 {
     private static CancellationToken Cancel => TestContext.Current.CancellationToken;
@@ -19,18 +22,18 @@ public sealed class QuotaTests(QuotaTests.QuotaApi api) : IClassFixture<QuotaTes
         var refused = await Assert.ThrowsAsync<HubException>(() => kiosk.PrintAsync(pin));
         Assert.Equal("quota_exceeded: 5 sheets a month are allowed, 1 are left", refused.Message);
 
-        // failed: given back
+        // A failed job releases its sheets.
         Assert.True(await kiosk.AcknowledgeAsync(first));
         await kiosk.ProgressAsync(first, "failed", reason: "jam");
         var second = (string)(await kiosk.PrintAsync(pin))["id"]!;
 
-        // taken back: given back
+        // A cancelled job releases its sheets.
         using var cancelled = await api.Anyone.DeleteAsync($"/api/print/files/{pin}/job".ToUri(), Cancel);
         Assert.Equal(HttpStatusCode.NoContent, cancelled.StatusCode);
         Assert.False(await kiosk.AcknowledgeAsync(second));
         var third = (string)(await kiosk.PrintAsync(pin))["id"]!;
 
-        // printed: charged
+        // A printed job is charged.
         Assert.True(await kiosk.AcknowledgeAsync(third));
         await kiosk.ProgressAsync(third, "done", 4, 4);
         using var again = await api.TypePinAsync(token, pin);
@@ -61,7 +64,7 @@ public sealed class QuotaTests(QuotaTests.QuotaApi api) : IClassFixture<QuotaTes
         using var refused = await api.Anyone.PostAsJsonAsync("/print/file", file, Cancel);
         Assert.Equal(HttpStatusCode.RequestEntityTooLarge, refused.StatusCode);
         Assert.StartsWith(
-            "You have too many files here already",
+            "You have too many stored files",
             (string)(await refused.ReadJsonAsync())["message"]!,
             StringComparison.Ordinal
         );

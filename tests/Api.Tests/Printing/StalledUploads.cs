@@ -11,7 +11,7 @@ internal sealed class StalledUploads(Uri server, string dataPath, int sentBytes)
     private readonly List<TcpClient> _connections = [];
     private readonly List<Task> _requests = [];
 
-    /// <summary>The least that is on disk of each upload. The API holds the last partial buffer in memory.</summary>
+    /// <summary>The minimum size on disk of each upload. The API holds the last partial buffer in memory.</summary>
     public int StoredBytes => sentBytes - (128 << 10);
 
     private static CancellationToken Cancel => TestContext.Current.CancellationToken;

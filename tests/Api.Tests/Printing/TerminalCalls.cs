@@ -2,7 +2,9 @@ using System.Collections.Concurrent;
 
 namespace Actors.Api.Tests.Printing;
 
-/// <summary>Records which methods of each terminal grain have completed, for events that the API does not show.</summary>
+/// <summary>
+/// Records which methods of each terminal grain have completed, for events that the API does not expose.
+/// </summary>
 internal sealed class TerminalCalls : IIncomingGrainCallFilter
 {
     private readonly ConcurrentDictionary<(GrainId Grain, string Method), TaskCompletionSource> _calls = new();

@@ -2,7 +2,7 @@ using Actors.Api.Printing;
 
 namespace Actors.Api.Tests.Printing;
 
-/// <summary>What terminals may say.</summary>
+/// <summary>Tests the parser for messages from terminals.</summary>
 public sealed class TerminalMessageTests
 {
     private const int Inputs = 200_000;
@@ -48,10 +48,11 @@ public sealed class TerminalMessageTests
                 text[random.Next(text.Length)] = (byte)random.Next(256);
             }
 
-            read += TerminalMessage.Parse(text.AsSpan(0, random.Next(2) == 0 ? text.Length : random.Next(text.Length)))
-                is null
-                ? 0
-                : 1;
+            var length = random.Next(2) == 0 ? text.Length : random.Next(text.Length);
+            if (TerminalMessage.Parse(text.AsSpan(0, length)) is not null)
+            {
+                read++;
+            }
         }
 
         Assert.InRange(read, Inputs / 100, Inputs);

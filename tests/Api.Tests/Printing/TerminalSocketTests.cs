@@ -3,7 +3,7 @@ using Actors.Api.Printing;
 
 namespace Actors.Api.Tests.Printing;
 
-/// <summary>What comes over a terminal's connection: frames, whole and broken.</summary>
+/// <summary>Tests valid and corrupted WebSocket frames on a terminal's connection.</summary>
 public sealed class TerminalSocketTests
 {
     private const int Connections = 20_000;
@@ -47,7 +47,7 @@ public sealed class TerminalSocketTests
                 var random = new Random(worker);
                 for (var i = worker; i < Connections; i += Environment.ProcessorCount)
                 {
-                    // the last two kinds end a connection: they come seldom
+                    // The last two seeds close the connection, so choose them rarely.
                     var bytes = Enumerable
                         .Range(0, FramesEach)
                         .SelectMany(_ => seeds[random.Next(random.Next(10) == 0 ? seeds.Length : seeds.Length - 2)])
@@ -94,7 +94,7 @@ public sealed class TerminalSocketTests
         }
     }
 
-    /// <summary>A frame as clients send it (RFC 6455, 5.2), masked with zeros.</summary>
+    /// <summary>Builds a client frame (RFC 6455, 5.2), masked with zeros.</summary>
     private static byte[] Frame(byte head, string text)
     {
         var content = Encoding.UTF8.GetBytes(text);
@@ -105,7 +105,7 @@ public sealed class TerminalSocketTests
         return [head, .. length, 0, 0, 0, 0, .. content];
     }
 
-    /// <summary>What the other end sent; what it is sent goes nowhere.</summary>
+    /// <summary>A stream that replays the given bytes and discards writes.</summary>
     private sealed class Wire(byte[] bytes) : MemoryStream(bytes, writable: false)
     {
         public override bool CanWrite => true;

@@ -1,6 +1,6 @@
 namespace Actors.Api.Tests.Printing;
 
-/// <summary>Terminals at their websockets.</summary>
+/// <summary>Tests terminals that connect over a plain WebSocket.</summary>
 [Collection(PrintCollection.Name)]
 public sealed class TerminalTests(PrintApi api)
 {
@@ -132,7 +132,7 @@ public sealed class TerminalTests(PrintApi api)
         Assert.Equal(HttpStatusCode.OK, good.StatusCode);
         Assert.NotEqual(before, current);
 
-        // the job changed the code at once; both are good now
+        // The job rotated the code immediately. After one more rotation, both of these codes are valid.
         var next = (string)(await terminal.ReadUntilAsync("files", Cancel))["qr_token"]!;
         var after = await NextCodeAsync(terminal);
         using var one = await api.PrintAsync(next, pin);
@@ -248,7 +248,7 @@ public sealed class TerminalTests(PrintApi api)
         await using var silent = await ConnectAsync(token);
         using var printed = await api.PrintAsync(await ShownAsync(silent), pin);
 
-        // nobody reads the first connection any more: its pings are not answered
+        // The first connection is no longer read, so it does not respond to pings.
         await using var next = await ConnectAsync(token);
         await api.EndProbeAsync();
 
@@ -316,7 +316,7 @@ public sealed class TerminalTests(PrintApi api)
         await later.SendAsync("""{"hello":{"ack":true}}""", Cancel);
         Assert.Equal(other, ContentOf(await later.ReadUntilAsync("files", Cancel)));
 
-        // it had printed the first one meanwhile, and says so
+        // The terminal reports that it printed the first job while it was disconnected.
         await later.SendAsync($$"""{"id":"{{taken}}","state":"done"}""", Cancel);
         await Eventually.TrueAsync(async () => (string?)(await JobAsync(id, taken))?["state"] == "done");
     }
@@ -396,7 +396,7 @@ public sealed class TerminalTests(PrintApi api)
         using var typed = await terminal.AskAsync(pin.ToLowerInvariant(), Cancel);
         using var retried = await terminal.AskAsync(pin, Cancel);
 
-        // a terminal is told all pages by their numbers, so that it prints no more than were counted
+        // A terminal receives an explicit page range, so that it cannot print more pages than were counted.
         var expected = (await bot.Content.ReadAsStringAsync(Cancel)).Replace(
             "\"pages\":\"\"",
             "\"pages\":\"1-2\"",
@@ -436,7 +436,7 @@ public sealed class TerminalTests(PrintApi api)
         return await ReadCodeOnlyAsync(terminal);
     }
 
-    /// <summary>Checks that a terminal whose connection was closed receives only codes on its next connection.</summary>
+    /// <summary>Asserts that a disconnected terminal receives only QR codes when it reconnects.</summary>
     private async Task ReconnectsToNothingAsync(string id, string token)
     {
         await api.WaitForDisconnectAsync(id);

@@ -99,7 +99,7 @@ public sealed class UnfinishedUploadTests(UnfinishedUploadTests.MemberQuotaApi a
         await leaving.CancelAsync();
 
         await Assert.ThrowsAnyAsync<OperationCanceledException>(() => upload);
-        // Ends when the server closes the connection.
+        // Completes when the API closes the connection.
         await conversion.GetStream().CopyToAsync(Stream.Null, Cancel).WaitAsync(Poll.Timeout, Cancel);
         await Eventually.TrueAsync(() => Directory.GetFiles(api.SpoolPath).Length == 0);
     }
@@ -133,15 +133,14 @@ public sealed class UnfinishedUploadTests(UnfinishedUploadTests.MemberQuotaApi a
         for (var i = 0; i < 6; i++)
         {
             var pin = await server.RegisterAsync(surname: IppClient.Surname, number: member.Number);
-            await (
-                target switch
-                {
-                    "one PIN" => uploads.BeginMultipartAsync(firstPin),
-                    "printers" => uploads.BeginPrintJobAsync(await ipp.NewPrinterAsync(member: member)),
-                    "a program" => uploads.BeginDocumentAsync(pin, ApiFactory.AdminToken),
-                    _ => uploads.BeginDocumentAsync(pin),
-                }
-            );
+            var stalled = target switch
+            {
+                "one PIN" => uploads.BeginMultipartAsync(firstPin),
+                "printers" => uploads.BeginPrintJobAsync(await ipp.NewPrinterAsync(member: member)),
+                "a program" => uploads.BeginDocumentAsync(pin, ApiFactory.AdminToken),
+                _ => uploads.BeginDocumentAsync(pin),
+            };
+            await stalled;
 
             Assert.InRange(uploads.SpoolSizes().Sum(), uploads.StoredBytes, Quota);
             if (target is "deleted PINs")

@@ -3,13 +3,14 @@ using Microsoft.AspNetCore.Http;
 
 namespace Actors.Api.Tests.Printing;
 
-/// <summary>Multipart bodies, whole and broken.</summary>
+/// <summary>Tests the reader for multipart uploads with valid and corrupted bodies.</summary>
 public sealed class UploadReaderTests
 {
     private const int Inputs = 200_000;
     private const string Type = "multipart/form-data; boundary=cut";
     private const string Part =
-        "--cut\r\nContent-Disposition: form-data; name=\"file\"; filename=\"a.pdf\"\r\nContent-Type: application/pdf\r\n\r\n%PDF-1.4 \r\n--cu it\r\n";
+        "--cut\r\nContent-Disposition: form-data; name=\"file\"; filename=\"a.pdf\"\r\n"
+        + "Content-Type: application/pdf\r\n\r\n%PDF-1.4 \r\n--cu it\r\n";
     private const string Note = "--cut\r\nContent-Disposition: form-data; name=\"note\"\r\n\r\nhello\r\n";
     private const string End = "--cut--\r\n";
 

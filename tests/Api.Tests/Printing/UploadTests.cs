@@ -2,7 +2,7 @@ using System.Net.Sockets;
 
 namespace Actors.Api.Tests.Printing;
 
-/// <summary>What somebody may send.</summary>
+/// <summary>Tests which uploads are accepted and which are rejected.</summary>
 [Collection(PrintCollection.Name)]
 public sealed class UploadTests(PrintApi api)
 {
@@ -151,7 +151,8 @@ public sealed class UploadTests(PrintApi api)
     [InlineData("multipart/form-data; boundary=x", "no part at all")]
     [InlineData(
         "multipart/form-data; boundary=x",
-        "--x\r\nContent-Disposition: form-data; name=\"file\"; filename=\"a.pdf\"\r\nContent-Type: application/pdf\r\n\r\n%PDF-1.4 and no end"
+        "--x\r\nContent-Disposition: form-data; name=\"file\"; filename=\"a.pdf\"\r\n"
+            + "Content-Type: application/pdf\r\n\r\n%PDF-1.4 and no end"
     )]
     [InlineData("multipart/form-data; boundary=x", "--x\r\nContent-Dispo")]
     [InlineData("multipart/form-data", "--x--\r\n")]
@@ -212,8 +213,10 @@ public sealed class UploadTests(PrintApi api)
         {
             await socket.ConnectAsync(api.BaseAddress.Host, api.BaseAddress.Port, Cancel);
             var head =
-                $"POST /print/file/{pin} HTTP/1.1\r\nHost: x\r\nContent-Type: multipart/form-data; boundary=x\r\nContent-Length: 900000\r\n\r\n"
-                + "--x\r\nContent-Disposition: form-data; name=\"file\"; filename=\"a.pdf\"\r\nContent-Type: application/pdf\r\n\r\n%PDF-1.4";
+                $"POST /print/file/{pin} HTTP/1.1\r\nHost: x\r\n"
+                + "Content-Type: multipart/form-data; boundary=x\r\nContent-Length: 900000\r\n\r\n"
+                + "--x\r\nContent-Disposition: form-data; name=\"file\"; filename=\"a.pdf\"\r\n"
+                + "Content-Type: application/pdf\r\n\r\n%PDF-1.4";
             await socket.GetStream().WriteAsync(Encoding.Latin1.GetBytes(head), Cancel);
             await socket.GetStream().WriteAsync(new byte[200_000], Cancel);
             await Eventually.TrueAsync(() => Directory.GetFiles(api.SpoolPath).Length == 1);

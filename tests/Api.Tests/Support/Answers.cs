@@ -1,5 +1,6 @@
 namespace Actors.Api.Tests.Support;
 
+/// <summary>Helpers for building HTTP requests and checking responses.</summary>
 internal static class Answers
 {
     public static Uri ToUri(this string path) => new(path, UriKind.RelativeOrAbsolute);
@@ -7,7 +8,7 @@ internal static class Answers
     public static async Task<JsonNode> ReadJsonAsync(this HttpResponseMessage answer) =>
         (await answer.Content.ReadFromJsonAsync<JsonNode>(TestContext.Current.CancellationToken))!;
 
-    /// <summary>The answer is a problem of this code; the problem.</summary>
+    /// <summary>Asserts that the response is a problem with this status and code, and returns its body.</summary>
     public static async Task<JsonNode> ShouldBeProblemAsync(
         this HttpResponseMessage answer,
         HttpStatusCode status,
@@ -25,7 +26,7 @@ internal static class Answers
         return problem;
     }
 
-    /// <summary>A file as a program of Windows saves it: with a byte order mark, where the charset has one.</summary>
+    /// <summary>Encodes text as Windows programs save it: with a byte order mark if the charset has one.</summary>
     public static ByteArrayContent Encode(string text, string type, string charset)
     {
         var encoding = CodePagesEncodingProvider.Instance.GetEncoding(charset) ?? Encoding.GetEncoding(charset);

@@ -7,7 +7,10 @@ using Orleans.Configuration;
 
 namespace Actors.Api.Tests.Support;
 
-/// <summary>The api in this process, on a data folder of its own; any public type of it names its assembly (both hosts have a Program).</summary>
+/// <summary>Hosts the API in the test process, with its own data folder.</summary>
+/// <remarks>
+/// The type argument only identifies the API assembly. <c>Program</c> would be ambiguous because the silo has one too.
+/// </remarks>
 public class ApiFactory : WebApplicationFactory<NewToken>
 {
     public const string AdminToken = "act_test-admin-token-for-loopback-only";
@@ -24,14 +27,14 @@ public class ApiFactory : WebApplicationFactory<NewToken>
     /// <summary>The data folder.</summary>
     public string DataPath { get; }
 
-    /// <summary>Settings beside those that every test needs.</summary>
+    /// <summary>Additional settings, which override the test defaults.</summary>
     public IDictionary<string, string> Settings { get; } =
         new Dictionary<string, string>(StringComparer.OrdinalIgnoreCase);
 
     /// <summary>Replaces services of the API.</summary>
     public Action<IServiceCollection> ConfigureServices { get; init; } = _ => { };
 
-    /// <summary>Starts the API now instead of at its first use. The base class blocks until then, so this takes a thread of its own.</summary>
+    /// <summary>Starts the API now instead of on first use, on a dedicated thread because startup blocks.</summary>
     public Task StartAsync() =>
         Task.Factory.StartNew(
             StartServer,
@@ -40,7 +43,7 @@ public class ApiFactory : WebApplicationFactory<NewToken>
             TaskScheduler.Default
         );
 
-    /// <summary>A client that sends a token, the admin's unless told otherwise.</summary>
+    /// <summary>Creates a client that sends a bearer token, by default the admin token.</summary>
     public HttpClient CreateClientWith(string token = AdminToken)
     {
         var client = CreateClient();
@@ -58,7 +61,7 @@ public class ApiFactory : WebApplicationFactory<NewToken>
         builder.UseSetting("Logging:Console:LogLevel:Default", "Error");
         builder.UseSetting("Logging:Console:LogLevel:Microsoft.AspNetCore.SignalR", "Critical");
         builder.UseEnvironment("Production");
-        // the test server knows no body limits, and says so at each request
+        // TestServer does not support body size limits, and routing would log a warning for every request.
         builder.UseSetting("Logging:LogLevel:Microsoft.AspNetCore.Routing", "Error");
         builder.ConfigureServices(services => services.AddSingleton<DisposalSignal>());
         // The default is a table of 18 MB, which the full garbage collections at every later silo start would scan.

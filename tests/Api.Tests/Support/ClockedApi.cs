@@ -15,7 +15,7 @@ public class ClockedApi : ApiFactory
 
     public void ResetClock() => _clock.Offset = TimeSpan.Zero;
 
-    /// <summary>Moves the clock to the next multiple of a period, so that a short test stays within one period.</summary>
+    /// <summary>Advances to the start of the next period, so that a short test stays within one period.</summary>
     public void AdvanceToNext(TimeSpan period) => Advance(period - TimeSpan.FromTicks(Now.Ticks % period.Ticks));
 
     protected override void ConfigureWebHost(IWebHostBuilder builder)

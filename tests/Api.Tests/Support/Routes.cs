@@ -2,10 +2,10 @@ using Microsoft.AspNetCore.Routing;
 
 namespace Actors.Api.Tests.Support;
 
-/// <summary>Every route of the program, as the framework knows them.</summary>
+/// <summary>Lists the routes that the API has registered.</summary>
 internal static class Routes
 {
-    /// <summary>Method and pattern of each; hubs, which take any method, are left out.</summary>
+    /// <summary>Returns the method and pattern of every route, except hubs, which accept any method.</summary>
     public static IReadOnlyList<Route> Of(ApiFactory api)
     {
         using var started = api.CreateClient();
@@ -27,15 +27,15 @@ internal static class Routes
     }
 }
 
-/// <summary>A route.</summary>
-/// <param name="Method">GET, POST, …</param>
-/// <param name="Pattern">Its path, with parameters in braces.</param>
+/// <summary>An HTTP method and a route pattern.</summary>
+/// <param name="Method">The HTTP method, such as GET.</param>
+/// <param name="Pattern">The path, with parameters in braces.</param>
 internal sealed record Route(string Method, string Pattern)
 {
-    /// <summary>Its parameters, without their constraints.</summary>
+    /// <summary>The names of the route parameters, without their constraints.</summary>
     public IEnumerable<string> Parameters => Pattern.Split('{').Skip(1).Select(part => part.Split('}', ':')[0]);
 
-    /// <summary>The path with a value for each parameter.</summary>
+    /// <summary>Returns the path with each parameter replaced by a value.</summary>
     public string Fill(Func<string, string> value) =>
         Parameters.Aggregate(Pattern, (path, name) =>
             path.Replace($"{{{name}}}", value(name), StringComparison.Ordinal)

@@ -2,7 +2,7 @@ using System.Collections.Concurrent;
 
 namespace Actors.Api.Tests.Support;
 
-/// <summary>The real clock, except that a test can fire timers early. All other timers of the host are unaffected.</summary>
+/// <summary>The real clock, except that a test can fire selected timers early.</summary>
 internal sealed class TriggerClock : TimeProvider
 {
     private readonly ConcurrentDictionary<Timer, TimeSpan> _dueTimes = new();

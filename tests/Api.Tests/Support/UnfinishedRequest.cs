@@ -2,14 +2,14 @@ using System.Net.Sockets;
 
 namespace Actors.Api.Tests.Support;
 
-/// <summary>A POST request on a connection of its own, whose body never ends.</summary>
+/// <summary>A POST request on a dedicated connection, whose body never ends.</summary>
 internal sealed class UnfinishedRequest : IDisposable
 {
     private readonly TcpClient _client = new();
 
     private UnfinishedRequest() { }
 
-    /// <summary>The status code, once the server answers.</summary>
+    /// <summary>Completes with the status code when the API responds.</summary>
     public Task<HttpStatusCode> Status { get; private set; } = null!;
 
     /// <summary>Sends the headers and the first <paramref name="sentBytes"/> bytes of the body.</summary>

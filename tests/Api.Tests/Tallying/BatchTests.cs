@@ -1,6 +1,6 @@
 namespace Actors.Api.Tests.Tallying;
 
-/// <summary>Many certificates at once.</summary>
+/// <summary>Tests saving certificates in batches.</summary>
 public sealed class BatchTests(SharedApiFactory api)
 {
     private const string Uuid = "6f9619ff-8b86-d011-b42d-00c04fc964ff";

@@ -6,12 +6,12 @@ using Microsoft.AspNetCore.Http.Features;
 
 namespace Actors.Api.Tests.Tallying;
 
-/// <summary>Bodies that do not end.</summary>
+/// <summary>Tests the time and size limits on request bodies.</summary>
 public sealed class BodiesTests
 {
     private readonly FakeTimeProvider _clock = new();
 
-    /// <summary>Takes whatever comes, as a network does that is quicker than its reader.</summary>
+    /// <summary>Has no backpressure, to simulate a network that is faster than the reader.</summary>
     private readonly Pipe _pipe = new(new PipeOptions(pauseWriterThreshold: 0));
     private readonly DefaultHttpContext _http = new();
 

@@ -61,11 +61,8 @@ public sealed partial class CampaignRouteTests
         Assert.Null(before["certificates"]![0]!["data"]);
 
         await SetAsync("""{"name":"a","readableMetadata":["diet"],"offlineRoster":true}""");
-        Assert.NotNull(
-            (await AsReaderAsync($"/pointage/certificates?uuid={following}&cursor={before["cursor"]}"))[
-                "certificates"
-            ]![0]!["data"]
-        );
+        var after = await AsReaderAsync($"/pointage/certificates?uuid={following}&cursor={before["cursor"]}");
+        Assert.NotNull(after["certificates"]![0]!["data"]);
 
         await SetAsync("""{"name":"a","offlineRoster":false}""");
         Assert.Null((await AsReaderAsync($"/pointage/certificates?uuid={own}"))["certificates"]![0]!["data"]);
@@ -122,17 +119,11 @@ public sealed partial class CampaignRouteTests
             Column(await GetAsync(campaign, $"certificates/{lost}/scans"), "type")
         );
         using var onlooker = await api.CreateClientWithScopesAsync("tally.read");
-        Assert.Empty(
-            Column(
-                (
-                    await onlooker.GetFromJsonAsync<JsonNode>(
-                        $"/api/campaigns/{campaign.Slug}/certificates?search={code}",
-                        Stop
-                    )
-                )!,
-                "uuid"
-            )
+        var found = await onlooker.GetFromJsonAsync<JsonNode>(
+            $"/api/campaigns/{campaign.Slug}/certificates?search={code}",
+            Stop
         );
+        Assert.Empty(Column(found!, "uuid"));
     }
 
     [Fact]

@@ -1,6 +1,6 @@
 namespace Actors.Api.Tests.Tallying;
 
-/// <summary>Campaigns, their logs, and who may ask.</summary>
+/// <summary>Tests the routes for campaigns and their event logs, including authorization.</summary>
 public sealed partial class CampaignRouteTests(SharedApiFactory api)
 {
     [Fact]

@@ -1,6 +1,6 @@
 namespace Actors.Api.Tests.Tallying;
 
-/// <summary>Certificates and readers on the seed's routes.</summary>
+/// <summary>Tests the certificate and reader routes that the seed specifies.</summary>
 public sealed class CertificateRouteTests(SharedApiFactory api)
 {
     [Fact]

@@ -1,6 +1,6 @@
 namespace Actors.Api.Tests.Tallying;
 
-/// <summary>Exits, undos, refused codes, gates and directions on the wire.</summary>
+/// <summary>Tests exits, undos, refused codes, gates and directions over HTTP.</summary>
 public sealed class ExitRouteTests(SharedApiFactory api)
 {
     [Fact]
@@ -107,7 +107,7 @@ public sealed class ExitRouteTests(SharedApiFactory api)
         Assert.Equal(wrong, (string)log[1]!["related"]!);
         Assert.All(log, row => Assert.Equal("Nord", (string)row!["gate"]!));
 
-        // a client that knows scans only, and cursors that are numbers
+        // A legacy client, identified by its numeric cursor, receives no undos, exits or refusals.
         Assert.Equal(
             ["seen", "seen"],
             (await campaign.SyncAsync(door, new { since = 1 }))["events"]!
@@ -162,7 +162,7 @@ public sealed class ExitRouteTests(SharedApiFactory api)
             await csv.Content.ReadAsStringAsync(TestContext.Current.CancellationToken)
         );
 
-        // renaming leaves the limit; 0 takes it away
+        // Renaming keeps the capacity. A capacity of 0 removes it.
         using var renamed = await campaign.Staff.PutAsJsonAsync(
             $"/api/campaigns/{campaign.Slug}".ToUri(),
             new { name = "Expo 2" },

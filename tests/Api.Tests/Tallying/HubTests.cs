@@ -4,7 +4,7 @@ using Microsoft.AspNetCore.SignalR.Client;
 
 namespace Actors.Api.Tests.Tallying;
 
-/// <summary>The readers hub.</summary>
+/// <summary>Tests the SignalR hub for readers.</summary>
 public sealed class HubTests(SharedApiFactory api)
 {
     private const char End = '\u001e';
@@ -112,8 +112,9 @@ public sealed class HubTests(SharedApiFactory api)
             new { events = new[] { TallyCampaign.Scan(certificate, early, TallyCampaign.Now - 600) } }
         );
 
-        // A page that answered its scan alone says so: then no delay is needed to know it.
-        var (again, sure) = (await campaign.NewCertificateAsync(), Guid.NewGuid().ToString());
+        // Check in a second ticket for the offline flag case below.
+        var again = await campaign.NewCertificateAsync();
+        var sure = Guid.NewGuid().ToString();
         await pageOnline.CallAsync(
             "Scan",
             new
@@ -144,6 +145,7 @@ public sealed class HubTests(SharedApiFactory api)
             );
         }
 
+        // A scan flagged as offline causes a conflict even if it arrives without delay.
         var told = await campaign.SyncAsync(
             offline,
             new
@@ -246,7 +248,7 @@ public sealed class HubTests(SharedApiFactory api)
         );
         Assert.NotNull(answer);
 
-        // what no client of SignalR sends
+        // Uses a raw WebSocket, because a SignalR client cannot send such records.
         async Task<string> SendUntilClosedAsync(string record)
         {
             var stop = TestContext.Current.CancellationToken;
@@ -259,7 +261,8 @@ public sealed class HubTests(SharedApiFactory api)
                 endOfMessage: true,
                 stop
             );
-            var (buffer, received) = (new byte[16_384], "");
+            var buffer = new byte[16_384];
+            var received = "";
             while (
                 await socket.ReceiveAsync(buffer, stop) is { MessageType: WebSocketMessageType.Text, Count: var count }
             )
@@ -283,7 +286,8 @@ public sealed class HubTests(SharedApiFactory api)
         using var campaign = await api.NewCampaignAsync();
         var (certificate, reader) = (await campaign.NewCertificateAsync(), await campaign.NewLegacyReaderAsync());
         await using var page = await ReaderPage.OpenAsync(api, reader);
-        var (now, older) = (TallyCampaign.Now, Guid.NewGuid().ToString());
+        var now = TallyCampaign.Now;
+        var older = Guid.NewGuid().ToString();
 
         await page.CallAsync(
             "Scan",
@@ -305,7 +309,7 @@ public sealed class HubTests(SharedApiFactory api)
         Assert.Equal(now + expected, (double)tallied!["timestamp"]!, tolerance: 60);
     }
 
-    /// <summary>Clients behind a proxy that passes no websockets.</summary>
+    /// <summary>Covers clients behind a proxy that blocks WebSockets.</summary>
     [Theory]
     [InlineData(HttpTransportType.ServerSentEvents)]
     [InlineData(HttpTransportType.LongPolling)]

@@ -120,7 +120,9 @@ public sealed partial class ImportTests
     private static string[] SheetOf(params string[] rows) =>
         [$"<worksheet {Namespace}><sheetData>", .. rows, "</sheetData></worksheet>"];
 
-    /// <summary>A workbook with one person, in which one part is replaced. The part is compressed chunk by chunk.</summary>
+    /// <summary>
+    /// Builds a workbook with one person and replaces one of its parts, which is compressed chunk by chunk.
+    /// </summary>
     private static async Task<ByteArrayContent> WorkbookAsync(string part, params string[] xmlChunks)
     {
         using var book = new XLWorkbook();

@@ -2,7 +2,7 @@ using ClosedXML.Excel;
 
 namespace Actors.Api.Tests.Tallying;
 
-/// <summary>People from files, and their codes on paper.</summary>
+/// <summary>Tests importing attendees from files, and printing and mailing their codes.</summary>
 public sealed partial class ImportTests(TallyApi api) : IClassFixture<TallyApi>, IAsyncLifetime
 {
     private const string Pretix = """
@@ -38,7 +38,9 @@ public sealed partial class ImportTests(TallyApi api) : IClassFixture<TallyApi>,
 
     private const string Weezevent =
         "N° billet\tTarif\tE-mail acheteur\tNom participant\tPrénom participant\tE-mail participant\tSupprimé\r\n"
-        + "11\tPlein\tzoe@example.org\tMüller\tZoé\t\tNon\r\n12\tPlein\tzoe@example.org\t\"Müller\n\"\tLéo\t\tNon\r\n13\tPlein\tmax@example.org\tRoy\tMax\t\tOui\r\n";
+        + "11\tPlein\tzoe@example.org\tMüller\tZoé\t\tNon\r\n"
+        + "12\tPlein\tzoe@example.org\t\"Müller\n\"\tLéo\t\tNon\r\n"
+        + "13\tPlein\tmax@example.org\tRoy\tMax\t\tOui\r\n";
 
     private TallyCampaign _campaign = null!;
 
@@ -146,7 +148,8 @@ public sealed partial class ImportTests(TallyApi api) : IClassFixture<TallyApi>,
     [Fact]
     public async Task Import_WrongRows_AreRefusedByLine() =>
         Assert.Equal(
-            "2 new, 5 refused, line 4 duplicate, line 5 name_missing, line 6 email_invalid, line 7 number_rounded, line 8 too_many_cells",
+            "2 new, 5 refused, line 4 duplicate, line 5 name_missing, line 6 email_invalid, "
+                + "line 7 number_rounded, line 8 too_many_cells",
             await ImportAsync(
                 "Name;Email;Ticket #\nAda;;1\n\nBob;;01\n;;2\nCy;cy at home;3\nDi;;1,23457E+12\nEd;;4;5\nJo \"Jojo\" Roy"
             )
@@ -239,7 +242,7 @@ public sealed partial class ImportTests(TallyApi api) : IClassFixture<TallyApi>,
 
         Assert.Equal("2 accepted, 2 refused, line 3 duplicate, line 4 number_missing", await SummaryAsync(answer));
 
-        // the union number stays, and a column that counts the rows is not taken for it
+        // The union number is kept, and a row-number column is not mistaken for it.
         foreach (
             var text in (string[])["Nom;N° adhérent;N° étudiant\nLefèvre;1001;077", "N°;Nom;N° étudiant\n1;Lefevre;77"]
         )
@@ -264,18 +267,12 @@ public sealed partial class ImportTests(TallyApi api) : IClassFixture<TallyApi>,
     {
         var report = await answer.ReadJsonAsync();
         Assert.True(answer.IsSuccessStatusCode, report.ToJsonString());
-        return string.Join(
-            ", ",
-            report["counts"]!
-                .AsObject()
-                .Select(count => $"{count.Value} {count.Key}")
-                .Concat(
-                    report["refused"]!
-                        .AsArray()
-                        .Concat(report["warnings"]!.AsArray())
-                        .Select(row => $"line {row!["line"]} {row["code"]}")
-                )
-        );
+        var counts = report["counts"]!.AsObject().Select(count => $"{count.Value} {count.Key}");
+        var rows = report["refused"]!
+            .AsArray()
+            .Concat(report["warnings"]!.AsArray())
+            .Select(row => $"line {row!["line"]} {row["code"]}");
+        return string.Join(", ", counts.Concat(rows));
     }
 
     private string? Local(DateTimeOffset? time) =>

@@ -1,6 +1,6 @@
 namespace Actors.Api.Tests.Tallying;
 
-/// <summary>A certificate's picture as the server draws it, read and verified by libraries that know nothing of this project.</summary>
+/// <summary>Decodes and verifies a certificate's QR code image with third-party libraries.</summary>
 public sealed class IndependentTests(SharedApiFactory api) : IDisposable
 {
     private readonly string _folder = Directory.CreateTempSubdirectory("actors-independent-").FullName;

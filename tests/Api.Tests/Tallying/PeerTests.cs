@@ -42,11 +42,10 @@ public sealed class PeerTests(SharedApiFactory api)
             new { enable_tallying = true, validity_end = DateTimeOffset.FromUnixTimeSeconds(end) }
         );
 
-        var pass = Said(
-            (await TallyCampaign.DataAsync(await PostAsync(campaign, "peers", thief, new { key = phone.PublicKey })))[
-                "pass"
-            ]!
+        var issued = await TallyCampaign.DataAsync(
+            await PostAsync(campaign, "peers", thief, new { key = phone.PublicKey })
         );
+        var pass = Said(issued["pass"]!);
 
         Assert.NotEqual(phone.Id, (string?)pass["phone"]);
         Assert.Equal(end, (decimal)pass["expires"]!);
@@ -148,7 +147,8 @@ public sealed class PeerTests(SharedApiFactory api)
         using var north = await Peer.OpenLegacyAsync(campaign, "Nord", ReaderDirection.Entry);
         using var south = await Peer.OpenLegacyAsync(campaign, "Sud", ReaderDirection.Exit);
         using var carrier = await Peer.OpenAsync(campaign, "Est");
-        var (ada, now) = (await campaign.NewCertificateAsync(), TallyCampaign.Now);
+        var ada = await campaign.NewCertificateAsync();
+        var now = TallyCampaign.Now;
         JsonNode[] scans = [north.Sign(ada, now - 10), south.Sign(ada, now - 20, "exit"), north.Sign(ada, now - 30)];
 
         var outcomes = await carrier.RelayAsync([south.Pass, north.Pass], scans);
@@ -164,7 +164,7 @@ public sealed class PeerTests(SharedApiFactory api)
         Assert.Equal(["Nord", "Sud", "Nord"], log.Select(row => (string?)row!["reader_name"]));
         Assert.Equal(now - 30, (double)log[0]!["timestamp"]!, precision: 2);
 
-        // being relayed is no sign of life
+        // A relayed scan does not count as contact with the reader that made it.
         var contacts = await UntilAsync(
             async () =>
                 (
@@ -199,10 +199,14 @@ public sealed class PeerTests(SharedApiFactory api)
         using var north = await Peer.OpenAsync(campaign, "Nord");
         using var forger = await Peer.OpenAsync(campaign, "Faux");
         using var stranger = await Peer.OpenAsync(other, "Ailleurs");
-        var (ada, now) = (await campaign.NewCertificateAsync(), TallyCampaign.Now);
-        var (genuine, changed, ownPass) = (north.Sign(ada, now - 5), north.Sign(ada, now - 9), Said(north.Pass));
+        var ada = await campaign.NewCertificateAsync();
+        var now = TallyCampaign.Now;
+        var genuine = north.Sign(ada, now - 5);
+        var changed = north.Sign(ada, now - 9);
+        var ownPass = Said(north.Pass);
         changed["text"] = ((string)changed["text"]!).Replace("seen", "exit", StringComparison.Ordinal);
-        (ownPass["key"], ownPass["expires"]) = (forger.PublicKey, now + 1e6);
+        ownPass["key"] = forger.PublicKey;
+        ownPass["expires"] = now + 1e6;
 
         var outcomes = await forger.RelayAsync(
             [
@@ -250,20 +254,15 @@ public sealed class PeerTests(SharedApiFactory api)
         using var campaign = await api.NewCampaignAsync();
         using var lost = await Peer.OpenAsync(campaign, "Perdu");
         using var carrier = await Peer.OpenAsync(campaign, "Nord");
-        var (id, scan) = (
-            await campaign.PublicIdAsync(lost.Reader),
-            lost.Sign(await campaign.NewCertificateAsync(), TallyCampaign.Now)
-        );
+        var id = await campaign.PublicIdAsync(lost.Reader);
+        var scan = lost.Sign(await campaign.NewCertificateAsync(), TallyCampaign.Now);
 
-        (
-            await campaign.Staff.PostAsync(
-                $"/api/campaigns/{campaign.Slug}/readers/{id}/end".ToUri(),
-                content: null,
-                Cancel
-            )
-        )
-            .EnsureSuccessStatusCode()
-            .Dispose();
+        using var ended = await campaign.Staff.PostAsync(
+            $"/api/campaigns/{campaign.Slug}/readers/{id}/end".ToUri(),
+            content: null,
+            Cancel
+        );
+        ended.EnsureSuccessStatusCode();
 
         await TallyCampaign.ShouldRefuseAsync(
             await PostAsync(campaign, "peers", lost.Reader, new { key = lost.PublicKey }),
@@ -279,15 +278,12 @@ public sealed class PeerTests(SharedApiFactory api)
             )
         );
 
-        (
-            await campaign.Staff.PostAsync(
-                $"/api/campaigns/{campaign.Slug}/readers/{id}/reopen".ToUri(),
-                content: null,
-                Cancel
-            )
-        )
-            .EnsureSuccessStatusCode()
-            .Dispose();
+        using var reopened = await campaign.Staff.PostAsync(
+            $"/api/campaigns/{campaign.Slug}/readers/{id}/reopen".ToUri(),
+            content: null,
+            Cancel
+        );
+        reopened.EnsureSuccessStatusCode();
         Assert.Equal("first", (string?)(await carrier.RelayAsync([lost.Pass], [scan]))[EventOf(scan)]);
     }
 
@@ -359,7 +355,7 @@ public sealed class PeerTests(SharedApiFactory api)
             return peer;
         }
 
-        /// <summary>With a reader that has no creation time, so that its scans keep their times.</summary>
+        /// <summary>Opens a peer whose reader has no creation time, so that backdated scans keep their times.</summary>
         public static async Task<Peer> OpenLegacyAsync(TallyCampaign campaign, string name, ReaderDirection direction)
         {
             var peer = new Peer(campaign, await campaign.NewLegacyReaderAsync(name, direction));
@@ -370,10 +366,11 @@ public sealed class PeerTests(SharedApiFactory api)
         public async Task<JsonNode> ReportAsync(params object[] calls) =>
             await TallyCampaign.DataAsync(await PostAsync(campaign, "peers", reader, new { key = PublicKey, calls }));
 
-        public async Task<JsonNode> RelayAsync(JsonNode?[] passes, JsonNode?[] scans) =>
-            (await TallyCampaign.DataAsync(await PostAsync(campaign, "relay", reader, new { passes, scans })))[
-                "outcomes"
-            ]!;
+        public async Task<JsonNode> RelayAsync(JsonNode?[] passes, JsonNode?[] scans)
+        {
+            var data = await TallyCampaign.DataAsync(await PostAsync(campaign, "relay", reader, new { passes, scans }));
+            return data["outcomes"]!;
+        }
 
         public JsonObject Sign(
             string certificate,

@@ -1,6 +1,6 @@
 namespace Actors.Api.Tests.Tallying;
 
-/// <summary>What readers' pages ask over HTTP.</summary>
+/// <summary>Tests the HTTP routes that reader pages call.</summary>
 public sealed class PointageTests(TallyApi api) : IClassFixture<TallyApi>
 {
     [Fact]
@@ -40,7 +40,7 @@ public sealed class PointageTests(TallyApi api) : IClassFixture<TallyApi>
         Assert.All(events, e => Assert.Equal((certificate, "seen"), ((string)e!["certificate"]!, (string)e["type"]!)));
         Assert.False((bool)again["more"]!);
 
-        // from the cursor on only what is new, and the first reader learns it, too
+        // Syncing from a cursor returns only newer events, including those of the other reader.
         var news = await campaign.SyncAsync(north, new { since = (string)seen["timestamp"]! });
         Assert.Equal([second], news["events"]!.AsArray().Select(e => (string)e!["event"]!));
         Assert.Empty(
@@ -157,7 +157,7 @@ public sealed class PointageTests(TallyApi api) : IClassFixture<TallyApi>
         var (reader, other) = (await campaign.NewReaderAsync(), await campaign.NewReaderAsync());
         var certificates = await Task.WhenAll(Enumerable.Range(0, 50).Select(_ => campaign.NewCertificateAsync()));
         var ids = Enumerable.Range(0, 10_000).Select(_ => Guid.NewGuid().ToString()).ToList();
-        // it begins with a code that lay before the camera for long
+        // The first 250 scans are of one code, as if it had been left in front of the camera.
         var events = ids.Select(
                 (id, i) => TallyCampaign.Scan(certificates[i < 250 ? 0 : i % certificates.Length], id, at: 1_000)
             )
@@ -180,7 +180,8 @@ public sealed class PointageTests(TallyApi api) : IClassFixture<TallyApi>
             seen.UnionWith(
                 page["events"]!.AsArray().Where(e => (string?)e!["type"] == "seen").Select(e => (string)e!["event"]!)
             );
-            (cursor, more) = (page["timestamp"], (bool)page["more"]!);
+            cursor = page["timestamp"];
+            more = (bool)page["more"]!;
         } while (more);
         Assert.True(seen.SetEquals(ids));
     }

@@ -1,6 +1,6 @@
 namespace Actors.Api.Tests.Tallying;
 
-/// <summary>No scan counts earlier than its reader was created.</summary>
+/// <summary>Checks that scan times are clamped to the creation time of their reader.</summary>
 public sealed class ReaderCreationTests(SharedApiFactory api)
 {
     private const double In2001 = 1e9;

@@ -2,7 +2,7 @@ using Microsoft.AspNetCore.SignalR;
 
 namespace Actors.Api.Tests.Tallying;
 
-/// <summary>A reader's page, as the hub knows it.</summary>
+/// <summary>A hub client that simulates a reader page.</summary>
 internal sealed class ReaderPage : IAsyncDisposable
 {
     private readonly HubClient _hub;
@@ -23,12 +23,12 @@ internal sealed class ReaderPage : IAsyncDisposable
             )
         );
 
-        // The handshake ends before OnConnectedAsync has subscribed the page, but calls are answered only after it.
+        // The handshake ends before OnConnectedAsync has subscribed the page, but calls complete only after it.
         await page.CallAsync("NoSuchMethod", new { });
         return page;
     }
 
-    /// <summary>Calls a method; the result, or the error as a text.</summary>
+    /// <summary>Invokes a hub method and returns its result or its error message.</summary>
     public async Task<(JsonNode? Result, string? Error)> CallAsync(string method, object argument)
     {
         try
@@ -41,7 +41,7 @@ internal sealed class ReaderPage : IAsyncDisposable
         }
     }
 
-    /// <summary>The next push of this name; others wait for whoever asks for them.</summary>
+    /// <summary>Returns the next push for the given method. Other pushes are buffered for later calls.</summary>
     public async Task<JsonNode> NextAsync(string method)
     {
         if (_passed.Find(push => push.Method == method) is { } passed)

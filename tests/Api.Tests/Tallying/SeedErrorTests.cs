@@ -1,6 +1,8 @@
 namespace Actors.Api.Tests.Tallying;
 
-/// <summary>Errors on the seed's own routes are in its envelope, also those that no route of ours makes.</summary>
+/// <summary>
+/// Checks that errors on the seed's routes use the seed's envelope, even those that no endpoint handler produces.
+/// </summary>
 public sealed class SeedErrorTests(SharedApiFactory api)
 {
     private static CancellationToken Stop => TestContext.Current.CancellationToken;

@@ -6,7 +6,7 @@ public sealed class SlowCertificateTests
 {
     private static CancellationToken Cancel => TestContext.Current.CancellationToken;
 
-    /// <summary>A locked database stands for a silo that has just started.</summary>
+    /// <summary>A locked database simulates a silo that has just started.</summary>
     [Fact]
     public async Task Scan_DecidedOnlyAfterItsReadersGrainGaveUp_IsAnsweredInTheSameRequest()
     {
@@ -48,16 +48,13 @@ public sealed class SlowCertificateTests
         async Task<JsonNode> PostAsync(string path, object body) =>
             await TallyCampaign.DataAsync(await client.PostAsJsonAsync(path, body, Cancel));
 
-        async Task<string?> ScanAsync() =>
-            (string?)
-                (
-                    await PostAsync(
-                        $"/pointage/?uuid={reader}",
-                        new { events = new[] { TallyCampaign.Scan(certificate) } }
-                    )
-                )["outcomes"]!
-                    .AsObject()
-                    .Single()
-                    .Value!["outcome"];
+        async Task<string?> ScanAsync()
+        {
+            var data = await PostAsync(
+                $"/pointage/?uuid={reader}",
+                new { events = new[] { TallyCampaign.Scan(certificate) } }
+            );
+            return (string?)data["outcomes"]!.AsObject().Single().Value!["outcome"];
+        }
     }
 }

@@ -4,7 +4,7 @@ using Actors.Api.Tallying;
 
 namespace Actors.Api.Tests.Tallying;
 
-/// <summary>The parser of what pages hand in, and of their cursors.</summary>
+/// <summary>Tests the parsers for sync request bodies, cursors and times.</summary>
 [SuppressMessage("Security", "CA5394", Justification = "Seeded, so that a failure can be repeated.")]
 public sealed class SyncBodyTests
 {

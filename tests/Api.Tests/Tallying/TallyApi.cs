@@ -3,10 +3,10 @@ using Orleans.Storage;
 
 namespace Actors.Api.Tests.Tallying;
 
-/// <summary>One running api for the tests of a class, and short words for what they do.</summary>
+/// <summary>A running API with helpers for check-in tests.</summary>
 public class TallyApi : ApiFactory
 {
-    /// <summary>A campaign of its own for each test.</summary>
+    /// <summary>Creates a campaign with a unique slug, so that tests do not interfere with each other.</summary>
     public async Task<TallyCampaign> NewCampaignAsync()
     {
         var campaign = new TallyCampaign(this, $"c{Guid.NewGuid():N}");
@@ -19,7 +19,7 @@ public class TallyApi : ApiFactory
         return campaign;
     }
 
-    /// <summary>A client whose token has these scopes.</summary>
+    /// <summary>Creates a client whose token has the given scopes.</summary>
     public async Task<HttpClient> CreateClientWithScopesAsync(params string[] scopes)
     {
         using var admin = CreateClientWith();
@@ -39,40 +39,39 @@ public sealed class TallyCampaign(TallyApi api, string slug) : IDisposable
 
     public HttpClient Staff { get; } = api.CreateClientWith();
 
-    /// <summary>A page: it has no token.</summary>
+    /// <summary>A client without a token, like a reader page.</summary>
     public HttpClient Page { get; } = api.CreateClient();
 
     public static double Now => (TimeProvider.System.GetUtcNow() - DateTimeOffset.UnixEpoch).TotalSeconds;
 
-    public async Task<string> NewCertificateAsync(object? body = null) =>
-        (string)
-            (
-                await DataAsync(
-                    await Staff.PostAsJsonAsync(
-                        $"/qrcode/{Slug}/save-certificate/".ToUri(),
-                        body ?? new { data = new { name = "Ada" }, metadata = new { seat = "12", diet = "none" } },
-                        TestContext.Current.CancellationToken
-                    )
-                )
-            )["uuid"]!;
+    public async Task<string> NewCertificateAsync(object? body = null)
+    {
+        body ??= new { data = new { name = "Ada" }, metadata = new { seat = "12", diet = "none" } };
+        var answer = await Staff.PostAsJsonAsync(
+            $"/qrcode/{Slug}/save-certificate/".ToUri(),
+            body,
+            TestContext.Current.CancellationToken
+        );
+        var data = await DataAsync(answer);
+        return (string)data["uuid"]!;
+    }
 
-    public async Task<string> NewReaderAsync(object? body = null) =>
-        (string)
-            (
-                await DataAsync(
-                    await Staff.PostAsJsonAsync(
-                        $"/qrcode/{Slug}/save-reader/".ToUri(),
-                        body
-                            ?? new
-                            {
-                                name = "Gate",
-                                readable_metadatas = "seat, none",
-                                enable_tallying = true,
-                            },
-                        TestContext.Current.CancellationToken
-                    )
-                )
-            )["uuid"]!;
+    public async Task<string> NewReaderAsync(object? body = null)
+    {
+        body ??= new
+        {
+            name = "Gate",
+            readable_metadatas = "seat, none",
+            enable_tallying = true,
+        };
+        var answer = await Staff.PostAsJsonAsync(
+            $"/qrcode/{Slug}/save-reader/".ToUri(),
+            body,
+            TestContext.Current.CancellationToken
+        );
+        var data = await DataAsync(answer);
+        return (string)data["uuid"]!;
+    }
 
     /// <summary>Stores a reader as version 0.1.0 did: without a creation time that limits its scans.</summary>
     public async Task<string> NewLegacyReaderAsync(string name = "Gate", ReaderDirection direction = default)
@@ -87,7 +86,7 @@ public sealed class TallyCampaign(TallyApi api, string slug) : IDisposable
         return id.ToString();
     }
 
-    /// <summary>A certificate's short code and the path of its QR code, as the staff hand them out.</summary>
+    /// <summary>Returns a certificate's short code and the URL of its QR code, as staff see them.</summary>
     public async Task<(string Code, Uri Picture)> LinksAsync(string certificate)
     {
         using var answer = await Staff.GetAsync(
@@ -98,7 +97,7 @@ public sealed class TallyCampaign(TallyApi api, string slug) : IDisposable
         return ((string)view["code"]!, ((string)view["qrcodeUrl"]!).ToUri());
     }
 
-    /// <summary>What other readers call a reader.</summary>
+    /// <summary>Returns the public ID by which other readers identify a reader.</summary>
     public async Task<string> PublicIdAsync(string reader)
     {
         using var answer = await Page.GetAsync(
@@ -137,7 +136,7 @@ public sealed class TallyCampaign(TallyApi api, string slug) : IDisposable
     public static StringContent Json(string json, string type = "application/json") =>
         new(json, Encoding.UTF8, MediaTypeHeaderValue.Parse(type));
 
-    /// <summary>The data of an envelope that tells of success.</summary>
+    /// <summary>Asserts that the response is a success envelope, and returns its <c>data</c> property.</summary>
     public static async Task<JsonNode> DataAsync(HttpResponseMessage answer)
     {
         using (answer)
@@ -150,7 +149,7 @@ public sealed class TallyCampaign(TallyApi api, string slug) : IDisposable
         }
     }
 
-    /// <summary>The envelope of a refusal.</summary>
+    /// <summary>Asserts that the response is an error envelope with the given status and code.</summary>
     public static async Task ShouldRefuseAsync(HttpResponseMessage answer, HttpStatusCode status, string code)
     {
         using (answer)

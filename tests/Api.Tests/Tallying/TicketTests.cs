@@ -3,7 +3,9 @@ using System.Security.Cryptography;
 
 namespace Actors.Api.Tests.Tallying;
 
-/// <summary>Readers know the uuids of all certificates of their campaign; a uuid alone must be no ticket.</summary>
+/// <summary>
+/// Readers know the UUIDs of all certificates in their campaign, so a UUID alone must not grant access to a ticket.
+/// </summary>
 public sealed class TicketTests(SharedApiFactory api)
 {
     private static CancellationToken Stop => TestContext.Current.CancellationToken;
@@ -40,7 +42,7 @@ public sealed class TicketTests(SharedApiFactory api)
             );
         }
 
-        // what was printed under QR codes when it was a hash of the uuid
+        // Short codes used to be a hash of the UUID. Such a code must no longer work.
         await TallyCampaign.ShouldRefuseAsync(
             await campaign.Page.GetAsync($"/pointage/code/{HashedCode(Guid.Parse(uuid))}?uuid={reader}".ToUri(), Stop),
             HttpStatusCode.NotFound,
@@ -76,7 +78,7 @@ public sealed class TicketTests(SharedApiFactory api)
         Assert.Contains("\"first\"", told.ToString(), StringComparison.Ordinal);
         Assert.DoesNotContain(other, told.ToString(), StringComparison.OrdinalIgnoreCase);
 
-        // nor does a token that may only read
+        // A read-only token does not see the secret either.
         using var watcher = await api.CreateClientWithScopesAsync("tally.read");
         foreach (var path in (string[])["events", "statistics"])
         {
@@ -104,7 +106,7 @@ public sealed class TicketTests(SharedApiFactory api)
             (picture.StatusCode, picture.Content.Headers.ContentType?.MediaType)
         );
 
-        // the key of one certificate opens no other one, and is of one campaign
+        // A certificate's key works neither for another certificate nor in another campaign.
         var key = new Uri(address).Query;
         var stranger = await campaign.NewCertificateAsync();
         foreach (

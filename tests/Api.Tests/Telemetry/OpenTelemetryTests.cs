@@ -5,7 +5,7 @@ using OpenTelemetry.Trace;
 
 namespace Actors.Api.Tests.Telemetry;
 
-/// <summary>The export of traces has a system test, because activity listeners see every API in a process.</summary>
+/// <summary>Trace export is left to a system test, because activity listeners see every API in a process.</summary>
 public sealed class OpenTelemetryTests(SharedApiFactory plain)
 {
     [Fact]

@@ -18,7 +18,7 @@ public sealed class RepeatLimiterTests
         Assert.True(limiter.Admit(Warning("Polly", 2), out _));
         _time.Advance(TimeSpan.FromMinutes(1));
         Assert.True(limiter.Admit(Warning("Polly", 1), out var note));
-        Assert.Equal(" (97 like this were left out before)", note);
+        Assert.Equal(" (97 similar entries were suppressed)", note);
     }
 
     [Fact]

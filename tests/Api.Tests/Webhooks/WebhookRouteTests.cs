@@ -3,7 +3,10 @@ using Actors.Api.Webhooks;
 
 namespace Actors.Api.Tests.Webhooks;
 
-/// <summary>The server is the one of the notifications' tests, which allows internal push endpoints but no internal webhooks.</summary>
+/// <summary>
+/// Tests the webhook routes. They share the API of the notification tests, which allows private addresses for push
+/// endpoints but not for webhooks.
+/// </summary>
 [Collection(PushCollection.Name)]
 public sealed class WebhookRouteTests(PushApi api)
 {

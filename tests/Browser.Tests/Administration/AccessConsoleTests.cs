@@ -19,7 +19,7 @@ public sealed class AccessConsoleTests
         await desk.Field("admin").CheckAsync();
         await Expect(desk.Field("Administers everything")).ToBeCheckedAsync();
         await desk.Field("Administers everything").UncheckAsync();
-        // what was ticked and taken back is not granted by the draft
+        // The restored draft must not grant a scope that was checked and then unchecked.
         await desk.Page.ReloadAsync();
         await Expect(desk.Field("Reads the security log")).ToBeCheckedAsync();
         await desk.Page.CheckAppearanceAsync("console-token-new");

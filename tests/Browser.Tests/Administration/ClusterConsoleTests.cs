@@ -21,7 +21,7 @@ public sealed class ClusterConsoleTests
             route => route.FulfillAsync(new() { Response = fromOther }),
             new() { Times = 1 }
         );
-        // Chromium takes a page that the test hands it for one from the Internet
+        // Chromium treats a page that the test fulfils as a public site, which needs permission to reach localhost.
         await desk.Page.Context.GrantPermissionsAsync(["local-network-access"]);
         var sockets = 0;
         desk.Page.WebSocket += (_, _) => sockets++;

@@ -62,11 +62,12 @@ public sealed class OperationsConsoleTests(OperationsConsoleTests.Site site)
     [Fact]
     public async Task Task19_Status_SaysWhatToDo_UntilAllIsWell()
     {
-        // what a process that died and a refused mail leave in the database
+        // Seed the rows that a crashed process and a rejected mail leave in the database.
         await using var storage = new ServiceCollection()
             .AddSqliteStorage(site.Api.DataPath, exclusive: false)
             .BuildServiceProvider();
-        var (mails, now) = (storage.GetRequiredService<MailStore>(), TimeProvider.System.GetUtcNow());
+        var mails = storage.GetRequiredService<MailStore>();
+        var now = TimeProvider.System.GetUtcNow();
         var lost = new ProcessInfo(
             "cellar-7",
             ProcessRole.Silo,
@@ -111,7 +112,7 @@ public sealed class OperationsConsoleTests(OperationsConsoleTests.Site site)
         await Expect(desk.Value("Par")).ToHaveTextAsync("admin");
     }
 
-    /// <summary>A server with a mail server and a BigBlueButton.</summary>
+    /// <summary>An API with a mail server and a BigBlueButton double.</summary>
     public sealed class Site : IAsyncLifetime
     {
         private readonly string _authority = Path.GetTempFileName();

@@ -135,7 +135,8 @@ public sealed class SignInTests
         await using var api = await ApiProcess.StartAsync(Stop);
         using var network = TcpRelay.Start(new IPEndPoint(IPAddress.Loopback, api.BaseAddress.Port));
         await using var desk = await Desk.OpenAsync(new Uri($"http://{network.Endpoint}"), "/console/tokens");
-        var (keyboard, banner) = (desk.Page.Keyboard, desk.Page.Locator("#connection"));
+        var keyboard = desk.Page.Keyboard;
+        var banner = desk.Page.Locator("#connection");
         await Expect(desk.Main).ToBeFocusedAsync();
         await keyboard.PressAsync("Tab");
 
@@ -162,7 +163,7 @@ public sealed class SignInTests
             await Expect(desk.Row($"Before and without {fault}")).ToContainTextAsync("tally.admin");
         }
 
-        // the page is not handed to whoever signed in while it was cut off
+        // A different user who signs in while the page is disconnected must not inherit it.
         var organiser = desk
             .Page.APIRequest.CreateFormData()
             .Set("token", await desk.Main.Locator("code").InnerTextAsync());

@@ -3,7 +3,7 @@ using static Microsoft.Playwright.Assertions;
 
 namespace Actors.Browser.Tests.Meetings;
 
-/// <summary>The demo's meeting, clicked through on two phones.</summary>
+/// <summary>Joins the demo meeting from two phones.</summary>
 public sealed class DemoMeetingTests
 {
     private static CancellationToken Token => TestContext.Current.CancellationToken;
@@ -33,7 +33,7 @@ public sealed class DemoMeetingTests
         await Expect(user.Page.Locator("#people li")).ToHaveCountAsync(2);
         await user.PictureAsync("demo-room-user");
 
-        // the page looks again by itself
+        // The page refreshes automatically.
         await Expect(agent.Page.Locator("#people")).ToContainTextAsync("Zoé <b>");
         await agent.PictureAsync("demo-room-agent");
         await agent.Page.GetByRole(Microsoft.Playwright.AriaRole.Button, new() { Name = "End for all" }).ClickAsync();

@@ -2,7 +2,7 @@ using static Microsoft.Playwright.Assertions;
 
 namespace Actors.Browser.Tests.Meetings;
 
-/// <summary>The page of a meeting on a phone, and the conference that it leads to.</summary>
+/// <summary>Tests the meeting lobby on a phone, and joining the conference from it.</summary>
 public sealed class LobbyPageTests
 {
     private static CancellationToken Token => TestContext.Current.CancellationToken;
@@ -145,7 +145,7 @@ public sealed class LobbyPageTests
         await marie.PictureAsync("link-early");
         await Expect(marie.Page.Locator("#enter-button")).ToBeHiddenAsync();
 
-        // the button appears by itself
+        // The button appears without a reload.
         clock.Advance(wait);
         await marie.Page.Clock.FastForwardAsync((long)wait.TotalMilliseconds);
         await Expect(marie.Page.Locator("#enter-button")).ToBeVisibleAsync();

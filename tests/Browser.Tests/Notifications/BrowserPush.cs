@@ -3,8 +3,8 @@ using System.Threading.Channels;
 namespace Actors.Browser.Tests.Notifications;
 
 /// <summary>
-/// Chromium's own push service is on the internet: in its place stands ours. The page subscribes there, and what it takes
-/// is handed to the page's real service worker by the browser's developer tools.
+/// Replaces Chromium's push service, which is on the internet, with the test double. The page subscribes to the double,
+/// and its messages are delivered to the real service worker through the DevTools protocol.
 /// </summary>
 internal sealed class BrowserPush
 {
@@ -45,10 +45,12 @@ internal sealed class BrowserPush
 
     private BrowserPush(IPage page, ICDPSession tools, string origin)
     {
-        (_page, _tools, _origin) = (page, tools, origin);
-        _tools.Event("ServiceWorker.workerRegistrationUpdated").OnEvent += (_, told) =>
+        _page = page;
+        _tools = tools;
+        _origin = origin;
+        _tools.Event("ServiceWorker.workerRegistrationUpdated").OnEvent += (_, update) =>
         {
-            foreach (var registration in told!.Value.GetProperty("registrations").EnumerateArray())
+            foreach (var registration in update!.Value.GetProperty("registrations").EnumerateArray())
             {
                 if (registration.GetProperty("scopeURL").GetString() == _origin + "/")
                 {
@@ -66,7 +68,7 @@ internal sealed class BrowserPush
         };
     }
 
-    /// <summary>Has the phone's pages of this origin subscribe at our push service.</summary>
+    /// <summary>Makes the phone's pages on this origin subscribe to the push service double.</summary>
     public static async Task<BrowserPush> OnAsync(Phone phone, Uri server, PushDevice device)
     {
         var origin = server.GetLeftPart(UriPartial.Authority);
@@ -82,8 +84,12 @@ internal sealed class BrowserPush
         return push;
     }
 
-    /// <summary>Delivers a message to the service worker once it is active, and waits until the worker has handled it.</summary>
-    /// <remarks>Do not list the notifications earlier: Chromium then discards one that is stored but not yet displayed.</remarks>
+    /// <summary>
+    /// Delivers a message to the service worker once it is active, and waits until the worker has handled it.
+    /// </summary>
+    /// <remarks>
+    /// Do not list the notifications earlier: Chromium then discards one that is stored but not yet displayed.
+    /// </remarks>
     public async Task DeliverAsync(PushedMessage message)
     {
         await _page.EvaluateAsync(Activated);
@@ -107,7 +113,7 @@ internal sealed class BrowserPush
         Assert.Contains("Success", outcome, StringComparison.Ordinal);
     }
 
-    /// <summary>The notifications that the browser shows.</summary>
+    /// <summary>Returns the displayed notifications as "title|body|tag".</summary>
     public static Task<string[]> ShownAsync(Phone phone) =>
         phone.Page.EvaluateAsync<string[]>(
             "async () => (await (await navigator.serviceWorker.ready).getNotifications()).map((shown) => `${shown.title}|${shown.body}|${shown.tag}`)"

@@ -126,7 +126,7 @@ public sealed class NotificationConsoleTests(NotificationConsoleTests.Server ser
         await desk.Page.CheckAppearanceAsync("console-push-services");
     }
 
-    /// <summary>One server for the class.</summary>
+    /// <summary>The API that the tests of this class share.</summary>
     public sealed class Server : IAsyncLifetime
     {
         internal Portal Portal { get; private set; } = null!;

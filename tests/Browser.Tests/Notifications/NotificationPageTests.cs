@@ -2,10 +2,10 @@ using static Microsoft.Playwright.Assertions;
 
 namespace Actors.Browser.Tests.Notifications;
 
-/// <summary>The page of a user's notifications on a phone, and its service worker.</summary>
+/// <summary>Tests a user's notification page and its service worker on a phone.</summary>
 public sealed class NotificationPageTests
 {
-    private static readonly TimeSpan Patience = TimeSpan.FromMinutes(1);
+    private static readonly TimeSpan WaitTimeout = TimeSpan.FromMinutes(1);
     private static readonly TimeSpan Pause = TimeSpan.FromMilliseconds(100);
 
     private static CancellationToken Token => TestContext.Current.CancellationToken;
@@ -87,7 +87,7 @@ public sealed class NotificationPageTests
         await page.Locator("#push-on").ClickAsync();
         await ExpectAsync("#push-off", ann: 0, bob: 1);
 
-        // it expired in the browser and on the server: renewed without asking
+        // A subscription that expired in both the browser and the API is renewed without a prompt.
         await page.EvaluateAsync(
             "async () => (await (await navigator.serviceWorker.ready).pushManager.getSubscription()).unsubscribe()"
         );
@@ -95,7 +95,7 @@ public sealed class NotificationPageTests
         await page.ReloadAsync();
         await ExpectAsync("#push-off", ann: 0, bob: 1);
 
-        // the push service dropped it, and the browser does not know: renewed too
+        // It is also renewed when the push service dropped it without the browser noticing.
         portal.Service.End(device);
         await portal.SendAsync(
             new
@@ -109,7 +109,7 @@ public sealed class NotificationPageTests
         await page.ReloadAsync();
         await ExpectAsync("#push-off", ann: 0, bob: 1);
 
-        // removed from elsewhere: not renewed
+        // A subscription that was removed from another device is not renewed.
         await portal.RemoveDevicesAsync("bob");
         await page.ReloadAsync();
         await ExpectAsync("#push-on", ann: 0, bob: 0);
@@ -147,7 +147,7 @@ public sealed class NotificationPageTests
         var message = await portal.Service.NextAsync(Token);
         await Expect(phone.Page.Locator("#items h3")).ToHaveTextAsync(["Ready"]);
 
-        // the server is gone while the push arrives
+        // The API is down when the push arrives.
         await portal.Api.StopAsync();
         await DeliverAsync(phone, push, message, shown => shown.Length == 1);
         await UntilAsync(async () =>
@@ -206,20 +206,20 @@ public sealed class NotificationPageTests
         Phone phone,
         BrowserPush push,
         PushedMessage message,
-        Predicate<string[]> holds
+        Predicate<string[]> condition
     )
     {
         await push.DeliverAsync(message);
-        await UntilAsync(async () => holds(await BrowserPush.ShownAsync(phone)));
+        await UntilAsync(async () => condition(await BrowserPush.ShownAsync(phone)));
     }
 
-    private static async Task UntilAsync(Func<Task<bool>> holds)
+    private static async Task UntilAsync(Func<Task<bool>> condition)
     {
-        using var patience = CancellationTokenSource.CreateLinkedTokenSource(Token);
-        patience.CancelAfter(Patience);
-        while (!await holds())
+        using var timeout = CancellationTokenSource.CreateLinkedTokenSource(Token);
+        timeout.CancelAfter(WaitTimeout);
+        while (!await condition())
         {
-            await Task.Delay(Pause, TimeProvider.System, patience.Token);
+            await Task.Delay(Pause, TimeProvider.System, timeout.Token);
         }
     }
 }

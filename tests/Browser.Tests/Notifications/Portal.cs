@@ -2,16 +2,20 @@ using System.Net.Http.Headers;
 
 namespace Actors.Browser.Tests.Notifications;
 
-/// <summary>A server, a push service of our own, and what a portal's server does.</summary>
+/// <summary>Runs the API and a push service double, and makes the calls of a portal's back end and its users.</summary>
 internal sealed class Portal : IAsyncDisposable
 {
-    private static readonly TimeSpan Patience = TimeSpan.FromMinutes(2);
+    private static readonly TimeSpan WaitTimeout = TimeSpan.FromMinutes(2);
     private static readonly TimeSpan Pause = TimeSpan.FromMilliseconds(50);
 
     private readonly HttpClient _http;
 
-    private Portal(ApiServer api, PushServiceDouble service) =>
-        (Api, Service, _http) = (api, service, api.CreateClient());
+    private Portal(ApiServer api, PushServiceDouble service)
+    {
+        Api = api;
+        Service = service;
+        _http = api.CreateClient();
+    }
 
     public ApiServer Api { get; }
 
@@ -25,30 +29,34 @@ internal sealed class Portal : IAsyncDisposable
         return new Portal(await TestApi.StartAsync(["--Push:AllowPrivateEndpoints=true", .. settings]), service);
     }
 
-    /// <summary>A token of a user.</summary>
+    /// <summary>Creates a token for a user.</summary>
     public async Task<string> TokenOfAsync(string user)
     {
-        using var answer = await _http.PostAsync(
+        using var response = await _http.PostAsync(
             new Uri($"/api/users/{user}/tokens", UriKind.Relative),
             content: null,
             Token
         );
-        return (await answer.Content.ReadFromJsonAsync<JsonElement>(Token)).GetProperty("token").GetString()!;
+        return (await response.Content.ReadFromJsonAsync<JsonElement>(Token)).GetProperty("token").GetString()!;
     }
 
-    /// <summary>The page of a user.</summary>
+    /// <summary>Returns the URL of a user's notification page, with a new token.</summary>
     public async Task<string> PageOfAsync(string user) =>
         new Uri(Api.BaseAddress, $"/notifications#token={await TokenOfAsync(user)}").AbsoluteUri;
 
-    /// <summary>Notifies; the id.</summary>
+    /// <summary>Sends a notification and returns its ID.</summary>
     public async Task<string> SendAsync(object message)
     {
-        using var answer = await _http.PostAsJsonAsync(new Uri("/api/notifications", UriKind.Relative), message, Token);
-        answer.EnsureSuccessStatusCode();
-        return (await answer.Content.ReadFromJsonAsync<JsonElement>(Token)).GetProperty("id").GetString()!;
+        using var response = await _http.PostAsJsonAsync(
+            new Uri("/api/notifications", UriKind.Relative),
+            message,
+            Token
+        );
+        response.EnsureSuccessStatusCode();
+        return (await response.Content.ReadFromJsonAsync<JsonElement>(Token)).GetProperty("id").GetString()!;
     }
 
-    /// <summary>Another browser of a user, at the push service of our own.</summary>
+    /// <summary>Subscribes a new device of the push service double for a user.</summary>
     public async Task<PushDevice> SubscribeAsync(string user)
     {
         var device = Service.Subscribe();
@@ -56,61 +64,66 @@ internal sealed class Portal : IAsyncDisposable
         return device;
     }
 
-    /// <summary>Passes a browser's subscription on, without its user agent.</summary>
+    /// <summary>Registers a browser's subscription without its user agent.</summary>
     public async Task SubscribeAsync(string user, object subscription)
     {
-        using var answer = await AskAsync(
+        using var response = await SendAsUserAsync(
             HttpMethod.Post,
             "/push/subscriptions",
             user,
             JsonContent.Create(subscription)
         );
-        answer.EnsureSuccessStatusCode();
+        response.EnsureSuccessStatusCode();
     }
 
-    /// <summary>A user acknowledges or forgets on a page.</summary>
+    /// <summary>Marks a notification as a user, with the verb "ack" or "forget".</summary>
     public async Task MarkAsync(string user, string notification, string verb)
     {
-        using var answer = await AskAsync(
+        using var response = await SendAsUserAsync(
             HttpMethod.Post,
             $"/push/notifications/{notification}/{verb}",
             user,
             content: null
         );
-        answer.EnsureSuccessStatusCode();
+        response.EnsureSuccessStatusCode();
     }
 
-    /// <summary>A user sets mutes and quiet hours.</summary>
+    /// <summary>Sets a user's muted origins and quiet hours.</summary>
     public async Task SetPreferencesAsync(string user, object preferences)
     {
-        using var answer = await AskAsync(HttpMethod.Put, "/push/preferences", user, JsonContent.Create(preferences));
-        answer.EnsureSuccessStatusCode();
+        using var response = await SendAsUserAsync(
+            HttpMethod.Put,
+            "/push/preferences",
+            user,
+            JsonContent.Create(preferences)
+        );
+        response.EnsureSuccessStatusCode();
     }
 
-    /// <summary>A user removes all his devices, from elsewhere.</summary>
+    /// <summary>Removes all of a user's devices, as if from another browser.</summary>
     public async Task RemoveDevicesAsync(string user)
     {
-        using var answer = await AskAsync(HttpMethod.Delete, "/push/subscriptions", user, content: null);
-        answer.EnsureSuccessStatusCode();
+        using var response = await SendAsUserAsync(HttpMethod.Delete, "/push/subscriptions", user, content: null);
+        response.EnsureSuccessStatusCode();
     }
 
-    /// <summary>What a user is answered.</summary>
+    /// <summary>Sends a GET request as a user and returns the response body.</summary>
     public async Task<JsonNode> GetAsync(string user, string path)
     {
-        using var answer = await AskAsync(HttpMethod.Get, path, user, content: null);
-        answer.EnsureSuccessStatusCode();
-        return (await answer.Content.ReadFromJsonAsync<JsonNode>(Token))!;
+        using var response = await SendAsUserAsync(HttpMethod.Get, path, user, content: null);
+        response.EnsureSuccessStatusCode();
+        return (await response.Content.ReadFromJsonAsync<JsonNode>(Token))!;
     }
 
-    /// <summary>Asks as a user until it is as it should.</summary>
-    public Task UntilAsync(string user, string path, Predicate<JsonNode> holds) =>
-        UntilAsync(() => GetAsync(user, path), holds);
+    /// <summary>Polls as a user until the response meets the condition.</summary>
+    public Task UntilAsync(string user, string path, Predicate<JsonNode> condition) =>
+        UntilAsync(() => GetAsync(user, path), condition);
 
-    /// <summary>Asks as the portal's server until it is as it should.</summary>
-    public Task UntilAsync(string path, Predicate<JsonNode> holds) =>
+    /// <summary>Polls as the portal's back end until the response meets the condition.</summary>
+    public Task UntilAsync(string path, Predicate<JsonNode> condition) =>
         UntilAsync(
             async () => (await _http.GetFromJsonAsync<JsonNode>(new Uri(path, UriKind.Relative), Token))!,
-            holds
+            condition
         );
 
     public async ValueTask DisposeAsync()
@@ -120,18 +133,23 @@ internal sealed class Portal : IAsyncDisposable
         await Service.DisposeAsync();
     }
 
-    private static async Task UntilAsync(Func<Task<JsonNode>> ask, Predicate<JsonNode> holds)
+    private static async Task UntilAsync(Func<Task<JsonNode>> ask, Predicate<JsonNode> condition)
     {
-        using var patience = CancellationTokenSource.CreateLinkedTokenSource(Token);
-        patience.CancelAfter(Patience);
-        while (await ask() is var answer && !holds(answer))
+        using var timeout = CancellationTokenSource.CreateLinkedTokenSource(Token);
+        timeout.CancelAfter(WaitTimeout);
+        while (await ask() is var response && !condition(response))
         {
-            Assert.False(patience.IsCancellationRequested, answer.ToJsonString());
+            Assert.False(timeout.IsCancellationRequested, response.ToJsonString());
             await Task.Delay(Pause, TimeProvider.System, Token);
         }
     }
 
-    private async Task<HttpResponseMessage> AskAsync(HttpMethod method, string path, string user, HttpContent? content)
+    private async Task<HttpResponseMessage> SendAsUserAsync(
+        HttpMethod method,
+        string path,
+        string user,
+        HttpContent? content
+    )
     {
         using var request = new HttpRequestMessage(method, new Uri(path, UriKind.Relative)) { Content = content };
         request.Headers.Authorization = new AuthenticationHeaderValue("Bearer", await TokenOfAsync(user));

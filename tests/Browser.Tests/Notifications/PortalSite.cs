@@ -5,26 +5,25 @@ using Microsoft.AspNetCore.Http;
 namespace Actors.Browser.Tests.Notifications;
 
 /// <summary>
-/// A portal on another site, as docs/how-to/notifications.md says to make one: it has a service worker of its own, into which
-/// ours is taken, and a policy that lets in nobody but itself and us.
+/// A portal on another origin, built as docs/how-to/notifications.md describes. Its own service worker imports the
+/// Actors worker, and its content security policy allows only itself and the API.
 /// </summary>
 internal sealed class PortalSite : IAsyncDisposable
 {
     private readonly int _port = LoopbackPorts.Next();
     private WebApplication? _app;
 
-    /// <summary>Its origin.</summary>
     public string Origin => $"http://localhost:{_port}";
 
-    /// <summary>Opens it.</summary>
-    /// <param name="server">Our origin.</param>
-    /// <param name="token">A token of the user who is logged in there.</param>
+    /// <summary>Starts the site.</summary>
+    /// <param name="server">The origin of the API.</param>
+    /// <param name="token">A token for the user who is signed in to the portal.</param>
     public async Task OpenAsync(string server, string token)
     {
         var builder = WebApplication.CreateSlimBuilder(["--Logging:LogLevel:Default=None"]);
         builder.WebHost.ConfigureKestrel(kestrel => kestrel.Listen(IPAddress.Loopback, _port));
         _app = builder.Build();
-        _app.MapGet("/", http => AnswerAsync(
+        _app.MapGet("/", http => RespondAsync(
                 http,
                 server,
                 "text/html",
@@ -33,7 +32,7 @@ internal sealed class PortalSite : IAsyncDisposable
                 <button id="on">Notify me</button> <button id="off">Leave me alone</button> <output id="state"></output>
                 """
             ));
-        _app.MapGet("/page.js", http => AnswerAsync(
+        _app.MapGet("/page.js", http => RespondAsync(
                 http,
                 server,
                 "text/javascript",
@@ -50,7 +49,7 @@ internal sealed class PortalSite : IAsyncDisposable
                 await show(() => update(options));
                 """
             ));
-        _app.MapGet("/worker.js", http => AnswerAsync(
+        _app.MapGet("/worker.js", http => RespondAsync(
                 http,
                 server,
                 "text/javascript",
@@ -72,11 +71,12 @@ internal sealed class PortalSite : IAsyncDisposable
         }
     }
 
-    private static Task AnswerAsync(HttpContext http, string server, string type, string text)
+    private static Task RespondAsync(HttpContext http, string server, string type, string text)
     {
         http.Response.ContentType = type + "; charset=utf-8";
         http.Response.Headers.ContentSecurityPolicy =
-            $"default-src 'none'; script-src 'self' {server}; connect-src {server}; worker-src 'self'; img-src {server}";
+            $"default-src 'none'; script-src 'self' {server}; connect-src {server}; "
+            + $"worker-src 'self'; img-src {server}";
         return http.Response.WriteAsync(text);
     }
 }

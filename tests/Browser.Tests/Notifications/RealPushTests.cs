@@ -1,9 +1,12 @@
 namespace Actors.Browser.Tests.Notifications;
 
-/// <summary>Real pushes from end to end: encrypted and signed by us, taken by a push service, read by Firefox, shown by the service worker.</summary>
+/// <summary>
+/// End-to-end push tests. The API encrypts and signs each message, a push service relays it, Firefox decrypts it and
+/// the service worker shows it.
+/// </summary>
 public sealed class RealPushTests
 {
-    private static readonly TimeSpan Patience = TimeSpan.FromMinutes(2);
+    private static readonly TimeSpan WaitTimeout = TimeSpan.FromMinutes(2);
     private static readonly TimeSpan Pause = TimeSpan.FromMilliseconds(50);
     private static readonly object[] s_actions =
     [
@@ -37,14 +40,14 @@ public sealed class RealPushTests
         );
         Assert.Equal(ready, (string?)(await portal.Service.NextAsync(Token)).Json["id"]);
 
-        // a button: it is read, and disappears from the other device
+        // The action button marks it as read and removes it from the other device.
         await firefox.ClickNotificationAsync("Ready", "ack");
         var removal = (await portal.Service.NextAsync(Token)).Json;
         Assert.Equal((ready, true), ((string?)removal["id"], (bool)removal["remove"]!));
         await UntilShownAsync(firefox);
 
-        // the notification itself: it opens its page, and is read with that
-        var page = OriginOf(portal) + "/print";
+        // Clicking the notification opens its URL and marks it as read.
+        var page = GetOrigin(portal) + "/print";
         var open = await portal.SendAsync(
             new
             {
@@ -61,7 +64,7 @@ public sealed class RealPushTests
             (bool)body["items"]!.AsArray().Single(item => (string?)item!["id"] == open)!["acked"]!
         );
 
-        // read elsewhere: the open page takes it away, without a push
+        // When it is read on another device, the open page removes it without a push.
         var elsewhere = await portal.SendAsync(
             new
             {
@@ -86,7 +89,7 @@ public sealed class RealPushTests
         await portal.UntilAsync($"/api/notifications/{last}", body => (int?)body["counts"]!["sent"] == 2);
         Assert.Equal(4, service.Taken);
 
-        // a Firefox that the server does not recognise gets the removal, and shows something for it
+        // A Firefox that the API does not recognise receives the removal push and shows a placeholder for it.
         var subscription = await firefox.RunAsync(
             "navigator.serviceWorker.ready.then((worker) => worker.pushManager.getSubscription()).then(JSON.stringify)"
         );
@@ -104,7 +107,7 @@ public sealed class RealPushTests
         await using var service = await BrowserPushService.StartAsync();
         await using var firefox = await SubscribedAsync(portal, service);
 
-        // no page is open, and the browser is cut off when it is sent
+        // No page is open, and the browser is disconnected when the notification is sent.
         await firefox.GoToAsync("about:blank");
         service.CutOff();
         var late = await portal.SendAsync(
@@ -121,14 +124,14 @@ public sealed class RealPushTests
         service.Connect();
         await UntilShownAsync(firefox, "Late|");
 
-        // the server is gone while its user wants to see it no more
+        // The user dismisses the notification while the API is down.
         await portal.Api.StopAsync();
         await firefox.ClickNotificationAsync("Late", "forget");
         await UntilShownAsync(firefox);
         await portal.Api.RestartAsync("--Push:AllowPrivateEndpoints=true");
         Assert.Equal(1, (int)(await portal.GetAsync("ada", "/push/notifications"))["unread"]!);
 
-        // the next push wakes the worker, which says what it has to say
+        // The next push wakes the worker, which then sends its outbox.
         await portal.SendAsync(
             new
             {
@@ -179,7 +182,7 @@ public sealed class RealPushTests
         await using var portal = await Portal.StartAsync($"--Cors:Origins:0={site.Origin}");
         await using var service = await BrowserPushService.StartAsync();
         await using var firefox = await Firefox.StartAsync(service.Port, Token);
-        await site.OpenAsync(OriginOf(portal), await portal.TokenOfAsync("ada"));
+        await site.OpenAsync(GetOrigin(portal), await portal.TokenOfAsync("ada"));
         await firefox.AllowNotificationsAsync(site.Origin);
         await firefox.GoToAsync(site.Origin + "/");
         await firefox.UntilAsync("document.querySelector('#state').textContent", "off");
@@ -206,7 +209,7 @@ public sealed class RealPushTests
         await firefox.ClickNotificationAsync("Ready", "ack");
         await portal.UntilAsync("ada", "/push/notifications", body => (int)body["unread"]! == 0);
 
-        // a path is one of the portal's
+        // A relative URL is resolved against the portal's origin.
         await portal.SendAsync(
             new
             {
@@ -226,17 +229,17 @@ public sealed class RealPushTests
         Assert.Empty(service.Wrong);
     }
 
-    /// <summary>Pages on this name may have a service worker.</summary>
-    private static string OriginOf(Portal portal) => $"http://localhost:{portal.Api.BaseAddress.Port}";
+    /// <summary>Returns the API's origin on localhost, where service workers are allowed without HTTPS.</summary>
+    private static string GetOrigin(Portal portal) => $"http://localhost:{portal.Api.BaseAddress.Port}";
 
-    /// <summary>A browser in which ada pressed the button of her page.</summary>
+    /// <summary>Starts a Firefox in which the user "ada" has subscribed on the notification page.</summary>
     private static async Task<Firefox> SubscribedAsync(Portal portal, BrowserPushService service)
     {
         var firefox = await Firefox.StartAsync(service.Port, Token);
         try
         {
-            await firefox.AllowNotificationsAsync(OriginOf(portal));
-            await firefox.GoToAsync($"{OriginOf(portal)}/notifications#token={await portal.TokenOfAsync("ada")}");
+            await firefox.AllowNotificationsAsync(GetOrigin(portal));
+            await firefox.GoToAsync($"{GetOrigin(portal)}/notifications#token={await portal.TokenOfAsync("ada")}");
             await firefox.ClickAsync("#push-on");
             await firefox.UntilAsync("String(document.querySelectorAll('#device-items h3').length)", "1");
             return firefox;
@@ -254,15 +257,16 @@ public sealed class RealPushTests
             async () => string.Join("; ", await firefox.NotificationsAsync())
         );
 
-    private static async Task UntilAsync(Func<Task<bool>> holds, Func<Task<string>>? describe = null)
+    private static async Task UntilAsync(Func<Task<bool>> condition, Func<Task<string>>? describe = null)
     {
-        using var patience = CancellationTokenSource.CreateLinkedTokenSource(Token);
-        patience.CancelAfter(Patience);
-        while (!await holds())
+        using var timeout = CancellationTokenSource.CreateLinkedTokenSource(Token);
+        timeout.CancelAfter(WaitTimeout);
+        while (!await condition())
         {
-            if (patience.IsCancellationRequested)
+            if (timeout.IsCancellationRequested)
             {
-                throw new TimeoutException($"It does not come to that: {(describe is null ? "" : await describe())}");
+                var state = describe is null ? "" : await describe();
+                throw new TimeoutException($"The condition was not met in time. {state}");
             }
 
             await Task.Delay(Pause, TimeProvider.System, Token);

@@ -1,6 +1,6 @@
 namespace Actors.Browser.Tests.Permits;
 
-/// <summary>A server and the dossiers that an office for work permits has.</summary>
+/// <summary>Runs the API and creates work permit dossiers for tests.</summary>
 internal sealed class Office : IAsyncDisposable
 {
     private readonly HttpClient _http;
@@ -15,7 +15,7 @@ internal sealed class Office : IAsyncDisposable
 
     public ApiServer Api { get; }
 
-    /// <summary>Today, where the office is.</summary>
+    /// <summary>The current date in the office's time zone.</summary>
     public DateOnly Today =>
         DateOnly.FromDateTime(TimeZoneInfo.ConvertTime(_clock.GetUtcNow(), TimeZones.Find("Europe/Paris")).DateTime);
 
@@ -29,13 +29,13 @@ internal sealed class Office : IAsyncDisposable
 
     public string AddressOf(string page) => new Uri(Api.BaseAddress, page).AbsoluteUri;
 
-    /// <summary>Takes an accepted dossier of somebody born on 10 December 1990.</summary>
-    /// <param name="number">Its number.</param>
-    /// <param name="group">Its department, with its name.</param>
-    /// <param name="starts">The permit's first day, or null when it was forgotten.</param>
-    /// <param name="ends">Its last day.</param>
-    /// <param name="processedAt">When it was accepted; now when not said.</param>
-    /// <param name="born">The date of birth as it was typed.</param>
+    /// <summary>Stores an accepted dossier.</summary>
+    /// <param name="number">The dossier number.</param>
+    /// <param name="group">The department's ID and name.</param>
+    /// <param name="starts">The permit's first day, or null to omit the field.</param>
+    /// <param name="ends">The permit's last day.</param>
+    /// <param name="processedAt">When the dossier was accepted. The default is now.</param>
+    /// <param name="born">The date of birth as entered, which may be invalid.</param>
     public async Task AcceptAsync(
         int number,
         (string Id, string Label) group,
@@ -87,16 +87,16 @@ internal sealed class Office : IAsyncDisposable
                 archived = false,
             },
         };
-        using var answer = await _http.PutAsJsonAsync($"/api/dossiers/123-{number}", dossier, Token);
-        Assert.True(answer.IsSuccessStatusCode, await answer.Content.ReadAsStringAsync(Token));
+        using var response = await _http.PutAsJsonAsync($"/api/dossiers/123-{number}", dossier, Token);
+        Assert.True(response.IsSuccessStatusCode, await response.Content.ReadAsStringAsync(Token));
     }
 
-    /// <summary>Makes a token with these scopes alone.</summary>
+    /// <summary>Creates a token with only these scopes.</summary>
     public async Task<string> TokenOfAsync(params string[] scopes)
     {
-        using var answer = await _http.PostAsJsonAsync("/api/tokens", new { name = "Guichet", scopes }, Token);
-        answer.EnsureSuccessStatusCode();
-        return (await answer.Content.ReadFromJsonAsync<JsonElement>(Token)).GetProperty("token").GetString()!;
+        using var response = await _http.PostAsJsonAsync("/api/tokens", new { name = "Guichet", scopes }, Token);
+        response.EnsureSuccessStatusCode();
+        return (await response.Content.ReadFromJsonAsync<JsonElement>(Token)).GetProperty("token").GetString()!;
     }
 
     public ValueTask DisposeAsync()

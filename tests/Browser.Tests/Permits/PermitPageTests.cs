@@ -2,7 +2,7 @@ using static Microsoft.Playwright.Assertions;
 
 namespace Actors.Browser.Tests.Permits;
 
-/// <summary>Somebody checks a permit on his phone.</summary>
+/// <summary>Tests the permit check page on a phone.</summary>
 public sealed class PermitPageTests
 {
     private const int Number = 378335;
@@ -15,7 +15,7 @@ public sealed class PermitPageTests
         await office.AcceptAsync(Number, s_paris, office.Today.AddDays(-30), office.Today.AddDays(60));
         await office.AcceptAsync(Number + 1, s_paris, office.Today.AddDays(-60), office.Today.AddDays(-1));
         await using var phone = await Phone.CreateAsync();
-        // for a clipboard that no other test writes to
+        // A separate browser has a clipboard that no other test writes to.
         phone.UsesFullBrowser = true;
         await phone.OpenAsync("fr-FR", cameras: 0);
         var page = phone.Page;
@@ -46,7 +46,7 @@ public sealed class PermitPageTests
         var link = await page.EvaluateAsync<string>("() => navigator.clipboard.readText()");
         Assert.Equal(office.AddressOf($"/permit#{Number}/1990-12-10"), link);
 
-        // what is over is not valid, and neither is a date of birth of somebody else
+        // An expired permit is not valid, and neither is a permit with the wrong date of birth.
         await CheckAsync(page, $"{Number + 1}", "10/12/1990");
         await Expect(page.Locator("#verdict")).ToHaveTextAsync("Not valid");
         await phone.PictureAsync("permit-invalid");

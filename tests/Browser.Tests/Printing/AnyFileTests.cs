@@ -2,10 +2,10 @@ using static Microsoft.Playwright.Assertions;
 
 namespace Actors.Browser.Tests.Printing;
 
-/// <summary>The upload page with files that are no PDF, and with a personal printer.</summary>
+/// <summary>Tests the upload page with non-PDF files and with a personal printer.</summary>
 public sealed class AnyFileTests
 {
-    /// <summary>The colours at the top and the bottom of the preview, a fiftieth and a tenth of its height from the edge.</summary>
+    /// <summary>Samples the preview's colour at 2 %, 10 % and 90 % of its height.</summary>
     private const string Colours = """
         canvas => [0.02, 0.1, 0.9].map(part => {
           const [red, green, blue] = canvas.getContext('2d').getImageData(canvas.width * 0.6, canvas.height * part, 1, 1).data;

@@ -6,7 +6,7 @@ namespace Actors.Browser.Tests.Printing;
 
 public sealed partial class KioskPageTests
 {
-    private static readonly TimeSpan Patience = TimeSpan.FromMinutes(4);
+    private static readonly TimeSpan WaitTimeout = TimeSpan.FromMinutes(4);
 
     private static CancellationToken Token => TestContext.Current.CancellationToken;
 
@@ -41,7 +41,7 @@ public sealed partial class KioskPageTests
         await Expect(kiosk.Page.Locator("#qr")).ToHaveAttributeAsync("data-token", Link());
         await Expect(kiosk.Page.Locator("#keys")).ToHaveTextAsync("23456789ABCDEFGHJKLMNPQRSTUVWXYZ");
 
-        // Russian, Greek, AZERTY, QWERTZ, and a symbol of older pins
+        // Russian, Greek, AZERTY and QWERTZ keys, and a character that only legacy PINs contain.
         (string, string)[] keys =
         [
             ("ф", "KeyA"),
@@ -169,7 +169,7 @@ public sealed partial class KioskPageTests
         await page.ExpectAsync(".job", "Printed at Hall");
     }
 
-    /// <summary>A job that waits for the terminal, printed by a code that it showed.</summary>
+    /// <summary>Queues a job for the terminal with its QR token, and disconnects the terminal.</summary>
     private static async Task QueueAsync(ApiServer api, HttpClient client, string token, string pin)
     {
         await using var before = await WindowsTerminal.ConnectAsync(api.BaseAddress, token, Token);
@@ -252,7 +252,7 @@ public sealed partial class KioskPageTests
     private static async Task UntilAsync(Func<Task<bool>> condition, Func<string> otherwise)
     {
         using var late = CancellationTokenSource.CreateLinkedTokenSource(Token);
-        late.CancelAfter(Patience);
+        late.CancelAfter(WaitTimeout);
         while (!await condition())
         {
             Assert.False(late.IsCancellationRequested, late.IsCancellationRequested ? otherwise() : "");
@@ -260,7 +260,7 @@ public sealed partial class KioskPageTests
         }
     }
 
-    // as the browser understands it
+    // The browser evaluates these patterns, so they must also be valid in JavaScript.
     [GeneratedRegex("^[0-9A-Z]{4}-[0-9A-Z]{4}$", RegexOptions.None, 1_000)]
     private static partial Regex Code();
 

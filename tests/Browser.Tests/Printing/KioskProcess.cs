@@ -3,17 +3,17 @@ using System.Diagnostics;
 
 namespace Actors.Browser.Tests.Printing;
 
-/// <summary>A kiosk as deploy/kiosk starts it, on a screen that nobody sees; its printer writes PDF files into a folder.</summary>
+/// <summary>Runs the deploy/kiosk launcher on a virtual display. Its printer writes PDF files to a folder.</summary>
 internal sealed class KioskProcess : IAsyncDisposable
 {
     private const string Launcher = "deploy/kiosk/actors-kiosk";
 
-    // what Chromium remembers of the printer that was chosen last
+    // Chromium preferences that preselect "Save as PDF" as the printer.
     private const string Preferences = """
         {"printing":{"print_preview_sticky_settings":{"appState":"{\"recentDestinations\":[{\"id\":\"Save as PDF\",\"origin\":\"local\",\"account\":\"\"}],\"selectedDestinationId\":\"Save as PDF\",\"version\":2}"}},"savefile":{"default_directory":"FOLDER"}}
         """;
 
-    // what CUPS answers of a printer that has these alerts and these jobs; each file that came out was a job, too
+    // A fake CUPS lpstat that reports the configured alerts and jobs. Each printed file counts as a completed job.
     private const string Lpstat = """
         #!/bin/sh
         cd "$(dirname "$0")"
@@ -50,7 +50,7 @@ internal sealed class KioskProcess : IAsyncDisposable
         _process = Process.Start(
             new ProcessStartInfo("xvfb-run", ["-a", "-s", "-screen 0 1080x1920x24", Repository.PathOf(Launcher)])
             {
-                // whoever waits for the tests' output does not wait for the kiosk
+                // Redirect the streams so that the kiosk does not keep the test runner's output pipe open.
                 UseShellExecute = false,
                 RedirectStandardInput = true,
                 RedirectStandardOutput = true,
@@ -72,18 +72,18 @@ internal sealed class KioskProcess : IAsyncDisposable
         _process.BeginErrorReadLine();
     }
 
-    /// <summary>There when the machine was told to start again.</summary>
+    /// <summary>The path of a file that exists once a reboot was requested.</summary>
     public string Rebooted => Path.Combine(_folder.FullName, "rebooted");
 
-    /// <summary>What the launcher and the browser said.</summary>
+    /// <summary>The output of the launcher and the browser.</summary>
     public string Output => string.Join('\n', _output);
 
     private string Paper => Path.Combine(_folder.FullName, "paper");
 
-    /// <summary>What came out of the printer so far.</summary>
+    /// <summary>The paths of the files printed so far.</summary>
     public IReadOnlyList<string> Printed => Directory.GetFiles(Paper, "*.pdf");
 
-    /// <summary>What the printer has to say from now on.</summary>
+    /// <summary>Sets the alerts and the number of pending jobs that the printer reports.</summary>
     public void SetPrinter(string alerts, int jobs)
     {
         File.WriteAllText(Path.Combine(_folder.FullName, "alerts"), alerts);
@@ -95,7 +95,7 @@ internal sealed class KioskProcess : IAsyncDisposable
 
     public async ValueTask DisposeAsync()
     {
-        // the screen, the launcher and the browser
+        // The tree includes the display, the launcher and the browser.
         _process.Kill(entireProcessTree: true);
         await _process.WaitForExitAsync();
         _process.Dispose();
@@ -105,7 +105,7 @@ internal sealed class KioskProcess : IAsyncDisposable
         }
         catch (IOException)
         {
-            // a browser that is just ending still writes; the folder is a temporary one
+            // An exiting browser may still be writing. The folder is temporary, so it can be left behind.
         }
     }
 }

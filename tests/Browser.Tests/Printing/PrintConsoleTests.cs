@@ -194,7 +194,7 @@ public sealed class PrintConsoleTests : IAsyncLifetime
         await Expect(code).ToBeVisibleAsync();
     }
 
-    /// <summary>A pin is typed at a kiosk, which reports how the print went.</summary>
+    /// <summary>Prints a PIN at a kiosk and reports the job's state.</summary>
     private static async Task PrintAsync(HubClient kiosk, string pin, string state = "done", string? reason = null)
     {
         var id = (await kiosk.InvokeAsync("Print", Token, pin)).GetProperty("id").GetString();
@@ -214,7 +214,7 @@ public sealed class PrintConsoleTests : IAsyncLifetime
     private Task<HubClient> ConnectAsync(string token) =>
         HubClient.ConnectAsync(new Uri(_site, $"/hubs/terminals?access_token={token}"), Token);
 
-    /// <summary>The pin of a file of three sheets.</summary>
+    /// <summary>Uploads a three-page file and returns its PIN.</summary>
     private async Task<string> UploadAsync(string? surname, string? number, string filename)
     {
         var pin = await PostAsync(

@@ -1,17 +1,19 @@
 namespace Actors.Browser.Tests.Printing;
 
-/// <summary>What is there before anybody prints.</summary>
+/// <summary>Common setup for the printing tests.</summary>
 internal static class PrintHall
 {
     private static CancellationToken Token => TestContext.Current.CancellationToken;
 
     public static Task<ApiServer> StartAsync(params string[] settings) => StartAsync(TimeProvider.System, settings);
 
-    /// <summary>A server whose terminals show a code for so long that no test is too slow for it.</summary>
+    /// <summary>Starts the API with a QR token lifetime that is long enough for slow tests.</summary>
     public static Task<ApiServer> StartAsync(TimeProvider clock, params string[] settings) =>
         TestApi.StartAsync(clock, ["--Print:QR_TOKEN_TTL", "300", .. settings]);
 
-    /// <summary>The member Ivanov, 1015000, and a terminal called Hall, whose token is returned.</summary>
+    /// <summary>
+    /// Creates the member Ivanov (1015000) and a terminal named Hall, and returns the terminal's token.
+    /// </summary>
     public static async Task<string> PrepareAsync(ApiServer api)
     {
         using var client = api.CreateClient();

@@ -3,7 +3,7 @@ using static Microsoft.Playwright.Assertions;
 
 namespace Actors.Browser.Tests.Printing;
 
-/// <summary>What a person reads who may not print now, though nothing is wrong with his file.</summary>
+/// <summary>Tests the messages that the page shows when a quota or rate limit prevents printing.</summary>
 public sealed partial class PrintLimitTests
 {
     private static CancellationToken Token => TestContext.Current.CancellationToken;
@@ -57,12 +57,12 @@ public sealed partial class PrintLimitTests
 
         await page.PrintAsync((string)(await terminal.ReadUntilAsync("qr_token", Token))["qr_token"]!);
         await page.ExpectAsync("#print-problem", "Too many wrong PINs or codes from your network");
-        // which of both depends on the clock: misses count in parts of an hour
+        // The wait is shown in minutes or seconds, depending on the position in the rate-limit window.
         await Expect(phone.Page.Locator("#print-problem")).ToContainTextAsync(Time());
         await page.PictureAsync("print-too-many");
         await phone.Page.Locator("#print-close").ClickAsync();
 
-        // what is sent meanwhile can be sent again later
+        // An upload that is rejected meanwhile can be retried later.
         await GuessAsync(api);
         await page.ChooseAsync(("letter.pdf", PdfBuilder.Pages(1)));
         await page.ExpectFirstAsync(".problem", "Too many wrong PINs or codes from your network");
@@ -72,7 +72,7 @@ public sealed partial class PrintLimitTests
     [GeneratedRegex(@"in [0-9]+ minutes?,|Wait [0-9]+ s ", RegexOptions.None, 1_000)]
     private static partial Regex Time();
 
-    /// <summary>Somebody else behind the same address tries pins until he gets no answer.</summary>
+    /// <summary>Guesses PINs from the same IP address until the rate limit applies.</summary>
     private static async Task GuessAsync(ApiServer api)
     {
         using var client = api.CreateClient(admin: false);

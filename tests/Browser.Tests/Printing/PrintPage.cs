@@ -2,15 +2,15 @@ using static Microsoft.Playwright.Assertions;
 
 namespace Actors.Browser.Tests.Printing;
 
-/// <summary>The page of those who print, as a person with a phone uses it.</summary>
+/// <summary>The page object for the print page on a phone.</summary>
 internal sealed class PrintPage(Phone phone)
 {
     private IPage Page => phone.Page;
 
-    /// <summary>The pins on the page, of the files that have one.</summary>
+    /// <summary>The PINs that are displayed.</summary>
     public ILocator Pins => Page.Locator(".file .pin:not(:empty)");
 
-    /// <summary>Opens the browser and the page in it.</summary>
+    /// <summary>Starts the browser and opens the page.</summary>
     public static async Task<PrintPage> OpenAsync(
         Phone phone,
         ApiServer api,
@@ -26,7 +26,7 @@ internal sealed class PrintPage(Phone phone)
         return new PrintPage(phone);
     }
 
-    /// <summary>Types who prints, and leaves the form.</summary>
+    /// <summary>Enters the member's surname and number, and moves the focus out of the form.</summary>
     public async Task FillOwnerAsync(string surname, string number)
     {
         await Page.Locator("#surname").FillAsync(surname);
@@ -34,7 +34,7 @@ internal sealed class PrintPage(Phone phone)
         await Page.Locator("#number").BlurAsync();
     }
 
-    /// <summary>Picks files of the phone.</summary>
+    /// <summary>Selects files in the file picker.</summary>
     public Task ChooseAsync(params (string Name, byte[] Content)[] files) =>
         Page.Locator("#picker")
             .SetInputFilesAsync(
@@ -48,7 +48,7 @@ internal sealed class PrintPage(Phone phone)
                 })
             );
 
-    /// <summary>Drags a file from the desk and lets it go over the page.</summary>
+    /// <summary>Drops a file onto the page.</summary>
     public Task DropAsync(string name, byte[] content) =>
         Page.EvaluateAsync(
             """
@@ -62,10 +62,10 @@ internal sealed class PrintPage(Phone phone)
             new[] { name, Convert.ToBase64String(content) }
         );
 
-    /// <summary>Unfolds the wishes for the newest file.</summary>
+    /// <summary>Expands the print options of the newest file.</summary>
     public Task OpenOptionsAsync() => Page.Locator(".file summary").First.ClickAsync();
 
-    /// <summary>Sends the newest file once more.</summary>
+    /// <summary>Retries the upload of the newest file.</summary>
     public Task TryAgainAsync() => Page.Locator(".file:first-child").GetByText("Try again").ClickAsync();
 
     public async Task SetPagesAsync(string pages)
@@ -75,14 +75,14 @@ internal sealed class PrintPage(Phone phone)
         await field.BlurAsync();
     }
 
-    /// <summary>Prints what is chosen by the code on a terminal's screen.</summary>
+    /// <summary>Prints the selected files with the code that a terminal displays.</summary>
     public async Task PrintAsync(string code)
     {
         await Page.Locator("#print-now").ClickAsync();
         await RetypeAsync(code);
     }
 
-    /// <summary>Types the code again.</summary>
+    /// <summary>Enters a terminal code in the open dialog.</summary>
     public async Task RetypeAsync(string code)
     {
         await Page.Locator("#code").FillAsync(code);
@@ -95,16 +95,16 @@ internal sealed class PrintPage(Phone phone)
         {
             await Expect(Page.Locator(selector)).ToContainTextAsync(text);
         }
-        catch (PlaywrightException failure)
+        catch (PlaywrightException exception)
         {
             await PictureAsync("print-missing");
-            throw new InvalidOperationException($"The page said:\n{string.Join('\n', phone.Diary)}", failure);
+            throw new InvalidOperationException($"Browser log:\n{string.Join('\n', phone.Diary)}", exception);
         }
     }
 
-    /// <summary>Waits for words on the newest file.</summary>
+    /// <summary>Waits for text in the entry of the newest file.</summary>
     public Task ExpectFirstAsync(string selector, string text) => ExpectAsync($".file:first-child {selector}", text);
 
-    /// <summary>Keeps a picture of the screen beside the test results.</summary>
+    /// <summary>Saves a screenshot with the test results.</summary>
     public Task PictureAsync(string name) => phone.PictureAsync(name);
 }

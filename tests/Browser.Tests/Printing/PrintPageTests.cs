@@ -193,7 +193,7 @@ public sealed class PrintPageTests
         await Expect(phone.Page.Locator("#linked")).ToBeHiddenAsync();
         await page.ExpectAsync(".job", "Hall");
 
-        // One route for both answers, so that no claim reaches the server while the route is being replaced.
+        // Use one route for both responses, so that no claim reaches the API while the route is being replaced.
         var refusal = 0;
         await phone.Page.RouteAsync("**/api/print/claims", route => route.FulfillAsync(new() { Status = refusal }));
         foreach (var status in (int[])[429, 503])

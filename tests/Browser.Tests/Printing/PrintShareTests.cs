@@ -2,7 +2,7 @@ using static Microsoft.Playwright.Assertions;
 
 namespace Actors.Browser.Tests.Printing;
 
-/// <summary>Files come from other apps to the page, and pins go from it to other people.</summary>
+/// <summary>Tests receiving files from other apps and sharing PINs.</summary>
 public sealed class PrintShareTests
 {
     [Fact]
@@ -24,7 +24,7 @@ public sealed class PrintShareTests
         await page.FillOwnerAsync("Ivanov", "1015000");
         await page.ExpectAsync("#selection-words", "Листов: 3");
 
-        // it came once
+        // A reload does not add the shared file again.
         await phone.Page.ReloadAsync();
         await page.ExpectAsync(".expiry", "Удалится");
         await Expect(phone.Page.Locator(".file")).ToHaveCountAsync(1);
@@ -49,11 +49,11 @@ public sealed class PrintShareTests
         await using var api = await PrintHall.StartAsync();
         await PrintHall.PrepareAsync(api);
         await using var phone = await Phone.CreateAsync();
-        // for a clipboard that no other test writes to
+        // A separate browser has a clipboard that no other test writes to.
         phone.UsesFullBrowser = true;
         await phone.OpenAsync("en-GB", cameras: 0);
         await phone.Browser.GrantPermissionsAsync(["clipboard-read", "clipboard-write"]);
-        // Chromium shares only where a system offers something to share to
+        // Chromium provides navigator.share only if the operating system has share targets.
         await phone.Browser.AddInitScriptAsync(
             "navigator.share = (data) => { window.shared = data; return Promise.resolve(); }"
         );
@@ -72,7 +72,7 @@ public sealed class PrintShareTests
         Assert.Equal(pin, await phone.Page.EvaluateAsync<string>("() => navigator.clipboard.readText()"));
     }
 
-    /// <summary>The app as the browser would install it.</summary>
+    /// <summary>Returns the web app manifest as the browser parsed it.</summary>
     private static async Task<JsonElement> ShareTargetAsync(IPage page)
     {
         var session = await page.Context.NewCDPSessionAsync(page);
@@ -81,7 +81,7 @@ public sealed class PrintShareTests
         return JsonElement.Parse(manifest.GetProperty("data").GetString()!);
     }
 
-    /// <summary>What a phone does when somebody shares a file to the app: a form that the page has not sent itself.</summary>
+    /// <summary>Simulates sharing a file to the app by posting a form to its share target.</summary>
     private static async Task ShareAsync(IPage page, JsonElement target, string name, byte[] content) =>
         await page.EvaluateAsync(
             """

@@ -2,7 +2,9 @@ using static Microsoft.Playwright.Assertions;
 
 namespace Actors.Browser.Tests.Printing;
 
-/// <summary>The server and the pages read PDF with different libraries: what the one takes, the other has to draw.</summary>
+/// <summary>
+/// The API and the pages use different PDF libraries. The pages must render every file that the API accepts.
+/// </summary>
 public sealed class UnusualPdfTests
 {
     private const string IsCentreBlack = """

@@ -34,16 +34,16 @@ public sealed class BackgroundSyncTests
 
     private static async Task<JsonElement> WaitForEventAsync(Door door)
     {
-        using var patience = CancellationTokenSource.CreateLinkedTokenSource(Token);
-        patience.CancelAfter(TimeSpan.FromMinutes(4));
+        using var timeout = CancellationTokenSource.CreateLinkedTokenSource(Token);
+        timeout.CancelAfter(TimeSpan.FromMinutes(4));
         while (true)
         {
-            if (await door.ReadEventsAsync(patience.Token) is [var seen, ..])
+            if (await door.ReadEventsAsync(timeout.Token) is [var seen, ..])
             {
                 return seen;
             }
 
-            await Task.Delay(TimeSpan.FromMilliseconds(100), TimeProvider.System, patience.Token);
+            await Task.Delay(TimeSpan.FromMilliseconds(100), TimeProvider.System, timeout.Token);
         }
     }
 }

@@ -111,10 +111,8 @@ public sealed class CampaignConsoleTests : IAsyncLifetime
         await _door.LimitAsync(1, Token);
         var north = await _door.AddReaderAsync("Marie", Token, gate: "Nord");
         var south = await _door.AddReaderAsync("Paul", Token, gate: "Sud", direction: "both");
-        var ((ada, _), (grace, _)) = (
-            await _door.AddCertificateAsync("Ada Lovelace", Token),
-            await _door.AddCertificateAsync("Grace Hopper", Token)
-        );
+        var (ada, _) = await _door.AddCertificateAsync("Ada Lovelace", Token);
+        var (grace, _) = await _door.AddCertificateAsync("Grace Hopper", Token);
         await using var desk = await Desk.OpenAsync(_api.BaseAddress, $"/campaign/{_slug}", locale: "fr-FR");
         await Expect(desk.Value("Déjà venus")).ToHaveTextAsync("0 sur 2");
 
@@ -145,10 +143,8 @@ public sealed class CampaignConsoleTests : IAsyncLifetime
     public async Task Task06_Person_IsFound_AScanUndone_TheCodeReplacedAndRevoked()
     {
         var reader = await _door.AddReaderAsync("Marie", Token, gate: "North");
-        var ((zoe, _), (grace, _)) = (
-            await _door.AddCertificateAsync("Zoé Müler", Token),
-            await _door.AddCertificateAsync("Grace Hopper", Token)
-        );
+        var (zoe, _) = await _door.AddCertificateAsync("Zoé Müler", Token);
+        var (grace, _) = await _door.AddCertificateAsync("Grace Hopper", Token);
         await _door.ScanAsync(reader, zoe, Token);
         await using var desk = await OpenAsync("/people");
         await desk.Field("Search").FillAsync(await _door.ReadCodeAsync(grace, Token));

@@ -19,7 +19,8 @@ public sealed class CodesConsoleTests
     [Fact]
     public async Task Task02_ImportPeople_MapsPreviewsReturnsRefusedRowsAndUpdates()
     {
-        var (api, slug) = (await SharedServer.GetAsync(), TestApi.NewCampaign());
+        var api = await SharedServer.GetAsync();
+        var slug = TestApi.NewCampaign();
         using var door = await api.OpenDoorAsync(slug);
         await using var desk = await Desk.OpenAsync(api.BaseAddress, $"/console/campaigns/{slug}/codes");
         await desk.ClickAsync("Import people first.");
@@ -27,7 +28,7 @@ public sealed class CodesConsoleTests
         await ChooseAndMapAsync("gala.csv", file);
         await Expect(desk.Row("Inès Lefèvre")).ToContainTextAsync("The mail address is not valid");
 
-        // a browser keeps no file over a reload, but the choices come back with it
+        // A reload clears the file input, but choosing the file again restores the column mapping.
         await desk.Page.ReloadAsync();
         await desk.ChooseFileAsync("gala.csv", file);
         await Expect(desk.Row("Zoé Müller")).ToContainTextAsync("2036-04-04 00:00");

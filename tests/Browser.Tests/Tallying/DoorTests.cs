@@ -2,7 +2,7 @@ using static Microsoft.Playwright.Assertions;
 
 namespace Actors.Browser.Tests.Tallying;
 
-/// <summary>The reader on phones, scanners and networks that are not as they should be.</summary>
+/// <summary>Tests the reader page with misconfigured phones, hand scanners and unreliable networks.</summary>
 public sealed class DoorTests : IAsyncLifetime
 {
     private ApiServer _api = null!;
@@ -91,7 +91,7 @@ public sealed class DoorTests : IAsyncLifetime
         await Page.AddInitScriptAsync(
             "if (!sessionStorage.corrected) { const now = Date.now; Date.now = () => now() - 3 * 3_600_000; }"
         );
-        // the browser's offline mode lets the service worker and a connecting websocket through
+        // Use a relay, because the browser's offline mode does not block the service worker or a connecting WebSocket.
         using var network = TcpRelay.Start(new IPEndPoint(IPAddress.Loopback, _address.Port));
         var address = new UriBuilder(_address) { Port = network.Endpoint.Port }.Uri;
         await _reader.OpenAsync(address);

@@ -16,9 +16,10 @@ public sealed class ExitTests
         var (_, grace) = await door.AddCertificateAsync("Grace Hopper", Token);
         await using var north = await Phone.CreateAsync();
         await using var south = await Phone.CreateAsync();
-        var (entrance, exit) = (
-            await OpenAsync(north, await door.AddReaderAsync("Porte nord", Token, gate: "Nord")),
-            await OpenAsync(south, await door.AddReaderAsync("Porte sud", Token, gate: "Sud", direction: "both"))
+        var entrance = await OpenAsync(north, await door.AddReaderAsync("Porte nord", Token, gate: "Nord"));
+        var exit = await OpenAsync(
+            south,
+            await door.AddReaderAsync("Porte sud", Token, gate: "Sud", direction: "both")
         );
 
         await entrance.ScanAsync(ada, "first");
@@ -34,11 +35,11 @@ public sealed class ExitTests
         await Expect(south.Page.Locator("#notices")).Not.ToContainTextAsync("Capacité");
         await exit.PictureAsync("exit");
 
-        // she comes back in; that was somebody else, so it is taken back
+        // Ada's ticket is scanned in again by mistake, and the scan is undone.
         await entrance.ScanAsync(ada, "first");
         await entrance.ExpectTextAsync("#answer-word", "De retour");
         await exit.ExpectTextAsync("#counter", "2 sur 2");
-        // it is said for a few seconds only
+        // The notice is shown for only a few seconds, so start waiting before the click.
         var said = north.Page.WaitForFunctionAsync(
             "() => document.getElementById('notices').textContent.includes('Scan annulé')"
         );
@@ -78,7 +79,7 @@ public sealed class ExitTests
         await Expect(phone.Page.Locator("#video")).ToBeVisibleAsync();
         await Expect(phone.Page.Locator("#counter")).ToBeDisabledAsync();
 
-        // a reload opens nothing, and an answer of any kind goes away by itself
+        // A reload does not unlock the kiosk, and every result is dismissed automatically.
         await phone.Page.ReloadAsync();
         await Expect(phone.Page.Locator("#app")).ToBeVisibleAsync();
         await Expect(phone.Page.Locator("#tab-code")).Not.ToBeVisibleAsync();

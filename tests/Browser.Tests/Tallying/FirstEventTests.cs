@@ -2,7 +2,7 @@ using static Microsoft.Playwright.Assertions;
 
 namespace Actors.Browser.Tests.Tallying;
 
-/// <summary>The whole way of an organiser, by clicking alone.</summary>
+/// <summary>Tests an organiser's complete workflow through the user interface only.</summary>
 public sealed class FirstEventTests
 {
     private static CancellationToken Stop => TestContext.Current.CancellationToken;
@@ -47,7 +47,7 @@ public sealed class FirstEventTests
         Assert.Matches(@"^.+\n.*Zoé Müller 001.+zoe1@.+\n.*Zoé Müller 500.+zoe500@.+$", list);
     }
 
-    /// <summary>Makes a reader and opens its link on a phone whose camera sees a printed badge.</summary>
+    /// <summary>Creates a reader and opens its link on a phone whose camera sees a printed badge.</summary>
     private static async Task ScanAsync(Desk desk, Phone phone, string volunteer, byte[] badge, string holder)
     {
         await desk.ClickAsync("New reader");

@@ -2,7 +2,7 @@ using static Microsoft.Playwright.Assertions;
 
 namespace Actors.Browser.Tests.Tallying;
 
-/// <summary>A phone that lacks scans or revocations says so.</summary>
+/// <summary>Tests that a phone warns when it has not downloaded all scans or revocations.</summary>
 public sealed class IncompleteDownloadTests
 {
     private static CancellationToken Token => TestContext.Current.CancellationToken;

@@ -1,6 +1,6 @@
 namespace Actors.Browser.Tests.Tallying;
 
-/// <summary>Phones in network namespaces of their own, with the server down.</summary>
+/// <summary>Tests linked phones, each in its own network namespace, while the API is down.</summary>
 public sealed class LinkedPhonesTests
 {
     private static CancellationToken Token => TestContext.Current.CancellationToken;
@@ -11,7 +11,7 @@ public sealed class LinkedPhonesTests
         await using var api = await ApiProcess.StartAsync(Token);
         await using var venue = await Venue.OpenAsync(api.BaseAddress, api.CreateClient());
         var guests = await venue.InviteAsync(4);
-        // the access point keeps A and C apart
+        // The access point isolates A and C from each other.
         var a = await venue.AddPhoneAsync("Door A", isIsolated: true);
         var b = await venue.AddPhoneAsync("Door B", isFirefox: true);
         var c = await venue.AddPhoneAsync("Door C", isIsolated: true, direction: "both");
@@ -21,7 +21,7 @@ public sealed class LinkedPhonesTests
         );
         await a.PictureAsync("links-1-online");
 
-        // first the server falls silent, as behind a router that has lost its uplink
+        // At first the API only stops responding, as it would behind a router that has lost its uplink.
         await a.ExpectAsync("doors", "Door C");
         await api.FreezeAsync();
         DoorPhone[] doors = [a, b, c];
@@ -50,7 +50,7 @@ public sealed class LinkedPhonesTests
         await a.Chromium.Page.CheckAppearanceAsync("links-5-doors");
         await a.TouchAsync("doors-close");
 
-        // a mistake is taken back, and the first guest leaves by another door
+        // A mistaken scan is undone, and the first guest leaves through another door.
         Assert.StartsWith("first", await a.ScanAsync(guests[3]), StringComparison.Ordinal);
         await c.ExpectAsync("counter", "about 4 ");
         await a.TouchAsync("last-scan-undo");
@@ -59,7 +59,7 @@ public sealed class LinkedPhonesTests
         Assert.StartsWith("left", await c.ScanAsync(guests[0]), StringComparison.Ordinal);
         await a.ExpectAsync("counter", "about 2 ");
 
-        // only C comes online
+        // Only C comes back online.
         await a.Chromium.CloseAsync();
         await venue.RemovePhoneAsync(b);
         await api.RestartAsync(Token);
@@ -96,14 +96,14 @@ public sealed class LinkedPhonesTests
         var a = await venue.AddPhoneAsync("Door A");
         await a.ExpectAsync("doors", "Connected with Lost");
 
-        // a second tab takes the links over
+        // A second tab takes over the links.
         var second = await a.Chromium!.Browser.NewPageAsync();
         await second.GotoAsync(a.Chromium.Page.Url);
         await Assertions.Expect(second.Locator("#doors")).ToContainTextAsync("Connected with Lost");
         await a.RestartAsync();
         await a.ExpectAsync("doors", "Connected with Lost");
 
-        // the lost phone does not hear that its reader has ended
+        // The lost phone is closed, so it is not notified that its reader has ended.
         await lost.Chromium!.CloseAsync();
         await venue.Door.EndReaderAsync(lostAddress, Token);
         await a.UntilAsync("document.getElementById('doors').hidden");

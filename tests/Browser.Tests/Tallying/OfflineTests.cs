@@ -26,7 +26,7 @@ public sealed class OfflineTests
         var southPage = await ScanOfflineAsync(south, southAddress, code);
         await southPage.StopCameraAsync();
 
-        // A phone that was closed opens again without any server, with its scan still waiting.
+        // A phone that was closed reopens while the API is down, with its scan still pending.
         Film.Write(north.FilmPath, new FilmedScene(null, 1));
         await north.OpenAsync();
         northPage = new ReaderPage(north);
@@ -62,7 +62,7 @@ public sealed class OfflineTests
         using var door = await api.OpenDoorAsync();
         await using var phone = await Phone.CreateAsync();
         await phone.OpenAsync(cameras: 0);
-        // only the worker asks for this one
+        // Only the service worker requests this file.
         await phone.Browser.RouteAsync("**/index.html", route => route.AbortAsync(), new() { Times = 1 });
 
         await new ReaderPage(phone).OpenAsync(await door.AddReaderAsync("Porte nord", Token));
@@ -115,7 +115,7 @@ public sealed class OfflineTests
         Assert.Equal(events.Count, events.Select(row => row.GetProperty("eventId").GetString()).Distinct().Count());
     }
 
-    /// <summary>The first opening, with a network and nothing in front of the camera.</summary>
+    /// <summary>Loads the reader once while online, with no code in front of the camera.</summary>
     private static async Task InstallAsync(Phone phone, Uri address)
     {
         Film.Write(phone.FilmPath, new FilmedScene(null, 1));

@@ -1,7 +1,9 @@
 namespace Actors.Browser.Tests.Tallying;
 
-/// <summary>Phones that link by scanning each other, with the server down.</summary>
-/// <remarks>The test mostly waits for WebRTC timeouts. Each browser has its own class so that both wait at the same time.</remarks>
+/// <summary>Tests phones that pair by scanning each other's codes while the API is down.</summary>
+/// <remarks>
+/// The test mostly waits for WebRTC timeouts. Each browser has its own class so that they run in parallel.
+/// </remarks>
 public abstract class PairedPhonesTests(bool isFirefox)
 {
     private static CancellationToken Token => TestContext.Current.CancellationToken;
@@ -20,7 +22,7 @@ public abstract class PairedPhonesTests(bool isFirefox)
         await a.ExpectAsync("doors", "so that nobody gets in twice");
         await a.PictureAsync("hand-1-alone");
 
-        // the access point isolates its clients
+        // Pairing fails while the access point isolates its clients.
         await a.TouchAsync("doors-connect");
         await b.TouchAsync("doors-connect");
         await a.ExpectAsync("pairing", "Let the other phone scan this code");
@@ -35,7 +37,7 @@ public abstract class PairedPhonesTests(bool isFirefox)
         );
         await a.Chromium!.Page.CheckAppearanceAsync("hand-4-isolated");
 
-        // in another order, and the second scan comes late
+        // Retry in the opposite order, with a late second scan.
         await a.Host.IsolateAsync(isIsolated: false);
         await a.TouchAsync("pairing-retry");
         await b.TouchAsync("pairing-retry");
@@ -60,7 +62,7 @@ public abstract class PairedPhonesTests(bool isFirefox)
         await b.Host.SetOutOfReachAsync(isOut: false);
         await ExpectKnownAsync(a, guests[1], "Door B", inside: 2);
 
-        // a link that stands again makes new spares; they serve when a phone comes back with another address
+        // A restored link exchanges new spare connections. They are used when a phone returns with another IP address.
         await Task.WhenAll(a.UntilSparesExchangedAsync(), b.UntilSparesExchangedAsync());
         await a.Host.LeaveAsync();
         await b.ExpectAsync("doors", "Door A: out of reach");
@@ -68,7 +70,8 @@ public abstract class PairedPhonesTests(bool isFirefox)
         await a.Host.JoinAsync(address: 99);
         await ExpectKnownAsync(b, guests[2], "Door A", inside: 3);
 
-        // after a restart it knows what it had heard; both let one guest in, and are told when they are linked again
+        // After a restart, A still has the scans that it received. Both phones admit the same guest, and show the
+        // conflict once they are linked again.
         await a.RestartAsync();
         await ExpectKnownAsync(a, guests[1], "Door B", inside: 3);
         await a.ExpectAsync("doors", "Door B: last heard");

@@ -2,38 +2,40 @@ using static Microsoft.Playwright.Assertions;
 
 namespace Actors.Browser.Tests.Tallying;
 
-/// <summary>The reader page as a person at the door uses it.</summary>
+/// <summary>The page object for the reader page.</summary>
 public sealed class ReaderPage(Phone phone)
 {
     private IPage Page => phone.Page;
 
-    /// <summary>The full-screen answer.</summary>
+    /// <summary>The full-screen scan result.</summary>
     public ILocator Answer => Page.Locator("#answer[open]");
 
-    /// <summary>What needs a person's look, with its count.</summary>
+    /// <summary>The button that shows the number of items to review.</summary>
     public ILocator Review => Page.Locator("#review");
 
-    /// <summary>How much is not sent yet.</summary>
+    /// <summary>The status of unsent scans.</summary>
     public ILocator Pending => Page.Locator("#pending");
 
-    /// <summary>Opens the reader and waits until it can be used; the camera, allowed before, starts by itself.</summary>
+    /// <summary>
+    /// Opens the reader and waits until it is ready. The camera starts automatically because permission was granted.
+    /// </summary>
     public async Task OpenAsync(Uri address)
     {
         await Page.GotoAsync(address.ToString());
         await Expect(Page.Locator("#app")).ToBeVisibleAsync();
     }
 
-    /// <summary>Waits until the page would open without a network.</summary>
+    /// <summary>Waits until the service worker controls the page, so that it can open offline.</summary>
     public async Task WaitUntilInstalledAsync()
     {
         await Page.EvaluateAsync("() => navigator.serviceWorker.ready.then(() => null)");
         await Page.WaitForFunctionAsync("() => navigator.serviceWorker.controller !== null");
     }
 
-    /// <summary>What a plugged-in scanner types, faster than any person.</summary>
+    /// <summary>Types a code at the speed of a keyboard-wedge scanner.</summary>
     public Task ScanByWedgeAsync(string code) => Page.EvaluateAsync(Phone.TypeAsScanner, code);
 
-    /// <summary>Scans, waits for an answer of this tone, and puts it away unless it has gone by itself.</summary>
+    /// <summary>Scans a code, waits for a result with this tone, and dismisses it if it is still open.</summary>
     public async Task ScanAsync(string code, string tone)
     {
         await ScanByWedgeAsync(code);
@@ -42,7 +44,7 @@ public sealed class ReaderPage(Phone phone)
         await Expect(Answer).Not.ToBeVisibleAsync();
     }
 
-    /// <summary>Types the code under a QR code, as people do whose camera fails.</summary>
+    /// <summary>Enters the short code that is printed under a QR code.</summary>
     public async Task TypeCodeAsync(string code)
     {
         await Page.Locator("#tab-code").ClickAsync();
@@ -50,17 +52,17 @@ public sealed class ReaderPage(Phone phone)
         await Page.Locator("#code").PressAsync("Enter");
     }
 
-    /// <summary>Waits until the server has answered a synchronisation.</summary>
+    /// <summary>Waits until a sync with the API has completed.</summary>
     public Task WaitUntilSynchronisedAsync() => Page.Locator(".status[data-stale=false]").WaitForAsync();
 
-    /// <summary>Puts the answer away.</summary>
+    /// <summary>Dismisses the scan result.</summary>
     public async Task DismissAsync()
     {
         await Page.Locator("#answer-dismiss").ClickAsync();
         await Expect(Answer).Not.ToBeVisibleAsync();
     }
 
-    /// <summary>Puts the answer away and ends filming.</summary>
+    /// <summary>Dismisses the scan result and stops the camera.</summary>
     public async Task StopCameraAsync()
     {
         await Page.EvaluateAsync(
@@ -69,10 +71,10 @@ public sealed class ReaderPage(Phone phone)
         await Expect(Page.Locator("#start")).ToBeVisibleAsync();
     }
 
-    /// <summary>Opens the list of what needs a person's look.</summary>
+    /// <summary>Opens the list of items to review.</summary>
     public Task OpenReviewAsync() => Page.EvaluateAsync("() => document.getElementById('review').click()");
 
-    /// <summary>Waits for an answer of this tone.</summary>
+    /// <summary>Waits for a scan result with this tone.</summary>
     /// <param name="tone">first, seen, refused, unconfirmed or valid.</param>
     public async Task ExpectAnswerAsync(string tone)
     {
@@ -84,7 +86,7 @@ public sealed class ReaderPage(Phone phone)
         {
             await PictureAsync("missing-" + tone);
             throw new TimeoutException(
-                $"No answer '{tone}'. The page said:\n{string.Join('\n', phone.Diary)}",
+                $"No scan result with tone '{tone}'. Browser log:\n{string.Join('\n', phone.Diary)}",
                 missing
             );
         }
@@ -93,6 +95,6 @@ public sealed class ReaderPage(Phone phone)
     public Task ExpectTextAsync(string selector, string text) =>
         Expect(Page.Locator(selector)).ToContainTextAsync(text);
 
-    /// <summary>Keeps a picture of the screen beside the test results.</summary>
+    /// <summary>Saves a screenshot with the test results.</summary>
     public Task PictureAsync(string name) => phone.PictureAsync(name);
 }

@@ -35,7 +35,7 @@ public sealed class ScanTests
         using var elsewhere = await api.OpenDoorAsync();
         var (_, foreign) = await elsewhere.AddCertificateAsync("Mallory", Token);
 
-        await RefusesAsync(api, TestApi.NewCampaign(), foreign, "foreign");
+        await AssertRejectedAsync(api, TestApi.NewCampaign(), foreign, "foreign");
     }
 
     [Fact]
@@ -46,12 +46,12 @@ public sealed class ScanTests
         using var door = await api.OpenDoorAsync(campaign);
         var (_, code) = await door.AddCertificateAsync("Ada Lovelace", Token);
 
-        // The last characters are the signature's.
+        // The last characters belong to the signature.
         var forged = code[..^6] + (code[^6] == '0' ? '1' : '0') + code[^5..];
-        await RefusesAsync(api, campaign, forged, "forged");
+        await AssertRejectedAsync(api, campaign, forged, "forged");
     }
 
-    private static async Task RefusesAsync(ApiServer api, string campaign, string code, string reason)
+    private static async Task AssertRejectedAsync(ApiServer api, string campaign, string code, string reason)
     {
         using var door = await api.OpenDoorAsync(campaign);
         await using var phone = await Phone.CreateAsync();

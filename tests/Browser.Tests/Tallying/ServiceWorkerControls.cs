@@ -1,6 +1,6 @@
 namespace Actors.Browser.Tests.Tallying;
 
-/// <summary>The browser's own controls of service workers, over its debugging protocol.</summary>
+/// <summary>Controls service workers through the Chrome DevTools Protocol.</summary>
 internal sealed class ServiceWorkerControls
 {
     private readonly ICDPSession _session;
@@ -15,12 +15,12 @@ internal sealed class ServiceWorkerControls
     {
         var controls = new ServiceWorkerControls(await browser.NewCDPSessionAsync(page));
         controls._session.Event("ServiceWorker.workerRegistrationUpdated").OnEvent += (_, message) =>
-            controls.Note(message);
+            controls.RecordRegistration(message);
         await controls._session.SendAsync("ServiceWorker.enable");
         return controls;
     }
 
-    /// <summary>What the browser does when the network is back, however long after.</summary>
+    /// <summary>Dispatches the background sync event, as the browser does when the network returns.</summary>
     public async Task DispatchSyncAsync(Uri origin, string tag) =>
         await _session.SendAsync(
             "ServiceWorker.dispatchSyncEvent",
@@ -33,7 +33,7 @@ internal sealed class ServiceWorkerControls
             }
         );
 
-    private void Note(JsonElement? message)
+    private void RecordRegistration(JsonElement? message)
     {
         foreach (var registration in message?.GetProperty("registrations").EnumerateArray() ?? [])
         {

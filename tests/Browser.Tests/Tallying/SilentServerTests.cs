@@ -21,7 +21,7 @@ public sealed class SilentServerTests
         await page.ExpectAnswerAsync("unconfirmed");
         await page.PictureAsync("answer-unconfirmed");
         await api.ThawAsync();
-        // The answer that comes late takes the place of the question.
+        // The late response replaces the unconfirmed result.
         await page.ExpectAnswerAsync("first");
         await page.ExpectTextAsync("#answer-reason", "votre scan");
 

@@ -1,6 +1,6 @@
 namespace Actors.Browser.Tests.Tallying;
 
-/// <summary>A campaign, and a Wi-Fi with the phones at its doors.</summary>
+/// <summary>A campaign and a simulated Wi-Fi network with the phones at its doors.</summary>
 internal sealed class Venue : IAsyncDisposable
 {
     private readonly List<DoorPhone> _phones = [];

@@ -79,7 +79,7 @@ public sealed class WebhookConsoleTests
         var secret = await desk.Main.Locator("code").InnerTextAsync();
         await desk.Page.CheckAppearanceAsync("console-webhooks");
 
-        // a test does not wait for the end of a pause
+        // A test delivery bypasses the retry backoff.
         await using var storage = new ServiceCollection()
             .AddSqliteStorage(api.DataPath, exclusive: false)
             .BuildServiceProvider();

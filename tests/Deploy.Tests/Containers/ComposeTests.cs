@@ -2,7 +2,9 @@ using System.Security.Cryptography.X509Certificates;
 
 namespace Actors.Deploy.Tests.Containers;
 
-/// <summary>The Dockerfile and the compose stack as their guide has them, used through the proxy.</summary>
+/// <summary>
+/// Builds and runs the Dockerfile and the Compose stack as their guide describes, and uses the stack through its proxy.
+/// </summary>
 public sealed class ComposeTests(Engine engine, ITestOutputHelper output) : IClassFixture<Engine>, IDisposable
 {
     private const string Compose = "docker compose -f deploy/compose.yaml";
@@ -21,7 +23,7 @@ public sealed class ComposeTests(Engine engine, ITestOutputHelper output) : ICla
 
     public void Dispose() => _client?.Dispose();
 
-    /// <summary>One story, since the stack takes minutes to build and start.</summary>
+    /// <summary>This is one long scenario, because the stack takes minutes to build and start.</summary>
     [Fact]
     public async Task Stack_BuiltUsedKilledAndRestored_KeepsEveryScan()
     {
@@ -50,9 +52,10 @@ public sealed class ComposeTests(Engine engine, ITestOutputHelper output) : ICla
         await StepAsync("a table and a photo, converted", ConvertAsync);
         await StepAsync("the client's address", CheckAddressAsync);
         await StepAsync("a silo killed", () => KillAsync("actors-silo-2"));
-        await StepAsync("a server and Redis killed", async () =>
+        await StepAsync("an API process and Redis killed", async () =>
         {
-            // Debian's Caddy sends no body to a second server: https://github.com/caddyserver/caddy/issues/7546
+            // Debian's Caddy drops the request body when it retries at another upstream:
+            // https://github.com/caddyserver/caddy/issues/7546
             _mayProxyFail = true;
             await KillAsync("actors-api-1 actors-redis-1");
             _mayProxyFail = false;
@@ -82,15 +85,15 @@ public sealed class ComposeTests(Engine engine, ITestOutputHelper output) : ICla
                 StringComparison.Ordinal
             );
         });
-        await StepAsync("all killed, and made anew", async () =>
+        await StepAsync("all killed and recreated", async () =>
         {
-            // the killed silos stay active in the list, and their successors get other addresses
+            // The killed silos stay active in the membership table, and their replacements get different addresses.
             await engine.RunAsync($"docker stop --time 0 $({Compose} ps -q)");
             await guide.RunSectionAsync("Upgrade or stop", Cancel);
             await ScanAsync();
             await PrintAsync();
         });
-        await StepAsync("the server's image alone", async () =>
+        await StepAsync("the API image alone", async () =>
             Assert.Contains("act_", await guide.RunToEndAsync(Cancel), StringComparison.Ordinal)
         );
     }
@@ -135,7 +138,7 @@ public sealed class ComposeTests(Engine engine, ITestOutputHelper output) : ICla
             Cancel
         );
         Assert.Contains("Zoé", await engine.RunAsync("pdftotext badges.pdf -"), StringComparison.Ordinal);
-        // a process that lacks the zone does not start
+        // A process fails to start if its image lacks the time zone, so this proves that the zone is installed.
         Assert.Contains(
             Zone,
             await Client.GetStringAsync("/api/settings?search=Public", Cancel),
@@ -166,14 +169,18 @@ public sealed class ComposeTests(Engine engine, ITestOutputHelper output) : ICla
         Assert.Empty((await Client.GetFromJsonAsync<JsonNode>("/readyz", Cancel))!["printing"]!["missing"]!.AsArray());
     }
 
-    /// <summary>A wrong guess counts against its sender: not against the proxy, nor an address that he made up.</summary>
+    /// <summary>
+    /// Checks that a failed authentication is attributed to the client's real address, not to the proxy or a forged
+    /// X-Forwarded-For address.
+    /// </summary>
     private async Task CheckAddressAsync()
     {
         var route = (
             await engine.InspectAsync("actors-proxy-1", "{{range .NetworkSettings.Networks}}{{.Gateway}}{{end}}")
         )[0];
         await engine.RunAsync(
-            "curl -s --cacert deploy/root.crt -H 'Authorization: Bearer act_wrong' -H 'X-Forwarded-For: 203.0.113.7' https://localhost/api/tokens"
+            "curl -s --cacert deploy/root.crt -H 'Authorization: Bearer act_wrong' "
+                + "-H 'X-Forwarded-For: 203.0.113.7' https://localhost/api/tokens"
         );
 
         var log = (await Client.GetFromJsonAsync<JsonNode>("/api/audit", Cancel))!["events"]!.AsArray();
@@ -182,7 +189,7 @@ public sealed class ComposeTests(Engine engine, ITestOutputHelper output) : ICla
 
     private async Task KillAsync(string containers)
     {
-        // not through the engine, which would take it for the operator's wish and not start them again
+        // Kill the processes directly. The engine would treat its own kill command as deliberate and not restart them.
         var killed = await engine.InspectAsync(containers, "{{.State.Pid}}");
         await engine.RunAsync($"kill -9 {string.Join(' ', killed)}");
 
@@ -209,7 +216,10 @@ public sealed class ComposeTests(Engine engine, ITestOutputHelper output) : ICla
         Assert.DoesNotContain($"{_reader}", log, StringComparison.Ordinal);
     }
 
-    /// <summary>All who came before are duplicates, and ten new ones, enough to be on each silo, are first.</summary>
+    /// <summary>
+    /// Checks that all earlier certificates scan as duplicates, and that ten new ones (enough to reach every silo) scan
+    /// as first.
+    /// </summary>
     private async Task ScanAsync()
     {
         await engine.UntilAsync($"curl --cacert deploy/root.crt {s_site}healthz");
@@ -290,7 +300,9 @@ public sealed class ComposeTests(Engine engine, ITestOutputHelper output) : ICla
         );
     }
 
-    /// <summary>Repeated while a server asks for that.</summary>
+    /// <summary>
+    /// Posts a request, retrying while the response has a Retry-After header or is an expected 502 from the proxy.
+    /// </summary>
     private async Task<JsonNode> PostAsync(string path, object body)
     {
         var text = "";

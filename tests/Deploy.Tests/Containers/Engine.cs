@@ -1,6 +1,8 @@
 namespace Actors.Deploy.Tests.Containers;
 
-/// <summary>The container engine of <c>engine.sh</c>, and a copy of the repository in which documents may write their files.</summary>
+/// <summary>
+/// The container engine of <c>engine.sh</c>, and a copy of the repository in which guides can write files.
+/// </summary>
 public sealed class Engine : IAsyncLifetime
 {
     private const string Script = "tests/Deploy.Tests/Containers/engine.sh";
@@ -20,7 +22,7 @@ public sealed class Engine : IAsyncLifetime
 
     public string Clone { get; } = Directory.CreateTempSubdirectory("actors-containers-").FullName;
 
-    /// <summary>In the copy; <c>docker</c> reaches this engine.</summary>
+    /// <summary>A shell in the repository copy, in which <c>docker</c> uses this engine.</summary>
     public Shell Shell
     {
         get
@@ -37,7 +39,7 @@ public sealed class Engine : IAsyncLifetime
         var began = TimeProvider.System.GetTimestamp();
         while (!await isSo())
         {
-            Assert.True(TimeProvider.System.GetElapsedTime(began) < s_patience, $"Waited in vain for: {what}");
+            Assert.True(TimeProvider.System.GetElapsedTime(began) < s_patience, $"Timed out waiting for: {what}");
             await Task.Delay(TimeSpan.FromSeconds(1), TimeProvider.System, Cancel);
         }
     }
@@ -53,11 +55,8 @@ public sealed class Engine : IAsyncLifetime
             $"git ls-files -zco --exclude-standard | tar -c --null --ignore-failed-read -T - | tar -xC '{Clone}'",
             Cancel
         );
-        foreach (
-            var variable in (await new Shell().RunAsync($"{Script} start", Cancel))
-                .Split('\n')
-                .Select(line => line.Split('=', 2))
-        )
+        var variables = await new Shell().RunAsync($"{Script} start", Cancel);
+        foreach (var variable in variables.Split('\n').Select(line => line.Split('=', 2)))
         {
             Shell.Variables[variable[0]] = variable[1];
         }
@@ -87,11 +86,11 @@ public sealed class Engine : IAsyncLifetime
 
     public Task<string> RunAsync(string commands) => Shell.RunAsync(commands, Cancel);
 
-    /// <summary>Repeats commands until they succeed.</summary>
+    /// <summary>Retries commands until they succeed.</summary>
     public Task UntilAsync(string commands) =>
         UntilAsync(commands, async () => (await Shell.TryAsync(commands, Cancel)).Code == 0);
 
-    /// <summary>One line for each container.</summary>
+    /// <summary>Runs <c>docker container inspect</c> and returns one line per container.</summary>
     public async Task<string[]> InspectAsync(string containers, string format) =>
         (await RunAsync($"docker container inspect --format '{format}' {containers}")).Split('\n');
 }

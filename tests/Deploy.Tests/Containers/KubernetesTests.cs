@@ -3,7 +3,9 @@ using k8s.Models;
 
 namespace Actors.Deploy.Tests.Containers;
 
-/// <summary>deploy/kubernetes on a real control plane. It has no node: the test starts the containers of the pods that it makes.</summary>
+/// <summary>
+/// Applies deploy/kubernetes to a real control plane. There is no node, so the test starts the pods' containers itself.
+/// </summary>
 public sealed class KubernetesTests(Engine engine) : IClassFixture<Engine>
 {
     private const string Silos = "-l app.kubernetes.io/name=actors-silo";
@@ -35,18 +37,20 @@ public sealed class KubernetesTests(Engine engine) : IClassFixture<Engine>
         await guide.RunSectionAsync("Install", Cancel);
 
         await CheckValidationAsync();
-        // the autoscalers found their deployments, and the pods were admitted
-        await Engine.UntilAsync("3 silos and 2 servers", async () =>
+        // These counts show that the autoscalers found their deployments and that the pods were admitted.
+        await Engine.UntilAsync("3 silo pods and 2 API pods", async () =>
             (await PodsAsync(Silos)).Count == 3 && (await PodsAsync(Apis)).Count == 2
         );
-        var (silos, api) = (await PodsAsync(Silos), (await PodsAsync(Apis))[0]);
+        var silos = await PodsAsync(Silos);
+        var api = (await PodsAsync(Apis))[0];
         await CheckReferencesAsync(silos[0], api);
         await CheckRoleAsync(silos[0], silos[1]);
         await StartAsync(api);
+        var apiAddress = await AddressAsync(api.Name());
         Assert.Contains(
             "https://counter.test",
             await guide.TypeAsync(
-                $"curl -H \"Authorization: Bearer $TOKEN\" http://{await AddressAsync(api.Name())}:8080/api/settings?search=Public",
+                $"curl -H \"Authorization: Bearer $TOKEN\" http://{apiAddress}:8080/api/settings?search=Public",
                 Cancel
             ),
             StringComparison.Ordinal
@@ -84,7 +88,9 @@ public sealed class KubernetesTests(Engine engine) : IClassFixture<Engine>
         }
     }
 
-    /// <summary>What the API server accepts although it leads nowhere.</summary>
+    /// <summary>
+    /// Checks the references between objects, which the Kubernetes API server accepts even when they are dangling.
+    /// </summary>
     private async Task CheckReferencesAsync(V1Pod silo, V1Pod api)
     {
         await engine.UntilAsync("[ \"$(kubectl get pdb api silo -o jsonpath='{..expectedPods}')\" = '2 3' ]");
@@ -126,14 +132,17 @@ public sealed class KubernetesTests(Engine engine) : IClassFixture<Engine>
         );
     }
 
-    /// <summary>The first silo is healthy: only Kubernetes can tell the second that its pod is gone.</summary>
+    /// <summary>
+    /// Checks the silo's Kubernetes role. The first silo stays healthy, so the second can only learn from Kubernetes
+    /// that the first one's pod is gone.
+    /// </summary>
     private async Task CheckRoleAsync(V1Pod first, V1Pod second)
     {
         await StartAsync(first);
         await engine.RunAsync($"kubectl delete pod {first.Name()}");
         await StartAsync(second);
 
-        await Engine.UntilAsync("the end of the silo without a pod", async () =>
+        await Engine.UntilAsync("the silo without a pod to exit", async () =>
             await engine.InspectAsync(first.Name(), "{{.State.Running}}") is ["false"]
         );
         var log = await engine.RunAsync($"docker logs {second.Name()}");
@@ -142,12 +151,15 @@ public sealed class KubernetesTests(Engine engine) : IClassFixture<Engine>
         Assert.Equal(
             "yes\nno\nno",
             await engine.RunAsync(
-                "for wish in 'watch pods' 'delete pods' 'get secrets'; do kubectl auth can-i $wish --as system:serviceaccount:actors:silo || true; done"
+                "for wish in 'watch pods' 'delete pods' 'get secrets'; do "
+                    + "kubectl auth can-i $wish --as system:serviceaccount:actors:silo || true; done"
             )
         );
     }
 
-    /// <summary>As a kubelet would; returns when the probes succeed and each declared port is open.</summary>
+    /// <summary>
+    /// Starts a pod's container as a kubelet would, and waits until its probes succeed and each declared port is open.
+    /// </summary>
     private async Task StartAsync(V1Pod pod)
     {
         var container = pod.Spec.Containers.Single();
@@ -157,23 +169,22 @@ public sealed class KubernetesTests(Engine engine) : IClassFixture<Engine>
                 ? $"-v $PWD/account:{mount.MountPath}:ro"
                 : $"--tmpfs {mount.MountPath}"
         );
+        var mountOptions = string.Join(' ', mounts);
+        var memoryLimit = container.Resources.Limits["memory"].ToInt64();
         await engine.RunAsync(
             $"""
             mkdir -p {pod.Name()}/account && cd {pod.Name()}
             cp ../plane/ca.crt account && kubectl create token {pod.Spec.ServiceAccountName} >account/token
-            docker run -d --name {pod.Name()} --hostname {pod.Name()} --network pods --init --read-only --read-only-tmpfs=false --cap-drop ALL \
-                --memory {container.Resources.Limits["memory"].ToInt64()} --env-file ../pod.env {string.Join(
-                ' ',
-                mounts
-            )} {container.Image}
+            docker run -d --name {pod.Name()} --hostname {pod.Name()} --network pods --init \
+                --read-only --read-only-tmpfs=false --cap-drop ALL \
+                --memory {memoryLimit} --env-file ../pod.env {mountOptions} {container.Image}
             """
         );
         var address = await AddressAsync(pod.Name());
         foreach (var probe in new[] { container.StartupProbe, container.LivenessProbe, container.ReadinessProbe })
         {
-            await engine.UntilAsync(
-                $"curl -f -m {probe.TimeoutSeconds} http://{address}:{PortOf(pod, probe.HttpGet.Port.Value)}{probe.HttpGet.Path}"
-            );
+            var url = $"http://{address}:{PortOf(pod, probe.HttpGet.Port.Value)}{probe.HttpGet.Path}";
+            await engine.UntilAsync($"curl -f -m {probe.TimeoutSeconds} {url}");
         }
 
         await engine.RunAsync(
@@ -183,7 +194,7 @@ public sealed class KubernetesTests(Engine engine) : IClassFixture<Engine>
 
     private async Task<List<string>> EnvironmentAsync(V1Pod pod)
     {
-        // without service links a kubelet still adds those of the API server
+        // Even with service links disabled, a kubelet sets the variables for the Kubernetes API server.
         Assert.False(pod.Spec.EnableServiceLinks);
         var server = await AddressAsync("etcd");
         List<string> lines =

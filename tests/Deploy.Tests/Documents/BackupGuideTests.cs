@@ -42,7 +42,8 @@ public sealed class BackupGuideTests
         await guide.StopServersAsync(Cancel);
         await guide.RunToEndAsync(Cancel);
         await guide.TypeAsync(
-            "export ConnectionStrings__Actors=$DATABASE Data__Path=moved\nsilo\napi\ncurl --retry 60 --retry-delay 1 $ACTORS/readyz",
+            "export ConnectionStrings__Actors=$DATABASE Data__Path=moved\nsilo\napi\n"
+                + "curl --retry 60 --retry-delay 1 $ACTORS/readyz",
             Cancel
         );
         Assert.Equal("duplicate", await ScanAsync());
@@ -51,7 +52,8 @@ public sealed class BackupGuideTests
             guide.TypeAsync(
                 $$"""
                 SCAN='{"events":[{"certificate":"'$CERT'","event":"{{Guid.NewGuid()}}","timestamp":'$EPOCHSECONDS'}]}'
-                until curl --retry 20 $ACTORS/pointage/?uuid=$READER --json $SCAN | jq -r '.data.outcomes[].outcome' | grep -v unconfirmed; do [ $SECONDS -lt 400 ]; done
+                until curl --retry 20 $ACTORS/pointage/?uuid=$READER --json $SCAN |
+                    jq -r '.data.outcomes[].outcome' | grep -v unconfirmed; do [ $SECONDS -lt 400 ]; done
                 """,
                 Cancel
             );

@@ -1,6 +1,9 @@
 namespace Actors.Deploy.Tests.Documents;
 
-/// <summary>docs/operate/cluster.md: a cluster is upgraded from the last release, broken, scaled and restored while doors scan.</summary>
+/// <summary>
+/// Runs docs/operate/cluster.md: upgrades a cluster from the last release, injects faults, scales it and restores it
+/// under scan load.
+/// </summary>
 public sealed class ClusterGuideTests
 {
     private const string Guide = "docs/operate/cluster.md";
@@ -34,7 +37,9 @@ public sealed class ClusterGuideTests
         await guide.TypeAsync($"curl --retry 60 --retry-delay 1 http://127.0.0.1:{port}/readyz", Cancel);
     }
 
-    /// <summary>One story, since a cluster takes long to start. The reports are kept in artifacts/test-results.</summary>
+    /// <summary>
+    /// This is one long scenario, because a cluster is slow to start. The reports are saved in artifacts/test-results.
+    /// </summary>
     [Fact]
     public async Task Cluster_UpgradedBrokenScaledAndRestored_LosesNothing()
     {
@@ -58,7 +63,7 @@ public sealed class ClusterGuideTests
         };
         try
         {
-            // PostgreSQL, which is not run as root, has to get in
+            // PostgreSQL does not run as root, so it needs permission to enter the folder.
             await guide.TypeAsync($"chmod go+x {folder}", Cancel);
             Assert.Contains(
                 "\n3 active silos",
@@ -67,10 +72,8 @@ public sealed class ClusterGuideTests
             );
             var old = Assert.Single(await VersionsAsync(guide));
 
-            (guide.Variables["CLUSTER_API"], guide.Variables["CLUSTER_SILO"]) = (
-                Programs.PathOf(Programs.Api),
-                Programs.PathOf(Programs.Silo)
-            );
+            guide.Variables["CLUSTER_API"] = Programs.PathOf(Programs.Api);
+            guide.Variables["CLUSTER_SILO"] = Programs.PathOf(Programs.Silo);
             await ReportAsync(guide, "Upgrade", "upgrade");
             Assert.NotEqual(old, Assert.Single(await VersionsAsync(guide)));
 
@@ -84,7 +87,7 @@ public sealed class ClusterGuideTests
             Assert.Equal(3, before.Split('\n').Length);
             Assert.Equal(before, await guide.TypeAsync(Campaigns, Cancel));
 
-            // with programs that the script builds itself, as it does for a reader of the guide
+            // Upgrade to programs that the script builds itself, as it does for a reader of the guide.
             await guide.TypeAsync("CLUSTER_API= CLUSTER_SILO= deploy/local-cluster.sh upgrade", Cancel);
             Assert.Equal(before, await guide.TypeAsync(Campaigns, Cancel));
             await guide.RunSectionAsync("Stop", Cancel);
@@ -92,7 +95,8 @@ public sealed class ClusterGuideTests
         finally
         {
             await new Shell { Variables = { ["CLUSTER_DIR"] = folder } }.RunAsync(
-                $"deploy/local-cluster.sh down; cp -rT {folder}/log artifacts/test-results/cluster-log; rm -rf {folder}",
+                "deploy/local-cluster.sh down; "
+                    + $"cp -rT {folder}/log artifacts/test-results/cluster-log; rm -rf {folder}",
                 CancellationToken.None
             );
         }
@@ -113,7 +117,9 @@ public sealed class ClusterGuideTests
             Cancel
         );
 
-    /// <summary>From the commit that <c>tests/last-release</c> names, without its pages; returns the folder of its programs.</summary>
+    /// <summary>
+    /// Builds the commit named in <c>tests/last-release</c>, without its web pages, and returns the output folder.
+    /// </summary>
     private static async Task<string> BuildLastReleaseAsync()
     {
         var commit = (await File.ReadAllTextAsync(Repository.PathOf("tests/last-release"), Cancel)).Trim();
@@ -125,7 +131,8 @@ public sealed class ClusterGuideTests
             source=$(mktemp -d)
             trap 'rm -rf "$source"' EXIT
             git archive {{commit}} | tar -xC "$source"
-            dotnet build "$source/api" -v q --disable-build-servers -p:BuildWeb=false -p:RunAnalyzers=false -p:EnforceCodeStyleInBuild=false
+            dotnet build "$source/api" -v q --disable-build-servers \
+                -p:BuildWeb=false -p:RunAnalyzers=false -p:EnforceCodeStyleInBuild=false
             mkdir -p "$source/artifacts/bin/Actors.Api/debug/wwwroot"
             mv "$source/artifacts/bin/Actors.Api/debug" {{programs}}
             """,

@@ -1,6 +1,6 @@
 namespace Actors.Deploy.Tests.Documents;
 
-/// <summary>What a newcomer types first, on the default ports.</summary>
+/// <summary>Runs the README's first commands, on the default ports.</summary>
 public sealed class FirstStepsTests : IDisposable
 {
     private readonly DirectoryInfo _data = Directory.CreateTempSubdirectory("actors-readme-");

@@ -10,7 +10,8 @@ public sealed class InstalledCluster : InstalledMachine
             """
             pg_createcluster "$(ls /usr/lib/postgresql | sort -V | tail -n 1)" main
             systemctl daemon-reload && systemctl start postgresql
-            runuser -u postgres -- psql -c "CREATE USER actors PASSWORD 'right one'" -c 'CREATE DATABASE actors OWNER actors'
+            runuser -u postgres -- psql -c "CREATE USER actors PASSWORD 'right one'" \
+                -c 'CREATE DATABASE actors OWNER actors'
             DATABASE='Host=127.0.0.1;Database=actors;Username=actors;Password=right one' ADDRESS=127.0.0.1
             """,
             Cancel

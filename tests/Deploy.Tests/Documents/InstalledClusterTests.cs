@@ -2,7 +2,10 @@ using static Actors.Deploy.Tests.Documents.InstalledMachine;
 
 namespace Actors.Deploy.Tests.Documents;
 
-/// <summary>A server, a silo and PostgreSQL under systemd: each fault is made, then found and mended by the guide's commands.</summary>
+/// <summary>
+/// Runs an API process, a silo and PostgreSQL under systemd. Each test injects a fault, then diagnoses and fixes it
+/// with the guide's commands.
+/// </summary>
 public sealed class InstalledClusterTests(InstalledCluster machine) : IClassFixture<InstalledCluster>
 {
     private static CancellationToken Cancel => TestContext.Current.CancellationToken;
@@ -32,7 +35,8 @@ public sealed class InstalledClusterTests(InstalledCluster machine) : IClassFixt
         await guide.RunSectionAsync("First look", Cancel);
         await guide.TypeAsync(
             $$"""
-            printf '%s\n' LD_PRELOAD=$(ls /usr/lib/*/faketime/libfaketimeMT.so.1) FAKETIME{=-2h,_DONT_FAKE_MONOTONIC=1,_FORCE_MONOTONIC_FIX=0} |
+            printf '%s\n' LD_PRELOAD=$(ls /usr/lib/*/faketime/libfaketimeMT.so.1) \
+                FAKETIME{=-2h,_DONT_FAKE_MONOTONIC=1,_FORCE_MONOTONIC_FIX=0} |
                 tee -a /etc/actors{,-silo}/secrets.env
             systemctl restart actors actors-silo
             {{Until("journalctl -u actors-silo -o cat | grep '^The clock is .* behind the last start'")}}
@@ -42,7 +46,8 @@ public sealed class InstalledClusterTests(InstalledCluster machine) : IClassFixt
             curl -H "$AUTH" -X PUT $ACTORS/api/campaigns/clock --json '{"name":"Clock"}'
             CERT={{Guid.NewGuid()}} READER={{Guid.NewGuid()}}
             curl -H "$AUTH" $ACTORS/qrcode/clock/save-reader/$READER --json '{"enable_tallying":true}'
-            curl -H "$AUTH" $ACTORS/qrcode/clock/save-certificate/$CERT --json '{"data":{"name":"Ada"},"validity_start":"'$(date -Is -d '-1 hour')'"}'
+            curl -H "$AUTH" $ACTORS/qrcode/clock/save-certificate/$CERT \
+                --json '{"data":{"name":"Ada"},"validity_start":"'$(date -Is -d '-1 hour')'"}'
             """,
             Cancel
         );
@@ -50,7 +55,7 @@ public sealed class InstalledClusterTests(InstalledCluster machine) : IClassFixt
 
         await guide.RunNextAsync("Clock wrong", Cancel);
         await guide.RunNextAsync("Clock wrong", Cancel);
-        // a container cannot set the clock, so this stands for what NTP does
+        // A container cannot set the clock, so removing libfaketime simulates an NTP correction.
         await guide.TypeAsync("sed -i /faketime/Id /etc/actors{,-silo}/secrets.env", Cancel);
         await guide.RunSectionAsync("Clock wrong", Cancel);
 

@@ -2,11 +2,14 @@ using System.Diagnostics;
 
 namespace Actors.Deploy.Tests.Documents;
 
-/// <summary>A throwaway container with systemd (machine.sh), in which the release was installed as deploy/README.md says.</summary>
+/// <summary>
+/// A disposable systemd container (machine.sh) with the release installed as deploy/README.md describes.
+/// </summary>
 public class InstalledMachine : IAsyncLifetime
 {
     public const string Ready =
-        "curl -fs --retry 90 --retry-delay 1 --retry-all-errors localhost:5080/readyz || { journalctl -n 20 -u 'actors*'; false; }";
+        "curl -fs --retry 90 --retry-delay 1 --retry-all-errors localhost:5080/readyz "
+        + "|| { journalctl -n 20 -u 'actors*'; false; }";
 
     /// <summary>The container boots this machine's <c>/usr</c>, so it has the packages that are installed here.</summary>
     private static readonly Prerequisite[] s_prerequisites =
@@ -28,7 +31,9 @@ public class InstalledMachine : IAsyncLifetime
 
     protected static CancellationToken Cancel => TestContext.Current.CancellationToken;
 
-    /// <summary>A command that waits until another one succeeds, and shows the journal if it never does.</summary>
+    /// <summary>
+    /// Returns a shell command that retries another one for up to 90 seconds, and prints the journal on timeout.
+    /// </summary>
     public static string Until(string command) =>
         $"SECONDS=0; until {command}; do [ $SECONDS -lt 90 ] || {{ journalctl -n 20; false; }}; sleep 0.5; done";
 
@@ -39,9 +44,11 @@ public class InstalledMachine : IAsyncLifetime
             return;
         }
 
-        await (s_release ??= new Shell().RunAsync("deploy/release.sh linux-x64", Cancel));
+        s_release ??= new Shell().RunAsync("deploy/release.sh linux-x64", Cancel);
+        await s_release;
         var boot =
-            $"exec unshare --mount tests/Deploy.Tests/Documents/machine.sh \"$0\" \"$PWD\" \"$(node -p process.execPath)\"";
+            "exec unshare --mount tests/Deploy.Tests/Documents/machine.sh "
+            + "\"$0\" \"$PWD\" \"$(node -p process.execPath)\"";
         _container = Process.Start(
             new ProcessStartInfo("bash", ["-c", boot, _folder.FullName])
             {
@@ -64,13 +71,16 @@ public class InstalledMachine : IAsyncLifetime
         await ConfigureAsync();
     }
 
-    /// <summary>Opens a document in root's shell there, in the folder of the release, with an admin token in TOKEN.</summary>
+    /// <summary>
+    /// Opens a document in a root shell in the container, in the release folder, with an admin token in TOKEN.
+    /// </summary>
     public Document Open(string name) => new(name) { Bash = Enter("--all"), Variables = { ["TOKEN"] = _token } };
 
-    /// <summary>Runs apt-get there, with this machine's network.</summary>
+    /// <summary>Runs apt-get in the container, using the host's network.</summary>
     public Task InstallAsync(string packages) =>
         new Shell().RunAsync(
-            $"{Enter("--mount --pid --ipc --uts --cgroup")} -c 'apt-get update -qq; apt-get install -qq --no-install-recommends {packages}'",
+            $"{Enter("--mount --pid --ipc --uts --cgroup")} "
+                + $"-c 'apt-get update -qq; apt-get install -qq --no-install-recommends {packages}'",
             Cancel
         );
 
@@ -93,11 +103,12 @@ public class InstalledMachine : IAsyncLifetime
     protected async Task CreateTokenAsync(Document guide) =>
         _token = await guide.TypeAsync("api token create --name tests --scope admin", Cancel);
 
-    // without the capability to set the clock, which is this machine's too
+    // Drops the capability to set the clock, because the container shares the host's clock.
     private string Enter(string namespaces)
     {
         Prerequisites.Require(s_prerequisites);
-        return $"nsenter --target {_init} {namespaces} setpriv --bounding-set -sys_time env -i -C /mnt/artifacts/release "
-            + "HOME=/root LANG=C.UTF-8 DEBIAN_FRONTEND=noninteractive PATH=/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin bash";
+        return $"nsenter --target {_init} {namespaces} setpriv --bounding-set -sys_time "
+            + "env -i -C /mnt/artifacts/release HOME=/root LANG=C.UTF-8 DEBIAN_FRONTEND=noninteractive "
+            + "PATH=/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin bash";
     }
 }

@@ -2,7 +2,10 @@ using static Actors.Deploy.Tests.Documents.InstalledMachine;
 
 namespace Actors.Deploy.Tests.Documents;
 
-/// <summary>One server under systemd: each fault is made, then found and mended by the guide's commands.</summary>
+/// <summary>
+/// Runs one API process under systemd. Each test injects a fault, then diagnoses and fixes it with the guide's
+/// commands.
+/// </summary>
 public sealed class InstalledServerTests(InstalledMachine machine) : IClassFixture<InstalledMachine>
 {
     private static CancellationToken Cancel => TestContext.Current.CancellationToken;
@@ -38,7 +41,8 @@ public sealed class InstalledServerTests(InstalledMachine machine) : IClassFixtu
             $$"""
             {{Ready}}
             for name in letter.docx photo.heic; do
-                PIN=$(curl -H "Authorization: Bearer $TOKEN" localhost:5080/print/file --json '{"filename":"a"}' | jq -r .pin)
+                PIN=$(curl -H "Authorization: Bearer $TOKEN" localhost:5080/print/file --json '{"filename":"a"}' |
+                    jq -r .pin)
                 curl -T /mnt/tests/samples/$name localhost:5080/api/print/files/$PIN/document
             done
             BOX=/proc/$(systemctl show actors-convert -P MainPID)
@@ -105,9 +109,11 @@ public sealed class InstalledServerTests(InstalledMachine machine) : IClassFixtu
         await guide.RunSectionAsync("First look", Cancel);
         await guide.TypeAsync(
             $$"""
-            sleep infinity | /opt/node /mnt/tests/node/mail-server.mjs '{"user":"counter","password":"right","disabled":["STARTTLS"]}' >/tmp/inbox &
+            sleep infinity | /opt/node /mnt/tests/node/mail-server.mjs \
+                '{"user":"counter","password":"right","disabled":["STARTTLS"]}' >/tmp/inbox &
             {{Until("[ -s /tmp/inbox ]")}}
-            printf 'Mail__%s\n' Host=127.0.0.1 Port=$(jq .port /tmp/inbox) Security=none From=counter@example.org User=counter Password=wrong >>/etc/actors/secrets.env
+            printf 'Mail__%s\n' Host=127.0.0.1 Port=$(jq .port /tmp/inbox) Security=none \
+                From=counter@example.org User=counter Password=wrong >>/etc/actors/secrets.env
             systemctl restart actors && ready
             curl -H "$AUTH" -X PUT $ACTORS/api/campaigns/mail --json '{"name":"Mail"}'
             curl -H "$AUTH" $ACTORS/api/campaigns/mail/import --data-binary $'Name;E-mail\nCurie;marie@example.org\n'

@@ -2,7 +2,7 @@ namespace Actors.Deploy.Tests.Monitoring;
 
 public sealed class MonitoringGuideTests
 {
-    /// <summary>Its commands include promtool's check and tests of the rules.</summary>
+    /// <summary>The guide's commands include promtool's syntax check and the alert rule tests.</summary>
     [Fact]
     public async Task Guide_AsWritten_Runs()
     {

@@ -3,7 +3,7 @@ using System.Text.RegularExpressions;
 
 namespace Actors.Deploy.Tests.Monitoring;
 
-/// <summary>A real Prometheus with the files of deploy/monitoring, which scrapes every second.</summary>
+/// <summary>A real Prometheus that uses the files in deploy/monitoring and scrapes every second.</summary>
 internal sealed partial class Prometheus : IAsyncDisposable
 {
     private readonly DirectoryInfo _folder = Directory.CreateTempSubdirectory("actors-prometheus-");
@@ -44,7 +44,9 @@ internal sealed partial class Prometheus : IAsyncDisposable
 
     private static CancellationToken Cancel => TestContext.Current.CancellationToken;
 
-    /// <summary>Ours all have braces, since they name the job.</summary>
+    /// <summary>
+    /// Matches a series selector. Every selector in deploy/monitoring has braces, because it filters by job.
+    /// </summary>
     [GeneratedRegex(
         """\w+\{((?<label>\w+)[=!~]+"[^"]*"(, ?)?)+\}""",
         RegexOptions.ExplicitCapture,
@@ -79,7 +81,10 @@ internal sealed partial class Prometheus : IAsyncDisposable
         }
     }
 
-    /// <summary>The selectors of a query that no series has ever matched, and the labels of it and its legend that those series lack.</summary>
+    /// <summary>
+    /// Returns the labels that a query or its legend uses but the series matched by its selectors lack. If a selector
+    /// matches no series, all its labels are returned.
+    /// </summary>
     public async Task<List<string>> FindUnknownAsync(string query, string legend)
     {
         var unknown = new List<string>();

@@ -3,7 +3,10 @@ using Actors.Api.Chaos;
 
 namespace Actors.Deploy.Tests.Monitoring;
 
-/// <summary>What an operator sees of two silos and an api. The logs are kept in artifacts/test-results/watched-cluster.log.</summary>
+/// <summary>
+/// Tests the metrics, traces and logs of two silos and an API process. The logs are saved in
+/// artifacts/test-results/watched-cluster.log.
+/// </summary>
 public sealed class WatchedClusterTests
 {
     private const string Person = "Lovelace";
@@ -62,7 +65,7 @@ public sealed class WatchedClusterTests
                 .AsArray()
                 .Select(rule => (Query: (string)rule!["query"]!, Legend: (string)rule["annotations"]!["summary"]!))
                 .ToList();
-            // all that alerts use is there before anything has happened, except ASP.NET's count of failed requests
+            // Every series that the alerts use exists from startup, except ASP.NET Core's count of failed requests.
             await AssertKnownAsync(
                 prometheus,
                 alerts.Where(alert => !alert.Query.Contains("http_server", StringComparison.Ordinal))
@@ -149,7 +152,7 @@ public sealed class WatchedClusterTests
                 Assert.Matches("^(GET|PUT|POST) /(?!readyz|hubs)|Hub/", root.Name)
             );
             Assert.Matches(
-                "(?s)has joined the cluster.*has left the cluster.*takes writes again.*This silo is stopping",
+                "(?s)has joined the cluster.*has left the cluster.*writes have recovered.*This silo is stopping",
                 silo.Output
             );
             AssertReadable(silo.Output);
@@ -196,7 +199,7 @@ public sealed class WatchedClusterTests
     private static void AssertReadable(string log)
     {
         var lines = log.Split('\n');
-        Assert.Contains("The storage takes no writes: The database server", log, StringComparison.Ordinal);
+        Assert.Contains("Storage writes are failing: The database server", log, StringComparison.Ordinal);
         Assert.InRange(lines.Length, 1, 200);
         Assert.All(lines, line => Assert.DoesNotMatch("Z info +(Orleans|Polly|Microsoft)|   at |^.{1200}", line));
     }
@@ -286,9 +289,8 @@ public sealed class WatchedClusterTests
 
     private async Task MeetAndNotifyAsync(HttpClient client, PushServiceDouble push)
     {
-        var meeting = (await PostAsync(client, "/bbb/visio/meeting/", new { name = Person, idempotent_id = "one" }))[
-            "data"
-        ]!;
+        var created = await PostAsync(client, "/bbb/visio/meeting/", new { name = Person, idempotent_id = "one" });
+        var meeting = created["data"]!;
         await PostAsync(
             client,
             $"{meeting["url"]}links/",

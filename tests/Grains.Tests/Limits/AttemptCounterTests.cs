@@ -16,10 +16,8 @@ public sealed class AttemptCounterTests
         Assert.Equal(0, (await counter.CountAsync("192.0.2.3")).Now);
 
         cluster.Clock.Advance(AttemptTable.Window);
-        Assert.Equal(
-            (2, 0),
-            (await counter.CountAsync("192.0.2.1") is var tally ? (tally.Before, tally.Now) : default)
-        );
+        var tally = await counter.CountAsync("192.0.2.1");
+        Assert.Equal((2, 0), (tally.Before, tally.Now));
         cluster.Clock.Advance(AttemptTable.Window);
         Assert.Equal(0, (await counter.CountAsync("192.0.2.1")).Before);
     }

@@ -1,15 +1,15 @@
 namespace Actors.Grains.Tests.Meetings;
 
-/// <summary>A mail queue that can be told to fail.</summary>
+/// <summary>Injects failures into the mail queue.</summary>
 internal sealed class FaultyMails
 {
-    /// <summary>Nothing is taken.</summary>
+    /// <summary>Whether enqueuing fails without storing the mail.</summary>
     public bool Refuses { get; set; }
 
-    /// <summary>What is taken is told as failed.</summary>
+    /// <summary>Whether a mail is stored but then reported as failed.</summary>
     public bool LosesAnswers { get; set; }
 
-    /// <summary>Puts itself between the queue and its storage.</summary>
+    /// <summary>Replaces the mail store with the fault-injecting one.</summary>
     public void Install(IServiceCollection services) =>
         services.AddSingleton<MailStore>(provider => new Store(provider.GetRequiredService<Tables>(), this));
 

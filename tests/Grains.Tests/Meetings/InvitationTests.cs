@@ -1,6 +1,6 @@
 namespace Actors.Grains.Tests.Meetings;
 
-/// <summary>Invitations by mail: each once, whatever fails in between.</summary>
+/// <summary>Tests that each invitation is mailed exactly once, despite failures.</summary>
 public sealed class InvitationTests
 {
     private static readonly LinkContent Marie = MeetingWorld.Link(email: "marie@example.org");

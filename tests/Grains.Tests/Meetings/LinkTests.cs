@@ -1,6 +1,6 @@
 namespace Actors.Grains.Tests.Meetings;
 
-/// <summary>Personal links by the clock, and where two things happen at once.</summary>
+/// <summary>Tests the validity period of personal links, and concurrent use of them.</summary>
 public sealed class LinkTests
 {
     [Fact]

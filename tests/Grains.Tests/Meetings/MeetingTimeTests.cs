@@ -1,6 +1,6 @@
 namespace Actors.Grains.Tests.Meetings;
 
-/// <summary>How long a meeting is kept, how often servers are asked.</summary>
+/// <summary>Tests meeting retention and how often BigBlueButton servers are polled.</summary>
 public sealed class MeetingTimeTests
 {
     [Fact]
@@ -41,7 +41,7 @@ public sealed class MeetingTimeTests
         await using var world = await MeetingWorld.StartAsync();
         await world.AddAsync(MeetingWorld.Link(email: "marie@example.org"), invites: true);
         await world.TakeMailsAsync();
-        // Another timer is due a minute after the start, and would be taken for the reminder's.
+        // Another timer is due a minute after the start and would be mistaken for the reminder's.
         world.PassSeconds(1);
         world.MailFaults.Refuses = true;
         await Assert.ThrowsAnyAsync<Exception>(() => world.Meeting.EndAsync(closes: true));
@@ -101,7 +101,7 @@ public sealed class MeetingTimeTests
             MeetingWorld.PollInterval,
             TestContext.Current.CancellationToken
         );
-        // by nobody's interest: the first two minutes count as some
+        // The first two minutes count as activity. Skip them to measure the idle polling rate.
         await PassTicksAsync(world, 50);
 
         Assert.InRange(await PassTicksAsync(world, 100), 9, 11);
@@ -125,14 +125,14 @@ public sealed class MeetingTimeTests
         await world.Cluster.ReminderSettledAsync(world.Meeting, MeetingWorld.Expiry);
     }
 
-    /// <summary>So many of the server's ticks; how often it was asked.</summary>
+    /// <summary>Advances by a number of poll intervals and returns how often BigBlueButton was polled.</summary>
     private static async Task<int> PassTicksAsync(MeetingWorld world, int ticks)
     {
         var before = world.Bbb.Lists;
         for (var i = 0; i < ticks; i++)
         {
             world.Pass(MeetingWorld.PollInterval);
-            // the next tick is set when this one is done
+            // The next tick is scheduled when this one completes.
             await Poll.UntilAsync(() => IsNextTickSet(world), TestContext.Current.CancellationToken);
         }
 

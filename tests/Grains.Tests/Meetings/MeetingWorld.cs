@@ -2,21 +2,29 @@ using Actors.Grains.Tests.Tallying;
 
 namespace Actors.Grains.Tests.Meetings;
 
-/// <summary>A cluster with a meeting on it, whose time stands still until told.</summary>
+/// <summary>A test cluster with one meeting and a fake clock.</summary>
 internal sealed class MeetingWorld : IAsyncDisposable
 {
     public const string Server = "visio";
 
-    /// <summary>The reminder by which a meeting ends.</summary>
+    /// <summary>The name of the reminder that expires a meeting.</summary>
     public const string Expiry = "expiry";
 
-    /// <summary>How often its server is asked: at no such time does another timer fire, which would be taken for this one.</summary>
+    /// <summary>
+    /// The BigBlueButton poll interval. The odd value never coincides with another timer, which would be mistaken for
+    /// this one.
+    /// </summary>
     public static readonly TimeSpan PollInterval = TimeSpan.FromMilliseconds(2_903);
 
     private const string Ours = "https://counter.example.org";
 
-    private MeetingWorld(GrainCluster cluster, ScriptedBbb bbb, FaultyMails mails, Faults states) =>
-        (Cluster, Bbb, MailFaults, StateFaults) = (cluster, bbb, mails, states);
+    private MeetingWorld(GrainCluster cluster, ScriptedBbb bbb, FaultyMails mails, Faults states)
+    {
+        Cluster = cluster;
+        Bbb = bbb;
+        MailFaults = mails;
+        StateFaults = states;
+    }
 
     public GrainCluster Cluster { get; }
 
@@ -109,7 +117,7 @@ internal sealed class MeetingWorld : IAsyncDisposable
 
     public async Task<LinkInfo> InviteAgainAsync() => (await Meeting.InviteAsync("marie", Ours)).Link!;
 
-    /// <summary>Somebody opens a link, and presses its button when it has one.</summary>
+    /// <summary>Joins through a link, by default confirming if the link requires it.</summary>
     public async Task<JoinOutcome> JoinAsync(LinkInfo link, string visitor = "a", bool confirms = true) =>
         (await Meeting.JoinByLinkAsync(new JoinByLink(link.Key, visitor, confirms))).Outcome;
 
@@ -117,12 +125,12 @@ internal sealed class MeetingWorld : IAsyncDisposable
 
     public void Pass(TimeSpan time) => Cluster.Clock.Advance(time);
 
-    /// <summary>Lets days pass at once, without all the ticks on the way.</summary>
+    /// <summary>Advances the clock by whole days in one jump, skipping the timer ticks in between.</summary>
     public void PassDays(int days) => Cluster.Clock.Advance(TimeSpan.FromDays(days));
 
     public void PassSeconds(double seconds) => Pass(TimeSpan.FromSeconds(seconds));
 
-    /// <summary>Lets time pass until something is done that waits for it.</summary>
+    /// <summary>Advances the clock until a task completes.</summary>
     public async Task<T> PassUntilAsync<T>(Task<T> waits)
     {
         await Cluster.AdvanceUntilAsync(
@@ -133,7 +141,7 @@ internal sealed class MeetingWorld : IAsyncDisposable
         return await waits;
     }
 
-    /// <summary>What is in the mail and was not taken from there yet: methods and sequences of its appointments.</summary>
+    /// <summary>Dequeues the pending mails and returns the iCalendar method and sequence number of each.</summary>
     public async Task<ImmutableArray<string>> TakeMailsAsync()
     {
         var store = Cluster.Services.GetRequiredService<MailStore>();
@@ -151,14 +159,14 @@ internal sealed class MeetingWorld : IAsyncDisposable
         ];
     }
 
-    /// <summary>Waits until there is mail.</summary>
+    /// <summary>Waits until a mail is queued.</summary>
     public Task UntilMailAsync() =>
         UntilAsync(async () =>
             await Cluster.Services.GetRequiredService<MailStore>().NextDueAsync(TestContext.Current.CancellationToken)
                 is not null
         );
 
-    /// <summary>The queue forgets what it has sent.</summary>
+    /// <summary>Deletes sent mails from the queue, so that it no longer deduplicates them.</summary>
     public async Task ForgetMailsAsync() =>
         await Cluster
             .Services.GetRequiredService<MailStore>()

@@ -1,6 +1,6 @@
 namespace Actors.Grains.Tests.Meetings;
 
-/// <summary>Users of personal links are reminded shortly before the meeting.</summary>
+/// <summary>Tests that users of personal links are reminded shortly before the meeting.</summary>
 public sealed class ReminderTests
 {
     private const string Remind = "remind";
@@ -18,7 +18,7 @@ public sealed class ReminderTests
 
         await UntilRemindedAsync(world, "marie");
         var (id, reminder) = ((await ListAsync(world, "marie"))[0].Id, (await ListAsync(world, "marie"))[0].Content);
-        // a service that may send reads a notification by its id, and the link is in this one
+        // The ID must be unguessable: a sending service can read a notification by ID, and this one holds the link.
         Assert.Matches("^meeting-[0-9a-f]{32}$", id);
         Assert.Equal(
             ("Bientôt : RDV", Urgency.High, "meetings"),
@@ -61,7 +61,7 @@ public sealed class ReminderTests
         await UntilRemindedAsync(world, "marie");
     }
 
-    /// <summary>A meeting that begins in an hour.</summary>
+    /// <summary>Creates a meeting that starts in an hour.</summary>
     private static async Task<MeetingWorld> StartAsync()
     {
         var world = await MeetingWorld.StartAsync();
@@ -70,7 +70,7 @@ public sealed class ReminderTests
         return world;
     }
 
-    /// <summary>A message is told in a turn of its own, which the clock begins.</summary>
+    /// <summary>Advances the clock until the user has a notification. Messages fan out on a timer.</summary>
     private static Task UntilRemindedAsync(MeetingWorld world, string user) =>
         world.Cluster.AdvanceUntilAsync(
             async () => (await ListAsync(world, user)).Count > 0,
@@ -78,7 +78,10 @@ public sealed class ReminderTests
             TestContext.Current.CancellationToken
         );
 
-    /// <summary>The grain sets the next reminder relative to the current time, so the clock must not jump before.</summary>
+    /// <summary>
+    /// Waits until the next reminder is registered. The grain sets it relative to the current time, so the clock must
+    /// not jump before then.
+    /// </summary>
     private static Task UntilScheduledAsync(MeetingWorld world, DateTimeOffset due)
     {
         var reminders = world.Cluster.Services.GetRequiredService<IReminderTable>();

@@ -2,24 +2,24 @@ using System.Collections.Concurrent;
 
 namespace Actors.Grains.Tests.Meetings;
 
-/// <summary>A BigBlueButton server at the edge of the simulated world: it answers at once, not at all, or when it is let.</summary>
+/// <summary>A fake BigBlueButton API that responds immediately, fails, or waits for the test.</summary>
 internal sealed class ScriptedBbb : IBbbApi
 {
     private readonly ConcurrentDictionary<string, int> _people = new(StringComparer.Ordinal);
     private int _creates;
     private int _lists;
 
-    /// <summary>Nobody answers.</summary>
+    /// <summary>Whether calls fail as if they had timed out.</summary>
     public bool IsSilent { get; set; }
 
-    /// <summary>Create answers when this is done.</summary>
+    /// <summary>If set, create calls wait for this task before responding.</summary>
     public TaskCompletionSource? Held { get; set; }
 
     public int Creates => Volatile.Read(ref _creates);
 
     public int Lists => Volatile.Read(ref _lists);
 
-    /// <summary>So many are in a conference from now on.</summary>
+    /// <summary>Sets the number of participants in a conference.</summary>
     public void Seat(Guid meeting, int people) => _people[meeting.ToString("D")] = people;
 
     public async Task<BbbCreated> CreateAsync(

@@ -1,9 +1,9 @@
 namespace Actors.Grains.Tests.Notifications;
 
-/// <summary>When something is sent, sent again, and given up.</summary>
+/// <summary>Tests when a notification is sent, retried and expired.</summary>
 public sealed class DeliveryTimeTests
 {
-    /// <summary>So little that a busy machine does not miss what is due in minutes.</summary>
+    /// <summary>A clock step small enough that a busy machine does not skip past a deadline minutes away.</summary>
     private static readonly TimeSpan Moment = TimeSpan.FromMilliseconds(20);
     private static readonly TimeSpan Second = TimeSpan.FromSeconds(1);
     private static readonly TimeSpan Minute = TimeSpan.FromMinutes(1);
@@ -60,7 +60,7 @@ public sealed class DeliveryTimeTests
                 ValidTo = began.AddMinutes(30),
             }
         );
-        // In large steps their lives could end before a slow machine has tried them once.
+        // With large steps, the messages could expire before a slow machine has made the first attempt.
         await world.PassUntilAsync(() => IsRetryingAsync(world, short1), Moment);
         await world.PassUntilAsync(() => IsRetryingAsync(world, short2), Moment);
         await world.PassUntilAsync(
@@ -84,12 +84,12 @@ public sealed class DeliveryTimeTests
                 : ScriptedSender.Taken;
         await world.SubscribeAsync("ada");
         var first = await world.SendAsync("ada", "First");
-        // The sender lists a message before the queue has the answer and tells the other parts to pause.
+        // The sender records a message before the queue handles the response and pauses the other partitions.
         await world.PassUntilAsync(() => IsRetryingAsync(world, first), Moment);
         isBusy = false;
         var asked = world.Sender.Sent.First().At;
 
-        // users of all eight parts, and one of another service
+        // These users cover all eight partitions. One more user is on another push service.
         var users = Enumerable.Range(0, 20).Select(i => $"user-{i}").ToList();
         foreach (var user in users)
         {
@@ -120,11 +120,11 @@ public sealed class DeliveryTimeTests
         var began = world.Now;
         await world.PassUntilAsync(() => Task.FromResult(world.Now - began > Minute * 10), Second * 2.5);
         var inVain = world.Sender.Sent.Count;
-        Assert.True(inVain < users.Count * 4, $"{inVain} tries in vain");
+        Assert.True(inVain < users.Count * 4, $"{inVain} failed attempts");
         world.Sender.Answer = _ => ScriptedSender.Taken;
         await world.PassUntilAsync(() => Task.FromResult(!world.Sender.Accepted.IsEmpty), Second / 2);
 
-        // what is due goes while time stands still: no part waits for the end of its own pause
+        // Due messages are sent with the clock stopped, so no partition waits for the end of its own pause.
         await world.PassUntilAsync(
             () => Task.FromResult(world.Sender.Accepted.Count >= users.Count / 2),
             TimeSpan.Zero
@@ -137,7 +137,7 @@ public sealed class DeliveryTimeTests
     {
         await using var world = await NotificationWorld.StartAsync();
         await world.SubscribeAsync("ada");
-        // it is 8:00 UTC, 9:00 in Paris
+        // It is 8:00 UTC, which is 9:00 in Paris.
         await world
             .User("ada")
             .SetPreferencesAsync(new PushPreferences([], new QuietHours(From: 8 * 60, To: 10 * 60, "Europe/Paris")));
@@ -149,7 +149,7 @@ public sealed class DeliveryTimeTests
         await world.PassUntilAsync(() => Task.FromResult(world.Now - began >= Minute * 58), Minute);
         await world.PassUntilTakenAsync(Second * 10, "Urgent", "Calm");
 
-        Assert.True(world.Sender.Sent.Last().At - began >= TimeSpan.FromHours(1), "before they ended");
+        Assert.True(world.Sender.Sent.Last().At - began >= TimeSpan.FromHours(1), "Sent before the quiet hours ended.");
     }
 
     [Fact]
@@ -163,10 +163,10 @@ public sealed class DeliveryTimeTests
         await world.SendAsync("ada", "Now");
         await world.PassUntilTakenAsync(Moment, "Now");
         await world.PassUntilAsync(() => Task.FromResult(world.Now >= from - Minute), Minute);
-        // In steps of a minute, the day after which it is given up would pass in two real seconds.
+        // With one-minute steps, the message would reach its one-day expiry in two real seconds.
         await world.PassUntilTakenAsync(Second, "Now", "Tomorrow");
 
-        Assert.True(world.Sender.Sent.Last().At >= from, "before its time");
+        Assert.True(world.Sender.Sent.Last().At >= from, "Sent before its start time.");
         Assert.Equal(
             from,
             (await world.User("ada").ListAsync(new ListNotifications(IsNew: true, Before: null, 10))).Items[0].Created
@@ -223,7 +223,7 @@ public sealed class DeliveryTimeTests
             Second / 10
         );
 
-        // of the process that runs now
+        // Resolve the grain on each call, because the cluster restarts during the test.
         Task<ImmutableArray<PushAnswers>> StatisticsAsync(DateTimeOffset since) =>
             world.Cluster.Grains.GetPushStatisticsGrain().ReadAsync(since);
 

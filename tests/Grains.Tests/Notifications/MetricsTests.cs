@@ -3,7 +3,7 @@ using System.Diagnostics.Metrics;
 
 namespace Actors.Grains.Tests.Notifications;
 
-/// <summary>What a collector of metrics is told.</summary>
+/// <summary>Tests the push metrics that a collector receives.</summary>
 public sealed class MetricsTests
 {
     private const string Service = "https://measured.example.org";
@@ -55,7 +55,10 @@ public sealed class MetricsTests
         Assert.True(_measured["actors.push.queue.age"] >= 0);
     }
 
-    /// <summary>Counts what is counted, keeps the last of everything else; other tests measure other services.</summary>
+    /// <summary>
+    /// Sums counters and keeps the latest value of other instruments. Ignores other push services, which belong to
+    /// other tests.
+    /// </summary>
     private void Take(Instrument instrument, double value, ReadOnlySpan<KeyValuePair<string, object?>> tags)
     {
         var (isOurs, status) = (false, "");

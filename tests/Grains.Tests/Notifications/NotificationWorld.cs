@@ -1,6 +1,6 @@
 namespace Actors.Grains.Tests.Notifications;
 
-/// <summary>Users with devices, push services whose answers are written by the test, and time that stands still until told.</summary>
+/// <summary>A test cluster with scripted push services and a fake clock.</summary>
 internal sealed class NotificationWorld : IAsyncDisposable
 {
     public const string Service = "https://push.example.org";
@@ -8,7 +8,11 @@ internal sealed class NotificationWorld : IAsyncDisposable
     private int _devices;
     private int _messages;
 
-    private NotificationWorld(GrainCluster cluster, ScriptedSender sender) => (Cluster, Sender) = (cluster, sender);
+    private NotificationWorld(GrainCluster cluster, ScriptedSender sender)
+    {
+        Cluster = cluster;
+        Sender = sender;
+    }
 
     public GrainCluster Cluster { get; }
 
@@ -32,7 +36,7 @@ internal sealed class NotificationWorld : IAsyncDisposable
 
     public IUserGrain User(string id) => Cluster.Grains.GetUserGrain(id);
 
-    /// <summary>A browser of a user; its id.</summary>
+    /// <summary>Subscribes a new device for a user and returns the device ID.</summary>
     public async Task<string> SubscribeAsync(string user, string service = Service)
     {
         var endpoint = string.Create(CultureInfo.InvariantCulture, $"{service}/{++_devices}");
@@ -48,7 +52,7 @@ internal sealed class NotificationWorld : IAsyncDisposable
         ).Id;
     }
 
-    /// <summary>Says something to a user; the message's id.</summary>
+    /// <summary>Sends a message to a user and returns the message ID.</summary>
     public async Task<string> SendAsync(
         string user,
         string title,
@@ -78,11 +82,11 @@ internal sealed class NotificationWorld : IAsyncDisposable
         return id;
     }
 
-    /// <summary>How the deliveries of a message stand.</summary>
+    /// <summary>Returns the deliveries of a message.</summary>
     public Task<ImmutableArray<DeliveryInfo>> DeliveriesAsync(string message) =>
         Cluster.Grains.GetMessageGrain(message).GetDeliveriesAsync(message);
 
-    /// <summary>Lets time pass, in steps, until something holds.</summary>
+    /// <summary>Advances the clock in steps until a condition is true.</summary>
     public async Task PassUntilAsync(Func<Task<bool>> holds, TimeSpan step)
     {
         var began = TimeProvider.System.GetTimestamp();
@@ -92,7 +96,8 @@ internal sealed class NotificationWorld : IAsyncDisposable
             {
                 var answers = await Cluster.Grains.GetPushStatisticsGrain().ReadAsync(DateTimeOffset.MinValue);
                 Assert.Fail(
-                    $"not until {Now:u}; taken: {string.Join(", ", Sender.Accepted)}; statistics: {string.Join(", ", answers)}"
+                    $"Timed out at {Now:u}. Accepted: {string.Join(", ", Sender.Accepted)}. "
+                        + $"Statistics: {string.Join(", ", answers)}."
                 );
             }
 
@@ -101,7 +106,7 @@ internal sealed class NotificationWorld : IAsyncDisposable
         }
     }
 
-    /// <summary>Lets time pass until a push service took these, in this order.</summary>
+    /// <summary>Advances the clock until the push service has accepted these titles, and asserts their order.</summary>
     public async Task PassUntilTakenAsync(TimeSpan step, params string[] titles)
     {
         await PassUntilAsync(() => Task.FromResult(Sender.Accepted.Count >= titles.Length), step);

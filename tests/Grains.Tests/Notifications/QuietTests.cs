@@ -3,20 +3,20 @@ namespace Actors.Grains.Tests.Notifications;
 public sealed class QuietTests
 {
     [Theory]
-    // over midnight
+    // Quiet hours that span midnight.
     [InlineData("22:00", "07:00", "2026-01-05T20:59:00Z", "2026-01-05T20:59:00Z")]
     [InlineData("22:00", "07:00", "2026-01-05T21:00:00Z", "2026-01-06T06:00:00Z")]
     [InlineData("22:00", "07:00", "2026-01-06T05:59:00Z", "2026-01-06T06:00:00Z")]
     [InlineData("22:00", "07:00", "2026-01-06T06:00:00Z", "2026-01-06T06:00:00Z")]
-    // within a day
+    // Quiet hours within one day.
     [InlineData("12:00", "14:00", "2026-01-05T12:30:00Z", "2026-01-05T13:00:00Z")]
     [InlineData("12:00", "14:00", "2026-01-05T13:00:00Z", "2026-01-05T13:00:00Z")]
-    // none
+    // An empty range.
     [InlineData("12:00", "12:00", "2026-01-05T11:00:00Z", "2026-01-05T11:00:00Z")]
-    // the night in which summer time begins is an hour shorter, and 2:30 is not in it
+    // The night when daylight saving time begins is an hour shorter and has no 2:30.
     [InlineData("22:00", "07:00", "2026-03-28T22:00:00Z", "2026-03-29T05:00:00Z")]
     [InlineData("22:00", "02:30", "2026-03-28T22:00:00Z", "2026-03-29T01:30:00Z")]
-    // the one in which it ends is an hour longer
+    // The night when daylight saving time ends is an hour longer.
     [InlineData("22:00", "07:00", "2026-10-24T21:00:00Z", "2026-10-25T06:00:00Z")]
     public void EndAt_InParis_IsWhenTheyEnd(string from, string to, string time, string expected) =>
         Assert.Equal(Time(expected), Quiet.EndAt(new QuietHours(Minute(from), Minute(to), "Europe/Paris"), Time(time)));

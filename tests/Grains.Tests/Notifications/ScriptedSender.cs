@@ -2,7 +2,7 @@ using System.Collections.Concurrent;
 
 namespace Actors.Grains.Tests.Notifications;
 
-/// <summary>Push services whose answers a test writes.</summary>
+/// <summary>A fake push sender whose responses the test supplies.</summary>
 internal sealed class ScriptedSender : IPushSender
 {
     public static readonly PushAnswer Taken = new(PushAnswerKind.Accepted, 201, RetryAfter: null, Detail: null);
@@ -11,19 +11,19 @@ internal sealed class ScriptedSender : IPushSender
     /// <summary>The clock of the silo.</summary>
     public TimeProvider Time { get; set; } = TimeProvider.System;
 
-    /// <summary>What the service answers.</summary>
+    /// <summary>Produces the push service's response to a message.</summary>
     public Func<PushMessage, PushAnswer> Answer { get; set; } = _ => Taken;
 
-    /// <summary>What was sent, and when, in that order.</summary>
+    /// <summary>Every attempt with its time, in order.</summary>
     public ConcurrentQueue<(DateTimeOffset At, PushMessage Message)> Sent { get; } = new();
 
-    /// <summary>What was taken: the titles.</summary>
+    /// <summary>The titles of the accepted messages.</summary>
     public ConcurrentQueue<string> Accepted { get; } = new();
 
     public async Task<PushAnswer> SendAsync(PushMessage message, CancellationToken cancellationToken)
     {
         var sentAt = Time.GetUtcNow();
-        // no service answers before it is asked
+        // A real request never completes synchronously.
         await Task.Yield();
         var answer = Answer(message);
         Sent.Enqueue((sentAt, message));

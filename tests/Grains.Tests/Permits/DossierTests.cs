@@ -1,6 +1,6 @@
 namespace Actors.Grains.Tests.Permits;
 
-/// <summary>Dossiers and their alerts.</summary>
+/// <summary>Tests dossiers and their alerts.</summary>
 public sealed class DossierTests
 {
     private static readonly DateOnly s_first = new(2026, 1, 1);

@@ -2,7 +2,7 @@ using Microsoft.AspNetCore.Http;
 
 namespace Actors.Grains.Tests.Permits;
 
-/// <summary>Dossiers from a Kinto bucket, over real HTTP.</summary>
+/// <summary>Tests importing dossiers from a Kinto bucket over real HTTP.</summary>
 public sealed class KintoTests : IAsyncLifetime
 {
     private KintoDouble _kinto = null!;
@@ -13,12 +13,12 @@ public sealed class KintoTests : IAsyncLifetime
         _kinto = await KintoDouble.StartAsync();
         _world = await PermitWorld.StartAsync(
             settings =>
-                (settings.Source, settings.SourceLogin, settings.SourcePassword, settings.ChecksCron) = (
-                    _kinto.Address,
-                    "wif",
-                    "sécret",
-                    "-"
-                ),
+            {
+                settings.Source = _kinto.Address;
+                settings.SourceLogin = "wif";
+                settings.SourcePassword = "sécret";
+                settings.ChecksCron = "-";
+            },
             usesKinto: true
         );
     }
@@ -103,7 +103,7 @@ public sealed class KintoTests : IAsyncLifetime
             return true;
         };
 
-        Assert.Contains("breaks off", (await _world.RunAsync(PermitJobs.Checks)).Error, StringComparison.Ordinal);
+        Assert.Contains("truncated", (await _world.RunAsync(PermitJobs.Checks)).Error, StringComparison.Ordinal);
         await _world.RunAsync(PermitJobs.Checks);
 
         Assert.DoesNotContain("_since", _kinto.Requests[2], StringComparison.Ordinal);
@@ -174,11 +174,9 @@ public sealed class KintoTests : IAsyncLifetime
     {
         _kinto.Fault = async (_, http) =>
         {
-            (http.Response.StatusCode, http.Response.ContentType, http.Response.Headers.Location) = (
-                status,
-                type,
-                "http://127.0.0.1:1/"
-            );
+            http.Response.StatusCode = status;
+            http.Response.ContentType = type;
+            http.Response.Headers.Location = "http://127.0.0.1:1/";
             await http.Response.WriteAsync("<html></html>");
             return true;
         };

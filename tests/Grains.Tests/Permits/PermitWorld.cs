@@ -1,6 +1,6 @@
 namespace Actors.Grains.Tests.Permits;
 
-/// <summary>A cluster with the back office of permits; its time stands still until told, and its mails are written down.</summary>
+/// <summary>A test cluster for the permit back office, with a fake clock and recorded mails.</summary>
 internal sealed class PermitWorld : IAsyncDisposable
 {
     private readonly TimeSpan _step;
@@ -22,7 +22,7 @@ internal sealed class PermitWorld : IAsyncDisposable
     public DateTimeOffset Now => Cluster.Services.GetRequiredService<TimeProvider>().GetUtcNow();
 
     /// <param name="configure">Changes the settings.</param>
-    /// <param name="usesKinto">Whether dossiers come from the Kinto server in the settings instead of <see cref="Source"/>.</param>
+    /// <param name="usesKinto">Whether to use the configured Kinto server instead of <see cref="Source"/>.</param>
     /// <param name="storage">Intercepts the reads and writes of grain state.</param>
     public static async Task<PermitWorld> StartAsync(
         Action<PermitOptions>? configure = null,
@@ -54,7 +54,7 @@ internal sealed class PermitWorld : IAsyncDisposable
 
     public IScheduleGrain Schedule(string name) => Cluster.Grains.GetScheduleGrain(name);
 
-    /// <summary>The source says this now.</summary>
+    /// <summary>Saves a dossier as if the source had just delivered it.</summary>
     public async Task<SaveDossierStatus> SaveAsync(SampleDossier dossier)
     {
         using var document = JsonDocument.Parse(dossier.ToString());
@@ -63,7 +63,7 @@ internal sealed class PermitWorld : IAsyncDisposable
         return await Case(dossier).SaveAsync(record!, isBulk: false);
     }
 
-    /// <summary>The open alerts of a dossier, by their codes.</summary>
+    /// <summary>Returns the codes of a dossier's open alerts, separated by spaces.</summary>
     public async Task<string> AlertsAsync(SampleDossier dossier) =>
         string.Join(
             ' ',
@@ -81,18 +81,18 @@ internal sealed class PermitWorld : IAsyncDisposable
             .FindAsync(number, TestContext.Current.CancellationToken)
             .AsTask();
 
-    /// <summary>Lets time pass at once, and then a round of the sweep.</summary>
+    /// <summary>Advances the clock in one jump, and then by one sweep interval.</summary>
     public void Pass(TimeSpan time)
     {
         Cluster.Clock.Advance(time);
         Cluster.Clock.Advance(TimeSpan.FromSeconds(5));
     }
 
-    /// <summary>Waits for what the sweep or a schedule does.</summary>
+    /// <summary>Advances the clock until the sweep or a schedule makes the condition true.</summary>
     public Task UntilAsync(Func<Task<bool>> condition) =>
         Cluster.AdvanceUntilAsync(condition, _step, TestContext.Current.CancellationToken);
 
-    /// <summary>Runs of a schedule that ended, the latest first.</summary>
+    /// <summary>Returns the finished runs of a schedule, newest first.</summary>
     public async Task<IReadOnlyList<ScheduleRun>> RunsAsync(string schedule) =>
         [
             .. (
@@ -102,29 +102,33 @@ internal sealed class PermitWorld : IAsyncDisposable
             ).Where(run => run.Ended is not null),
         ];
 
-    /// <summary>Runs a schedule and waits for its end.</summary>
+    /// <summary>Runs a schedule and waits for the run to finish.</summary>
     public async Task<ScheduleRun> RunAsync(string schedule)
     {
         var id = await Schedule(schedule).RunAsync();
         ScheduleRun? run = null;
         await UntilAsync(async () =>
-            (run = (await RunsAsync(schedule)).FirstOrDefault(ended => ended.Id == id)) is not null
-            && !(await Schedule(schedule).GetAsync()).IsRunning
-        );
+        {
+            run = (await RunsAsync(schedule)).FirstOrDefault(ended => ended.Id == id);
+            return run is not null && !(await Schedule(schedule).GetAsync()).IsRunning;
+        });
         return run!;
     }
 
     public ValueTask DisposeAsync() => Cluster.DisposeAsync();
 }
 
-/// <summary>Mails that would have gone out, each id once, as the queue takes them. A list for each kind: schedules that a test does not look at run too.</summary>
+/// <summary>
+/// Records mails instead of sending them, deduplicated by ID as in the real queue. Each kind has its own list, because
+/// schedules unrelated to a test also run.
+/// </summary>
 internal sealed class RecordedMails : IPermitMails
 {
     private readonly HashSet<string> _alerts = new(StringComparer.Ordinal);
     private readonly HashSet<string> _reports = new(StringComparer.Ordinal);
     private readonly HashSet<string> _dashboards = new(StringComparer.Ordinal);
 
-    /// <summary>What happens before a mail is taken.</summary>
+    /// <summary>Called with the mail ID before a mail is recorded.</summary>
     public Action<string> OnMail { get; set; } = _ => { };
 
     public IReadOnlyCollection<string> Alerts => Read(_alerts);
@@ -160,7 +164,7 @@ internal sealed class RecordedMails : IPermitMails
     }
 }
 
-/// <summary>A source that does what a test wants.</summary>
+/// <summary>A dossier source whose behavior the test supplies.</summary>
 internal sealed class ScriptedSource : IDossierSource
 {
     public Func<DateTimeOffset?, Task<long>> OnSync { get; set; } = _ => Task.FromResult(0L);

@@ -1,6 +1,6 @@
 namespace Actors.Grains.Tests.Permits;
 
-/// <summary>What runs by itself. The clock begins on Monday, 5 January 2026, at 9:00 in Paris.</summary>
+/// <summary>Tests the scheduled jobs. The clock starts on Monday, 5 January 2026, at 9:00 in Paris.</summary>
 public sealed class ScheduleTests
 {
     private static readonly DateOnly s_first = new(2026, 1, 1);
@@ -132,7 +132,7 @@ public sealed class ScheduleTests
                 .In("closed", new(2025, 12, 31, 22, 59, 0, TimeSpan.Zero))
                 .Lasting(s_first, s_first.AddDays(90))
         );
-        // midnight in Paris: January
+        // This is midnight in Paris, so the dossier belongs to January.
         await world.SaveAsync(
             new SampleDossier().Numbered(100_002).In("refused", new(2025, 12, 31, 23, 0, 0, TimeSpan.Zero))
         );
@@ -161,7 +161,7 @@ public sealed class ScheduleTests
         Assert.Equal(["75 2025-12 1", "75 2026-01 1", "75 2026-02 1"], world.Mails.Reports);
     }
 
-    /// <summary>Holds back the write that ends a successful run of one schedule.</summary>
+    /// <summary>Delays the write that ends a successful run of one schedule.</summary>
     private sealed class OutcomeGate(string schedule) : WatchedStorage
     {
         private readonly TaskCompletionSource _opened = new(TaskCreationOptions.RunContinuationsAsynchronously);

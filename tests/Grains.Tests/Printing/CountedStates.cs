@@ -2,12 +2,12 @@ using System.Collections.Concurrent;
 
 namespace Actors.Grains.Tests.Printing;
 
-/// <summary>Storage that counts what is written.</summary>
+/// <summary>Grain storage that counts writes.</summary>
 internal sealed class CountedStates : WatchedStorage
 {
     private readonly ConcurrentDictionary<string, int> _writes = new(StringComparer.Ordinal);
 
-    /// <summary>How many writes there were of states of a name.</summary>
+    /// <summary>Returns the number of writes to states with the given name.</summary>
     public int WritesOf(string name) => _writes.GetValueOrDefault(name);
 
     protected override void Before(string state, bool writes)

@@ -1,6 +1,6 @@
 namespace Actors.Grains.Tests.Printing;
 
-/// <summary>How long a file is kept.</summary>
+/// <summary>Tests the retention and listing of print files.</summary>
 public sealed class PrintFileTimeTests
 {
     private const string StoredName = "2026-01-01-STORED.pdf";

@@ -1,6 +1,6 @@
 namespace Actors.Grains.Tests.Printing;
 
-/// <summary>The codes of a terminal's screen: drawn ahead, good once, and freed when nobody needs them.</summary>
+/// <summary>Tests a terminal's QR codes, which are generated in advance, valid once and deleted after use.</summary>
 public sealed class TerminalCodeTests
 {
     private static readonly TimeSpan UntilTidied = TimeSpan.FromSeconds(1.5);

@@ -2,12 +2,12 @@ using System.Threading.Channels;
 
 namespace Actors.Grains.Tests.Printing;
 
-/// <summary>A terminal's connection that only looks: which codes it shows.</summary>
+/// <summary>A passive terminal connection that records the QR codes pushed to it.</summary>
 internal sealed class TerminalScreen : IPushObserver
 {
     private readonly Channel<QrToken> _tokens = Channel.CreateUnbounded<QrToken>();
 
-    /// <summary>The next code that comes.</summary>
+    /// <summary>Waits for the next QR code.</summary>
     public Task<QrToken> NextAsync() =>
         _tokens
             .Reader.ReadAsync(TestContext.Current.CancellationToken)
@@ -16,7 +16,8 @@ internal sealed class TerminalScreen : IPushObserver
 
     public Task OnPushAsync(Push push)
     {
-        if (((push as TokenPush)?.Token ?? (push as ItemsPush)?.Token) is { } token)
+        var token = (push as TokenPush)?.Token ?? (push as ItemsPush)?.Token;
+        if (token is not null)
         {
             _tokens.Writer.TryWrite(token);
         }

@@ -4,7 +4,10 @@ using System.Security.Cryptography;
 
 namespace Actors.Grains.Tests.Releases;
 
-/// <summary>What processes of two versions must agree on, as lines <c>key = value</c>: calls, what they carry, what is stored, the schema.</summary>
+/// <summary>
+/// Describes what processes of two versions must agree on, as <c>key = value</c> lines: grain calls, their arguments,
+/// stored state and the database schema.
+/// </summary>
 internal static class Contracts
 {
     private const BindingFlags Any =
@@ -38,7 +41,7 @@ internal static class Contracts
         new Uri("https://example.org/"),
     ];
 
-    /// <summary>The states of grains, and the documents in tables, each with the options of the class that writes it.</summary>
+    /// <summary>The types of grain state and of JSON columns, each with the serializer options that write it.</summary>
     private static readonly Dictionary<string, (Type Type, JsonSerializerOptions Options)> s_stored = new(
         from parameter in s_types
             .SelectMany(type => type.GetConstructors())
@@ -67,7 +70,7 @@ internal static class Contracts
         ["stored row mail"] = (typeof(MailJob), JsonSerializerOptions.Default),
     };
 
-    /// <summary>Those of this build.</summary>
+    /// <summary>Returns the contracts of this build.</summary>
     public static SortedDictionary<string, string> Describe()
     {
         var lines = new SortedDictionary<string, string>(StringComparer.Ordinal);
@@ -93,7 +96,7 @@ internal static class Contracts
                 lines.Add($"call {NameOf(contract)} {NameOf(method)}", $"({parameters}) {NameOf(method.ReturnType)}");
             }
 
-            // a grain's id, also in its reminders, begins with the name of its class
+            // The class name is part of the grain ID, which is also stored with reminders.
             foreach (
                 var grain in s_types.Where(type => type.IsAssignableTo(contract) && type.IsSubclassOf(typeof(Grain)))
             )
@@ -120,15 +123,14 @@ internal static class Contracts
                 var id = property.GetCustomAttribute<IdAttribute>()?.Id;
                 if (id is not null || parameters.Contains(property.Name))
                 {
-                    var needed =
+                    var isRequired =
                         new NullabilityInfoContext().Create(property).ReadState is NullabilityState.NotNull
-                        && property.PropertyType is { IsValueType: false } or { IsGenericType: true }
-                            ? "!"
-                            : "";
+                        && property.PropertyType is { IsValueType: false } or { IsGenericType: true };
+                    var requiredMark = isRequired ? "!" : "";
                     var number = id is null ? $"#{parameters.IndexOf(property.Name)}" : $"id{id}";
                     lines.Add(
                         $"member {NameOf(type)} {number}",
-                        $"{property.Name}: {NameOf(property.PropertyType)}{needed}"
+                        $"{property.Name}: {NameOf(property.PropertyType)}{requiredMark}"
                     );
                 }
             }
@@ -161,7 +163,7 @@ internal static class Contracts
         return lines;
     }
 
-    /// <summary>Why this build could not run beside, or after, a release.</summary>
+    /// <summary>Returns the reasons why this build cannot run alongside or after a release.</summary>
     public static IEnumerable<string> Breaks(SortedDictionary<string, string> released)
     {
         var today = Describe();
@@ -197,7 +199,7 @@ internal static class Contracts
             {
                 case ["call", var contract, _]
                     when released.GetValueOrDefault($"version {contract}") == today[$"version {contract}"]:
-                    yield return $"{key} is new: raise the interface's [Version], so that Orleans sends it to no older silo.";
+                    yield return $"{key} is new: raise the interface's [Version], so that older silos never get it.";
                     break;
                 case ["member", var type, _] when released.ContainsKey($"record {type}") && today[key].EndsWith('!'):
                     yield return $"{key} is new: make it nullable, since older processes do not send it.";
@@ -215,7 +217,7 @@ internal static class Contracts
             _ => [$"{node.GetPath()}={node.ToJsonString()}"],
         };
 
-    /// <summary>A value in which nothing is empty or a default; the enumerations in it are noted.</summary>
+    /// <summary>Creates a value with no empty or default members, and collects the enum types in it.</summary>
     private static object Sample(Type type, HashSet<Type> enums)
     {
         type = Nullable.GetUnderlyingType(type) ?? type;
@@ -239,7 +241,7 @@ internal static class Contracts
             return JsonSerializer.SerializeToNode(collection).Deserialize(type)!;
         }
 
-        // of byte[] the constructor takes the length
+        // For byte[], the constructor parameter is the length.
         var constructor = type.GetConstructors()[0];
         var value = constructor.Invoke([
             .. constructor.GetParameters().Select(parameter => Sample(parameter.ParameterType, enums)),

@@ -1,6 +1,9 @@
 namespace Actors.Grains.Tests.Releases;
 
-/// <summary>The interfaces and stored states of the last release, kept in <c>last-release.txt</c>, still fit. CONTRIBUTING.md says when it is renewed.</summary>
+/// <summary>
+/// Checks compatibility with the interfaces and stored state of the last release, recorded in <c>last-release.txt</c>.
+/// CONTRIBUTING.md explains when to update that file.
+/// </summary>
 public sealed class LastReleaseTests
 {
     [Fact]

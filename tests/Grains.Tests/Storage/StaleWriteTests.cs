@@ -3,7 +3,7 @@ using Orleans.Storage;
 
 namespace Actors.Grains.Tests.Storage;
 
-/// <summary>A silo that was frozen wakes up with grains that live elsewhere now.</summary>
+/// <summary>Tests writes from a silo that resumes after a freeze, when its grains are active elsewhere.</summary>
 public sealed class StaleWriteTests
 {
     [Fact]

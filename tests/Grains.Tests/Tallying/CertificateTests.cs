@@ -1,6 +1,6 @@
 namespace Actors.Grains.Tests.Tallying;
 
-/// <summary>Certificates and the campaigns that sign them.</summary>
+/// <summary>Tests certificates and the campaigns that sign them.</summary>
 public sealed class CertificateTests
 {
     private static readonly SaveCertificate Says = new(

@@ -2,7 +2,7 @@ using System.Threading.Channels;
 
 namespace Actors.Grains.Tests.Tallying;
 
-/// <summary>A connected page: keeps what it is told.</summary>
+/// <summary>Simulates a connected reader page and records the pushes that it receives.</summary>
 internal sealed class ConnectedPage(TallyWorld world) : IPushObserver
 {
     private static readonly TimeSpan Step = TimeSpan.FromMilliseconds(50);
@@ -20,7 +20,7 @@ internal sealed class ConnectedPage(TallyWorld world) : IPushObserver
 
     public Task OnPushAsync(Push push) => _pushes.Writer.WriteAsync(push).AsTask();
 
-    /// <summary>Whether something of a kind came.</summary>
+    /// <summary>Consumes the received pushes and returns whether one has the given type.</summary>
     public bool Has<T>()
     {
         while (_pushes.Reader.TryRead(out var push))
@@ -34,7 +34,10 @@ internal sealed class ConnectedPage(TallyWorld world) : IPushObserver
         return false;
     }
 
-    /// <summary>The next of a kind, the others left out. Time passes meanwhile, since some things are told in intervals.</summary>
+    /// <summary>
+    /// Waits for the next push of the given type and discards the others. Advances the clock meanwhile, because some
+    /// pushes are sent on a timer.
+    /// </summary>
     public async Task<T> NextAsync<T>()
         where T : Push
     {
@@ -50,7 +53,7 @@ internal sealed class ConnectedPage(TallyWorld world) : IPushObserver
 
             if (TimeProvider.System.GetElapsedTime(began) > Patience)
             {
-                throw new TimeoutException($"No {typeof(T).Name} came.");
+                throw new TimeoutException($"Timed out waiting for a {typeof(T).Name}.");
             }
 
             await Task.Delay(TimeSpan.FromMilliseconds(1), TimeProvider.System, TestContext.Current.CancellationToken);

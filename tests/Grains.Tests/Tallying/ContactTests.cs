@@ -1,6 +1,6 @@
 namespace Actors.Grains.Tests.Tallying;
 
-/// <summary>When each reader's page was last heard of, scanning or not.</summary>
+/// <summary>Tests the last contact time of each reader, whether or not it scans.</summary>
 public sealed class ContactTests
 {
     [Fact]
@@ -29,7 +29,9 @@ public sealed class ContactTests
         );
     }
 
-    /// <summary>Processes report in intervals: the clock goes on until so many are known.</summary>
+    /// <summary>
+    /// Advances the clock until the given number of contacts is known. Processes report them periodically.
+    /// </summary>
     private static async Task<ImmutableArray<ReaderContact>> ReadAsync(TallyWorld world, int count)
     {
         var directory = world.Cluster.Grains.GetReaderDirectoryGrain(TallyWorld.Campaign);

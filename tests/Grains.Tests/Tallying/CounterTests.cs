@@ -1,6 +1,6 @@
 namespace Actors.Grains.Tests.Tallying;
 
-/// <summary>Who is inside, and who is told.</summary>
+/// <summary>Tests the occupancy counters and their pushes to connected pages.</summary>
 public sealed class CounterTests
 {
     [Fact]
@@ -39,10 +39,10 @@ public sealed class CounterTests
             }
         );
 
-        await ShouldBeAsync("at once");
+        await ShouldBeAsync("immediately");
         world.PassSeconds(10);
         await world.Cluster.DeactivateAllAsync();
-        await ShouldBeAsync("after what was stored");
+        await ShouldBeAsync("after deactivation");
         await world.ScanAsync(south, world.Scan(certificates[0]));
         await world.Cluster.RestartAsync(orderly: false);
         Assert.Equal(3, (await world.CampaignGrain.GetCountersAsync())!.Inside);
@@ -100,7 +100,7 @@ public sealed class CounterTests
             var told = page.NextAsync<CountersPush>();
             while (!told.IsCompleted)
             {
-                // the board asks at intervals; a clock that ran freely would end its calls
+                // The counters are polled on a timer. Advance slowly, or the grain calls would time out.
                 world.PassSeconds(1);
                 await Task.WhenAny(
                     told,

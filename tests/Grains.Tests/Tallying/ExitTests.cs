@@ -1,6 +1,6 @@
 namespace Actors.Grains.Tests.Tallying;
 
-/// <summary>Exits, undos and refused codes through readers, on each storage.</summary>
+/// <summary>Tests exits, undos and rejected codes through the reader grain.</summary>
 public sealed class ExitTests
 {
     [Fact]

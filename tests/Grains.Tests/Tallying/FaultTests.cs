@@ -1,6 +1,9 @@
 namespace Actors.Grains.Tests.Tallying;
 
-/// <summary>Storage that fails at each step: what is answered holds, what is not is handed in again, and nothing counts twice.</summary>
+/// <summary>
+/// Tests storage failures at each step of a scan. Confirmed results are durable, unconfirmed scans can be retried, and
+/// no scan counts twice.
+/// </summary>
 public sealed class FaultTests
 {
     private readonly Faults _faults = new();
@@ -127,7 +130,7 @@ public sealed class FaultTests
         Assert.Equal(ScanOutcome.Undone, (await world.ScanAsync(door, undo)).Outcome);
     }
 
-    /// <summary>Two clusters on one storage don't know of each other, so that each certificate has two activations.</summary>
+    /// <summary>Two independent clusters share one database, so each certificate has two activations.</summary>
     [Fact]
     public async Task Scan_ThroughTwoActivations_IsDecidedAsInOneMemory()
     {
@@ -141,13 +144,12 @@ public sealed class FaultTests
             var (visit, reader, made) = (new VisitState(), Guid.NewGuid(), new List<Scan>());
             for (var i = 0; i < 12; i++)
             {
-                var scan =
-                    made.Count > 0 && random.Next(6) == 0
-                        ? made[random.Next(made.Count)]
-                        : Next(random, reader, one.Now, made);
+                var isRepeat = made.Count > 0 && random.Next(6) == 0;
+                var scan = isRepeat ? made[random.Next(made.Count)] : Next(random, reader, one.Now, made);
                 var known = made.Contains(scan);
                 var expected = VisitRules.Decide(definition, visit, scan);
-                var answer = (await (random.Next(2) == 0 ? one : two).Certificate(id).ScanAsync(scan)).Decision;
+                var world = random.Next(2) == 0 ? one : two;
+                var answer = (await world.Certificate(id).ScanAsync(scan)).Decision;
                 if (known)
                 {
                     continue;

@@ -1,30 +1,30 @@
 namespace Actors.Grains.Tests.Tallying;
 
-/// <summary>Storage that can be told to fail.</summary>
+/// <summary>Injects failures into the tally log, the certificate store and grain state storage.</summary>
 internal sealed class Faults : WatchedStorage
 {
-    /// <summary>Appending to the log fails.</summary>
+    /// <summary>Whether appending to the log fails.</summary>
     public bool Append { get; set; }
 
-    /// <summary>Appending to the log is done, but told as failed.</summary>
+    /// <summary>Whether an append is committed but then reported as failed.</summary>
     public bool LostAppends { get; set; }
 
-    /// <summary>Reading the log fails, so many times.</summary>
+    /// <summary>The number of upcoming log reads that fail.</summary>
     public int Reads { get; set; }
 
-    /// <summary>Looking an event up fails.</summary>
+    /// <summary>Whether looking up an event fails.</summary>
     public bool Find { get; set; }
 
-    /// <summary>A certificate that cannot be read.</summary>
+    /// <summary>The ID of a certificate whose reads fail.</summary>
     public Guid? Certificate { get; set; }
 
-    /// <summary>States of this name are neither read nor written.</summary>
+    /// <summary>The name of a grain state whose reads and writes fail.</summary>
     public string? State { get; set; }
 
-    /// <summary>Writes of states of this name are done, but told as failed.</summary>
+    /// <summary>The name of a grain state whose writes are committed but then reported as failed.</summary>
     public string? LostAnswers { get; set; }
 
-    /// <summary>Puts itself between the grains and their storage.</summary>
+    /// <summary>Wraps the registered stores with the fault-injecting ones.</summary>
     public new void Install(IServiceCollection services)
     {
         services.AddSingleton<ITallyLog>(new FaultyLog(Last<ITallyLog>(services), this));
@@ -71,7 +71,13 @@ internal sealed class Faults : WatchedStorage
 
         public Task<EventPage> ReadAsync(string campaign, long after, int limit, CancellationToken cancellationToken)
         {
-            ThrowIf(faults.Reads > 0 && faults.Reads-- > 0);
+            var fails = faults.Reads > 0;
+            if (fails)
+            {
+                faults.Reads--;
+            }
+
+            ThrowIf(fails);
             return log.ReadAsync(campaign, after, limit, cancellationToken);
         }
 

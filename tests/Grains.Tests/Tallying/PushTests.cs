@@ -1,6 +1,6 @@
 namespace Actors.Grains.Tests.Tallying;
 
-/// <summary>Connected pages are told what all readers see, whichever silo they are on.</summary>
+/// <summary>Tests that connected pages receive the events of all readers, on any silo.</summary>
 public sealed class PushTests
 {
     [Fact]
@@ -93,7 +93,7 @@ public sealed class PushTests
         await using var world = await TallyWorld.StartAsync();
         var (certificate, reader) = (await world.NewCertificateAsync(), await world.NewReaderAsync());
         var (page, _) = await ConnectedPage.OpenAsync(world, reader);
-        // processes say in intervals which readers they have
+        // Processes report their connected readers periodically.
         world.PassSeconds(5);
 
         await world
@@ -175,7 +175,7 @@ public sealed class PushTests
 
         async Task<bool> ListsAllAsync()
         {
-            // the readers look into the log now and then
+            // Readers poll the log periodically.
             faults.Reads = 0;
             world.PassSeconds(5);
             await world.LogAsync();

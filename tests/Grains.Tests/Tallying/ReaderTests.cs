@@ -1,6 +1,6 @@
 namespace Actors.Grains.Tests.Tallying;
 
-/// <summary>Readers: who may, whose clock lies, what is listed.</summary>
+/// <summary>Tests reader authorization, clock correction and event listing.</summary>
 public sealed class ReaderTests
 {
     [Fact]

@@ -1,6 +1,6 @@
 namespace Actors.Grains.Tests.Tallying;
 
-/// <summary>Which scan is the first, through readers and certificates, on each storage.</summary>
+/// <summary>Tests which scan of a certificate counts as the first, through the reader and certificate grains.</summary>
 public sealed class StayTests
 {
     [Fact]
@@ -105,7 +105,7 @@ public sealed class StayTests
             (log[2].Type, log[2].RelatedEventId, log[2].WinnerEventId)
         );
 
-        // outcomes never change, and who is first now is told from then on
+        // Stored outcomes never change, but later responses name the new first scan.
         Assert.Equal(ScanOutcome.First, (await world.ScanAsync(online, late)).Outcome);
         Assert.Equal(answer, await world.ScanAsync(offline, early));
         Assert.Equal(early.EventId, (await world.ScanAsync(online, world.Scan(certificate))).First!.EventId);

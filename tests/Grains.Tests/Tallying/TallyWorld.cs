@@ -1,6 +1,6 @@
 namespace Actors.Grains.Tests.Tallying;
 
-/// <summary>A cluster with a campaign on it, and short words for what tests do.</summary>
+/// <summary>A test cluster with one campaign, and helpers for the tallying tests.</summary>
 public sealed class TallyWorld : IAsyncDisposable
 {
     public const string Campaign = "fair";
@@ -72,7 +72,7 @@ public sealed class TallyWorld : IAsyncDisposable
         return id;
     }
 
-    /// <summary>One scan, made now unless told otherwise.</summary>
+    /// <summary>Creates a scan report, by default with the current time and a new event ID.</summary>
     public ScanReport Scan(Guid certificate, DateTimeOffset? at = null, Guid? id = null) =>
         new(id ?? Guid.NewGuid(), certificate, at ?? Now);
 
@@ -97,13 +97,13 @@ public sealed class TallyWorld : IAsyncDisposable
 
     public void PassSeconds(double seconds) => Pass(TimeSpan.FromSeconds(seconds));
 
-    /// <summary>The whole log of the campaign.</summary>
-    /// <summary>What a reader's page is told that asks from a cursor.</summary>
+    /// <summary>Returns the page of events that a reader receives for a cursor.</summary>
     public async Task<EventPage> ReadAsync(Guid reader, long after, int limit) =>
         (
             await Reader(reader).SyncAsync(new SyncScans([], ReaderNow: null, List: new ListEvents(after, limit)))
         ).Events!;
 
+    /// <summary>Returns the whole log of the campaign.</summary>
     public async Task<IReadOnlyList<TallyEvent>> LogAsync()
     {
         var events = new List<TallyEvent>();
@@ -113,7 +113,8 @@ public sealed class TallyWorld : IAsyncDisposable
         {
             var page = (await CampaignGrain.ReadEventsAsync(cursor, 1_000))!;
             events.AddRange(page.Events);
-            (cursor, more) = (page.Cursor, page.More);
+            cursor = page.Cursor;
+            more = page.More;
         } while (more);
 
         return events;

@@ -4,7 +4,7 @@ namespace Actors.Grains.Tests.Webhooks;
 
 public sealed class WebhookSenderTests
 {
-    // secret, id, time, body and signature are the test vector of the Standard Webhooks libraries
+    // The secret, ID, time, body and signature are the test vector of the Standard Webhooks libraries.
     private const string Secret = "whsec_MfKQ9r8GKYqrTwjUPD8ILPZIo2LaLaSw";
 
     [Fact]

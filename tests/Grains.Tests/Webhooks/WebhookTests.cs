@@ -5,7 +5,7 @@ using Actors.Webhooks;
 
 namespace Actors.Grains.Tests.Webhooks;
 
-/// <summary>From what grains do to a real receiver, on the test's clock.</summary>
+/// <summary>Tests webhooks from the originating grain to a real HTTP receiver, with a fake clock.</summary>
 public sealed class WebhookTests : IAsyncLifetime
 {
     private const string Hook = "crm";

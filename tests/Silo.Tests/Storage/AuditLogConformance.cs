@@ -30,8 +30,9 @@ public abstract class AuditLogConformance<THarness> : StorageConformance<THarnes
             last = written.TrueForAll(task => task.IsCompleted);
             foreach (var logged in await Log.ReadAsync(place, 7, Cancel))
             {
-                Assert.True(logged.Place > place);
-                (place, last) = (logged.Place, false);
+                Assert.True(logged.Position > place);
+                place = logged.Position;
+                last = false;
                 seen.Add(logged.Event.What);
             }
         }

@@ -17,7 +17,7 @@ public abstract class ExpiredFilesConformance<THarness> : StorageConformance<THa
         Assert.Equal(["NEW001", "OLD001"], (await Storage.Service<StoredFiles>().ListExpiredAsync(Cancel)).Order());
     }
 
-    /// <summary>As Orleans stores it.</summary>
+    /// <summary>Inserts grain state in the format that Orleans stores.</summary>
     private async Task WriteAsync(string type, string key, object until)
     {
         var state = new
@@ -40,8 +40,8 @@ public abstract class ExpiredFilesConformance<THarness> : StorageConformance<THa
         };
         await using var connection = await Storage.Service<OrleansDatabase>().Source.OpenConnectionAsync(Cancel);
         await using var insert = connection.CreateCommand();
-        insert.CommandText =
-            $"INSERT INTO grain_state VALUES ('actors', '{type}', 0, 0, '{key}', '{JsonSerializer.Serialize(state)}', 1)";
+        var json = JsonSerializer.Serialize(state);
+        insert.CommandText = $"INSERT INTO grain_state VALUES ('actors', '{type}', 0, 0, '{key}', '{json}', 1)";
         await insert.ExecuteNonQueryAsync(Cancel);
     }
 }

@@ -14,7 +14,7 @@ public abstract class KeptFilesConformance<THarness> : StorageConformance<THarne
         Assert.Equal(new KeptSum(0, 0, 2, 15), await Files.KeepAsync(File(member: null, "192.0.2.1", 5), Cancel));
         Assert.Equal(new KeptSum(1, 1, 0, 0), await Files.KeepAsync(File(member: 8, address: null, 1), Cancel));
 
-        // a content of a file that is noted already
+        // Add content to a file that is already recorded.
         var content = first with { Id = Guid.NewGuid(), Bytes = 100 };
         Assert.Equal(new KeptSum(2, 130, 2, 115), await Files.KeepAsync(content, Cancel));
         await Files.ForgetAsync(content.Id, Cancel);

@@ -25,7 +25,8 @@ public abstract class MeetingStoresConformance<THarness> : StorageConformance<TH
         var meeting = new StoredMeeting(content, "https://example.org", now, now, "visio", [], LastTimeRunning: null);
         await using var states = await Storage.Service<OrleansDatabase>().Source.OpenConnectionAsync(Cancel);
         await states.ExecuteAsync(
-            "INSERT INTO grain_state VALUES ('actors', 'meeting', 0, 0, @key, @state, 1), ('actors', 'meeting', 0, 0, 'meeting:damaged', '{', 1)",
+            "INSERT INTO grain_state VALUES ('actors', 'meeting', 0, 0, @key, @state, 1), "
+                + "('actors', 'meeting', 0, 0, 'meeting:damaged', '{', 1)",
             new
             {
                 key = $"meeting:{id}",

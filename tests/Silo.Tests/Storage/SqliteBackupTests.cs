@@ -30,7 +30,7 @@ public sealed class SqliteBackupTests : BackupConformance
     public async Task Restore_BrokenOffAmongItsFiles_StopsTheServer_UntilItIsRepeated()
     {
         var (backup, target) = (await BackupSample.CreateAsync(), CreateSqlite());
-        // the second database finds its name taken
+        // A directory with the second database's name makes the restore fail partway.
         var obstacle = Directory.CreateDirectory(Path.Combine(target.Folder, "state.db"));
         var expected = OperatingSystem.IsWindows() ? typeof(UnauthorizedAccessException) : typeof(IOException);
         await Assert.ThrowsAsync(expected, () => target.RestoreAsync(backup));

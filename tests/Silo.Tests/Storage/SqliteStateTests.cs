@@ -5,7 +5,7 @@ namespace Actors.Silo.Tests.Storage;
 
 public sealed class SqliteStateTests
 {
-    /// <summary>Of a file that was rebuilt and has no write-ahead log, or whose log cannot be flushed.</summary>
+    /// <summary>Covers a rebuilt file that has no write-ahead log, or one whose log cannot be flushed.</summary>
     [Fact]
     public async Task Write_WithoutALogToFlush_IsCopiedIntoTheFile()
     {

@@ -1,6 +1,6 @@
 namespace Actors.Silo.Tests.Storage;
 
-/// <summary>One kind of storage under test, fresh for each test.</summary>
+/// <summary>Provides a new database of one kind for each test.</summary>
 public interface IStorageHarness : IDisposable
 {
     FakeTimeProvider Clock { get; }
@@ -8,15 +8,17 @@ public interface IStorageHarness : IDisposable
     T Service<T>()
         where T : notnull;
 
-    /// <summary>The service of another process on the same storage, where there can be one.</summary>
+    /// <summary>
+    /// Returns the service as another process would see it, if the database supports several processes.
+    /// </summary>
     T Another<T>()
         where T : notnull;
 
-    /// <summary>Closes and opens it again.</summary>
+    /// <summary>Closes and reopens the database.</summary>
     void Restart();
 }
 
-/// <summary>The rules that every kind of storage keeps; a class per kind runs them.</summary>
+/// <summary>Base class for tests that every kind of database must pass. One subclass per database runs them.</summary>
 public abstract class StorageConformance<THarness> : IDisposable
     where THarness : IStorageHarness, new()
 {

@@ -1,6 +1,6 @@
 namespace Actors.Silo.Tests.Storage;
 
-/// <summary>A folder of its own for a test, gone with it.</summary>
+/// <summary>A temporary folder that is deleted on disposal.</summary>
 public sealed class TemporaryFolder : IDisposable
 {
     public string Path { get; } = Directory.CreateTempSubdirectory("actors-storage-").FullName;

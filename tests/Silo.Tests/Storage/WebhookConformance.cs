@@ -24,7 +24,7 @@ public abstract class WebhookConformance<THarness> : StorageConformance<THarness
 
         foreach (var code in (AlertCode[])[AlertCode.TooLong, AlertCode.EndMissing])
         {
-            // the second write of version 1 is refused
+            // The second write of version 1 is rejected, so it must not queue an event.
             var dossier = Sample.Case("1-1", alerts: [Sample.Alert("1-1", code)]);
             await Storage
                 .Service<DossierStore>()

@@ -90,7 +90,8 @@ public abstract class AttendanceConformance<THarness> : StorageConformance<THarn
         await using var connection = await Storage.Service<OrleansDatabase>().Source.OpenConnectionAsync(Cancel);
         await using var insert = connection.CreateCommand();
         insert.CommandText = $$"""
-            INSERT INTO grain_state VALUES ('actors', 'reader', 0, 0, 'reader:{{contact.Reader:N}}', '{"Campaign":"expo","Name":"gala","ReadableMetadata":[]}', 1)
+            INSERT INTO grain_state VALUES ('actors', 'reader', 0, 0, 'reader:{{contact.Reader:N}}',
+                '{"Campaign":"expo","Name":"gala","ReadableMetadata":[]}', 1)
             """;
         await insert.ExecuteNonQueryAsync(Cancel);
         await campaigns.SaveContactsAsync("expo", [contact]);

@@ -32,11 +32,15 @@ public abstract class CodeMailStoreConformance<THarness> : StorageConformance<TH
             await queue.EnqueueAsync(mail.QueueId, [1], now, Cancel);
             await Store.FollowQueueAsync([mail.Holder.Id], Cancel);
             Assert.Empty(await Store.ListOrderedAsync(window: 1, Cancel));
-            await (
-                mail.Holder.Id == zoe
-                    ? queue.MarkSentAsync(mail.QueueId, Cancel)
-                    : queue.MarkFailedAsync(mail.QueueId, "550", retryAt: null, Cancel)
-            );
+            if (mail.Holder.Id == zoe)
+            {
+                await queue.MarkSentAsync(mail.QueueId, Cancel);
+            }
+            else
+            {
+                await queue.MarkFailedAsync(mail.QueueId, "550", retryAt: null, Cancel);
+            }
+
             await Store.FollowQueueAsync([], Cancel);
         }
 
@@ -73,7 +77,7 @@ public abstract class CodeMailStoreConformance<THarness> : StorageConformance<TH
             await Store.FollowQueueAsync([mail.Holder.Id], Cancel);
         }
 
-        // the first is being offered to the server, the second is deferred, the third untried
+        // The first mail is being sent, the second is deferred, and the third has not been attempted.
         await queue.ClaimDueAsync(now.AddMinutes(1), now.AddHours(1), 2, Cancel);
         await queue.MarkFailedAsync(mails[1].QueueId, "451", now, Cancel);
         await Task.WhenAll(mails[3..].Select(mail => SaveAsync("Moved", "new@example.org", mail.Holder.Id)));

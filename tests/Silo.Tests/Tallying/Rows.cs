@@ -1,11 +1,11 @@
 namespace Actors.Silo.Tests.Tallying;
 
-/// <summary>Rows of the log as certificates write them.</summary>
+/// <summary>Creates sample rows of the tally log.</summary>
 internal static class Rows
 {
     private static readonly DateTimeOffset s_start = new(2026, 11, 22, 9, 0, 0, TimeSpan.Zero);
 
-    /// <summary>A row with all that one can say.</summary>
+    /// <summary>Creates a row with its optional fields set.</summary>
     public static TallyRow Next(
         Guid? certificate = null,
         int? number = 1,
@@ -44,6 +44,6 @@ internal static class Rows
         );
     }
 
-    /// <summary>A row that says the same.</summary>
+    /// <summary>Serializes a row, so that rows can be compared by value.</summary>
     public static string Text(TallyRow? row) => System.Text.Json.JsonSerializer.Serialize(row);
 }

@@ -126,7 +126,7 @@ public abstract class TallyLogConformance<THarness> : StorageConformance<THarnes
     [Fact]
     public async Task Append_OfARowThatTheDatabaseRefuses_FailsAlone()
     {
-        // no database keeps half a surrogate pair as it is
+        // A null campaign makes the database reject the row.
         var bad = Rows.Next() with { Certificate = Guid.NewGuid() };
         bad = bad with { Scan = bad.Scan with { Campaign = null! } };
 
@@ -240,7 +240,7 @@ public abstract class TallyLogConformance<THarness> : StorageConformance<THarnes
         }
 
         await done;
-        // one that wrote just now may not know yet what others wrote since
+        // An instance that has just written may not yet see later writes by others, so read through a new one.
         seen.AddRange((await Storage.Another<ITallyLog>().ReadAsync("expo", seen[^1].Position, 1_000, Cancel)).Events);
         Assert.Equal(expected.Order(), seen.Select(e => e.EventId).Order());
         Assert.Equal(seen.Select(e => e.Position), seen.Select(e => e.Position).Distinct().Order());

@@ -37,7 +37,7 @@ internal sealed class CommandLine : IDisposable
         var errors = process.StandardError.ReadToEndAsync(Stop);
         try
         {
-            // A command that should have been refused would serve for ever.
+            // Use a timeout, because a command that is wrongly accepted would start the API and never exit.
             await process.WaitForExitAsync(Stop).WaitAsync(TimeSpan.FromMinutes(2), TimeProvider.System, Stop);
         }
         finally

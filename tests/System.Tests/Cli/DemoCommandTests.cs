@@ -16,7 +16,7 @@ public sealed class DemoCommandTests : IDisposable
         var (code, output, errors) = await _program.RunAsync(["demo", "--Data:Path", running.DataPath]);
         Assert.True(code == 0, errors);
         var again = await _program.RunAsync(["demo", "--Data:Path", running.DataPath]);
-        // but for the user's token, which is a new one each time
+        // The output is the same except for the user token, which is new each time.
         Assert.Equal(WithoutTokens(output), WithoutTokens(again.Output));
 
         using var visitor = new HttpClient();
@@ -28,7 +28,7 @@ public sealed class DemoCommandTests : IDisposable
         Assert.Contains(links, link => link.Contains("/meeting/", StringComparison.Ordinal));
         foreach (var link in links)
         {
-            // the console leads a browser to its sign-in, and answers 401 to a program
+            // The console redirects a browser to the sign-in page, but returns 401 to other clients.
             using var request = new HttpRequestMessage(HttpMethod.Get, link)
             {
                 Headers = { { "Accept", "text/html" }, { "Sec-Fetch-Mode", "navigate" } },

@@ -4,7 +4,7 @@ using System.Security.Cryptography.X509Certificates;
 
 namespace Actors.SystemTests.Cli;
 
-/// <summary>The built program, from outside.</summary>
+/// <summary>Tests the built program's startup validation and help from the command line.</summary>
 public sealed class ProgramTests : IDisposable
 {
     private readonly CommandLine _program = new();
@@ -18,7 +18,7 @@ public sealed class ProgramTests : IDisposable
     [InlineData("Mail:Port is 'abc', but must be a whole number.", "--Mail:Port", "abc")]
     [InlineData("Tally:FanOut", "--Tally:FanOut", "0")]
     [InlineData(
-        "ConnectionStrings:Actors is not a connection string of PostgreSQL",
+        "ConnectionStrings:Actors is not a valid PostgreSQL connection string",
         "--ConnectionStrings:Actors",
         "Database=actors"
     )]
@@ -42,7 +42,7 @@ public sealed class ProgramTests : IDisposable
     [InlineData("Backup:Passphrase is set but empty", "restore", "yesterday", "--Backup:Passphrase", " ")]
     [InlineData("There is no scope 'tally.raed'", "token", "create", "--name", "a", "--scope", "tally.raed")]
     [InlineData(
-        "A token's name has 1 to 100 characters in one line.",
+        "The token name must be 1 to 100 characters on one line.",
         "token",
         "create",
         "--name",
@@ -109,7 +109,7 @@ public sealed class ProgramTests : IDisposable
         var (code, output, errors) = await _program.RunAsync(["--urls", $"http://{taken.LocalEndpoint}"]);
 
         Assert.Equal(1, code);
-        Assert.Contains("another program listens there", errors, StringComparison.Ordinal);
+        Assert.Contains("another program is using the port", errors, StringComparison.Ordinal);
         Assert.DoesNotContain("   at ", errors + output, StringComparison.Ordinal);
     }
 

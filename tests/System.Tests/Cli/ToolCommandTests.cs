@@ -1,6 +1,6 @@
 namespace Actors.SystemTests.Cli;
 
-/// <summary>The commands of the built program that do not start a server.</summary>
+/// <summary>Tests the built program's commands that do not start a server.</summary>
 public sealed class ToolCommandTests : IDisposable
 {
     private readonly CommandLine _program = new();
@@ -122,7 +122,7 @@ public sealed class ToolCommandTests : IDisposable
 
         (code, _, var errors) = await _program.RunAsync(["check-status"]);
         Assert.Equal(1, code);
-        Assert.Contains("name no BigBlueButton server", errors, StringComparison.Ordinal);
+        Assert.Contains("No BigBlueButton server is configured", errors, StringComparison.Ordinal);
     }
 
     [Fact]
@@ -132,7 +132,7 @@ public sealed class ToolCommandTests : IDisposable
         var (_, another, _) = await _program.RunAsync(["vapid"]);
 
         Assert.Equal(0, code);
-        Assert.Contains("everybody has to subscribe again", errors, StringComparison.Ordinal);
+        Assert.Contains("all users must subscribe again", errors, StringComparison.Ordinal);
         Assert.NotEqual(output, another);
         var lines = output.Split('\n', StringSplitOptions.RemoveEmptyEntries);
         Assert.Equal(["Push:PublicKey", "Push:PrivateKey"], lines.Select(line => line.Split('=')[0]));

@@ -1,6 +1,8 @@
 namespace Actors.SystemTests.Cluster;
 
-/// <summary><c>api chaos</c> must fail where there is a reason. <c>Deploy.Tests</c> has the runs that pass.</summary>
+/// <summary>
+/// Tests the cases in which <c>api chaos</c> must fail. <c>Deploy.Tests</c> covers the runs that pass.
+/// </summary>
 [Collection(ClusterFixture.Name)]
 public sealed class ChaosCommandTests(ClusterFixture fixture)
 {
@@ -29,7 +31,7 @@ public sealed class ChaosCommandTests(ClusterFixture fixture)
     [InlineData(1, "within 1 s (--timeout)", "--url $URL --doors 1 --timeout 1 --fault 'sleep 1000'")]
     [InlineData(1, ": 401 ", "--url $URL --fault true", "act_wrong")]
     [InlineData(2, "Set the variable ACTORS_TOKEN", "--url $URL --fault true", "")]
-    [InlineData(2, "--url 'staging' is no address", "--url staging --fault true")]
+    [InlineData(2, "--url 'staging' is not an HTTP URL", "--url staging --fault true")]
     [InlineData(2, "--doors must be a whole number from 1 to 500.", "--url $URL --fault true --doors many")]
     [InlineData(2, "chaos has no option --round.", "--url $URL --fault true --round 2")]
     public async Task Chaos_ThatCannotProveAnything_SaysWhy(

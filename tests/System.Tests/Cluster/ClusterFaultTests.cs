@@ -1,8 +1,8 @@
 namespace Actors.SystemTests.Cluster;
 
 /// <summary>
-/// Processes are killed while doors scan. A restart takes seconds, so the capabilities share one kill. The faults that
-/// take longer are in bench/Cluster.
+/// Kills processes under scan load. A restart takes seconds, so one kill covers all capabilities. Slower fault
+/// scenarios are in bench/Cluster.
 /// </summary>
 [Collection(ClusterFixture.Name)]
 public sealed class ClusterFaultTests(ClusterFixture fixture)
@@ -18,7 +18,7 @@ public sealed class ClusterFaultTests(ClusterFixture fixture)
         await using var pages = await HubScenario.ConnectAsync(api, run.Cancel);
         using var meetings = await MeetingScenario.StartAsync(Cluster, fixture.Bbb, run.Cancel);
         await using var printing = await PrintScenario.UploadAsync(api, PdfBuilder.Pages(1), run.Cancel);
-        // enough terminals that each silo holds the grains of some
+        // Enough terminals that every silo hosts some of their grains.
         await printing.ConnectTerminalsAsync(api, count: 9, run.Cancel);
         await printing.SubmitJobsAsync(api, run.Cancel);
         await using var pushes = await PushScenario.StartSendingAsync(Cluster.Apis[0].Process, run.Cancel);

@@ -1,8 +1,9 @@
 namespace Actors.SystemTests.Cluster;
 
 /// <summary>
-/// The cluster that most tests share: three silos, two API processes and PostgreSQL. Each test leaves it whole. The tests
-/// run while no other test does, because their clients do not retry and silos that are short of CPU time evict each other.
+/// The cluster that most tests share: three silos, two API processes and PostgreSQL. Each test must leave it healthy.
+/// These tests run without parallelism, because their clients do not retry and silos that are short of CPU time evict
+/// each other.
 /// </summary>
 [CollectionDefinition(Name, DisableParallelization = true)]
 public sealed class ClusterFixture : IAsyncLifetime, ICollectionFixture<ClusterFixture>
@@ -17,7 +18,7 @@ public sealed class ClusterFixture : IAsyncLifetime, ICollectionFixture<ClusterF
 
     public ProcessCluster Cluster => Require(_cluster);
 
-    /// <summary>The BigBlueButton server of the slug visio.</summary>
+    /// <summary>The BigBlueButton server that is configured under the slug "visio".</summary>
     public BbbDouble Bbb => Require(_bbb);
 
     public async ValueTask InitializeAsync()

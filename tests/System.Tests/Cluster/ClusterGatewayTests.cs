@@ -3,7 +3,7 @@ namespace Actors.SystemTests.Cluster;
 [Collection(ClusterFixture.Name)]
 public sealed class ClusterGatewayTests(ClusterFixture fixture)
 {
-    // enough that each silo holds the grains of some
+    // Enough that every silo hosts some of the grains.
     private const int Campaigns = 30;
 
     private ProcessCluster Cluster => fixture.Cluster;

@@ -2,7 +2,10 @@ using Npgsql;
 
 namespace Actors.SystemTests.Cluster;
 
-/// <summary>Fifty readers on three silos tell each other what they saw: nothing is lost with a silo, and nobody needs the log to learn it.</summary>
+/// <summary>
+/// Fifty readers on three silos exchange scans by gossip. Killing a silo loses no scan, and readers learn of all scans
+/// without reading the log.
+/// </summary>
 [Collection(ClusterFixture.Name)]
 public sealed class ClusterGossipTests(ClusterFixture fixture)
 {
@@ -42,7 +45,7 @@ public sealed class ClusterGossipTests(ClusterFixture fixture)
         Assert.Empty(history.Check(stored));
         await using (await HideLogOnceKnownAsync(venue, stored, deadline.Token))
         {
-            // a process that starts without the log has it all from the others
+            // A silo that starts while the log is hidden must get all scans from the other silos.
             await Cluster.Silos[1].StartAsync(deadline.Token);
             await Cluster.UntilWholeAsync(deadline.Token);
             await AllKnowAsync(venue, stored, deadline.Token);
@@ -50,8 +53,8 @@ public sealed class ClusterGossipTests(ClusterFixture fixture)
     }
 
     /// <summary>
-    /// Hides the log when all know everything without it. What the dead silo had stored and told nobody is in the log
-    /// alone: the others look for it there, which takes them a moment.
+    /// Hides the log, retrying until all readers know every scan without it. Scans that the dead silo stored but had
+    /// not gossiped exist only in the log, so the others need some time to read them there.
     /// </summary>
     private async Task<IAsyncDisposable> HideLogOnceKnownAsync(
         Venue venue,
@@ -82,7 +85,10 @@ public sealed class ClusterGossipTests(ClusterFixture fixture)
         }
     }
 
-    /// <summary>Ends when every reader, asked by every server, lists every scan; it can do so from memory only.</summary>
+    /// <summary>
+    /// Waits until every reader lists every scan through every API process. The log is hidden, so the scans must come
+    /// from memory.
+    /// </summary>
     private async Task AllKnowAsync(
         Venue venue,
         IReadOnlyList<(Guid Certificate, Guid Event, string Outcome)> stored,
@@ -96,7 +102,8 @@ public sealed class ClusterGossipTests(ClusterFixture fixture)
             using var client = api.Process.CreateClient(admin: false);
             foreach (var reader in venue.Readers)
             {
-                var (known, why) = (-1, "");
+                var known = -1;
+                var why = "";
                 try
                 {
                     while (true)
@@ -163,7 +170,7 @@ public sealed class ClusterGossipTests(ClusterFixture fixture)
         }
     }
 
-    /// <summary>Nobody can read the log or write it until this is disposed of.</summary>
+    /// <summary>Renames the log's table so that it cannot be read or written until the result is disposed.</summary>
     private async Task<IAsyncDisposable> HideLogAsync(CancellationToken cancellationToken)
     {
         await ExecuteAsync("ALTER TABLE tally_event RENAME TO tally_event_hidden", cancellationToken);

@@ -3,7 +3,9 @@ using Actors.Api.Operations;
 
 namespace Actors.SystemTests.Cluster;
 
-/// <summary>Settings, their tests and the status where api and silos are processes with settings of their own.</summary>
+/// <summary>
+/// Tests the settings, settings test and status endpoints in a cluster whose processes have different settings.
+/// </summary>
 [Collection(ExclusiveCollection.Name)]
 public sealed class ClusterOperationsTests
 {
@@ -14,11 +16,9 @@ public sealed class ClusterOperationsTests
     [Fact]
     public async Task EachSilo_IsShownAndTested_AndTheStatusComesWithoutSilosAndDatabase()
     {
-        var (server, name, port) = (
-            await PostgresServer.SharedAsync(),
-            $"status_{Guid.NewGuid():N}",
-            LoopbackPorts.Next()
-        );
+        var server = await PostgresServer.SharedAsync();
+        var name = $"status_{Guid.NewGuid():N}";
+        var port = LoopbackPorts.Next();
         var database = await server.CreateDatabaseAsync(name);
         await using var mailing = SiloProcess.Start(
             database,
@@ -50,7 +50,7 @@ public sealed class ClusterOperationsTests
         Assert.Equal("This process is not set up to send mail.", found[NameOf(other)]);
         await RefusesWrongInputAsync(client);
 
-        // one that is stopped leaves the list, one that dies stays until it is forgotten
+        // A silo that shuts down gracefully leaves the list. A killed one stays until it is deleted.
         await other.LeaveAsync();
         await mailing.KillAsync();
         await UntilAsync(status => status is { Processes.Count: 2, GrainsAnswer: false, Stored: not null });

@@ -2,7 +2,7 @@ using System.Net.WebSockets;
 
 namespace Actors.SystemTests.Cluster;
 
-/// <summary>Whoever is thrown out at one server hears nothing more at another one, however he came in.</summary>
+/// <summary>Revoking access at one API process disconnects clients at another, for each kind of connection.</summary>
 [Collection(ClusterFixture.Name)]
 public sealed class ClusterRevocationTests(ClusterFixture fixture)
 {
@@ -10,10 +10,10 @@ public sealed class ClusterRevocationTests(ClusterFixture fixture)
 
     private static CancellationToken Stop => TestContext.Current.CancellationToken;
 
-    /// <summary>Where people are thrown out.</summary>
+    /// <summary>The API process at which access is revoked.</summary>
     private ApiProcess Office => fixture.Cluster.Apis[0].Process;
 
-    /// <summary>Where they are connected.</summary>
+    /// <summary>The API process that clients are connected to.</summary>
     private ApiProcess Door => fixture.Cluster.Apis[1].Process;
 
     [Fact]
@@ -45,12 +45,12 @@ public sealed class ClusterRevocationTests(ClusterFixture fixture)
             {
                 while (await windows.ReadAsync(Stop) is not null)
                 {
-                    // codes that were under way
+                    // Drain the codes that were already in flight.
                 }
             }
             catch (WebSocketException)
             {
-                // ended without a word; it is told why when it comes again
+                // The connection was aborted without a close frame. The terminal gets the reason when it reconnects.
             }
         }
     }

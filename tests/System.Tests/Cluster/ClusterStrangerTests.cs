@@ -8,13 +8,13 @@ using Npgsql;
 
 namespace Actors.SystemTests.Cluster;
 
-/// <summary>Who does not belong, on the port of a real silo at work: he gets nothing, and nobody notices him.</summary>
+/// <summary>Unauthorised connections to a busy silo's ports receive no data and do not disturb its work.</summary>
 [Collection(ClusterFixture.Name)]
 public sealed class ClusterStrangerTests(ClusterFixture fixture)
 {
     private const int Strangers = 40;
 
-    /// <summary>What Orleans says of a silo that reaches no other.</summary>
+    /// <summary>The message that Orleans logs when a silo cannot reach the others.</summary>
     private const string Alone = "Failed to get ping responses";
     private static readonly TimeSpan BetweenBytes = TimeSpan.FromMilliseconds(100);
 
@@ -26,7 +26,7 @@ public sealed class ClusterStrangerTests(ClusterFixture fixture)
         await using var run = await FaultRun.StartAsync(Cluster, TestContext.Current.CancellationToken);
         var members = await Cluster.MembersAsync(run.Cancel);
 
-        // The silent connections last until the handshake times out, so the other strangers come meanwhile.
+        // The idle connections last until the handshake times out, so run the other checks meanwhile.
         var connections = AssertConnectionsReceiveNothingAsync(run.Cancel);
         await AssertSecondSiloForAnAddressExitsAsync(run, members);
         await AssertSiloWithAnotherCertificateStaysOutAsync(run, members);
@@ -40,7 +40,10 @@ public sealed class ClusterStrangerTests(ClusterFixture fixture)
         );
     }
 
-    /// <summary>Silos dial a silo by the life they know. Orleans would take the next one for it, and hang up later with calls under way.</summary>
+    /// <summary>
+    /// A connection names the silo generation that it is meant for. Otherwise Orleans would accept it at the restarted
+    /// silo and close it later, with calls in flight.
+    /// </summary>
     [Fact]
     public async Task Connection_MeantForTheSiloThatWasThereBefore_IsRefused()
     {
@@ -139,7 +142,7 @@ public sealed class ClusterStrangerTests(ClusterFixture fixture)
         );
     }
 
-    /// <summary>As the holder of the cluster's certificate.</summary>
+    /// <summary>Opens a TLS connection, authenticating with the cluster's certificate.</summary>
     private static async Task<SslStream> DialAsync(
         IPEndPoint silo,
         X509Certificate2 certificate,
@@ -189,7 +192,7 @@ public sealed class ClusterStrangerTests(ClusterFixture fixture)
         }
     }
 
-    // The first bytes of a frame, one at a time: slowly enough never to end.
+    // Sends the start of a frame one byte at a time, too slowly ever to complete it.
     private static async Task<int> LoiterAsync(IPEndPoint port, CancellationToken cancellationToken)
     {
         using var stranger = await ConnectAsync(port, cancellationToken);

@@ -1,6 +1,6 @@
 namespace Actors.SystemTests.Cluster;
 
-/// <summary>Webhooks of a cluster: a server registers them, and one of the silos sends.</summary>
+/// <summary>Tests webhooks in a cluster, where an API process registers them and a silo delivers them.</summary>
 [Collection(ClusterFixture.Name)]
 public sealed class ClusterWebhookTests(ClusterFixture fixture)
 {

@@ -1,6 +1,6 @@
 namespace Actors.SystemTests.Cluster;
 
-/// <summary>Ends the waits of a test whose cluster never recovers.</summary>
+/// <summary>Cancels a test's waits if its cluster does not recover in time.</summary>
 internal static class Deadline
 {
     private static readonly TimeSpan s_timeout = TimeSpan.FromMinutes(3);

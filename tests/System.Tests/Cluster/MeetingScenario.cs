@@ -3,7 +3,7 @@ namespace Actors.SystemTests.Cluster;
 /// <summary>Meetings that are created at one API process and joined at the other while a silo is killed.</summary>
 internal sealed class MeetingScenario : IDisposable
 {
-    // enough that each silo holds the grains of some
+    // Enough that every silo hosts some of the grains.
     private const int Meetings = 12;
     private static readonly TimeSpan s_interval = TimeSpan.FromMilliseconds(100);
 
@@ -42,7 +42,7 @@ internal sealed class MeetingScenario : IDisposable
         return scenario;
     }
 
-    /// <summary>Creates further meetings. Each must be answered at the first request.</summary>
+    /// <summary>Creates more meetings. Each request must succeed without a retry.</summary>
     public async Task AssertNewMeetingsAreCreatedAsync(CancellationToken cancellationToken)
     {
         using var admin = _cluster.Apis[0].Process.CreateClient();

@@ -1,6 +1,8 @@
 namespace Actors.SystemTests.Cluster;
 
-/// <summary>The checker of histories on a real run: it must tell what is planted in the database behind the programs.</summary>
+/// <summary>
+/// Tests the history checker on a real run. It must detect corruption that is planted directly in the database.
+/// </summary>
 [Collection(ClusterFixture.Name)]
 public sealed class PlantedFaultTests(ClusterFixture fixture)
 {
@@ -39,7 +41,7 @@ public sealed class PlantedFaultTests(ClusterFixture fixture)
         );
         await ScanAsync();
 
-        // Told by what was answered, and by what is stored.
+        // The violation is reported twice: once from the responses and once from the stored rows.
         Assert.Equal([ViolationKind.DoubleFirst, ViolationKind.DoubleFirst], await CheckAsync());
     }
 

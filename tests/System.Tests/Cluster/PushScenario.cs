@@ -3,7 +3,7 @@ namespace Actors.SystemTests.Cluster;
 /// <summary>A notification whose requests to the push service are in flight when a silo is killed.</summary>
 internal sealed class PushScenario : IAsyncDisposable
 {
-    // enough that each silo has some to send
+    // Enough that every silo has pushes to send.
     private const int Users = 48;
     private static readonly TimeSpan s_interval = TimeSpan.FromMilliseconds(100);
 
@@ -17,7 +17,10 @@ internal sealed class PushScenario : IAsyncDisposable
         service.Answer = (_, _) => _responses.Task.WaitAsync(CancellationToken.None);
     }
 
-    /// <summary>Returns when the push service has a request for every user. It answers none of them yet.</summary>
+    /// <summary>
+    /// Sends a notification and waits until the push service has a request for every user. The service holds back its
+    /// responses.
+    /// </summary>
     public static async Task<PushScenario> StartSendingAsync(ApiProcess api, CancellationToken cancellationToken)
     {
         var service = await PushServiceDouble.StartAsync();
@@ -49,7 +52,9 @@ internal sealed class PushScenario : IAsyncDisposable
         return scenario;
     }
 
-    /// <summary>Lets the push service answer, and waits until the notification counts as sent to every user.</summary>
+    /// <summary>
+    /// Releases the push service's responses and waits until the notification counts as sent to every user.
+    /// </summary>
     public async Task AssertAllAreDeliveredAsync(ApiProcess api, CancellationToken cancellationToken)
     {
         _responses.SetResult();

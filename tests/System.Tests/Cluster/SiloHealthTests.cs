@@ -1,6 +1,6 @@
 namespace Actors.SystemTests.Cluster;
 
-/// <summary>What a silo answers at <c>Cluster:HealthPort</c>.</summary>
+/// <summary>Tests a silo's health endpoints at <c>Cluster:HealthPort</c>.</summary>
 public sealed class SiloHealthTests
 {
     [Fact]
@@ -15,12 +15,12 @@ public sealed class SiloHealthTests
         client.DefaultRequestHeaders.ConnectionClose = true;
         await using var silo = SiloProcess.Start(database, "--Cluster:HealthPort", $"{port}");
 
-        await silo.PrintsAsync("The start waits for it.").WaitAsync(deadline.Token);
+        await silo.PrintsAsync("Startup is waiting for the database.").WaitAsync(deadline.Token);
         await UntilAsync(HttpStatusCode.ServiceUnavailable, "The silo has not joined the cluster yet.");
         await postgres.StartAgainAsync();
         await UntilAsync(HttpStatusCode.OK, "ready");
         await postgres.StopAsync();
-        await UntilAsync(HttpStatusCode.ServiceUnavailable, "The database does not answer.");
+        await UntilAsync(HttpStatusCode.ServiceUnavailable, "The database is unreachable.");
 
         async Task UntilAsync(HttpStatusCode status, string text)
         {

@@ -1,6 +1,6 @@
 namespace Actors.SystemTests.Documents;
 
-/// <summary>The runner of documents notices what is wrong in one.</summary>
+/// <summary>Tests that <see cref="Document"/> detects broken commands in a guide.</summary>
 public sealed class DocumentTests : IDisposable
 {
     private readonly string _file = Path.GetTempFileName();

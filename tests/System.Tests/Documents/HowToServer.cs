@@ -1,6 +1,6 @@
 namespace Actors.SystemTests.Documents;
 
-/// <summary>A server after its first start, without settings.</summary>
+/// <summary>An API process after its first start, with default settings.</summary>
 public sealed class HowToServer : IAsyncLifetime
 {
     private ApiProcess? _api;
@@ -22,7 +22,7 @@ public sealed class HowToServer : IAsyncLifetime
         }
 
         _api = await ApiProcess.StartWithoutTokenAsync(TestContext.Current.CancellationToken);
-        // the token is made a moment after the server listens
+        // The admin token is generated shortly after the API starts listening.
         await new Shell(Api.DataPath).RunAsync(
             "timeout 120 sh -c 'until [ -f admin-token ]; do sleep 0.1; done'",
             TestContext.Current.CancellationToken

@@ -1,6 +1,6 @@
 namespace Actors.SystemTests.Documents;
 
-/// <summary>The guides of docs/how-to, typed at the built server.</summary>
+/// <summary>Runs the guides in docs/how-to against the built API.</summary>
 public sealed class HowToTests(HowToServer server) : IClassFixture<HowToServer>
 {
     private static CancellationToken Cancel => TestContext.Current.CancellationToken;
@@ -49,7 +49,8 @@ public sealed class HowToTests(HowToServer server) : IClassFixture<HowToServer>
     {
         await using var bbb = await BbbDouble.StartAsync();
         await using var guide = Open("docs/how-to/meetings.md");
-        (guide.Variables["BBB_URL"], guide.Variables["BBB_SECRET"]) = (bbb.Address.ToString(), bbb.Secret);
+        guide.Variables["BBB_URL"] = bbb.Address.ToString();
+        guide.Variables["BBB_SECRET"] = bbb.Secret;
         await guide.RunToEndAsync(Cancel);
     }
 

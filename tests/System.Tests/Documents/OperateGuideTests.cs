@@ -1,6 +1,6 @@
 namespace Actors.SystemTests.Documents;
 
-/// <summary>docs/operate/README.md. Its first command starts the API on the default port, 5080.</summary>
+/// <summary>Runs docs/operate/README.md. Its first command starts the API on the default port, 5080.</summary>
 public sealed class OperateGuideTests
 {
     private static CancellationToken Cancel => TestContext.Current.CancellationToken;

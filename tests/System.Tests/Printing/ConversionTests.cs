@@ -5,7 +5,7 @@ using Actors.Api.Tests.Printing;
 
 namespace Actors.SystemTests.Printing;
 
-/// <summary>Photos and office files, by the real programs in their box.</summary>
+/// <summary>Converts photos and office files with the real programs in their sandbox.</summary>
 public sealed class ConversionTests(ConvertingApi api) : IClassFixture<ConvertingApi>, IDisposable
 {
     private const double Alike = 3;
@@ -98,7 +98,7 @@ public sealed class ConversionTests(ConvertingApi api) : IClassFixture<Convertin
         Assert.False(inside.Pending());
     }
 
-    /// <summary>As if a document had taken a converter over.</summary>
+    /// <summary>Inspects the sandbox as a document that has compromised the converter could.</summary>
     [Fact]
     public async Task Box_SeenFromInside_HasNoSecretsNoNetworkAndLimits()
     {
@@ -119,7 +119,7 @@ public sealed class ConversionTests(ConvertingApi api) : IClassFixture<Convertin
     public async Task File_ThatIsNotWhatItSays_OrBroken_OrHuge_IsRefused_AndItsPinStaysFree()
     {
         Prerequisites.Require(Prerequisite.LibreOffice);
-        // 60,000 by 60,000 pixels, interlaced, so that all of them must be in memory
+        // 60,000 by 60,000 pixels and interlaced, so the whole image must be held in memory.
         var huge = Samples.Read("photo.png");
         ((byte[])[0, 0, 0xEA, 0x60, 0, 0, 0xEA, 0x60, 8, 2, 0, 0, 1]).CopyTo(huge, 16);
         Crc32.Hash(huge.AsSpan(12, 17)).Reverse().ToArray().CopyTo(huge, 29);
@@ -165,7 +165,7 @@ public sealed class ConversionTests(ConvertingApi api) : IClassFixture<Convertin
                     RedirectStandardOutput = true,
                 }
             )!;
-            // more than a pipe holds: when it is written, the box is reading
+            // This is more than a pipe can buffer, so the write returns only after the sandbox has started reading.
             box.StandardInput.Write($"pdf 200001 fit color\n{new string('a', 200_000)}");
         });
         thread.Start();
@@ -229,7 +229,7 @@ public sealed class ConversionTests(ConvertingApi api) : IClassFixture<Convertin
 
     private static string Script => Repository.PathOf("api/Printing/convert.sh");
 
-    /// <summary>The sample letter with another body.</summary>
+    /// <summary>Returns the sample letter with a different body.</summary>
     private static byte[] Letter(string body)
     {
         using var file = new MemoryStream();
@@ -238,10 +238,11 @@ public sealed class ConversionTests(ConvertingApi api) : IClassFixture<Convertin
         {
             using var content = archive.GetEntry("content.xml")!.Open();
             var text = new StreamReader(content).ReadToEnd();
+            var header = text[..text.IndexOf("<office:body>", StringComparison.Ordinal)];
             content.SetLength(0);
             content.Write(
                 Encoding.UTF8.GetBytes(
-                    $"{text[..text.IndexOf("<office:body>", StringComparison.Ordinal)]}<office:body><office:text>{body}</office:text></office:body></office:document-content>"
+                    $"{header}<office:body><office:text>{body}</office:text></office:body></office:document-content>"
                 )
             );
         }
@@ -249,7 +250,9 @@ public sealed class ConversionTests(ConvertingApi api) : IClassFixture<Convertin
         return file.ToArray();
     }
 
-    /// <summary>The answer of the script with commands in the place of a conversion, and three seconds for them.</summary>
+    /// <summary>
+    /// Runs convert.sh with commands in place of the conversion and a three-second limit, and returns its output.
+    /// </summary>
     private Task<string> InBoxAsync(string commands) =>
         _scratch.RunAsync(
             $"""
@@ -261,7 +264,7 @@ public sealed class ConversionTests(ConvertingApi api) : IClassFixture<Convertin
     private Task<HttpResponseMessage> PutAsync(string pin, byte[] content, string query = "") =>
         api.Anyone.PutAsync($"/api/print/files/{pin}/document{query}".ToUri(), new ByteArrayContent(content), Cancel);
 
-    /// <summary>What a terminal gets.</summary>
+    /// <summary>Uploads a file and returns the PDF that a terminal receives.</summary>
     private async Task<byte[]> ConvertAsync(string name, byte[] content, string query = "")
     {
         var pin = await api.RegisterAsync(filename: name);

@@ -1,6 +1,8 @@
 namespace Actors.SystemTests.Printing;
 
-/// <summary>What a document can do after it has taken over a conversion, in both modes of convert.sh.</summary>
+/// <summary>
+/// Tests what a malicious document can do after it has taken over a conversion, in both modes of convert.sh.
+/// </summary>
 public sealed class ConverterSandboxTests : IDisposable
 {
     /// <summary>Starts at most 300 processes, reports how many it got, and leaves them running.</summary>
@@ -10,7 +12,7 @@ public sealed class ConverterSandboxTests : IDisposable
 
     private const string Nest = "if unshare -U true; then echo nested; else echo denied; fi >out.pdf";
 
-    /// <summary>Sends a request and prints the answer. It keeps the connection open, as the server does.</summary>
+    /// <summary>Sends a request and prints the response. It keeps the connection open, as the API does.</summary>
     private const string Ask =
         "echo 'pdf 0 fit color' | socat -t 60 - UNIX-CONNECT:socket,shut-none,retry=300,interval=0.1";
 
@@ -53,7 +55,7 @@ public sealed class ConverterSandboxTests : IDisposable
         Assert.Equal("5\nnext", answer);
     }
 
-    /// <summary>A command prefix that switches to a user without any other process.</summary>
+    /// <summary>Returns a command prefix that switches to a user that has no other processes.</summary>
     private static string AsNewUser()
     {
         Prerequisites.Require(Prerequisite.Root);

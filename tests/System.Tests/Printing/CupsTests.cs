@@ -3,7 +3,7 @@ using Actors.Api.Tests.Printing;
 
 namespace Actors.SystemTests.Printing;
 
-/// <summary>Personal printers, as CUPS, its conformance tests and phones use them.</summary>
+/// <summary>Tests personal IPP printers with CUPS, its conformance suites and the formats that phones send.</summary>
 public sealed class CupsTests(ConvertingApi api) : IClassFixture<ConvertingApi>, IDisposable
 {
     private const string ToRaster =
@@ -16,7 +16,9 @@ public sealed class CupsTests(ConvertingApi api) : IClassFixture<ConvertingApi>,
 
     public void Dispose() => _scratch.Dispose();
 
-    /// <summary>Debian ships the tests without their documents: one small file of each format stands in.</summary>
+    /// <summary>
+    /// Debian ships the suites without their documents, so one small file of each format replaces them.
+    /// </summary>
     [Theory]
     [InlineData("ipp-1.1", 25)]
     [InlineData("ipp-2.0", 26)]
@@ -25,22 +27,22 @@ public sealed class CupsTests(ConvertingApi api) : IClassFixture<ConvertingApi>,
     {
         Prerequisites.Require(Prerequisite.Cups);
         var printer = await _ipp.NewPrinterAsync();
+        var photo = Samples.PathOf("photo.jpg");
         await _scratch.WriteAsync("a.pdf", PdfBuilder.Pages(1));
         await _scratch.RunAsync(
             $"""
             {ToRaster} 'MediaClass=PwgRaster Resolution=50dpi PageSize=A6' a.pdf >a.pwg 2>/dev/null
             cp /usr/share/cups/ipptool/ipp-*.test .
             for file in $(sed -n 's/^\s*FILE \([^$]*\)$/\1/p' *.test | sort -u); do
-                case $file in *.pwg) sample=a.pwg ;; *.jpg) sample='{Samples.PathOf(
-                "photo.jpg"
-            )}' ;; *) sample=a.pdf ;; esac
+                case $file in *.pwg) sample=a.pwg ;; *.jpg) sample='{photo}' ;; *) sample=a.pdf ;; esac
                 install -D "$sample" $file
             done
             """
         );
 
+        var version = suite is "ipp-1.1" ? "-V 1.1" : "-V 2.0";
         var report = await _scratch.RunAsync(
-            $"ipptool -t -I -f a.pdf {(suite is "ipp-1.1" ? "-V 1.1" : "-V 2.0")} {printer.Address} {suite}.test | grep -v SKIP"
+            $"ipptool -t -I -f a.pdf {version} {printer.Address} {suite}.test | grep -v SKIP"
         );
 
         TestContext.Current.TestOutputHelper!.WriteLine(report);
@@ -56,20 +58,21 @@ public sealed class CupsTests(ConvertingApi api) : IClassFixture<ConvertingApi>,
     {
         Prerequisites.Require(Prerequisite.Cups);
         var printer = await _ipp.NewPrinterAsync();
+        var photos = string.Join(' ', Enumerable.Repeat($"'{Samples.PathOf("photo.jpg")}'", 3));
         await _scratch.RunAsync(
             $$"""
-            img2pdf --pagesize A4 -o three.pdf {{string.Join(
-                ' ',
-                Enumerable.Repeat($"'{Samples.PathOf("photo.jpg")}'", 3)
-            )}}
+            img2pdf --pagesize A4 -o three.pdf {{photos}}
             chmod go+x . && mkdir -p cups/{spool/tmp,cache} && export CUPS_SERVER=$PWD/cups/socket PATH=$PATH:/usr/sbin
-            printf '%s\n' "Listen $CUPS_SERVER" 'Browsing No' 'DefaultAuthType None' '<Policy default>' '<Limit All>' 'Order deny,allow' '</Limit>' '</Policy>' >cups/cupsd.conf
-            printf "%s $PWD/cups%s\n" ServerRoot '' StateDir '' RequestRoot /spool TempDir /spool/tmp CacheDir /cache ErrorLog /log AccessLog /access PageLog /pages Printcap /printcap >cups/files.conf
+            printf '%s\n' "Listen $CUPS_SERVER" 'Browsing No' 'DefaultAuthType None' \
+                '<Policy default>' '<Limit All>' 'Order deny,allow' '</Limit>' '</Policy>' >cups/cupsd.conf
+            printf "%s $PWD/cups%s\n" ServerRoot '' StateDir '' RequestRoot /spool TempDir /spool/tmp \
+                CacheDir /cache ErrorLog /log AccessLog /access PageLog /pages Printcap /printcap >cups/files.conf
             cupsd -f -c $PWD/cups/cupsd.conf -s $PWD/cups/files.conf & trap 'kill $!; wait; tail cups/log' EXIT
             until lpstat -r 2>/dev/null | grep -q 'is running'; do kill -0 $!; sleep 0.1; done
             lpadmin -p counter -E -v {{printer.Address}} -m everywhere
             until [ -f cups/ppd/counter.ppd ]; do [ $SECONDS -lt 100 ]; sleep 0.1; done
-            lp -d counter -t 'Zoé’s essay' -n 2 -P 2-3 -o sides=two-sided-long-edge -o print-color-mode=monochrome three.pdf
+            lp -d counter -t 'Zoé’s essay' -n 2 -P 2-3 -o sides=two-sided-long-edge \
+                -o print-color-mode=monochrome three.pdf
             lp -d counter -t colour -o print-color-mode=color three.pdf
             while [ -n "$(lpstat -o)" ]; do [ $SECONDS -lt 200 ]; sleep 0.2; done
             """
@@ -78,10 +81,8 @@ public sealed class CupsTests(ConvertingApi api) : IClassFixture<ConvertingApi>,
         var jobs = await _ipp.JobsAsync(printer);
         Assert.Equal(2, jobs.Count);
         Assert.EndsWith("Zoé’s essay", (string?)jobs[1]!["name"], StringComparison.Ordinal);
-        var (colour, essay) = (
-            await api.FetchAsync((string)jobs[0]!["pin"]!),
-            await api.FetchAsync((string)jobs[1]!["pin"]!)
-        );
+        var colour = await api.FetchAsync((string)jobs[0]!["pin"]!);
+        var essay = await api.FetchAsync((string)jobs[1]!["pin"]!);
         Assert.Equal(
             (2, true, 2),
             (
@@ -102,7 +103,8 @@ public sealed class CupsTests(ConvertingApi api) : IClassFixture<ConvertingApi>,
     {
         var printer = await _ipp.NewPrinterAsync();
         await _scratch.RunAsync(
-            $"img2pdf --pagesize A4 --auto-orient --border 5mm -o a.pdf '{Samples.PathOf("photo.jpg")}'; gs -q -r300 -sDEVICE={device} -o a.raster a.pdf"
+            $"img2pdf --pagesize A4 --auto-orient --border 5mm -o a.pdf '{Samples.PathOf("photo.jpg")}'; "
+                + $"gs -q -r300 -sDEVICE={device} -o a.raster a.pdf"
         );
 
         await _ipp.PrintAsync(

@@ -4,12 +4,13 @@ using MailKit.Search;
 
 namespace Actors.SystemTests.Printing;
 
-/// <summary>Printing by mail, with Dovecot as the mailbox and a real SMTP server for the answers.</summary>
+/// <summary>Tests printing by mail, with Dovecot as the mailbox and a real SMTP server for the replies.</summary>
 public sealed class MailboxTests : IAsyncDisposable
 {
     private const string Received = "Received: from out.example.org by mx.test; Fri, 25 Dec 2026 10:00:00 +0000\r\n";
     private const string Passed =
-        "Authentication-Results: mx.test; spf=pass smtp.mailfrom=example.org; dmarc=pass (p=NONE) header.from=example.org\r\n"
+        "Authentication-Results: mx.test; spf=pass smtp.mailfrom=example.org; "
+        + "dmarc=pass (p=NONE) header.from=example.org\r\n"
         + Received;
     private const string Ann = "From: Ann <Ann@Example.org>\r\n";
 
@@ -71,7 +72,7 @@ public sealed class MailboxTests : IAsyncDisposable
         {
             await _server.DeliverAsync(Passed + "From: bob@example.org\r\n", "quick", Essay);
 
-            // The first conversion outlasts Mailbox:Interval. The second one is never answered.
+            // The first conversion outlasts Mailbox:Interval. The second one never completes.
             _server.AddElapsedTime(1.5 * PrintMailboxServer.Interval);
             await first.GetStream().WriteAsync("0\n"u8.ToArray(), cancellationToken);
             Assert.Equal("""["bob@example.org"]""", (await _server.NextMailAsync())["to"]!.ToJsonString());

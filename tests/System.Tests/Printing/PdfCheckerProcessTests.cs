@@ -17,7 +17,7 @@ public sealed class PdfCheckerProcessTests : IDisposable
     [Fact]
     public async Task FilesOfOnePerson_ThatNeverEnd_HoldUpNobodyElses()
     {
-        // The clock stands still, so no check times out.
+        // The fake clock never advances, so no check times out.
         using var checkers = new PdfCheckers(new FakeTimeProvider(), NullLogger<PdfCheckers>.Instance);
         using var end = new CancellationTokenSource();
         await _scratch.WriteAsync("good.pdf", PdfBuilder.Pages(3));

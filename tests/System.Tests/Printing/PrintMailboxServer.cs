@@ -12,7 +12,7 @@ namespace Actors.SystemTests.Printing;
 /// <summary>The API with Dovecot as its print mailbox.</summary>
 internal sealed class PrintMailboxServer : PrinterMailApi
 {
-    /// <summary>How often the mailbox is read, which is also the length of one member's turn.</summary>
+    /// <summary>The mailbox's polling interval, which is also the time slice that one member gets.</summary>
     public static readonly TimeSpan Interval = TimeSpan.FromSeconds(1);
 
     private readonly ScratchFolder _folder = new(Prerequisite.Dovecot);
@@ -69,7 +69,9 @@ internal sealed class PrintMailboxServer : PrinterMailApi
         _folder.Dispose();
     }
 
-    /// <summary>As one user without rights, who is nobody where the tests are root.</summary>
+    /// <summary>
+    /// Starts Dovecot as a single unprivileged user: the current one, or <c>nobody</c> when the tests run as root.
+    /// </summary>
     private static async Task<Process> StartDovecotAsync(ScratchFolder folder, int port)
     {
         await folder.RunAsync(

@@ -2,7 +2,7 @@ using Actors.Api.Tests.Printing;
 
 namespace Actors.SystemTests.Printing;
 
-/// <summary>What printing keeps across kill -9, and what the API process writes to its console.</summary>
+/// <summary>Tests the printing state that survives kill -9, and what the API process writes to its console.</summary>
 public sealed class PrintProcessTests(KilledApi api) : IClassFixture<KilledApi>
 {
     private static CancellationToken Cancel => TestContext.Current.CancellationToken;

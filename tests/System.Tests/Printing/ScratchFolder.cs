@@ -7,7 +7,7 @@ internal sealed class ScratchFolder : IDisposable
 {
     private readonly DirectoryInfo _folder;
 
-    /// <param name="prerequisites">What the commands need beside Linux. Without it the test is skipped.</param>
+    /// <param name="prerequisites">What the commands need besides Linux. The test is skipped if one is missing.</param>
     public ScratchFolder(params Prerequisite[] prerequisites)
     {
         Prerequisites.Require(prerequisites);
@@ -23,19 +23,24 @@ internal sealed class ScratchFolder : IDisposable
     public Task WriteAsync(string name, byte[] content) =>
         File.WriteAllBytesAsync(Path.Combine(Folder, name), content, Cancel);
 
-    /// <summary>How far a PDF's first page is from a picture of tests/samples/expected: the mean over pixels and colours, 0 to 255.</summary>
+    /// <summary>
+    /// Returns the mean absolute difference per pixel and channel (0 to 255) between a PDF's first page and an image in
+    /// tests/samples/expected.
+    /// </summary>
     public async Task<double> DistanceAsync(byte[] pdf, string expected)
     {
         await WriteAsync("made.pdf", pdf);
         return double.Parse(
             await RunAsync(
-                $"pdftoppm -r 16 -singlefile made.pdf made; vips subtract made.ppm '{Samples.PathOf($"expected/{expected}.png")}' a.v; vips abs a.v b.v; vips avg b.v"
+                "pdftoppm -r 16 -singlefile made.pdf made; "
+                    + $"vips subtract made.ppm '{Samples.PathOf($"expected/{expected}.png")}' a.v; "
+                    + "vips abs a.v b.v; vips avg b.v"
             ),
             CultureInfo.InvariantCulture
         );
     }
 
-    /// <summary>Whether a PDF's first page has any colour.</summary>
+    /// <summary>Returns whether a PDF's first page has any colour.</summary>
     public async Task<bool> HasColourAsync(byte[] pdf)
     {
         await WriteAsync("made.pdf", pdf);

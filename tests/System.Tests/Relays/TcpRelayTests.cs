@@ -2,7 +2,7 @@ using System.Net.Sockets;
 
 namespace Actors.SystemTests.Relays;
 
-/// <summary>The relay that stands for the network must pass everything on, and nothing while it is cut.</summary>
+/// <summary>The relay forwards everything normally, and nothing while it is cut.</summary>
 public sealed class TcpRelayTests : IDisposable
 {
     private readonly TcpListener _server = new(IPAddress.Loopback, 0);
@@ -127,7 +127,7 @@ public sealed class TcpRelayTests : IDisposable
         return (client, await _server.AcceptSocketAsync(Cancel));
     }
 
-    // -1 is the end, however it came.
+    // Returns -1 when the connection was closed or reset.
     private static async Task<int> ReceiveAsync(Socket socket)
     {
         var buffer = new byte[1];

@@ -2,7 +2,7 @@ using Microsoft.Extensions.Logging;
 
 namespace Actors.SystemTests.Storage;
 
-/// <summary>A log of which one line is awaited.</summary>
+/// <summary>A logger that signals when its first entry is written.</summary>
 internal sealed class FirstLine : ILogger
 {
     private readonly TaskCompletionSource _written = new(TaskCreationOptions.RunContinuationsAsynchronously);

@@ -42,7 +42,7 @@ public sealed class GpgBackupTests : IDisposable
     [InlineData(
         $"$gpg --rfc2440 --s2k-mode 1 --cipher-algo AES -z 0 --passphrase '{BackupSample.Passphrase}' -c plain"
     )]
-    // a session key packet that names the cipher 0, "plaintext", and a protected data packet with a plain message
+    // A session key packet that names cipher 0 ("plaintext"), then a protected data packet with an unencrypted message.
     [InlineData(@"printf '\x8c\x04\x04\x00\x00\x08\xd2\xff\x00\x20\x00\x00\x01'; $gpg --store -z 0 plain")]
     public async Task Restore_WithAPassphraseOfWhatItDoesNotAuthenticate_LeavesNothing(string command)
     {

@@ -17,7 +17,9 @@ public sealed class PostgresBackupTests : BackupConformance
     [Fact]
     public async Task Restore_ThroughPostgresAndBack_HasEveryRowOfEveryTable()
     {
-        var (first, shared, last) = (CreateSqlite(), await CreateAsync(), CreateSqlite());
+        var first = CreateSqlite();
+        var shared = await CreateAsync();
+        var last = CreateSqlite();
         await using var serving = first.Open();
         await BackupSample.FillAsync(serving, Rows.Next());
 
@@ -31,7 +33,8 @@ public sealed class PostgresBackupTests : BackupConformance
     [Fact]
     public async Task Restore_ThatPostgresChanges_IsNoticed_AndKeepsWhatWasThere()
     {
-        var (backup, target) = (await BackupSample.CreateAsync(), await CreateAsync());
+        var backup = await BackupSample.CreateAsync();
+        var target = await CreateAsync();
         await using (var before = target.Open())
         {
             await before.GetRequiredService<SettingStore>().GetOrCreateAsync("other", () => [1], Cancel);

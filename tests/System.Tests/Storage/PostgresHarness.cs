@@ -10,11 +10,16 @@ public sealed class PostgresHarness : IStorageHarness
         DO $$
         DECLARE t text;
         BEGIN
-          FOR t IN SELECT tablename FROM pg_tables WHERE schemaname = 'public' AND tablename NOT IN ('schemaversions', 'orleansquery', 'storage_generation', 'log_head') LOOP
+          FOR t IN
+              SELECT tablename FROM pg_tables
+              WHERE schemaname = 'public'
+                  AND tablename NOT IN ('schemaversions', 'orleansquery', 'storage_generation', 'log_head')
+          LOOP
             EXECUTE 'DELETE FROM ' || t;
           END LOOP;
           UPDATE log_head SET place = 0, previous = 0;
-          PERFORM setval(seqrelid, seqstart, false) FROM pg_sequence WHERE seqrelid::regclass::text NOT LIKE 'schemaversions%';
+          PERFORM setval(seqrelid, seqstart, false) FROM pg_sequence
+          WHERE seqrelid::regclass::text NOT LIKE 'schemaversions%';
         END $$
         """;
 
@@ -60,7 +65,7 @@ public sealed class PostgresHarness : IStorageHarness
             .AddPostgresStorage(_connectionString, _folder.Path)
             .BuildServiceProvider();
 
-#pragma warning disable VSTHRD002 // a harness is made by a constructor, on a thread that has no context
+#pragma warning disable VSTHRD002 // Called during construction, on a thread without a synchronization context.
     private static string Create() =>
         Task.Run(async () => await (await PostgresServer.SharedAsync()).CreateDatabaseAsync()).GetAwaiter().GetResult();
 #pragma warning restore VSTHRD002

@@ -5,7 +5,9 @@ using Npgsql;
 
 namespace Actors.SystemTests.Storage;
 
-/// <summary>Connections and servers that go away in the middle of a write, and databases that are not what they were.</summary>
+/// <summary>
+/// Tests connections and database servers that fail during a write, and databases that were restored or replaced.
+/// </summary>
 public sealed class PostgresLossTests : IDisposable
 {
     private static readonly TimeSpan s_pause = TimeSpan.FromMilliseconds(10);
@@ -21,8 +23,10 @@ public sealed class PostgresLossTests : IDisposable
     {
         await using var server = await PostgresServer.StartAsync();
         await using var storage = Open(await server.CreateDatabaseAsync());
-        var (log, health) = (storage.GetRequiredService<ITallyLog>(), storage.GetRequiredService<Tables>());
-        var (acknowledged, failed) = (new ConcurrentBag<Guid>(), new ConcurrentBag<Exception>());
+        var log = storage.GetRequiredService<ITallyLog>();
+        var health = storage.GetRequiredService<Tables>();
+        var acknowledged = new ConcurrentBag<Guid>();
+        var failed = new ConcurrentBag<Exception>();
         using var stop = new CancellationTokenSource();
         var writers = Task.WhenAll(Enumerable.Range(0, 8).Select(_ => Task.Run(WriteUntilStoppedAsync, Cancel)));
 
@@ -114,14 +118,17 @@ public sealed class PostgresLossTests : IDisposable
             await ExecuteAsync(other, change);
             await ExecuteAsync(
                 other,
-                "SELECT pg_terminate_backend(pid, 5000) FROM pg_stat_activity WHERE datname = current_database() AND pid <> pg_backend_pid()"
+                "SELECT pg_terminate_backend(pid, 5000) FROM pg_stat_activity "
+                    + "WHERE datname = current_database() AND pid <> pg_backend_pid()"
             );
         }
 
         Assert.Contains(expected, (await UntilRefusedAsync(log)).Message, StringComparison.Ordinal);
     }
 
-    /// <summary>The first write may meet a connection that died in the pool.</summary>
+    /// <summary>
+    /// Retries a write until it is rejected. The first attempt may fail on a dead pooled connection instead.
+    /// </summary>
     private static async Task<DatabaseRestoredException> UntilRefusedAsync(ITallyLog log)
     {
         Exception? failure = null;

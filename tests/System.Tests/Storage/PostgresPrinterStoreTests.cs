@@ -7,7 +7,9 @@ public sealed class PostgresPrinterStoreTests : PrinterStoreConformance<Postgres
     [Fact]
     public async Task Lease_IsOneProcesses_UntilItIsNotRenewed()
     {
-        var (one, other, minute) = (Storage.Service<Leases>(), Storage.Another<Leases>(), TimeSpan.FromMinutes(1));
+        var one = Storage.Service<Leases>();
+        var other = Storage.Another<Leases>();
+        var minute = TimeSpan.FromMinutes(1);
 
         Assert.True(await one.TakeAsync("mailbox", minute, Cancel));
         Assert.False(await other.TakeAsync("mailbox", minute, Cancel));

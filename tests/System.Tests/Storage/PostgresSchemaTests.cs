@@ -8,7 +8,7 @@ public sealed class PostgresSchemaTests
     public async Task Open_ByTenAtOnceOnAnEmptyDatabase_MakesOneSchema()
     {
         var server = await PostgresServer.SharedAsync();
-        // How long it takes to connect is the machine's affair here.
+        // Use a long connect timeout, so that a busy machine does not fail the test.
         var options = new PostgresOptions
         {
             ConnectionString = await server.CreateDatabaseAsync(),

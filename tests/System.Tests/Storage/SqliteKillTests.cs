@@ -38,7 +38,7 @@ public sealed class SqliteKillTests
         }
 
         await child.WaitForExitAsync(Cancel);
-        // The last line may have been cut.
+        // The last line may be truncated.
         await CheckAsync(folder.Path, lines[..^1]);
     }
 
@@ -61,7 +61,8 @@ public sealed class SqliteKillTests
                 .GetRequiredService<Tables>()
                 .ListAsync("PRAGMA integrity_check", parameters: null, row => row.GetString(0), Cancel)
         );
-        var (log, settings) = (storage.GetRequiredService<ITallyLog>(), storage.GetRequiredService<SettingStore>());
+        var log = storage.GetRequiredService<ITallyLog>();
+        var settings = storage.GetRequiredService<SettingStore>();
         foreach (var line in lines.Select(line => line.Split(' ')))
         {
             if (line[0] == "scan")

@@ -2,7 +2,7 @@ using Actors.Api.Tests.Tallying;
 
 namespace Actors.SystemTests.Tallying;
 
-/// <summary>A phone that knows more of the log than the server does, since a backup was restored.</summary>
+/// <summary>A phone's cursor is ahead of the log, because the database was restored from a backup.</summary>
 public sealed class RestoredBackupTests
 {
     private static CancellationToken Cancel => TestContext.Current.CancellationToken;

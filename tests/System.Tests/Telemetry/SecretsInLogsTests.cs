@@ -1,9 +1,11 @@
 namespace Actors.SystemTests.Telemetry;
 
-/// <summary>Whoever may read logs may not print files, come into meetings or check permits by them.</summary>
+/// <summary>
+/// Logs must contain no secret that would let their reader print files, join meetings or check permits.
+/// </summary>
 public sealed class SecretsInLogsTests(ApiFactory api) : IClassFixture<ApiFactory>
 {
-    /// <summary>What a parameter of a route may be, when it opens something or can be guessed.</summary>
+    /// <summary>Sample values for the route parameters that grant access or can be guessed.</summary>
     private static readonly Dictionary<string, string> s_secrets = new(StringComparer.Ordinal)
     {
         ["uuid"] = "6a1f0c7e-52c4-4d8e-9a57-0f3f6d2b8c11",
@@ -22,7 +24,7 @@ public sealed class SecretsInLogsTests(ApiFactory api) : IClassFixture<ApiFactor
         ["id"] = "23456789sEcReTsEcReTsEcReT",
     };
 
-    /// <summary>What opens nothing and is known to many.</summary>
+    /// <summary>Route parameters that grant no access and may be logged.</summary>
     private static readonly HashSet<string> s_public = new(
         [
             "slug",
@@ -49,14 +51,14 @@ public sealed class SecretsInLogsTests(ApiFactory api) : IClassFixture<ApiFactor
         StringComparer.Ordinal
     );
 
-    /// <summary>Routes whose parameter of a name above is a public one.</summary>
+    /// <summary>Routes in which a parameter named in <see cref="s_secrets"/> is not secret.</summary>
     private static readonly HashSet<string> s_exceptions = new(
         [
-            // the key of a dossier and the code of a rule
+            // A dossier key and a rule code.
             "/api/alerts/{key}/{code:int}",
             "/api/dossiers/{key}",
             "/api/dossiers/{key}/certificate",
-            // public ids
+            // Public IDs.
             "/api/sessions/{id}",
             "/api/tokens/{id}",
             "/api/users/{id}/tokens",
@@ -127,11 +129,21 @@ public sealed class SecretsInLogsTests(ApiFactory api) : IClassFixture<ApiFactor
             )
         );
 
-        static string ValueOf(string parameter) =>
-            s_secrets.TryGetValue(parameter, out var value) ? value
-            : s_public.Contains(parameter) ? "x1"
-            : throw new InvalidOperationException(
-                $"Does a parameter '{parameter}' open anything? Say so in this test."
+        static string ValueOf(string parameter)
+        {
+            if (s_secrets.TryGetValue(parameter, out var value))
+            {
+                return value;
+            }
+
+            if (s_public.Contains(parameter))
+            {
+                return "x1";
+            }
+
+            throw new InvalidOperationException(
+                $"Add the route parameter '{parameter}' to this test's list of secret or public parameters."
             );
+        }
     }
 }

@@ -2,7 +2,7 @@ using Actors.Silo.Telemetry;
 
 namespace Actors.SystemTests.Telemetry;
 
-/// <summary>One process on SQLite; Deploy.Tests has the same for a cluster.</summary>
+/// <summary>Tests trace export for one process on SQLite. Deploy.Tests covers a cluster.</summary>
 public sealed class TraceExportTests
 {
     private static CancellationToken Cancel => TestContext.Current.CancellationToken;

@@ -2,7 +2,7 @@ using System.Net.WebSockets;
 
 namespace Actors.SystemKit;
 
-/// <summary>A connection of WebDriver BiDi: JSON over a WebSocket, each answer with the number of its question.</summary>
+/// <summary>A WebDriver BiDi connection: JSON over a WebSocket, with responses matched to commands by ID.</summary>
 internal sealed class BiDiConnection : IAsyncDisposable
 {
     private const int BufferBytes = 64 << 10;
@@ -22,12 +22,13 @@ internal sealed class BiDiConnection : IAsyncDisposable
         return connection;
     }
 
-    /// <summary>The answer to a command.</summary>
-    /// <exception cref="InvalidOperationException">The browser refuses it, or is gone.</exception>
+    /// <summary>Sends a command and returns its result.</summary>
+    /// <exception cref="InvalidOperationException">The browser returned an error or disconnected.</exception>
     public async Task<JsonNode> AskAsync(string method, JsonObject parameters)
     {
         var number = Interlocked.Increment(ref _number);
-        var answer = _asked[number] = new(TaskCreationOptions.RunContinuationsAsynchronously);
+        var answer = new TaskCompletionSource<JsonNode>(TaskCreationOptions.RunContinuationsAsynchronously);
+        _asked[number] = answer;
         var text = JsonSerializer.SerializeToUtf8Bytes(
             new JsonObject
             {
@@ -79,12 +80,12 @@ internal sealed class BiDiConnection : IAsyncDisposable
         catch (Exception gone)
             when (gone is WebSocketException or OperationCanceledException or ObjectDisposedException)
         {
-            // the browser was closed
+            // The browser was closed.
         }
 
         foreach (var waiting in _asked.Values)
         {
-            waiting.TrySetException(new InvalidOperationException("The browser is gone."));
+            waiting.TrySetException(new InvalidOperationException("The browser has disconnected."));
         }
     }
 

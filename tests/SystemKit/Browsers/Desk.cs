@@ -3,7 +3,10 @@ using static Microsoft.Playwright.Assertions;
 
 namespace Actors.SystemKit;
 
-/// <summary>One of the staff at the console, who finds things by their words. All desks share one Chromium, each with cookies of its own.</summary>
+/// <summary>
+/// A staff member's browser session in the console. It locates elements by their visible text. All sessions share one
+/// Chromium and have separate cookies.
+/// </summary>
 public sealed class Desk : IAsyncDisposable
 {
     private Desk(IPage page) => Page = page;
@@ -14,14 +17,14 @@ public sealed class Desk : IAsyncDisposable
 
     public ILocator Dialog => Page.Locator("dialog[open]");
 
-    /// <summary>What the page says of the last action.</summary>
+    /// <summary>The status message about the last action.</summary>
     public ILocator Notice => Page.Locator("#notice");
 
-    /// <summary>The open dialog, or else the page without its menu.</summary>
+    /// <summary>The open dialog or, if there is none, the page's main content.</summary>
     private ILocator Front => Page.Locator("dialog[open], main:not(:has(dialog))");
 
     /// <summary>Opens a page of the console.</summary>
-    /// <param name="token">What to sign in with; null to stay signed out.</param>
+    /// <param name="token">The API key to sign in with, or null to stay signed out.</param>
     public static async Task<Desk> OpenAsync(
         Uri site,
         string path = "/console",
@@ -56,30 +59,30 @@ public sealed class Desk : IAsyncDisposable
     public ILocator Field(string label) =>
         Front.GetByLabel(label, new() { Exact = true }).And(Page.Locator("input, select, textarea"));
 
-    /// <summary>The rows of tables that contain a text.</summary>
+    /// <summary>Locates the table rows that contain a text.</summary>
     public ILocator Row(string text = "") => Main.Locator("tbody tr").Filter(new() { HasText = text });
 
-    /// <summary>The value of a figure or a fact.</summary>
+    /// <summary>Locates the value of a term in a description list.</summary>
     public ILocator Value(string name) => Main.Locator($"dt:text-is(\"{name}\") + dd");
 
-    /// <summary>Clicks the button or link with exactly these words.</summary>
+    /// <summary>Clicks the button or link with exactly this text.</summary>
     public Task ClickAsync(string words, ILocator? within = null) =>
         (within ?? Front)
             .GetByRole(AriaRole.Button, new() { Name = words, Exact = true })
             .Or((within ?? Front).GetByRole(AriaRole.Link, new() { Name = words, Exact = true }))
             .ClickAsync();
 
-    /// <summary>Follows a link of the menu.</summary>
+    /// <summary>Follows a link in the menu.</summary>
     public Task GoAsync(string words) => ClickAsync(words, Page.Locator("#menu"));
 
-    /// <summary>Sends the form of the open dialog, or confirms its question, and waits until it has closed.</summary>
+    /// <summary>Submits or confirms the open dialog and waits until it has closed.</summary>
     public async Task SubmitAsync()
     {
         await Dialog.Locator("[type=submit]").ClickAsync();
         await Expect(Dialog.Locator("form")).ToHaveTextAsync(Array.Empty<string>());
     }
 
-    /// <summary>Chooses a file in the page's file field, once Blazor listens to it.</summary>
+    /// <summary>Selects a file in the page's file input, once Blazor has attached its handler.</summary>
     public async Task ChooseFileAsync(string name, byte[] content)
     {
         await Page.WaitForFunctionAsync("() => document.querySelector('[type=file]')?._blazorInputFileNextFileId >= 0");
@@ -94,7 +97,7 @@ public sealed class Desk : IAsyncDisposable
             );
     }
 
-    /// <summary>Clicks and returns the file that comes.</summary>
+    /// <summary>Clicks a button or link and returns the downloaded file.</summary>
     public async Task<byte[]> DownloadAsync(string words, ILocator? within = null)
     {
         var download = await Page.RunAndWaitForDownloadAsync(() => ClickAsync(words, within));
@@ -105,7 +108,7 @@ public sealed class Desk : IAsyncDisposable
     {
         if (Environment.GetEnvironmentVariable("ACTORS_PICTURES") is { } folder)
         {
-            // where a test that failed was left
+            // Save the final state of the page, to help diagnose a failed test.
             await Page.ScreenshotAsync(
                 new() { Path = Path.Combine(folder, $"last{new Uri(Page.Url).AbsolutePath.Replace('/', '-')}.png") }
             );

@@ -3,8 +3,10 @@ using System.Text.RegularExpressions;
 
 namespace Actors.SystemKit;
 
-/// <summary>Debian's Firefox with a profile of its own and without a screen, told what to do by WebDriver BiDi.</summary>
-/// <remarks>It gets pushes from whatever service its settings name; Chromium's is built in, and on the internet.</remarks>
+/// <summary>Debian's Firefox, headless and with its own profile, controlled over WebDriver BiDi.</summary>
+/// <remarks>
+/// Push tests use Firefox because its push service is configurable. Chromium's is hard-coded and needs the internet.
+/// </remarks>
 public sealed partial class Firefox : IAsyncDisposable
 {
     private const string CommonSettings = """
@@ -12,7 +14,7 @@ public sealed partial class Firefox : IAsyncDisposable
         user_pref("intl.accept_languages", "en-GB");
         """;
 
-    /// <summary>Spare processes, built-in pages and background services that only cost processor time.</summary>
+    /// <summary>Disables spare processes, built-in pages and background services to save CPU time.</summary>
     private const string LeanSettings = """
         user_pref("dom.ipc.processPrelaunch.enabled", false);
         user_pref("fission.autostart", false);
@@ -72,12 +74,12 @@ public sealed partial class Firefox : IAsyncDisposable
         _process.BeginOutputReadLine();
     }
 
-    /// <summary>The installed browser.</summary>
+    /// <summary>The path of the Firefox executable.</summary>
     public static string ProgramPath => Environment.GetEnvironmentVariable("FIREFOX") ?? "/usr/bin/firefox-esr";
 
-    /// <summary>Starts one.</summary>
-    /// <param name="pushPort">The port of its push service on 127.0.0.1.</param>
-    /// <param name="cancellationToken">Ends the wait.</param>
+    /// <summary>Starts Firefox with a local push service.</summary>
+    /// <param name="pushPort">The push service's port on 127.0.0.1.</param>
+    /// <param name="cancellationToken">Cancels the wait.</param>
     public static Task<Firefox> StartAsync(int pushPort, CancellationToken cancellationToken)
     {
         Require();
@@ -93,7 +95,7 @@ public sealed partial class Firefox : IAsyncDisposable
         }
     }
 
-    /// <summary>Starts one as a phone in a Wi-Fi, whose owner has allowed the camera.</summary>
+    /// <summary>Starts Firefox as a phone on a Wi-Fi network, with camera access granted.</summary>
     public static async Task<Firefox> StartOnAsync(WifiHost host)
     {
         Require();
@@ -143,7 +145,7 @@ public sealed partial class Firefox : IAsyncDisposable
         }
     }
 
-    /// <summary>Its user says yes when pages of an origin ask whether they may notify him.</summary>
+    /// <summary>Grants an origin permission to show notifications.</summary>
     public Task AllowNotificationsAsync(string origin) =>
         _connection.AskAsync(
             "permissions.setPermission",
@@ -155,7 +157,7 @@ public sealed partial class Firefox : IAsyncDisposable
             }
         );
 
-    /// <summary>Opens an address in the first tab.</summary>
+    /// <summary>Opens a URL in the first tab.</summary>
     public Task GoToAsync(string url) =>
         _connection.AskAsync(
             "browsingContext.navigate",
@@ -167,7 +169,7 @@ public sealed partial class Firefox : IAsyncDisposable
             }
         );
 
-    /// <summary>The addresses of all tabs.</summary>
+    /// <summary>Returns the URLs of all tabs.</summary>
     public async Task<IReadOnlyList<string>> TabsAsync() =>
         [
             .. (await _connection.AskAsync("browsingContext.getTree", []))["contexts"]!
@@ -175,17 +177,21 @@ public sealed partial class Firefox : IAsyncDisposable
                 .Select(context => (string)context!["url"]!),
         ];
 
-    /// <summary>What an expression of the page comes to, as a text; awaited when it is a promise. The page takes it for a click.</summary>
+    /// <summary>
+    /// Evaluates a JavaScript expression in the page with user activation, awaits it and returns the result as a
+    /// string.
+    /// </summary>
     public Task<string?> RunAsync(string expression) => RunAsync(_page, expression);
 
-    /// <summary>Clicks the first element that a selector finds, once there is one that is shown.</summary>
+    /// <summary>Waits until the first element that matches a selector is visible, then clicks it.</summary>
     public Task ClickAsync(string selector) =>
         UntilAsync(
-            $"(() => {{ const found = document.querySelector('{selector}'); if (!found || !found.checkVisibility()) return 'no'; found.click(); return 'yes'; }})()",
+            $"(() => {{ const found = document.querySelector('{selector}'); "
+                + "if (!found || !found.checkVisibility()) return 'no'; found.click(); return 'yes'; })()",
             "yes"
         );
 
-    /// <summary>Waits until an expression of the page comes to a text.</summary>
+    /// <summary>Waits until a JavaScript expression evaluates to the expected string.</summary>
     public async Task UntilAsync(string expression, string expected)
     {
         var began = TimeProvider.System.GetTimestamp();
@@ -193,34 +199,37 @@ public sealed partial class Firefox : IAsyncDisposable
         {
             if (TimeProvider.System.GetElapsedTime(began) > Patience)
             {
-                throw new TimeoutException(
-                    $"Not '{expected}' but '{found}' after {Patience.TotalSeconds.ToString(CultureInfo.InvariantCulture)} s: {expression}"
-                );
+                var seconds = Patience.TotalSeconds.ToString(CultureInfo.InvariantCulture);
+                throw new TimeoutException($"Expected '{expected}' but got '{found}' after {seconds} s: {expression}");
             }
 
             await Task.Delay(Pause, TimeProvider.System);
         }
     }
 
-    /// <summary>What its notifications say at the moment: title and text, apart by a line.</summary>
+    /// <summary>Returns the visible notifications, each as "title|text".</summary>
     public async Task<IReadOnlyList<string>> NotificationsAsync() =>
         (
             await InsideAsync(
-                "[...Services.wm.getEnumerator('alert:alert')].map((shown) => `${shown.arguments[1]}|${shown.arguments[2]}`).join('\\n')"
+                "[...Services.wm.getEnumerator('alert:alert')]"
+                    + ".map((shown) => `${shown.arguments[1]}|${shown.arguments[2]}`).join('\\n')"
             )
         ).Split('\n', StringSplitOptions.RemoveEmptyEntries);
 
-    /// <summary>Its user clicks a notification.</summary>
+    /// <summary>Clicks a notification.</summary>
     /// <param name="title">The notification's title.</param>
-    /// <param name="action">The button that he presses; none for the notification itself.</param>
+    /// <param name="action">The action button to press, or null to click the notification itself.</param>
     public async Task ClickNotificationAsync(string title, string? action = null)
     {
-        // the window of this platform has no buttons: what it would say when one is pressed
+        // Notification windows have no buttons on this platform, so send the event that a button would send.
         var press = action is null
             ? "shown.onAlertClick()"
-            : $"shown.arguments[10].observe({{ QueryInterface: ChromeUtils.generateQI(['nsIAlertAction']), action: '{action}', title: '', iconURL: '' }}, 'alertclickcallback', shown.arguments[4])";
+            : "shown.arguments[10].observe({ QueryInterface: ChromeUtils.generateQI(['nsIAlertAction']), "
+                + $"action: '{action}', title: '', iconURL: '' }}, 'alertclickcallback', shown.arguments[4])";
         var answer = await InsideAsync(
-            $"(() => {{ const shown = [...Services.wm.getEnumerator('alert:alert')].find((one) => one.arguments[1] === '{title}'); if (!shown) return 'none'; {press}; return 'clicked'; }})()"
+            "(() => { const shown = [...Services.wm.getEnumerator('alert:alert')]"
+                + $".find((one) => one.arguments[1] === '{title}'); "
+                + $"if (!shown) return 'none'; {press}; return 'clicked'; }})()"
         );
         if (answer != "clicked")
         {
@@ -264,12 +273,15 @@ public sealed partial class Firefox : IAsyncDisposable
                 ["userActivation"] = true,
             }
         );
-        return answer["exceptionDetails"] is { } failure
-            ? throw new InvalidOperationException($"{failure["text"]} in {expression}")
-            : answer["result"]!["value"]?.ToString();
+        if (answer["exceptionDetails"] is { } details)
+        {
+            throw new InvalidOperationException($"{details["text"]} in {expression}");
+        }
+
+        return answer["result"]!["value"]?.ToString();
     }
 
-    /// <summary>The same in the browser's own window.</summary>
+    /// <summary>Evaluates a JavaScript expression in the browser's privileged (chrome) window.</summary>
     private async Task<string> InsideAsync(string expression)
     {
         var windows = (

@@ -1,11 +1,13 @@
 namespace Actors.SystemKit;
 
-/// <summary>Writes artifacts/test-results/executed-commands.md: each block of commands in the guides, and whether it ran.</summary>
+/// <summary>
+/// Writes artifacts/test-results/executed-commands.md, which lists each command block in the guides and whether it ran.
+/// </summary>
 public static class CommandList
 {
     private static readonly string s_results = Repository.PathOf("artifacts/test-results");
 
-    /// <summary>Commands that no test runs, by how they begin, and why.</summary>
+    /// <summary>The prefixes of commands that no test runs, each with the reason.</summary>
     public static IReadOnlyDictionary<string, string> Exceptions { get; } =
         new Dictionary<string, string>
         {
@@ -21,12 +23,15 @@ public static class CommandList
             .Split('\n')
             .All(line => Exceptions.Keys.Any(beginning => line.StartsWith(beginning, StringComparison.Ordinal)));
 
-    /// <summary>Leaves a file for the block, since several test processes add to one list.</summary>
-    internal static void Record(CommandBlock block, IEnumerable<string> replaced) =>
-        Replace(
-            RecordOf(block),
-            $"ran{(block.Answer is null ? "" : ", answer compared")}{string.Concat(replaced.Select(example => $", `{example}` replaced"))}"
-        );
+    /// <summary>
+    /// Records that a block ran. Each block has its own file, because several test processes contribute to the list.
+    /// </summary>
+    internal static void Record(CommandBlock block, IEnumerable<string> replaced)
+    {
+        var comparison = block.Answer is null ? "" : ", output compared";
+        var replacements = string.Concat(replaced.Select(example => $", `{example}` replaced"));
+        Replace(RecordOf(block), $"ran{comparison}{replacements}");
+    }
 
     internal static void Write()
     {
@@ -41,10 +46,12 @@ public static class CommandList
         string[] lines =
         [
             "# Executed commands\n",
-            $"{blocks.Count(row => row.Outcome is not null)} of {blocks.Count} blocks ran; those of the deployment tests need `.ci/run --deployment`. No test runs:",
+            $"{blocks.Count(row => row.Outcome is not null)} of {blocks.Count} blocks ran; "
+                + "those of the deployment tests need `.ci/run --deployment`. No test runs:",
             .. Exceptions.Select(exception => $"- `{exception.Key}`: {exception.Value}"),
             .. blocks.Select(row =>
-                $"\n**{row.Block.Place}**, {row.Block.Sections.LastOrDefault()}: {row.Outcome ?? "NOT RUN"}\n```sh\n{row.Block.Commands}\n```"
+                $"\n**{row.Block.Place}**, {row.Block.Sections.LastOrDefault()}: {row.Outcome ?? "NOT RUN"}\n"
+                + $"```sh\n{row.Block.Commands}\n```"
             ),
         ];
         Replace(Path.Combine(s_results, "executed-commands.md"), string.Join('\n', lines) + '\n');

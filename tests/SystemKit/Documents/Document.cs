@@ -4,12 +4,13 @@ namespace Actors.SystemKit;
 
 /// <summary>Runs the <c>sh</c> blocks of a document in one bash session, in which <c>api</c> and <c>silo</c> are the built programs.</summary>
 /// <remarks>
-/// A failing command, an HTTP error of curl and an unset variable fail the test; a command with the comment <c># fails</c> has to fail.
-/// <c>api</c> or <c>silo</c> without a command is a server: it goes on in the background once it has started.
-/// A <c>text</c> or <c>json</c> block directly after the commands is <see cref="CommandBlock.MissingFrom">compared</see> with their output.
-/// The methods return what was printed, errors included.
+/// A failing command, an HTTP error from curl or an unset variable fails the test. A command with the comment
+/// <c># fails</c> must fail. <c>api</c> or <c>silo</c> without a subcommand starts a server, which keeps running in
+/// the background. A <c>text</c> or <c>json</c> block directly after the commands is
+/// <see cref="CommandBlock.MissingFrom">compared</see> with their output. The methods return standard output and
+/// standard error.
 /// </remarks>
-/// <param name="name">The document's path, seen from the repository.</param>
+/// <param name="name">The document's path, relative to the repository root.</param>
 /// <param name="folder">The working directory; an empty temporary one by default.</param>
 public sealed class Document(string name, string? folder = null) : IAsyncDisposable
 {
@@ -21,34 +22,42 @@ public sealed class Document(string name, string? folder = null) : IAsyncDisposa
 
     public string Folder => folder ?? _temporary.CreateSubdirectory("work").FullName;
 
-    /// <summary>Exported before the next command.</summary>
+    /// <summary>Environment variables that are exported before the next command.</summary>
     public IDictionary<string, string> Variables { get; } = new Dictionary<string, string>();
 
-    /// <summary>Examples in the commands, such as a host's name, and what the test has in their place. The list of commands names them.</summary>
+    /// <summary>
+    /// Maps example values in the commands, such as a host name, to the values that the test uses.
+    /// <see cref="CommandList"/> reports each replacement.
+    /// </summary>
     public IDictionary<string, string> Replacements { get; } = new Dictionary<string, string>();
 
-    /// <summary>What starts the session, such as <c>podman exec -i box bash</c>. In a container <c>api</c> and <c>silo</c> are its own.</summary>
+    /// <summary>
+    /// The command that starts the session, such as <c>podman exec -i box bash</c>. In a container, <c>api</c> and
+    /// <c>silo</c> are the programs installed there.
+    /// </summary>
     public string Bash { get; init; } = "bash";
 
     /// <summary>Runs all blocks that have not run yet.</summary>
     public Task<string> RunToEndAsync(CancellationToken cancellationToken) => RunAsync([.. _left], cancellationToken);
 
-    /// <summary>Runs those of them that stand before a heading.</summary>
+    /// <summary>Runs the remaining blocks that come before a heading.</summary>
     public Task<string> RunUntilAsync(string section, CancellationToken cancellationToken) =>
         RunAsync(_left[.._left.IndexOf(In(section)[0])], cancellationToken);
 
-    /// <summary>Runs those of them that stand below a heading.</summary>
+    /// <summary>Runs the remaining blocks under a heading.</summary>
     public Task<string> RunSectionAsync(string section, CancellationToken cancellationToken) =>
         RunAsync(In(section), cancellationToken);
 
-    /// <summary>Runs only the next one below a heading.</summary>
+    /// <summary>Runs the next block under a heading.</summary>
     public Task<string> RunNextAsync(string section, CancellationToken cancellationToken) =>
         RunAsync(In(section)[..1], cancellationToken);
 
-    /// <summary>Stops the session's servers by SIGTERM, the newest first, and waits for their end.</summary>
+    /// <summary>Stops the session's servers with SIGTERM, newest first, and waits for them to exit.</summary>
     public Task StopServersAsync(CancellationToken cancellationToken) => TypeAsync("_stop", cancellationToken);
 
-    /// <summary>Runs commands of the test's own in the session, by the same rules.</summary>
+    /// <summary>
+    /// Runs commands that are not in the document, in the same session and with the same failure rules.
+    /// </summary>
     public Task<string> TypeAsync(string commands, CancellationToken cancellationToken) =>
         SendAsync($"the test of {name}", commands, cancellationToken);
 
@@ -73,10 +82,16 @@ public sealed class Document(string name, string? folder = null) : IAsyncDisposa
 
     private static string Quote(string text) => $"'{text.Replace("'", @"'\''", StringComparison.Ordinal)}'";
 
-    private List<CommandBlock> In(string section) =>
-        _left.FindAll(block => block.Sections.Contains(section)) is { Count: > 0 } blocks
-            ? blocks
-            : throw new InvalidOperationException($"{name} has no commands left below a heading '{section}'.");
+    private List<CommandBlock> In(string section)
+    {
+        var blocks = _left.FindAll(block => block.Sections.Contains(section));
+        if (blocks.Count == 0)
+        {
+            throw new InvalidOperationException($"{name} has no commands left below a heading '{section}'.");
+        }
+
+        return blocks;
+    }
 
     private async Task<string> RunAsync(List<CommandBlock> blocks, CancellationToken cancellationToken)
     {

@@ -7,9 +7,9 @@ using Microsoft.AspNetCore.Http;
 namespace Actors.SystemKit;
 
 /// <summary>
-/// A push service that Firefox takes for Mozilla's: on one side it takes messages as all push services do (RFC 8030), on the
-/// other it speaks the browser's own protocol over a WebSocket. What it passes on it cannot read. A message stays until the
-/// browser has it, so that one that was away gets it when it comes back.
+/// A fake of Mozilla's push service for Firefox. It accepts encrypted messages over HTTP (RFC 8030) and delivers them
+/// over Firefox's WebSocket protocol. A message stays queued until the browser acknowledges it, so an offline browser
+/// receives it on reconnecting.
 /// </summary>
 public sealed class BrowserPushService : IAsyncDisposable
 {
@@ -27,22 +27,22 @@ public sealed class BrowserPushService : IAsyncDisposable
 
     private BrowserPushService() { }
 
-    /// <summary>Its port on 127.0.0.1.</summary>
+    /// <summary>The service's port on 127.0.0.1.</summary>
     public int Port { get; } = LoopbackPorts.Next();
 
-    /// <summary>Whether the browser is cut off: messages wait.</summary>
+    /// <summary>Whether the browser is prevented from connecting. Messages are queued meanwhile.</summary>
     public bool IsCutOff { get; private set; }
 
-    /// <summary>What the sender did wrong, or the browser could not read.</summary>
+    /// <summary>Protocol errors by the sender, and messages that the browser could not read.</summary>
     public ConcurrentQueue<string> Wrong { get; } = new();
 
-    /// <summary>How many messages the browser has read and handed to a service worker.</summary>
+    /// <summary>The number of messages that the browser has decrypted and dispatched to a service worker.</summary>
     public int Dispatches { get; private set; }
 
-    /// <summary>How many messages the service took.</summary>
+    /// <summary>The number of messages that the service has accepted.</summary>
     public int Taken { get; private set; }
 
-    /// <summary>Starts one.</summary>
+    /// <summary>Starts the service.</summary>
     public static async Task<BrowserPushService> StartAsync()
     {
         var service = new BrowserPushService();
@@ -56,17 +56,17 @@ public sealed class BrowserPushService : IAsyncDisposable
         return service;
     }
 
-    /// <summary>The browser loses its connection, and gets none until <see cref="Connect"/>.</summary>
+    /// <summary>Drops the browser's connection and rejects new ones until <see cref="Connect"/> is called.</summary>
     public void CutOff()
     {
         IsCutOff = true;
         _browser?.Abort();
     }
 
-    /// <summary>The browser may connect again.</summary>
+    /// <summary>Allows the browser to connect again.</summary>
     public void Connect() => IsCutOff = false;
 
-    /// <summary>It forgets the browser and all its subscriptions, as services do with one that was away for long.</summary>
+    /// <summary>Discards the browser's ID and subscriptions, as push services do after a long absence.</summary>
     public void Forget()
     {
         _browserId = NewId();
@@ -150,7 +150,7 @@ public sealed class BrowserPushService : IAsyncDisposable
         }
         catch (Exception gone) when (gone is WebSocketException or OperationCanceledException)
         {
-            // cut off, or the browser was closed
+            // The connection was cut, or the browser was closed.
         }
     }
 
@@ -238,7 +238,9 @@ public sealed class BrowserPushService : IAsyncDisposable
         }
     }
 
-    /// <summary>Not said to a browser that is away: it gets what waits when it says hello.</summary>
+    /// <summary>
+    /// Sends a message if the browser is connected. Queued messages are resent after its next "hello".
+    /// </summary>
     private async Task SendAsync(JsonObject message)
     {
         await _turn.WaitAsync();
@@ -256,7 +258,7 @@ public sealed class BrowserPushService : IAsyncDisposable
         }
         catch (WebSocketException)
         {
-            // it went while this was said
+            // The browser disconnected during the send.
         }
         finally
         {

@@ -12,13 +12,16 @@ public sealed class Printout(byte[] pdf)
         zxing.readBarcodes(new Uint8Array(readFileSync(0)), { formats: ['QRCode'] }).then((codes) => console.log(JSON.stringify(codes.map((code) => code.text))));
         """;
 
-    /// <summary>The words of each page, separated by blanks.</summary>
+    /// <summary>Returns the words of each page, separated by spaces.</summary>
     public async Task<string[]> ReadPagesAsync() =>
         Encoding.UTF8.GetString(await RunAsync(pdf, "pdftotext", "-raw", "-", "-")).Replace('\n', ' ').Split('\f')[
             ..^1
         ];
 
-    /// <summary>The QR codes that can be read on the first page at 150 dpi. The picture is kept in the folder ACTORS_PICTURES, when there is one.</summary>
+    /// <summary>
+    /// Returns the QR codes that can be read on the first page at 150 dpi. Saves the image in the folder named by
+    /// ACTORS_PICTURES, if that variable is set.
+    /// </summary>
     public async Task<string[]> ScanAsync(string name)
     {
         var picture = await RunAsync(pdf, "pdftoppm", "-gray", "-r", "150", "-singlefile", "-");
@@ -33,7 +36,10 @@ public sealed class Printout(byte[] pdf)
         return JsonSerializer.Deserialize<string[]>(await RunAsync(picture, "node", "-e", Decode))!;
     }
 
-    /// <summary>What a camera sees that is held over a point of a page, in millimetres: a JPEG of 640 by 480, which is also a film for a <see cref="Phone"/>.</summary>
+    /// <summary>
+    /// Returns a 640 by 480 JPEG centred on a point of a page, given in millimetres. A <see cref="Phone"/> can use it
+    /// as its camera feed.
+    /// </summary>
     public Task<byte[]> PhotographAsync(int page, int x, int y) =>
         RunAsync(
             pdf,

@@ -1,15 +1,15 @@
 namespace Actors.SystemKit;
 
-/// <summary>A campaign on a running server, as its staff prepares it over HTTP.</summary>
+/// <summary>Sets up and inspects a campaign on a running API process over HTTP, as its staff would.</summary>
 public sealed class Door(HttpClient admin, string campaign) : IDisposable
 {
     private readonly HttpClient _client = admin;
 
-    /// <summary>Makes the campaign.</summary>
+    /// <summary>Creates the campaign.</summary>
     public static Task<Door> OpenAsync(ApiProcess api, string campaign, CancellationToken cancellationToken) =>
         OpenAsync(api.CreateClient(), campaign, cancellationToken);
 
-    /// <summary>Makes the campaign, and takes ownership of the client.</summary>
+    /// <summary>Creates the campaign and takes ownership of the client.</summary>
     public static async Task<Door> OpenAsync(HttpClient admin, string campaign, CancellationToken cancellationToken)
     {
         var door = new Door(admin, campaign);
@@ -22,7 +22,7 @@ public sealed class Door(HttpClient admin, string campaign) : IDisposable
         return door;
     }
 
-    /// <summary>Makes a reader that tallies, and returns the address of its page.</summary>
+    /// <summary>Creates a reader that records scans, and returns the URL of its page.</summary>
     public async Task<Uri> AddReaderAsync(
         string name,
         CancellationToken cancellationToken,
@@ -46,7 +46,7 @@ public sealed class Door(HttpClient admin, string campaign) : IDisposable
         return new Uri(reader.GetProperty("url").GetString()!);
     }
 
-    /// <summary>Ends the reader at an address, as the staff do for a lost phone.</summary>
+    /// <summary>Revokes the reader with the given URL, as staff do for a lost phone.</summary>
     public async Task EndReaderAsync(Uri reader, CancellationToken cancellationToken)
     {
         using var answer = await _client.PostAsync(
@@ -57,7 +57,7 @@ public sealed class Door(HttpClient admin, string campaign) : IDisposable
         answer.EnsureSuccessStatusCode();
     }
 
-    /// <summary>Makes a certificate and returns its uuid and the text of its QR code.</summary>
+    /// <summary>Creates a certificate and returns its UUID and the text of its QR code.</summary>
     public async Task<(string Id, string QrText)> AddCertificateAsync(
         string holder,
         CancellationToken cancellationToken,
@@ -84,7 +84,7 @@ public sealed class Door(HttpClient admin, string campaign) : IDisposable
         return (id, read.GetProperty("data").GetProperty("qrcode_text").GetString()!);
     }
 
-    /// <summary>What is printed under a certificate's QR code, to be typed.</summary>
+    /// <summary>Returns the code that is printed under a certificate's QR code for manual entry.</summary>
     public async Task<string> ReadCodeAsync(string certificate, CancellationToken cancellationToken) =>
         (
             await _client.GetFromJsonAsync<JsonElement>(
@@ -95,7 +95,7 @@ public sealed class Door(HttpClient admin, string campaign) : IDisposable
             .GetProperty("code")
             .GetString()!;
 
-    /// <summary>Hands in one scan as the page at a reader's address would, and returns its outcome.</summary>
+    /// <summary>Submits one scan as the reader's page would, and returns its outcome.</summary>
     public async Task<string> ScanAsync(
         Uri reader,
         string certificate,
@@ -105,10 +105,8 @@ public sealed class Door(HttpClient admin, string campaign) : IDisposable
         int unsent = 0
     )
     {
-        var (id, timestamp) = (
-            Guid.NewGuid().ToString(),
-            TimeProvider.System.GetUtcNow().ToUnixTimeMilliseconds() / 1000d
-        );
+        var id = Guid.NewGuid().ToString();
+        var timestamp = TimeProvider.System.GetUtcNow().ToUnixTimeMilliseconds() / 1000d;
         var answer = await PostAsync(
             $"tally/{reader.Segments[^1]}",
             new
@@ -131,7 +129,7 @@ public sealed class Door(HttpClient admin, string campaign) : IDisposable
         return answer.GetProperty("outcomes").GetProperty(id).GetProperty("outcome").GetString()!;
     }
 
-    /// <summary>The campaign's log.</summary>
+    /// <summary>Returns the first 1,000 events of the campaign's log.</summary>
     public async Task<IReadOnlyList<JsonElement>> ReadEventsAsync(CancellationToken cancellationToken)
     {
         var page = await _client.GetFromJsonAsync<JsonElement>(
@@ -141,7 +139,7 @@ public sealed class Door(HttpClient admin, string campaign) : IDisposable
         return [.. page.GetProperty("events").EnumerateArray()];
     }
 
-    /// <summary>Says how many may be inside.</summary>
+    /// <summary>Sets the campaign's capacity.</summary>
     public async Task LimitAsync(int capacity, CancellationToken cancellationToken)
     {
         using var answer = await _client.PutAsJsonAsync(
@@ -152,7 +150,7 @@ public sealed class Door(HttpClient admin, string campaign) : IDisposable
         answer.EnsureSuccessStatusCode();
     }
 
-    /// <summary>Takes a certificate back.</summary>
+    /// <summary>Revokes a certificate.</summary>
     public async Task RevokeAsync(string certificate, CancellationToken cancellationToken)
     {
         using var answer = await _client.PostAsync(

@@ -1,6 +1,9 @@
 namespace Actors.SystemKit;
 
-/// <summary>A phone in a Wi-Fi with a reader's page open, in Chromium or in Firefox, 360 by 740 pixels, in English.</summary>
+/// <summary>
+/// A phone on a <see cref="Wifi"/> network that shows a reader's page in Chromium or Firefox, at 360 by 740 pixels, in
+/// English.
+/// </summary>
 public sealed class DoorPhone : IAsyncDisposable
 {
     private readonly Uri _address;
@@ -13,7 +16,10 @@ public sealed class DoorPhone : IAsyncDisposable
     /// <summary>Null for Firefox.</summary>
     public Phone? Chromium { get; private set; }
 
-    /// <summary>Returns when the page has its pass, and would open without the server. Its camera is allowed, and off.</summary>
+    /// <summary>
+    /// Opens the reader's page and waits until it has its pass and can load offline. The camera is permitted but
+    /// switched off.
+    /// </summary>
     public static async Task<DoorPhone> OpenAsync(WifiHost host, Uri address, bool isFirefox = false)
     {
         var phone = new DoorPhone(host, address);
@@ -43,7 +49,7 @@ public sealed class DoorPhone : IAsyncDisposable
         }
     }
 
-    /// <summary>Chromium is closed and opened again; in Firefox the page is.</summary>
+    /// <summary>Restarts Chromium and reloads the page. In Firefox, only reloads the page.</summary>
     public async Task RestartAsync()
     {
         if (Chromium is not null)
@@ -55,14 +61,14 @@ public sealed class DoorPhone : IAsyncDisposable
         await LoadAsync();
     }
 
-    /// <summary>What an expression of the page comes to, as a text; awaited when it is a promise.</summary>
+    /// <summary>Evaluates a JavaScript expression in the page, awaits it and returns the result as a string.</summary>
     public async Task<string> RunAsync(string expression)
     {
         var text = $"(async () => String(await ({expression})))()";
         return Chromium is null ? (await _firefox!.RunAsync(text))! : await Chromium.Page.EvaluateAsync<string>(text);
     }
 
-    /// <summary>Waits until an expression of the page is true.</summary>
+    /// <summary>Waits until a JavaScript expression is true in the page.</summary>
     public async Task UntilAsync(string condition)
     {
         var began = TimeProvider.System.GetTimestamp();
@@ -70,30 +76,30 @@ public sealed class DoorPhone : IAsyncDisposable
         {
             if (TimeProvider.System.GetElapsedTime(began).TotalMilliseconds > Phone.PatienceMs)
             {
-                throw new TimeoutException(
-                    $"Never true: {condition}\nThe page shows:\n{await RunAsync("document.body.innerText")}\n{string.Join('\n', Chromium?.Diary.TakeLast(10) ?? [])}"
-                );
+                var pageText = await RunAsync("document.body.innerText");
+                var log = string.Join('\n', Chromium?.Diary.TakeLast(10) ?? []);
+                throw new TimeoutException($"Timed out waiting for: {condition}\nThe page shows:\n{pageText}\n{log}");
             }
 
             await Task.Delay(TimeSpan.FromMilliseconds(100), TimeProvider.System);
         }
     }
 
-    /// <summary>Waits until an element is shown with this in its text.</summary>
+    /// <summary>Waits until an element is visible and contains the text.</summary>
     public Task ExpectAsync(string id, string text) =>
         UntilAsync(
             $"{Element(id)}.checkVisibility() && {Element(id)}.innerText.includes({JsonSerializer.Serialize(text)})"
         );
 
-    /// <summary>Touches an element once it is shown.</summary>
+    /// <summary>Taps an element once it is visible.</summary>
     public async Task TouchAsync(string id)
     {
         await UntilAsync($"{Element(id)}.checkVisibility()");
         await RunAsync($"{Element(id)}.click()");
     }
 
-    /// <summary>Scans as a hand scanner does, and returns the answer's tone and its words, apart by a colon.</summary>
-    /// <param name="picture">The name of a screenshot of the answer.</param>
+    /// <summary>Enters a code as a handheld scanner does, and returns the result dialog as "tone: text".</summary>
+    /// <param name="picture">The name under which to save a screenshot of the result, or null for none.</param>
     public async Task<string> ScanAsync(string code, string? picture = null)
     {
         var answer = await RunAsync(
@@ -113,7 +119,9 @@ public sealed class DoorPhone : IAsyncDisposable
         return answer;
     }
 
-    /// <summary>Points the camera at the QR code on another phone's screen, until this phone has read it.</summary>
+    /// <summary>
+    /// Points the camera at the QR code on another phone's screen and waits until this phone has read it.
+    /// </summary>
     public async Task LookAtAsync(DoorPhone other)
     {
         await other.UntilAsync("document.querySelector('#pairing-code svg')?.checkVisibility()");
@@ -147,7 +155,10 @@ public sealed class DoorPhone : IAsyncDisposable
         );
     }
 
-    /// <summary>Both scan each other. Only this one asks for it: the other's camera just meets the code.</summary>
+    /// <summary>
+    /// Pairs two phones by having each scan the other's code. Only this phone opens the pairing dialog. The other reads
+    /// the code during normal scanning.
+    /// </summary>
     public async Task PairWithAsync(DoorPhone other)
     {
         await TouchAsync("doors-list");
@@ -192,10 +203,12 @@ public sealed class DoorPhone : IAsyncDisposable
             """
         );
 
-    /// <summary>Films nothing any more.</summary>
+    /// <summary>Stops the simulated video and switches the camera off.</summary>
     public Task StopCameraAsync() => RunAsync($"clearInterval(self.filming), {Element("stop")}.click()");
 
-    /// <summary>Keeps a picture of Chromium's screen in the folder ACTORS_PICTURES, when there is one.</summary>
+    /// <summary>
+    /// Saves a screenshot of Chromium in the folder named by ACTORS_PICTURES, if that variable is set.
+    /// </summary>
     public Task PictureAsync(string? name) =>
         name is null || Chromium is null ? Task.CompletedTask : Chromium.PictureAsync(name);
 

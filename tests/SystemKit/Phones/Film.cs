@@ -2,14 +2,16 @@ using QRCoder;
 
 namespace Actors.SystemKit;
 
-/// <summary>Writes a film of QR codes as YUV4MPEG2, the raw format that Chromium's fake camera plays in a loop.</summary>
+/// <summary>
+/// Writes a video of QR codes as YUV4MPEG2, the raw format that Chromium's fake camera plays in a loop.
+/// </summary>
 public static class Film
 {
     private const int Width = 640;
     private const int Height = 480;
     private const int FramesPerSecond = 10;
 
-    // The page decodes every frame, so a film without a code has few of them.
+    // The page decodes every frame, so a video without a code uses a low frame rate to save CPU time.
     private const int EmptyFramesPerSecond = 2;
     private const byte Table = 96;
     private const byte White = 235;
@@ -20,7 +22,7 @@ public static class Film
     // A phone held upright shows, and decodes, the middle of the picture only.
     private const int LargestSide = 310;
 
-    /// <summary>Films the scenes one after the other.</summary>
+    /// <summary>Writes the scenes in order.</summary>
     public static void Write(string path, params FilmedScene[] scenes)
     {
         var rate = scenes.All(scene => scene.Text is null) ? EmptyFramesPerSecond : FramesPerSecond;

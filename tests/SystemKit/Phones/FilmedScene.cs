@@ -1,6 +1,8 @@
 namespace Actors.SystemKit;
 
-/// <summary>What a camera sees for a while: a QR code, or the empty table when <see cref="Text"/> is null.</summary>
+/// <summary>
+/// A segment of a fake camera's video: a QR code, or a blank background when <see cref="Text"/> is null.
+/// </summary>
 /// <param name="Text">The QR code's text.</param>
-/// <param name="Seconds">For how long.</param>
+/// <param name="Seconds">The segment's duration.</param>
 public sealed record FilmedScene(string? Text, double Seconds);

@@ -2,14 +2,19 @@ using Microsoft.Playwright;
 
 namespace Actors.SystemKit;
 
-/// <summary>A phone at a door: Chromium, 360 pixels wide, whose camera plays a film.</summary>
+/// <summary>A simulated phone: Chromium, 360 pixels wide, with a fake camera that plays a video file.</summary>
 public sealed class Phone : IAsyncDisposable
 {
-    /// <summary>How long a test waits for what it does on a page and what it expects of one: a busy machine is no failure.</summary>
+    /// <summary>
+    /// The timeout for page actions and expectations, in milliseconds. It is long so that a busy machine does not fail
+    /// tests.
+    /// </summary>
     public static readonly float PatienceMs =
         1_000 * float.Parse(Environment.GetEnvironmentVariable("ACTORS_PATIENCE") ?? "120");
 
-    /// <summary>A function for the page: types a text as a plugged-in scanner does, faster than any person.</summary>
+    /// <summary>
+    /// A JavaScript function that types text as a keyboard-wedge scanner does, faster than a person can.
+    /// </summary>
     public const string TypeAsScanner = """
         typed => {
           // as the system stamps real ones, however slow this loop is
@@ -22,12 +27,14 @@ public sealed class Phone : IAsyncDisposable
         """;
 
     /// <summary>
-    /// The address bar's hidden pages and a spare renderer cost each start a second of a processor. The argument replaces Playwright's
-    /// own, whose features are in the second line.
+    /// Disables the address bar's hidden pages and the spare renderer, which cost a second of CPU time per start. This
+    /// argument overrides the one Playwright passes, so it repeats Playwright's features, from
+    /// AvoidUnnecessaryBeforeUnloadCheckSync on.
     /// </summary>
     private const string UnusedFeatures =
         "--disable-features=WebUIOmniboxPopup,WebUIOmniboxAimPopup,WebUIOmniboxFullPopup,SpareRendererForSitePerProcess,"
-        + "AvoidUnnecessaryBeforeUnloadCheckSync,DestroyProfileOnBrowserClose,HttpsUpgrades,MediaRouter,PaintHolding,Translate,OptimizationHints,AimEnabled";
+        + "AvoidUnnecessaryBeforeUnloadCheckSync,DestroyProfileOnBrowserClose,HttpsUpgrades,MediaRouter,"
+        + "PaintHolding,Translate,OptimizationHints,AimEnabled";
 
     /// <summary>The full browser reads the first switch, the headless shell the second.</summary>
     internal static readonly string[] NoLocalNetwork =
@@ -52,14 +59,16 @@ public sealed class Phone : IAsyncDisposable
         FilmPath = Path.Combine(_profile, film);
     }
 
-    /// <summary>The installed browser.</summary>
+    /// <summary>The path of the full Chromium browser.</summary>
     public static string ChromiumPath => Environment.GetEnvironmentVariable("CHROMIUM") ?? "/usr/bin/chromium";
 
-    /// <summary>Chromium without its user interface, which starts in a fraction of the time.</summary>
+    /// <summary>The path of Chromium's headless shell, which starts much faster than the full browser.</summary>
     public static string HeadlessShellPath =>
         Environment.GetEnvironmentVariable("CHROMIUM") ?? "/usr/bin/chromium-headless-shell";
 
-    /// <summary>Whether to run a full browser of its own, for site settings, notifications or a private clipboard.</summary>
+    /// <summary>
+    /// Whether to run a dedicated full browser, for site settings, notifications or a private clipboard.
+    /// </summary>
     public bool UsesFullBrowser { get; set; }
 
     /// <summary>The browser while it is open.</summary>
@@ -69,13 +78,18 @@ public sealed class Phone : IAsyncDisposable
     /// <summary>The page that is open.</summary>
     public IPage Page { get; private set; } = null!;
 
-    /// <summary>What the page's console and network had to say, for the message of a failed test.</summary>
+    /// <summary>Console messages, page errors and failed requests, for the message of a failed test.</summary>
     public ConcurrentQueue<string> Diary { get; } = new();
 
-    /// <summary>Where the film lies that the camera plays; the ending names its format (.y4m or .mjpeg).</summary>
+    /// <summary>
+    /// The path of the video that the camera plays. Its extension (.y4m or .mjpeg) selects the format.
+    /// </summary>
     public string FilmPath { get; }
 
-    /// <param name="host">Its place in a Wi-Fi. Without one it cannot reach other phones, as in a mobile network.</param>
+    /// <summary>Creates a phone without opening its browser.</summary>
+    /// <param name="host">
+    /// The phone's Wi-Fi host. Without one it cannot reach other phones, as on a mobile network.
+    /// </param>
     public static async Task<Phone> CreateAsync(string film = "film.y4m", WifiHost? host = null)
     {
         RequireChromium();
@@ -92,7 +106,9 @@ public sealed class Phone : IAsyncDisposable
         }
     }
 
-    /// <summary>One driver for all browsers; it closes them when this process ends.</summary>
+    /// <summary>
+    /// Returns the Playwright driver that all browsers share. It closes them when this process exits.
+    /// </summary>
     public static Task<IPlaywright> GetDriverAsync()
     {
         lock (s_lock)
@@ -101,7 +117,9 @@ public sealed class Phone : IAsyncDisposable
         }
     }
 
-    /// <summary>Chooses "Don't allow sites to save data on your device" in the browser's settings, before it is opened.</summary>
+    /// <summary>
+    /// Turns on "Don't allow sites to save data on your device". Call this before opening the browser.
+    /// </summary>
     public Task BlockSiteDataAsync()
     {
         UsesFullBrowser = true;
@@ -114,9 +132,11 @@ public sealed class Phone : IAsyncDisposable
         );
     }
 
-    /// <summary>Opens the browser. One with a profile of its own still has what was stored before.</summary>
-    /// <param name="locale">The language of its owner.</param>
-    /// <param name="cameras">How many cameras it has; one plays the film, several a picture of the browser's own.</param>
+    /// <summary>Opens the browser. A phone with its own profile keeps the data that it stored earlier.</summary>
+    /// <param name="locale">The browser's locale.</param>
+    /// <param name="cameras">
+    /// The number of cameras. A single camera plays the video file. Several show Chromium's test pattern.
+    /// </param>
     /// <remarks>Cameras and networks are set per process. A phone that needs neither is a context of <see cref="SharedBrowser"/>.</remarks>
     public async Task OpenAsync(string locale = "fr-FR", int cameras = 1)
     {
@@ -145,7 +165,7 @@ public sealed class Phone : IAsyncDisposable
         Page = Browser.Pages.Count > 0 ? Browser.Pages[0] : await Browser.NewPageAsync();
     }
 
-    /// <summary>Keeps a picture of the screen in the folder ACTORS_PICTURES, when there is one.</summary>
+    /// <summary>Saves a screenshot in the folder named by ACTORS_PICTURES, if that variable is set.</summary>
     public Task PictureAsync(string name)
     {
         var folder = Environment.GetEnvironmentVariable("ACTORS_PICTURES");
@@ -164,14 +184,14 @@ public sealed class Phone : IAsyncDisposable
     {
         if (_browser is not null)
         {
-            // one that could not be started says so itself
+            // The browser is null if it failed to start. OpenAsync has already reported that.
             await _browser.CloseAsync();
         }
 
         Directory.Delete(_profile, recursive: true);
     }
 
-    /// <summary>The command line of a browser that has this many cameras.</summary>
+    /// <summary>Returns the command-line arguments for a browser with the given number of cameras.</summary>
     internal static string[] ArgumentsFor(int cameras) =>
         [
             "--no-sandbox",
@@ -189,7 +209,7 @@ public sealed class Phone : IAsyncDisposable
 
     private async Task<IBrowserContext> LaunchAsync(string locale, int cameras, ViewportSize viewport)
     {
-        // a film makes one camera of however many
+        // With a video file, Chromium exposes only one camera, whatever the device count.
         string[] film = cameras == 1 ? [$"--use-file-for-fake-video-capture={FilmPath}"] : [];
         var network = _host is null ? NoLocalNetwork : [];
         var program = UsesFullBrowser ? ChromiumPath : HeadlessShellPath;

@@ -3,8 +3,8 @@ using System.Diagnostics;
 namespace Actors.SystemKit;
 
 /// <summary>
-/// A local network: a bridge, and on it a network namespace for each phone. No packet leaves it; a phone reaches the server,
-/// while that runs, at its own loopback. Needs root and iproute2.
+/// An isolated local network: a bridge with one network namespace per phone. Each phone reaches the API process through
+/// a relay on its own loopback address. Requires root and iproute2.
 /// </summary>
 public sealed class Wifi : IAsyncDisposable
 {
@@ -31,7 +31,7 @@ public sealed class Wifi : IAsyncDisposable
         return wifi;
     }
 
-    /// <summary>One more device in the Wi-Fi.</summary>
+    /// <summary>Adds a device to the network.</summary>
     public async Task<WifiHost> AddHostAsync()
     {
         var number = _namespaces.Count;
@@ -76,7 +76,9 @@ public sealed class Wifi : IAsyncDisposable
             CancellationToken.None
         );
 
-    /// <summary>Makes a loopback port of one namespace lead to the same port of another; null is this process's.</summary>
+    /// <summary>
+    /// Forwards a loopback port of one namespace to the same port in another. Null means the namespace of this process.
+    /// </summary>
     internal async Task RelayAsync(string? from, string? to, int port)
     {
         var socket = Path.Combine(_folder, $"relay{_relays.Count}");
@@ -93,16 +95,17 @@ public sealed class Wifi : IAsyncDisposable
     }
 }
 
-/// <summary>A device in a Wi-Fi.</summary>
+/// <summary>A device on a <see cref="Wifi"/> network.</summary>
 public sealed class WifiHost(Wifi wifi, string name, string bridge, string port, string script)
 {
-    /// <summary>Of its network namespace.</summary>
+    /// <summary>The name of the device's network namespace.</summary>
     public string Name => name;
 
-    /// <summary>A script that runs a program on this device.</summary>
+    /// <summary>Writes a script that runs a program on this device, and returns its path.</summary>
     public async Task<string> WrapAsync(string program)
     {
-        // written by another process: a file that this one had open could not be run while it starts others
+        // Write the script from another process. If this process had it open while forking a child, executing it could
+        // fail with ETXTBSY.
         await Wifi.RunAsync(
             $"""printf '#!/bin/sh\nexec ip netns exec {name} {program} "$@"\n' >{script}; chmod +x {script}"""
         );
@@ -112,18 +115,18 @@ public sealed class WifiHost(Wifi wifi, string name, string bridge, string port,
     /// <summary>Lets this process reach a loopback port of the device.</summary>
     public Task ExposeAsync(int loopbackPort) => wifi.RelayAsync(from: null, to: name, loopbackPort);
 
-    /// <summary>The access point passes nothing between two devices that are isolated.</summary>
+    /// <summary>Sets client isolation: the access point forwards nothing between two isolated devices.</summary>
     public Task IsolateAsync(bool isIsolated = true) =>
         Wifi.RunAsync($"bridge -n {bridge} link set dev {port} isolated {(isIsolated ? "on" : "off")}");
 
-    /// <summary>Its packets get lost, or arrive again; it does not notice either.</summary>
+    /// <summary>Starts or stops dropping the device's packets. Its link stays up, so it does not notice.</summary>
     public Task SetOutOfReachAsync(bool isOut) =>
         Wifi.RunAsync($"ip -n {bridge} link set {port} {(isOut ? "nomaster" : "master air")}");
 
-    /// <summary>It loses the Wi-Fi and its address.</summary>
+    /// <summary>Disconnects the device from the network and removes its address.</summary>
     public Task LeaveAsync() => Wifi.RunAsync($"ip -n {name} address flush wlan0; ip -n {name} link set wlan0 down");
 
-    /// <summary>It comes into the Wi-Fi, as 192.168.77.<paramref name="address"/>.</summary>
+    /// <summary>Connects the device to the network as 192.168.77.<paramref name="address"/>.</summary>
     public Task JoinAsync(int address) =>
         Wifi.RunAsync(
             $"""
@@ -133,14 +136,14 @@ public sealed class WifiHost(Wifi wifi, string name, string bridge, string port,
             """
         );
 
-    /// <summary>What it has sent into the Wi-Fi so far.</summary>
+    /// <summary>Returns the packets and bytes that the device has sent so far.</summary>
     public async Task<(long Packets, long Bytes)> ReadSentAsync()
     {
         var sent = JsonNode.Parse(await Wifi.RunAsync($"ip -n {name} -j -s link show wlan0"))![0]!["stats64"]!["tx"]!;
         return ((long)sent["packets"]!, (long)sent["bytes"]!);
     }
 
-    /// <summary>The processes that run on it.</summary>
+    /// <summary>Returns the IDs of the processes that run on the device.</summary>
     public async Task<IEnumerable<int>> ListProcessesAsync() =>
         (await Wifi.RunAsync($"ip netns pids {name}"))
             .Split('\n')

@@ -1,9 +1,9 @@
 namespace Actors.SystemKit;
 
-/// <summary>Where the server's programs are.</summary>
+/// <summary>Locates PostgreSQL's executables.</summary>
 internal static class PostgresPrograms
 {
-    /// <summary>On the path, or where Debian's package puts them, the newest first.</summary>
+    /// <summary>Searches the PATH, then Debian's PostgreSQL folders, newest version first.</summary>
     public static string Find(string program)
     {
         var folders = (Environment.GetEnvironmentVariable("PATH") ?? "")

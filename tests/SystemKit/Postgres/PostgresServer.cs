@@ -4,8 +4,8 @@ using Npgsql;
 namespace Actors.SystemKit;
 
 /// <summary>
-/// A PostgreSQL server of its own in a temporary folder, on a free loopback port, with fsync on. It is stopped and
-/// deleted with the object, and by a watchdog when the process that started it is gone.
+/// A dedicated PostgreSQL server in a temporary folder, on a free loopback port, with fsync on. A watchdog stops and
+/// deletes it when this object is disposed or the test process exits.
 /// </summary>
 public sealed class PostgresServer : IAsyncDisposable
 {
@@ -22,7 +22,7 @@ public sealed class PostgresServer : IAsyncDisposable
 
     private string Data => Path.Combine(_folder, "data");
 
-    /// <summary>The server that all tests of this run share; it ends with the process. Nobody stops or restarts it.</summary>
+    /// <summary>Returns the server that all tests in this process share. Tests must not stop or restart it.</summary>
     public static Task<PostgresServer> SharedAsync()
     {
         lock (s_gate)
@@ -31,8 +31,8 @@ public sealed class PostgresServer : IAsyncDisposable
         }
     }
 
-    /// <summary>Makes and starts a server.</summary>
-    /// <param name="options">Further options of the server, such as <c>-c synchronous_commit=off</c>.</param>
+    /// <summary>Creates and starts a server.</summary>
+    /// <param name="options">Additional server options, such as <c>-c synchronous_commit=off</c>.</param>
     public static async Task<PostgresServer> StartAsync(string options = "")
     {
         Prerequisites.Require(Prerequisite.PostgreSql);
@@ -42,11 +42,11 @@ public sealed class PostgresServer : IAsyncDisposable
         return server;
     }
 
-    /// <summary>How to connect to a database of this server.</summary>
+    /// <summary>Returns the connection string of a database on this server.</summary>
     public string ConnectionString(string database) =>
         $"Host=127.0.0.1;Port={_port};Username=actors;Database={database};Timeout=120;Command Timeout=120";
 
-    /// <summary>Makes an empty database and tells how to connect to it.</summary>
+    /// <summary>Creates an empty database and returns its connection string.</summary>
     public async Task<string> CreateDatabaseAsync(string? name = null)
     {
         name ??= $"db{Interlocked.Increment(ref _databases)}";
@@ -54,7 +54,7 @@ public sealed class PostgresServer : IAsyncDisposable
         return ConnectionString(name);
     }
 
-    /// <summary>Runs a statement in a database, "postgres" unless told.</summary>
+    /// <summary>Runs a SQL statement on an unpooled connection.</summary>
     public async Task ExecuteAsync(string sql, string database = "postgres")
     {
         await using var connection = new NpgsqlConnection(ConnectionString(database) + ";Pooling=false");
@@ -63,11 +63,13 @@ public sealed class PostgresServer : IAsyncDisposable
         await command.ExecuteNonQueryAsync();
     }
 
-    /// <summary>Stops it: <c>fast</c> ends connections in order, <c>immediate</c> is like a crash.</summary>
+    /// <summary>
+    /// Stops the server. The mode <c>fast</c> shuts down cleanly, and <c>immediate</c> simulates a crash.
+    /// </summary>
     public Task StopAsync(string mode = "fast") =>
         RunAsync(PostgresPrograms.Find("pg_ctl"), "stop", "-D", Data, "-m", mode, "-w");
 
-    /// <summary>Starts it again on the same folder and port.</summary>
+    /// <summary>Restarts the stopped server with the same folder and port.</summary>
     public Task StartAgainAsync() =>
         RunAsync(
             PostgresPrograms.Find("pg_ctl"),
@@ -80,13 +82,14 @@ public sealed class PostgresServer : IAsyncDisposable
             "-l",
             Path.Combine(_folder, "log"),
             "-o",
-            $"-c listen_addresses=127.0.0.1 -c port={_port} -c unix_socket_directories={_folder} -c max_connections=200 -c shared_buffers=128MB {_options}"
+            $"-c listen_addresses=127.0.0.1 -c port={_port} -c unix_socket_directories={_folder} "
+                + $"-c max_connections=200 -c shared_buffers=128MB {_options}"
         );
 
-    /// <summary>Copies the stopped server's files, as a backup of the file system does.</summary>
+    /// <summary>Takes a file system backup of the stopped server.</summary>
     public Task BackUpAsync() => RunAsync("cp", "-a", Data, Path.Combine(_folder, "backup"));
 
-    /// <summary>Puts the copied files in the place of the stopped server's.</summary>
+    /// <summary>Replaces the stopped server's files with the backup.</summary>
     public async Task RestoreAsync()
     {
         await RunAsync("rm", "-rf", Data);
@@ -108,12 +111,12 @@ public sealed class PostgresServer : IAsyncDisposable
     {
         if (Environment.IsPrivilegedProcess)
         {
-            // initdb and postgres refuse root.
+            // initdb and postgres refuse to run as root.
             await RunPlainAsync("chown", User, _folder);
         }
 
-        // Its standard input ends with this process, however that ends; in a session of its own, so that a signal to this
-        // process's whole group leaves it alive.
+        // The watchdog waits for its standard input to close, which happens however this process exits. It runs in its
+        // own session, so it survives a signal sent to this process group.
         var start = Start(
             "sh",
             [
@@ -163,7 +166,7 @@ public sealed class PostgresServer : IAsyncDisposable
 
     private async Task RunAsync(ProcessStartInfo start)
     {
-        // Into a file: the server that pg_ctl leaves behind would keep a pipe open.
+        // Redirect the output to a file, because the server that pg_ctl starts would keep a pipe open.
         var output = Path.Combine(_folder, "output");
         var shell = new ProcessStartInfo(
             "sh",
@@ -184,8 +187,10 @@ public sealed class PostgresServer : IAsyncDisposable
         if (process.ExitCode != 0)
         {
             var log = Path.Combine(_folder, "log");
+            var outputText = await File.ReadAllTextAsync(output);
+            var logText = File.Exists(log) ? await File.ReadAllTextAsync(log) : "";
             throw new InvalidOperationException(
-                $"{start.FileName} {string.Join(' ', start.ArgumentList)} failed:\n{await File.ReadAllTextAsync(output)}\n{(File.Exists(log) ? await File.ReadAllTextAsync(log) : "")}"
+                $"{start.FileName} {string.Join(' ', start.ArgumentList)} failed:\n{outputText}\n{logText}"
             );
         }
     }

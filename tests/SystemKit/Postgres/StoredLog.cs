@@ -3,10 +3,10 @@ using Npgsql;
 
 namespace Actors.SystemKit;
 
-/// <summary>The log as it lies in PostgreSQL, past every cache of the product.</summary>
+/// <summary>Reads the scan log directly from PostgreSQL, bypassing the product's caches.</summary>
 public static class StoredLog
 {
-    /// <summary>All scans of a campaign.</summary>
+    /// <summary>Returns all scans of a campaign.</summary>
     public static async Task<IReadOnlyList<(Guid Certificate, Guid Event, string Outcome)>> ReadAsync(
         string connectionString,
         string campaign,

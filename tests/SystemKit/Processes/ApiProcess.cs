@@ -4,7 +4,7 @@ using System.Net.Sockets;
 
 namespace Actors.SystemKit;
 
-/// <summary>The built api as a process of its own, on a free loopback port and a data folder of its own.</summary>
+/// <summary>Runs the built API as a child process, on a free loopback port and with its own data folder.</summary>
 public sealed class ApiProcess : IAsyncDisposable
 {
     /// <summary>The admin token that every started process is given.</summary>
@@ -23,19 +23,19 @@ public sealed class ApiProcess : IAsyncDisposable
         BaseAddress = new Uri($"http://127.0.0.1:{LoopbackPorts.Next()}");
     }
 
-    /// <summary>The data folder; it outlives a kill, so that a second start finds what the first one stored.</summary>
+    /// <summary>The data folder. It survives a kill, so a restarted process finds the stored data.</summary>
     public string DataPath { get; }
 
-    /// <summary>Where the program lies.</summary>
+    /// <summary>The folder that contains the program.</summary>
     public string ProgramPath => _copy ?? Path.GetDirectoryName(Programs.PathOf(Programs.Api))!;
 
-    /// <summary>Where the process listens.</summary>
+    /// <summary>The address that the process listens on.</summary>
     public Uri BaseAddress { get; }
 
-    /// <summary>The running process's number.</summary>
+    /// <summary>The process ID.</summary>
     public int Id => _process!.Id;
 
-    /// <summary>How much memory the running process keeps resident.</summary>
+    /// <summary>The process's working set.</summary>
     public long ResidentBytes
     {
         get
@@ -45,7 +45,7 @@ public sealed class ApiProcess : IAsyncDisposable
         }
     }
 
-    /// <summary>All it has printed so far.</summary>
+    /// <summary>The process's output so far.</summary>
     public string Output
     {
         get
@@ -57,7 +57,7 @@ public sealed class ApiProcess : IAsyncDisposable
         }
     }
 
-    /// <summary>Starts the api and returns once it is ready.</summary>
+    /// <summary>Starts the API and waits until it is ready.</summary>
     public static async Task<ApiProcess> StartAsync(CancellationToken cancellationToken, params string[] arguments)
     {
         var api = new ApiProcess();
@@ -73,7 +73,7 @@ public sealed class ApiProcess : IAsyncDisposable
         }
     }
 
-    /// <summary>The same, but it is given no admin token, so that it makes one if there is none.</summary>
+    /// <summary>Starts the API without an admin token, so that it generates one if none exists.</summary>
     public static async Task<ApiProcess> StartWithoutTokenAsync(
         CancellationToken cancellationToken,
         params string[] arguments
@@ -145,7 +145,7 @@ public sealed class ApiProcess : IAsyncDisposable
         await _process!.WaitForExitAsync();
     }
 
-    /// <summary>kill -9.</summary>
+    /// <summary>Kills the process with SIGKILL.</summary>
     public async Task KillAsync()
     {
         if (_process is { HasExited: false })
@@ -155,10 +155,10 @@ public sealed class ApiProcess : IAsyncDisposable
         }
     }
 
-    /// <summary>The process stops answering and keeps its connections, as a server behind a dead link.</summary>
+    /// <summary>Suspends the process with SIGSTOP. Its connections stay open but it does not respond.</summary>
     public Task FreezeAsync() => SignalAsync("STOP");
 
-    /// <summary>It goes on where it was frozen.</summary>
+    /// <summary>Resumes the process with SIGCONT.</summary>
     public Task ThawAsync() => SignalAsync("CONT");
 
     /// <summary>Creates a client of this process. It never retries a request.</summary>
@@ -174,7 +174,7 @@ public sealed class ApiProcess : IAsyncDisposable
         return client;
     }
 
-    /// <summary>A client without a token that comes from another address of this machine, such as 127.0.0.7.</summary>
+    /// <summary>Creates an anonymous client that connects from another local address, such as 127.0.0.7.</summary>
     public HttpClient CreateClientFrom(string address) =>
         new(
             new SocketsHttpHandler
@@ -223,7 +223,7 @@ public sealed class ApiProcess : IAsyncDisposable
             }
             catch (HttpRequestException) when (_process is { HasExited: false })
             {
-                // not listening yet
+                // The process is not listening yet.
             }
             catch (HttpRequestException failure)
             {

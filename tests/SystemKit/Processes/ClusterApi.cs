@@ -1,22 +1,26 @@
 namespace Actors.SystemKit;
 
-/// <summary>A server's place in a cluster of processes.</summary>
+/// <summary>An API node of a <see cref="ProcessCluster"/>. It keeps its address across restarts.</summary>
 public sealed class ClusterApi : IAsyncDisposable
 {
     private readonly string _connectionString;
     private readonly string[] _settings;
     private ApiProcess? _process;
 
-    internal ClusterApi(string connectionString, TcpRelay databaseRelay, string[] settings) =>
-        (_connectionString, Database, _settings) = (connectionString, databaseRelay, settings);
+    internal ClusterApi(string connectionString, TcpRelay databaseRelay, string[] settings)
+    {
+        _connectionString = connectionString;
+        Database = databaseRelay;
+        _settings = settings;
+    }
 
-    /// <summary>Its way to the database.</summary>
+    /// <summary>The relay between this node and the database.</summary>
     public TcpRelay Database { get; }
 
-    /// <summary>The process of the moment.</summary>
-    public ApiProcess Process => _process ?? throw new InvalidOperationException("The server was never started.");
+    /// <summary>The current process.</summary>
+    public ApiProcess Process => _process ?? throw new InvalidOperationException("The API process was never started.");
 
-    /// <summary>Starts the process, or starts it again on the same port; returns once it is ready.</summary>
+    /// <summary>Starts the process, or restarts it on the same port, and waits until it is ready.</summary>
     public async Task StartAsync(CancellationToken cancellationToken)
     {
         string[] arguments = ["--ConnectionStrings:Actors", _connectionString, .. _settings];

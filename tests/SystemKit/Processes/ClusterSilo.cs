@@ -1,9 +1,12 @@
 namespace Actors.SystemKit;
 
-/// <summary>A silo's place in a cluster of processes: its name and address stay, whatever becomes of the process.</summary>
+/// <summary>A silo node of a <see cref="ProcessCluster"/>. It keeps its name and address across restarts.</summary>
 public sealed class ClusterSilo : IAsyncDisposable
 {
-    /// <summary>Where others dial, through relays to the same ports of <see cref="IPAddress.Loopback"/>.</summary>
+    /// <summary>
+    /// The address that other nodes connect to. Relays forward it to the same ports on
+    /// <see cref="IPAddress.Loopback"/>.
+    /// </summary>
     private static readonly IPAddress s_dialed = IPAddress.Parse("127.0.0.2");
 
     private readonly IPEndPoint _listen = new(IPAddress.Loopback, LoopbackPorts.Next());
@@ -12,21 +15,23 @@ public sealed class ClusterSilo : IAsyncDisposable
     private readonly string[] _settings;
     private readonly SupervisedSilo _silo;
 
-    /// <param name="database">How the process reaches the database, through its own relay.</param>
-    /// <param name="databaseRelay">That relay.</param>
-    /// <param name="settings">What else the process is given.</param>
+    /// <param name="database">The connection string, which points at the silo's database relay.</param>
+    /// <param name="databaseRelay">The silo's database relay.</param>
+    /// <param name="settings">Additional command-line arguments.</param>
     internal ClusterSilo(string database, TcpRelay databaseRelay, string[] settings)
     {
-        (_database, Database, _settings) = (database, databaseRelay, settings);
+        _database = database;
+        Database = databaseRelay;
+        _settings = settings;
         _silo = new SupervisedSilo(StartProcessAsync);
         Network = TcpRelay.Start(_listen, new IPEndPoint(s_dialed, _listen.Port));
         Gateway = TcpRelay.Start(_gateway, new IPEndPoint(s_dialed, _gateway.Port));
     }
 
-    /// <summary>Its name, which is the address that other silos dial.</summary>
+    /// <summary>The silo's name, which is the endpoint that other silos connect to.</summary>
     public string Name => Network.Endpoint.ToString();
 
-    /// <summary>What its process is started with.</summary>
+    /// <summary>The process's command-line arguments.</summary>
     public string[] Arguments =>
         [
             "--Cluster:Endpoint",
@@ -38,25 +43,25 @@ public sealed class ClusterSilo : IAsyncDisposable
             .. _settings,
         ];
 
-    /// <summary>Where it really listens: for silos, and for servers.</summary>
+    /// <summary>The silo and gateway endpoints that the process listens on, behind the relays.</summary>
     public IPEndPoint[] Listens => [_listen, _gateway];
 
-    /// <summary>The way of other silos to it.</summary>
+    /// <summary>The relay through which other silos reach this silo.</summary>
     public TcpRelay Network { get; }
 
-    /// <summary>The way of servers to it.</summary>
+    /// <summary>The relay through which API processes reach this silo.</summary>
     public TcpRelay Gateway { get; }
 
-    /// <summary>Its way to the database.</summary>
+    /// <summary>The relay between this silo and the database.</summary>
     public TcpRelay Database { get; }
 
-    /// <summary>What all its processes have printed.</summary>
+    /// <summary>The output of the current and all earlier processes.</summary>
     public string Output => _silo.Output;
 
-    /// <summary>The process of the moment.</summary>
+    /// <summary>The current process.</summary>
     public SiloProcess Process => _silo.Process;
 
-    /// <summary>Starts a process in this place, in the stead of the one that was there; returns once it holds grains.</summary>
+    /// <summary>Starts a process, replacing the current one, and waits until it has joined the cluster.</summary>
     public Task StartAsync(CancellationToken cancellationToken) => _silo.StartAsync(cancellationToken);
 
     /// <inheritdoc cref="SupervisedSilo.Crashes"/>

@@ -2,7 +2,9 @@ using Actors.Api.Chaos;
 
 namespace Actors.SystemKit;
 
-/// <summary>Scans that go on while a fault is injected, and the checks that must hold after any fault.</summary>
+/// <summary>
+/// Runs a scan load while a fault is injected, and checks the invariants that must hold after any fault.
+/// </summary>
 /// <remarks>bench/ uses this class too, so it reports failures by exceptions and does not use xUnit.</remarks>
 public sealed class FaultRun : IAsyncDisposable
 {
@@ -24,10 +26,10 @@ public sealed class FaultRun : IAsyncDisposable
         _load = ScanLoad.Start(venue, [.. cluster.Apis.Select(api => api.Process.BaseAddress)], new ScanHistory());
     }
 
-    /// <summary>Ends every wait of the run if the cluster never recovers.</summary>
+    /// <summary>Cancels the run's waits if the cluster does not recover in time.</summary>
     public CancellationToken Cancel => _deadline.Token;
 
-    /// <summary>Starts the load, and returns when every door has been served.</summary>
+    /// <summary>Starts the load and waits until every door has had scans acknowledged.</summary>
     public static async Task<FaultRun> StartAsync(ProcessCluster cluster, CancellationToken cancellationToken)
     {
         var deadline = CancellationTokenSource.CreateLinkedTokenSource(cancellationToken);
@@ -50,8 +52,8 @@ public sealed class FaultRun : IAsyncDisposable
     public Task WaitUntilServedAsync(ApiProcess? by = null) => _load.UntilServedAsync(Scans, Cancel, by?.BaseAddress);
 
     /// <summary>
-    /// Waits until the cluster is whole and serves all doors, then stops the load and checks its history: no acknowledged
-    /// scan is lost, no certificate was first twice, and every request got an answer or a 503.
+    /// Waits until the cluster has recovered and serves all doors, then stops the load and checks its history: no
+    /// acknowledged scan is lost, no certificate has two first scans, and every request succeeded or returned 503.
     /// </summary>
     /// <returns>The totals of the run.</returns>
     public async Task<string> AssertRecoveredAsync()
@@ -77,8 +79,8 @@ public sealed class FaultRun : IAsyncDisposable
     }
 
     /// <summary>
-    /// Checks that no request had to be sent again since <see cref="StartAsync"/> returned. Before that, a new silo is
-    /// still compiling its code and may leave its first scans unconfirmed.
+    /// Checks that no request had to be retried since <see cref="StartAsync"/> returned. Before that, a new silo is
+    /// still JIT-compiling and may leave its first scans unconfirmed.
     /// </summary>
     public void AssertNoRequestFailed()
     {

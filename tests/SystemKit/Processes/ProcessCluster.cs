@@ -3,8 +3,8 @@ using Npgsql;
 namespace Actors.SystemKit;
 
 /// <summary>
-/// Silos, servers and a PostgreSQL of their own, all as processes, with a relay in front of each silo and one between each
-/// process and the database: every fault of a machine or a network can be made.
+/// Silos, API processes and a dedicated PostgreSQL server, each running as a process. Relays in front of each silo and
+/// between each process and the database let tests inject network faults.
 /// </summary>
 public sealed class ProcessCluster : IAsyncDisposable
 {
@@ -13,7 +13,8 @@ public sealed class ProcessCluster : IAsyncDisposable
 
     private ProcessCluster(PostgresServer server, string database, int silos, int apis, string[] settings)
     {
-        (Server, Database) = (server, database);
+        Server = server;
+        Database = database;
         Silos =
         [
             .. Enumerable.Range(0, silos).Select(_ => Relayed((text, relay) => new ClusterSilo(text, relay, settings))),
@@ -24,21 +25,21 @@ public sealed class ProcessCluster : IAsyncDisposable
         ];
     }
 
-    /// <summary>The database's server, which nobody else uses.</summary>
+    /// <summary>The cluster's dedicated PostgreSQL server.</summary>
     public PostgresServer Server { get; }
 
-    /// <summary>The connection string past all relays.</summary>
+    /// <summary>A connection string that bypasses the relays.</summary>
     public string Database { get; }
 
     public ImmutableArray<ClusterSilo> Silos { get; }
 
     public ImmutableArray<ClusterApi> Apis { get; }
 
-    /// <summary>Starts everything and returns once all of it serves.</summary>
-    /// <param name="silos">How many silos.</param>
-    /// <param name="apis">How many servers.</param>
-    /// <param name="cancellationToken">Ends the wait.</param>
-    /// <param name="settings">What every process is given.</param>
+    /// <summary>Starts the cluster and waits until all nodes are ready.</summary>
+    /// <param name="silos">The number of silos.</param>
+    /// <param name="apis">The number of API processes.</param>
+    /// <param name="cancellationToken">Cancels the wait.</param>
+    /// <param name="settings">Command-line arguments for every process.</param>
     public static async Task<ProcessCluster> StartAsync(
         int silos,
         int apis,
@@ -62,13 +63,14 @@ public sealed class ProcessCluster : IAsyncDisposable
         }
     }
 
-    /// <summary>The silos as the shared database has them, dead lives left out.</summary>
+    /// <summary>Reads the membership table, without dead silos.</summary>
     public async Task<ImmutableArray<ClusterMemberRow>> MembersAsync(CancellationToken cancellationToken)
     {
         await using var connection = new NpgsqlConnection(Database + ";Pooling=false");
         await connection.OpenAsync(cancellationToken);
         await using var command = new NpgsqlCommand(
-            "SELECT Address || ':' || Port, Generation, Status, IAmAliveTime > now() - interval '15 seconds' FROM silo WHERE Status <> 6 ORDER BY 1",
+            "SELECT Address || ':' || Port, Generation, Status, IAmAliveTime > now() - interval '15 seconds' "
+                + "FROM silo WHERE Status <> 6 ORDER BY 1",
             connection
         );
         await using var rows = await command.ExecuteReaderAsync(cancellationToken);
@@ -88,7 +90,7 @@ public sealed class ProcessCluster : IAsyncDisposable
         return members.DrainToImmutable();
     }
 
-    /// <summary>Ends when a condition holds for the members.</summary>
+    /// <summary>Waits until the membership table satisfies a condition.</summary>
     public Task UntilMembersAsync(
         Func<ImmutableArray<ClusterMemberRow>, bool> condition,
         string what,
@@ -103,7 +105,9 @@ public sealed class ProcessCluster : IAsyncDisposable
             cancellationToken
         );
 
-    /// <summary>Cuts the network between a silo and the other running silos. One that starts later gets through.</summary>
+    /// <summary>
+    /// Cuts the network between a silo and the other running silos. Silos that start later are not affected.
+    /// </summary>
     public void Partition(ClusterSilo silo)
     {
         var others = Silos.Remove(silo);
@@ -124,7 +128,9 @@ public sealed class ProcessCluster : IAsyncDisposable
         }
     }
 
-    /// <summary>Ends when every silo is an active member that was heard of lately and every server is ready: nobody has helped.</summary>
+    /// <summary>
+    /// Waits until every silo is an active member with a recent heartbeat and every API process is ready.
+    /// </summary>
     public async Task UntilWholeAsync(CancellationToken cancellationToken)
     {
         var names = Silos.Select(silo => silo.Name).Order(StringComparer.Ordinal).ToList();
@@ -147,7 +153,7 @@ public sealed class ProcessCluster : IAsyncDisposable
                     using var answer = await client.GetAsync(new Uri("/readyz", UriKind.Relative), token);
                     return answer.IsSuccessStatusCode;
                 },
-                "every server is ready",
+                "every API process is ready",
                 cancellationToken
             );
         }
@@ -185,8 +191,9 @@ public sealed class ProcessCluster : IAsyncDisposable
         }
         catch (OperationCanceledException late) when (!cancellationToken.IsCancellationRequested)
         {
+            var members = string.Join("; ", await MembersAsync(cancellationToken));
             throw new TimeoutException(
-                $"Not in {Patience.TotalSeconds} s: {what}. Members: {string.Join("; ", await MembersAsync(cancellationToken))}.\n"
+                $"Timed out after {Patience.TotalSeconds} s waiting until {what}. Members: {members}.\n"
                     + string.Join('\n', Silos.Select(silo => $"--- {silo.Name}\n{silo.Process.Output}")),
                 late
             );
@@ -202,9 +209,9 @@ public sealed class ProcessCluster : IAsyncDisposable
     }
 }
 
-/// <summary>A silo that is not dead, as the shared database has it.</summary>
-/// <param name="Id">Its address and port.</param>
-/// <param name="Generation">Which life of it.</param>
+/// <summary>A row of the membership table for a silo that is not dead.</summary>
+/// <param name="Id">The silo's address and port.</param>
+/// <param name="Generation">The Orleans generation, which changes with each restart.</param>
 /// <param name="Status">Joining, active or leaving.</param>
-/// <param name="IsSeen">Whether it said lately that it lives.</param>
+/// <param name="IsSeen">Whether the silo wrote a heartbeat in the last 15 seconds.</param>
 public sealed record ClusterMemberRow(string Id, int Generation, SiloStatus Status, bool IsSeen);

@@ -1,6 +1,9 @@
 namespace Actors.SystemKit;
 
-/// <summary>One api for all tests of a process that neither stop it nor set anything; what they make has names of its own.</summary>
+/// <summary>
+/// An API process shared by all tests that neither stop nor configure it. Tests must use unique names for the data they
+/// create.
+/// </summary>
 public static class SharedApi
 {
     private static readonly Lock s_lock = new();
@@ -14,13 +17,13 @@ public static class SharedApi
         }
     }
 
-    /// <summary>The slug of a campaign that no other test has.</summary>
+    /// <summary>Returns a unique campaign slug.</summary>
     public static string NewCampaign() => $"concert-{Guid.NewGuid():N}";
 
     private static async Task<ApiProcess> StartAsync()
     {
         var api = await ApiProcess.StartAsync(CancellationToken.None);
-#pragma warning disable VSTHRD002 // the process ends with this handler
+#pragma warning disable VSTHRD002 // The process exits when this handler returns, so it has to block.
         AppDomain.CurrentDomain.ProcessExit += (_, _) => api.DisposeAsync().AsTask().Wait();
 #pragma warning restore VSTHRD002
         return api;

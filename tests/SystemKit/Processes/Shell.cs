@@ -2,15 +2,15 @@ using System.Diagnostics;
 
 namespace Actors.SystemKit;
 
-/// <summary>Runs commands by bash, as an operator types them.</summary>
+/// <summary>Runs commands in bash, as an operator would type them.</summary>
 /// <param name="folder">The working directory; the repository by default.</param>
 public sealed class Shell(string? folder = null)
 {
     /// <summary>Added to the environment of each command.</summary>
     public IDictionary<string, string> Variables { get; } = new Dictionary<string, string>(StringComparer.Ordinal);
 
-    /// <summary>Returns what the commands printed, errors included.</summary>
-    /// <exception cref="InvalidOperationException">One of them failed.</exception>
+    /// <summary>Runs commands and returns their standard output and standard error.</summary>
+    /// <exception cref="InvalidOperationException">A command failed.</exception>
     public async Task<string> RunAsync(string commands, CancellationToken cancellationToken)
     {
         var (code, output) = await TryAsync(commands, cancellationToken);
@@ -19,7 +19,10 @@ public sealed class Shell(string? folder = null)
             : throw new InvalidOperationException($"'{commands}' ended with code {code}:\n{output}");
     }
 
-    /// <summary>Stops at the first command that fails. What is left running in the background must write elsewhere.</summary>
+    /// <summary>
+    /// Runs commands until one fails, and returns the exit code and output. Background processes must redirect their
+    /// output, or this method waits for them.
+    /// </summary>
     public async Task<(int Code, string Output)> TryAsync(string commands, CancellationToken cancellationToken)
     {
         Prerequisites.RequireLinux();

@@ -2,7 +2,7 @@ using System.Diagnostics;
 
 namespace Actors.SystemKit;
 
-/// <summary>The built silo as a process of its own, on a free loopback port.</summary>
+/// <summary>Runs the built silo as a child process, on a free loopback port.</summary>
 public sealed class SiloProcess : IAsyncDisposable
 {
     private const string ActiveMark = " is active.";
@@ -49,10 +49,10 @@ public sealed class SiloProcess : IAsyncDisposable
         _process.BeginErrorReadLine();
     }
 
-    /// <summary>The process's number.</summary>
+    /// <summary>The process ID.</summary>
     public int Id { get; }
 
-    /// <summary>All it has printed so far.</summary>
+    /// <summary>The process's output so far.</summary>
     public string Output
     {
         get
@@ -64,7 +64,7 @@ public sealed class SiloProcess : IAsyncDisposable
         }
     }
 
-    /// <summary>Starts a silo and returns once it holds grains.</summary>
+    /// <summary>Starts a silo and waits until it has joined the cluster.</summary>
     public static async Task<SiloProcess> StartAsync(
         string database,
         CancellationToken cancellationToken,
@@ -84,11 +84,11 @@ public sealed class SiloProcess : IAsyncDisposable
         }
     }
 
-    /// <summary>Starts a silo and waits for nothing.</summary>
+    /// <summary>Starts a silo without waiting for it.</summary>
     public static SiloProcess Start(string database, params string[] arguments) =>
         new(Programs.Silo, database, arguments);
 
-    /// <summary>Starts another program that takes the settings of a silo, and waits for nothing.</summary>
+    /// <summary>Starts another program that accepts a silo's settings, without waiting for it.</summary>
     public static SiloProcess StartProgram(string program, string database) => new(program, database, []);
 
     /// <summary>Waits until the silo has joined the cluster.</summary>
@@ -108,7 +108,7 @@ public sealed class SiloProcess : IAsyncDisposable
         return seen.Task;
     }
 
-    /// <summary>kill -9.</summary>
+    /// <summary>Kills the process with SIGKILL.</summary>
     public async Task KillAsync()
     {
         _isToEnd = true;
@@ -119,8 +119,10 @@ public sealed class SiloProcess : IAsyncDisposable
         }
     }
 
-    /// <summary>SIGTERM: it leaves in order.</summary>
-    /// <exception cref="InvalidOperationException">It ended otherwise; the message has all that it printed.</exception>
+    /// <summary>Shuts the silo down gracefully with SIGTERM.</summary>
+    /// <exception cref="InvalidOperationException">
+    /// The exit code was not 0. The message includes the output.
+    /// </exception>
     public async Task LeaveAsync()
     {
         _isToEnd = true;
@@ -132,20 +134,20 @@ public sealed class SiloProcess : IAsyncDisposable
         }
     }
 
-    /// <summary>SIGSTOP: it stands still and keeps its connections.</summary>
+    /// <summary>Suspends the process with SIGSTOP. Its connections stay open.</summary>
     public Task FreezeAsync() => SignalAsync("STOP");
 
-    /// <summary>SIGCONT.</summary>
+    /// <summary>Resumes the process with SIGCONT.</summary>
     public Task ThawAsync() => SignalAsync("CONT");
 
-    /// <summary>Waits until it ends by itself. Returns its exit code.</summary>
+    /// <summary>Waits for the process to exit and returns its exit code.</summary>
     public async Task<int> EndsAsync(CancellationToken cancellationToken)
     {
         await _process.WaitForExitAsync(cancellationToken);
         return _process.ExitCode;
     }
 
-    /// <summary>Waits until it ends. Returns whether nobody asked it to.</summary>
+    /// <summary>Waits for the process to exit and returns whether the exit was unexpected.</summary>
     internal async Task<bool> EndsByItselfAsync()
     {
         await _process.WaitForExitAsync();

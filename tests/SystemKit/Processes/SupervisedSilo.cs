@@ -1,7 +1,9 @@
 namespace Actors.SystemKit;
 
-/// <summary>A silo that is started again when it ends by itself, as systemd does it; one that a test ends is not.</summary>
-/// <param name="start">Starts a process, and returns once it holds grains.</param>
+/// <summary>
+/// A silo that is restarted when it exits unexpectedly, as under systemd. It is not restarted when a test stops it.
+/// </summary>
+/// <param name="start">Starts a process and waits until it has joined the cluster.</param>
 public sealed class SupervisedSilo(Func<CancellationToken, Task<SiloProcess>> start) : IAsyncDisposable
 {
     private static readonly TimeSpan s_pause = TimeSpan.FromSeconds(1);
@@ -11,13 +13,13 @@ public sealed class SupervisedSilo(Func<CancellationToken, Task<SiloProcess>> st
     private volatile bool _isOver;
     private string _earlier = "";
 
-    /// <summary>What all its processes have printed.</summary>
+    /// <summary>The output of the current and all earlier processes.</summary>
     public string Output => _earlier + Process.Output;
 
-    /// <summary>How often a process has exited without being asked to.</summary>
+    /// <summary>The number of unexpected exits.</summary>
     public int Crashes { get; private set; }
 
-    /// <summary>The process of the moment.</summary>
+    /// <summary>The current process.</summary>
     public SiloProcess Process => _process ?? throw new InvalidOperationException("The silo was never started.");
 
     /// <summary>Starts a process, replacing the current one. Fails if it exits before it joins the cluster.</summary>
@@ -36,7 +38,7 @@ public sealed class SupervisedSilo(Func<CancellationToken, Task<SiloProcess>> st
         }
     }
 
-    /// <summary>Unless somebody else has replaced it meanwhile.</summary>
+    /// <summary>Replaces a process, unless a concurrent call has already replaced it.</summary>
     private async Task ReplaceAsync(
         SiloProcess? before,
         Func<CancellationToken, Task<SiloProcess>> startNext,
@@ -88,7 +90,7 @@ public sealed class SupervisedSilo(Func<CancellationToken, Task<SiloProcess>> st
             }
             catch (InvalidOperationException) when (!_isOver)
             {
-                // it ended before it held grains
+                // The process exited before it joined the cluster.
                 await Task.Delay(s_pause, TimeProvider.System, cancellationToken);
             }
         }

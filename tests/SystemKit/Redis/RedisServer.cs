@@ -2,10 +2,13 @@ using System.Diagnostics;
 
 namespace Actors.SystemKit;
 
-/// <summary>A Redis server without persistence on a free loopback port. It ends with this object or this process.</summary>
+/// <summary>
+/// A Redis server without persistence, on a free loopback port. It stops when this object is disposed or the test
+/// process exits.
+/// </summary>
 public sealed class RedisServer : IAsyncDisposable
 {
-    /// <summary>The shell's standard input closes when this process ends, however it ends.</summary>
+    /// <summary>Runs Redis until standard input closes, which happens however the test process exits.</summary>
     private const string Script =
         """redis-server --bind 127.0.0.1 --port "$0" --save '' >/dev/null & cat >/dev/null; kill $!; wait""";
 
@@ -26,7 +29,7 @@ public sealed class RedisServer : IAsyncDisposable
     /// <summary>The value for <c>ConnectionStrings:Redis</c>.</summary>
     public string ConnectionString => $"127.0.0.1:{_port}";
 
-    /// <summary>Starts a server and returns once it answers.</summary>
+    /// <summary>Starts a server and waits until it responds to PING.</summary>
     public static async Task<RedisServer> StartAsync(CancellationToken cancellationToken)
     {
         Prerequisites.Require(Prerequisite.Redis);

@@ -2,7 +2,7 @@ using System.Net.Sockets;
 
 namespace Actors.SystemKit;
 
-/// <summary>One connection through a relay. While it is held, what was sent waits, as behind a cable that was pulled.</summary>
+/// <summary>One connection through a relay. While it is held, data is delayed, as if a cable had been pulled.</summary>
 internal sealed class RelayLink(Socket client) : IDisposable
 {
     private const int BufferBytes = 64 << 10;
@@ -13,13 +13,13 @@ internal sealed class RelayLink(Socket client) : IDisposable
     private volatile TaskCompletionSource? _held;
     private long _passed;
 
-    /// <summary>The port of who dialed.</summary>
+    /// <summary>The client's local port.</summary>
     public int ClientPort { get; } = ((IPEndPoint)client.RemoteEndPoint!).Port;
 
-    /// <summary>Bytes that have passed, in both directions.</summary>
+    /// <summary>The number of bytes forwarded, in both directions.</summary>
     public long Passed => Volatile.Read(ref _passed);
 
-    /// <summary>Nothing passes until it is released.</summary>
+    /// <summary>Stops forwarding until <see cref="Release"/> is called.</summary>
     public void Hold() =>
         Interlocked.CompareExchange(
             ref _held,
@@ -29,7 +29,7 @@ internal sealed class RelayLink(Socket client) : IDisposable
 
     public void Release() => Interlocked.Exchange(ref _held, null)?.TrySetResult();
 
-    /// <summary>Both ends are told that the connection is broken.</summary>
+    /// <summary>Resets the connection at both ends.</summary>
     public void Dispose()
     {
         client.Close(0);
@@ -37,7 +37,7 @@ internal sealed class RelayLink(Socket client) : IDisposable
         Release();
     }
 
-    /// <summary>Passes everything on until both ends have ended.</summary>
+    /// <summary>Forwards data until both ends have closed.</summary>
     public async Task RunAsync(IPEndPoint target)
     {
         try
@@ -49,7 +49,7 @@ internal sealed class RelayLink(Socket client) : IDisposable
         }
         catch (Exception failure) when (failure is SocketException or ObjectDisposedException)
         {
-            // An end that broke breaks the other one.
+            // When one end fails, the finally block resets the other.
         }
         finally
         {

@@ -1,13 +1,13 @@
 namespace Actors.SystemKit;
 
-/// <summary>Which process of this machine has one end of a connection, from /proc.</summary>
+/// <summary>Uses /proc to find the local process that owns one end of a TCP connection.</summary>
 internal static class SocketOwner
 {
     private const int LocalColumn = 1;
     private const int RemoteColumn = 2;
     private const int InodeColumn = 9;
 
-    /// <summary>Whether a process has the end of a connection that is at one port and leads to another.</summary>
+    /// <summary>Returns whether a process owns the socket with the given local and remote ports.</summary>
     public static bool IsOf(int processId, int port, int remotePort) =>
         Inode(port, remotePort) is { } inode
         && Sockets(processId).Contains($"socket:[{inode}]", StringComparer.Ordinal);

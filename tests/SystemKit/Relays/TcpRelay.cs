@@ -2,7 +2,7 @@ using System.Net.Sockets;
 
 namespace Actors.SystemKit;
 
-/// <summary>A port that passes everything on to another one until a test cuts it: the network in front of a process.</summary>
+/// <summary>A TCP proxy that a test can cut, to simulate network faults in front of a process.</summary>
 public sealed class TcpRelay : IDisposable
 {
     private const int Backlog = 128;
@@ -23,10 +23,10 @@ public sealed class TcpRelay : IDisposable
         _ = AcceptAsync();
     }
 
-    /// <summary>Where it is dialed.</summary>
+    /// <summary>The endpoint that clients connect to.</summary>
     public IPEndPoint Endpoint { get; }
 
-    /// <summary>How many connections go through it.</summary>
+    /// <summary>The number of open connections.</summary>
     public int Connections
     {
         get
@@ -38,7 +38,7 @@ public sealed class TcpRelay : IDisposable
         }
     }
 
-    /// <summary>Bytes that have passed, in both directions, over the connections that a process has through it.</summary>
+    /// <summary>Returns the bytes forwarded, in both directions, over a process's open connections.</summary>
     public long PassedFor(int process)
     {
         lock (_lock)
@@ -49,24 +49,24 @@ public sealed class TcpRelay : IDisposable
         }
     }
 
-    /// <summary>Starts one.</summary>
-    /// <param name="target">Where everything goes; nobody has to listen there yet.</param>
-    /// <param name="port">Its own port; 0 takes a free one.</param>
+    /// <summary>Starts a relay on the loopback address.</summary>
+    /// <param name="target">The endpoint to forward to. It does not have to be listening yet.</param>
+    /// <param name="port">The port to listen on, or 0 for any free port.</param>
     public static TcpRelay Start(IPEndPoint target, int port = 0) =>
         Start(target, new IPEndPoint(IPAddress.Loopback, port));
 
-    /// <summary>The same at another address of this machine.</summary>
+    /// <summary>Starts a relay on a given local endpoint.</summary>
     public static TcpRelay Start(IPEndPoint target, IPEndPoint endpoint) => new(target, endpoint);
 
-    /// <summary>Nothing passes in either direction and nobody is told, as when a cable is pulled.</summary>
-    /// <param name="processes">Whose connections; of everybody when there are none.</param>
+    /// <summary>Silently stops traffic in both directions, as if a cable had been pulled.</summary>
+    /// <param name="processes">The IDs of the processes whose connections are affected. Empty means all.</param>
     public void Cut(params int[] processes) => Begin(Fault.Silent, processes);
 
-    /// <summary>Connections break, and new ones do at once, as when a firewall rejects them.</summary>
-    /// <param name="processes">Whose connections; of everybody when there are none.</param>
+    /// <summary>Resets open and new connections, as a rejecting firewall does.</summary>
+    /// <param name="processes">The IDs of the processes whose connections are affected. Empty means all.</param>
     public void Refuse(params int[] processes) => Begin(Fault.Refused, processes);
 
-    /// <summary>What was held back goes on, and everybody gets through.</summary>
+    /// <summary>Ends the fault and forwards the data that was held back.</summary>
     public void Heal() => Begin(Fault.None, []);
 
     public void Dispose()
@@ -88,7 +88,8 @@ public sealed class TcpRelay : IDisposable
 
         lock (_lock)
         {
-            (_fault, _processes) = (fault, processes);
+            _fault = fault;
+            _processes = processes;
             foreach (var link in _links.ToArray())
             {
                 Apply(link);
@@ -114,7 +115,7 @@ public sealed class TcpRelay : IDisposable
             }
             catch (SocketException)
             {
-                // Who dialed has gone already.
+                // The client has already disconnected.
             }
         }
     }

@@ -5,8 +5,8 @@ using System.Security.Cryptography;
 namespace Actors.TestKit;
 
 /// <summary>
-/// A real OpenID Connect provider (npm oidc-provider) in a process of its own. Its login page asks for a name and
-/// roles; the subject is <c>id-</c> and the name.
+/// A real OpenID Connect provider (npm oidc-provider) in a separate process. Its login page asks for a name and
+/// roles. The subject is <c>id-</c> followed by the name.
 /// </summary>
 public sealed class IdentityProvider : IAsyncDisposable
 {
@@ -16,7 +16,7 @@ public sealed class IdentityProvider : IAsyncDisposable
     private readonly RSA _key = RSA.Create(2048);
     private Process? _process;
 
-    /// <summary>On <c>localhost</c>, which for cookies is another site than 127.0.0.1.</summary>
+    /// <summary>The issuer URL. It uses <c>localhost</c>, which is a different cookie site from 127.0.0.1.</summary>
     public string Issuer { get; } = $"http://localhost:{LoopbackPorts.Next()}";
 
     /// <summary>Whether it offers pushed authorization requests (RFC 9126).</summary>
@@ -49,14 +49,14 @@ public sealed class IdentityProvider : IAsyncDisposable
         }
     }
 
-    /// <summary>Moves the provider's clock; the clock of the API stays as it is.</summary>
+    /// <summary>Advances the provider's clock without affecting the API's clock.</summary>
     public async Task AdvanceClockAsync(int seconds)
     {
         using var client = new HttpClient();
         await client.GetStringAsync(new Uri($"{Issuer}/advance-clock?seconds={seconds}"));
     }
 
-    /// <summary>A JWT with these claims, signed with the provider's key unless another one is given.</summary>
+    /// <summary>Creates a JWT with these claims, signed with the provider's key unless another is given.</summary>
     public string Sign(JsonObject claims, RSA? key = null)
     {
         var header = Encoding.UTF8.GetBytes($$"""{"alg":"RS256","typ":"logout+jwt","kid":"{{KeyId}}"}""");

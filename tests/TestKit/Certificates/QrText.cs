@@ -6,12 +6,20 @@ using Actors.Tallying;
 
 namespace Actors.TestKit;
 
-/// <summary>Reads a certificate's QR code by the standards that it follows: base45 (RFC 9285), COSE (RFC 9052) and CWT (RFC 8392).</summary>
+/// <summary>
+/// An independent decoder for a certificate's QR code: base45 (RFC 9285), COSE (RFC 9052) and CWT (RFC 8392).
+/// </summary>
 public static class QrText
 {
     private const string Alphabet = "0123456789ABCDEFGHIJKLMNOPQRSTUVWXYZ $%*+-./:";
 
-    /// <summary>What it says, or null when none of the keys has signed it.</summary>
+    // CWT claim keys (RFC 8392, section 4).
+    private const int ExpirationClaim = 4;
+    private const int NotBeforeClaim = 5;
+    private const int IssuedAtClaim = 6;
+    private const int IdClaim = 7;
+
+    /// <summary>Returns the claims, or null if none of the keys verifies the signature.</summary>
     public static CertificateClaims? Read(string text, IEnumerable<SigningKeyInfo> keys)
     {
         var message = CoseMessage.DecodeSign1(Decode(text[CertificateText.Prefix.Length..]));
@@ -50,21 +58,25 @@ public static class QrText
 
     private static CertificateClaims Claims(CborReader reader)
     {
-        var (id, issuedAt, notBefore, expires, data) = (Guid.Empty, 0L, (long?)null, (long?)null, new List<TextPair>());
+        var id = Guid.Empty;
+        var issuedAt = 0L;
+        long? notBefore = null;
+        long? expires = null;
+        var data = new List<TextPair>();
         for (var left = reader.ReadStartMap(); left > 0; left--)
         {
             switch (reader.ReadInt32())
             {
-                case 4:
+                case ExpirationClaim:
                     expires = reader.ReadInt64();
                     break;
-                case 5:
+                case NotBeforeClaim:
                     notBefore = reader.ReadInt64();
                     break;
-                case 6:
+                case IssuedAtClaim:
                     issuedAt = reader.ReadInt64();
                     break;
-                case 7:
+                case IdClaim:
                     id = new Guid(reader.ReadByteString(), bigEndian: true);
                     break;
                 default:

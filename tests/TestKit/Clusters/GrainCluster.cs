@@ -11,7 +11,7 @@ using Orleans.TestingHost;
 
 namespace Actors.TestKit;
 
-/// <summary>Two silos for a test, so that grains are called across silos; what they store lies in an embedded database.</summary>
+/// <summary>An in-process test cluster on SQLite. It has two silos, so that grain calls cross silos.</summary>
 public sealed class GrainCluster : IAsyncDisposable
 {
     private const short Silos = 2;
@@ -29,7 +29,9 @@ public sealed class GrainCluster : IAsyncDisposable
         _options = options;
         if (options.SharedWith is { } other)
         {
-            (Clock, _storage, _stores) = (other.Clock, other._storage, other._stores);
+            Clock = other.Clock;
+            _storage = other._storage;
+            _stores = other._stores;
             _cluster = Build();
             return;
         }
@@ -47,13 +49,13 @@ public sealed class GrainCluster : IAsyncDisposable
         _cluster = Build();
     }
 
-    /// <summary>The clock of the grains, which stands still until told, unless the test is in real time.</summary>
+    /// <summary>The fake clock that grains use, unless <see cref="GrainClusterOptions.RealTime"/> is set.</summary>
     public TestClock Clock { get; } = new();
 
-    /// <summary>Reaches the grains from outside.</summary>
+    /// <summary>The grain factory of the cluster client.</summary>
     public IGrainFactory Grains => _cluster.Client;
 
-    /// <summary>The services of a silo.</summary>
+    /// <summary>The services of the first silo.</summary>
     public IServiceProvider Services => _cluster.Silos[0].ServiceProvider;
 
     private TimeProvider Time => _options.RealTime ? TimeProvider.System : Clock;
@@ -71,7 +73,7 @@ public sealed class GrainCluster : IAsyncDisposable
     /// <summary>Deactivates every grain in memory, and waits until they are gone.</summary>
     public Task DeactivateAllAsync() => Grains.GetGrain<IManagementGrain>(0).ForceActivationCollection(TimeSpan.Zero);
 
-    /// <summary>Whether a grain's state of this name is in the storage.</summary>
+    /// <summary>Returns whether storage holds the grain's state with this name.</summary>
     public async Task<bool> IsStoredAsync(IAddressable grain, string state)
     {
         var stored = new GrainState<object>();
@@ -81,8 +83,10 @@ public sealed class GrainCluster : IAsyncDisposable
         return stored.RecordExists;
     }
 
-    /// <summary>Advances the clock in steps until the condition holds. Grains get a moment to react to each step.</summary>
-    /// <exception cref="TimeoutException">The condition is still false after <see cref="Poll.Timeout"/> of real time.</exception>
+    /// <summary>Advances the clock in steps until the condition holds, pausing for grains to react to each.</summary>
+    /// <exception cref="TimeoutException">
+    /// The condition is still false after <see cref="Poll.Timeout"/> of real time.
+    /// </exception>
     public Task AdvanceUntilAsync(Func<Task<bool>> condition, TimeSpan step, CancellationToken cancellationToken)
     {
         return Poll.UntilAsync(
@@ -104,7 +108,7 @@ public sealed class GrainCluster : IAsyncDisposable
         }
     }
 
-    /// <summary>Waits until a reminder that rang is ready for its next time.</summary>
+    /// <summary>Waits until a reminder that has fired is scheduled for its next tick.</summary>
     public Task ReminderSettledAsync(IAddressable grain, string name)
     {
         var reminders = Services.GetRequiredService<IReminderTable>();
@@ -112,7 +116,7 @@ public sealed class GrainCluster : IAsyncDisposable
 
         async Task<bool> IsSettledAsync()
         {
-            // what rang may have set it to another time meanwhile
+            // Read the row each time, because the reminder's handler may have rescheduled it.
             var row = await reminders.ReadRow(grain.GetGrainId(), name);
             var next = new DateTimeOffset(row!.StartAt, TimeSpan.Zero);
             while (next <= Clock.GetUtcNow())
@@ -124,30 +128,37 @@ public sealed class GrainCluster : IAsyncDisposable
         }
     }
 
-    /// <summary>Ends the silos, orderly or as if killed.</summary>
+    /// <summary>Stops the silos gracefully, or kills them.</summary>
     public async Task StopAsync(bool orderly = true)
     {
         await _cluster.StopClusterClientAsync();
         foreach (var silo in _cluster.Silos)
         {
-            await (orderly ? _cluster.StopSiloAsync(silo) : _cluster.KillSiloAsync(silo));
+            if (orderly)
+            {
+                await _cluster.StopSiloAsync(silo);
+            }
+            else
+            {
+                await _cluster.KillSiloAsync(silo);
+            }
         }
 
-        // StopAllSilosAsync unregisters the cluster from the AppDomain. Each silo's start forces full garbage collections,
-        // so a cluster that stays reachable slows down every later test.
+        // StopAllSilosAsync unregisters the cluster from the AppDomain. Each silo's start forces full garbage
+        // collections, so a cluster that stays reachable slows down every later test.
         await _cluster.StopAllSilosAsync();
         await _cluster.DisposeAsync();
         _systemClock.CancelTimers();
     }
 
-    /// <summary>Starts others on the same storage and clock, after <see cref="StopAsync"/>.</summary>
+    /// <summary>Starts new silos with the same storage and clock, after <see cref="StopAsync"/>.</summary>
     public async Task StartAgainAsync()
     {
         _cluster = Build();
         await _cluster.DeployAsync();
     }
 
-    /// <summary>Ends the silos and starts others.</summary>
+    /// <summary>Stops the silos and starts new ones.</summary>
     public async Task RestartAsync(bool orderly = true)
     {
         await StopAsync(orderly);
@@ -167,8 +178,8 @@ public sealed class GrainCluster : IAsyncDisposable
     }
 
     /// <summary>
-    /// When a peer stops, Orleans waits ten real seconds to close the connection, and that timer keeps both silos in memory.
-    /// This only saves time: if Orleans renames the class, the tests still pass.
+    /// When a peer stops, Orleans waits ten real seconds to close the connection, and that timer keeps both silos in
+    /// memory. This only saves time: if Orleans renames the class, the tests still pass.
     /// </summary>
     private void IgnoreStoppedPeers()
     {
@@ -194,7 +205,7 @@ public sealed class GrainCluster : IAsyncDisposable
                 silo.Services.AddSingleton(Time);
                 foreach (var store in _stores)
                 {
-                    // an instance, since the host would dispose what it makes itself
+                    // Register an instance, because a silo disposes the services that it creates.
                     silo.Services.AddSingleton(store.ServiceType, _storage.GetRequiredService(store.ServiceType));
                 }
 
@@ -210,7 +221,7 @@ public sealed class GrainCluster : IAsyncDisposable
                         ReminderTimeProviderNames.Reminders,
                         new ReminderClock(Clock)
                     );
-                    // the clock jumps further than reminders are looked at ahead
+                    // Tests advance the clock further than the default window in which Orleans loads reminders.
                     silo.Configure<ReminderOptions>(reminders =>
                         reminders.ReminderLoadingWindow = TimeSpan.FromDays(3_650)
                     );

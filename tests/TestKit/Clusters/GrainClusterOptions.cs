@@ -2,15 +2,15 @@ using Microsoft.Extensions.DependencyInjection;
 
 namespace Actors.TestKit;
 
-/// <summary>What a test wants of its cluster.</summary>
+/// <summary>Options for a <see cref="GrainCluster"/>.</summary>
 public sealed class GrainClusterOptions
 {
-    /// <summary>More services, or others in place of the usual ones; applied last, at each start.</summary>
+    /// <summary>Adds or replaces silo services. It runs last, each time a silo starts.</summary>
     public Action<IServiceCollection> Services { get; set; } = _ => { };
 
-    /// <summary>Whether time is the machine's. Default: false, time moves by <see cref="GrainCluster.Clock"/>.</summary>
+    /// <summary>Whether grains use the system clock instead of <see cref="GrainCluster.Clock"/>.</summary>
     public bool RealTime { get; set; }
 
-    /// <summary>A cluster whose storage and clock this one uses, and which it does not know. Default: none.</summary>
+    /// <summary>Another cluster whose storage and clock this one shares, without joining it.</summary>
     public GrainCluster? SharedWith { get; set; }
 }

@@ -2,7 +2,7 @@ using Orleans.TestingHost;
 
 namespace Actors.TestKit;
 
-/// <summary>Port numbers for silos that connect in memory. Orleans' own allocator probes real sockets, which is slow.</summary>
+/// <summary>Allocates ports for silos that connect in memory. Orleans' allocator is slow: it probes sockets.</summary>
 internal sealed class InMemoryPorts : ITestClusterPortAllocator
 {
     private static int s_next = 1_024;

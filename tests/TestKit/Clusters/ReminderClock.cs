@@ -1,12 +1,13 @@
 namespace Actors.TestKit;
 
 /// <summary>
-/// The test's clock for Orleans' reminders. They wait until a time by Task.Delay, which cuts off fractions of a
-/// millisecond, and ask the clock again until it has passed: on the thread that moves the clock that would be forever.
+/// Wraps the test clock for Orleans reminders, and runs their timer callbacks on the thread pool. Reminders call
+/// Task.Delay, which truncates to milliseconds, in a loop until the due time has passed. On the thread that advances
+/// the clock, that loop would never end.
 /// </summary>
 internal sealed class ReminderClock(TimeProvider inner) : TimeProvider
 {
-    /// <summary>The state of this clock's timers, which distinguishes them from other timers of the test's clock.</summary>
+    /// <summary>The state object that distinguishes reminder timers from the test clock's other timers.</summary>
     public static object TimerState { get; } = new();
 
     public override long TimestampFrequency => inner.TimestampFrequency;

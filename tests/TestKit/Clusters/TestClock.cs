@@ -3,14 +3,14 @@ using Microsoft.Extensions.Time.Testing;
 namespace Actors.TestKit;
 
 /// <summary>
-/// The clock of a test, which also says what waits for it: work that begins again by itself is done when its next timer is set.
-/// A timer that repeats rings once however far the clock is moved, as after a process was frozen.
+/// A fake clock that exposes its pending timers, so that a test can tell that recurring work has finished when its next
+/// timer is set. A periodic timer fires only once however far the clock advances, as it does after a process pause.
 /// </summary>
 public sealed class TestClock() : FakeTimeProvider(new DateTimeOffset(2026, 1, 5, 8, 0, 0, TimeSpan.Zero))
 {
     private readonly ConcurrentDictionary<Timer, DateTimeOffset> _waiting = new();
 
-    /// <summary>Whether some timer is set to this time, or less than a millisecond before as Task.Delay rounds it.</summary>
+    /// <summary>Returns whether a timer is due at this time, allowing for Task.Delay's rounding to 1 ms.</summary>
     /// <param name="state">If given, only timers that were created with this state count.</param>
     public bool IsAwaited(DateTimeOffset time, object? state = null) =>
         _waiting.Any(timer =>
@@ -56,8 +56,8 @@ public sealed class TestClock() : FakeTimeProvider(new DateTimeOffset(2026, 1, 5
             var due = dueTime == Timeout.InfiniteTimeSpan ? DateTimeOffset.MaxValue : _clock.GetUtcNow() + dueTime;
             var isChanged = _inner.Change(dueTime, Timeout.InfiniteTimeSpan);
 
-            // Only now, because a test advances the clock as soon as it sees the timer. A timer that was due at once
-            // has already fired, and may have been changed again or disposed.
+            // Publish the due time last, because a test advances the clock as soon as it sees the timer. A timer that
+            // was due immediately has already fired, and may have been changed again or disposed.
             if (change == Volatile.Read(ref _changes))
             {
                 _clock._waiting[this] = due;

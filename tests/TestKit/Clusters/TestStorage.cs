@@ -3,7 +3,9 @@ using Microsoft.Extensions.DependencyInjection;
 
 namespace Actors.TestKit;
 
-/// <summary>SQLite databases for tests. They are copies of one migrated database, because migrating takes longer than most tests.</summary>
+/// <summary>
+/// Creates SQLite databases for tests by copying one migrated database, because migrating takes longer than most tests.
+/// </summary>
 public static class TestStorage
 {
     private static readonly ConcurrentBag<ServiceProvider> s_opened = [];

@@ -4,32 +4,31 @@ using Orleans.Storage;
 
 namespace Actors.TestKit;
 
-/// <summary>Stands between grains and the storage of their state.</summary>
+/// <summary>Intercepts grain storage so that a test can observe, delay or fail reads and writes.</summary>
 public abstract class WatchedStorage
 {
-    /// <summary>Called before a state of this name is read or written; what it throws is the storage's failure.</summary>
+    /// <summary>Called before the named state is read or written. Throw to simulate a storage failure.</summary>
     protected abstract void Before(string state, bool writes);
 
     /// <summary>Called before a state is written. The write waits for the returned task.</summary>
     protected virtual Task DelayWriteAsync(GrainId grain, object? state) => Task.CompletedTask;
 
-    /// <summary>Called when a state of this name was written.</summary>
+    /// <summary>Called after the named state has been written.</summary>
     protected virtual void After(string state)
     {
-        // what was written needs nothing more
+        // Does nothing by default.
     }
 
-    /// <summary>Puts itself before the storage.</summary>
+    /// <summary>Wraps the default grain storage provider with this interceptor.</summary>
     public void Install(IServiceCollection services)
     {
-        foreach (
-            var registered in services
-                .Where(service =>
-                    service.ServiceType == typeof(IGrainStorage)
-                    && Equals(service.ServiceKey, ProviderConstants.DEFAULT_STORAGE_PROVIDER_NAME)
-                )
-                .ToList()
-        )
+        var registrations = services
+            .Where(service =>
+                service.ServiceType == typeof(IGrainStorage)
+                && Equals(service.ServiceKey, ProviderConstants.DEFAULT_STORAGE_PROVIDER_NAME)
+            )
+            .ToList();
+        foreach (var registered in registrations)
         {
             services.Remove(registered);
             services.AddKeyedSingleton<IGrainStorage>(registered.ServiceKey, (provider, key) =>

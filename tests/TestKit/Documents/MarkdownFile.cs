@@ -5,7 +5,7 @@ using Markdig.Syntax;
 
 namespace Actors.TestKit;
 
-/// <summary>A parsed document and its blocks of commands.</summary>
+/// <summary>A parsed Markdown document and its shell command blocks.</summary>
 public sealed class MarkdownFile
 {
     private static readonly MarkdownPipeline s_pipeline = new MarkdownPipelineBuilder()
@@ -14,11 +14,12 @@ public sealed class MarkdownFile
         .UsePreciseSourceLocation()
         .Build();
 
-    /// <param name="name">Its path, seen from the repository.</param>
+    /// <param name="name">The path relative to the repository root.</param>
     public MarkdownFile(string name)
     {
         var text = File.ReadAllText(Repository.PathOf(name)).ReplaceLineEndings("\n");
-        (Name, Syntax) = (name, Markdown.Parse(text, s_pipeline));
+        Name = name;
+        Syntax = Markdown.Parse(text, s_pipeline);
         var headings = ImmutableList<(int Level, string Title)>.Empty;
         foreach (var block in Syntax.Descendants<LeafBlock>())
         {
@@ -30,17 +31,15 @@ public sealed class MarkdownFile
             }
             else if (block is FencedCodeBlock { Info: "sh", Parent: { } parent })
             {
-                var answer = parent.ElementAtOrDefault(parent.IndexOf(block) + 1)
-                    is FencedCodeBlock { Info: "text" or "json" } next
-                    ? next
-                    : null;
+                var nextBlock = parent.ElementAtOrDefault(parent.IndexOf(block) + 1) as FencedCodeBlock;
+                var expectedOutput = nextBlock is { Info: "text" or "json" } ? nextBlock : null;
                 Blocks = Blocks.Add(
                     new CommandBlock(
                         name,
                         block.Line + 1,
                         [.. headings.Select(above => above.Title)],
                         block.Lines.ToString(),
-                        answer
+                        expectedOutput
                     )
                 );
             }
@@ -53,7 +52,7 @@ public sealed class MarkdownFile
 
     public ImmutableArray<CommandBlock> Blocks { get; } = [];
 
-    /// <summary>The documents whose commands have to run: README, CONTRIBUTING, and all below docs/ and deploy/.</summary>
+    /// <summary>Returns the documents whose commands are tested: README, CONTRIBUTING, docs/ and deploy/.</summary>
     public static IEnumerable<MarkdownFile> Guides() =>
         Below("docs").Concat(Below("deploy")).Prepend(new("CONTRIBUTING.md")).Prepend(new("README.md"));
 
@@ -66,9 +65,9 @@ public sealed class MarkdownFile
             .Select(name => new MarkdownFile(name));
 }
 
-/// <summary>A block marked <c>sh</c>.</summary>
-/// <param name="Sections">The headings above it, the outermost first.</param>
-/// <param name="Answer">The <c>text</c> or <c>json</c> block that follows it directly.</param>
+/// <summary>A fenced code block marked <c>sh</c>.</summary>
+/// <param name="Sections">The enclosing headings, outermost first.</param>
+/// <param name="Answer">The expected output: the <c>text</c> or <c>json</c> block directly after it, if any.</param>
 public sealed partial record CommandBlock(
     string Document,
     int Line,
@@ -83,8 +82,8 @@ public sealed partial record CommandBlock(
     private static partial Regex Number { get; }
 
     /// <summary>
-    /// The first part of the answer that the output lacks, or null. Parts end at line breaks and at <c>…</c>, and come in their order.
-    /// Spaces do not count; in a <c>text</c> any number matches any other.
+    /// Returns the first part of the expected output that is missing, or null. Parts are separated by line breaks and
+    /// <c>…</c>, and must appear in order. Whitespace is ignored. In a <c>text</c> block, any number matches any other.
     /// </summary>
     public string? MissingFrom(string output)
     {

@@ -6,7 +6,7 @@ using Microsoft.AspNetCore.SignalR.Client;
 
 namespace Actors.TestKit;
 
-/// <summary>A page's connection to a hub, for tests and load: SignalR's own client over a websocket, without negotiation.</summary>
+/// <summary>A SignalR client for tests and load runs. It connects over a WebSocket, without negotiation.</summary>
 public sealed class HubClient : IAsyncDisposable
 {
     private const string Closing = "The server closed the connection with the following error: ";
@@ -36,7 +36,7 @@ public sealed class HubClient : IAsyncDisposable
     private HubClient(HubConnection connection)
     {
         _connection = connection;
-        // the server wants to know whether somebody is there
+        // Respond to the hub's liveness check.
         connection.On("Alive", static () => true);
         foreach (var method in s_methods)
         {
@@ -53,16 +53,16 @@ public sealed class HubClient : IAsyncDisposable
         };
     }
 
-    /// <summary>What the server sent, in order; complete when the connection has ended.</summary>
+    /// <summary>The calls received from the hub, in order. Completes when the connection closes.</summary>
     public ChannelReader<HubEvent> Events => _events.Reader;
 
-    /// <summary>Why the server ended the connection, when it said so.</summary>
+    /// <summary>The error with which the hub closed the connection, if any.</summary>
     public string? Reason { get; private set; }
 
-    /// <summary>Connects.</summary>
-    /// <param name="address">The hub's address, with its query.</param>
-    /// <param name="cancellationToken">Ends the attempt.</param>
-    /// <param name="dial">Opens the websocket; null for one of the system's, not a test server's.</param>
+    /// <summary>Connects to a hub.</summary>
+    /// <param name="address">The hub's URL, including the query string.</param>
+    /// <param name="cancellationToken">Cancels the attempt.</param>
+    /// <param name="dial">Opens the WebSocket, for example on a TestServer. Null opens a real network socket.</param>
     public static async Task<HubClient> ConnectAsync(
         Uri address,
         CancellationToken cancellationToken,
@@ -91,7 +91,8 @@ public sealed class HubClient : IAsyncDisposable
         }
     }
 
-    /// <summary>Calls a method and returns its result; a refusal is a <see cref="HubException"/> with the server's words.</summary>
+    /// <summary>Invokes a hub method and returns its result.</summary>
+    /// <exception cref="HubException">The hub rejected the call.</exception>
     public async Task<JsonElement> InvokeAsync(
         string method,
         CancellationToken cancellationToken,
@@ -102,6 +103,6 @@ public sealed class HubClient : IAsyncDisposable
             .WaitAsync(s_patience, cancellationToken)
         ?? default;
 
-    /// <summary>Ends the connection.</summary>
+    /// <summary>Closes the connection.</summary>
     public ValueTask DisposeAsync() => _connection.DisposeAsync();
 }

@@ -4,7 +4,7 @@ using System.Threading.Channels;
 
 namespace Actors.TestKit;
 
-/// <summary>A real SMTP server (npm smtp-server) on a port of its own.</summary>
+/// <summary>A real SMTP server (npm smtp-server) on its own port.</summary>
 public sealed class MailServer : IAsyncDisposable
 {
     private const string ServerAuthentication = "1.3.6.1.5.5.7.3.1";
@@ -17,7 +17,10 @@ public sealed class MailServer : IAsyncDisposable
 
     public int Port { get; private set; }
 
-    /// <summary>Starts it with a certificate for 127.0.0.1 that the authority in this file signed.</summary>
+    /// <summary>Starts a mail server.</summary>
+    /// <param name="authorityFile">
+    /// If set, the server gets a TLS certificate for 127.0.0.1, and the issuing CA certificate is written to this file.
+    /// </param>
     public static async Task<MailServer> StartAsync(string? authorityFile = null, object? settings = null)
     {
         var json = JsonSerializer.SerializeToNode(settings ?? new { })!.AsObject();
@@ -31,7 +34,7 @@ public sealed class MailServer : IAsyncDisposable
         return server;
     }
 
-    /// <summary>The next mail that it took.</summary>
+    /// <summary>Waits for the next mail that the server accepts.</summary>
     public Task<JsonNode> NextMailAsync() => ReadAsync();
 
     public async ValueTask DisposeAsync()

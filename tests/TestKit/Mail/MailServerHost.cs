@@ -3,7 +3,7 @@ using System.Threading.Channels;
 
 namespace Actors.TestKit;
 
-/// <summary>The Node.js process that runs every <see cref="MailServer"/> of a test run. It exits with the test process.</summary>
+/// <summary>The Node.js process that runs every <see cref="MailServer"/>. It exits with the test process.</summary>
 internal sealed class MailServerHost
 {
     private static readonly Lazy<MailServerHost> s_shared = new(() => new MailServerHost());
@@ -16,7 +16,7 @@ internal sealed class MailServerHost
 
     public static MailServerHost Shared => s_shared.Value;
 
-    /// <summary>Starts a server. The reader yields its port, then its mails, and completes when the server has stopped.</summary>
+    /// <summary>Starts a server. The reader yields its port, then its mails, and completes when it stops.</summary>
     public ChannelReader<JsonNode> Start(Guid id, JsonObject settings)
     {
         var messages = Channel.CreateUnbounded<JsonNode>();

@@ -2,13 +2,13 @@ using System.Security.Cryptography;
 
 namespace Actors.TestKit;
 
-/// <summary>A conference of the double.</summary>
-/// <param name="Id">The id by which it was made.</param>
-/// <param name="Name">What it is called.</param>
-/// <param name="AttendeePassword">Its viewers' password.</param>
-/// <param name="ModeratorPassword">Its moderators' password.</param>
-/// <param name="CreateTime">When it was made, in milliseconds since 1970.</param>
-/// <param name="Parameters">All that create was given.</param>
+/// <summary>A conference on a <see cref="BbbDouble"/>.</summary>
+/// <param name="Id">The <c>meetingID</c> of the create call.</param>
+/// <param name="Name">The display name.</param>
+/// <param name="AttendeePassword">The password for viewers.</param>
+/// <param name="ModeratorPassword">The password for moderators.</param>
+/// <param name="CreateTime">The creation time, in Unix milliseconds.</param>
+/// <param name="Parameters">All query parameters of the create call.</param>
 public sealed record BbbConference(
     string Id,
     string Name,
@@ -18,17 +18,17 @@ public sealed record BbbConference(
     IReadOnlyDictionary<string, string> Parameters
 )
 {
-    /// <summary>Who is in it: name and role.</summary>
+    /// <summary>The participants who have joined.</summary>
     public ConcurrentQueue<(string Name, string Role)> People { get; } = new();
 
-    /// <summary>What the server calls it: the hash of its id and when it was made (facts, 1.3).</summary>
-#pragma warning disable CA5350 // a name, and no secret
+    /// <summary>BigBlueButton's internal ID: the hash of the ID, then the creation time (facts, 1.3).</summary>
+#pragma warning disable CA5350 // SHA-1 only derives an identifier here.
     public string InternalId => $"{Convert.ToHexStringLower(SHA1.HashData(Encoding.UTF8.GetBytes(Id)))}-{CreateTime}";
 #pragma warning restore CA5350
 
-    /// <summary>Whether somebody is in it.</summary>
+    /// <summary>Whether the conference has at least one participant.</summary>
     public bool IsRunning => !People.IsEmpty;
 
-    /// <summary>How many moderators are in it.</summary>
+    /// <summary>The number of moderators who have joined.</summary>
     public int Moderators => People.Count(person => person.Role == "MODERATOR");
 }

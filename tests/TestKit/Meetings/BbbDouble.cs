@@ -7,8 +7,8 @@ using Microsoft.AspNetCore.WebUtilities;
 namespace Actors.TestKit;
 
 /// <summary>
-/// A BigBlueButton server of our own, over real HTTP: it checks checksums of all four algorithms on the query exactly as it
-/// came, answers with the documentation's XML, refuses a second create with other passwords, and can be slow or broken.
+/// A fake BigBlueButton server over real HTTP. It verifies checksums of all four algorithms against the raw query,
+/// returns the documented XML, rejects a second create with different passwords, and can simulate faults.
 /// </summary>
 public sealed class BbbDouble : IAsyncDisposable
 {
@@ -18,22 +18,22 @@ public sealed class BbbDouble : IAsyncDisposable
     private WebApplication? _app;
     private long _lastCreateTime;
 
-    /// <summary>Its address, as an operator writes it.</summary>
+    /// <summary>The base URL, as an operator would configure it.</summary>
     public Uri Address => new($"http://127.0.0.1:{_port}/bigbluebutton/");
 
-    /// <summary>Its secret; the documentation's.</summary>
+    /// <summary>The shared secret. The default is the example from BigBlueButton's documentation.</summary>
     public string Secret { get; set; } = "639259d4-9dd8-4b25-bf01-95f9567eaf4b";
 
-    /// <summary>What is wrong with it.</summary>
+    /// <summary>The fault to simulate.</summary>
     public BbbFault Fault { get; set; }
 
-    /// <summary>Its conferences by their ids.</summary>
+    /// <summary>The current conferences by ID.</summary>
     public IReadOnlyDictionary<string, BbbConference> Conferences => _conferences;
 
-    /// <summary>How often a call was made.</summary>
+    /// <summary>Returns how many times an API call was received.</summary>
     public int CallsOf(string call) => _calls.GetValueOrDefault(call);
 
-    /// <summary>Starts one.</summary>
+    /// <summary>Creates and starts a server.</summary>
     public static async Task<BbbDouble> StartAsync()
     {
         var server = new BbbDouble();
@@ -41,7 +41,7 @@ public sealed class BbbDouble : IAsyncDisposable
         return server;
     }
 
-    /// <summary>Starts it after it was killed; a server that starts has no conferences.</summary>
+    /// <summary>Starts the server on the same port, with no conferences.</summary>
     public async Task StartAgainAsync()
     {
         _conferences.Clear();
@@ -51,7 +51,7 @@ public sealed class BbbDouble : IAsyncDisposable
         await _app.StartAsync();
     }
 
-    /// <summary>It is gone, with everybody in it.</summary>
+    /// <summary>Stops the server abruptly, as in a crash.</summary>
     public async Task KillAsync()
     {
         if (_app is { } app)
@@ -63,7 +63,7 @@ public sealed class BbbDouble : IAsyncDisposable
         }
     }
 
-    /// <summary>Ends a conference; the callback is made as the server makes it.</summary>
+    /// <summary>Ends a conference and calls its <c>meetingEndedURL</c>, as BigBlueButton does.</summary>
     public async Task EndAsync(string id)
     {
         if (
@@ -78,7 +78,7 @@ public sealed class BbbDouble : IAsyncDisposable
         }
     }
 
-    /// <summary>Nobody came: the server removes what is empty after some minutes, and tells nobody.</summary>
+    /// <summary>Removes empty conferences without a callback, as BigBlueButton does after a few minutes.</summary>
     public void ExpireEmpty()
     {
         foreach (var conference in _conferences.Values.Where(conference => !conference.IsRunning))
@@ -90,10 +90,10 @@ public sealed class BbbDouble : IAsyncDisposable
     /// <inheritdoc/>
     public async ValueTask DisposeAsync() => await KillAsync();
 
-    /// <summary>How far its clock is ahead.</summary>
+    /// <summary>How far the server's clock is ahead of real time.</summary>
     public TimeSpan ClockSkew { get; set; }
 
-    /// <summary>The length of the checksums that it takes, or 0 for all.</summary>
+    /// <summary>The only checksum length to accept, in hex digits, or 0 to accept every algorithm.</summary>
     public int ChecksumLength { get; set; }
 
     private async Task VersionAsync(HttpContext http)
@@ -154,7 +154,8 @@ public sealed class BbbDouble : IAsyncDisposable
 
         http.Response.ContentType = "text/html; charset=utf-8";
         await http.Response.WriteAsync(
-            $"<!doctype html><title>BigBlueButton</title><h1 id=\"person\">{WebUtility.HtmlEncode(person)}</h1><p id=\"server\">{_port}</p>"
+            "<!doctype html><title>BigBlueButton</title>"
+                + $"<h1 id=\"person\">{WebUtility.HtmlEncode(person)}</h1><p id=\"server\">{_port}</p>"
         );
     }
 
@@ -210,7 +211,7 @@ public sealed class BbbDouble : IAsyncDisposable
         }
     }
 
-    /// <summary>The checksum is cut out of the query as it came, which is never written anew: many writings of a text are right.</summary>
+    /// <summary>Verifies the checksum against the raw query, because re-encoding could change its bytes.</summary>
     private bool IsSigned(string call, string raw)
     {
         var parts = raw.Split('&');
@@ -223,7 +224,7 @@ public sealed class BbbDouble : IAsyncDisposable
                 + string.Join('&', parts.Where(part => !part.StartsWith("checksum=", StringComparison.Ordinal)))
                 + Secret
         );
-#pragma warning disable CA5350 // what callers may use
+#pragma warning disable CA5350 // The protocol allows SHA-1.
         var right = given.Length switch
         {
             40 => SHA1.HashData(text),
@@ -267,24 +268,30 @@ public sealed class BbbDouble : IAsyncDisposable
             parameters
         );
         var present = _conferences.GetOrAdd(id, made);
-        return present == made ? Describe(present)
-            : parameters.GetValueOrDefault("attendeePW") == present.AttendeePassword
-            && parameters.GetValueOrDefault("moderatorPW") == present.ModeratorPassword
-                ? Describe(
-                    present,
-                    new XElement("messageKey", "duplicateWarning"),
-                    new XElement(
-                        "message",
-                        "This conference was already in existence and may currently be in progress."
-                    )
-                )
-            : Failed(
+        if (present == made)
+        {
+            return Describe(present);
+        }
+
+        var passwordsMatch =
+            parameters.GetValueOrDefault("attendeePW") == present.AttendeePassword
+            && parameters.GetValueOrDefault("moderatorPW") == present.ModeratorPassword;
+        if (!passwordsMatch)
+        {
+            return Failed(
                 "idNotUnique",
                 "A meeting already exists with that meeting ID.  Please use a different meeting ID."
             );
+        }
+
+        return Describe(
+            present,
+            new XElement("messageKey", "duplicateWarning"),
+            new XElement("message", "This conference was already in existence and may currently be in progress.")
+        );
     }
 
-    /// <summary>Null when he is in.</summary>
+    /// <summary>Adds the participant and returns null, or returns an error response.</summary>
     private XElement? Join(IQueryCollection query, out string person)
     {
         person = query["fullName"].ToString();
@@ -315,16 +322,13 @@ public sealed class BbbDouble : IAsyncDisposable
             );
         }
 
-        var role =
-            query["role"].ToString() is { Length: > 0 } given ? given
-            : query["password"].ToString() == conference.ModeratorPassword ? "MODERATOR"
-            : query["password"].ToString() == conference.AttendeePassword ? "VIEWER"
-            : "";
+        var role = GetRole(query, conference);
         if (role.Length == 0)
         {
             return Failed(
                 "invalidPassword",
-                "You either did not supply a password or the password supplied is neither the attendee or moderator password for this conference."
+                "You either did not supply a password or the password supplied is neither the attendee or "
+                    + "moderator password for this conference."
             );
         }
 
@@ -332,12 +336,35 @@ public sealed class BbbDouble : IAsyncDisposable
         return null;
     }
 
-    private XElement End(IQueryCollection query) =>
-        !_conferences.TryGetValue(query["meetingID"].ToString(), out var conference)
-            ? Failed("notFound", "We could not find a meeting with that meeting ID")
-        : query["password"] == conference.ModeratorPassword && _conferences.TryRemove(conference.Id, out _)
+    /// <summary>Returns the requested role, or the role that the password grants, or an empty string.</summary>
+    private static string GetRole(IQueryCollection query, BbbConference conference)
+    {
+        var role = query["role"].ToString();
+        if (role.Length > 0)
+        {
+            return role;
+        }
+
+        var password = query["password"].ToString();
+        if (password == conference.ModeratorPassword)
+        {
+            return "MODERATOR";
+        }
+
+        return password == conference.AttendeePassword ? "VIEWER" : "";
+    }
+
+    private XElement End(IQueryCollection query)
+    {
+        if (!_conferences.TryGetValue(query["meetingID"].ToString(), out var conference))
+        {
+            return Failed("notFound", "We could not find a meeting with that meeting ID");
+        }
+
+        return query["password"] == conference.ModeratorPassword && _conferences.TryRemove(conference.Id, out _)
             ? Success(new XElement("messageKey", "sentEndMeetingRequest"))
-        : Failed("invalidPassword", "You must supply the moderator password for this call.");
+            : Failed("invalidPassword", "You must supply the moderator password for this call.");
+    }
 
     private XElement List() =>
         _conferences.IsEmpty

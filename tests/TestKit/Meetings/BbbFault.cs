@@ -1,38 +1,38 @@
 namespace Actors.TestKit;
 
-/// <summary>What is wrong with a server.</summary>
+/// <summary>A fault that <see cref="BbbDouble"/> can simulate.</summary>
 public enum BbbFault
 {
-    /// <summary>Nothing.</summary>
+    /// <summary>Responds normally.</summary>
     None,
 
-    /// <summary>It takes the call and never answers.</summary>
+    /// <summary>Accepts the request and never responds.</summary>
     Silent,
 
-    /// <summary>A proxy before it answers with a page.</summary>
+    /// <summary>Returns a reverse proxy's HTML error page.</summary>
     Html,
 
-    /// <summary>It answers with what is no XML.</summary>
+    /// <summary>Returns random bytes instead of XML.</summary>
     Garbage,
 
-    /// <summary>It answers with nothing.</summary>
+    /// <summary>Returns an empty body.</summary>
     Empty,
 
-    /// <summary>It answers with the status 500.</summary>
+    /// <summary>Returns status 500.</summary>
     Status500,
 
-    /// <summary>It closes the connection.</summary>
+    /// <summary>Aborts the connection.</summary>
     Abort,
 
-    /// <summary>An answer that does not end.</summary>
+    /// <summary>Streams a response that never ends.</summary>
     Endless,
 
-    /// <summary>It redirects to the same address on https.</summary>
+    /// <summary>Redirects to the same URL over HTTPS.</summary>
     RedirectToHttps,
 
-    /// <summary>It redirects to a maintenance page for now.</summary>
+    /// <summary>Redirects temporarily to a maintenance page.</summary>
     Maintenance,
 
-    /// <summary>A proxy before it finds the address too long.</summary>
+    /// <summary>Returns status 414, as a reverse proxy does when the URL is too long.</summary>
     Status414,
 }

@@ -4,7 +4,7 @@ using Microsoft.AspNetCore.Http;
 
 namespace Actors.TestKit;
 
-/// <summary>Receives traces by OTLP over HTTP. The numbers of fields are those of opentelemetry/proto/trace/v1/trace.proto.</summary>
+/// <summary>Receives OTLP traces over HTTP. Field numbers come from opentelemetry/proto/trace/v1/trace.proto.</summary>
 public sealed class TraceCollector : IAsyncDisposable
 {
     private readonly WebApplication _app = WebApplication
@@ -12,7 +12,7 @@ public sealed class TraceCollector : IAsyncDisposable
         .Build();
     private readonly ConcurrentQueue<ExportedSpan> _spans = new();
 
-    /// <summary>What makes a program send here.</summary>
+    /// <summary>The command-line settings that make a process export its traces to this collector.</summary>
     public string[] Settings => [$"--Otlp:Endpoint={_app.Urls.Single()}", "--Otlp:Protocol=httpprotobuf"];
 
     public IReadOnlyCollection<ExportedSpan> Spans => _spans;
@@ -27,7 +27,10 @@ public sealed class TraceCollector : IAsyncDisposable
         return collector;
     }
 
-    /// <summary>The ways from a span of this name down to one whose text has these words, once there are so many.</summary>
+    /// <summary>
+    /// Waits for at least <paramref name="count"/> span paths from a root whose name contains <paramref name="root"/>
+    /// to a span whose text contains <paramref name="leaf"/>, and returns them.
+    /// </summary>
     public async Task<ExportedSpan[][]> WaitForPathsAsync(
         string root,
         string leaf,
@@ -53,9 +56,8 @@ public sealed class TraceCollector : IAsyncDisposable
             await Task.Delay(TimeSpan.FromMilliseconds(100), TimeProvider.System, cancellationToken);
         }
 
-        throw new TimeoutException(
-            $"Fewer than {count} ways lead from '{root}' to '{leaf}':\n{string.Join('\n', _spans.CountBy(span => span.Name, StringComparer.Ordinal))}"
-        );
+        var spanCounts = string.Join('\n', _spans.CountBy(span => span.Name, StringComparer.Ordinal));
+        throw new TimeoutException($"Fewer than {count} span paths lead from '{root}' to '{leaf}':\n{spanCounts}");
     }
 
     public ValueTask DisposeAsync() => _app.DisposeAsync();
@@ -108,9 +110,9 @@ public sealed class TraceCollector : IAsyncDisposable
     }
 }
 
-/// <summary>A span as it left its process.</summary>
-/// <param name="Parent">Empty for a root.</param>
-/// <param name="Text">All its bytes: tags, events, links and status.</param>
+/// <summary>A span as a process exported it.</summary>
+/// <param name="Parent">The ID of the parent span. Empty for a root span.</param>
+/// <param name="Text">The span's raw bytes as Latin-1 text, including tags, events, links and status.</param>
 public sealed record ExportedSpan(
     string Trace,
     string Id,

@@ -4,7 +4,7 @@ using System.Security.Cryptography;
 
 namespace Actors.TestKit;
 
-/// <summary>A browser's subscription at a push service of our own, with the keys that only the browser has.</summary>
+/// <summary>A simulated browser subscription at a <see cref="PushServiceDouble"/>, with its private keys.</summary>
 public sealed class PushDevice : IDisposable
 {
     private const int SaltBytes = 16;
@@ -16,13 +16,13 @@ public sealed class PushDevice : IDisposable
 
     internal PushDevice(Uri endpoint) => Endpoint = endpoint;
 
-    /// <summary>Its address at the push service.</summary>
+    /// <summary>The subscription's URL at the push service.</summary>
     public Uri Endpoint { get; }
 
-    /// <summary>Its secret.</summary>
+    /// <summary>The authentication secret.</summary>
     public byte[] Auth { get; } = RandomNumberGenerator.GetBytes(16);
 
-    /// <summary>Its public key.</summary>
+    /// <summary>The public key, as an uncompressed P-256 point.</summary>
     public byte[] P256dh
     {
         get
@@ -34,7 +34,7 @@ public sealed class PushDevice : IDisposable
 
     internal string PrivateKey => Base64Url.EncodeToString(_key.ExportParameters(includePrivateParameters: true).D!);
 
-    /// <summary>What the browser's <c>PushSubscription.toJSON</c> gives.</summary>
+    /// <summary>Returns the same shape as the browser's <c>PushSubscription.toJSON</c>.</summary>
     public object ToJson(string? replaces = null) =>
         new
         {
@@ -44,7 +44,7 @@ public sealed class PushDevice : IDisposable
             replaces,
         };
 
-    /// <summary>What a body says to this browser (RFC 8291, read the other way round); an exception when it is not for it.</summary>
+    /// <summary>Decrypts a push message (RFC 8291). Throws if it was not encrypted for this subscription.</summary>
     public string Decrypt(ReadOnlySpan<byte> body)
     {
         var salt = body[..SaltBytes].ToArray();
@@ -54,7 +54,7 @@ public sealed class PushDevice : IDisposable
             || body[SaltBytes + sizeof(uint)] != PointBytes
         )
         {
-            throw new InvalidDataException("The header is no header of one record.");
+            throw new InvalidDataException("The header does not describe a single record with a P-256 sender key.");
         }
 
         using var theirs = ECDiffieHellman.Create(
@@ -85,7 +85,7 @@ public sealed class PushDevice : IDisposable
         var end = record.AsSpan().LastIndexOfAnyExcept((byte)0);
         return end >= 0 && record[end] == 2
             ? Encoding.UTF8.GetString(record, 0, end)
-            : throw new InvalidDataException("The record has no delimiter of a last one.");
+            : throw new InvalidDataException("The record does not end with the last-record delimiter.");
     }
 
     /// <inheritdoc/>

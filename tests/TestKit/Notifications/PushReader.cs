@@ -3,14 +3,14 @@ using System.Diagnostics;
 
 namespace Actors.TestKit;
 
-/// <summary>Reads pushes by an implementation that is not ours (npm http_ece), in a process of its own.</summary>
+/// <summary>Decrypts push messages with an independent implementation (npm http_ece) in a Node.js process.</summary>
 public sealed class PushReader : IAsyncDisposable
 {
     private readonly SemaphoreSlim _turn = new(1, 1);
     private Process? _process;
 
-    /// <summary>What a browser reads.</summary>
-    /// <exception cref="InvalidDataException">It cannot.</exception>
+    /// <summary>Returns the plaintext that the browser would receive.</summary>
+    /// <exception cref="InvalidDataException">The body cannot be decrypted.</exception>
     public async Task<byte[]> ReadAsync(PushDevice device, byte[] body, CancellationToken cancellationToken)
     {
         var question = JsonSerializer.Serialize(
@@ -28,7 +28,7 @@ public sealed class PushReader : IAsyncDisposable
             await _process.StandardInput.WriteLineAsync(question.AsMemory(), cancellationToken);
             await _process.StandardInput.FlushAsync(cancellationToken);
             var line = await _process.StandardOutput.ReadLineAsync(cancellationToken)
-                ?? throw new InvalidOperationException("The reader of pushes ended.");
+                ?? throw new InvalidOperationException("The push reader process exited.");
             var answer = JsonNode.Parse(line)!;
             return (string?)answer["text"] is { } text
                 ? Base64Url.DecodeFromChars(text)

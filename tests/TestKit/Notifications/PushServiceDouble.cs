@@ -9,12 +9,12 @@ using Microsoft.AspNetCore.Server.Kestrel.Core;
 namespace Actors.TestKit;
 
 /// <summary>
-/// A push service of our own, over real HTTP (RFC 8030): it checks headers and the sender's token (RFC 8292), reads what only
-/// the browser can read, and answers as it is told: any status, Retry-After, late, a redirect, or not at all.
+/// A fake push service over real HTTP (RFC 8030). It validates the headers and the VAPID token (RFC 8292) and decrypts
+/// each message. A test can override the response with any status, Retry-After, a delay, a redirect or a hang.
 /// </summary>
 public sealed class PushServiceDouble : IAsyncDisposable
 {
-    /// <summary>A name that its certificate has beside 127.0.0.1.</summary>
+    /// <summary>The host name in the TLS certificate, which also covers 127.0.0.1.</summary>
     public const string Host = "push.example.test";
 
     private const string ServerAuthentication = "1.3.6.1.5.5.7.3.1";
@@ -26,30 +26,34 @@ public sealed class PushServiceDouble : IAsyncDisposable
     private WebApplication? _app;
     private int _requests;
 
-    private PushServiceDouble(PushTransport transport, TimeProvider time) =>
-        (_transport, Certificate, _time) = (transport, transport is PushTransport.Tls ? MakeCertificate() : null, time);
+    private PushServiceDouble(PushTransport transport, TimeProvider time)
+    {
+        _transport = transport;
+        _time = time;
+        Certificate = transport is PushTransport.Tls ? MakeCertificate() : null;
+    }
 
-    /// <summary>Its port on 127.0.0.1.</summary>
+    /// <summary>The port on 127.0.0.1.</summary>
     public int Port { get; } = LoopbackPorts.Next();
 
-    /// <summary>Its certificate, which it signed itself; null without TLS.</summary>
+    /// <summary>The self-signed certificate, or null without TLS.</summary>
     public X509Certificate2? Certificate { get; }
 
-    /// <summary>Its origin, as in <c>aud</c>.</summary>
+    /// <summary>The origin, which VAPID tokens must have as their <c>aud</c> claim.</summary>
     public string Origin => Certificate is null ? $"http://127.0.0.1:{Port}" : $"https://{Host}:{Port}";
 
-    /// <summary>What it answers to a device's path; null for 201.</summary>
+    /// <summary>Overrides the response, given the subscription's path. If null, the status is 201.</summary>
     public Func<string, HttpResponse, Task>? Answer { get; set; }
 
-    /// <summary>Requests until now.</summary>
+    /// <summary>The number of requests received so far.</summary>
     public int Requests => _requests;
 
-    /// <summary>What it refused, in words, since the sender did something wrong.</summary>
+    /// <summary>The reasons why invalid requests were rejected.</summary>
     public ConcurrentQueue<string> Wrong { get; } = new();
 
-    /// <summary>Starts one.</summary>
-    /// <param name="transport">What it speaks.</param>
-    /// <param name="time">The clock by which tokens are judged.</param>
+    /// <summary>Creates and starts a push service.</summary>
+    /// <param name="transport">The protocol to serve.</param>
+    /// <param name="time">The clock for checking token expiry.</param>
     public static async Task<PushServiceDouble> StartAsync(
         PushTransport transport = PushTransport.Clear,
         TimeProvider? time = null
@@ -60,7 +64,7 @@ public sealed class PushServiceDouble : IAsyncDisposable
         return service;
     }
 
-    /// <summary>Starts it again on the same port; subscriptions stay.</summary>
+    /// <summary>Starts the service on the same port, keeping its subscriptions.</summary>
     public async Task StartAgainAsync()
     {
         _app = LoopbackServer.Create(Port, Listen);
@@ -68,7 +72,7 @@ public sealed class PushServiceDouble : IAsyncDisposable
         await _app.StartAsync();
     }
 
-    /// <summary>It is gone.</summary>
+    /// <summary>Stops the service abruptly, as in a crash.</summary>
     public async Task KillAsync()
     {
         if (_app is { } app)
@@ -80,21 +84,23 @@ public sealed class PushServiceDouble : IAsyncDisposable
         }
     }
 
-    /// <summary>A browser subscribes.</summary>
+    /// <summary>Creates a browser subscription.</summary>
     public PushDevice Subscribe()
     {
         var id = Guid.NewGuid().ToString("n");
-        return _devices[$"/push/{id}"] = new PushDevice(new Uri($"{Origin}/push/{id}"));
+        var device = new PushDevice(new Uri($"{Origin}/push/{id}"));
+        _devices[$"/push/{id}"] = device;
+        return device;
     }
 
-    /// <summary>A browser's subscription ends: from now on it is 410.</summary>
+    /// <summary>Removes a subscription, so that later pushes to it get status 410.</summary>
     public void End(PushDevice device) => _devices.TryRemove(device.Endpoint.AbsolutePath, out _);
 
-    /// <summary>The next message that was accepted.</summary>
+    /// <summary>Waits for the next accepted message.</summary>
     public ValueTask<PushedMessage> NextAsync(CancellationToken cancellationToken) =>
         _accepted.Reader.ReadAsync(cancellationToken);
 
-    /// <summary>Whether a message was accepted that nobody asked for yet.</summary>
+    /// <summary>Whether there is an accepted message that <see cref="NextAsync"/> has not returned yet.</summary>
     public bool HasMore => _accepted.Reader.Count > 0;
 
     /// <inheritdoc/>

@@ -1,10 +1,10 @@
 namespace Actors.TestKit;
 
-/// <summary>What a push service of our own was sent.</summary>
+/// <summary>A message that a <see cref="PushServiceDouble"/> accepted.</summary>
 /// <param name="Endpoint">The path of the endpoint.</param>
-/// <param name="Headers">The headers of the request, by their names in lower case.</param>
-/// <param name="Text">What the browser read.</param>
-/// <param name="Status">What was answered.</param>
+/// <param name="Headers">The request headers, with lowercase names.</param>
+/// <param name="Text">The decrypted payload.</param>
+/// <param name="Status">The status code of the response.</param>
 public sealed record PushedMessage(
     string Endpoint,
     IReadOnlyDictionary<string, string> Headers,
@@ -15,9 +15,9 @@ public sealed record PushedMessage(
     /// <summary>The request's body, encrypted.</summary>
     public required byte[] Body { get; init; }
 
-    /// <summary>By which it came, such as <c>HTTP/2</c>.</summary>
+    /// <summary>The HTTP version of the request, such as <c>HTTP/2</c>.</summary>
     public required string Protocol { get; init; }
 
-    /// <summary>What the service worker gets.</summary>
+    /// <summary>The payload as the service worker parses it.</summary>
     public JsonNode Json => JsonNode.Parse(Text)!;
 }

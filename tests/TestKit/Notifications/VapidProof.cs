@@ -4,13 +4,13 @@ using System.Text.RegularExpressions;
 
 namespace Actors.TestKit;
 
-/// <summary>The header Authorization as a push service reads it (RFC 8292, section 4).</summary>
-/// <param name="Problem">Why it is refused, or null.</param>
-/// <param name="Token">The token.</param>
+/// <summary>A VAPID Authorization header, parsed and validated as by a push service (RFC 8292, section 4).</summary>
+/// <param name="Problem">The reason why the header is invalid, or null if it is valid.</param>
+/// <param name="Token">The JWT.</param>
 /// <param name="Key">The public key as base64url.</param>
-/// <param name="Audience">For which push service it is.</param>
-/// <param name="Expires">When it ends.</param>
-/// <param name="Subject">Whom to write to.</param>
+/// <param name="Audience">The <c>aud</c> claim: the origin of the push service.</param>
+/// <param name="Expires">The <c>exp</c> claim.</param>
+/// <param name="Subject">The <c>sub</c> claim: the sender's contact address.</param>
 public sealed partial record VapidProof(
     string? Problem,
     string Token,
@@ -24,14 +24,15 @@ public sealed partial record VapidProof(
     private const int CoordinateBytes = 32;
     private static readonly TimeSpan Longest = TimeSpan.FromHours(24);
 
-    /// <summary>Reads and judges a header.</summary>
+    /// <summary>Parses and validates a header.</summary>
     /// <param name="authorization">The header, or null.</param>
     /// <param name="origin">The push service's own origin.</param>
-    /// <param name="now">Its clock.</param>
+    /// <param name="now">The current time at the push service.</param>
     public static VapidProof Read(string? authorization, string origin, DateTimeOffset now)
     {
         var parts = Scheme().Match(authorization ?? "");
-        var (token, key) = (parts.Groups["t"].Value, parts.Groups["k"].Value);
+        var token = parts.Groups["t"].Value;
+        var key = parts.Groups["k"].Value;
         if (!parts.Success || token.Split('.') is not [var head, var body, var signature])
         {
             return new("no vapid credentials", token, key, Audience: null, Expires: null, Subject: null);
@@ -40,17 +41,28 @@ public sealed partial record VapidProof(
         var claims = Json(body);
         var expires = DateTimeOffset.FromUnixTimeSeconds((long)claims["exp"]!);
         var proof = new VapidProof(Problem: null, token, key, (string?)claims["aud"], expires, (string?)claims["sub"]);
-        return proof with
+        var header = Json(head);
+        if ((string?)header["typ"] != "JWT" || (string?)header["alg"] != "ES256")
         {
-            Problem =
-                Json(head) is var header && ((string?)header["typ"], (string?)header["alg"]) != ("JWT", "ES256")
-                    ? "not a token of ES256"
-                : !IsSigned($"{head}.{body}", signature, key) ? "the signature is wrong"
-                : proof.Audience != origin ? $"it is for {proof.Audience}, not for {origin}"
-                : expires <= now ? "it has ended"
-                : expires > now + Longest ? "it lasts longer than 24 hours"
-                : null,
-        };
+            return proof with { Problem = "not a token of ES256" };
+        }
+
+        if (!IsSigned($"{head}.{body}", signature, key))
+        {
+            return proof with { Problem = "the signature is wrong" };
+        }
+
+        if (proof.Audience != origin)
+        {
+            return proof with { Problem = $"it is for {proof.Audience}, not for {origin}" };
+        }
+
+        if (expires <= now)
+        {
+            return proof with { Problem = "it has ended" };
+        }
+
+        return expires > now + Longest ? proof with { Problem = "it lasts longer than 24 hours" } : proof;
     }
 
     private static JsonNode Json(string part) => JsonNode.Parse(Base64Url.DecodeFromChars(part))!;

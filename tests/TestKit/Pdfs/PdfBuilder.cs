@@ -3,17 +3,18 @@ using System.Security.Cryptography;
 
 namespace Actors.TestKit;
 
-/// <summary>Writes PDF files byte by byte (ISO 32000-1), right ones and wrong ones.</summary>
+/// <summary>Builds valid and deliberately malformed PDF files (ISO 32000-1).</summary>
 public sealed class PdfBuilder
 {
     private const byte FirstContent = 5;
     private const string Flate = "/Filter /FlateDecode";
     private const string Square = "100 200 400 400 re f";
+    private const string PageEntries = "/Type /Page /Parent 2 0 R /MediaBox [0 0 595 842]";
 
     private readonly List<byte[]> _objects = [];
     private string _trailer = "";
 
-    /// <summary>A file of so many pages, each with a line of text.</summary>
+    /// <summary>Creates a file with <paramref name="count"/> pages, each with a line of text.</summary>
     public static byte[] Pages(int count)
     {
         var pdf = new PdfBuilder();
@@ -21,7 +22,7 @@ public sealed class PdfBuilder
         return pdf.ToBytes();
     }
 
-    /// <summary>A file of one page that is more than so many bytes long.</summary>
+    /// <summary>Creates a one-page file that is larger than <paramref name="length"/> bytes.</summary>
     public static byte[] OfLength(int length)
     {
         var pdf = new PdfBuilder();
@@ -32,7 +33,7 @@ public sealed class PdfBuilder
         return pdf.ToBytes();
     }
 
-    /// <summary>An encrypted file of one page (RC4 of 40 bits); with an empty password anybody may open it.</summary>
+    /// <summary>Creates a one-page file encrypted with 40-bit RC4. An empty password lets any reader open it.</summary>
     public static byte[] Encrypted(string password = "secret")
     {
         var id = new byte[16];
@@ -73,7 +74,7 @@ public sealed class PdfBuilder
             0x69,
             0x7A,
         ];
-#pragma warning disable CA5351 // the algorithm of the format
+#pragma warning disable CA5351 // The PDF format requires MD5.
         var key = MD5.HashData([
             .. Text(password),
             .. padding[..^password.Length],
@@ -86,22 +87,22 @@ public sealed class PdfBuilder
         var pdf = new PdfBuilder();
         pdf.AddPages(1);
         pdf._objects[FirstContent - 1] = Stream(Flate, Rc4(contentKey, Deflate(Text(Square))));
+        var ownerHex = Convert.ToHexString(owner);
+        var userHex = Convert.ToHexString(Rc4(key, padding));
         var encrypt = pdf.Add(
-            Text(
-                $"<< /Filter /Standard /V 1 /R 2 /O <{Convert.ToHexString(owner)}> /U <{Convert.ToHexString(Rc4(key, padding))}> /P {Permissions} >>"
-            )
+            Text($"<< /Filter /Standard /V 1 /R 2 /O <{ownerHex}> /U <{userHex}> /P {Permissions} >>")
         );
         pdf._trailer = $"/Encrypt {encrypt} 0 R /ID [<{Convert.ToHexString(id)}> <{Convert.ToHexString(id)}>]";
         return pdf.ToBytes();
     }
 
-    /// <summary>Two pages; the content of the first unpacks to nothing.</summary>
+    /// <summary>Creates two pages. The content of the first decompresses to zero bytes.</summary>
     public static byte[] FirstPageEmpty() => WithFirstContent(2, [0x78, 0x9C, 3, 0, 0, 0, 0, 1]);
 
-    /// <summary>Two pages; the content of the first cannot be unpacked.</summary>
+    /// <summary>Creates two pages. The content of the first cannot be decompressed.</summary>
     public static byte[] FirstPageDamaged() => WithFirstContent(2, Text("not deflated"));
 
-    /// <summary>An empty page, and one whose content cannot be unpacked.</summary>
+    /// <summary>Creates an empty page and a page whose content cannot be decompressed.</summary>
     public static byte[] EmptyAndDamaged()
     {
         var pdf = new PdfBuilder();
@@ -111,10 +112,12 @@ public sealed class PdfBuilder
         return pdf.ToBytes();
     }
 
-    /// <summary>One page whose packed content ends in a wrong checksum.</summary>
+    /// <summary>Creates one page whose compressed content has an incorrect checksum.</summary>
     public static byte[] WrongChecksum() => WithFirstContent(1, [.. Deflate(Text(Square))[..^4], 0, 0, 0, 0]);
 
-    /// <summary>One page, and an unreadable object 6 that at most the given entries of the trailer and the catalog refer to.</summary>
+    /// <summary>
+    /// Creates one page and an unreadable object 6, which only the given trailer and catalog entries can refer to.
+    /// </summary>
     public static byte[] UnreadableObject(string trailer = "", string catalog = "")
     {
         var pdf = new PdfBuilder { _trailer = trailer };
@@ -124,7 +127,7 @@ public sealed class PdfBuilder
         return pdf.ToBytes();
     }
 
-    /// <summary>One page whose content is replaced by an incremental update (7.5.6) of more than 5,000 bytes.</summary>
+    /// <summary>Creates one page whose content is replaced by an incremental update (7.5.6) over 5,000 bytes.</summary>
     public static byte[] Updated()
     {
         var original = Pages(1);
@@ -144,10 +147,10 @@ public sealed class PdfBuilder
         ];
     }
 
-    /// <summary>What becomes of a file whose bytes went through a conversion of texts.</summary>
+    /// <summary>Creates a file that was corrupted by being decoded and re-encoded as UTF-8 text.</summary>
     public static byte[] ReadAsText() => Encoding.UTF8.GetBytes(Encoding.UTF8.GetString(Pages(1)));
 
-    /// <summary>A page tree that leads back to itself.</summary>
+    /// <summary>Creates a file whose page tree has a cycle.</summary>
     public static byte[] Loop()
     {
         var pdf = new PdfBuilder();
@@ -156,7 +159,7 @@ public sealed class PdfBuilder
         return pdf.ToBytes();
     }
 
-    /// <summary>One page whose content is an array that holds itself.</summary>
+    /// <summary>Creates one page whose content is an array that contains itself.</summary>
     public static byte[] ContentOfItself()
     {
         var pdf = new PdfBuilder();
@@ -167,7 +170,10 @@ public sealed class PdfBuilder
         return pdf.ToBytes();
     }
 
-    /// <summary>One page that a tree names again and again: each branch names the next one so many times, so many levels deep.</summary>
+    /// <summary>
+    /// Creates a page tree that reaches a single page many times. Each of the <paramref name="levels"/> nodes lists
+    /// the next node <paramref name="times"/> times.
+    /// </summary>
     public static byte[] Branches(int times, int levels, int? declared = null)
     {
         var pdf = new PdfBuilder();
@@ -183,7 +189,7 @@ public sealed class PdfBuilder
         return pdf.ToBytes();
     }
 
-    /// <summary>A catalog below which arrays lie in each other, so many deep.</summary>
+    /// <summary>Creates a file whose catalog has arrays nested <paramref name="depth"/> levels deep.</summary>
     public static byte[] Deep(int depth)
     {
         var pdf = new PdfBuilder();
@@ -193,7 +199,7 @@ public sealed class PdfBuilder
         return pdf.ToBytes();
     }
 
-    /// <summary>A stream of objects, of few bytes here and of many when it is read.</summary>
+    /// <summary>Creates a decompression bomb: an object stream that expands to the given number of bytes.</summary>
     public static byte[] Bomb(long length)
     {
         using var packed = new MemoryStream();
@@ -208,7 +214,7 @@ public sealed class PdfBuilder
             }
         }
 
-        // the objects are found by a stream of references (7.5.8): the catalog is the first object of stream 1
+        // A cross-reference stream (7.5.8) locates the objects. The catalog is the first object in stream 1.
         var body = new MemoryStream();
         body.Write("%PDF-1.5\n"u8);
         var first = body.Position;
@@ -301,7 +307,7 @@ public sealed class PdfBuilder
                 Text(
                     string.Create(
                         CultureInfo.InvariantCulture,
-                        $"<< /Type /Page /Parent 2 0 R /MediaBox [0 0 595 842] /Resources << /Font << /F1 3 0 R >> >> /Contents {5 + (2 * i)} 0 R >>"
+                        $"<< {PageEntries} /Resources << /Font << /F1 3 0 R >> >> /Contents {5 + (2 * i)} 0 R >>"
                     )
                 )
             );

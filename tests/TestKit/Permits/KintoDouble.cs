@@ -4,8 +4,8 @@ using Microsoft.AspNetCore.Http;
 namespace Actors.TestKit;
 
 /// <summary>
-/// A Kinto server of our own, over real HTTP: a collection of dossiers with tombstones, basic authentication, pages, and the
-/// headers ETag, Next-Page and Total-Records, as its documentation has them. It can be slow to come, broken or strict.
+/// A fake Kinto server over real HTTP. It serves a collection of dossiers with tombstones, basic authentication,
+/// pagination, and the documented ETag, Next-Page and Total-Records headers. A test can inject faults.
 /// </summary>
 public sealed class KintoDouble : IAsyncDisposable
 {
@@ -15,13 +15,13 @@ public sealed class KintoDouble : IAsyncDisposable
     private readonly WebApplication _app = LoopbackServer.Create();
     private long _modified;
 
-    /// <summary>The address of its collections, as an operator writes it.</summary>
+    /// <summary>The URL of the collections, as an operator would configure it.</summary>
     public Uri Address => new($"{_app.Urls.Single()}/v1/buckets/ds_collector/collections");
 
-    /// <summary>Answers in its place when it returns true; told how many requests came before.</summary>
+    /// <summary>Intercepts a request, given the number of earlier requests. Returns true if it handled it.</summary>
     public Func<int, HttpContext, Task<bool>> Fault { get; set; } = (_, _) => Task.FromResult(false);
 
-    /// <summary>The queries that came.</summary>
+    /// <summary>The query strings received so far.</summary>
     public IReadOnlyList<string> Requests
     {
         get
@@ -33,7 +33,7 @@ public sealed class KintoDouble : IAsyncDisposable
         }
     }
 
-    /// <summary>Starts one; changes have the times of a clock.</summary>
+    /// <summary>Creates and starts a server.</summary>
     public static async Task<KintoDouble> StartAsync()
     {
         var server = new KintoDouble();
@@ -42,11 +42,11 @@ public sealed class KintoDouble : IAsyncDisposable
         return server;
     }
 
-    /// <summary>Writes a record at a time; times strictly rise, as Kinto's do.</summary>
+    /// <summary>Creates or replaces a record. Modification times strictly increase, as in Kinto.</summary>
     public void Put(SampleDossier dossier, DateTimeOffset now) =>
         Put(dossier.Json["id"]!.GetValue<string>(), dossier.ToString(), now);
 
-    /// <summary>Writes a record as it is.</summary>
+    /// <summary>Creates or replaces a record from raw JSON.</summary>
     public void Put(string id, string json, DateTimeOffset now)
     {
         lock (_lock)
@@ -56,7 +56,7 @@ public sealed class KintoDouble : IAsyncDisposable
         }
     }
 
-    /// <summary>Deletes a record, of which a tombstone stays.</summary>
+    /// <summary>Replaces a record with a tombstone.</summary>
     public void Delete(SampleDossier dossier, DateTimeOffset now)
     {
         var id = dossier.Json["id"]!.GetValue<string>();
@@ -88,7 +88,8 @@ public sealed class KintoDouble : IAsyncDisposable
 
         var query = http.Request.Query;
         var since = Number(query["_since"].ToString().Trim('"'));
-        var (from, limit) = ((int)Number(query["_token"]), (int)Number(query["_limit"]));
+        var from = (int)Number(query["_token"]);
+        var limit = (int)Number(query["_limit"]);
         List<string> found;
         lock (_lock)
         {
@@ -100,7 +101,7 @@ public sealed class KintoDouble : IAsyncDisposable
                 return;
             }
 
-            // tombstones are told only to those who ask since when
+            // Kinto returns tombstones only if the request has _since.
             found =
             [
                 .. _records
@@ -123,7 +124,7 @@ public sealed class KintoDouble : IAsyncDisposable
         http.Response.Headers["Total-Records"] = found.Count.ToString(CultureInfo.InvariantCulture);
         if (from + limit < found.Count)
         {
-            // behind a proxy it calls itself by a name that nobody else knows
+            // Behind a proxy, Kinto links to an internal host name that clients cannot resolve.
             http.Response.Headers["Next-Page"] =
                 $"http://kinto.internal{http.Request.Path}?_since={since}&_limit={limit}&_token={from + limit}";
         }

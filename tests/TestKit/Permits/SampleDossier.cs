@@ -1,6 +1,6 @@
 namespace Actors.TestKit;
 
-/// <summary>A dossier as the source's records have it, accepted and without a fault, to be changed by tests.</summary>
+/// <summary>A valid, accepted dossier in the source system's record format, for tests to modify.</summary>
 public sealed class SampleDossier
 {
     private const string Text = """
@@ -13,40 +13,41 @@ public sealed class SampleDossier
         "commentaires":[],"instructeurs":["agent@direccte.gouv.fr"],"email":"ada@example.org","archived":false}}
         """;
 
-    /// <summary>Its JSON.</summary>
+    /// <summary>The mutable record.</summary>
     public JsonObject Json { get; } = JsonNode.Parse(Text)!.AsObject();
 
-    /// <summary>Its key.</summary>
+    /// <summary>The dossier's <c>ds_key</c>.</summary>
     public string Key => Json["ds_key"]!.GetValue<string>();
 
-    /// <summary>Another dossier of the same procedure.</summary>
-    /// <param name="number">Its number.</param>
+    /// <summary>Changes the dossier's number, keeping its procedure.</summary>
+    /// <param name="number">The new number.</param>
     public SampleDossier Numbered(long number)
     {
-        (Json["id"], Json["ds_key"], Json["ds_data"]!["id"]) = ($"r{number}", $"123-{number}", number);
+        Json["id"] = $"r{number}";
+        Json["ds_key"] = $"123-{number}";
+        Json["ds_data"]!["id"] = number;
         return this;
     }
 
-    /// <summary>In another state since a time.</summary>
-    /// <param name="state">Its state as the source names it.</param>
-    /// <param name="since">Since when.</param>
+    /// <summary>Changes the dossier's state.</summary>
+    /// <param name="state">The source system's name for the state.</param>
+    /// <param name="since">The time at which the dossier entered the state.</param>
     public SampleDossier In(string state, DateTimeOffset since)
     {
         var time = since.ToUnixTimeMilliseconds();
         Json["metadata"]!["state"] = state;
-        Json["metadata"]![
-            state switch
-            {
-                "initiated" => "initiated_at",
-                "received" => "received_at",
-                _ => "processed_at",
-            }
-        ] = time;
+        var timeField = state switch
+        {
+            "initiated" => "initiated_at",
+            "received" => "received_at",
+            _ => "processed_at",
+        };
+        Json["metadata"]![timeField] = time;
         Json["metadata"]!["updated_at"] = time;
         return this;
     }
 
-    /// <summary>Accepted from one day to another, or without one.</summary>
+    /// <summary>Sets the permit's start and end dates. Null clears a date.</summary>
     public SampleDossier Lasting(DateOnly? starts, DateOnly? ends)
     {
         Json["ds_data"]!["champs_private"]![0]!["value"] = starts?.ToString(
@@ -60,6 +61,6 @@ public sealed class SampleDossier
         return this;
     }
 
-    /// <summary>Its JSON as text.</summary>
+    /// <summary>Returns the record as JSON text.</summary>
     public override string ToString() => Json.ToJsonString();
 }

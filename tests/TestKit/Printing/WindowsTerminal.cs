@@ -3,8 +3,8 @@ using System.Net.WebSockets;
 namespace Actors.TestKit;
 
 /// <summary>
-/// A terminal that speaks as print-winapp does: the bare token in Authorization on every request and the socket, one
-/// message read at a time with a buffer of 128 KiB, files fetched one after the other while nothing is read.
+/// Simulates a print-winapp terminal. It sends the bare token in the Authorization header of every request and of the
+/// WebSocket, reads one message at a time into a 128 KiB buffer, and downloads files sequentially between reads.
 /// </summary>
 public sealed class WindowsTerminal : IAsyncDisposable
 {
@@ -17,11 +17,11 @@ public sealed class WindowsTerminal : IAsyncDisposable
 
     private WindowsTerminal(HttpClient http) => _http = http;
 
-    /// <summary>Whether the server has said good-bye in order.</summary>
+    /// <summary>Whether the API closed the WebSocket with a normal closure.</summary>
     public bool IsClosedNormally => _socket.CloseStatus is WebSocketCloseStatus.NormalClosure;
 
-    /// <summary>Connects, as it does at its start and five seconds after every failure.</summary>
-    /// <param name="handler">For https: one that trusts the server.</param>
+    /// <summary>Connects, as print-winapp does at startup and five seconds after every failure.</summary>
+    /// <param name="handler">For HTTPS, a handler that trusts the API's certificate.</param>
     public static async Task<WindowsTerminal> ConnectAsync(
         Uri server,
         string? token,
@@ -47,7 +47,7 @@ public sealed class WindowsTerminal : IAsyncDisposable
         return terminal;
     }
 
-    /// <summary>The next message; null when the connection has ended.</summary>
+    /// <summary>Returns the next message, or null if the connection has closed.</summary>
     public async Task<JsonNode?> ReadAsync(CancellationToken cancellationToken)
     {
         var result = await _socket
@@ -58,13 +58,13 @@ public sealed class WindowsTerminal : IAsyncDisposable
             return null;
         }
 
-        // it takes what comes in one read for the whole message
+        // print-winapp assumes that a single read returns a whole message.
         return result.EndOfMessage
             ? JsonNode.Parse(Encoding.UTF8.GetString(_buffer, 0, result.Count))
-            : throw new InvalidDataException("A message in parts.");
+            : throw new InvalidDataException("The message was fragmented, which print-winapp does not support.");
     }
 
-    /// <summary>Reads on until a message has a member.</summary>
+    /// <summary>Reads messages until one has the given JSON property, and returns that message.</summary>
     public async Task<JsonNode> ReadUntilAsync(string member, CancellationToken cancellationToken)
     {
         while (true)
@@ -87,7 +87,7 @@ public sealed class WindowsTerminal : IAsyncDisposable
             cancellationToken
         );
 
-    /// <summary>Fetches what a message names, in order.</summary>
+    /// <summary>Downloads the files that a message lists, in order.</summary>
     public async Task<IReadOnlyList<byte[]>> FetchAsync(JsonNode message, CancellationToken cancellationToken)
     {
         var contents = new List<byte[]>();
@@ -104,11 +104,11 @@ public sealed class WindowsTerminal : IAsyncDisposable
         return contents;
     }
 
-    /// <summary>Asks for a pin that somebody typed.</summary>
+    /// <summary>Submits a PIN, as when a user types it at the terminal.</summary>
     public Task<HttpResponseMessage> AskAsync(string pin, CancellationToken cancellationToken) =>
         _http.GetAsync(new Uri($"/print/file/{pin}", UriKind.Relative), cancellationToken);
 
-    /// <summary>The power fails.</summary>
+    /// <summary>Drops the connection without a close handshake, as in a power failure.</summary>
     public void Abort() => _socket.Abort();
 
     public ValueTask DisposeAsync()

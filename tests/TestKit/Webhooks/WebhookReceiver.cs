@@ -5,7 +5,7 @@ using Microsoft.AspNetCore.Http;
 
 namespace Actors.TestKit;
 
-/// <summary>Another system's HTTP server, which takes webhooks.</summary>
+/// <summary>An HTTP server that receives and records webhooks.</summary>
 public sealed class WebhookReceiver : IAsyncDisposable
 {
     private readonly Channel<WebhookPost> _posts = Channel.CreateUnbounded<WebhookPost>();
@@ -13,10 +13,10 @@ public sealed class WebhookReceiver : IAsyncDisposable
 
     public string Url => $"{_app.Urls.Single()}/in";
 
-    /// <summary>What it answers from now on; null for no answer at all.</summary>
+    /// <summary>The status code for subsequent requests, or null to never respond.</summary>
     public int? Status { get; set; } = StatusCodes.Status204NoContent;
 
-    /// <summary>How many posts came that <see cref="NextAsync"/> has not returned.</summary>
+    /// <summary>The number of received webhooks that <see cref="NextAsync"/> has not returned yet.</summary>
     public int Unread => _posts.Reader.Count;
 
     public static async Task<WebhookReceiver> StartAsync()
@@ -34,7 +34,8 @@ public sealed class WebhookReceiver : IAsyncDisposable
     private async Task ReceiveAsync(HttpContext http)
     {
         using var body = new StreamReader(http.Request.Body);
-        var (headers, status) = (http.Request.Headers, Status);
+        var headers = http.Request.Headers;
+        var status = Status;
         _posts.Writer.TryWrite(
             new(
                 headers["webhook-id"]!,
@@ -55,13 +56,10 @@ public sealed record WebhookPost(string Id, string Timestamp, string Signature, 
 
     public JsonNode Data => JsonNode.Parse(Body)!["data"]!;
 
-    public bool IsSignedWith(string secret) =>
-        Signature
-        == "v1,"
-            + Convert.ToBase64String(
-                HMACSHA256.HashData(
-                    Convert.FromBase64String(secret["whsec_".Length..]),
-                    Encoding.UTF8.GetBytes($"{Id}.{Timestamp}.{Body}")
-                )
-            );
+    public bool IsSignedWith(string secret)
+    {
+        var key = Convert.FromBase64String(secret["whsec_".Length..]);
+        var hash = HMACSHA256.HashData(key, Encoding.UTF8.GetBytes($"{Id}.{Timestamp}.{Body}"));
+        return Signature == "v1," + Convert.ToBase64String(hash);
+    }
 }

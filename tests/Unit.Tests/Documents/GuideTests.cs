@@ -6,7 +6,7 @@ namespace Actors.Unit.Tests.Documents;
 
 public sealed class GuideTests
 {
-    /// <summary>Commands in a block without a language would be neither run nor missed.</summary>
+    /// <summary>Commands in a code block without a language would silently go untested.</summary>
     [Fact]
     public void Blocks_OfEveryGuide_NameTheirLanguage() =>
         Assert.Empty(

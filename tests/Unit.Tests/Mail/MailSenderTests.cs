@@ -99,7 +99,7 @@ public sealed class MailSenderTests : IDisposable
         await SendAsync(options);
 
         Assert.Contains(
-            "certificate is not good",
+            "certificate is not trusted",
             (await ReadAsync("m1", "ada@example.org")).LastError,
             StringComparison.Ordinal
         );

@@ -74,14 +74,16 @@ public sealed class BbbAnswerTests
     public void Read_OfWhatIsNoAnswer_SaysSo(string text) => Assert.Throws<IOException>(() => Read(text));
 
     [Fact]
-    public void Read_OfADeepAnswer_IsRefused() =>
+    public void Read_OfADeepAnswer_IsRefused()
+    {
+        var opening = string.Concat(Enumerable.Repeat("<x>", 100_000));
+        var closing = string.Concat(Enumerable.Repeat("</x>", 100_000));
         Assert.Throws<IOException>(() =>
-            Read(
-                $"<response><returncode>SUCCESS</returncode>{string.Concat(Enumerable.Repeat("<x>", 100_000))}{string.Concat(Enumerable.Repeat("</x>", 100_000))}</response>"
-            )
+            Read($"<response><returncode>SUCCESS</returncode>{opening}{closing}</response>")
         );
+    }
 
-    /// <summary>Answers with bytes changed, cut and doubled: read, or refused as nonsense, and nothing else.</summary>
+    /// <summary>Fuzzes the parser with mutated responses. Each must either parse or throw IOException.</summary>
     [Fact]
     public void Read_OfBrokenAnswers_IsAnAnswerOrNonsense()
     {
@@ -98,7 +100,7 @@ public sealed class BbbAnswerTests
             }
             catch (IOException)
             {
-                // nonsense
+                // Rejecting a malformed response is expected.
             }
         }
 

@@ -2,7 +2,7 @@ using Microsoft.Extensions.Logging.Abstractions;
 
 namespace Actors.Unit.Tests.Meetings;
 
-/// <summary>Invitations, as a real mail server takes them and a calendar that is not ours reads them.</summary>
+/// <summary>Tests invitations with a real SMTP server and an independent iCalendar parser.</summary>
 public sealed class InvitationTests : IDisposable
 {
     private static readonly Guid Meeting = Guid.Parse("11111111-2222-3333-4444-555555555555");

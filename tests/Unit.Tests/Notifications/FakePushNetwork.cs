@@ -3,24 +3,24 @@ using System.Net.Sockets;
 
 namespace Actors.Unit.Tests.Notifications;
 
-/// <summary>Names that lead where a test says, and addresses of the whole world that all are this machine.</summary>
+/// <summary>A fake network with scripted DNS that routes every connection to the loopback address.</summary>
 internal sealed class FakePushNetwork : IPushNetwork
 {
     private readonly PushNetwork _real = new();
 
-    /// <summary>What a host's addresses are; asked each time.</summary>
+    /// <summary>Returns a host's addresses. Called for every lookup.</summary>
     public Func<string, IPAddress[]> Resolve { get; set; } = static _ => [IPAddress.Loopback];
 
-    /// <summary>Addresses at which nobody answers.</summary>
+    /// <summary>The addresses that refuse connections.</summary>
     public HashSet<IPAddress> Dead { get; } = [];
 
-    /// <summary>Whether a connection is never made, and never refused.</summary>
+    /// <summary>Whether connection attempts hang until they are canceled.</summary>
     public bool IsSilent { get; set; }
 
-    /// <summary>What was looked up.</summary>
+    /// <summary>The host names that were resolved.</summary>
     public List<string> Asked { get; } = [];
 
-    /// <summary>What was connected to.</summary>
+    /// <summary>The endpoints of all connection attempts.</summary>
     public ConcurrentQueue<IPEndPoint> Dialed { get; } = [];
 
     public Task<IPAddress[]> ResolveAsync(string host, CancellationToken cancellationToken)

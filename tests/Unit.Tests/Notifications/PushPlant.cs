@@ -2,12 +2,16 @@ using System.Security.Cryptography.X509Certificates;
 
 namespace Actors.Unit.Tests.Notifications;
 
-/// <summary>A sender whose clock stands still, and a push service; tokens and certificates are judged by the machine's clock.</summary>
+/// <summary>
+/// A push sender with a fake clock, and a test push service. Tokens and certificates are validated against the system
+/// clock.
+/// </summary>
 internal sealed class PushPlant : IAsyncDisposable
 {
     private PushPlant(PushServiceDouble service, FakeTimeProvider time, PushOptions settings, bool trusts)
     {
-        (Service, Time) = (service, time);
+        Service = service;
+        Time = time;
         var options = Options.Create(settings);
         Keys = new VapidKeys(options, TestStorage.Open<SettingStore>());
         var trust =
@@ -48,7 +52,7 @@ internal sealed class PushPlant : IAsyncDisposable
         return new PushPlant(await PushServiceDouble.StartAsync(transport), time, settings, trusts);
     }
 
-    /// <summary>To a browser that has just subscribed.</summary>
+    /// <summary>Subscribes a new device and creates a message for it.</summary>
     public PushMessage Message(string text = "hello")
     {
         var device = Service.Subscribe();
@@ -66,7 +70,7 @@ internal sealed class PushPlant : IAsyncDisposable
     public Task<PushAnswer> SendAsync(PushMessage message) =>
         Sender.SendAsync(message, TestContext.Current.CancellationToken);
 
-    /// <summary>The service answers so from now on.</summary>
+    /// <summary>Sets the push service's response to all later requests.</summary>
     public void Answer(int status, string? retryAfter = null, string? location = null) =>
         Service.Answer = (_, response) =>
         {

@@ -22,7 +22,7 @@ public sealed class PushSenderTests(PushReader reader) : IClassFixture<PushReade
     {
         await using var plant = await PushPlant.StartAsync();
         var device = plant.Service.Subscribe();
-        // printable, since the double reads text
+        // The payload is printable because the test double reads it as text.
         var payload = RandomNumberGenerator.GetItems("abcdefghijklmnopqrstuvwxyz0123456789"u8, length);
 
         var answer = await plant.SendAsync(
@@ -202,7 +202,7 @@ public sealed class PushSenderTests(PushReader reader) : IClassFixture<PushReade
         plant.Time.Advance(TimeSpan.FromMilliseconds(1));
 
         Assert.Equal(
-            new PushAnswer(PushAnswerKind.Retry, Status: 0, RetryAfter: null, "no answer within 10 seconds"),
+            new PushAnswer(PushAnswerKind.Retry, Status: 0, RetryAfter: null, "no response within 10 seconds"),
             await sending
         );
     }
@@ -250,7 +250,7 @@ public sealed class PushSenderTests(PushReader reader) : IClassFixture<PushReade
         var message = plant.Message();
         await plant.Service.KillAsync();
 
-        // 127.0.0.1 refuses
+        // The loopback address now refuses the connection.
         var answer = await plant.SendAsync(message);
 
         Assert.Equal((PushAnswerKind.Retry, 0, "ConnectionError"), (answer.Kind, answer.Status, answer.Detail));
@@ -423,7 +423,7 @@ public sealed class PushSenderTests(PushReader reader) : IClassFixture<PushReade
             Assert.Equal("HTTP/2", (await plant.Service.NextAsync(Cancel)).Protocol);
         }
 
-        // while the first connection opens, .NET may open others
+        // While the first connection is opening, .NET may open others.
         Assert.InRange(plant.Network.Dialed.Count, 1, 5);
         Assert.Empty(plant.Service.Wrong);
     }

@@ -4,7 +4,7 @@ namespace Actors.Unit.Tests.Notifications;
 
 public sealed class VapidKeysTests
 {
-    // as openssl ecparam, ec, tail, base64, tr wrote them: base64 breaks lines after 76 characters
+    // Generated with openssl ecparam, ec, tail, base64 and tr. The base64 tool wraps lines at 76 characters.
     private const string PrivateFile = "iDScyJc6Xqha9v9k1pmCVf-0QlLjGyzVuSmYrhd8Xgo\n";
     private const string PublicFile =
         "BHbrK1GRNx9S28MrDNPoFR2fE75tBvFleWKzKu8gKtlmnrje5Nykprt7NDDZ16utJkTk9SeP9fjz\nofP1bVNKus4\n";

@@ -1,6 +1,6 @@
 namespace Actors.Unit.Tests.Permits;
 
-/// <summary>The nine rules, with times on both sides of each limit.</summary>
+/// <summary>Tests the nine alert rules on both sides of each limit.</summary>
 public sealed class AlertRulesTests
 {
     private static readonly DateTimeOffset s_now = Rules.Paris("2026-12-17T12:00");
@@ -12,12 +12,12 @@ public sealed class AlertRulesTests
     [InlineData(null, null, "100 101")]
     [InlineData("2026-06-30", "2026-06-30", "")]
     [InlineData("2026-06-30", "2026-06-29", "102")]
-    // twelve months, and a day more
+    // Exactly twelve months, and one day more.
     [InlineData("2026-01-15", "2027-01-15", "")]
     [InlineData("2026-01-15", "2027-01-16", "103")]
-    // "whole months", by which the original counts, would miss these
+    // The original application counts whole months and would miss this case.
     [InlineData("2026-01-15", "2027-02-14", "103")]
-    // leap days: 29 February has no twelfth month later, 28 February has
+    // Leap years: twelve months after 29 February is 28 February, and 28 February stays 28 February.
     [InlineData("2024-02-29", "2025-02-28", "")]
     [InlineData("2024-02-29", "2025-03-01", "103")]
     [InlineData("2027-02-28", "2028-02-28", "")]
@@ -61,7 +61,7 @@ public sealed class AlertRulesTests
     }
 
     [Theory]
-    // seven days by the clock
+    // The limit is seven days of wall-clock time.
     [InlineData("2026-12-10T12:00", "400")]
     [InlineData("2026-12-10T12:01", "")]
     public void Received_ForSevenDays(string since, string codes)
@@ -74,10 +74,10 @@ public sealed class AlertRulesTests
     }
 
     [Theory]
-    // the night in which the clocks go forward has 23 hours, that in which they go back 25: a day is from noon to noon
+    // Across a daylight saving change (a day of 23 or 25 hours), the limit keeps the same local time.
     [InlineData("2026-03-25T12:00", "2026-04-01T12:00")]
     [InlineData("2026-10-21T12:00", "2026-10-28T12:00")]
-    // 2:30 does not exist on 29 March
+    // 2:30 does not exist on 29 March.
     [InlineData("2026-03-22T02:30", "2026-03-29T03:30")]
     [InlineData("2028-02-25T12:00", "2028-03-03T12:00")]
     public void Received_TheLimitIsByTheClock(string since, string limit)
@@ -98,13 +98,13 @@ public sealed class AlertRulesTests
     }
 
     [Theory]
-    // from a Thursday on, over two weekends
+    // Starts on a Thursday and spans two weekends.
     [InlineData("2026-12-03T12:00", "2026-12-14T12:00")]
-    // on a Saturday nothing begins to count
+    // Counting does not start on a Saturday.
     [InlineData("2026-12-05T12:00", "2026-12-16T00:00")]
-    // 25 December and 1 January are Fridays
+    // 25 December and 1 January are Fridays.
     [InlineData("2026-12-22T09:00", "2027-01-04T09:00")]
-    // Ascension is on 14 May, Whit Monday on 25 May, Easter Monday on 6 April
+    // Ascension is on 14 May, Whit Monday on 25 May, and Easter Monday on 6 April.
     [InlineData("2026-05-13T09:00", "2026-05-26T09:00")]
     [InlineData("2026-04-03T09:00", "2026-04-15T09:00")]
     public void Received_WithWorkingDays(string since, string limit) =>
@@ -129,7 +129,7 @@ public sealed class AlertRulesTests
     [Fact]
     public void Received_WhileTheApplicantHasToAnswer_TheDelayStops()
     {
-        // asked after two days, answered after ten more
+        // The staff write after two days, and the applicant replies ten days later.
         var record = Rules.Case(DossierState.Received) with
         {
             ReceivedAt = Rules.Paris("2026-12-01T12:00"),

@@ -1,6 +1,6 @@
 namespace Actors.Unit.Tests.Permits;
 
-/// <summary>Dossiers of which nothing is sure.</summary>
+/// <summary>Tests parsing dossiers from untrusted JSON.</summary>
 public sealed class DossierReaderTests
 {
     private static readonly DossierReader s_reader = new(
@@ -180,7 +180,8 @@ public sealed class DossierReaderTests
         return s_reader.Read(document.RootElement).Record!;
     }
 
-    // half a surrogate pair and numbers without an end are no values of a node: a mark stands for them until it is text
+    // JsonNode cannot hold lone surrogates or overflowing numbers, so placeholders stand in for them until the node is
+    // serialized.
     private static readonly Dictionary<string, string> s_marks = new(StringComparer.Ordinal);
 
     private static void Replace(JsonNode dossier, string path, string value)

@@ -1,6 +1,6 @@
 namespace Actors.Unit.Tests.Permits;
 
-/// <summary>Runs over many dossiers, of which some fail.</summary>
+/// <summary>Tests bounded concurrent runs in which some items fail.</summary>
 public sealed class FanOutTests
 {
     private const int AtOnce = 16;

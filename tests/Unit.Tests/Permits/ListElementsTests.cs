@@ -1,6 +1,6 @@
 namespace Actors.Unit.Tests.Permits;
 
-/// <summary>Objects of a list that is never in memory as a whole.</summary>
+/// <summary>Tests streaming the objects of a JSON array without buffering the whole array.</summary>
 public sealed class ListElementsTests
 {
     [Theory]
@@ -9,7 +9,7 @@ public sealed class ListElementsTests
     [InlineData("""{ "x" : "{[\"\\" , "data" : [ {"a":"\\\""} , {} ] , "y": {"z":[1]} }""", """{"a":"\\\""}|{}""")]
     public async Task Read_AList_GivesItsObjects(string text, string elements)
     {
-        // whatever the pieces are in which it comes
+        // The result must not depend on the chunk size.
         for (var size = 1; size <= text.Length; size++)
         {
             Assert.Equal(elements, string.Join('|', await ReadAsync(text, size, maxBytes: 1_000)));
@@ -43,7 +43,7 @@ public sealed class ListElementsTests
         return found;
     }
 
-    /// <summary>Gives so many bytes at a time.</summary>
+    /// <summary>A stream that returns at most the given number of bytes per read.</summary>
     private sealed class PieceStream(byte[] bytes, int size) : MemoryStream(bytes)
     {
         public override ValueTask<int> ReadAsync(Memory<byte> buffer, CancellationToken cancellationToken = default) =>

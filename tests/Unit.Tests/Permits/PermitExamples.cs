@@ -1,6 +1,6 @@
 namespace Actors.Unit.Tests.Permits;
 
-/// <summary>What the back office may hold.</summary>
+/// <summary>Creates sample alerts and reports.</summary>
 internal static class PermitExamples
 {
     public static DateTimeOffset Time { get; } = new(2026, 3, 2, 8, 0, 0, TimeSpan.Zero);

@@ -4,7 +4,7 @@ using static Actors.Unit.Tests.Permits.PermitExamples;
 
 namespace Actors.Unit.Tests.Permits;
 
-/// <summary>Mails of the back office, as a real server gets them.</summary>
+/// <summary>Tests the permit mails as a real SMTP server receives them.</summary>
 public sealed class PermitMailsTests : IDisposable
 {
     private readonly string _authority = Path.GetTempFileName();
@@ -122,7 +122,7 @@ public sealed class PermitMailsTests : IDisposable
             ("WIF_2026-02_ud75.xlsx", "application/vnd.openxmlformats-officedocument.spreadsheetml.sheet"),
             ((string)file["name"]!, (string)file["type"]!)
         );
-        // the times in it are others, and packed to some bytes more or fewer
+        // The workbooks contain different timestamps, so their compressed sizes differ slightly.
         Assert.InRange((long)file["size"]!, workbook.Length - 64, workbook.Length + 64);
         Assert.Equal(
             (MailState.Failed, MailState.Sent),

@@ -1,6 +1,6 @@
 namespace Actors.Unit.Tests.Permits;
 
-/// <summary>What the public may check.</summary>
+/// <summary>Tests the permit data that the public can look up.</summary>
 public sealed class PermitRulesTests
 {
     private static readonly Dossier s_accepted = Rules.Case(DossierState.Closed) with

@@ -2,7 +2,7 @@ using Microsoft.Extensions.Configuration;
 
 namespace Actors.Unit.Tests.Permits;
 
-/// <summary>Settings of the back office that are refused at the start.</summary>
+/// <summary>Tests the startup validation of the permit settings.</summary>
 public sealed class PermitSettingsTests
 {
     [Fact]
@@ -25,7 +25,8 @@ public sealed class PermitSettingsTests
     {
         Assert.Equal(
             [
-                $"Permits:MONTHLY_REPORT_EMAIL_RECIPIENT has '{wrong}', which is no mail address; several are written with commas between them.",
+                $"Permits:MONTHLY_REPORT_EMAIL_RECIPIENT has '{wrong}', which is not a valid email address. "
+                    + "Separate multiple addresses with commas.",
             ],
             new PermitOptions { ReportRecipient = recipients }.Problems()
         );

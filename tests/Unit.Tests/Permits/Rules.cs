@@ -1,6 +1,6 @@
 namespace Actors.Unit.Tests.Permits;
 
-/// <summary>The rules by some settings, and dossiers to judge.</summary>
+/// <summary>Creates alert rules with given options, and dossiers to evaluate.</summary>
 internal static class Rules
 {
     public static WorkCalendar Calendar(Action<PermitOptions>? configure = null) =>
@@ -17,7 +17,7 @@ internal static class Rules
             State = state,
         };
 
-    /// <summary>A time by the clocks of Paris.</summary>
+    /// <summary>Parses a local time in Paris.</summary>
     public static DateTimeOffset Paris(string time)
     {
         var local = DateTime.Parse(time, System.Globalization.CultureInfo.InvariantCulture);

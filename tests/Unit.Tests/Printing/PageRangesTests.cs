@@ -94,7 +94,7 @@ public sealed class PageRangesTests
         Assert.InRange(taken, Inputs / 20, Inputs);
     }
 
-    // the rule in the plainest words
+    // A naive reference implementation of the parser.
     private static (long Count, int Last)? Expand(string input)
     {
         var text = string.Concat(input.Where(character => !char.IsWhiteSpace(character)));
@@ -115,20 +115,8 @@ public sealed class PageRangesTests
                 return null;
             }
 
-            var (from, to) = (
-                Math.Min(
-                    System.Numerics.BigInteger.Parse(ends[0], null) > int.MaxValue
-                        ? int.MaxValue
-                        : long.Parse(ends[0], null),
-                    int.MaxValue
-                ),
-                Math.Min(
-                    System.Numerics.BigInteger.Parse(ends[^1], null) > int.MaxValue
-                        ? int.MaxValue
-                        : long.Parse(ends[^1], null),
-                    int.MaxValue
-                )
-            );
+            var from = ParseClamped(ends[0]);
+            var to = ParseClamped(ends[^1]);
             if (from > to)
             {
                 return null;
@@ -139,5 +127,8 @@ public sealed class PageRangesTests
         }
 
         return (count, (int)last);
+
+        static long ParseClamped(string digits) =>
+            System.Numerics.BigInteger.Parse(digits, null) > int.MaxValue ? int.MaxValue : long.Parse(digits, null);
     }
 }

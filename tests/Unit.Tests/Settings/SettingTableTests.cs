@@ -2,7 +2,7 @@ using Microsoft.Extensions.Configuration;
 
 namespace Actors.Unit.Tests.Settings;
 
-/// <summary>Settings under names of the operator's own.</summary>
+/// <summary>Tests dictionary settings, whose keys the operator chooses.</summary>
 public sealed class SettingTableTests
 {
     [Fact]

@@ -116,7 +116,7 @@ public sealed class SettingsCatalogTests
         using var json = new MemoryStream(Encoding.UTF8.GetBytes("""{"Sample":{"Numbr":1},"Other":2}"""));
         var configuration = new ConfigurationBuilder().AddJsonStream(json).Build();
 
-        // a stream has no name to blame: only our own sections are judged in it
+        // A stream has no file name to report, so only the registered sections are validated.
         Assert.Contains(
             "Sample:Numbr",
             Assert.Single(Catalog.Read(configuration, new ServiceCollection())),

@@ -210,7 +210,8 @@ public abstract class DeliveryStoreConformance<THarness> : StorageConformance<TH
         await Storage
             .Service<Tables>()
             .WriteAsync(
-                "DROP TABLE push_subscriber; DELETE FROM schemaversions WHERE scriptname LIKE '%006-push-subscribers.sql'",
+                "DROP TABLE push_subscriber; "
+                    + "DELETE FROM schemaversions WHERE scriptname LIKE '%006-push-subscribers.sql'",
                 parameters: null,
                 Cancel
             );

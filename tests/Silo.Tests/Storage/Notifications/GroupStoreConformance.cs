@@ -8,7 +8,7 @@ public abstract class GroupStoreConformance<THarness> : StorageConformance<THarn
     [Fact]
     public async Task List_IsInTheOrderOfBytes_InParts()
     {
-        // one beyond the basic plane comes after all within it, though not in UTF-16
+        // Characters outside the BMP sort last in UTF-8 byte order, but not in UTF-16.
         string[] users = ["A", "Z", "a", "é", "漢", "\uFF21", "😀"];
         await Groups.AddAsync("g", [.. users.Reverse()], Sample.Noon, Cancel);
         await Groups.AddAsync("other", ["b"], Sample.Noon, Cancel);

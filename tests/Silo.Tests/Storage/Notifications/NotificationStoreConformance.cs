@@ -59,7 +59,7 @@ public abstract class NotificationStoreConformance<THarness> : StorageConformanc
         await AddMessagesAsync(ids);
         foreach (var id in ids)
         {
-            // two of them at the same time
+            // Notifications "b" and "c" have the same timestamp.
             await Notifications.AddAsync(
                 Sample.Notification("ada", id, minutes: id is "b" ? 2 : id[0] - 'a'),
                 [],

@@ -1,6 +1,6 @@
 namespace Actors.Silo.Tests.Storage.Notifications;
 
-/// <summary>Rows to store.</summary>
+/// <summary>Creates sample messages, notifications and deliveries.</summary>
 internal static class Sample
 {
     public static readonly DateTimeOffset Noon = new(2026, 3, 1, 12, 0, 0, TimeSpan.Zero);

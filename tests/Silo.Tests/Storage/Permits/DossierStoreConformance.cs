@@ -232,7 +232,7 @@ public abstract class DossierStoreConformance<THarness> : StorageConformance<THa
     [Fact]
     public async Task Keys_AreInTheOrderOfBytes_InParts()
     {
-        // one beyond the basic plane comes after all within it, though not in UTF-16
+        // Characters outside the BMP sort last in UTF-8 byte order, but not in UTF-16.
         string[] keys = ["1-10", "1-2", "A", "a", "é", "\uFF21", "😀"];
         await AddAsync([.. keys.Reverse().Select(key => Sample.Case(key))]);
 

@@ -1,13 +1,13 @@
 namespace Actors.Silo.Tests.Storage.Permits;
 
-/// <summary>Dossiers to store.</summary>
+/// <summary>Creates sample dossiers, alerts and permits.</summary>
 internal static class Sample
 {
     public static readonly DateTimeOffset Noon = new(2026, 3, 1, 12, 0, 0, TimeSpan.Zero);
     public static readonly DossierGroup Paris = new("75", "Paris (75)");
     public static readonly DossierGroup Ain = new("01", "Ain (01)");
 
-    /// <summary>A dossier of which nothing is known but what is asked for.</summary>
+    /// <summary>Creates a minimal dossier with only the given values.</summary>
     public static StoredDossier Case(
         string key,
         long version = 1,
@@ -38,7 +38,7 @@ internal static class Sample
             permit
         );
 
-    /// <summary>One with everything.</summary>
+    /// <summary>Creates a dossier with every field set.</summary>
     public static StoredDossier Full(string key) =>
         new(
             new Dossier
@@ -117,6 +117,6 @@ internal static class Sample
             [new DossierField("Métier", "Boulanger")]
         );
 
-    /// <summary>All that a record says, also in its lists, which compare by reference.</summary>
+    /// <summary>Serializes a record for comparison, because records compare their lists by reference.</summary>
     public static string Text<T>(T value) => JsonSerializer.Serialize(value);
 }

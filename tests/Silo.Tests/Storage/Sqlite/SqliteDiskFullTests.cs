@@ -2,7 +2,7 @@ using Actors.Silo.Tests.Tallying;
 
 namespace Actors.Silo.Tests.Storage.Sqlite;
 
-/// <summary>SQLite's own limit on the file's size fails exactly where a full disk does.</summary>
+/// <summary>Simulates a full disk with SQLite's page limit, which fails in the same way.</summary>
 public sealed class SqliteDiskFullTests : IDisposable
 {
     private const int MaxPages = 120;

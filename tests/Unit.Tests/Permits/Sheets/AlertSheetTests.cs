@@ -98,7 +98,7 @@ public sealed class AlertSheetTests
 
         var cell = book.Sheet(Name).Cell("B2");
         Assert.Equal((XLDataType.Text, false, label), (cell.DataType, cell.HasFormula, cell.GetText()));
-        // the format "text": it is one still when somebody edits the cell
+        // Number format 49 is "Text", so the value stays text when a user edits the cell.
         Assert.Equal(49, cell.Style.NumberFormat.NumberFormatId);
     }
 

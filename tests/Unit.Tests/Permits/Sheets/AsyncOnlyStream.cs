@@ -1,6 +1,6 @@
 namespace Actors.Unit.Tests.Permits.Sheets;
 
-/// <summary>Takes what is written as a web server does: never by a call that waits, and never twice at a place.</summary>
+/// <summary>A write-only stream that, like an HTTP response body, rejects synchronous writes and seeking.</summary>
 internal sealed class AsyncOnlyStream(Stream inner) : Stream
 {
     public override bool CanRead => false;

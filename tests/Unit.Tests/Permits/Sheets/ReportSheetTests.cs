@@ -91,8 +91,10 @@ public sealed class ReportSheetTests
 
         Assert.Equal(
             [
-                $"Décisions du mois | '{Summary}'!$G$4:$G$6 | '{Summary}'!$H$4:$H$6 | APT acceptées, APT refusées, APT sans suite, 7, 2, 3",
-                $"APT + 3mois : nationalités | '{Summary}'!$B$17:$B$18 | '{Summary}'!$C$17:$C$18 | Malienne, Indienne, 4, 3",
+                $"Décisions du mois | '{Summary}'!$G$4:$G$6 | '{Summary}'!$H$4:$H$6 | "
+                    + "APT acceptées, APT refusées, APT sans suite, 7, 2, 3",
+                $"APT + 3mois : nationalités | '{Summary}'!$B$17:$B$18 | '{Summary}'!$C$17:$C$18 | "
+                    + "Malienne, Indienne, 4, 3",
             ],
             book.ChartTexts()
         );

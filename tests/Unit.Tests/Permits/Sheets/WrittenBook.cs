@@ -6,20 +6,24 @@ using Charts = DocumentFormat.OpenXml.Drawing.Charts;
 
 namespace Actors.Unit.Tests.Permits.Sheets;
 
-/// <summary>A workbook of ours as two libraries see it that know nothing of us.</summary>
+/// <summary>Reads a generated workbook with two independent libraries, ClosedXML and the Open XML SDK.</summary>
 internal sealed class WrittenBook : IDisposable
 {
     private readonly MemoryStream _file;
     private readonly XLWorkbook _book;
 
-    private WrittenBook(MemoryStream file) => (_file, _book) = (file, new XLWorkbook(file));
+    private WrittenBook(MemoryStream file)
+    {
+        _file = file;
+        _book = new XLWorkbook(file);
+    }
 
     public IEnumerable<string> SheetNames => _book.Worksheets.Select(sheet => sheet.Name);
 
     public static async Task<WrittenBook> OfAsync(Func<Stream, Task> write)
     {
         var file = new MemoryStream();
-        // a web server takes nothing but asynchronous writes
+        // Kestrel allows only asynchronous writes.
         await using (var output = new AsyncOnlyStream(file))
         {
             await write(output);
@@ -41,7 +45,7 @@ internal sealed class WrittenBook : IDisposable
 
     public IXLWorksheet Sheet(string name) => _book.Worksheet(name);
 
-    /// <summary>All cells that say something, <c>B4=Année</c>; numbers have a #.</summary>
+    /// <summary>Returns the non-empty cells in the form <c>B4=Année</c>. Numbers are prefixed with #.</summary>
     public string[] Cells(string name) =>
         [
             .. Sheet(name)
@@ -49,7 +53,7 @@ internal sealed class WrittenBook : IDisposable
                 .Select(cell => $"{cell.Address}={(cell.DataType is XLDataType.Number ? "#" : "")}{cell.Value}"),
         ];
 
-    /// <summary>Every chart: its title, the cells it follows, and what it shows where these are not looked at.</summary>
+    /// <summary>Returns the title, cell ranges and cached values of each chart.</summary>
     public string[] ChartTexts()
     {
         _file.Position = 0;

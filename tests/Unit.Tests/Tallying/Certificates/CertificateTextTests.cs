@@ -42,7 +42,7 @@ public sealed class CertificateTextTests : IDisposable
     {
         var claims = Claims with { Data = [new("k", new string('v', CertificateLimits.MaxDataBytes - 7))] };
         Assert.Equal(CertificateLimits.MaxDataBytes, ClaimsCodec.DataLength(claims.Data));
-        // the largest QR code holds 2,420 characters in alphanumeric mode with error correction Q
+        // The largest QR code holds 2,420 characters in alphanumeric mode with error correction level Q.
         Assert.InRange(CertificateText.Sign(ClaimsCodec.Encode(claims), _key).Length, 2_000, 2_420);
     }
 }

@@ -5,7 +5,9 @@ public sealed class ShortCodeTests
     private static readonly CertificateSecret s_secret = new([.. Enumerable.Range(0, 32).Select(i => (byte)i)]);
     private static readonly Guid Certificate = Guid.Parse("6f9619ff-8b86-d011-b42d-00c04fc964ff");
 
-    /// <summary>Computed by another implementation: HMAC-SHA-256, base32 and base64 of Python.</summary>
+    /// <summary>
+    /// The expected values were computed independently with Python's HMAC-SHA-256, base32 and base64.
+    /// </summary>
     [Theory]
     [InlineData("6f9619ff-8b86-d011-b42d-00c04fc964ff", "C6TJ02TT", "CM_aCZbLPVzAHkWnVGeVdA")]
     [InlineData("00000000-0000-0000-0000-000000000000", "6SV62F5Q", "lxAwZg_ts2AAZgHuua8JIg")]

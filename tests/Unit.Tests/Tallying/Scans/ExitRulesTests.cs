@@ -30,7 +30,7 @@ public sealed class ExitRulesTests
         Assert.Equal(ScanOutcome.First, Decide(Event(20)));
         Assert.Equal(ScanOutcome.Duplicate, Decide(Event(21)));
 
-        // what is repeated keeps its answer, although another stay has begun
+        // Repeated events keep their outcomes, although another stay has begun.
         Assert.Equal(ScanOutcome.First, Decide(entry));
         Assert.Equal(ScanOutcome.Left, Decide(exit));
     }

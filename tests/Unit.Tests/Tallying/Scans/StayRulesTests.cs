@@ -81,7 +81,7 @@ public sealed class StayRulesTests
                 Assert.Single(answers, answer => answer.Value.Outcome == ScanOutcome.First).Key
             );
 
-            // whatever is asked again gets its old answer and changes nothing
+            // A repeated scan returns its original outcome and changes nothing.
             Assert.All(scans, scan =>
             {
                 var again = VisitRules.Decide(Good, visit, scan);

@@ -7,13 +7,13 @@ public sealed class TimeCorrectionTests
     private static readonly DateTimeOffset Noon = new(2026, 1, 5, 12, 0, 0, TimeSpan.Zero);
 
     [Theory]
-    [InlineData(0, 0, -600, 0)] // on time
-    [InlineData(-60, 0, -600, -60)] // a minute ago
-    [InlineData(60, 0, -600, 0)] // in the future
-    [InlineData(-3600, 0, -600, -600)] // before its last synchronisation
-    [InlineData(-3660, -3600, -600, -60)] // a clock an hour behind, and told
-    [InlineData(3540, 3600, -600, -60)] // a clock an hour ahead, and told
-    [InlineData(0, 0, 30, 0)] // our own clock went back
+    [InlineData(0, 0, -600, 0)] // On time.
+    [InlineData(-60, 0, -600, -60)] // A minute ago.
+    [InlineData(60, 0, -600, 0)] // In the future.
+    [InlineData(-3600, 0, -600, -600)] // Before the reader's last sync.
+    [InlineData(-3660, -3600, -600, -60)] // The reader reports a clock that is an hour behind.
+    [InlineData(3540, 3600, -600, -60)] // The reader reports a clock that is an hour ahead.
+    [InlineData(0, 0, 30, 0)] // The silo's clock went back.
     public void Correct_ByOffsetAndBounds(int scannedAt, int readerNow, int lastSync, int expected)
     {
         var offset = TimeCorrection.Offset(Noon, Noon.AddSeconds(readerNow));
